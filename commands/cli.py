@@ -433,7 +433,13 @@ def calibrate(**options: Any) -> None:
 
 
 @main.command()
-@option("--signs", help="Test the direction that theory expects of each setting instead.", is_flag=True)
+@option(
+    "--signs",
+    help="Test the directions that theory expects instead: the shipped predictions, or those in FILE.",
+    is_flag=False,
+    flag_value="",
+    metavar="[FILE]",
+)
 @option(
     "--events",
     "file",
@@ -483,10 +489,10 @@ def validate(**options: Any) -> None:
     names = ("file", "start", "end", "country", "framework", "scenario", "settings")
     events = {name: options.pop(name) for name in names}
     if any(events.values()):
-        events_command(signs=signs, **events, **options)
-    elif signs:
+        events_command(signs=signs is not None, **events, **options)
+    elif signs is not None:
         options.pop("draws")
-        signs_command(**options)
+        signs_command(file=signs, **options)
     else:
         patterns_command(**options)
 

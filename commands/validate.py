@@ -14,7 +14,16 @@ from analysis.documents.tables import csv_text, write_copies
 from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS, compare_events
 from analysis.evidence.other_ceasefires import case_tasks, cases_table, wars_fit
 from analysis.evidence.patterns import effects_at, estimate_at_draw, patterns_table, record_run, tasks
-from analysis.evidence.signs import PAIRS, WRONG, Task, judge_signs, signs, signs_text, simulate_outcomes
+from analysis.evidence.signs import (
+    PAIRS,
+    WRONG,
+    Task,
+    judge_signs,
+    load_signs,
+    signs,
+    signs_text,
+    simulate_outcomes,
+)
 from commands.options import check_out
 from commands.sweep_results import json_rows
 from commands.workers import shared
@@ -143,16 +152,19 @@ def _effects_text(every: pd.DataFrame, partners: pd.DataFrame) -> str:
 FILE = "signs.csv"
 
 
-def signs_command(runs: int | None, workers: int | None, seed: int, out: str | None, form: str) -> None:
-    """Run every prediction, print the table, and fail if any effect is significant in the wrong direction."""
+def signs_command(
+    runs: int | None, workers: int | None, seed: int, out: str | None, form: str, file: str | None = None
+) -> None:
+    """Judge the predictions of a file, or the shipped ones; fail if an effect is significant in the wrong direction."""
     folder, pairs = check_out(out), runs or PAIRS
+    chosen = load_signs(file) if file else signs()
     with shared("signs", workers) as crew:
         warm()
 
         def run(tasks: Sequence[Task]) -> Iterator[Mapping[str, Any]]:
             yield from counted(crew.map(simulate_outcomes, tasks, chunksize=4), len(tasks), "signs", "arm")
 
-        table = judge_signs(signs(), pairs, seed, run)
+        table = judge_signs(chosen, pairs, seed, run)
     if folder is not None:
         folder.mkdir(parents=True, exist_ok=True)
         (folder / FILE).write_text(csv_text(table), encoding="utf-8", newline="\n")
@@ -160,7 +172,7 @@ def signs_command(runs: int | None, workers: int | None, seed: int, out: str | N
     if form == "json":
         print(json.dumps({"pairs": pairs, "seed": seed, "signs": json_rows(table)}, indent=2))
     else:
-        print(signs_text(table, pairs, seed))
+        print(signs_text(table, pairs, seed, file))
         if folder is not None:
             print(f"Table: {folder / FILE}")
     wrong = table[table["verdict"] == WRONG]
@@ -168,7 +180,8 @@ def signs_command(runs: int | None, workers: int | None, seed: int, out: str | N
         names = [
             f"{name} ({kind or 'any'})" for name, kind in zip(wrong["name"], wrong["violator"], strict=True)
         ]
-        raise RunFailed(f"{len(wrong)} effects are significant in the wrong direction: {', '.join(names)}")
+        effects = "1 effect is" if len(wrong) == 1 else f"{len(wrong)} effects are"
+        raise RunFailed(f"{effects} significant in the wrong direction: {', '.join(names)}")
 
 
 def events_command(

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -11,6 +13,7 @@ import pytest
 from analysis.evidence.signs import (
     AGAIN,
     DIVIDED,
+    FILE,
     NOTHING,
     OUTCOMES,
     RIGHT,
@@ -19,12 +22,15 @@ from analysis.evidence.signs import (
     WRONG,
     Task,
     judge_signs,
+    load_signs,
     read_signs,
     signs,
+    signs_text,
     simulate_outcomes,
 )
 from environment.errors import BadInput
 from experiments.violators import LOSS
+from tests.command_line import ceasefire
 
 ROW = {
     "framework": "multi-tier", "from": {"reliability": 0.2}, "to": {"reliability": 0.8}, "outcome": "violence",
@@ -113,6 +119,55 @@ def test_a_prediction_about_the_type_is_run_once() -> None:
 def test_a_faulty_prediction_names_what_is_allowed(changes: dict[str, Any], words: str) -> None:
     with pytest.raises(BadInput, match=words):
         read_signs({"one": ROW | changes}, "mine.toml")
+
+
+def test_a_dispute_is_shown_and_changes_no_verdict() -> None:
+    table = judge_signs(read_signs({"one": ROW | {"disputed": "Doe 2001"}}, "test"), 100, 1, stand_in(1.0))
+    assert (
+        table[["expected", "verdict", "disputed"]].to_numpy().tolist() == [["falls", WRONG, "Doe 2001"]] * 2
+    )
+    assert "one is disputed: Doe 2001" in signs_text(table, 100, 1).splitlines()
+
+
+OWN = """[mine]
+framework = "multi-tier"
+from = { verification.delay_hours = 24, violator = "strongly" }
+to = { "verification.delay_hours" = 6, violator = "strongly" }
+outcome = "violence"
+expected = "none"
+"""
+
+
+def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path: Path) -> None:
+    plan = (FILE.parents[2] / "environment/data/frameworks/multi-tier.toml").read_text("utf-8")
+    (tmp_path / "own.toml").write_text(plan.replace('name = "multi-tier"', 'name = "own"'), "utf-8")
+    file = tmp_path / "my signs.toml"
+    file.write_text(OWN.replace("multi-tier", "own.toml"), "utf-16", newline="\r\n")
+    done = ceasefire("validate", "--signs", str(file), "--runs", "4", "--workers", "1", "--format", "json")
+    (row,) = json.loads(done.stdout)["signs"]
+    assert (row["name"], row["change"], row["pairs"]) == ("mine", "verification.delay_hours 24 to 6", 4)
+
+
+def test_without_a_file_the_shipped_list_is_judged(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert load_signs(str(FILE)) == signs()
+    monkeypatch.setattr("commands.validate.signs", lambda: signs()[:1])
+    done = ceasefire("validate", "--signs", "--runs", "2", "--workers", "1", "--format", "json")
+    assert {row["name"] for row in json.loads(done.stdout)["signs"]} == {signs()[0].name}
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "words"),
+    [(OWN, "", "no prediction"), ("[mine]", "", "a table [NAME]"), ("[mine]", "[[mine]]", "a table [NAME]"),
+     ("delay_hours =", "delay_hour =", "mean 'verification.delay_hours'"), ("= 6", "= -6", "mine.to: verification"),
+     ("= 6", "= 24", "the same as from"), ("multi-tier", "multi-teir", "mean 'multi-tier'"),
+     ('"violence"', '["violence"]', "mine.outcome"), ('"none"', '"none"\ndisputed = true', "a source in quotes"),
+     ("to = {", "to = 6 # {", "settings like")],
+)  # fmt: skip
+def test_a_bad_file_gets_one_message(old: str, new: str, words: str, tmp_path: Path) -> None:
+    (tmp_path / "mine.toml").write_text(OWN.replace(old, new), "utf-8")
+    done = ceasefire("validate", "--signs", str(tmp_path / "mine.toml"))
+    (line,) = done.stderr.splitlines()
+    assert done.exit_code == 2 and "mine.toml" in line and words in line
 
 
 def run_here(tasks: Sequence[Task]) -> Iterator[Mapping[str, Any]]:

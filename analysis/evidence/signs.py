@@ -10,8 +10,8 @@ found nearly as often as by a single test.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -28,8 +28,8 @@ from analysis.estimates import NOTHING as NONE
 from analysis.quantities import YEAR
 from environment.errors import BadInput, nearest
 from environment.formatting import fixed
-from environment.parameters import schema
-from environment.toml_files import read_toml
+from environment.parameters import COMBINED, schema
+from environment.toml_files import is_toml, read_toml, user_path
 from experiments.engines import ENGINES, load_engine
 from experiments.scenario import Scenario, resolve
 from experiments.violators import LOSS
@@ -49,7 +49,9 @@ PAIRS = 250
 AGAIN = 4
 """How many times as many pairs a confirmation has."""
 LEVEL = 0.05
-FIELDS = {"framework", "from", "to", "outcome", "expected", "reason", "source"}
+SIDES = ("from", "to")
+FIELDS = {"framework", *SIDES, "outcome", "expected", "reason", "source", "disputed"}
+FORM = "a table [NAME] for each prediction, with framework, from, to, outcome and expected"
 
 RIGHT, WRONG, UNCLEAR, DIVIDED, NOTHING, ABSENT = (
     "as expected", "WRONG", "no clear effect", "no sign expected", "nothing to test", "unknown setting",
@@ -101,6 +103,8 @@ class Sign:
         1: it rises, -1: it falls, 0: theory is divided.
     reason, source
         Why, and who says so.
+    disputed
+        A source that expects otherwise. It changes neither `expected` nor the verdict.
     """
 
     name: str
@@ -110,6 +114,7 @@ class Sign:
     expected: int
     reason: str
     source: str
+    disputed: str = ""
 
     @property
     def change(self) -> str:
@@ -125,12 +130,12 @@ class Sign:
     def unknown(self) -> list[str]:
         """Settings that this version of the model does not have."""
         keys = (key for _, side in (self.before, self.after) for key in side)
-        known = (*schema(), "reliability")
+        known = (*schema(), *COMBINED)
         return [key for key in keys if not key.startswith("framework.") and key not in known]
 
     def violators(self) -> tuple[str, ...]:
         """Types of violator for which it is run; one, unnamed, where the prediction sets the type itself."""
-        return ("",) if LOSS in self.before[1] or LOSS in self.after[1] else TESTED
+        return ("",) if {LOSS, "violator"} & {*self.before[1], *self.after[1]} else TESTED
 
     def scenarios(self, violator: str) -> tuple[Scenario, Scenario]:
         """Both sides with a type of violator."""
@@ -145,36 +150,89 @@ def signs() -> tuple[Sign, ...]:
     return read_signs(read_toml(FILE), FILE.name)
 
 
+def load_signs(file: str) -> tuple[Sign, ...]:
+    """The predictions of a user's file, each checked before any is run; files of frameworks may lie beside it.
+
+    Errors
+    ------
+    BadInput
+        For a file that cannot be read, and for a framework, key or value that cannot be used.
+    """
+    path = user_path(file)
+
+    def checked(name: str, framework: str, settings: Mapping[str, Any]) -> tuple[str, Mapping[str, Any]]:
+        if is_toml(framework) and (path.parent / framework).is_file():
+            framework = str(path.parent / framework)
+        try:
+            resolve(framework, settings=settings)
+        except BadInput as fault:
+            where = f"{file}: {name}" + ("" if fault.where in (None, "--set") else f": {fault.where}")
+            raise BadInput(
+                fault.field, fault.received, fault.allowed, where=where, nearest=fault.nearest
+            ) from None
+        return framework, settings
+
+    return tuple(
+        replace(
+            sign,
+            before=checked(f"{sign.name}.from", *sign.before),
+            after=checked(f"{sign.name}.to", *sign.after),
+        )
+        for sign in read_signs(read_toml(path, file), file)
+    )
+
+
 def read_signs(table: Mapping[str, Any], where: str) -> tuple[Sign, ...]:
     """Predictions from a table as in `signs.toml`.
 
     Errors
     ------
     BadInput
-        For an unknown field, outcome or direction, and for a side without a framework.
+        For no prediction, an unknown field, outcome or direction, and for a side without a framework.
     """
-    predictions = []
-    for name, row in table.items():
-        for field, value in row.items():
-            if field not in FIELDS:
-                near = nearest(field, [*FIELDS])
-                raise BadInput(f"{name}.{field}", value, ", ".join(sorted(FIELDS)), where=where, nearest=near)
-        for field, known in (("outcome", OUTCOMES), ("expected", DIRECTIONS)):
-            value = row.get(field, "nothing")
-            if value not in known:
-                near = nearest(str(value), [*known])
-                raise BadInput(f"{name}.{field}", value, ", ".join(known), where=where, nearest=near)
-        sides = []
-        for side in ("from", "to"):
-            settings = dict(row.get(side, {}))
-            framework = settings.pop("framework", row.get("framework"))
-            if framework is None:
-                allowed = "a framework here or for both sides"
-                raise BadInput(f"{name}.{side}", "no framework", allowed, where=where)
-            sides.append((framework, settings))
-        about = row["outcome"], DIRECTIONS[row["expected"]], row.get("reason", ""), row.get("source", "")
-        predictions.append(Sign(name, sides[0], sides[1], *about))
-    return tuple(predictions)
+    if not table:
+        raise BadInput("file", "no prediction", FORM, where=where)
+    return tuple(_sign(name, row, where) for name, row in table.items())
+
+
+def _sign(name: str, row: Any, where: str) -> Sign:
+    if not isinstance(row, Mapping):
+        raise BadInput(name, row, FORM, where=where)
+    for field, value in row.items():
+        if field not in FIELDS:
+            near = nearest(field, [*FIELDS])
+            raise BadInput(f"{name}.{field}", value, ", ".join(sorted(FIELDS)), where=where, nearest=near)
+        if field in SIDES and not isinstance(value, Mapping):
+            raise BadInput(f"{name}.{field}", value, "settings like { reliability = 0.5 }", where=where)
+    for field, known in (("outcome", [*OUTCOMES]), ("expected", [*DIRECTIONS])):
+        value = row.get(field, "nothing")
+        if value not in known:
+            near = nearest(str(value).lower(), known) if field in row else None
+            raise BadInput(f"{name}.{field}", value, ", ".join(known), where=where, nearest=near)
+    texts = {field: row.get(field, "") for field in ("reason", "source", "disputed")}
+    for field, value in texts.items():
+        if not isinstance(value, str):
+            allowed = f"{'a text' if field == 'reason' else 'a source'} in quotes"
+            raise BadInput(f"{name}.{field}", value, allowed, where=where)
+    sides = []
+    for side in SIDES:
+        settings = dict(_dotted(row.get(side, {})))
+        framework = settings.pop("framework", row.get("framework"))
+        if not isinstance(framework, str):
+            allowed = 'a framework here or for both sides, e.g. framework = "multi-tier"'
+            raise BadInput(f"{name}.{side}", framework or "no framework", allowed, where=where)
+        sides.append((framework, settings))
+    if sides[0] == sides[1]:
+        raise BadInput(f"{name}.to", "the same as from", "another setting or framework", where=where)
+    return Sign(name, sides[0], sides[1], row["outcome"], DIRECTIONS[row["expected"]], **texts)
+
+
+def _dotted(table: Mapping[str, Any], prefix: str = "") -> Iterator[tuple[str, Any]]:
+    """Settings by dotted key: TOML nests a key that has no quotes."""
+    for key, value in table.items():
+        yield from (
+            _dotted(value, f"{prefix}{key}.") if isinstance(value, Mapping) else [(prefix + key, value)]
+        )
 
 
 # -- running ---------------------------------------------------------------------------------------
@@ -257,7 +315,7 @@ def _row(
         "name": sign.name, "change": sign.change, "framework": sign.before[0], "outcome": sign.outcome,
         "expected": DIRECTION_WORDS[sign.expected], "violator": violator, "difference": difference.value,
         "low": difference.low, "high": difference.high, "pairs": pairs, "deciding": deciding, "verdict": verdict,
-        "reason": sign.reason, "source": sign.source,
+        "reason": sign.reason, "source": sign.source, "disputed": sign.disputed,
     }  # fmt: skip
 
 
@@ -290,9 +348,9 @@ def _word(value: Any) -> str:
     return ", ".join(map(str, value)) if isinstance(value, list) else str(value)
 
 
-def signs_text(table: pd.DataFrame, pairs: int, seed: int) -> str:
-    """The table of `judge_signs` as text, a line for each prediction."""
-    body = []
+def signs_text(table: pd.DataFrame, pairs: int, seed: int, file: str | None = None) -> str:
+    """The table of `judge_signs` as text, a line for each prediction; `file` names a user's list."""
+    body, disputes = [], []
     for name, rows in table.groupby("name", sort=False):
         first = rows.iloc[0]
         cells = dict(zip(rows["violator"], map(_sign_cell, rows.to_dict("records")), strict=True))
@@ -301,7 +359,11 @@ def signs_text(table: pd.DataFrame, pairs: int, seed: int) -> str:
             cells = dict(zip(TESTED, (cells[""], same), strict=True))
         outcome = OUTCOMES[first["outcome"]][0]
         kinds = [cells.get(violator, "") for violator in TESTED]
-        body.append([name, first["framework"], outcome, first["expected"], *kinds])
+        expected = first["expected"]
+        if first.get("disputed"):
+            expected += " (disputed)"
+            disputes.append(f"{name} is disputed: {first['disputed']}")
+        body.append([name, first["framework"], outcome, expected, *kinds])
     heads = ["prediction", "framework", "outcome", "expected", *(f"{each} motivated" for each in TESTED)]
     counts = table["verdict"].value_counts()
     verdicts = (f"{counts.get(word, 0)} {word}" for word in (RIGHT, UNCLEAR, NOTHING, DIVIDED, ABSENT, WRONG))
@@ -311,10 +373,11 @@ def signs_text(table: pd.DataFrame, pairs: int, seed: int) -> str:
         tabulate(body, heads, disable_numparse=True, maxcolwidths=[None, None, 24, None, None, None]),
         "",
         f"{', '.join(verdicts)}.",
+        *disputes,
         f"{pairs} pairs, seed {seed}. What looked wrong was run again with {AGAIN * pairs:,} fresh pairs and fails at "
         f"p < {LEVEL:g}, corrected by Holm.",
         f"{NOTHING[0].upper()}{NOTHING[1:]}: fewer than ten pairs decide, because hardly anything is left to deter.",
-        "Settings, reasons and sources: analysis/evidence/signs.toml, or --format json.",
+        f"Settings, reasons and sources: {file or 'analysis/evidence/signs.toml'}, or --format json.",
     ]
     return "\n".join(lines)
 
