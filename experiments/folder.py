@@ -8,7 +8,7 @@ import os
 import shutil
 import time
 import uuid
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -193,12 +193,18 @@ def store_file(folder: Path, name: str, data: bytes) -> None:
 
     Nothing is written if the file exists with the same bytes and is in the ledger.
     """
-    target, digest = folder / name, hashlib.sha256(data).hexdigest()
-    known = scan_ledger(folder).entries.get(name) if (folder / LEDGER).is_file() else None
-    if known and known["sha256"] == digest and target.is_file() and target.read_bytes() == data:
-        return
-    target.parent.mkdir(parents=True, exist_ok=True)
-    append_entry(folder, name, 0, write_atomically(folder, name, data))
+    store_files(folder, {name: data})
+
+
+def store_files(folder: Path, files: Mapping[str, bytes]) -> None:
+    """The same for several files, by name; the ledger, which may be long, is read once."""
+    entries = scan_ledger(folder).entries if (folder / LEDGER).is_file() else {}
+    for name, data in files.items():
+        target, known = folder / name, entries.get(name, {}).get("sha256")
+        if known == hashlib.sha256(data).hexdigest() and target.is_file() and target.read_bytes() == data:
+            continue
+        target.parent.mkdir(parents=True, exist_ok=True)
+        append_entry(folder, name, 0, write_atomically(folder, name, data))
 
 
 def sync(folder: Path) -> None:

@@ -5,11 +5,23 @@ from __future__ import annotations
 import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import AbstractContextManager, nullcontext
 from typing import Any, Self
 
 from tqdm import tqdm
 
 EVERY = 30.0  # seconds between two lines
+
+
+def above_bars() -> AbstractContextManager[None]:
+    """A context in which printed lines do not run into a progress bar."""
+    return tqdm.external_write_mode() if sys.stderr.isatty() else nullcontext()
+
+
+def say(note: str) -> None:
+    """Print a note on standard error, above any progress bar."""
+    with above_bars():
+        print(f"ceasefire: {note}", file=sys.stderr, flush=True)
 
 
 class Lines:

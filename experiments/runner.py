@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import threading
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
@@ -22,11 +22,12 @@ from experiments.engines import load_engine
 from experiments.folder import RUNS, write_atomically
 from experiments.many import RUN_MEMORY, Receipt, Task
 from experiments.progress import bar
-from experiments.workers import Show, Workers
+from experiments.workers import Show, Stopped, Workers
 
 RUN_TIMEOUT = 300.0  # seconds for one run, the compilation before the first one included
 MOST_SHARDS = 4096  # that are being done at once
 PATIENCE = 0.5  # seconds between two looks at how much room there is
+GLANCE = 0.02  # seconds between two looks at whether the awaited shards are stored
 
 type Deliver = Callable[[Receipt], None]
 type Simulated = Callable[[], tuple[Receipt, bytes]]
@@ -72,6 +73,8 @@ def run_rounds(
     memory: int = RUN_MEMORY,
     reached: Callable[[], str] = str,
     hire: Hire | None = None,
+    awaited: Collection[str] = (),
+    meanwhile: Callable[[], None] | None = None,
 ) -> int:
     """Run every task of a round, then ask for the next round.
 
@@ -94,6 +97,8 @@ def run_rounds(
         Asked before every round what the progress bar shows beside the runs.
     hire
         Who simulates; by default processes of this machine.
+    awaited, meanwhile
+        Names of shards, and what the calling thread does once they are stored, while the others are simulated.
 
     Returns
     -------
@@ -114,10 +119,17 @@ def run_rounds(
         ThreadPoolExecutor(MOST_SHARDS) as threads,
         hire(engine, run_timeout, memory) as crew,
     ):
-        state = Progress(bar, deliver)
-        for tasks in rounds:
-            bar.set_postfix_str(reached())
-            state.complete(tasks, crew, threads)
+        state = Progress(bar, deliver, awaited=set(awaited))
+
+        def complete_all() -> None:
+            for tasks in rounds:
+                bar.set_postfix_str(reached())
+                state.complete(tasks, crew, threads)
+
+        if meanwhile:
+            state.beside(threads.submit(complete_all), meanwhile)
+        else:
+            complete_all()
     return state.failed
 
 
@@ -128,14 +140,31 @@ class Progress:
     bar: Any
     deliver: Deliver
     failed: int = 0
+    awaited: set[str] = field(default_factory=set)
+    _stopped: bool = False
     _begun: Counter[str] = field(default_factory=Counter)  # runs of a shard, on the bar
     _lock: threading.Lock = field(default_factory=threading.Lock)
+
+    def beside(self, work: Future[None], meanwhile: Callable[[], None]) -> None:
+        """Call `meanwhile` once the awaited shards are stored, and wait for the work; Ctrl-C ends both."""
+        try:
+            while self.awaited and not work.done():
+                wait([work], GLANCE)
+            if not self.awaited:
+                meanwhile()
+            while not work.done():  # on Windows, Ctrl-C cannot end a wait without a limit
+                wait([work], PATIENCE)
+            work.result()
+        finally:
+            self._stopped = True
 
     def complete(self, tasks: Iterable[Task], crew: Crew, threads: ThreadPoolExecutor) -> None:
         """Do some tasks to their end; errors as for `run_rounds`."""
         todo = iter(tasks)
         left, doing, later = next(todo, None), dict[Future[None], Task](), list[tuple[Task, Later]]()
         while left or doing:
+            if self._stopped:
+                raise Stopped
             while left and len(doing) < crew.room():
                 simulated = partial(crew.simulated, left, partial(self._show, left.name))
                 doing[threads.submit(self._finish, left, simulated)] = left
@@ -158,6 +187,7 @@ class Progress:
             del self._begun[task.name]
             self.failed += receipt.failed
             self.deliver(receipt)
+            self.awaited.discard(task.name)
 
     def _show(self, name: str, runs: int) -> None:
         """Move the bar to that many runs of a shard; back, where it is done again."""

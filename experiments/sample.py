@@ -20,7 +20,7 @@ LARGEST_SEED = 2**32 - 1
 EVIDENCE = "evidence"
 ORDERED_FIELDS = ("gain", "loss", "severity")
 """Fields of the violation ladder that keep their order by level however they are drawn."""
-SETTING = {"scenario.days", "entry.term_days", "entry.signature_day", "script.level"}
+SETTING = {"scenario.days", "entry.term_days", "entry.signature_day", "script.level", "truce.unmeant"}
 """What is chosen, not uncertain."""
 
 type Method = Literal["latin-hypercube", "sobol", "morris", "posterior"]
