@@ -1,0 +1,98 @@
+"""What the speed of the compiled loop rests on: vector instructions, and indices that count from the start."""
+
+from __future__ import annotations
+
+import platform
+import re
+
+import numba
+import numpy as np
+import pytest
+
+from agents import ladder
+from environment.compiler.inner import take_shortcuts
+from environment.compiler.kernel import compiled
+from environment.events import days
+from environment.layout import blank_state
+from experiments.compiled import packed
+from experiments.scenario import resolve
+from tests.test_plain import run_plainly
+
+x86 = pytest.mark.skipif(platform.machine() not in ("x86_64", "AMD64"), reason="reads x86 instructions")
+
+
+def instructions(function, *arguments) -> set[str]:
+    again = numba.njit(error_model="numpy")(function.py_func)  # cached code cannot be inspected
+    again.compile(tuple(map(numba.typeof, arguments)))
+    return set(re.findall(r"^\tv?(\w+)", again.inspect_asm(again.signatures[0]), re.MULTILINE))
+
+
+@x86
+@pytest.mark.slow
+def test_a_stage_of_the_ladder_has_packed_instructions() -> None:
+    plan, stage = np.zeros(1, ladder.PLAN)[0], np.zeros(1, ladder.STAGE)[0]
+    found = instructions(ladder.one_stage, plan, stage, 0, 0, 0, 0, 0)
+    assert {"mulpd", "addpd"} <= found
+    assert "mulsd" not in found
+
+
+@x86
+@pytest.mark.slow
+def test_background_fire_has_packed_instructions() -> None:
+    records = packed(resolve())
+    assert "divpd" in instructions(days._events, records.world[0], blank_state(records)[0], 0)
+
+
+def test_only_inner_functions_count_every_index_from_the_start() -> None:
+    assert take_shortcuts(), "see what has become of the names in environment/compiler/inner.py"
+
+    @numba.njit(no_cpython_wrapper=True, no_cfunc_wrapper=True)
+    def theirs(table, index):
+        return table[index]
+
+    @compiled
+    def ours(table, index):
+        return table[index], theirs(table, index)
+
+    assert numba.njit(lambda table, index: ours(table, index))(np.arange(5)[1:], -1) == (0, 4)
+
+
+INDICES = """
+import ast
+from environment.compiler import plain
+
+class Checked(plain._Divisions):
+    def visit_Subscript(self, node):
+        self.generic_visit(node)
+        self.found += 1
+        node.slice = ast.Call(ast.Name("checked", ast.Load()), [node.slice], [])
+        return ast.fix_missing_locations(node)
+
+def checked(index):
+    if any(not isinstance(each, (slice, str)) and each < 0 for each in (index if type(index) is tuple else [index])):
+        negative.add(sys._getframe(1).f_code.co_name)
+    return index
+
+import builtins, sys
+plain._Divisions, builtins.checked, negative = Checked, checked, set()
+from tests import faults
+faults.digests(40)
+
+from agents.russia import Russia
+from environment.model import CeasefireModel
+Russia.at_opportunity = lambda self, seen: 1 + int(5 * seen.u)  # a party that decides in Python
+from environment import questions
+questions.in_python.__code__ = (lambda party, shipped: True).__code__
+CeasefireModel(days=30).run()
+
+import numpy as np
+from agents import ladder
+found = sorted(negative)
+ladder.at_once(np.ones(1, ladder.PLAN)[0], -1)  # planted
+print(found, sorted(negative))
+"""
+
+
+@pytest.mark.slow
+def test_no_index_of_the_model_counts_from_the_end() -> None:
+    assert run_plainly("-c", INDICES) == "[] ['at_once']"
