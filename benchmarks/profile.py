@@ -33,7 +33,8 @@ from experiments.scenario import resolve
 RUNS, COUNT, ROUNDS = 1500, 200_000, 5
 SEED = 1
 SHOWN = 30
-HEAP = 64
+HEAP = 6
+"""Events of a usual day."""
 
 
 def functions() -> list[tuple[int, str]]:

@@ -237,3 +237,22 @@ def test_units_do_their_work() -> None:
     assert int(seen.sum()) == 500
     assert units.many_blocks(10) != units.chained_blocks(10)
     assert units.turns_of_agenda(units.agenda(16), 16, 100) > 0
+
+
+@pytest.mark.slow
+def test_another_checkout_is_measured_in_turn(tmp_path, monkeypatch, capsys) -> None:
+    pytest.importorskip("psutil")
+    from benchmarks import against
+
+    for name, megabytes in (("this", 1), ("other", 100)):
+        (tmp_path / name).mkdir()
+        script = f"import time; held = b'x' * {megabytes} * 10**6; print('answer'); time.sleep(0.6)"
+        (tmp_path / name / "ceasefire.py").write_text(script)
+    monkeypatch.setattr(against, "ROOT", tmp_path / "this")
+    against.main([str(tmp_path / "other"), "--only", "first-line", "command", "--rounds", "2"])
+    found = last_line(capsys.readouterr().out)
+    assert set(found) == {"first_line_seconds", "command_seconds", "peak_mb", "cores", "load"}
+    assert found["first_line_seconds"]["this"] < found["command_seconds"]["this"]
+    assert found["peak_mb"]["most"] < 0.5
+    with pytest.raises(SystemExit, match="neither a folder"):
+        against.main(["nowhere"])

@@ -1,0 +1,225 @@
+"""This checkout against another one, measured in turn: each figure is this one's over the other's.
+
+Both run in this Python environment. Caches are filled before anything is timed.
+"""
+
+from __future__ import annotations
+
+import argparse
+import io
+import os
+import statistics
+import subprocess
+import sys
+import tarfile
+import tempfile
+import time
+from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+from typing import IO
+
+import platformdirs
+import psutil
+
+from benchmarks.common import Figures, finish, say_machine
+from environment.sources import ROOT
+
+ROUNDS, RUNS = 3, 300
+SAMPLED = 0.25
+"""Seconds between two looks at the memory."""
+SIMULATE = """
+import sys, time
+from experiments.compiled import results
+from experiments.scenario import resolve
+scenario, runs, took = resolve(), range(int(sys.argv[1])), []
+for _ in range(4):
+    start = time.process_time()
+    results(scenario, 1, runs)
+    took.append(time.process_time() - start)
+print(1000 * min(took) / len(runs))
+"""
+PARTS = {
+    "run": ("run_ms",),
+    "first-line": ("first_line_seconds",),
+    "command": ("command_seconds", "peak_mb"),
+    "cold": ("cold_first_line_seconds",),
+    "talks": ("talks_seconds",),
+}
+"""What can be measured, with the figures that it gives."""
+
+
+@dataclass(frozen=True)
+class Watched:
+    """What a process printed first and when, how long it took, and the peak memory of it and its children."""
+
+    line: str
+    first: float
+    whole: float
+    peak_mb: float
+
+
+def watch(words: Sequence[str], folder: Path, cache: Path) -> Watched:
+    """Run Python in a folder, with a folder for compiled code."""
+    variables = {**os.environ, "CEASEFIRE_CACHE": str(cache), "CEASEFIRE_PLAIN": "0", "PYTHONUNBUFFERED": "1"}
+    variables |= {"PYTHONPATH": str(folder), "PYTHONDONTWRITEBYTECODE": ""}
+    start, peak = time.perf_counter(), 0.0
+
+    def listen(output: IO[str] | None) -> tuple[str, float]:
+        assert output is not None
+        first = output.readline(), time.perf_counter() - start
+        output.read()
+        return first
+
+    with (
+        tempfile.TemporaryFile("w+") as errors,
+        subprocess.Popen(
+            [sys.executable, *words],
+            cwd=folder,
+            env=variables,
+            stdout=subprocess.PIPE,
+            stderr=errors,
+            text=True,
+        ) as process,
+        ThreadPoolExecutor(1) as pool,
+    ):
+        heard = pool.submit(listen, process.stdout)
+        while process.poll() is None:
+            peak = max(peak, _megabytes(process.pid))
+            with suppress(subprocess.TimeoutExpired):
+                process.wait(SAMPLED)
+        whole = time.perf_counter() - start
+        if process.returncode:
+            errors.seek(0)
+            raise SystemExit(f"{' '.join(words)} failed in {folder}:\n{errors.read()}")
+        return Watched(*heard.result(), whole, peak)
+
+
+def _megabytes(pid: int) -> float:
+    """Memory of a process and its children; shared pages count once where the system reports them."""
+    total = 0.0
+    with suppress(psutil.Error):
+        parent = psutil.Process(pid)
+        for each in (parent, *parent.children(recursive=True)):
+            total += each.memory_full_info().pss if psutil.LINUX else each.memory_info().rss
+    return total / 1e6
+
+
+@dataclass(frozen=True)
+class Checkout:
+    """A checkout, its cache, and the number of runs where a trial wants fewer than usual."""
+
+    folder: Path
+    cache: Path
+    runs: int | None
+
+    def run(self) -> Figures:
+        """Processor time of a year under the plan."""
+        return {
+            "run_ms": float(watch(["-c", SIMULATE, str(self.runs or RUNS)], self.folder, self.cache).line)
+        }
+
+    def sweep(self) -> Figures:
+        """The README's first command, compiled."""
+        took = self.reliability(self.cache, self.runs)
+        return {"first_line_seconds": took.first, "command_seconds": took.whole, "peak_mb": took.peak_mb}
+
+    def cold(self) -> Figures:
+        """The same with nothing compiled."""
+        with tempfile.TemporaryDirectory() as empty:
+            return {"cold_first_line_seconds": self.reliability(Path(empty), self.runs).first}
+
+    def talks(self) -> Figures:
+        """A negotiation."""
+        return {"talks_seconds": watch(["ceasefire.py", "talks"], self.folder, self.cache).whole}
+
+    def reliability(self, cache: Path, runs: int | None) -> Watched:
+        """Run ``sweep reliability`` into a temporary folder."""
+        with tempfile.TemporaryDirectory() as out:
+            words = ["ceasefire.py", "sweep", "reliability", "--out", f"{out}/results"]
+            return watch([*words, *(["--runs", str(runs)] if runs else [])], self.folder, cache)
+
+
+MEASURES: dict[str, Callable[[Checkout], Figures]] = {
+    "run": Checkout.run,
+    "first-line": Checkout.sweep,
+    "command": Checkout.sweep,
+    "cold": Checkout.cold,
+    "talks": Checkout.talks,
+}
+
+
+def checked_out(other: str, scratch: Path) -> Path:
+    """The folder of a checkout; a commit is unpacked into `scratch`."""
+    if (Path(other) / "ceasefire.py").is_file():
+        return Path(other).resolve()
+    done = subprocess.run(["git", "archive", other], cwd=ROOT, capture_output=True, check=False)
+    if done.returncode:
+        raise SystemExit(f"{other!r} is neither a folder with ceasefire.py nor a commit of this repository")
+    with tarfile.open(fileobj=io.BytesIO(done.stdout)) as archive:
+        archive.extractall(scratch, filter="data")
+    return scratch
+
+
+def in_turn(measure: Callable[[Checkout], Figures], both: Sequence[Checkout], rounds: int) -> Figures:
+    """Each figure's median here and there, and the median and range of its ratios; the order alternates."""
+    pairs = []
+    for number in range(rounds):
+        order = -1 if number % 2 else 1
+        pairs.append([measure(each) for each in both[::order]][::order])
+    found = {}
+    for name in pairs[0][0]:
+        ratios = [this[name] / other[name] for this, other in pairs]
+        this, other = (statistics.median(pair[side][name] for pair in pairs) for side in (0, 1))
+        ratio = statistics.median(ratios)
+        found[name] = {
+            "ratio": ratio,
+            "least": min(ratios),
+            "most": max(ratios),
+            "this": this,
+            "other": other,
+        }
+    return found
+
+
+def benchmark(
+    other: str, parts: Sequence[str] = (), rounds: int = ROUNDS, runs: int | None = None
+) -> Figures:
+    """Measure some of `PARTS`, or all; print and return."""
+    say_machine()
+    parts, found = parts or list(PARTS), {}
+    wanted = [name for part in parts for name in PARTS[part]]
+    cache = Path(os.environ.get("CEASEFIRE_CACHE") or platformdirs.user_cache_dir("ceasefire"))
+    with tempfile.TemporaryDirectory() as scratch:
+        both = [Checkout(folder, cache, runs) for folder in (ROOT, checked_out(other, Path(scratch)))]
+        for each in both:
+            if {"first-line", "command", "cold"} & set(parts):
+                each.reliability(cache, 4)
+            if "talks" in parts:
+                each.talks()
+        for measure in dict.fromkeys(MEASURES[part] for part in parts):
+            for name, figure in in_turn(measure, both, rounds).items():
+                if name in wanted:
+                    found[name] = figure
+                    line = "{ratio:.2f} ({least:.2f} to {most:.2f}): {this:.4g} here, {other:.4g} there"
+                    print(f"{name:24}", line.format(**figure), flush=True)
+    return finish(found)
+
+
+def main(arguments: Sequence[str] | None = None) -> None:
+    """The command."""
+    parser = argparse.ArgumentParser(prog="python -m benchmarks.against", description=__doc__)
+    parser.add_argument("other", help="the folder of another checkout, or a commit")
+    parser.add_argument("--only", nargs="+", choices=PARTS, default=())
+    parser.add_argument("--rounds", type=int, default=ROUNDS)
+    parser.add_argument("--runs", type=int, help="runs for each point of the sweep, for a quick trial")
+    given = parser.parse_args(arguments)
+    if given.rounds < 1:
+        parser.error("--rounds must be 1 or more")
+    benchmark(given.other, given.only, given.rounds, given.runs)
+
+
+if __name__ == "__main__":
+    main()
