@@ -235,5 +235,9 @@ def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[t
         yield calls[0], _roll_call(calls) if len(calls) > 1 else _line(calls[0], _decided(calls[0]))
 
 
+told = describe_events
+"""Its name in version 0.1.0."""
+
+
 def _same_call(one: Told, other: Told) -> bool:
     return all(one[key] == other[key] for key in ("t", "case", "tier"))

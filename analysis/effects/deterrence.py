@@ -61,7 +61,13 @@ PARTS = ("general", "immediate", "denial")
 DIRECT_WAR = "direct_war"
 
 
-def relative_fall(treated: Floats, control: Floats, bounded: bool | None = None, few: int = 0) -> Estimate:
+def relative_fall(
+    treated: Floats,
+    control: Floats,
+    bounded: bool | None = None,
+    few: int = 0,
+    confidence: float = CONFIDENCE,
+) -> Estimate:
     """The effect 1 - mean(treated) / mean(control), paired, with its interval.
 
     The ratio is linearised (delta method): the interval is that of the mean of
@@ -91,10 +97,12 @@ def relative_fall(treated: Floats, control: Floats, bounded: bool | None = None,
     if size < 2 or not treated.any():
         return Estimate(1 - left, math.nan, math.nan, math.nan)
     most = 1.0 if (float(np.min(treated)) >= 0 if bounded is None else bounded) else math.inf
-    return influence_estimate(1 - left, -influence, few=few).within(-math.inf, most)
+    return influence_estimate(1 - left, -influence, confidence, few).within(-math.inf, most)
 
 
-def effect_part(upper: Floats, lower: Floats, control: Floats, few: int = 0) -> Estimate:
+def effect_part(
+    upper: Floats, lower: Floats, control: Floats, few: int = 0, confidence: float = CONFIDENCE
+) -> Estimate:
     """A part of the effect, (mean(upper) - mean(lower)) / mean(control), paired, with its interval.
 
     Parameters
@@ -106,10 +114,12 @@ def effect_part(upper: Floats, lower: Floats, control: Floats, few: int = 0) -> 
     """
     if len(control) and bool(np.array_equal(upper, lower)):
         return Estimate(0.0, 0.0, 0.0, 0.0)
-    return influence_estimate(*ratio_of_means(upper - lower, control), few=few)
+    return influence_estimate(*ratio_of_means(upper - lower, control), confidence, few)
 
 
-def added_risk(treated: NDArray[np.bool_], control: NDArray[np.bool_]) -> Estimate:
+def added_risk(
+    treated: NDArray[np.bool_], control: NDArray[np.bool_], confidence: float = CONFIDENCE
+) -> Estimate:
     """The paired difference of two proportions, with the adjusted Wald interval.
 
     One run is added to each of the two cells in which the arms differ, and two to their number, as Bonett
@@ -128,12 +138,12 @@ def added_risk(treated: NDArray[np.bool_], control: NDArray[np.bool_]) -> Estima
     only_control = int(np.count_nonzero(control & ~treated))
     high, low = (only_treated + 1) / (size + 2), (only_control + 1) / (size + 2)
     error = math.sqrt((high + low - (high - low) ** 2) / (size + 2))
-    reach = float(special.ndtri(0.5 + CONFIDENCE / 2)) * error
+    reach = float(special.ndtri(0.5 + confidence / 2)) * error
     difference = (only_treated - only_control) / size
     return Estimate(difference, max(-1.0, high - low - reach), min(1.0, high - low + reach), error)
 
 
-def added_war_risk(treated: WarRisk, control: WarRisk) -> Estimate:
+def added_war_risk(treated: WarRisk, control: WarRisk, confidence: float = CONFIDENCE) -> Estimate:
     """The added risk of direct war, from `analysis.quantities.war_risk` of the same replications.
 
     Of chances it is the difference of their means, with a t interval corrected for skewness. Where fewer than `FEW`
@@ -142,16 +152,18 @@ def added_war_risk(treated: WarRisk, control: WarRisk) -> Estimate:
     """
     above, below = treated.values, control.values
     if not treated.chances:
-        return added_risk(above > 0, below > 0)
+        return added_risk(above > 0, below > 0, confidence)
     if len(above) < 2:
         return NOTHING
     if np.array_equal(above, below) and above.any():
         return Estimate(0.0, 0.0, 0.0, 0.0)
-    difference = mean_difference(above, below, FEW)
+    difference = mean_difference(above, below, FEW, confidence)
     if math.isnan(difference.low) or difference.error == 0:
         low = high = math.nan
         if not below.any() or not above.any():
-            low, high = (end / len(above) for end in rare_event_interval(above + below, MOST_PER_EXCHANGE))
+            low, high = (
+                end / len(above) for end in rare_event_interval(above + below, MOST_PER_EXCHANGE, confidence)
+            )
         difference = (
             replace(difference, low=-high, high=-low)
             if below.any()
@@ -160,12 +172,14 @@ def added_war_risk(treated: WarRisk, control: WarRisk) -> Estimate:
     return difference.within(-1.0, 1.0)
 
 
-def mean_difference(treated: Floats, control: Floats, few: int = 0) -> Estimate:
+def mean_difference(
+    treated: Floats, control: Floats, few: int = 0, confidence: float = CONFIDENCE
+) -> Estimate:
     """The paired difference of means, e.g. of restricted mean survival; t interval corrected for skewness."""
     if len(control) < 2:
         return NOTHING
     gap = treated - control
-    return influence_estimate(float(np.mean(gap)), gap - np.mean(gap), few=few)
+    return influence_estimate(float(np.mean(gap)), gap - np.mean(gap), confidence, few)
 
 
 def estimate_effects(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> pd.DataFrame:

@@ -38,7 +38,8 @@ MODULES = (
     "experiments.scenario",
     "experiments.single",
 )
-"""What users import."""
+"""What users import, in addition to what the documents name."""
+DOCUMENTS = ("*.md", "docs/*.md", "docs/*.ipynb", "examples/*.py")
 CONTRACT = "environment.parties"
 """What parties of a user's own are written against: all of it counts."""
 EXAMPLES = ("README.md", "docs/*.md", "docs/*.ipynb", "examples/*.py")
@@ -183,15 +184,29 @@ def study_keys() -> dict[str, list[str]]:
 # -- imports ---------------------------------------------------------------------------------------
 
 
+def documented(root: Path) -> dict[str, set[str]]:
+    """Modules that the documents name with dots, each with the names that follow it; "" stands for all of them."""
+    texts = " ".join(path.read_text("utf-8") for glob in DOCUMENTS for path in root.glob(glob))
+    found: dict[str, set[str]] = {}
+    for dotted in re.findall(rf"\b(?:{'|'.join(TOP)}|commands|page)(?:\.\w+)+", texts):
+        parts = [*dotted.split("."), ""]
+        for end in range(2, len(parts)):
+            if root.joinpath(*parts[:end]).with_suffix(".py").is_file():
+                found.setdefault(".".join(parts[:end]), set()).add(parts[end])
+    return found
+
+
 def imports(root: Path) -> dict[str, dict[str, dict[str, list[str]]]]:
-    """Public functions and classes of `MODULES`: parameters, and the members of classes that examples use."""
+    """Public functions and classes of `MODULES` and the documents: parameters, and the members that examples use."""
     texts = "".join(path.read_text("utf-8") for glob in EXAMPLES for path in sorted(root.glob(glob)))
     used = set(re.findall(r"\.(\w+)", texts))
     found: dict[str, dict[str, dict[str, list[str]]]] = {}
-    for module in MODULES:
+    for module, named in (documented(root) | {each: {""} for each in MODULES}).items():
         found[module] = {}
         for name, thing in sorted(vars(importlib.import_module(module)).items()):
             if name.startswith("_") or getattr(thing, "__module__", None) != module:
+                continue
+            if not named & {"", name}:
                 continue
             if inspect.isclass(thing):
                 ours = [kind for kind in thing.__mro__ if kind.__module__.partition(".")[0] in TOP]
