@@ -5,9 +5,7 @@ Names, settings and defaults are those of the command line, and so are the resul
 
 from __future__ import annotations
 
-import io
 from collections.abc import Mapping, Sequence
-from contextlib import redirect_stdout
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -185,17 +183,17 @@ def sweep(
             f"a study of cease-fires over a grid of values (this one runs with `ceasefire sweep {study}`)"
         )
         raise BadInput("study", str(study), allowed)
-    with redirect_stdout(io.StringIO()):  # the table that the command prints is `Results.effects`
-        folder = sweep_command(
-            str(study),
-            out=out,
-            settings=settings,
-            runs=runs,
-            seed=seed,
-            workers=workers,
-            resume=resume,
-            split=split,
-        )
+    folder = sweep_command(
+        str(study),
+        out=out,
+        settings=settings,
+        runs=runs,
+        seed=seed,
+        workers=workers,
+        resume=resume,
+        split=split,
+        form="silent",
+    )
     return Results(folder)
 
 

@@ -107,6 +107,10 @@ def from_mapping(
     """Check one framework given as nested tables; the inverse of `to_mapping`."""
     if settings:
         raw, where = patched(raw, settings, where), f"{where} with settings"
+    tiers = sum(key.startswith("tier_") and key.removeprefix("tier_").isdigit() for key in raw)
+    if tiers > len(TIER_KEYS):
+        allowed = f"at most {len(TIER_KEYS)} tiers, {TIER_KEYS[0]} to {TIER_KEYS[-1]}"
+        raise BadInput("tiers", tiers, allowed, where=where)
     try:
         return Framework.model_validate(dict(raw), context={"known_states": known_states})
     except ValidationError as fault:

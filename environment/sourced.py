@@ -151,7 +151,7 @@ class Leaf:
             return value
         text = value.strip()
         if self.kind is tuple:
-            return [part.strip() for part in text.strip("[]").split(",") if part.strip()]
+            return [part.strip().strip("\"'") for part in text.strip("[]").split(",") if part.strip()]
         return text if self.kind is str else as_kind(self.kind, value)
 
     def check(self, value: Any) -> Any:

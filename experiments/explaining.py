@@ -11,6 +11,14 @@ from environment.parameters import Spec
 from environment.sourced import table_of
 
 WIDTH = 44
+PATIENCE = ("patien", "discount", "peace_ends")
+RELATED = {
+    **dict.fromkeys(("patient", "patience", "impatient", "impatience"), PATIENCE),
+    **dict.fromkeys(("wait", "waiting"), (*PATIENCE, "delay")),
+    **dict.fromkeys(("motive", "motives", "motivation"), ("motive", ".gain", "payoff.collapse", "war_value")),
+}
+"""Words that people search for, with what stands for them in keys and meanings."""
+TALKS = "ceasefire talks --explain"
 
 
 def explain_parameters(
@@ -40,6 +48,12 @@ def explain_parameters(
             matches = {
                 key: text for key, text in meanings.items() if _mentions(f"{key} {text}".casefold(), words)
             }
+            if not matches and command != TALKS:
+                from environment.talks.parameters import schema
+
+                others = meanings_of(schema()).items()
+                matches = {key: text for key, text in others if _mentions(f"{key} {text}".casefold(), words)}
+                command = TALKS
             if not matches:
                 allowed = "a key, or a word that stands in what a key means (`--explain` alone lists all)"
                 raise BadInput("--explain", query, allowed, nearest=fault.nearest) from None
@@ -65,4 +79,4 @@ def clauses() -> Iterator[tuple[str, str]]:
 
 
 def _mentions(text: str, words: list[str]) -> bool:
-    return all(word in text for word in words)
+    return all(any(each in text for each in (word, *RELATED.get(word, ()))) for word in words)

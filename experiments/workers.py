@@ -46,7 +46,7 @@ type Show = Callable[[int], None]
 type Wanted = Callable[[], bool]
 """Asked now and then whether to go on."""
 
-_one_at_a_time = threading.Lock()
+_one_at_a_time = threading.RLock()
 """Held to start a process or to check how it ended: `multiprocessing` checks all of them each time."""
 
 
@@ -210,7 +210,7 @@ class Worker:
             else multiprocessing.get_context("spawn").Process
         )
         self._process = begin(target=serve, args=(child, engine, memory), daemon=True)
-        with _one_at_a_time, interrupts_blocked(), _without_script(engine):
+        with _one_at_a_time, interrupts_blocked(), without_script(engine.startswith("experiments.")):
             self._process.start()
         child.close()
 
@@ -391,21 +391,22 @@ def load_ahead(engine: str) -> None:
 
 
 @contextmanager
-def _without_script(engine: str) -> Iterator[None]:
+def without_script(shipped: bool = True) -> Iterator[None]:
     """Keep a worker from running the user's script again, which would start the sweep again in every worker.
 
     `multiprocessing` has a child import the main module, since what it is sent may be defined there. Nothing that a
     shipped engine needs is.
     """
-    if not engine.startswith("experiments."):
+    if not shipped:
         yield
         return
-    script = sys.modules["__main__"]
-    sys.modules["__main__"] = ModuleType("__main__")
-    try:
-        yield
-    finally:
-        sys.modules["__main__"] = script
+    with _one_at_a_time:
+        script = sys.modules["__main__"]
+        sys.modules["__main__"] = ModuleType("__main__")
+        try:
+            yield
+        finally:
+            sys.modules["__main__"] = script
 
 
 @contextmanager
