@@ -21,7 +21,7 @@ from commands.options import expand_home, parse_settings
 if TYPE_CHECKING:
     from socket import socket
 
-DONE, FAILED, INTERRUPTED = 0, 1, 130
+DONE, FAILED, INTERRUPTED, TERMINATED = 0, 1, 130, 143
 PART = "CEASEFIRE_PART_OF"
 """Set in the environment of a command that another one runs, which then reports an interruption itself."""
 FILES = {"file", "framework", "names", "scenario", "study"}
@@ -90,6 +90,31 @@ def interruption_noticed() -> Iterator[None]:
         sys.unraisablehook = shown
 
 
+@contextmanager
+def _termination_interrupts(terminated: threading.Event) -> Iterator[None]:
+    """Treat SIGTERM (a job's wall time, ``docker stop``) as Ctrl-C, unless the program has its own handler."""
+    if (
+        threading.current_thread() is not threading.main_thread()
+        or signal.getsignal(signal.SIGTERM) != signal.SIG_DFL
+    ):
+        yield
+        return
+    process = os.getpid()
+
+    def on_termination(number: int, frame: Any) -> None:
+        if os.getpid() != process:  # a forked worker
+            os._exit(TERMINATED)
+        terminated.set()
+        interrupt = signal.getsignal(signal.SIGINT)  # a job in the background ignores Ctrl-C
+        (interrupt if callable(interrupt) else signal.default_int_handler)(signal.SIGINT, frame)
+
+    signal.signal(signal.SIGTERM, on_termination)
+    try:
+        yield
+    finally:
+        signal.signal(signal.SIGTERM, signal.SIG_DFL)
+
+
 def guarded(command: Callable[..., None]) -> Callable[..., None]:
     """Turn the project's errors into one message and an exit code; never a traceback for bad input."""
 
@@ -101,8 +126,9 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
         options: dict[str, Any] = {
             key: expand_home(value) if isinstance(value, str) else value for key, value in kwargs.items()
         }
+        terminated = threading.Event()
         try:
-            with interruption_noticed():
+            with _termination_interrupts(terminated), interruption_noticed():
                 _check_files(options)
                 if "pairs" in options:
                     options["settings"] = parse_settings(options.pop("pairs"))
@@ -113,7 +139,7 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
         except KeyboardInterrupt as stopped:
             if PART not in os.environ:
                 click.echo(f"ceasefire: interrupted. {str(stopped) or UNDONE}", err=True)
-            sys.exit(INTERRUPTED)
+            sys.exit(TERMINATED if terminated.is_set() else INTERRUPTED)
         except BrokenPipeError:
             os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
             sys.exit(DONE)
@@ -180,11 +206,11 @@ def _watch(receiver: socket, ended: threading.Event, kept: Callable[[], str]) ->
 
     with receiver:
         while signals := receiver.recv(64):
-            if signal.SIGINT in signals and not ended.wait(GRACE):
+            if {signal.SIGINT, signal.SIGTERM} & {*signals} and not ended.wait(GRACE):
                 end_children()
                 _run_finalizers(0)  # else Python reports semaphores of the workers as leaked
                 print(f"\nceasefire: interrupted. {kept()}", file=sys.stderr, flush=True)
-                os._exit(INTERRUPTED)
+                os._exit(TERMINATED if signal.SIGTERM in signals else INTERRUPTED)
 
 
 @contextmanager

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import re
 import shutil
 import time
 import uuid
@@ -21,7 +22,9 @@ from experiments.study import Study
 TEMPORARY, RUNS, FAILURES, QUARANTINE = ".tmp", "runs", "failures", "quarantine"
 EARLIER = "earlier"
 """Runs of a sweep that is being given more runs or points, until they are stored in their new place."""
-SUBFOLDERS = (TEMPORARY, RUNS, FAILURES, QUARANTINE, EARLIER, "figures")
+PARTS = "parts"
+"""Results folders of the parts of a job array, until they are joined."""
+SUBFOLDERS = (TEMPORARY, RUNS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
 BEGINNING = {LEASE, LEDGER, TEMPORARY, RUNS, "study.toml", "provenance.json", "points.csv"}
 
 
@@ -102,7 +105,19 @@ def is_ours(folder: Path) -> bool:
     if read_provenance(folder):
         return True
     names = {path.name for path in folder.iterdir()}
+    if (folder / PARTS).is_dir() and all(map(_is_part, (folder / PARTS).iterdir())):
+        return names - {PARTS} <= (BEGINNING if TEMPORARY in names else {LEASE}) and lease_is_ours(folder)
     return names <= BEGINNING and bool(names & {LEASE, LEDGER, TEMPORARY}) and lease_is_ours(folder)
+
+
+def part_folders(folder: Path) -> list[Path]:
+    """The folders of the parts that wait to be joined."""
+    parts = filter(_is_part, sorted((folder / PARTS).glob("*")))
+    return [part for part in parts if not any(part.iterdir()) or is_ours(part)]
+
+
+def _is_part(path: Path) -> bool:
+    return bool(re.fullmatch(r"\d+-of-\d+", path.name)) and path.is_dir() and not path.is_symlink()
 
 
 def read_provenance(folder: Path) -> dict[str, Any] | None:

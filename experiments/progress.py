@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import sys
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import AbstractContextManager, nullcontext
 from typing import Any, Self
 
 from tqdm import tqdm
 
 EVERY = 30.0  # seconds between two lines
+SOON = 3.0  # seconds after which work that may be short shows its progress
+MANY = 200  # items below which such work never does
 
 
 def above_bars() -> AbstractContextManager[None]:
@@ -37,7 +39,7 @@ class Lines:
     def update(self, count: float = 1) -> None:
         """Count completed work; print a line if the last one is some time ago."""
         self.n += int(count)
-        if time.monotonic() - self._last >= EVERY:
+        if time.monotonic() - self._last >= (self._quiet if self._quiet and self._said < 0 else EVERY):
             self._print()
 
     def set_postfix_str(self, note: str) -> None:
@@ -108,6 +110,42 @@ def stage(what: str, total: int) -> Callable[[int], Any]:
             progress.close()
 
     return step
+
+
+def if_long[T](items: Collection[T], what: str, unit: str, many: int = MANY) -> Iterator[T]:
+    """The items, with their progress if there are many and they take more than a few seconds."""
+    if len(items) < many:
+        yield from items
+        return
+    with bar(len(items), what, unit, quiet=SOON) as progress:
+        for item in items:
+            yield item
+            progress.update(1)
+
+
+class Forecast:
+    """Says once how long the runs that are left will take, after some seconds of them."""
+
+    def __init__(self, left: int) -> None:
+        self._left, self._timed = left, 0
+        self._begun: float | None = None
+
+    def count(self, runs: int) -> None:
+        """Count finished runs; the clock starts with the first, when the workers are ready."""
+        self._left -= runs
+        if runs <= 0 or self._left <= 0:
+            return
+        if self._begun is None:
+            self._begun = time.monotonic()
+            return
+        self._timed += runs
+        if (elapsed := time.monotonic() - self._begun) >= SOON:
+            seconds = self._left * elapsed / self._timed
+            for size, unit in ((3600, "hours"), (60, "minutes"), (1, "seconds")):
+                if seconds >= max(2 * size, EVERY / 2):
+                    say(f"the remaining {self._left:,} runs will take about {seconds / size:,.0f} {unit}")
+                    break
+            self._left = 0
 
 
 def counted[T](results: Iterable[T], total: int, what: str, unit: str) -> Iterator[T]:

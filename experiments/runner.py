@@ -21,7 +21,7 @@ from tqdm import tqdm
 from experiments.engines import load_engine
 from experiments.folder import RUNS, write_atomically
 from experiments.many import RUN_MEMORY, Receipt, Task
-from experiments.progress import bar
+from experiments.progress import Forecast, bar
 from experiments.workers import Show, Stopped, Workers
 
 RUN_TIMEOUT = 300.0  # seconds for one run, the compilation before the first one included
@@ -119,7 +119,9 @@ def run_rounds(
         ThreadPoolExecutor(MOST_SHARDS) as threads,
         hire(engine, run_timeout, memory) as crew,
     ):
-        state = Progress(bar, deliver, awaited=set(awaited))
+        state = Progress(
+            bar, deliver, awaited=set(awaited), forecast=Forecast(total - done if progress and total else 0)
+        )
 
         def complete_all() -> None:
             for tasks in rounds:
@@ -141,6 +143,7 @@ class Progress:
     deliver: Deliver
     failed: int = 0
     awaited: set[str] = field(default_factory=set)
+    forecast: Forecast = field(default_factory=lambda: Forecast(0))
     _stopped: bool = False
     _begun: Counter[str] = field(default_factory=Counter)  # runs of a shard, on the bar
     _lock: threading.Lock = field(default_factory=threading.Lock)
@@ -193,4 +196,5 @@ class Progress:
         """Move the bar to that many runs of a shard; back, where it is done again."""
         with self._lock:
             self.bar.update(runs - self._begun[name])
+            self.forecast.count(runs - self._begun[name])
             self._begun[name] = runs

@@ -255,7 +255,7 @@ def test_resume_rejects_another_compiled_loop(copy: Path, monkeypatch: pytest.Mo
     with pytest.raises(
         BadInput, match="digest of the compiled loop: got 'of this day'; allowed: 'of another"
     ):
-        sweep(copy, resume=True)
+        sweep(copy, resume=True, simulate="toy_engines:constant_share")
 
 
 def test_resume_rejects_another_scenario_of_the_same_name(copy: Path) -> None:
