@@ -11,10 +11,12 @@ from __future__ import annotations
 import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import CeasefireError
+from experiments.progress import if_long
 from experiments.sampling import check_digest
 from experiments.study import NESTED, Study, Value
 from experiments.study_faults import named
@@ -24,6 +26,7 @@ if TYPE_CHECKING:
 
 SHARD_RUNS = 2000  # most runs in one file; part of what is promised about bytes, like the next
 FIRST_ROUND = 200  # replications in the first round of a sweep that stops by precision
+MOST_KEPT = 400  # design points whose scenarios stay in memory, at some 65 kB each
 OBSERVE_ONLY, FULL = "observe-only", "full"
 """Names of the arms A0 and A3."""
 FRAMEWORK = "framework."  # begins the keys of the framework itself
@@ -32,14 +35,38 @@ type Resolver = Callable[..., Scenario]
 type Stripper = Callable[[Scenario], Scenario]
 
 
+class Recipe:
+    """A checked scenario by its digest; one that is not kept is resolved again whenever it is needed."""
+
+    __slots__ = ("_kept", "_make", "digest")
+
+    def __init__(self, make: Callable[[], Scenario], keep: bool) -> None:
+        scenario = make()
+        self._make, self._kept, self.digest = make, scenario if keep else None, scenario.digest()
+
+    def scenario(self) -> Scenario:
+        """The scenario; fails if a file that it is made of has changed since it was checked."""
+        if self._kept is not None:
+            return self._kept
+        scenario = self._make()
+        if scenario.digest() != self.digest:
+            raise CeasefireError("a framework or scenario file has changed since the study was checked")
+        return scenario
+
+
 @dataclass(frozen=True)
 class Point:
     """One design point: what is varied, the full arm's scenario and the A0 arm for comparison."""
 
     index: int
     values: dict[str, Value]
-    scenario: Scenario
+    recipe: Recipe
     baseline: int
+
+    @property
+    def scenario(self) -> Scenario:
+        """The scenario of the full arm."""
+        return self.recipe.scenario()
 
 
 @dataclass(frozen=True, eq=False)
@@ -67,8 +94,13 @@ class Group:
     values: dict[str, Value]
     framework: str
     settings: dict[str, Any]
-    scenario: Scenario
+    recipe: Recipe
     first: int = 0
+
+    @property
+    def scenario(self) -> Scenario:
+        """The scenario of its runs."""
+        return self.recipe.scenario()
 
     def serves(self, points: Sequence[Point]) -> bool:
         """Whether the estimates of any of these points rest on its runs."""
@@ -92,12 +124,28 @@ class Shard:
 
 
 @dataclass(frozen=True)
+class _Scenarios(Sequence["Scenario"]):
+    points: list[Point]
+
+    def __len__(self) -> int:
+        return len(self.points)
+
+    def __getitem__(self, at: int | slice) -> Any:
+        return _Scenarios(self.points[at]) if isinstance(at, slice) else self.points[at].scenario
+
+
+@dataclass(frozen=True)
 class Design:
     """A study resolved into scenarios."""
 
     study: Study
     points: list[Point]
     groups: list[Group]
+
+    @property
+    def scenarios(self) -> Sequence[Scenario]:
+        """The scenario of each design point, prepared when it is asked for."""
+        return _Scenarios(self.points)
 
     def rounds(self) -> Iterator[Iterator[Shard]]:
         """The shards, round by round; after each round a sweep may stop.
@@ -175,7 +223,7 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
     points: list[Point] = []
     groups: list[Group] = []
     baselines: dict[tuple[str, int], int] = {}
-    for index, values in enumerate(study.rows()):
+    for index, values in enumerate(if_long(study.rows(), "checking design points", "point")):
         framework, settings = study.settings_at(values)
         first = study.first_replication(index)
         with named(study, index, values):
@@ -184,8 +232,8 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
                 (arm, settings if arm == "full" else {**settings, "ladder.arm": arm})
                 for arm in _ladder(study)
             ]
-            scenarios = [resolve(framework, study.scenario, own, study.days) for _, own in arms]
-        name = control.digest(), first
+            scenarios = [_recipe(study, resolve, framework, own) for _, own in arms]
+        name = control.digest, first
         number = baselines.get(name)
         if number is None:
             number = baselines[name] = len(baselines)
@@ -196,10 +244,16 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
             )
         for (arm, own), scenario in zip(arms, scenarios, strict=True):
             groups.append(Group(len(groups), arm, index, number, values, framework, own, scenario, first))
-        points.append(Point(index, values, groups[-1].scenario, number))
+        points.append(Point(index, values, groups[-1].recipe, number))
     for violator in study.further_violators():
         groups += _of_violator(study, violator, points, controls, resolve, len(groups))
     return Design(study, points, groups)
+
+
+def _recipe(study: Study, resolve: Resolver, framework: str, settings: dict[str, Any]) -> Recipe:
+    return Recipe(
+        partial(resolve, framework, study.scenario, settings, study.days), study.size() <= MOST_KEPT
+    )
 
 
 def _from_files(study: Study, resolve: Resolver) -> Resolver:
@@ -227,15 +281,13 @@ def _of_violator(
     Observe-only belongs to the first point compared with it, so that every run has a point and a baseline.
     """
     shared: set[str] = set()
-    for point in points:
+    for point in if_long(points, f"checking design points ({violator} motivated)", "point"):
         framework, settings = study.settings_at(point.values)
         own = {**settings, "violator": violator}
         control, own_settings = controls.for_framework(framework, own)
-        arms = [
-            (typed_arm("full", violator), framework, own, resolve(framework, study.scenario, own, study.days))
-        ]
-        if control.digest() not in shared:
-            shared.add(control.digest())
+        arms = [(typed_arm("full", violator), framework, own, _recipe(study, resolve, framework, own))]
+        if control.digest not in shared:
+            shared.add(control.digest)
             arms.insert(0, (typed_arm(OBSERVE_ONLY, violator), OBSERVE_ONLY, own_settings, control))
         for arm, law, set_to, scenario in arms:
             yield Group(place, arm, point.index, point.baseline, point.values, law, set_to, scenario)
@@ -247,10 +299,10 @@ class _Controls:
 
     def __init__(self, study: Study, resolve: Resolver, strip: Stripper | None) -> None:
         self._study, self._resolve, self._strip = study, resolve, strip
-        self._known: dict[str, tuple[Scenario, dict[str, Any]]] = {}
+        self._known: dict[str, tuple[Recipe, dict[str, Any]]] = {}
         self._laws: dict[str, dict[str, Any]] = {}
 
-    def for_framework(self, framework: str, settings: dict[str, Any]) -> tuple[Scenario, dict[str, Any]]:
+    def for_framework(self, framework: str, settings: dict[str, Any]) -> tuple[Recipe, dict[str, Any]]:
         """The comparison arm of a framework with these settings, and its own settings."""
         shared = {key: value for key, value in settings.items() if not self._dropped(key)}
         name = repr((framework if self._strip else "", shared))
@@ -258,14 +310,14 @@ class _Controls:
             self._known[name] = self._make(framework, shared)
         return self._known[name]
 
-    def _make(self, framework: str, shared: dict[str, Any]) -> tuple[Scenario, dict[str, Any]]:
+    def _make(self, framework: str, shared: dict[str, Any]) -> tuple[Recipe, dict[str, Any]]:
         plain = {key: value for key, value in shared.items() if not key.startswith(FRAMEWORK)}
         if self._strip is None:
-            return self._at(OBSERVE_ONLY, plain), plain
+            return self._control(plain)
         name = repr((framework, [pair for pair in shared.items() if pair[0] not in plain]))
         if name in self._laws:  # a law follows from the framework's own keys alone
             law = self._laws[name]
-            return self._at(OBSERVE_ONLY, {**plain, **law}), {**plain, **law}
+            return self._control(plain | law)
         control = self._at(OBSERVE_ONLY, plain)
         expected = self._strip(self._at(framework, shared))
         here, target = control.canonical()["framework"], expected.canonical()["framework"]
@@ -276,7 +328,10 @@ class _Controls:
         if control.digest() != expected.digest():
             raise CeasefireError(f"the comparison arm of {framework!r} cannot be made by settings alone")
         self._laws[name] = law
-        return control, {**plain, **law}
+        return self._control(plain | law)
+
+    def _control(self, settings: dict[str, Any]) -> tuple[Recipe, dict[str, Any]]:
+        return _recipe(self._study, self._resolve, OBSERVE_ONLY, settings), settings
 
     def _at(self, framework: str, settings: dict[str, Any]) -> Scenario:
         study = self._study

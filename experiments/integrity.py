@@ -14,6 +14,7 @@ from experiments.folder_lock import LEASE, is_locked
 from experiments.ledger import ASSESSMENT, LEDGER, TABLES, LedgerEntry, Scan, describe_damage, scan_ledger
 from experiments.manifest import REPORT, manifest_flaws, results_digest
 from experiments.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
+from experiments.progress import if_long
 from experiments.shard_file import read_shard
 from experiments.store import failure_file, run_file
 from experiments.study import Study, stored_study
@@ -76,7 +77,8 @@ def inspect_folder(folder: Path) -> Report:
         report.faults.append(
             Fault(LEDGER, "its last line is cut short", "continue with --resume, which removes it")
         )
-    intact = {name for name in sorted(scan.entries) if _check_file(folder, scan.entries[name], report)}
+    names = if_long(sorted(scan.entries), "checking files", "file")
+    intact = {name for name in names if _check_file(folder, scan.entries[name], report)}
     _check_design(folder, scan.entries, intact, report)
     _check_report(folder, scan.entries, report)
     return report

@@ -20,7 +20,7 @@ from environment.errors import BadInput, CeasefireError
 LEDGER = "ledger"
 TABLES = (
     "points", "headline", "effect", "talks", "sensitivity", "interactions", "regions", "reversals", "over-sample",
-    "alternatives",
+    "alternatives", "thresholds",
 )  # fmt: skip
 """Tables that a sweep may leave beside its runs, each a file of comma-separated values."""
 ASSESSMENT = "assessment.json"

@@ -18,6 +18,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Collection, Iterator, Sequence
+from itertools import batched
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -25,11 +26,14 @@ from environment.errors import BadInput, CeasefireError
 from experiments.folder import FAILURES, RUNS, write_atomically
 from experiments.ledger import append_entry, read_ledger
 from experiments.many import Receipt
+from experiments.progress import if_long
 from experiments.shard_file import read_shard
 
 if TYPE_CHECKING:
     import pandas as pd
     import pyarrow as pa
+
+JOINED = 32  # shards that become one table as they are read
 
 
 def enter_shard(folder: Path, receipt: Receipt) -> None:
@@ -77,7 +81,10 @@ def load(
     """
     import pyarrow as pa
 
-    tables = list(_tables(Path(folder), columns, shards))
+    tables = [  # a small shard by itself takes many times the memory of its rows
+        pa.concat_tables(some, promote_options="permissive").combine_chunks()
+        for some in batched(_tables(Path(folder), columns, shards), JOINED)
+    ]
     if not tables:
         raise BadInput("folder", str(folder), "a results folder with at least one whole shard")
     table = pa.concat_tables(tables, promote_options="permissive")
@@ -93,7 +100,7 @@ def _tables(
 ) -> Iterator[pa.Table]:
     names = None if shards is None else {run_file(shard) for shard in shards}
     entries = read_ledger(folder)
-    for name in sorted(entries):
+    for name in if_long(sorted(entries), "reading runs", "file"):
         if not name.startswith(RUNS + "/") or (names is not None and name not in names):
             continue
         try:

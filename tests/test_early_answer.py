@@ -8,15 +8,17 @@ from functools import partial
 
 import pytest
 from small_sweep import STUDY
+from toy_engines import resolve, simulate_at_once
 
-from commands.sweep_results import Conclusion
+from commands.sweep_results import Estimates, conclude
+from experiments.design import build_design
 from experiments.integrity import inspect_folder
 from experiments.ledger import read_ledger
 from experiments.many import run_shard
 from experiments.sweep import run_sweep
 
-TYPED = STUDY.model_copy(update={"arms": ("full",), "violators": ("strongly",), "days": 10.0, "runs": 4})
-sweep = partial(run_sweep, TYPED, progress=False)
+TYPED = STUDY.model_copy(update={"arms": ("full",), "violators": ("strongly",)})
+sweep = partial(run_sweep, TYPED, progress=False, simulate=simulate_at_once, resolve=resolve)
 
 
 class Crew:
@@ -43,29 +45,37 @@ def crew(monkeypatch):
     return crew
 
 
-def test_the_early_answer_and_its_files_are_those_of_the_whole_sweep(crew, tmp_path, capsys):
-    conclusion, printed = Conclusion(lambda: None, {}, prints=True), []
+def test_files_made_early_are_those_of_the_whole_sweep(crew, tmp_path):
+    own = []
 
     def first(folder, shards):
-        conclusion.begin(folder, shards)
-        printed.append(capsys.readouterr().out)
+        own.append(Estimates(folder, shards))
         crew.released.set()
 
-    early = read_ledger(sweep(tmp_path / "early", first=first, finish=conclusion.finish))
-    assert capsys.readouterr().out == ""
-    late = read_ledger(sweep(tmp_path / "late", finish=Conclusion(lambda: None, {}, prints=True).finish))
-    assert printed == [capsys.readouterr().out] and "cease-fires" in printed[0]
+    early = read_ledger(
+        sweep(tmp_path / "early", first=first, finish=lambda folder: conclude(folder, early=own[0]))
+    )
+    late = read_ledger(sweep(tmp_path / "late", finish=conclude))
+    assert set(own[0].runs["arm"]) == {"observe-only", "full"}
     assert {name for name in late if late[name] != early[name]} <= {"provenance.json"}
 
 
-def test_an_answer_that_cannot_be_printed_is_reported_and_loses_nothing(crew, tmp_path, capsys, monkeypatch):
-    def full(*_, **__):
+def test_an_answer_that_cannot_be_printed_is_reported_and_loses_nothing(crew, tmp_path, capsys):
+    def full(*_):
         crew.released.set()
         raise OSError("no space left")
 
-    monkeypatch.setattr("commands.sweep_results.print", full, raising=False)
-    conclusion = Conclusion(lambda: None, {}, prints=True)
     with pytest.raises(OSError, match="no space left"):
-        sweep(tmp_path, first=conclusion.begin, finish=conclusion.finish)
+        sweep(tmp_path, first=full, finish=partial(conclude, report=full))
     assert "the early answer failed (OSError: no space left)" in capsys.readouterr().err
     assert inspect_folder(tmp_path).complete and "figures/effect.svg" in read_ledger(tmp_path)
+
+
+def test_points_prepared_as_needed_give_the_same_runs(crew, tmp_path, monkeypatch):
+    crew.released.set()
+    kept = read_ledger(sweep(tmp_path / "kept"))
+    monkeypatch.setattr("experiments.design.MOST_KEPT", 0)
+    point = build_design(TYPED, resolve).points[0]
+    assert point.scenario is not point.scenario
+    lean = read_ledger(sweep(tmp_path / "lean"))
+    assert {name for name in kept if kept[name] != lean[name]} <= {"provenance.json"}

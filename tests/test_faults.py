@@ -204,7 +204,9 @@ def test_verify_rejects_other_folders(tmp_path: Path) -> None:
 def test_resume_rejects_another_sweep(
     copy: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, change: dict[str, Any], said: str
 ) -> None:
-    other = "from toy_engines import simulate\ndef engine_digest(): return 'of another day'\n"
+    other = (
+        "from toy_engines import constant_share as simulate\ndef engine_digest(): return 'of another day'\n"
+    )
     (tmp_path / "other_rules.py").write_text(other)
     monkeypatch.syspath_prepend(tmp_path)
     before = stored(copy)

@@ -83,7 +83,7 @@ class ReportData:
         """The closed forms, where the scenarios are still those that were swept."""
         if self.commands.design is None or self.talks is not None or self.stored.sampled:
             return None
-        return closed_forms(self.stored.study, [point.scenario for point in self.commands.design.points])
+        return closed_forms(self.stored.study, self.commands.design.scenarios, self.stored.folder)
 
     @cached_property
     def pairs(self) -> tuple[int, int]:
