@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -17,6 +18,19 @@ SECTIONS = (
 """What ``ceasefire effects`` prints by name."""
 
 type Command = Callable[..., Any]
+
+
+class PartOf(click.ParamType):  # type: ignore[type-arg]
+    """K/N: one of N parts, counted from 1."""
+
+    name = "part"
+
+    def convert(self, value: Any, param: Any, ctx: Any) -> tuple[int, int]:
+        """The number of the part and of all parts."""
+        match = re.fullmatch(r"(\d{1,6})/(\d{1,6})", str(value))
+        if match is None or not 1 <= int(match[1]) <= int(match[2]):
+            self.fail(f"{value!r} is not K/N with K from 1 to N, such as 3/40.", param, ctx)
+        return int(match[1]), int(match[2])
 
 
 class Seed(click.ParamType):  # type: ignore[type-arg]
@@ -162,6 +176,15 @@ SWEEP = (
     ),
     option(
         "--resume", help="Resume an interrupted sweep, or add runs or points to a finished one.", is_flag=True
+    ),
+    option(
+        "--recheck", help="Resume after simulating all stored runs again and comparing them.", is_flag=True
+    ),
+    option(
+        "--part",
+        help="Simulate part K of N into --out, as in a job array; --resume then joins the parts.",
+        type=PartOf(),
+        metavar="K/N",
     ),
     option(
         "--split",
