@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gzip
+import html
 import io
 import json
 import zipfile
@@ -15,7 +16,7 @@ import pandas as pd
 import pytest
 
 from analysis.evidence.comparison import INSIDE, NO, compare_tally
-from analysis.evidence.event_files import GED, GED_WIDTH, frame_columns, read_events_file
+from analysis.evidence.event_files import CHUNK, GED, GED_WIDTH, frame_columns, read_events_file
 from analysis.evidence.events import Events, interpret_events
 from analysis.evidence.measures import (
     KINDS,
@@ -88,12 +89,29 @@ def before_2023() -> str:
     )
 
 
+def stata(version: int) -> bytes:
+    file = io.BytesIO()
+    frame = EXPORT.assign(event_date=pd.to_datetime(EXPORT["event_date"]))
+    frame.to_stata(file, convert_dates={"event_date": "td"}, version=version)
+    return file.getvalue()
+
+
+RECORDS = EXPORT.fillna(0).astype(str).to_dict("records")
 SAVED: dict[str, Callable[[], bytes | str]] = {
     "as downloaded": lambda: EXPORT.to_csv(index=False),
     "columns until 2023": before_2023,
     "packed by gzip": lambda: gzip.compress(EXPORT.to_csv(index=False).encode()),
     "packed by zip": lambda: zipped(EXPORT.to_csv(index=False)),
     "Excel": workbook,
+    "ACLED's interface": lambda: json.dumps({"success": True, "count": len(RECORDS), "data": RECORDS}),
+    "pages of UCDP's interface": lambda: json.dumps([{"Result": RECORDS[:9]}, {"Result": RECORDS[9:]}]),
+    "JSON lines": lambda: EXPORT.to_json(orient="records", lines=True),
+    "JSON of pandas": EXPORT.to_json,
+    "Parquet": lambda: EXPORT.set_index("event_date").to_parquet(),
+    "Stata 10": lambda: stata(114),
+    "Stata 14": lambda: stata(118),
+    "midnight in Kyiv": lambda: redated("%Y-%m-%dT00:00:00+03:00"),
+    "evening in New York": lambda: redated("%a %b %d 23:30:00 -0400 %Y"),
     "saved by Excel, short dates": lambda: redated("%d-%b-%y").replace("\n", "\r\n"),
     "the day first": lambda: redated("%d/%m/%Y"),
     "the month first": lambda: redated("%m/%d/%Y %I:%M:%S %p"),
@@ -176,9 +194,71 @@ def test_daily_counts_are_added_up(tmp_path: Path) -> None:
     found = read(frame.to_csv(index=False), tmp_path)
     assert (found.source, found.read, found.violations) == ("counts", 1404, 204)
     assert found.others == {"live-fire exercise": 1200}
-    assert found.notes == ["took 'several' as one violation"]
+    assert found.notes == ["took 'several' as one violation", "no count in 1 row, taken as no violation"]
     series = pd.Series(10, pd.DatetimeIndex(days))
     assert interpret_events(frame_columns(series), START).violations == 240
+
+
+DAYS = pd.date_range("2025-05-23", periods=40)
+
+
+@pytest.mark.parametrize(
+    "text", ["1 200", "1\u202f200", "1\xa0200,00", "1\u2019200", "1.200", "1,200.0", "1200.000", "1,2E+03"]
+)
+def test_thousands_are_read_however_they_are_written(text: str, tmp_path: Path) -> None:
+    found = read(f"date;count\n13.05.2024;{text}\n14.05.2024;7\n", tmp_path)
+    assert (found.violations, found.first, found.notes) == (1207, date(2024, 5, 13), [])
+
+
+def test_a_frame_keeps_its_fractions_gaps_and_local_days() -> None:
+    counts = pd.Series([2.125, None, 7], DAYS[:3].tz_localize("+03:00"))
+    found = interpret_events(frame_columns(counts), START)
+    assert (found.violations, found.first) == (9, date(2025, 5, 23))
+
+
+@pytest.mark.parametrize("more", [{}, {"year": 2025, "who": "us"}, {"No.": range(1, 41)}, {"id": range(40)}])
+def test_the_only_column_of_numbers_holds_the_counts(more: dict, tmp_path: Path) -> None:
+    found = read(pd.DataFrame({**more, "date": DAYS, "breaches seen": 3}).to_csv(), tmp_path)
+    assert (found.violations, found.notes) == (
+        120,
+        ["took the column 'breaches seen' as the number of violations"],
+    )
+
+
+@pytest.mark.parametrize("more", [{"fatalities": 3}, {"type": "mortar", "calibre": 82}])
+def test_numbers_about_single_events_are_no_counts(more: dict) -> None:
+    assert (
+        interpret_events(frame_columns(pd.DataFrame({"date": DAYS.repeat(2), **more})), START).violations
+        == 80
+    )
+
+
+@pytest.mark.parametrize("year", ["0025", "1970", "2015", "2052", "9999"])
+def test_a_wrong_year_is_left_out_with_a_note(year: str, tmp_path: Path) -> None:
+    text = pd.DataFrame({"date": DAYS, "count": 3}).to_csv(index=False)
+    found = read(f"{text}{year}-06-01,3\n", tmp_path)
+    assert (found.first, found.last, found.violations) == (DAYS[0].date(), DAYS[-1].date(), 120)
+    assert found.notes == [f"left out 1 row whose year seems wrong ('{year}-06-01')"]
+
+
+@pytest.mark.parametrize(
+    ("name", "encoding"), [("Нові Млини", "cp1251"), ("Нові Млини", "utf-8"), ("São Brção", "cp1252")]
+)
+def test_a_place_keeps_its_letters_and_is_one_in_any_capitals(
+    name: str, encoding: str, tmp_path: Path
+) -> None:
+    places = ["Orlun"] * CHUNK + [name.upper(), name, name, f"{name} ".replace(" ", "  ")]
+    found = read(pd.DataFrame({"date": "2025-06-01", "place": places}).to_csv().encode(encoding), tmp_path)
+    assert found.regions == {"Orlun": CHUNK, name: 4} and found.table["place"].nunique() == 2
+
+
+def test_one_page_of_a_longer_answer_is_noted(tmp_path: Path) -> None:
+    found = read(json.dumps({"TotalCount": 900, "Result": RECORDS[:100]}), tmp_path)
+    assert found.notes == ["the file has only 100 of 900 events: fetch the other pages"]
+
+
+def test_too_few_simulated_cease_fires_give_no_verdict() -> None:
+    assert repr(compare_events(EXPORT, START, runs=2, draws=0)).startswith("Nothing can be compared: only")
 
 
 def test_dates_without_a_year_are_near_the_beginning(tmp_path: Path) -> None:
@@ -213,6 +293,16 @@ FAULTY = {
         EXPORT.assign(event_type="Protests", sub_event_type="").to_csv(index=False),
         "none a violation",
     ),
+    "a count that is no number": ("date,count\n2025-06-01,3\n2025-06-02,12O\n", "2025-06-02: got '12O'"),
+    "a word for a day's count": ("date,count\n2025-06-01,several\n", "several"),
+    "two columns of numbers": ("date,shots,blasts\n2025-06-01,3,4\n", "shots, blasts.*rename it to 'count'"),
+    "days without numbers": ("date,level\n" + "".join(f"2025-06-1{i},high\n" for i in range(9)), "rename"),
+    "an empty answer": ('{"success": true, "data": []}', "no rows"),
+    "headings alone": ("date,count\n", "no rows"),
+    "half an answer": ('{"data": [{"date": ', "can be read"),
+    "half a Stata file": (b"<stata_dta><header><release>118</release>", "can be read"),
+    "half a Parquet file": (b"PAR1 and nothing else", "can be read"),
+    "R's own format": (gzip.compress(b"X\n\0\0\0\3"), "save it as CSV"),
     "no workbook": (b"PK\x03\x04 and nothing else", "can be read"),
     "rows of other lengths": ("date,count\n2025-06-01,3\n2025-06-02,3,400\n", "3 fields: 2025-06-02"),
 }
@@ -284,10 +374,9 @@ def test_the_command_answers_first_and_writes_the_figure(tmp_path: Path) -> None
     found = compare_events(EXPORT, START, runs=80, draws=4)
     assert found.as_json() == said
     lines = repr(found).splitlines()
-    inside = list(verdicts.values()).count(INSIDE)
-    assert lines[0].startswith(
-        ("Simulated cease-fires that looked like this one after 30 days", f"{inside} of the 8")
-    )
+    assert said["verdict"] == ("outside" if "outside" in verdicts.values() else INSIDE)
+    assert lines[0] == f"{said['finding']}." and ("outside" in lines[0]) == (said["verdict"] == "outside")
+    assert said["finding"] in html.unescape((out / "course.svg").read_text("utf-8"))
     assert any(
         line.startswith(f"Read {len(EXPORT)} events (ACLED), 23 May 2025 to 11 July 2025") for line in lines
     )
@@ -297,6 +386,10 @@ def test_weekly_counts_and_late_beginnings_are_not_compared() -> None:
     weeks = pd.DataFrame({"WEEK": pd.date_range("2025-05-03", periods=9, freq="7D"), "EVENTS": 10})
     for frame, why in (
         (weeks, "weekly counts have no days"),
+        (
+            pd.Series([0] * 20 + [5] * 30, pd.date_range("2025-05-13", periods=50)),
+            "no violation in the 20 days",
+        ),
         (EXPORT[EXPORT["event_date"].str.contains("June")], "7 days"),
     ):
         found = compare_events(frame, "2025-06-02" if frame is not weeks else START)

@@ -2,59 +2,88 @@
 
 from __future__ import annotations
 
-import codecs
 import csv
 import gzip
 import io
 import itertools
+import json
 import os
 import re
+import struct
 import zipfile
-from array import array
-from collections.abc import Iterable, Sequence
-from typing import IO, Any
+import zlib
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import IO, Any, cast
 
-import numpy as np
 import pandas as pd
+from pandas.api.types import union_categoricals
+from pyarrow import ArrowException, parquet
 
 from environment.errors import BadInput
 from environment.toml_files import MARKS, user_path
 
 SAMPLE = 1 << 16
+CHUNK = 20_000
+"""Rows that are in memory with all their columns."""
+SPARE = 8
+"""Empty fields that a row may have beyond the last column."""
 TOP = 40
 """Rows among which the column names are looked for: people put titles and notes above a table."""
 MOST_ROWS = 5_000_000
 """Ten times what ACLED has of Ukraine since 2018."""
 NAMES = {
-    "date": ("eventdate", "datestart", "date", "day", "datetime"),
+    "date": ("eventdate", "datestart", "date", "day", "datetime", "datum", "дата"),
     "week": ("week",),
     "end": ("dateend",),
     "type": ("eventtype", "type"),
     "subtype": ("subeventtype", "subtype"),
     "violence": ("typeofviolence", "typeofvi"),
-    "number": ("events", "count", "counts", "number", "no", "violations", "incidents", "total"),
+    "number": (
+        "events",
+        "count",
+        "counts",
+        "number",
+        "violations",
+        "incidents",
+        "total",
+        "кількість",
+        "количество",
+    ),
     "id": ("eventidcnty", "dataid", "eventid", "id"),
     "stamp": ("timestamp",),
     "precision": ("timeprecision", "dateprec", "timeprecis"),
-    "country": ("country",),
-    "region": ("admin1", "adm1", "location", "place"),
+    "country": ("country", "країна", "страна"),
+    "region": ("admin1", "adm1", "location", "place", "oblast", "область", "місце", "место", "region"),
     "latitude": ("latitude", "centroidlatitude", "lat"),
     "longitude": ("longitude", "centroidlongitude", "lon"),
     "remark": ("description",),
 }
 """What a column is, and its names in the versions of ACLED and UCDP, in own tables, and as a shapefile cuts them."""
+OTHER = "other: "
+"""Stands before the heading of a column that `NAMES` lacks; it may hold the counts."""
+EXPORTS = {"eventidcnty", "dataid", *NAMES["violence"]}
+"""Columns that only lists of single events have."""
 GED_WIDTH = 49
 GED = {
     "id": 0, "violence": 5, "region": 27, "latitude": 29, "longitude": 30, "country": 33, "precision": 37, "date": 38,
     "end": 39,
 }  # fmt: skip
 """Places of the same columns in a row of UCDP's events, for its releases without a row of names."""
-ENDINGS = (".csv", ".tsv", ".txt")
+ENDINGS = (".csv", ".tsv", ".txt", ".json", ".jsonl", ".parquet", ".dta", ".xlsx")
+BYTES = "latin-1"
+"""Keeps every byte, so that the encoding can be chosen when the whole file has been seen."""
+CYRILLIC = "[\xa5\xa8\xaa\xaf\xb2-\xb4\xb8\xba\xbf-\xff]+"
+"""Letters of Windows-1251, read as `BYTES`."""
+STATA = re.compile(rb"<stata_dta>|[\x66-\x73][\x01\x02]\x01")
+JSON = re.compile(r'\s*(\{\s*["}]|\[\s*[{\]])')
+PAGE = 5000
+"""Events in an answer of ACLED's interface, unless more are requested."""
 DATED = re.compile(r"\d{4}-\d\d-\d\d")
 
 
 def read_events_file(path: str | os.PathLike[str]) -> pd.DataFrame:
-    """The columns of a CSV or Excel file, packed or not, under the names of `NAMES`, as text; others are left out.
+    """The columns of a CSV, Excel, JSON, Parquet or Stata file, packed or not, as text under the names of `NAMES`.
 
     Errors
     ------
@@ -69,20 +98,17 @@ def read_events_file(path: str | os.PathLike[str]) -> pd.DataFrame:
             raise BadInput("file", path.name, "a file, not a folder or device", where=where)
         with path.open("rb") as file:
             return _read(file, where)
-    except (OSError, EOFError, ValueError, csv.Error, zipfile.BadZipFile, CalamineError) as fault:
-        reason = getattr(fault, "strerror", None) or str(fault).strip().splitlines()[0]
+    except (
+        OSError, EOFError, ValueError, RuntimeError, csv.Error, struct.error, zipfile.BadZipFile, zlib.error,
+        ArrowException, CalamineError,
+    ) as fault:  # fmt: skip
+        reason = getattr(fault, "strerror", None) or str(fault).strip().partition("\n")[0]
         raise BadInput("file", path.name, f"a table that can be read ({reason})", where=where) from None
 
 
 def frame_columns(frame: pd.DataFrame | pd.Series[Any]) -> pd.DataFrame:
     """The same of a data frame, or of a series of counts; an index of dates counts as a column."""
-    table = frame.to_frame("count") if isinstance(frame, pd.Series) else frame
-    if isinstance(table.index, pd.DatetimeIndex):
-        table = table.rename_axis("date").reset_index()
-    columns = _known(list(table.columns))
-    if not columns:
-        raise _no_dates(", ".join(map(str, table.columns)), "frame")
-    return pd.DataFrame({name: table.iloc[:, place].astype("str").array for name, place in columns.items()})
+    return _read_frames([frame.to_frame("count") if isinstance(frame, pd.Series) else frame], "frame")
 
 
 def plain_name(name: Any) -> str:
@@ -92,103 +118,231 @@ def plain_name(name: Any) -> str:
 
 def _read(file: IO[bytes], where: str) -> pd.DataFrame:
     """A file by what it begins with, whatever it is called."""
-    head = file.read(4)
+    head = file.read(SAMPLE)
     file.seek(0)
     if head.startswith(b"\x1f\x8b"):
         with gzip.open(file) as unpacked:
-            return _read_text(unpacked, where)
-    if head == b"PK\x03\x04":
+            return _read(cast("IO[bytes]", unpacked), where)
+    if head.startswith(b"PK\x03\x04"):
         with zipfile.ZipFile(file) as packed:
-            if "[Content_Types].xml" not in packed.namelist():
-                tables = [name for name in packed.namelist() if name.lower().endswith(ENDINGS)]
-                if len(tables) != 1:
-                    allowed = "a zip file with one CSV file"
-                    raise BadInput("file", f"{len(tables)} tables", allowed, where=where)
-                with packed.open(tables[0]) as part:
-                    return _read_text(part, where)
-    if head in (b"PK\x03\x04", b"\xd0\xcf\x11\xe0"):
+            if not {"[Content_Types].xml", "mimetype"} & set(packed.namelist()):
+                with packed.open(_packed_table(packed.namelist(), where)) as part:
+                    return _read(part, where)
+    if head.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
         return _read_workbook(file, where)
-    return _read_text(file, where)
+    if head.startswith(b"PAR1"):
+        return _read_frames(
+            (part.to_pandas() for part in parquet.ParquetFile(file).iter_batches(CHUNK)), where
+        )
+    if STATA.match(head):
+        return _read_frames([pd.read_stata(file)], where)
+    mark, encoding = next((pair for pair in MARKS if head.startswith(pair[0])), (b"", BYTES))
+    sample = head[len(mark) :].decode(encoding, "replace")
+    if sample[:200].count("\0") > 1 or sample.startswith("%PDF"):
+        allowed = "CSV, Excel, JSON, Parquet or Stata; save it as CSV in UTF-8, or pass a data frame"
+        raise BadInput("file", "another format", allowed, where=where)
+    file.seek(len(mark))
+    decode = list if mark else _decoded
+    with io.TextIOWrapper(file, encoding, errors="replace", newline="") as text:
+        if JSON.match(sample):
+            return _read_json(decode([text.read()])[0], where)
+        return _read_csv(text, sample, decode, where)
 
 
-def _read_text(file: IO[bytes] | gzip.GzipFile, where: str) -> pd.DataFrame:
-    sample = file.read(SAMPLE)
-    file.seek(0)
-    encoding = _encoding(sample)
-    text = io.TextIOWrapper(file, encoding, errors="replace", newline="")
-    best: tuple[dict[str, int], int, int, str] = {}, 0, 0, ","
-    for separator in ",;\t|":
-        lines = sample.decode(encoding, "replace").splitlines(keepends=True)
-        rows = [*itertools.islice(csv.reader(lines, delimiter=separator, skipinitialspace=True), TOP)]
-        columns, first = _header(rows)
-        if len(columns) > len(best[0]):
-            names = len(rows[max(first - 1, 0)])
-            following = next((row for row in rows[first:] if any(row)), [])
-            if len(following) == names + 1 and following[-1]:  # R gives row names no heading
-                columns = {name: place + 1 for name, place in columns.items()}
-            best = columns, first, max(names, len(following)), separator
-    columns, first, width, separator = best
+def _packed_table(names: Sequence[str], where: str) -> str:
+    """The one table of a zip file, beside notes and what macOS adds."""
+    visible = [name for name in names if not Path(name).name.startswith(".")]
+    by_ending = ([name for name in visible if name.lower().endswith(ending)] for ending in ENDINGS)
+    tables = next(filter(None, by_ending), [])
+    if len(tables) != 1:
+        raise BadInput("file", f"{len(tables)} tables", "a zip file with one table", where=where)
+    return tables[0]
+
+
+def _read_csv(
+    text: IO[str], sample: str, decode: Callable[[list[str]], list[str]], where: str
+) -> pd.DataFrame:
+    def top(separator: str) -> list[list[str]]:
+        rows = csv.reader(io.StringIO(sample, newline=""), delimiter=separator, skipinitialspace=True)
+        return [decode(row) for row in itertools.islice(rows, TOP)]
+
+    separator = max(",;\t|", key=lambda separator: len(_header(top(separator))[0]))
+    rows = top(separator)
+    columns, first = _header(rows)
     if not columns:
-        raise _no_dates(sample.decode(encoding, "replace").strip().partition("\n")[0], where)
-    data = csv.reader(text, delimiter=separator, skipinitialspace=True)
-    return _columns(itertools.islice(data, first, None), columns, width, where)
+        raise _no_dates(decode([sample.strip().partition("\n")[0]])[0], where)
+    width = len(rows[max(first - 1, 0)])
+    following = next((row for row in rows[first:] if any(row)), [])
+    if (
+        len(following) == width + 1 and following[-1] and following[0].isalnum()
+    ):  # R gives row names no heading
+        columns, width = {name: place + 1 for name, place in columns.items()}, width + 1
+    places = list(range(max(width, len(following)) + SPARE))
+    kinds: dict[Any, Any] = dict.fromkeys(places, "S1")  # the cheapest way to see whether a field is empty
+    kinds |= dict.fromkeys(columns.values(), object)
+    list(itertools.islice(csv.reader(text, delimiter=separator, skipinitialspace=True), first))
 
-
-def _columns(rows: Iterable[Sequence[Any]], columns: dict[str, int], width: int, where: str) -> pd.DataFrame:
-    """The cells of the known columns as text; equal ones are kept once."""
-    places, least = list(columns.values()), max(columns.values()) + 1
-    seen: list[dict[Any, int]] = [{} for _ in columns]
-    codes = [array("i") for _ in columns]
-    for number, row in enumerate(itertools.islice(rows, MOST_ROWS + 1)):
-        if len(row) > width and any(row[width:]):
+    def checked(part: pd.DataFrame) -> pd.DataFrame:
+        beyond = (part.iloc[:, width:].to_numpy("S1") != b"").sum(axis=1)
+        if beyond.any():
+            cells = decode(part.iloc[beyond.argmax(), sorted(columns.values())].tolist())
             allowed = f"{width}, as above it; text with separators belongs between quotes"
-            raise BadInput("row", f"{len(row)} fields: {', '.join(row)}", allowed, where=where)
-        if number == MOST_ROWS:
-            allowed = f"at most {MOST_ROWS:,}; choose a shorter period"
-            raise BadInput("file", "more rows", allowed, where=where)
-        cells = row if len(row) >= least else [*row, *itertools.repeat("", least - len(row))]
-        for place, known, numbers in zip(places, seen, codes, strict=True):
-            numbers.append(known.setdefault(cells[place], len(known)))
-    texts = (np.array([str(cell) for cell in known], object) for known in seen)
-    table = {
-        name: text[numbers] for name, text, numbers in zip(columns, texts, codes, strict=True) if len(text)
-    }
-    return pd.DataFrame(table, columns=list(columns), dtype=object)
+            raise BadInput(
+                "row", f"{width + beyond.max()} fields: {', '.join(cells)}, ...", allowed, where=where
+            )
+        return _chosen(part, columns)
+
+    with pd.read_csv(
+        text, sep=separator, names=places, dtype=kinds, na_filter=False, skipinitialspace=True, chunksize=CHUNK,
+        low_memory=False,
+    ) as parts:  # fmt: skip
+        return _joined(map(checked, parts), where, decode)
 
 
-def _encoding(sample: bytes) -> str:
-    """By mark or by trial; Windows-1252 takes any bytes, and place names are all that could suffer."""
-    for mark, encoding in MARKS:
-        if sample.startswith(mark):
-            return "utf-8-sig" if encoding == "utf-8" else encoding[:6]
-    try:
-        codecs.getincrementaldecoder("utf-8")().decode(sample)
-    except UnicodeDecodeError:
-        return "cp1252"
-    return "utf-8"
+def _decoded(texts: list[str]) -> list[str]:
+    """Texts read as `BYTES`: UTF-8 where valid, else Windows-1251 if whole words lie beyond ASCII, else 1252."""
+    decoded, legacy = list(texts), []
+    for place, text in enumerate(texts):
+        try:
+            decoded[place] = text if text.isascii() else text.encode(BYTES).decode()
+        except UnicodeDecodeError:
+            legacy.append(place)
+    words = [len(word) for place in legacy for word in re.findall(CYRILLIC, texts[place])]
+    page = "cp1251" if 2 * sum(letters for letters in words if letters > 2) > sum(words) else "cp1252"
+    for place in legacy:
+        decoded[place] = texts[place].encode(BYTES).decode(page, "replace")
+    return decoded
 
 
 def _read_workbook(file: IO[bytes], where: str) -> pd.DataFrame:
-    """The first sheet with a column of dates."""
+    """The first sheet with a column of dates; by rows, since `read_excel` keeps every cell of every column."""
     from python_calamine import CalamineWorkbook
 
     file.seek(0)
     with CalamineWorkbook.from_object(file) as book:
-        for name in book.sheet_names:
-            rows = iter(book.get_sheet_by_name(name).iter_rows())
+        for sheet in map(book.get_sheet_by_name, book.sheet_names):
+            rows = iter(sheet.iter_rows() if sheet.height else ())
             top = [*itertools.islice(rows, TOP)]
             columns, first = _header(top)
             if columns:
-                below = itertools.chain(top[first:], rows)
-                cells = ([row[place] for place in columns.values()] for row in below)
-                return pd.DataFrame(cells, columns=list(columns)).astype("str")
+                cells = (
+                    [row[place] for place in columns.values()] for row in itertools.chain(top[first:], rows)
+                )
+                parts = itertools.batched(cells, CHUNK)
+                return _joined(
+                    (pd.DataFrame(part, columns=[*columns], dtype=object) for part in parts), where
+                )
         raise _no_dates(f"sheets {', '.join(book.sheet_names)}", where)
+
+
+def _read_json(text: str, where: str) -> pd.DataFrame:
+    """Answers of ACLED's and UCDP's interfaces, records, or a table of pandas; several in a list or a line each."""
+    try:
+        content = json.loads(text)
+    except json.JSONDecodeError as fault:
+        if fault.msg != "Extra data":
+            raise
+        content = [json.loads(line) for line in text.split("\n") if line.strip()]
+    pages = [page for page in (content if isinstance(content, list) else [content]) if isinstance(page, dict)]
+    records = [record for page in pages for record in _records(page)]
+    table = _read_frames([pd.DataFrame(records, dtype=object)] if records else [], where)
+    total = str(pages[0].get("TotalCount", pages[0].get("total_count")))
+    if total.isdecimal() and int(total) > len(table):
+        table.attrs["notes"] = [
+            f"the file has only {len(table):,} of {int(total):,} events: fetch the other pages"
+        ]
+    elif not total.isdecimal() and len(table) == PAGE:
+        table.attrs["notes"] = [f"{PAGE:,} events are one page of ACLED's interface: more may follow"]
+    return table
+
+
+def _records(page: Mapping[str, Any]) -> Iterator[Mapping[Any, Any]]:
+    rows = page.get("data", page.get("Result"))
+    if isinstance(rows, list):
+        for row in rows:
+            if isinstance(row, list | dict):
+                yield row if isinstance(row, dict) else dict(zip(page.get("columns", ()), row, strict=False))
+    elif all(isinstance(column, list | dict) for column in page.values()):
+        yield from pd.DataFrame(dict(page)).to_dict("records")
+    else:
+        yield page
+
+
+def _read_frames(parts: Iterable[pd.DataFrame], where: str) -> pd.DataFrame:
+    def known(part: pd.DataFrame) -> pd.DataFrame:
+        if not _known(list(part.columns)):
+            dated = part.index.inferred_type in ("datetime64", "datetime", "date", "period")
+            if dated and not _known(part.index.names):
+                part = part.rename_axis("date")
+            part = part.reset_index(drop=not any(part.index.names), allow_duplicates=True)
+        if columns := _known(list(part.columns)):
+            return _chosen(part, columns)
+        raise _no_dates(", ".join(map(str, part.columns)), where)
+
+    return _joined(map(known, parts), where)
+
+
+def _chosen(part: pd.DataFrame, columns: Mapping[str, int]) -> pd.DataFrame:
+    return pd.DataFrame({name: part.iloc[:, place].array for name, place in columns.items()})
+
+
+def _joined(
+    parts: Iterable[pd.DataFrame], where: str, decode: Callable[[list[str]], list[str]] = list
+) -> pd.DataFrame:
+    """Parts of a table as one, in text; equal cells are kept once, and of unknown columns those with numbers."""
+    pieces: dict[str, list[Any]] = {}
+    rows = 0
+    for part in parts:
+        if not rows:
+            pieces = {name: [] for name in part.columns if name in NAMES or not _is_prose(part[name])}
+        rows += len(part)
+        if rows > MOST_ROWS:
+            raise BadInput(
+                "file", "more rows", f"at most {MOST_ROWS:,}; choose a shorter period", where=where
+            )
+        for name, column in pieces.items():
+            column.append(part[name].astype("str").fillna("") if name == "id" else _texts(part[name]))
+    if not rows:
+        raise BadInput("file", "no rows", "a table with a row for each event or day", where=where)
+    table: dict[str, Any] = {"id": pd.concat(pieces.pop("id"), ignore_index=True)} if "id" in pieces else {}
+    for name in list(pieces):
+        whole = union_categoricals(pieces.pop(name))
+        table[name] = _categories(decode(whole.categories.tolist()), whole.codes)
+    return pd.DataFrame(table, copy=False)
+
+
+def _is_prose(column: pd.Series[Any]) -> bool:
+    """Whether most cells are longer than any count."""
+    return bool((column.head(TOP).astype("str").str.len() > 24).mean() > 0.5)
+
+
+def _texts(column: pd.Series[Any]) -> Any:
+    """Cells of any type as categories of text; a missing one is empty."""
+    if column.dtype.kind == "M":
+        column = column.dt.tz_localize(None).dt.normalize()
+    try:
+        codes, values = pd.factorize(column)
+    except TypeError:  # lists within cells
+        codes, values = pd.factorize(column.astype("str"))
+    return _categories([*map(_text, values.tolist()), ""], codes)
+
+
+def _text(cell: Any) -> str:
+    """A fraction gets more than three decimals, which could be taken for thousands."""
+    return f"{cell:.6f}".removesuffix(".000000") if isinstance(cell, float) else str(cell)
+
+
+def _categories(texts: list[str], codes: Any) -> Any:
+    numbers, different = pd.Index(texts, dtype="str").factorize()
+    return pd.Categorical.from_codes(numbers[codes], different)
 
 
 def _header(rows: Sequence[Sequence[Any]]) -> tuple[dict[str, int], int]:
     """Place of each known column, and the number of rows above the data."""
     for place, row in enumerate(rows):
-        if columns := _known(row):
+        if (columns := _known(row)) and not any(
+            DATED.match(str(cell)) for cell in row
+        ):  # "Date:, 2025-07-12" is a note
             return columns, place + 1
         if len(row) == GED_WIDTH and DATED.match(str(row[GED["date"]])):
             return GED, place
@@ -203,7 +357,14 @@ def _known(names: Sequence[Any]) -> dict[str, int]:
         for column, accepted in NAMES.items()
         if (name := next((name for name in accepted if name in plain), None))
     }
-    return columns if columns.keys() & {"date", "week"} else {}
+    if not columns.keys() & {"date", "week"}:
+        return {}
+    if "number" not in columns and not EXPORTS & set(plain):
+        for place, name in enumerate(names):
+            if place not in columns.values() and (plain[place] or place):
+                heading = f"{OTHER}{str(name).strip() or f'column {place + 1}'}"
+                columns[f"{heading} (column {place + 1})" if heading in columns else heading] = place
+    return columns
 
 
 def _no_dates(received: str, where: str) -> BadInput:

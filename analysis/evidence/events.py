@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
@@ -11,8 +12,9 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from analysis.evidence.event_files import plain_name
-from analysis.evidence.measures import KINDS, WEEK, Ints, Tally
+from analysis.evidence.event_cells import MISSING, parse_counts, parse_dates, unified_names
+from analysis.evidence.event_files import OTHER, plain_name
+from analysis.evidence.measures import KINDS, WEEK, YEAR, Ints, Tally
 from environment.errors import BadInput, nearest
 from environment.formatting import listed
 
@@ -42,7 +44,16 @@ UCDP = {"1": UNKNOWN}
 """Type of violence with a state on one side; the data have no weapons."""
 UCDP_OTHERS = {"2": "between groups", "3": "against civilians"}
 EXERCISE = "live-fire exercise"
-MISSING = {"", "na", "n/a", "nan", "nat", "none", "null", "<na>"}
+SEVERAL = {"several", "multiple", "numerous", "uncountable"}
+"""What monitors write where they could not count the shots of one observation."""
+NO_COUNTS = re.compile(
+    r"year|month|weekday|hour|time|рік|год|iso|index|unnamed0\d?|inter(\d|action)|.*prec(ision)?"
+)
+DEATHS = re.compile(r".*(fatalit|death|dead|killed|wounded|injured|casualt).*|best|high|low")
+ROW_NUMBERS = {"", "no", "nr", "n", "x", "row", "1"}
+"""Headings: of numbers that count nothing, of numbers that count people, and of what may number the rows."""
+YEARS = np.datetime64("1905"), np.datetime64("2100")
+"""Dates outside are errors; spreadsheets turn an empty date into 1899, 1900 or 1904."""
 LONGEST = 7
 """Days: an event that lasted longer, or is dated to the month or year, is no evidence for one day."""
 HOME = "Ukraine"
@@ -150,23 +161,26 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
         For data without violations, what cannot be read, and several countries of which none is named.
     """
     weekly = "date" not in columns
-    events = Events(weekly=weekly)
+    events = Events(weekly=weekly, notes=list(columns.attrs.get("notes", ())))
     columns = columns.rename(columns={"week": "date"}) if weekly else columns
     day = _dates(columns["date"], start)
     lost = columns["date"][np.isnat(day) & ~_missing(columns["date"])]
-    if len(lost) > max(2, len(day) // 50) or np.isnat(day).all():
+    if len(lost) > _few(len(day)) or np.isnat(day).all():
         raise BadInput("date", next(iter(lost), "no row with a date"), "dates like 2021-07-05 or 5 July 2021")
     if len(lost):
         events.notes.append(
             f"left out {_some(len(lost), 'row')} whose date cannot be read ({lost.iloc[0]!r})"
         )
     usable = ~np.isnat(day)  # totals, units and blank rows have no date
+    columns, day = _with_counts(columns[usable], day[usable], events.notes), day[usable]
+    usable = _right_years(columns["date"], day, start, events.notes)
     usable[usable] = weekly or _once(columns[usable], events.notes)
     columns, day = columns[usable], day[usable]
     number = _numbers(columns, events.notes)
     length = np.full(len(day), WEEK) if weekly else _lengths(columns, day, events.notes)
     events.read, events.first = int(number.sum()), day.min().item()
-    events.last = (day + (length - 1).astype("timedelta64[D]")).max().item()
+    end = day + (length - 1).astype("timedelta64[D]")
+    events.last = np.where(end > day.max() + np.timedelta64(YEAR, "D"), day, end).max().item()  # a wrong year
     length = np.where(_vague(columns, events.notes), LONGEST + 1, length)
     if (length > LONGEST).any():
         long = _some(int((length > LONGEST).sum()), "event")
@@ -183,41 +197,13 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
     return events
 
 
-def parse_dates(texts: Sequence[str], start: date) -> NDArray[Any]:
-    """Dates as people and programs write them, each spelling once; NaT where a text is none.
-
-    Errors
-    ------
-    BadInput
-        If every date can be read with the day or the month first.
-    """
-    plain = pd.Series(texts, dtype="str").str.strip()
-    yearless = plain.str.fullmatch(r"\d\d?\.\d\d?\.?(?:\D.*)?")  # 02.07, 21:14
-    plain = plain.mask(yearless, plain.str.replace(r"^(\d+\.\d+).*", rf"\1.{start.year}", regex=True))
-    numbers = plain.str.extract(r"^(\d\d?)([-/.])(\d\d?)[-/.]\d\d").dropna()
-    first, second = (numbers[place].astype(int) > 12 for place in (0, 2))
-    if len(numbers) and first.any() == second.any() and not (numbers[1] == ".").all():
-        raise BadInput("date", plain[numbers.index[0]], "dates like 2021-07-05: these can be read both ways")
-    year_first, days = plain.str.match(r"\d{4}"), pd.Series(pd.NaT, plain.index, dtype="datetime64[s]")
-    for rows, day_first in ((year_first, False), (~year_first, not second.any())):
-        dated = plain[rows & plain.str.contains(r"\d.*[^\d:].*\d|^\d{8}$")]  # not a lone number
-        parsed = pd.to_datetime(dated, format="mixed", dayfirst=day_first, errors="coerce", utc=True)
-        days.update(parsed.dt.tz_localize(None).dt.as_unit("s"))
-    for years in (-1, 1):  # of dates without a year, the nearest
-        other = days + pd.DateOffset(years=years)
-        days = days.mask(
-            yearless & ((other - pd.Timestamp(start)).abs() < (days - pd.Timestamp(start)).abs()), other
-        )
-    return days.to_numpy()
-
-
 # -- columns ---------------------------------------------------------------------------------------
 
 
 def _each(column: pd.Series[Any], function: Callable[[list[str]], Any], dtype: Any) -> NDArray[Any]:
     """A function of the texts of a column, called with every spelling once."""
-    codes, texts = pd.factorize(column)
-    return np.asarray(function([str(text) for text in texts]), dtype)[codes]
+    codes, texts = pd.factorize(column, use_na_sentinel=False)
+    return np.asarray(function([str(text) for text in texts.tolist()]), dtype)[codes]
 
 
 def _dates(column: pd.Series[Any], start: date) -> NDArray[Any]:
@@ -237,7 +223,9 @@ def _floats(column: pd.Series[Any]) -> NDArray[np.float64]:
     """Numbers with a decimal point or comma; nan for what is none."""
 
     def parse(texts: list[str]) -> Any:
-        return pd.to_numeric(pd.Series(texts, dtype="str").str.replace(",", "."), errors="coerce")
+        return pd.to_numeric(
+            pd.Series(texts, dtype="str").str.replace({",": ".", "\N{MINUS SIGN}": "-"}), errors="coerce"
+        )
 
     return _each(column, parse, float)
 
@@ -250,25 +238,103 @@ def _once(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.bool_]:
     stamp = _floats(columns["stamp"]) if "stamp" in columns else np.zeros(len(columns))
     order = np.argsort(np.nan_to_num(stamp), kind="stable")
     doubled = np.empty(len(columns), bool)
-    doubled[order] = columns["id"].iloc[order].duplicated(keep="last")
-    doubled &= ~_missing(columns["id"])
+    ids = columns["id"].rank(method="dense").to_numpy()  # sorting takes less memory than hashing the texts
+    doubled[order] = pd.Index(ids[order]).duplicated(keep="last")
+    doubled[doubled] = ~_missing(columns["id"][doubled])
     notes.extend([f"counted {_some(int(doubled.sum()), 'double')} once"] if doubled.any() else [])
     return ~doubled
 
 
+def _few(rows: int) -> int:
+    """How many rows may be slips."""
+    return max(2, rows // 50)
+
+
+def _right_years(
+    texts: pd.Series[Any], day: NDArray[Any], start: date, notes: list[str]
+) -> NDArray[np.bool_]:
+    """All rows but those of an impossible year, and a few that lie over a year from the others and the cease-fire."""
+    right: NDArray[np.bool_] = (day >= YEARS[0]) & (day < YEARS[1])
+    if right.mean() < 0.5:
+        raise BadInput("date", texts[~right].iloc[0], f"dates from {YEARS[0]} to {YEARS[1]}")
+    days, rows = np.unique(day[right], return_counts=True)
+    first, few = np.datetime64(start), min(_few(len(day)), len(day) // 10)
+    gaps, earlier = np.diff(days).astype(np.int64), np.cumsum(rows)
+    for place in np.flatnonzero(gaps > YEAR // 2):
+        before, after = days[place : place + 2]
+        if gaps[place] > YEAR and after <= first and earlier[place] <= few:
+            right &= day >= after
+        elif gaps[place] > YEAR and before >= first and earlier[-1] - earlier[place] <= few:
+            right &= day <= before
+        elif after > first - np.timedelta64(BEFORE[-1], "D") and before < first + np.timedelta64(YEAR, "D"):
+            notes.append(
+                f"no row between {before} and {after}, so these days count as quiet: check the years"
+            )
+    if not right.all():
+        notes.append(
+            f"left out {_some(int((~right).sum()), 'row')} whose year seems wrong ({texts[~right].iloc[0]!r})"
+        )
+    return right
+
+
+def _with_counts(columns: pd.DataFrame, day: NDArray[Any], notes: list[str]) -> pd.DataFrame:
+    """The known columns, with the only other column of numbers as the counts, unless the rows are single events."""
+    others = {name.removeprefix(OTHER): columns[name] for name in columns.columns if name.startswith(OTHER)}
+    if not others:
+        return columns
+    known = columns.drop(columns=[OTHER + name for name in others])
+    numeric = [name for name, column in others.items() if _may_count(plain_name(name), column)]
+    for name in numeric:
+        if plain_name(name) in ("no", "n"):  # as monitors and R name their counts
+            return known.assign(number=others[name])
+    keys = known.filter(["type", "subtype", "region", "country"]).assign(day=day)
+    repeated, described = keys.duplicated().any(), bool({"id", "type", "subtype", "latitude"} & set(known))
+    daily = len(day) > WEEK and bool((np.diff(np.sort(day)).astype(np.int64) == 1).all())
+    if described or not pd.Index(day).is_unique:
+        numeric = [name for name in numeric if not DEATHS.fullmatch(plain_name(name))]
+    names = listed([repr(name) for name in (numeric or list(others))[:MOST_NAMES]])
+    if described and repeated and numeric:
+        notes.append(
+            f"each row counts as one event, whatever stands in {names} (name a column of counts 'count')"
+        )
+    elif len(numeric) == 1:
+        notes.append(f"took the column {names} as the number of violations")
+        return known.assign(number=others[numeric[0]])
+    elif numeric or (daily and not described):
+        allowed = "one column of counts: rename it to 'count' (if each row is one event, add a column 'count' of ones)"
+        raise BadInput("columns", ", ".join(numeric or others), allowed)
+    return known
+
+
+def _may_count(name: str, column: pd.Series[Any]) -> bool:
+    """Whether a column holds mostly numbers, other than years, codes and the numbers of its rows."""
+    if NO_COUNTS.fullmatch(name):
+        return False
+    numbers = _each(column[~_missing(column)].head(1000), parse_counts, float)
+    serial = name in ROW_NUMBERS and len(numbers) > 2 and (np.diff(np.sort(numbers)) == 1).all()
+    return bool(2 * np.isfinite(numbers).sum() > len(numbers) and not serial)
+
+
 def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
-    """How many events each row stands for; a word such as "several" is at least one."""
+    """How many events each row stands for. An unreadable count is an error: left out, it would be a quiet day."""
     if "number" not in columns:
         return np.ones(len(columns), np.int64)
-    thousands = columns["number"].astype("str").str.replace(r"(?<=\d)[ '.,](?=\d{3}\b)", "", regex=True)
-    number = _floats(thousands)
-    words = np.isnan(number) & ~_missing(columns["number"])
-    if words.any():
-        notes.append(f"took {columns['number'][words].iloc[0]!r} as one violation")
-    number = np.where(words, 1.0, np.nan_to_num(number))
-    wrong = (number < 0) | (number > MOST)
+    texts = columns["number"]
+    number, missing = _each(texts, parse_counts, float), _missing(texts)
+    several = _mapped(texts, lambda text: plain_name(text) in SEVERAL, bool)
+    if "remark" in columns and several.any():  # a monitors' log, with a row an observation
+        notes.append(f"took {texts[several].iloc[0]!r} as one violation")
+        number[several] = 1.0
+    if missing.any():
+        notes.append(f"no count in {_some(int(missing.sum()), 'row')}, taken as no violation")
+        number[missing] = 0.0
+    wrong = ~((number >= 0) & (number <= MOST))
     if wrong.any():
-        raise BadInput("number", columns["number"][wrong].iloc[0], f"a number of events from 0 to {MOST:,}")
+        more = f" ({wrong.sum():,} rows have none)" if wrong.sum() > 1 else ""
+        allowed = f"a number of events from 0 to {MOST:,}{more}"
+        raise BadInput(f"count of {columns['date'][wrong].iloc[0]}", texts[wrong].iloc[0], allowed)
+    if (fractions := number[number % 1 > 0]).size:
+        notes.append(f"rounded {_some(len(fractions), 'count')} such as {fractions[0]:g}")
     return number.round().astype(np.int64)
 
 
@@ -312,7 +378,7 @@ def _kinds(columns: pd.DataFrame) -> tuple[str, Ints, NDArray[Any]]:
         kind = np.where(
             known, _mapped(columns[name], lambda text: ACLED.get(plain_name(text), NONE), np.int64), kind
         )
-        label = np.where(known, columns[name].astype(object), label)
+        label = np.where(known, unified_names(columns[name]), label)
     return "ACLED", kind, label
 
 
@@ -324,14 +390,14 @@ def _country(
         if chosen:
             raise BadInput("country", chosen[0], "nothing, since the data name no country")
         return "", np.ones(len(columns), bool)
-    names = columns["country"].astype("str")
+    names = pd.Series(unified_names(columns["country"]), dtype=object)
     counts = names[violation].value_counts()
     known = {plain_name(name): name for name in counts.index}
     for name in chosen:
         if plain_name(name) not in known:
             allowed, near = ", ".join(counts.index[:MOST_NAMES]), nearest(name, counts.index)
             raise BadInput("country", name, allowed, nearest=near)
-    home = [HOME] if HOME in counts.index else [*counts.index]
+    home = [known[plain_name(HOME)]] if plain_name(HOME) in known else [*counts.index]
     included = [known[plain_name(name)] for name in chosen] or home
     if len(included) > 1 and not chosen:
         several = ", ".join(f"{name} {count:,}" for name, count in counts.iloc[:MOST_NAMES].items())
@@ -345,7 +411,7 @@ def _region(columns: pd.DataFrame) -> NDArray[Any]:
     """Name of the region, else of the place, of each event."""
     if "region" not in columns:
         return np.full(len(columns), "", object)
-    return np.where(_missing(columns["region"]), "", columns["region"].astype(object))
+    return unified_names(columns["region"])
 
 
 def _places(columns: pd.DataFrame) -> Ints:
@@ -359,7 +425,12 @@ def _places(columns: pd.DataFrame) -> Ints:
 
 def _counted(names: NDArray[Any], number: Ints, rows: NDArray[np.bool_]) -> dict[str, int]:
     """Events by name, the most first."""
-    totals = pd.Series(number[rows]).groupby(names[rows]).sum().sort_values(ascending=False)
+    totals = (
+        pd.Series(number[rows])
+        .groupby(pd.Series(names[rows], dtype=object))
+        .sum()
+        .sort_values(ascending=False)
+    )
     return {str(name): int(amount) for name, amount in totals.items() if name}
 
 
