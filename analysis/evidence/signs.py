@@ -70,10 +70,31 @@ def yearly(runs: Mapping[str, Any], *names: str) -> Floats:
     return np.asarray(rate + (count - rate * years) / years.mean())
 
 
+def share(runs: Mapping[str, Any], part: str, whole: str) -> Floats:
+    """A ratio of two sums, linearised like `yearly`; zero where the runs have nothing of the whole."""
+    if whole not in runs or not np.any(runs[whole]):
+        return np.zeros(len(runs["days_survived"]))
+    some, every = np.asarray(runs[part], float), np.asarray(runs[whole], float)
+    ratio = some.sum() / every.sum()
+    return np.asarray(ratio + (some - ratio * every) / every.mean())
+
+
+def _last_tier(runs: Mapping[str, Any]) -> Floats:
+    last = sum(name.startswith("tier_") and name.endswith("_called") for name in runs)
+    return share(runs, f"tier_{last}_delivered", f"tier_{last}_called")
+
+
 OUTCOMES: Mapping[str, tuple[str, Callable[[Mapping[str, Any]], Any]]] = {
     "violence": ("violence, line-days a year", lambda runs: runs["violence"]),
     "ended": ("cease-fires ended within the year", lambda runs: np.array(runs["ending"]) != "survived"),
     "violations_5": ("expanded attacks a year in force", lambda runs: yearly(runs, "violations_5")),
+    "violations_4": ("incursions a year in force", lambda runs: yearly(runs, "violations_4")),
+    "lesser": (
+        "violations by Russia below an expanded attack, a year in force",
+        lambda runs: yearly(runs, *(f"violations_{level}" for level in range(1, 5))),
+    ),
+    "last_tier": ("share of calls of the last tier that are delivered", _last_tier),
+    "kept": ("share of commitments kept", lambda runs: share(runs, "commitments_kept", "commitments_called")),
     "violations_ordered": (
         "ordered violations a year in force",
         lambda runs: yearly(runs, "violations_ordered"),
