@@ -76,8 +76,7 @@ def load(
     names = shipped()
     text = os.fspath(name_or_path)
     if text in names:
-        path = DATA / "frameworks" / f"{text}.toml"
-        return from_text(read_text(path), f"framework {text}", settings, known_states)
+        return from_mapping(_shipped_tables(text), f"framework {text}", settings, known_states)
     if not is_toml(text):
         allowed = f"one of {', '.join(names)}, or the path of a .toml file"
         raise BadInput("framework", text, allowed, nearest=closest(text, names))
@@ -86,6 +85,12 @@ def load(
     if framework.name in names and path.resolve().parent != (DATA / "frameworks").resolve():
         raise BadInput("name", framework.name, "a name that no shipped framework has", where=text)
     return framework
+
+
+@functools.cache
+def _shipped_tables(name: str) -> Mapping[str, Any]:
+    """The file of a shipped framework, parsed once; patches change a copy."""
+    return parse_toml(read_text(DATA / "frameworks" / f"{name}.toml"), f"framework {name}")
 
 
 def from_text(

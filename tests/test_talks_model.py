@@ -373,6 +373,9 @@ class Drawn:
     def gains(self, donetsk_km2: float) -> np.ndarray:
         return self.made
 
+    def gains_of(self, party: int, donetsk_km2: float) -> np.ndarray:
+        return self.made[:, party]
+
 
 def hypotheses(count: int, seed: int = 5) -> list[np.ndarray]:
     rng = np.random.default_rng(seed)

@@ -32,8 +32,12 @@ class SingleText:
 
     def __init__(self, estimates: Floats, own: Floats, choices: Ints, open: Bools | None = None) -> None:
         on_offer = slice(None) if open is None or not open.any() else open
-        self._least = (estimates / yardstick(estimates[on_offer])).min(axis=1)
-        self._own = own / yardstick(own[on_offer][:, None])
+
+        def scaled(gains: Floats) -> Floats:
+            return np.asarray(gains / yardstick(gains[on_offer][:, None]))
+
+        self._least = np.minimum.reduce([scaled(party) for party in estimates.T])
+        self._own = scaled(own)
         self._choices = choices
         self._open = np.ones(len(own), np.bool_)
         self._merit = self._least
@@ -75,8 +79,7 @@ class SingleText:
             An open package, not refused, that differs from the text in one or two issues, one of those objected to
             among them (any issue, where none is named); -1 where there is none.
         """
-        differs = self._choices != self._choices[text]
-        changes = differs.sum(axis=1)
+        differs, changes = _differences(self._choices, text)
         near = self._open & (changes >= 1) & (changes <= MOST_CHANGES)
         issues = sorted({issue for issue in objections.values() if issue != NONE})
         if issues:
@@ -105,10 +108,16 @@ def objection(own_gains: Floats, text: int, choices: Ints) -> int:
     int
         Number of the issue, the lowest of equals; -1 where no change of one issue would raise its gain.
     """
-    differs = choices != choices[text]
-    better = np.flatnonzero((differs.sum(axis=1) == 1) & (own_gains > own_gains[text]))
+    differs, changes = _differences(choices, text)
+    better = np.flatnonzero((changes == 1) & (own_gains > own_gains[text]))
     if not better.size:
         return NONE
     changed = differs[better].argmax(axis=1)
     gains = own_gains[better]
     return int(changed[gains == gains.max()].min())
+
+
+def _differences(choices: Ints, text: int) -> tuple[Bools, Ints]:
+    """(P, k): in which issues each package differs from a text, and (P,) in how many."""
+    differs = np.asfortranarray(choices) != choices[text]  # NumPy is slow along short rows
+    return differs, differs.sum(axis=1, dtype=np.int16)
