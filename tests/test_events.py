@@ -216,7 +216,13 @@ def test_a_frame_keeps_its_fractions_gaps_and_local_days() -> None:
     assert (found.violations, found.first) == (9, date(2025, 5, 23))
 
 
-@pytest.mark.parametrize("more", [{}, {"year": 2025, "who": "us"}, {"No.": range(1, 41)}, {"id": range(40)}])
+@pytest.mark.parametrize(
+    "more",
+    [
+        {}, {"year": 2025, "who": "us"}, {"No.": range(1, 41)}, {"id": range(40)}, {"Number": range(1, 41)},
+        {"No": range(2, 82, 2)}, {"lat": 48.1, "lng": 37.2}, {"type": ["mortar", "grenade"] * 20},
+    ],
+)  # fmt: skip
 def test_the_only_column_of_numbers_holds_the_counts(more: dict, tmp_path: Path) -> None:
     found = read(pd.DataFrame({**more, "date": DAYS, "breaches seen": 3}).to_csv(), tmp_path)
     assert (found.violations, found.notes) == (
@@ -225,7 +231,28 @@ def test_the_only_column_of_numbers_holds_the_counts(more: dict, tmp_path: Path)
     )
 
 
-@pytest.mark.parametrize("more", [{"fatalities": 3}, {"type": "mortar", "calibre": 82}])
+@pytest.mark.parametrize(
+    ("columns", "notes"),
+    [
+        ({"events": 1, "count": 3}, []),
+        ({"Number": range(1, 41), "violations": 3}, []),
+        ({"events": 3, "violations": 1}, ["did not count 'violations' (name the column of counts 'count')"]),
+        ({"number": 3, "shots": 1}, ["did not count 'shots' (name the column of counts 'count')"]),
+    ],
+)
+def test_a_second_column_of_counts_is_noted_unless_one_is_named_count(columns: dict, notes: list) -> None:
+    found = interpret_events(frame_columns(pd.DataFrame({"date": DAYS, **columns})), START)
+    assert (found.violations, found.notes) == (120, notes)
+
+
+@pytest.mark.parametrize("text", ["12 shots", "~12", "about 1 200", "12+", "10-15"])
+def test_rough_counts_in_a_column_of_any_name_are_never_taken_as_one(text: str) -> None:
+    frame = pd.DataFrame({"date": DAYS[::2].repeat(2), "place": ["a", "b"] * 20, "breaches": text})
+    with pytest.raises(BadInput, match=r"breaches.*rename it to 'count'"):
+        interpret_events(frame_columns(frame), START)
+
+
+@pytest.mark.parametrize("more", [{"fatalities": 3}, {"type": "mortar", "calibre": 82}, {"weapon": "82 mm"}])
 def test_numbers_about_single_events_are_no_counts(more: dict) -> None:
     assert (
         interpret_events(frame_columns(pd.DataFrame({"date": DAYS.repeat(2), **more})), START).violations

@@ -39,24 +39,14 @@ NAMES = {
     "type": ("eventtype", "type"),
     "subtype": ("subeventtype", "subtype"),
     "violence": ("typeofviolence", "typeofvi"),
-    "number": (
-        "events",
-        "count",
-        "counts",
-        "number",
-        "violations",
-        "incidents",
-        "total",
-        "кількість",
-        "количество",
-    ),
+    "number": ("count", "events", "counts", "violations", "incidents", "total", "кількість", "количество"),
     "id": ("eventidcnty", "dataid", "eventid", "id"),
     "stamp": ("timestamp",),
     "precision": ("timeprecision", "dateprec", "timeprecis"),
     "country": ("country", "країна", "страна"),
     "region": ("admin1", "adm1", "location", "place", "oblast", "область", "місце", "место", "region"),
     "latitude": ("latitude", "centroidlatitude", "lat"),
-    "longitude": ("longitude", "centroidlongitude", "lon"),
+    "longitude": ("longitude", "centroidlongitude", "lon", "long", "lng"),
     "remark": ("description",),
 }
 """What a column is, and its names in the versions of ACLED and UCDP, in own tables, and as a shapefile cuts them."""
@@ -359,9 +349,10 @@ def _known(names: Sequence[Any]) -> dict[str, int]:
     }
     if not columns.keys() & {"date", "week"}:
         return {}
-    if "number" not in columns and not EXPORTS & set(plain):
+    if "count" not in plain and not EXPORTS & set(plain):
         for place, name in enumerate(names):
-            if place not in columns.values() and (plain[place] or place):
+            rival = plain[place] in NAMES["number"] if "number" in columns else plain[place] or place
+            if rival and place not in columns.values():
                 heading = f"{OTHER}{str(name).strip() or f'column {place + 1}'}"
                 columns[f"{heading} (column {place + 1})" if heading in columns else heading] = place
     return columns

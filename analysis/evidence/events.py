@@ -50,8 +50,12 @@ NO_COUNTS = re.compile(
     r"year|month|weekday|hour|time|рік|год|iso|index|unnamed0\d?|inter(\d|action)|.*prec(ision)?"
 )
 DEATHS = re.compile(r".*(fatalit|death|dead|killed|wounded|injured|casualt).*|best|high|low")
-ROW_NUMBERS = {"", "no", "nr", "n", "x", "row", "1"}
+ROW_NUMBERS = {"", "no", "nr", "n", "number", "x", "row", "1"}
 """Headings: of numbers that count nothing, of numbers that count people, and of what may number the rows."""
+LIKELY_COUNTS = ("number", "no", "n")
+"""Headings of counts, as monitors and R write them, unless they number the rows."""
+ROUGH = re.compile(r"(?:[~≈<>≥]|[^\W\d]+\.? )? ?\d[\d\s,.]*(?:\+|[-\u2013]\d+)?(?: [^\W\d]+)?")
+"""A count with a sign or a word: ~120, about 120, 120+, 100-120, 120 shots."""
 YEARS = np.datetime64("1905"), np.datetime64("2100")
 """Dates outside are errors; spreadsheets turn an empty date into 1899, 1900 or 1904."""
 LONGEST = 7
@@ -177,7 +181,7 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
     usable[usable] = weekly or _once(columns[usable], events.notes)
     columns, day = columns[usable], day[usable]
     number = _numbers(columns, events.notes)
-    length = np.full(len(day), WEEK) if weekly else _lengths(columns, day, events.notes)
+    length = np.full(len(day), WEEK) if weekly else _lengths(columns, day)
     events.read, events.first = int(number.sum()), day.min().item()
     end = day + (length - 1).astype("timedelta64[D]")
     events.last = np.where(end > day.max() + np.timedelta64(YEAR, "D"), day, end).max().item()  # a wrong year
@@ -284,25 +288,31 @@ def _with_counts(columns: pd.DataFrame, day: NDArray[Any], notes: list[str]) -> 
         return columns
     known = columns.drop(columns=[OTHER + name for name in others])
     numeric = [name for name, column in others.items() if _may_count(plain_name(name), column)]
-    for name in numeric:
-        if plain_name(name) in ("no", "n"):  # as monitors and R name their counts
-            return known.assign(number=others[name])
+    likely = [name for heading in LIKELY_COUNTS for name in numeric if plain_name(name) == heading]
+    if likely and "number" not in known:
+        known = known.assign(number=others[likely[0]])
+        numeric.remove(likely[0])
+    if "number" in known:
+        if numeric and "remark" not in known:
+            notes.append(f"did not count {_quoted(numeric)} (name the column of counts 'count')")
+        return known
     keys = known.filter(["type", "subtype", "region", "country"]).assign(day=day)
     repeated, described = keys.duplicated().any(), bool({"id", "type", "subtype", "latitude"} & set(known))
     daily = len(day) > WEEK and bool((np.diff(np.sort(day)).astype(np.int64) == 1).all())
     if described or not pd.Index(day).is_unique:
         numeric = [name for name in numeric if not DEATHS.fullmatch(plain_name(name))]
-    names = listed([repr(name) for name in (numeric or list(others))[:MOST_NAMES]])
-    if described and repeated and numeric:
+    possible = numeric or [name for name, column in others.items() if _is_rough(plain_name(name), column)]
+    names = _quoted(possible)
+    if repeated and possible and (described or not numeric):
         notes.append(
             f"each row counts as one event, whatever stands in {names} (name a column of counts 'count')"
         )
     elif len(numeric) == 1:
         notes.append(f"took the column {names} as the number of violations")
         return known.assign(number=others[numeric[0]])
-    elif numeric or (daily and not described):
+    elif possible or (daily and not described):
         allowed = "one column of counts: rename it to 'count' (if each row is one event, add a column 'count' of ones)"
-        raise BadInput("columns", ", ".join(numeric or others), allowed)
+        raise BadInput("columns", ", ".join(possible or others), allowed)
     return known
 
 
@@ -311,8 +321,21 @@ def _may_count(name: str, column: pd.Series[Any]) -> bool:
     if NO_COUNTS.fullmatch(name):
         return False
     numbers = _each(column[~_missing(column)].head(1000), parse_counts, float)
-    serial = name in ROW_NUMBERS and len(numbers) > 2 and (np.diff(np.sort(numbers)) == 1).all()
-    return bool(2 * np.isfinite(numbers).sum() > len(numbers) and not serial)
+    serial = len(numbers) > 2 and (np.diff(np.sort(numbers)) == 1).all()
+    rising = len(numbers) > WEEK and (np.diff(numbers) > 0).all()  # as in a filtered table
+    return bool(
+        2 * np.isfinite(numbers).sum() > len(numbers) and not (name in ROW_NUMBERS and (serial or rising))
+    )
+
+
+def _is_rough(name: str, column: pd.Series[Any]) -> bool:
+    """Whether a column holds mostly counts with signs or words, which cannot be read."""
+    if NO_COUNTS.fullmatch(name) or DEATHS.fullmatch(name) or name in ROW_NUMBERS:
+        return False
+    rough = _mapped(
+        column[~_missing(column)].head(1000), lambda text: bool(ROUGH.fullmatch(text.strip())), bool
+    )
+    return bool(2 * rough.sum() > len(rough))
 
 
 def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
@@ -338,7 +361,7 @@ def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
     return number.round().astype(np.int64)
 
 
-def _lengths(columns: pd.DataFrame, day: NDArray[Any], notes: list[str]) -> Ints:
+def _lengths(columns: pd.DataFrame, day: NDArray[Any]) -> Ints:
     """Days that each event lasted."""
     if "end" not in columns:
         return np.ones(len(columns), np.int64)
@@ -371,7 +394,8 @@ def _kinds(columns: pd.DataFrame) -> tuple[str, Ints, NDArray[Any]]:
         exercise = _mapped(columns["remark"], lambda text: EXERCISE in text.casefold(), bool)
         return "counts", np.where(exercise, NONE, kind), np.where(exercise, EXERCISE, label)
     names = [name for name in ("type", "subtype") if name in columns]
-    if not any(plain_name(text) in ACLED for name in names for text in columns[name].unique()):
+    types = {plain_name(text) for name in names for text in columns[name].unique()}
+    if not types & ACLED.keys() - {"grenade"}:  # an everyday word, which own tables have too
         return "counts" if "number" in columns else "events", kind, label
     for name in names:  # the sub-type counts if an event has one
         known = ~_missing(columns[name])
@@ -432,6 +456,10 @@ def _counted(names: NDArray[Any], number: Ints, rows: NDArray[np.bool_]) -> dict
         .sort_values(ascending=False)
     )
     return {str(name): int(amount) for name, amount in totals.items() if name}
+
+
+def _quoted(names: Sequence[str]) -> str:
+    return listed([repr(name) for name in names[:MOST_NAMES]])
 
 
 def _some(number: int, one: str, more: str | None = None) -> str:
