@@ -279,6 +279,16 @@ def test_a_place_keeps_its_letters_and_is_one_in_any_capitals(
     assert found.regions == {"Orlun": CHUNK, name: 4} and found.table["place"].nunique() == 2
 
 
+def test_counts_that_skip_days_are_not_taken_for_quiet_without_a_note() -> None:
+    def counts(days: pd.DatetimeIndex) -> Events:
+        return interpret_events(frame_columns(pd.Series(3, days)), START)
+
+    assert counts(DAYS[::7]).weekly
+    assert counts(DAYS.delete([5, 12])).notes == ["no row for 2 days, taken as no violation"]
+    with pytest.raises(BadInput, match="counts by the month"):
+        counts(pd.date_range("2025-01-01", periods=9, freq="MS"))
+
+
 def test_one_page_of_a_longer_answer_is_noted(tmp_path: Path) -> None:
     found = read(json.dumps({"TotalCount": 900, "Result": RECORDS[:100]}), tmp_path)
     assert found.notes == ["the file has only 100 of 900 events: fetch the other pages"]

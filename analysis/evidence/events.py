@@ -165,7 +165,7 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
         For data without violations, what cannot be read, and several countries of which none is named.
     """
     weekly = "date" not in columns
-    events = Events(weekly=weekly, notes=list(columns.attrs.get("notes", ())))
+    events = Events(notes=list(columns.attrs.get("notes", ())))
     columns = columns.rename(columns={"week": "date"}) if weekly else columns
     day = _dates(columns["date"], start)
     lost = columns["date"][np.isnat(day) & ~_missing(columns["date"])]
@@ -181,7 +181,8 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
     usable[usable] = weekly or _once(columns[usable], events.notes)
     columns, day = columns[usable], day[usable]
     number = _numbers(columns, events.notes)
-    length = np.full(len(day), WEEK) if weekly else _lengths(columns, day)
+    events.weekly = weekly or ("number" in columns and _is_weekly(day, events.notes))
+    length = np.full(len(day), WEEK) if events.weekly else _lengths(columns, day)
     events.read, events.first = int(number.sum()), day.min().item()
     end = day + (length - 1).astype("timedelta64[D]")
     events.last = np.where(end > day.max() + np.timedelta64(YEAR, "D"), day, end).max().item()  # a wrong year
@@ -359,6 +360,22 @@ def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
     if (fractions := number[number % 1 > 0]).size:
         notes.append(f"rounded {_some(len(fractions), 'count')} such as {fractions[0]:g}")
     return number.round().astype(np.int64)
+
+
+def _is_weekly(day: NDArray[Any], notes: list[str]) -> bool:
+    """Whether counts are by the week. Counts by the month are an error, and days without a row get a note."""
+    days = np.unique(day)
+    steps = np.diff(days).astype(np.int64)
+    if len(steps) > 1 and steps.min() >= 4 * WEEK:
+        raise BadInput(
+            "date", f"counts by the month ({days[0]}, {days[1]}, ...)", "a row for each day or event"
+        )
+    if len(steps) > 2 and not (steps % WEEK).any():
+        notes.append("the dates lie whole weeks apart, so these are weekly counts")
+        return True
+    if absent := int((steps - 1).sum()):
+        notes.append(f"no row for {_some(absent, 'day')}, taken as no violation")
+    return False
 
 
 def _lengths(columns: pd.DataFrame, day: NDArray[Any]) -> Ints:
