@@ -111,6 +111,9 @@ SAVED: dict[str, Callable[[], bytes | str]] = {
     "Stata 10": lambda: stata(114),
     "Stata 14": lambda: stata(118),
     "midnight in Kyiv": lambda: redated("%Y-%m-%dT00:00:00+03:00"),
+    "after midnight, in French": lambda: redated("%Y-%m-%d 00h30 +0300"),
+    "a time without colons": lambda: redated("%Y-%m-%d 000000+0300"),
+    "a zone by name": lambda: redated("%Y-%m-%d 00:00:00 Europe/Kyiv"),
     "evening in New York": lambda: redated("%a %b %d 23:30:00 -0400 %Y"),
     "saved by Excel, short dates": lambda: redated("%d-%b-%y").replace("\n", "\r\n"),
     "the day first": lambda: redated("%d/%m/%Y"),
@@ -260,12 +263,14 @@ def test_numbers_about_single_events_are_no_counts(more: dict) -> None:
     )
 
 
-@pytest.mark.parametrize("year", ["0025", "1970", "2015", "2052", "9999"])
-def test_a_wrong_year_is_left_out_with_a_note(year: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    "day", ["0025-06-01", "01 June 0025", "1970-06-01", "2015-06-01", "2052-06-01", "9999-06-01"]
+)
+def test_a_wrong_year_is_left_out_with_a_note(day: str, tmp_path: Path) -> None:
     text = pd.DataFrame({"date": DAYS, "count": 3}).to_csv(index=False)
-    found = read(f"{text}{year}-06-01,3\n", tmp_path)
+    found = read(f"{text}{day},3\n", tmp_path)
     assert (found.first, found.last, found.violations) == (DAYS[0].date(), DAYS[-1].date(), 120)
-    assert found.notes == [f"left out 1 row whose year seems wrong ('{year}-06-01')"]
+    assert found.notes == [f"left out 1 row whose year seems wrong ('{day}')"]
 
 
 @pytest.mark.parametrize(

@@ -31,8 +31,9 @@ MISSING = {
     "\N{EM DASH}",
 }
 TIME = (
-    r"(?:T\d[\d:.]*|(?:^|,?\s+)\d\d?:\d\d[\d:.,]*)(?:\s*[AaPp][Mm])?"
-    r"(?:\s*(?:Z|UTC|GMT|MSK|[A-Z]{1,2}[ESD]T))?(?:\s*[+-]\d\d?(?::?\d\d)?)?(?:\s*[(\[].*)?|[+-]\d\d:\d\d$"
+    r"(?:T\d[\d:.]*|(?:^|,?\s+)\d\d?[:h]\d\d[\d:.,]*|\s\d{6}\b)(?:\s*[AaPp][Mm])?"
+    r"(?:\s*(?:Z|UTC|GMT|MSK|[A-Z]{1,2}[ESD]T|[A-Z][a-z]+/\w+))?(?:\s*[+-]\d\d?(?::?\d\d)?)?(?:\s*[(\[].*)?"
+    r"|[+-]\d\d:\d\d$|(?:\+|\s-)[01]\d[034][05]$"
 )
 """A time of day with its zone. It is cut off, so that the day stays as it is written."""
 SERIALS = {r"[34]\d{4}(?:\.\d+)?": ("1899-12-30", 86400.0), r"1\d{12}": ("1970-01-01", 0.001)}
@@ -51,9 +52,7 @@ def parse_dates(texts: Sequence[str], start: date) -> NDArray[Any]:
     """
     codes, different = pd.factorize(pd.Series(texts, dtype="str").str.replace(TIME, "", regex=True))
     plain = pd.Series(different).str.normalize("NFKC").str.replace(TIME, "", regex=True).str.strip()
-    yearless = plain.str.fullmatch(r"\d\d?\.\d\d?\.?(?:[^\d.].*)?") & ~plain.str.contains(
-        r"\d{4}"
-    )  # 02.07, 21:14
+    yearless = plain.str.fullmatch(r"\d\d?\.\d\d?\.?(?:[^\d.].*)?") & ~plain.str.contains(r"\d{4}")
     plain = plain.mask(yearless, plain.str.replace(r"^(\d+\.\d+).*", rf"\1.{start.year}", regex=True))
     numbers = plain.str.extract(r"^(\d\d?)([-/.])(\d\d?)[-/.]\d\d").dropna()
     first, second = (numbers[place].astype(int) > 12 for place in (0, 2))
@@ -64,6 +63,9 @@ def parse_dates(texts: Sequence[str], start: date) -> NDArray[Any]:
         dated = plain[rows & plain.str.contains(r"\d.*[^\d:].*\d|^\d{8}$")]  # not a lone number
         parsed = pd.to_datetime(dated, format="mixed", dayfirst=day_first, errors="coerce", utc=True)
         days.update(parsed.dt.tz_localize(None).dt.as_unit("s"))
+    days[plain.str.fullmatch(r"\w+\W+\w+\W+0\d{3}")] = np.datetime64(
+        "0001-01-01"
+    )  # pandas reads 0025 as 2025
     for form, (origin, unit) in SERIALS.items():
         serial = plain.str.fullmatch(form)
         days[serial] = np.datetime64(origin) + (plain[serial].to_numpy(float) * unit).astype("timedelta64[s]")
