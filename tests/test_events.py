@@ -105,6 +105,10 @@ SAVED: dict[str, Callable[[], bytes | str]] = {
     "Excel": workbook,
     "ACLED's interface": lambda: json.dumps({"success": True, "count": len(RECORDS), "data": RECORDS}),
     "pages of UCDP's interface": lambda: json.dumps([{"Result": RECORDS[:9]}, {"Result": RECORDS[9:]}]),
+    "pages in a row": lambda: "".join(
+        json.dumps({"data": part}, indent=1) for part in (RECORDS[:9], RECORDS[9:])
+    ),
+    "GeoJSON": lambda: json.dumps({"features": [{"type": "Feature", "properties": row} for row in RECORDS]}),
     "JSON lines": lambda: EXPORT.to_json(orient="records", lines=True),
     "JSON of pandas": EXPORT.to_json,
     "Parquet": lambda: EXPORT.set_index("event_date").to_parquet(),
@@ -294,6 +298,14 @@ def test_counts_that_skip_days_are_not_taken_for_quiet_without_a_note() -> None:
         counts(pd.date_range("2025-01-01", periods=9, freq="MS"))
 
 
+@pytest.mark.parametrize(("version", "encoding"), [(114, "cp1251"), (117, "cp1251"), (118, None)])
+def test_stata_files_keep_cyrillic_letters(version: int, encoding: str | None, tmp_path: Path) -> None:
+    file, name = io.BytesIO(), "Нові Млини"
+    place = name.encode(encoding).decode("latin-1") if encoding else name
+    pd.DataFrame({"date": DAYS, "count": 1, "place": place}).to_stata(file, version=version)
+    assert read(file.getvalue(), tmp_path).regions == {name: 40}
+
+
 def test_one_page_of_a_longer_answer_is_noted(tmp_path: Path) -> None:
     found = read(json.dumps({"TotalCount": 900, "Result": RECORDS[:100]}), tmp_path)
     assert found.notes == ["the file has only 100 of 900 events: fetch the other pages"]
@@ -341,6 +353,7 @@ FAULTY = {
     "days without numbers": ("date,level\n" + "".join(f"2025-06-1{i},high\n" for i in range(9)), "rename"),
     "an empty answer": ('{"success": true, "data": []}', "no rows"),
     "headings alone": ("date,count\n", "no rows"),
+    "JSON of another shape": ('{"rows": [["2025-06-01", 3]]}', "JSON with rows.*save the table as CSV"),
     "half an answer": ('{"data": [{"date": ', "can be read"),
     "half a Stata file": (b"<stata_dta><header><release>118</release>", "can be read"),
     "half a Parquet file": (b"PAR1 and nothing else", "can be read"),

@@ -23,6 +23,8 @@ from pyarrow import ArrowException, parquet
 from environment.errors import BadInput
 from environment.toml_files import MARKS, user_path
 
+type Decode = Callable[[list[str]], list[str]]
+
 SAMPLE = 1 << 16
 CHUNK = 20_000
 """Rows that are in memory with all their columns."""
@@ -67,6 +69,10 @@ CYRILLIC = "[\xa5\xa8\xaa\xaf\xb2-\xb4\xb8\xba\xbf-\xff]+"
 """Letters of Windows-1251, read as `BYTES`."""
 STATA = re.compile(rb"<stata_dta>|[\x66-\x73][\x01\x02]\x01")
 JSON = re.compile(r'\s*(\{\s*["}]|\[\s*[{\]])')
+VISIBLE = re.compile(r"\S")
+RECORDS = ("data", "Result", "features", "events", "results", "records", "items")
+"""Keys under which JSON lists its records."""
+DATES = "dates named event_date (ACLED), date_start (UCDP) or date"
 PAGE = 5000
 """Events in an answer of ACLED's interface, unless more are requested."""
 DATED = re.compile(r"\d{4}-\d\d-\d\d")
@@ -125,7 +131,8 @@ def _read(file: IO[bytes], where: str) -> pd.DataFrame:
             (part.to_pandas() for part in parquet.ParquetFile(file).iter_batches(CHUNK)), where
         )
     if STATA.match(head):
-        return _read_frames([pd.read_stata(file)], where)
+        unicode = re.search(rb"<release>1(1[89]|2)", head[:40])  # pandas reads earlier ones as `BYTES`
+        return _read_frames([pd.read_stata(file)], where, list if unicode else _decoded)
     mark, encoding = next((pair for pair in MARKS if head.startswith(pair[0])), (b"", BYTES))
     sample = head[len(mark) :].decode(encoding, "replace")
     if sample[:200].count("\0") > 1 or sample.startswith("%PDF"):
@@ -149,9 +156,7 @@ def _packed_table(names: Sequence[str], where: str) -> str:
     return tables[0]
 
 
-def _read_csv(
-    text: IO[str], sample: str, decode: Callable[[list[str]], list[str]], where: str
-) -> pd.DataFrame:
+def _read_csv(text: IO[str], sample: str, decode: Decode, where: str) -> pd.DataFrame:
     def top(separator: str) -> list[list[str]]:
         rows = csv.reader(io.StringIO(sample, newline=""), delimiter=separator, skipinitialspace=True)
         return [decode(row) for row in itertools.islice(rows, TOP)]
@@ -226,16 +231,15 @@ def _read_workbook(file: IO[bytes], where: str) -> pd.DataFrame:
 
 
 def _read_json(text: str, where: str) -> pd.DataFrame:
-    """Answers of ACLED's and UCDP's interfaces, records, or a table of pandas; several in a list or a line each."""
-    try:
-        content = json.loads(text)
-    except json.JSONDecodeError as fault:
-        if fault.msg != "Extra data":
-            raise
-        content = [json.loads(line) for line in text.split("\n") if line.strip()]
-    pages = [page for page in (content if isinstance(content, list) else [content]) if isinstance(page, dict)]
-    records = [record for page in pages for record in _records(page)]
-    table = _read_frames([pd.DataFrame(records, dtype=object)] if records else [], where)
+    """Answers of ACLED's and UCDP's interfaces, records, or a table of pandas; several in a list or in a row."""
+    pages = [page for page in _json_values(text) if isinstance(page, dict)]
+    frame = pd.DataFrame([record for page in pages for record in _records(page)], dtype=object)
+    if (len(frame) or not pages) and not _known(list(frame.columns)):
+        allowed = f"records with {DATES}; else save the table as CSV, or pass a data frame"
+        raise BadInput(
+            "file", f"JSON with {', '.join(map(str, frame.columns)) or 'no records'}", allowed, where=where
+        )
+    table = _read_frames([frame] if len(frame) else [], where)
     total = str(pages[0].get("TotalCount", pages[0].get("total_count")))
     if total.isdecimal() and int(total) > len(table):
         table.attrs["notes"] = [
@@ -246,19 +250,29 @@ def _read_json(text: str, where: str) -> pd.DataFrame:
     return table
 
 
+def _json_values(text: str) -> Iterator[Any]:
+    """The values that follow each other in a text; of a list, its items."""
+    decoder, end = json.JSONDecoder(), 0
+    while found := VISIBLE.search(text, end):
+        value, end = decoder.raw_decode(text, found.start())
+        yield from value if isinstance(value, list) else [value]
+
+
 def _records(page: Mapping[str, Any]) -> Iterator[Mapping[Any, Any]]:
-    rows = page.get("data", page.get("Result"))
-    if isinstance(rows, list):
+    rows = next((page[key] for key in RECORDS if isinstance(page.get(key), list)), None)
+    if rows is not None and all(isinstance(row, list | dict) for row in rows[:1]):
         for row in rows:
-            if isinstance(row, list | dict):
-                yield row if isinstance(row, dict) else dict(zip(page.get("columns", ()), row, strict=False))
+            if isinstance(row, dict):
+                yield row.get("properties") or row  # GeoJSON
+            elif isinstance(row, list):
+                yield dict(zip(page.get("columns", ()), row, strict=False))
     elif all(isinstance(column, list | dict) for column in page.values()):
         yield from pd.DataFrame(dict(page)).to_dict("records")
     else:
         yield page
 
 
-def _read_frames(parts: Iterable[pd.DataFrame], where: str) -> pd.DataFrame:
+def _read_frames(parts: Iterable[pd.DataFrame], where: str, decode: Decode = list) -> pd.DataFrame:
     def known(part: pd.DataFrame) -> pd.DataFrame:
         if not _known(list(part.columns)):
             dated = part.index.inferred_type in ("datetime64", "datetime", "date", "period")
@@ -269,16 +283,14 @@ def _read_frames(parts: Iterable[pd.DataFrame], where: str) -> pd.DataFrame:
             return _chosen(part, columns)
         raise _no_dates(", ".join(map(str, part.columns)), where)
 
-    return _joined(map(known, parts), where)
+    return _joined(map(known, parts), where, decode)
 
 
 def _chosen(part: pd.DataFrame, columns: Mapping[str, int]) -> pd.DataFrame:
     return pd.DataFrame({name: part.iloc[:, place].array for name, place in columns.items()})
 
 
-def _joined(
-    parts: Iterable[pd.DataFrame], where: str, decode: Callable[[list[str]], list[str]] = list
-) -> pd.DataFrame:
+def _joined(parts: Iterable[pd.DataFrame], where: str, decode: Decode = list) -> pd.DataFrame:
     """Parts of a table as one, in text; equal cells are kept once, and of unknown columns those with numbers."""
     pieces: dict[str, list[Any]] = {}
     rows = 0
@@ -359,5 +371,4 @@ def _known(names: Sequence[Any]) -> dict[str, int]:
 
 
 def _no_dates(received: str, where: str) -> BadInput:
-    allowed = "a table with a column of dates named event_date (ACLED), date_start (UCDP) or date"
-    return BadInput("file", received, allowed, where=where)
+    return BadInput("file", received, f"a table with a column of {DATES}", where=where)
