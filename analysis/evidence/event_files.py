@@ -68,7 +68,7 @@ BYTES = "latin-1"
 CYRILLIC = "[\xa5\xa8\xaa\xaf\xb2-\xb4\xb8\xba\xbf-\xff]+"
 """Letters of Windows-1251, read as `BYTES`."""
 STATA = re.compile(rb"<stata_dta>|[\x66-\x73][\x01\x02]\x01")
-JSON = re.compile(r'\s*(\{\s*["}]|\[\s*[{\]])')
+JSON = re.compile(r'\s*(\{\s*["}]|\[\s*[{\[\]])')
 VISIBLE = re.compile(r"\S")
 RECORDS = ("data", "Result", "features", "events", "results", "records", "items")
 """Keys under which JSON lists its records."""
