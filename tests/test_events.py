@@ -311,6 +311,12 @@ def test_one_page_of_a_longer_answer_is_noted(tmp_path: Path) -> None:
     assert found.notes == ["the file has only 100 of 900 events: fetch the other pages"]
 
 
+def test_zero_and_one_are_written_as_people_say_them() -> None:
+    frame = pd.DataFrame({"date": DAYS, "subtype": "Armed clash", "count": [9] * 25 + [0] + [9] * 14})
+    text = repr(compare_events(frame, START, runs=2, draws=0))
+    assert "none in the 14 days before" in text and " 1 day " in text
+
+
 def test_too_few_simulated_cease_fires_give_no_verdict() -> None:
     assert repr(compare_events(EXPORT, START, runs=2, draws=0)).startswith("Nothing can be compared: only")
 
