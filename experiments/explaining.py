@@ -12,10 +12,11 @@ from environment.sourced import table_of
 
 WIDTH = 44
 PATIENCE = ("patien", "discount", "peace_ends")
+MOTIVE = ("motive", "worth to the violator", "payoff.collapse", "war_value")
 RELATED = {
     **dict.fromkeys(("patient", "patience", "impatient", "impatience"), PATIENCE),
     **dict.fromkeys(("wait", "waiting"), (*PATIENCE, "delay")),
-    **dict.fromkeys(("motive", "motives", "motivation"), ("motive", ".gain", "payoff.collapse", "war_value")),
+    **dict.fromkeys(("motive", "motives", "motivation"), MOTIVE),
 }
 """Words that people search for, with what stands for them in keys and meanings."""
 TALKS = "ceasefire talks --explain"

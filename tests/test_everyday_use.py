@@ -109,6 +109,11 @@ def test_parameters_are_found_by_everyday_words(word, key) -> None:
     assert key in ceasefire("run", "--explain", word).stdout.split()
 
 
+def test_motives_are_gains_of_the_violator_and_not_of_tension() -> None:
+    keys = ceasefire("run", "--explain", "motive").stdout.split()
+    assert "ladder.deep_strike.gain" in keys and "tension.gain" not in keys
+
+
 def test_estimates_under_their_earlier_names_take_the_confidence_third() -> None:
     treated, control = np.random.default_rng(1).random((2, 50))
     for estimate in (estimates.relative_fall, estimates.mean_difference):
