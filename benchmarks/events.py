@@ -246,7 +246,7 @@ def benchmark(
 @click.option("--cases", default=200, help="Simulated cease-fires that are written and read back.")
 @click.option("--runs", default=500, help="Simulated cease-fires that they are compared with.")
 @click.option("--after", default=28, help="Days since the beginning that are known of them.")
-@click.option("--events", default=500_000, help="Events of the large export.")
+@click.option("--events", default=1_000_000, help="Events of the large export.")
 @click.option("--write", is_flag=True, help="Write the tables into docs/events.md and docs/validation.md.")
 @click.option("--read", hidden=True)
 def main(read: str | None, **options: Any) -> None:
