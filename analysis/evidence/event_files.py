@@ -336,7 +336,7 @@ def _text(cell: Any) -> str:
 
 def _categories(texts: list[str], codes: Any) -> Any:
     numbers, different = pd.Index(texts, dtype="str").factorize()
-    return pd.Categorical.from_codes(numbers[codes], different)
+    return pd.Categorical.from_codes(numbers[codes], pd.Index(different))
 
 
 def _header(rows: Sequence[Sequence[Any]]) -> tuple[dict[str, int], int]:
