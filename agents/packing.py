@@ -11,7 +11,6 @@ from agents.leadership import Promised, known_to_leadership
 from agents.party import records
 from agents.policy import PLACES, SUFFIX, load, places
 from environment.compiled_scenario import MAX_TIERS, RUSSIA, UKRAINE, Packed, World
-from environment.errors import BadInput
 from environment.monitored import seen_sums
 
 RULES_OF = ("rules_russia", "rules_ukraine")
@@ -64,20 +63,3 @@ def rebind(record: Any, world: World) -> None:
     name = str(getattr(world.p, RULES_OF[RUSSIA]))
     if name.endswith(SUFFIX):
         record["solved"] = places(load(name), world)
-
-
-def custom_parties(world: World) -> dict[str, str]:
-    """Parties of a scenario that are written in plain Python: the parameter that names each, and its value."""
-    rules = {name: str(getattr(world.p, name)) for name in RULES_OF}
-    return {name: rule for name, rule in rules.items() if ".py:" in rule}
-
-
-def refuse_custom(world: World) -> None:
-    """Say which party of a scenario cannot be compiled."""
-    for name, rule in custom_parties(world).items():
-        raise BadInput(
-            name.replace("_", ".", 1),
-            rule,
-            "one of the shipped decision rules with the compiled engine, which cannot compile a party "
-            "written in plain Python; the Mesa engine runs it: add --engine mesa",
-        )

@@ -6,6 +6,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from environment.compiler.kernel import rule
+from environment.compiler.lanes import add_scaled, scale
 from environment.rules.tiers import commitment_probability
 
 type Floats = NDArray[np.float64]
@@ -49,6 +50,7 @@ def strength_distribution(
         total += weights[i]
     now = np.zeros((total + 1, total + 1), np.float64)
     now[0, 0] = 1.0
+    sent, joined = np.zeros(total + 1), np.zeros(total + 1)  # room for a row
     least, reached, most, hoped = 0, 0, 0, 0.0  # weight committed at least and at most, arrived at most
     for i in range(n):
         w = weights[i]
@@ -68,21 +70,17 @@ def strength_distribution(
         there, late = in_time[i], 1.0 - in_time[i]
         if there > 0.0:
             most += w
-        for c in range(
-            reached + w, least - 1, -1
-        ):  # downwards: what is added to stands as it was before this state
+        # Downwards: what is added to stands as it was before this state.
+        for c in range(reached + w, least - 1, -1):
             stays = 1.0 - goes[c] if c <= reached else 0.0
             end = min(c, most) + 1
-            if c < least + w:
-                now[c, :end] *= stays
-                continue
-            p = goes[c - w]
-            for a in range(min(w, end)):
-                now[c, a] = now[c - w, a] * p * late + now[c, a] * stays
-            if end > w:
-                now[c, w:end] = (
-                    now[c - w, : end - w] * p * there + now[c - w, w:end] * p * late + now[c, w:end] * stays
-                )
+            row = now[c, :end]
+            scale(row, row, stays)
+            if c >= least + w:
+                scale(sent[:end], now[c - w], goes[c - w])
+                scale(joined[:end], sent, late)
+                add_scaled(joined[w:end], sent, there)
+                add_scaled(row, joined, 1.0)
         least, reached = least + w if all_go else least, reached + w
     out = np.zeros(total + 1)
     for c in range(total + 1):
@@ -124,7 +122,8 @@ def strength_in_step(
     total = 0
     for i in range(n):
         total += weights[i]
-    low, high, committed = np.zeros(n + 1), np.ones(n + 1), np.zeros(n + 1)
+    low, high, committed = np.zeros(n + 1), np.zeros(n + 1), np.zeros(n + 1)
+    high[0], before_it = 1.0, np.zeros(total + 1)
     willing = np.zeros((n + 1, n), np.float64)
     pieces, hoped, leading = 1, 0.0, 0.0
     for i in range(n):
@@ -136,7 +135,7 @@ def strength_in_step(
             edge = min(max(odds, low[j]), high[j])
             if low[j] < edge < high[j]:  # whoever is willing up to the edge is told apart from the rest
                 low[pieces], high[pieces], committed[pieces] = edge, high[j], committed[j]
-                willing[pieces] = willing[j]
+                scale(willing[pieces], willing[j], 1.0)
                 pieces += 1
             if low[j] < edge:
                 high[j] = edge
@@ -163,9 +162,10 @@ def strength_in_step(
                 continue
             w = weights[i]
             top += w
-            late = row[2 : 3 + top] * (1.0 - in_time[i])
-            late[w:] += row[2 : 3 + top - w] * in_time[i]
-            row[2 : 3 + top] = late
+            arrived = row[2 : 3 + top]
+            scale(before_it[: top + 1], arrived, 1.0)
+            scale(arrived, arrived, 1.0 - in_time[i])
+            add_scaled(arrived[w:], before_it, in_time[i])
     return found
 
 
@@ -177,6 +177,15 @@ def reaches(distribution: Floats, factor: float, required: float) -> float:
         if a * factor >= required - 1e-9:
             total += distribution[a]
     return min(1.0, total)
+
+
+@rule("R16")
+def each_reaches(distributions: Floats, us: Floats, factor: float, required: float, ramp: float) -> Floats:
+    """`reaches` for each row of the others' distributions, beside a weight of the US, at a share of the force."""
+    found = np.zeros(len(us))
+    for part in range(len(us)):
+        found[part] = reaches(distributions[part], factor * ramp, required - us[part] * ramp)
+    return found
 
 
 @rule("R16")

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import atexit
+import gc
+from collections.abc import Sequence
 from typing import Any
 
 import click
@@ -28,10 +31,19 @@ COMMANDS = {
     "Publish": ("brief", "report", "trace", "findings", "paper", "verify"),
     "Set up": ("frameworks", "app", "compile"),
 }
+YOUNG_OBJECTS = 50_000
+"""New objects between two collections of garbage."""
 
 
 class Sections(click.Group):
     """A group whose help lists its commands in sections; a command in none of them stands last."""
+
+    def main(self, args: Sequence[str] | None = None, *more: Any, **options: Any) -> Any:
+        """Run a command. As the whole program it collects garbage seldom: that slows loading and ending by seconds."""
+        if args is None:
+            gc.set_threshold(YOUNG_OBJECTS)
+            atexit.register(gc.freeze)
+        return super().main(args, *more, **options)
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """Write the sections."""

@@ -89,11 +89,11 @@ def run_engine(
     scenario: Scenario, seed: int, replication: int, engine: str | None
 ) -> tuple[Sequence[Row], Mapping[str, Outcome]]:
     """The rows and outcomes of a run by either engine; without a choice, by the one that loads faster."""
-    from agents.packing import custom_parties, refuse_custom
+    from experiments.engines import custom_parties, refuse_custom
     from experiments.warmup import warm
 
     warm()
-    if engine == "mesa" or (engine is None and custom_parties(scenario.world)):
+    if engine == "mesa" or (engine is None and custom_parties(scenario.values)):
         from experiments.compose import compose
 
         model = compose(scenario, seed, replication)
@@ -101,7 +101,7 @@ def run_engine(
         return model.log, outcomes
     from experiments.compiled import run
 
-    refuse_custom(scenario.world)
+    refuse_custom(scenario.values)
     return run(scenario, seed, replication)
 
 

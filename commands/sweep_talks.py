@@ -9,8 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from analysis.documents.tables import csv_text, csv_with_parameters
-from analysis.effects.deterrence import effect_csv, estimate_effects
-from analysis.effects.theory import replications
+from analysis.effects.deterrence import effect_csv, estimate_effects, replications
 from analysis.talks.agreement import format_talks, talks_table
 from commands.sweep import check_complete, check_outcomes, sweep_and_conclude
 from commands.sweep_results import first_failure, json_rows, stored_runs

@@ -7,6 +7,8 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
+import mesa  # noqa: F401 - first, since it searches all modules that are loaded
+
 from analysis.talks.negotiation import about, course_json, course_lines
 from commands.options import check_out
 from commands.stopping import stoppable

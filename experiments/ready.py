@@ -1,18 +1,28 @@
 """Loads the compiled engine with its machine code: imported where workers are forked, so that they start ready."""
 
+import gc
 from contextlib import suppress
 from importlib import import_module
-
-from experiments import compiled
-from experiments.scenario import resolve
-from experiments.warmup import is_compiled, wait_until_compiled
 
 SLOW_AT_FIRST = "scipy.optimize", "matplotlib.backends.backend_agg", "matplotlib.backends.backend_pdf"
 """What the main process needs after the runs: loading it for the first time, Python compiles it and fonts are found."""
 
-with suppress(Exception):  # a worker meets the same error, and can report it
+
+def _load() -> None:
+    from experiments import compiled
+    from experiments.scenario import resolve
+    from experiments.warmup import is_compiled, wait_until_compiled
+
+    import_module("pandas")
     if not is_compiled():  # the main process is at it, which takes longer than this
         for library in SLOW_AT_FIRST:
             import_module(library)
     wait_until_compiled()
     compiled.simulate_many(resolve(days=1), 1, range(1))
+
+
+gc.disable()  # all that is loaded stays
+with suppress(Exception):  # a worker meets the same error, and can report it
+    _load()
+gc.freeze()  # workers then share its memory
+gc.enable()

@@ -371,7 +371,7 @@ def _choose_libraries(engine: str) -> bool:
     if "forkserver" not in multiprocessing.get_all_start_methods():
         return False
     ours = [READY] if engine == ENGINES[DEFAULT_ENGINE] else []
-    multiprocessing.get_context("forkserver").set_forkserver_preload([*PRELOADED, *ours])
+    multiprocessing.get_context("forkserver").set_forkserver_preload([*ours, *PRELOADED])
     return True
 
 

@@ -40,6 +40,8 @@ from experiments.study import NESTED
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
+    from experiments.study import Study
+
 COLUMNS = (
     "framework",
     "parameter",
@@ -319,3 +321,14 @@ def _effect_row(arms: dict[str, pd.DataFrame], outcome: str) -> dict[str, float]
     row |= {name: float(np.mean(each)) if len(each) else math.nan for name, each in means.items()}
     row |= {"direct_war_risk": risk.value, "direct_war_low": risk.low, "direct_war_high": risk.high}
     return row | {"days_gained": gain.value, "days_low": gain.low, "days_high": gain.high}
+
+
+def replications(study: Study, table: pd.DataFrame) -> int:
+    """Paired replications a point: those of the study, or the most that precision took."""
+    return study.runs if study.precision is None else int(table["runs"].max())
+
+
+def replications_text(study: Study, table: pd.DataFrame) -> str:
+    """The same in text, from the fewest to the most of any point."""
+    least, most = int(table["runs"].min()), replications(study, table)
+    return str(most) if study.precision is None or least == most else f"{least} to {most}"
