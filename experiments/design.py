@@ -218,7 +218,7 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
     if study.sample:
         check_digest(study.sample)
     strip = without_response if study.comparison == "same-monitoring" else None
-    resolve = _from_files(study, resolve)
+    resolve = from_files(study, resolve)
     controls = _Controls(study, resolve, strip)
     points: list[Point] = []
     groups: list[Group] = []
@@ -256,7 +256,7 @@ def _recipe(study: Study, resolve: Resolver, framework: str, settings: dict[str,
     )
 
 
-def _from_files(study: Study, resolve: Resolver) -> Resolver:
+def from_files(study: Study, resolve: Resolver) -> Resolver:
     """`resolve` with what the files hold that the study names, which may have been moved since."""
     if not study.files:
         return resolve

@@ -80,9 +80,14 @@ def shipped() -> tuple[str, ...]:
 
 
 @cache
+def _shipped_table(path: Path) -> Mapping[str, Any]:
+    """The file of a shipped scenario, read once."""
+    return read_toml(path, path.name)
+
+
 def title_and_summary(name: str) -> tuple[str, str]:
     """Title and summary of a shipped scenario."""
-    table = read_toml(SHIPPED / f"{name}.toml")
+    table = _shipped_table(SHIPPED / f"{name}.toml")
     return str(table.get("title", name)), str(table.get("summary", ""))
 
 
@@ -209,7 +214,7 @@ def read_patch(scenario: str | Mapping[str, Any]) -> tuple[str, dict[str, Any], 
                 nearest=nearest(normalize("NFKC", scenario).lower(), names),
             )  # fmt: skip
     where = scenario if path.parent != SHIPPED else path.name
-    table = read_toml(path, where)
+    table = _shipped_table(path) if path.parent == SHIPPED else read_toml(path, where)
     if not table:  # as a failed export leaves it: nobody means the baseline by that
         raise BadInput("file", "nothing", f"at least one of {', '.join(KEYS)}", where=where)
     for key, value in table.items():

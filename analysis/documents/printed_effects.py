@@ -32,13 +32,15 @@ from analysis.quantities import (
     format_measure,
     improvement_sign,
 )
-from experiments.sweep import design_of
+from experiments.sweep import scenario_at
 
 if TYPE_CHECKING:
     from analysis.results import Results
 
 MOST_ROWS = 10
 """Rows of the table at most; of more design points the strongest and the weakest are shown."""
+MOST_ALONG = 1800
+"""Pairs of points from which the summary leaves out the slope, whose tests grow with the cube of their number."""
 SURE = 0.05
 KEPT = " of partners' commitments kept"
 
@@ -121,7 +123,7 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
 
 def _likely(results: Results, point: int, outcome: str) -> str:
     """The likely range of an effect on violence, where it is stored."""
-    draws = stored_draws(design_of(results.study).points[point].scenario) if outcome == VIOLENCE else None
+    draws = stored_draws(scenario_at(results.study, point)) if outcome == VIOLENCE else None
     return f" (likely range {percent_range(draws.range(PREVENTED))})" if draws else ""
 
 
@@ -136,7 +138,7 @@ def _differences_sentence(results: Results, outcome: str) -> str:
     sure, few = int((tested["p_holm"] < SURE).sum()), len(pairs) - len(tested)
     sentence = f"{sure} of {len(pairs):,} pairs of points differ (p < {SURE:g}, corrected for their number)"
     sentence += f"; {few:,} have too few runs." if few else "."
-    along = results.along(outcome)
+    along = results.along(outcome) if len(pairs) < MOST_ALONG else pd.DataFrame()
     if len(along) == 1:
         row, sign = along.iloc[0], improvement_sign(outcome)
         step = 0.1 if str(row["parameter"]).startswith(RELIABILITY) else 1

@@ -31,6 +31,7 @@ from analysis.estimates import (
     skewness,
     t_quantile,
 )
+from experiments.progress import if_long
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -50,6 +51,8 @@ MOST_POINTS = 60
 """Points of a study up to which all pairs of them are compared: beyond, a table is no answer."""
 CHUNK = 4_000_000
 """Weights of resamples that are held in memory at once."""
+HELD = 2_000_000
+"""Statistics of resamples that are computed at once."""
 
 
 @dataclass(frozen=True)
@@ -143,17 +146,22 @@ def simultaneous_intervals(each: PairedEstimates, seed: int = SEED) -> Simultane
     if not len(moving):
         return SimultaneousIntervals(low, high, p)
     part = PairedEstimates(each.value[moving], each.influence[:, moving])
-    each_drawn = _deviations(part.influence, seed)
-    drawn = np.sort(each_drawn, axis=0)
-    tails = _tails(drawn, each_drawn)
-    rarest = np.sort(tails.min(axis=1))
+    resamples = min(MOST_RESAMPLES, max(LEAST_RESAMPLES, WORK // max(size, len(moving))))
+    here = np.abs(hall_transform(part.value / part.error, skewness(part.influence), size))
+    blocks = np.array_split(np.arange(len(moving)), -(-len(moving) * resamples // HELD))
+    drawn, rarest, observed = np.empty((resamples, len(moving))), np.ones(resamples), np.empty(len(moving))
+    for block in if_long(blocks, "resampling comparisons", "block", many=4):
+        each_drawn = _deviations(part.influence[:, block], resamples, seed)
+        drawn[:, block] = in_order = np.sort(each_drawn, axis=0)
+        rarest = np.minimum(rarest, _tails(in_order, each_drawn).min(axis=1))
+        observed[block] = _tails(in_order, here[None, block])[0]
+    rarest.sort()
     level = float(np.quantile(rarest, 1 - CONFIDENCE))
-    reach = np.quantile(drawn, 1 - level, axis=0, method="higher")
+    reach = drawn[np.quantile(np.arange(resamples), 1 - level, method="higher")]
     low[moving], high[moving] = corrected_interval(
         part.value, part.influence, np.maximum(reach, t_quantile(size))
     )
-    here = np.abs(hall_transform(part.value / part.error, skewness(part.influence), size))
-    p[moving] = (1 + np.searchsorted(rarest, _tails(drawn, here[None])[0], side="right")) / (1 + len(rarest))
+    p[moving] = (1 + np.searchsorted(rarest, observed, side="right")) / (1 + resamples)
     return SimultaneousIntervals(low, np.minimum(high, each.most), np.minimum(p, 1.0))
 
 
@@ -166,12 +174,9 @@ def _tails(drawn: Floats, statistics: Floats) -> Floats:
     return (np.column_stack(columns) + 1) / (len(drawn) + 1)
 
 
-def _deviations(influence: Floats, seed: int) -> Floats:
+def _deviations(influence: Floats, resamples: int, seed: int) -> Floats:
     """(resamples, k): straightened statistics of every resample, in absolute value."""
-    (size, number), skew = influence.shape, skewness(influence)
-    resamples = int(
-        min(MOST_RESAMPLES, max(LEAST_RESAMPLES, WORK // size), max(LEAST_RESAMPLES, WORK // number))
-    )
+    size, skew = len(influence), skewness(influence)
     deviations = []
     for weights in _weights(size, resamples, seed):
         mean = weights @ influence

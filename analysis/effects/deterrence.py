@@ -35,11 +35,13 @@ from analysis.estimates import (
 from analysis.quantities import MOST_PER_EXCHANGE, RESIDUALS, WarRisk, compensated, improvement_sign, war_risk
 from environment.errors import BadInput, nearest
 from experiments.design import FULL, OBSERVE_ONLY
+from experiments.progress import if_long
 from experiments.study import NESTED
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
+    from analysis.quantities import Runs
     from experiments.study import Study
 
 COLUMNS = (
@@ -233,7 +235,7 @@ def estimate_effects(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Se
         [
             {**labels[point], "outcome": outcome, **_effect_row(arms, outcome), "point": point}
             for outcome in outcomes
-            for point, arms in points.items()
+            for point, arms in if_long(points.items(), f"estimating effects on {outcome}", "point")
         ]
     )
 
@@ -271,12 +273,21 @@ def effect_csv(table: pd.DataFrame) -> str:
 
 def arms_by_point(
     runs: pd.DataFrame, names: Sequence[str] = (FULL,), control: str = OBSERVE_ONLY
-) -> dict[int, dict[str, pd.DataFrame]]:
-    """Completed runs of every design point by arm, those that it is compared with under `OBSERVE_ONLY`."""
-    done = runs[runs["status"] == "done"]
-    none = done.head(0)
-    controls: dict[Any, pd.DataFrame] = dict(iter(done[done["arm"] == control].groupby("baseline")))
-    treated = {name: dict(iter(done[done["arm"] == name].groupby("point"))) for name in names}
+) -> dict[int, dict[str, Runs]]:
+    """Completed runs of every design point by arm, those that it is compared with under `OBSERVE_ONLY`.
+
+    They are arrays by column, since a frame for each of thousands of points takes minutes.
+    """
+    done = runs[(runs["status"] == "done") & runs["arm"].isin([control, *names])]
+    columns = {str(name): done[name].to_numpy() for name in done.columns}
+
+    def split(arm: str, by: str) -> dict[Any, Runs]:
+        places = np.flatnonzero(columns["arm"] == arm)
+        groups = pd.Series(places).groupby(columns[by][places]).indices
+        return {key: _rows(columns, places[some]) for key, some in groups.items()}
+
+    none, controls = _rows(columns, slice(0)), split(control, "baseline")
+    treated = {name: split(name, "point") for name in names}
     points = runs.loc[runs["arm"] == names[-1], ["point", "baseline"]].drop_duplicates().astype(int)
     return {
         point: {name: arm.get(point, none) for name, arm in treated.items()}
@@ -285,25 +296,36 @@ def arms_by_point(
     }
 
 
-def complete_in_all(arms: Sequence[pd.DataFrame]) -> list[pd.DataFrame]:
+def complete_in_all(arms: Sequence[Runs]) -> list[Runs]:
     """The replications that are complete in every arm, in their order."""
-    shared = reduce(np.intersect1d, (rows["replication"].to_numpy() for rows in arms))
-    return [rows[rows["replication"].isin(shared)].sort_values("replication") for rows in arms]
+    numbers = [np.asarray(rows["replication"]) for rows in arms]
+    shared = reduce(np.intersect1d, numbers, numbers[0])
+    return [
+        rows
+        if np.array_equal(own, shared)
+        else _rows(rows, np.intersect1d(own, shared, return_indices=True)[1])
+        for rows, own in zip(arms, numbers, strict=True)
+    ]
 
 
-def effect_on(outcome: str, full: pd.DataFrame, control: pd.DataFrame) -> Estimate:
+def _rows(runs: Runs, places: Any) -> Runs:
+    """Some of the runs, by their places."""
+    return {str(name): np.asarray(column)[places] for name, column in runs.items()}
+
+
+def effect_on(outcome: str, full: Runs, control: Runs) -> Estimate:
     """The effect on an outcome from the runs of the same replications under the framework and under observe-only."""
     treated, before = (compensated(rows, outcome) for rows in (full, control))
     return relative_fall(treated, before, bounded=True if outcome in RESIDUALS else None, few=FEW)
 
 
-def days_gained(full: pd.DataFrame, control: pd.DataFrame) -> Estimate:
+def days_gained(full: Runs, control: Runs) -> Estimate:
     """Days that the framework adds to the mean time to the ending, within the horizon."""
     days, before = (compensated(rows, "days_survived") for rows in (full, control))
     return mean_difference(days, before, few=FEW)
 
 
-def _effect_row(arms: dict[str, pd.DataFrame], outcome: str) -> dict[str, float]:
+def _effect_row(arms: dict[str, Runs], outcome: str) -> dict[str, float]:
     control, full = arms[OBSERVE_ONLY], arms[FULL]
     effect, wars, wars_before = effect_on(outcome, full, control), war_risk(full), war_risk(control)
     parts = dict.fromkeys(PARTS, NOTHING)
@@ -315,7 +337,7 @@ def _effect_row(arms: dict[str, pd.DataFrame], outcome: str) -> dict[str, float]
     gain, risk = days_gained(full, control), added_war_risk(wars, wars_before)
     means = {"war": wars.values, "war_before": wars_before.values, "days": days, "days_before": days_before}
     row = {"effect": effect.value, "low": effect.low, "high": effect.high}
-    row |= {"runs": len(control), "error": effect.error}
+    row |= {"runs": len(days), "error": effect.error}
     for part, estimate in parts.items():
         row |= estimate.columns(part)
     row |= {name: float(np.mean(each)) if len(each) else math.nan for name, each in means.items()}

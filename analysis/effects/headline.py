@@ -5,20 +5,22 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+import numpy as np
 import pandas as pd
 
 from analysis.documents.tables import cell
 from analysis.effects.deterrence import arms_by_point
 from analysis.quantities import YEAR, Arm, headline_estimates
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
+from experiments.progress import if_long
 from experiments.violators import LOSS, VIOLATORS, violator_at
 
 if TYPE_CHECKING:
+    from analysis.quantities import Runs
     from experiments.study import Study
 
 UNANSWERED = ("none", OBSERVE_ONLY)
@@ -50,17 +52,18 @@ def headline_table(
     rows: list[dict[str, Any]] = []
     for violator, control, full in typed_arms(runs, loss):
         shown: set[int] = set()
-        for point, arms in arms_by_point(runs, (full,), control).items():
+        points = arms_by_point(runs, (full,), control).items()
+        for point, arms in if_long(points, f"estimating outcomes ({violator} motivated)", "point"):
             treated, before = arms[full], arms[OBSERVE_ONLY]
-            if treated.empty:
+            if not len(Arm(treated)):
                 continue
-            first = treated.iloc[0]
+            first = {key: treated[key][0] for key in ("baseline", "framework", *parameters)}
             baseline, framework = int(first["baseline"]), str(first["framework"])
             own = violator_at(float(first[LOSS])) if LOSS in parameters else violator
             own = str(first["violator"]) if "violator" in parameters else own
             days = _horizon([treated, before], horizon)
             place = {"violator": own, "point": point, "baseline": baseline, "days": days}
-            if baseline not in shown and len(before):
+            if baseline not in shown and len(Arm(before)):
                 shown.add(baseline)
                 named = {"arm": OBSERVE_ONLY, "framework": OBSERVE_ONLY, "parameter": "", "value": ""}
                 rows.append(place | named | _estimates(Arm(before, days, ())))
@@ -116,11 +119,10 @@ def typed_arms(runs: pd.DataFrame, loss: float | None) -> Iterator[tuple[str, st
             yield name, typed_arm(OBSERVE_ONLY, name), typed_arm(FULL, name)
 
 
-def _horizon(arms: Sequence[pd.DataFrame], default: float | None) -> float:
+def _horizon(arms: Sequence[Runs], default: float | None) -> float:
     """Days that runs were followed: what those that held lasted."""
-    held = [float(part.loc[part["ending"] == "survived", "days_survived"].max()) for part in arms]
-    known = [days for days in held if not math.isnan(days)]
-    return max(known) if known else default or YEAR
+    held = np.concatenate([part["days_survived"][part["ending"] == "survived"] for part in arms])
+    return float(held.max()) if len(held) else default or YEAR
 
 
 def _estimates(arm: Arm) -> dict[str, float]:

@@ -34,6 +34,8 @@ from experiments.design import FULL, OBSERVE_ONLY
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
+    from analysis.quantities import Runs
+
     type Places = NDArray[np.int64]
 
 DAYS = "days_survived"
@@ -117,14 +119,14 @@ def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
         tuple(int(point) for point in design["point"]),
         tuple(", ".join(cell(value) for value in row) for row in values.itertuples(index=False)),
         values,
-        arms[0]["replication"].to_numpy(np.int64),
+        np.asarray(arms[0]["replication"], np.int64),
         _columns(arms[: len(pairs)], names),
         _columns(arms[len(pairs) :], names),
         has_residuals(runs),
     )
 
 
-def _columns(arms: Sequence[pd.DataFrame], names: Sequence[str]) -> dict[str, Floats]:
+def _columns(arms: Sequence[Runs], names: Sequence[str]) -> dict[str, Floats]:
     """By outcome, one column an arm."""
     columns = {name: np.column_stack([compensated(rows, name) for rows in arms]) for name in names}
     columns[DIRECT_WAR] = np.column_stack([war_risk(rows).values for rows in arms])

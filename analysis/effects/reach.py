@@ -29,6 +29,8 @@ from experiments.violators import LOSS, VIOLATORS
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
+    from analysis.quantities import Runs
+
 ATTACKS = "attacks"
 """Expanded attacks a year while the cease-fire is in force: the measure that stands beside a study's own outcomes."""
 REACHED, EVERYWHERE, NOWHERE, TOO_FEW = "reached", "everywhere", "nowhere", "too few runs"
@@ -250,7 +252,7 @@ def response_curves(
                     yield place, response_curve(tested, outcome)
 
 
-def response_curve(arms: Sequence[tuple[float, pd.DataFrame, pd.DataFrame]], outcome: str) -> ResponseCurve:
+def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> ResponseCurve:
     """A curve from runs, as far as a replication is complete at every value.
 
     Parameters
@@ -269,11 +271,11 @@ def response_curve(arms: Sequence[tuple[float, pd.DataFrame, pd.DataFrame]], out
     return ResponseCurve(np.array([value for value, *_ in arms]), amount, over, before, over_before, sign)
 
 
-def _counted(rows: pd.DataFrame, outcome: str) -> tuple[Floats, Floats]:
+def _counted(rows: Runs, outcome: str) -> tuple[Floats, Floats]:
     """(n,) amounts and what they are counted over: years in force, or runs."""
     if outcome == ATTACKS:
         return QUANTITIES[ATTACKS].sums(Arm(rows))
-    return compensated(rows, outcome), np.ones(len(rows))
+    return compensated(rows, outcome), Arm(rows).each
 
 
 def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], target: float) -> pd.DataFrame:

@@ -21,6 +21,8 @@ import matplotlib.style
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure, SubFigure
 
+from experiments.progress import MANY, if_long
+
 BLUE, ORANGE, GREEN, RED, PURPLE, GREY = "#0072B2", "#E69F00", "#009E73", "#D55E00", "#CC79A7", "#666666"
 ARMS = ((BLUE, "-", "o"), (RED, "--", "s"), (GREEN, "-.", "D"))
 """Colour, line and marker of arms side by side: the framework, observe-only, another framework."""
@@ -49,6 +51,8 @@ FORMS: Any = {
     "pdf": {"CreationDate": None, "Creator": "ceasefire", "Producer": None},
 }
 """Formats of a figure, each with what it says of itself: no date, so that the bytes are the same every time."""
+FEW_PANELS = 12
+"""A figure with more takes long enough to show its progress."""
 WORDS = {"png": "Description", "pdf": "Subject"}
 """Where a format keeps the description."""
 
@@ -144,14 +148,11 @@ def rendered(
     kinds
         The formats to write; each takes its time.
     """
-    figure.draw_without_rendering()
-    figure.set_layout_engine("none")
-    for axes in figure.axes:  # the layout's last digits differ from run to run
-        left, bottom, across, up = axes.get_position().bounds
-        axes.set_position((round(left, 4), round(bottom, 4), round(across, 4), round(up, 4)))
     title, seen = _printable(title), _printable(seen)
     files = {}
-    for kind in kinds:
+    for kind in if_long(kinds, f"drawing {stem}", "file", many=1 if len(figure.axes) > FEW_PANELS else MANY):
+        if not files:
+            _lay_out(figure)
         texts = {"Title": title} | ({WORDS[kind]: seen} if kind in WORDS else {})
         sink = io.BytesIO()
         figure.savefig(sink, format=kind, metadata=FORMS[kind] | texts)
@@ -160,6 +161,15 @@ def rendered(
         described = f"</title>\n <desc>{html.escape(seen, quote=False)}</desc>".encode()
         files[f"{stem}.svg"] = files[f"{stem}.svg"].replace(b"</title>", described, 1)
     return files
+
+
+def _lay_out(figure: Figure) -> None:
+    """Place the panels once for all formats."""
+    figure.draw_without_rendering()
+    figure.set_layout_engine("none")
+    for axes in figure.axes:  # the layout's last digits differ from run to run
+        left, bottom, across, up = axes.get_position().bounds
+        axes.set_position((round(left, 4), round(bottom, 4), round(across, 4), round(up, 4)))
 
 
 def captioned(

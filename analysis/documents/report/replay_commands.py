@@ -91,7 +91,7 @@ def _same_design(stored: ResultsFolder) -> Design | None:
     study = stored.study
     try:
         design = build_design(study, resolve_talks) if study.kind == "talks" else design_of(study)  # type: ignore[arg-type]
-        digests = [group.scenario.digest() for group in design.groups]
+        digests = [group.recipe.digest for group in design.groups]
     except (CeasefireError, OSError):  # a file of a framework may be gone, a key may have been renamed
         return None
     return design if digests == [group["digest"] for group in stored.groups] else None

@@ -131,7 +131,12 @@ class ReportData:
 
     def baseline(self, point: int) -> int:
         """Number of the observe-only arm that a design point is compared with."""
-        return int(self.runs[self.runs["point"] == point]["baseline"].iloc[0])
+        return self._baselines[point]
+
+    @cached_property
+    def _baselines(self) -> dict[int, int]:
+        first = self.runs[["point", "baseline"]].dropna().drop_duplicates("point").astype(int)
+        return dict(zip(first["point"], first["baseline"], strict=True))
 
     def number(self, parts: Sequence[str], value: float, source: Selector, **fields: Any) -> Number:
         """A number of the report.

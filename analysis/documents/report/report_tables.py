@@ -16,7 +16,7 @@ import pandas as pd
 from analysis.documents.numbers import NUMERAL, Number, Selector, part_of
 from analysis.documents.report.report_data import ReportData, groups_of, typical_points
 from analysis.documents.tables import MOST_ROWS, Cell, Table, text_table
-from analysis.effects.deterrence import as_improvements, has_parts, missing_interval_note
+from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
 from analysis.effects.headline import study_headline
 from analysis.effects.spread import notable_runs
 from analysis.estimates import CONFIDENCE, proportion
@@ -25,9 +25,10 @@ from analysis.quantities import ENDS, HEADLINE, Quantity, describe_key, describe
 from analysis.survival.curves import CAUSES, TITLES
 from environment.errors import CeasefireError
 from environment.formatting import fixed
-from experiments.design import OBSERVE_ONLY
+from experiments.design import FULL, OBSERVE_ONLY
 from experiments.folder import RUNS
 from experiments.ledger import describe_damage
+from experiments.progress import if_long
 from experiments.violators import VIOLATORS
 
 OWN = "report/tables/"
@@ -316,12 +317,11 @@ def endings_table(data: ReportData) -> Table:
 
 def _shares_of_endings(data: ReportData) -> pd.DataFrame:
     """One row a design point: the share of each ending in both arms, with its interval."""
-    done, rows = data.done, []
-    for row in data.primary[["framework", "parameter", "value", "point"]].to_dict("records"):
-        baseline = data.baseline(int(row["point"]))
-        full = done.loc[(done["arm"] == "full") & (done["point"] == row["point"]), "ending"]
-        alone = done.loc[(done["arm"] == OBSERVE_ONLY) & (done["baseline"] == baseline), "ending"]
-        for side, endings in (("", full), (BEFORE, alone)):
+    arms, rows = arms_by_point(data.runs[["status", "arm", "point", "baseline", "ending"]]), []
+    points = data.primary[["framework", "parameter", "value", "point"]].to_dict("records")
+    for row in if_long(points, "counting endings", "point"):
+        for side, arm in (("", FULL), (BEFORE, OBSERVE_ONLY)):
+            endings = arms[row["point"]][arm]["ending"]
             row[f"runs{side}"] = len(endings)
             for ending in ENDINGS:
                 share = proportion(int((endings == ending).sum()), len(endings))
