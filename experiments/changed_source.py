@@ -71,7 +71,7 @@ def record_sources(folder: Path, sources: Iterable[Source]) -> None:
 
 
 def _is_among(source: Source, known: Iterable[Source]) -> bool:
-    """The loop counts only between compiled sweeps: the engines give the same bytes."""
+    """The loop counts where both name it: a user's engine has none, nor do earlier folders of the Mesa engine."""
     return any(
         each.get("rules") == source.get("rules") and len({each.get("loop"), source.get("loop")} - {None}) < 2
         for each in known

@@ -203,7 +203,7 @@ class Worker:
         self.alone: int | None = None  # the run that it is on, if it is on one alone
         self._pipe, child = multiprocessing.Pipe()
         # Never fork this process: it has threads.
-        forked = _choose_libraries(engine)
+        forked = load_ahead(engine)
         begin: type[BaseProcess] = (
             multiprocessing.get_context("forkserver").Process
             if forked
@@ -366,28 +366,45 @@ def _quotas() -> Iterator[int]:
                 yield math.ceil(quota / period)
 
 
-def _choose_libraries(engine: str) -> bool:
-    """Say what is loaded where workers are forked; whether they are forked on this system."""
-    if "forkserver" not in multiprocessing.get_all_start_methods():
-        return False
-    ours = [READY] if engine == ENGINES[DEFAULT_ENGINE] else []
-    multiprocessing.get_context("forkserver").set_forkserver_preload([*ours, *PRELOADED])
-    return True
-
-
-def load_ahead(engine: str) -> None:
+def load_ahead(engine: str) -> bool:
     """Begin to load what workers need, in the process that they are forked from, while this one goes on.
 
     Parameters
     ----------
     engine
         Where the function is: ``module:name``.
-    """
-    if _choose_libraries(engine):
-        from multiprocessing.forkserver import ensure_running
 
-        with interrupts_blocked():
-            ensure_running()
+    Returns
+    -------
+    bool
+        Whether workers are forked on this system.
+    """
+    if "forkserver" not in multiprocessing.get_all_start_methods():
+        return False
+    from multiprocessing.forkserver import ensure_running, set_forkserver_preload
+
+    ours = [READY] if engine == ENGINES[DEFAULT_ENGINE] else []
+    with _one_at_a_time, interrupts_blocked(), _own_path():
+        set_forkserver_preload([*ours, *PRELOADED])
+        ensure_running()
+    return True
+
+
+@contextmanager
+def _own_path() -> Iterator[None]:
+    """Have a new Python import what this one does: before 3.12.8, the server of workers may load another checkout."""
+    ours = {
+        "PYTHONPATH": os.pathsep.join(entry or os.curdir for entry in map(str, sys.path)),
+        "PYTHONSAFEPATH": "1",
+    }
+    before = {name: os.environ[name] for name in ours if name in os.environ}
+    os.environ.update(ours)
+    try:
+        yield
+    finally:
+        for name in ours:
+            del os.environ[name]
+        os.environ.update(before)
 
 
 @contextmanager

@@ -21,7 +21,7 @@ from dask_processes import Cluster, cluster, kill
 from processes import PATIENCE, ROOT, await_that, env, finish, start
 from small_sweep import STUDY, sweep
 from test_kills import COMMAND_STUDY, shards_in, stored
-from toy_engines import BAD, poison, poison_for_all
+from toy_engines import BAD, poison, poison_for_all, simulate_at_once
 
 from environment.errors import BadInput, CeasefireError, RunFailed
 from experiments.cluster import GREETING, _greeted, connected
@@ -79,6 +79,24 @@ def test_the_command_leaves_the_same_bytes_on_one_worker_under_a_nanny_and_here(
     assert (far.returncode, here.returncode) == (0, 0), far.stderr
     assert far.stdout.replace("far", "here") == here.stdout
     assert stored(tmp_path / "far") == stored(tmp_path / "here")
+
+
+def test_a_cluster_resumes_after_an_edit_that_changes_no_run(
+    tmp_path: Path, two: Cluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def under(rules: str, **choices: Any) -> Path:
+        monkeypatch.setattr("experiments.sweep.engine_rules_digest", lambda engine: rules)
+        return sweep(tmp_path / "out", cluster=two.address, workers=None, **choices)
+
+    before = stored(folder := under("first"))
+    max(folder.glob("runs/*")).unlink()
+    assert stored(under("second", resume=True)) == before
+    with pytest.raises(BadInput, match=r"rules.*third"):
+        under("third", resume=True, simulate="test_cluster:other_runs")
+
+
+def other_runs(scenario: Any, seed: int, replication: int) -> dict[str, Any]:
+    return simulate_at_once(scenario, seed, replication) | {"violence": 99.0}
 
 
 # -- who is killed -----------------------------------------------------------------------------------
