@@ -16,10 +16,11 @@ import tempfile
 import time
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
-from typing import IO
+from typing import IO, Any
 
 import platformdirs
 import psutil
@@ -27,19 +28,21 @@ import psutil
 from benchmarks.common import Figures, finish, say_machine
 from environment.sources import ROOT
 
-ROUNDS, RUNS = 3, 300
+ROUNDS, RUNS = 3, 100
+TURNS = 10
+"""Times in each round that both simulate `RUNS` runs: short turns see the same speed of a shared machine."""
 SAMPLED = 0.25
 """Seconds between two looks at the memory."""
 SIMULATE = """
 import sys, time
 from experiments.compiled import results
 from experiments.scenario import resolve
-scenario, runs, took = resolve(), range(int(sys.argv[1])), []
-for _ in range(4):
+scenario = resolve()
+results(scenario, 1, range(1))
+for runs in map(int, sys.stdin):
     start = time.process_time()
-    results(scenario, 1, runs)
-    took.append(time.process_time() - start)
-print(1000 * min(took) / len(runs))
+    results(scenario, 1, range(runs))
+    print(1000 * (time.process_time() - start) / runs)
 """
 PARTS = {
     "run": ("run_ms",),
@@ -61,10 +64,22 @@ class Watched:
     peak_mb: float
 
 
-def watch(words: Sequence[str], folder: Path, cache: Path) -> Watched:
-    """Run Python in a folder, with a folder for compiled code."""
+def python(words: Sequence[str], folder: Path, cache: Path, **options: Any) -> subprocess.Popen[str]:
+    """Start Python in a checkout, with a folder for compiled code; its output is to be read."""
     variables = {**os.environ, "CEASEFIRE_CACHE": str(cache), "CEASEFIRE_PLAIN": "0", "PYTHONUNBUFFERED": "1"}
     variables |= {"PYTHONPATH": str(folder), "PYTHONDONTWRITEBYTECODE": ""}
+    return subprocess.Popen(
+        [sys.executable, *words], cwd=folder, env=variables, stdout=subprocess.PIPE, text=True, **options
+    )
+
+
+def usual_cache() -> Path:
+    """Where compiled code is kept on this machine."""
+    return Path(os.environ.get("CEASEFIRE_CACHE") or platformdirs.user_cache_dir("ceasefire"))
+
+
+def watch(words: Sequence[str], folder: Path, cache: Path) -> Watched:
+    """Run `python` to its end."""
     start, peak = time.perf_counter(), 0.0
 
     def listen(output: IO[str] | None) -> tuple[str, float]:
@@ -75,14 +90,7 @@ def watch(words: Sequence[str], folder: Path, cache: Path) -> Watched:
 
     with (
         tempfile.TemporaryFile("w+") as errors,
-        subprocess.Popen(
-            [sys.executable, *words],
-            cwd=folder,
-            env=variables,
-            stdout=subprocess.PIPE,
-            stderr=errors,
-            text=True,
-        ) as process,
+        python(words, folder, cache, stderr=errors) as process,
         ThreadPoolExecutor(1) as pool,
     ):
         heard = pool.submit(listen, process.stdout)
@@ -109,17 +117,24 @@ def _megabytes(pid: int) -> float:
 
 @dataclass(frozen=True)
 class Checkout:
-    """A checkout, its cache, and the number of runs where a trial wants fewer than usual."""
+    """A checkout, its cache, the number of runs where a trial wants fewer than usual, and what ends its process."""
 
     folder: Path
     cache: Path
     runs: int | None
+    ending: ExitStack
+
+    @cached_property
+    def _engine(self) -> subprocess.Popen[str]:
+        return self.ending.enter_context(
+            python(["-c", SIMULATE], self.folder, self.cache, stdin=subprocess.PIPE)
+        )
 
     def run(self) -> Figures:
         """Processor time of a year under the plan."""
-        return {
-            "run_ms": float(watch(["-c", SIMULATE, str(self.runs or RUNS)], self.folder, self.cache).line)
-        }
+        assert self._engine.stdin and self._engine.stdout
+        print(self.runs or RUNS, file=self._engine.stdin, flush=True)
+        return {"run_ms": float(self._engine.stdout.readline())}
 
     def sweep(self) -> Figures:
         """The README's first command, compiled."""
@@ -191,16 +206,17 @@ def benchmark(
     say_machine()
     parts, found = parts or list(PARTS), {}
     wanted = [name for part in parts for name in PARTS[part]]
-    cache = Path(os.environ.get("CEASEFIRE_CACHE") or platformdirs.user_cache_dir("ceasefire"))
-    with tempfile.TemporaryDirectory() as scratch:
-        both = [Checkout(folder, cache, runs) for folder in (ROOT, checked_out(other, Path(scratch)))]
+    cache = usual_cache()
+    with tempfile.TemporaryDirectory() as scratch, ExitStack() as ending:
+        both = [Checkout(folder, cache, runs, ending) for folder in (ROOT, checked_out(other, Path(scratch)))]
         for each in both:
             if {"first-line", "command", "cold"} & set(parts):
                 each.reliability(cache, 4)
             if "talks" in parts:
                 each.talks()
         for measure in dict.fromkeys(MEASURES[part] for part in parts):
-            for name, figure in in_turn(measure, both, rounds).items():
+            turns = rounds * TURNS if measure is Checkout.run else rounds
+            for name, figure in in_turn(measure, both, turns).items():
                 if name in wanted:
                     found[name] = figure
                     line = "{ratio:.2f} ({least:.2f} to {most:.2f}): {this:.4g} here, {other:.4g} there"

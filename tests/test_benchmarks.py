@@ -14,6 +14,7 @@ import pytest
 
 from benchmarks import common, engines, events, horizon, pairing, peer, precision, profile, size, units
 from environment import tables
+from experiments.study import load_study
 
 DAYS = 20.0
 ENGINES = {
@@ -256,3 +257,27 @@ def test_another_checkout_is_measured_in_turn(tmp_path, monkeypatch, capsys) -> 
     assert found["peak_mb"]["most"] < 0.5
     with pytest.raises(SystemExit, match="neither a folder"):
         against.main(["nowhere"])
+
+
+def test_the_runs_of_two_checkouts_take_turns(capsys) -> None:
+    pytest.importorskip("psutil")
+    from benchmarks import against
+
+    against.main([str(against.ROOT), "--only", "run", "--rounds", "1", "--runs", "2"])
+    took = last_line(capsys.readouterr().out)["run_ms"]
+    assert 0 < took["least"] <= took["ratio"] <= took["most"]
+
+
+def test_studies_of_many_points_are_measured_command_by_command(monkeypatch, capsys) -> None:
+    pytest.importorskip("psutil")
+    from benchmarks import against, points
+
+    def watch(words, *_):
+        size = load_study(words[2]).size() if words[1] == "sweep" else 1
+        return against.Watched("", 0.0, float(size), 1.0)
+
+    monkeypatch.setattr(points, "watch", watch)
+    points.main([])
+    found = last_line(capsys.readouterr().out)
+    assert [row["sweep_seconds"] for row in found["sizes"]] == [1000, 10_000]
+    assert found["time_last_over_first"] == {"sweep": 10, "effects": 1, "report": 1}

@@ -14,6 +14,7 @@ from environment.compiler.inner import take_shortcuts
 from environment.compiler.kernel import compiled
 from environment.events import days
 from environment.layout import blank_state
+from environment.rules.draws import poisson
 from experiments.compiled import packed
 from experiments.scenario import resolve
 from tests.test_plain import run_plainly
@@ -38,9 +39,27 @@ def test_a_stage_of_the_ladder_has_packed_instructions() -> None:
 
 @x86
 @pytest.mark.slow
-def test_background_fire_has_packed_instructions() -> None:
-    records = packed(resolve())
-    assert "divpd" in instructions(days._events, records.world[0], blank_state(records)[0], 0)
+def test_background_fire_and_the_weekly_mood_have_packed_instructions() -> None:
+    state = blank_state(packed(resolve()))[0]
+    assert {"mulpd", "addpd"} <= instructions(days.count_together, state)
+    assert "divpd" in instructions(days._own_shocks, state, 0)
+
+
+def test_counts_of_background_fire_are_those_of_the_rule_or_left_to_it() -> None:
+    together, state = numba.njit(lambda state: days.count_together(state)), blank_state(packed(resolve()))[0]
+    random, size = np.random.default_rng(1), len(state["fire_mean"])
+    for greatest in np.repeat([0.0, 0.1, 3.0, days.GREATEST_MEAN], 250):
+        mean, uniform = greatest * random.random(size), random.random(size)
+        state["fire_mean"], state["fire_uniform"] = mean, uniform
+        assert together(state)
+        assert state["fire_count"].tolist() == [*map(poisson, mean, uniform)]
+    for mean, uniform in (
+        (days.GREATEST_MEAN + 1, 0.5),
+        (2.0, np.exp(-2.0)),
+        (2.0, 3 * np.exp(-2.0) - 1e-12),
+    ):
+        state["fire_mean"][3], state["fire_uniform"][3] = mean, uniform
+        assert not together(state)
 
 
 def test_only_inner_functions_count_every_index_from_the_start() -> None:

@@ -157,7 +157,7 @@ def simultaneous_intervals(each: PairedEstimates, seed: int = SEED) -> Simultane
         observed[block] = _tails(in_order, here[None, block])[0]
     rarest.sort()
     level = float(np.quantile(rarest, 1 - CONFIDENCE))
-    reach = drawn[np.quantile(np.arange(resamples), 1 - level, method="higher")]
+    reach = drawn[int(np.quantile(np.arange(resamples), 1 - level, method="higher"))]
     low[moving], high[moving] = corrected_interval(
         part.value, part.influence, np.maximum(reach, t_quantile(size))
     )

@@ -149,7 +149,7 @@ def rendered(
         The formats to write; each takes its time.
     """
     title, seen = _printable(title), _printable(seen)
-    files = {}
+    files: dict[str, bytes] = {}
     for kind in if_long(kinds, f"drawing {stem}", "file", many=1 if len(figure.axes) > FEW_PANELS else MANY):
         if not files:
             _lay_out(figure)
