@@ -16,6 +16,7 @@ from commands.options import (
     explain_option,
     format_option,
     log_option,
+    posterior_option,
     replication_option,
     scenario_option,
     seed_option,
@@ -187,12 +188,7 @@ def frameworks_new(**options: Any) -> None:
 @click.argument("study")
 @option("--out", help="Results folder. [default: results/<study>-seed<seed>]", metavar="DIR")
 @option("--runs", help="Paired replications per design point.", type=IntRange(2, 10_000_000))
-@option(
-    "--posterior",
-    help="Cross the study with N draws of the calibrated posterior.",
-    type=IntRange(2, 100_000),
-    metavar="N",
-)
+@posterior_option
 @sweep_options
 @guarded
 def sweep(**options: Any) -> None:
@@ -214,7 +210,9 @@ def sweep(**options: Any) -> None:
 @main.command()
 @click.argument("names", nargs=-1, required=True, metavar="NAME NAME ...")
 @option("--out", help="Results folder. [default: results/compare-...]", metavar="DIR")
+@scenario_option
 @option("--runs", help="Paired replications per framework.", type=IntRange(2, 10_000_000))
+@posterior_option
 @sweep_options
 @guarded
 def compare(**options: Any) -> None:

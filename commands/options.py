@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable
+import shlex
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -60,6 +61,13 @@ def parse_settings(pairs: tuple[str, ...]) -> dict[str, str]:
             raise BadInput("--set", pair, "KEY=VALUE, e.g. reliability=0.5")
         settings[key.strip()] = expand_home(value.strip())
     return settings
+
+
+def offered(*words: object, settings: Mapping[str, Any], **options: object) -> str:
+    """A command that an output offers, with the user's settings; options that are None are left out."""
+    given = [word for name, value in options.items() if value is not None for word in (f"--{name}", value)]
+    given += [word for key, value in settings.items() for word in ("--set", f"{key}={value}")]
+    return shlex.join(["ceasefire", *map(str, (*words, *given))])
 
 
 def expand_home(text: str) -> str:
@@ -134,6 +142,12 @@ setting = option(
 )
 seed_option = option("--seed", help="0 to 2**64 - 1.", type=Seed(), default="1")
 scenario_option = option("--scenario", help="Shipped name or a TOML file.", default="baseline")
+posterior_option = option(
+    "--posterior",
+    help="Cross the study with N draws of the calibrated posterior.",
+    type=IntRange(2, 100_000),
+    metavar="N",
+)
 explain_option = option(
     "--explain",
     help="Describe a parameter, search parameters by word, or list all; then exit.",

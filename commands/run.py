@@ -21,11 +21,13 @@ from analysis.quantities import (
     format_quantity,
     single_run_values,
 )
+from commands.options import offered
 from environment.log import Row, record, write
 from environment.outcomes import Outcome
 from environment.parameters import level_names, schema
 from environment.sentences import story
 from experiments.design import OBSERVE_ONLY
+from experiments.engines import custom_parties, refuse_custom
 from experiments.scenario import Scenario, resolve, without_response
 from experiments.violators import describe_violator
 
@@ -52,9 +54,14 @@ def run_command(
     rows, outcomes = run_engine(resolved, seed, replication, engine)
     if log_file:
         write(rows, log_file)
+    chances = offered(
+        "compare", framework, settings=resolved.settings, scenario=None if scenario == "baseline" else scenario,
+        engine="mesa" if custom_parties(resolved.values) else None,
+    )  # fmt: skip
     if form == "text" and not (events or everything):
         ceasefire = CeasefireHistory(resolved, seed, replication, map(record, rows), outcomes)
         _print_summary(ceasefire, partial(run_engine, engine=engine))
+        print(f"\nEvent by event: add --events. The chances, over many cease-fires: {chances}")
         return
     arms = {resolved.framework.name: outcomes}
     if resolved.framework.tiers:
@@ -70,7 +77,7 @@ def run_command(
     print(f"{resolved.framework.title}, scenario {resolved.name}, seed {seed}, replication {replication}\n")
     for line in story(rows, everything):
         print(line)
-    print("\n" + headline_lines(resolved, arms) + "\n")
+    print("\n" + headline_lines(resolved, arms, chances) + "\n")
     print(outcome_lines(outcomes))
 
 
@@ -81,15 +88,12 @@ def _print_summary(ceasefire: CeasefireHistory, engine: Engine) -> None:
     compared = without_response(scenario) if responds else replace(scenario, framework=resolve().framework)
     other = simulate_history(compared, ceasefire.seed, ceasefire.replication, engine)
     print(*summary_lines(ceasefire, other, explain_ending(ceasefire, engine)), sep="\n")
-    name = scenario.framework.name
-    print(f"\nEvent by event: add --events. The chances, over many cease-fires: ceasefire compare {name}")
 
 
 def run_engine(
     scenario: Scenario, seed: int, replication: int, engine: str | None
 ) -> tuple[Sequence[Row], Mapping[str, Outcome]]:
     """The rows and outcomes of a run by either engine; without a choice, by the one that loads faster."""
-    from experiments.engines import custom_parties, refuse_custom
     from experiments.warmup import warm
 
     warm()
@@ -115,13 +119,15 @@ def _explained(wanted: str) -> str:
     )
 
 
-def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]]) -> str:
+def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]], chances: str) -> str:
     """The measures that are reported first, under the framework and under observe-only on the same random numbers.
 
     Parameters
     ----------
     arms
         Outcomes by the name of the framework.
+    chances
+        The command that gives them over many cease-fires.
     """
     days = float(scenario.values["scenario.days"])
     values = [single_run_values(outcomes, days) for outcomes in arms.values()]
@@ -139,10 +145,9 @@ def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]]
         body.append(["  " + words, *cells])
     table = tabulate(body, ["", *arms], disable_numparse=True, tablefmt="plain")
     violator = describe_violator(scenario.values)
-    names = " ".join(name for name in arms if name != OBSERVE_ONLY) or OBSERVE_ONLY
     return (
         f"What happened; the violator is {violator}\n{table}\n"
-        f"  One cease-fire: chances with intervals, by type of violator, are given by `ceasefire compare {names}`."
+        f"  One cease-fire: chances with intervals, by type of violator, are given by `{chances}`."
     )
 
 

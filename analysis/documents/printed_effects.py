@@ -14,6 +14,7 @@ from analysis.documents.printed_sweep import (
     SUMMED,
     VIOLENCE,
     WHO,
+    WHO_EARLIER,
     Summary,
     change_word,
     percent,
@@ -42,7 +43,8 @@ MOST_ROWS = 10
 MOST_ALONG = 1800
 """Pairs of points from which the summary leaves out the slope, whose tests grow with the cube of their number."""
 SURE = 0.05
-KEPT = " of partners' commitments kept"
+KEPT = {True: " of partners' commitments kept", False: " of all commitments kept"}
+"""By whether Ukraine has a reliability of its own."""
 
 
 def summary_lines(results: Results, outcome: str | None = None, width: float = 0.05) -> list[str]:
@@ -73,9 +75,10 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     lines.append(
         f"{runs} paired cease-fires a point; [{CONFIDENCE:.0%} interval] where at least {FEW} pairs decide."
     )
-    lines += (
-        [WHO.replace("Partners are", "Reliability is that of")] if RELIABILITY in results.parameters else []
-    )
+    if RELIABILITY in results.parameters:
+        lines.append(
+            WHO.replace("Partners are", "Reliability is that of") if results.ukraine_apart else WHO_EARLIER
+        )
     lines += [SUMMED] if name == VIOLENCE else []
     if results.failed:
         lines.append(
@@ -91,7 +94,7 @@ def _place(results: Results, row: pd.Series[Any]) -> str:
     if names == ("framework",) or len(values) != len(names):
         return str(row["label"])
     if names == (RELIABILITY,):
-        return f"with {100 * float(values[0]):.3g}%{KEPT}"
+        return f"with {100 * float(values[0]):.3g}%{KEPT[results.ukraine_apart]}"
     return "with " + " and ".join(
         f"{describe_key(name)} {value}" for name, value in zip(names, values, strict=True)
     )
@@ -114,7 +117,7 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     what += f" seen with monitors alone{_likely(results, int(order.index[0]), outcome)}"
     if len(order) > 1:
         lowest = percent(least["effect"], least["low"], least["high"])
-        weakest = _place(results, least).removesuffix(KEPT)
+        weakest = _place(results, least).removesuffix(KEPT[results.ukraine_apart])
         what += f", the most of {len(table)} settings; {weakest}, {lowest}"
     unclear = " The most cannot be distinguished from zero." if best["low"] <= 0 else ""
     response = "" if results.parameters == ("framework",) else ", the response"
