@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import atexit
 import gc
+import os
 from collections.abc import Sequence
 from typing import Any
 
@@ -32,7 +33,7 @@ COMMANDS = {
     "Publish": ("brief", "report", "trace", "findings", "paper", "verify"),
     "Set up": ("frameworks", "app", "compile"),
 }
-YOUNG_OBJECTS = 50_000
+YOUNG_OBJECTS = 20_000
 """New objects between two collections of garbage."""
 
 
@@ -40,10 +41,11 @@ class Sections(click.Group):
     """A group whose help lists its commands in sections; a command in none of them stands last."""
 
     def main(self, args: Sequence[str] | None = None, *more: Any, **options: Any) -> Any:
-        """Run a command. As the whole program it collects garbage seldom: that slows loading and ending by seconds."""
+        """Run a command; as the whole program, with settings that a program which calls it may not want."""
         if args is None:
-            gc.set_threshold(YOUNG_OBJECTS)
+            gc.set_threshold(YOUNG_OBJECTS)  # collecting slows loading and ending by seconds
             atexit.register(gc.freeze)
+            os.environ.setdefault("ARROW_DEFAULT_MEMORY_POOL", "system")  # Arrow's own keeps what was freed
         return super().main(args, *more, **options)
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:

@@ -1,11 +1,28 @@
 """Loads the compiled engine with its machine code: imported where workers are forked, so that they start ready."""
 
 import gc
+import sys
 from contextlib import suppress
 from importlib import import_module
+from types import SimpleNamespace
 
 SLOW_AT_FIRST = "scipy.optimize", "matplotlib.backends.backend_agg", "matplotlib.backends.backend_pdf"
 """What the main process needs after the runs: loading it for the first time, Python compiles it and fonts are found."""
+
+
+def _arrow_without_pandas() -> None:
+    """Arrow loads pandas with its first array, for a second and 50 MB; if that fails, only once it is needed."""
+    import pyarrow
+
+    def find_spec(name: str, *_: object) -> None:
+        if name == "pandas":
+            raise ModuleNotFoundError(name)
+
+    sys.meta_path.insert(0, SimpleNamespace(find_spec=find_spec))
+    try:
+        pyarrow.array([0])
+    finally:
+        del sys.meta_path[0]
 
 
 def _load() -> None:
@@ -13,7 +30,7 @@ def _load() -> None:
     from experiments.scenario import resolve
     from experiments.warmup import is_compiled, wait_until_compiled
 
-    import_module("pandas")
+    _arrow_without_pandas()
     if not is_compiled():  # the main process is at it, which takes longer than this
         for library in SLOW_AT_FIRST:
             import_module(library)

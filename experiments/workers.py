@@ -36,7 +36,7 @@ START_SECONDS = 300.0  # how long a worker may take until it is ready
 STOP_SECONDS = 5.0  # how long a stopped process may take to be gone
 IDLE_SECONDS = 60.0  # after which a worker without work ends by itself
 PATIENCE = 0.25  # seconds between checks whether the work is still needed
-PRELOADED = ["pandas", "pyarrow.parquet", __name__]  # where workers are forked (Arrow loads pandas)
+PRELOADED = ["pyarrow.parquet", __name__]  # where workers are forked
 READY = f"{__package__}.ready"  # loads the compiled engine with its machine code
 OWN_GROUPS, GROUPS = Path("/proc/self/cgroup"), Path("/sys/fs/cgroup")
 FIRST_VERSION = ("quota", "period")
@@ -383,9 +383,9 @@ def load_ahead(engine: str) -> bool:
         return False
     from multiprocessing.forkserver import ensure_running, set_forkserver_preload
 
-    ours = [READY] if engine == ENGINES[DEFAULT_ENGINE] else []
+    first = READY if engine == ENGINES[DEFAULT_ENGINE] else "pandas"  # which Arrow loads
     with _one_at_a_time, interrupts_blocked(), _own_path():
-        set_forkserver_preload([*ours, *PRELOADED])
+        set_forkserver_preload([first, *PRELOADED])
         ensure_running()
     return True
 

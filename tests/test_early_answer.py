@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import subprocess
+import sys
 import threading
 from contextlib import nullcontext
 from functools import partial
@@ -16,6 +18,8 @@ from experiments.integrity import inspect_folder
 from experiments.ledger import read_ledger
 from experiments.many import run_shard
 from experiments.sweep import run_sweep
+from experiments.warmup import warm
+from tests.command_line import ROOT
 
 TYPED = STUDY.model_copy(update={"arms": ("full",), "violators": ("strongly",)})
 sweep = partial(run_sweep, TYPED, progress=False, simulate=simulate_at_once, resolve=resolve)
@@ -79,3 +83,19 @@ def test_points_prepared_as_needed_give_the_same_runs(crew, tmp_path, monkeypatc
     assert point.scenario is not point.scenario
     lean = read_ledger(sweep(tmp_path / "lean"))
     assert {name for name in kept if kept[name] != lean[name]} <= {"provenance.json"}
+
+
+READY = """
+import sys
+import experiments.ready, pyarrow
+from environment import loop
+table = pyarrow.table({"number": [1]})
+print(bool(loop.work.signatures), "pandas" in sys.modules, len(table.to_pandas()))
+"""
+
+
+@pytest.mark.slow
+def test_workers_start_with_the_machine_code_and_load_pandas_only_when_they_need_it():
+    warm()
+    done = subprocess.run([sys.executable, "-c", READY], cwd=ROOT, capture_output=True, text=True, check=True)
+    assert done.stdout.split() == ["True", "False", "1"]
