@@ -48,6 +48,7 @@ type Wanted = Callable[[], bool]
 
 _one_at_a_time = threading.RLock()
 """Held to start a process or to check how it ended: `multiprocessing` checks all of them each time."""
+_server_started = threading.Event()
 
 
 class Stopped(Exception):
@@ -384,9 +385,12 @@ def load_ahead(engine: str) -> bool:
     from multiprocessing.forkserver import ensure_running, set_forkserver_preload
 
     first = READY if engine == ENGINES[DEFAULT_ENGINE] else "pandas"  # which Arrow loads
-    with _one_at_a_time, interrupts_blocked(), _own_path():
-        set_forkserver_preload([first, *PRELOADED])
-        ensure_running()
+    with _one_at_a_time:
+        if not _server_started.is_set():
+            set_forkserver_preload([first, *PRELOADED])
+            with interrupts_blocked(), _own_path():
+                ensure_running()
+            _server_started.set()
     return True
 
 

@@ -363,7 +363,9 @@ def test_the_seed_of_a_study_file_counts_unless_another_is_given(
     from ceasefire import main
 
     seeds = []
-    monkeypatch.setattr(commands.sweep, "_run", lambda study, given: seeds.append((study.seed, given.seed)))
+    monkeypatch.setattr(
+        commands.sweep, "_run", lambda study, given, _: seeds.append((study.seed, given.seed))
+    )
     text = 'name = "x"\ntitle = "X"\nquestion = "?"\nseed = 7\nparameters.reliability = [0.5]\n'
     (tmp_path / "study.toml").write_text(text)
     for words in ([], ["--seed", "9"]):

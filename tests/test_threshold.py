@@ -69,7 +69,7 @@ def test_the_share_rises_from_nought_and_is_one_half_at_the_threshold() -> None:
 @pytest.mark.parametrize("guess", [0.0, 0.18, 0.9])
 def test_a_guess_does_not_move_the_threshold(guess: float) -> None:
     scenario = resolve()
-    assert reliability_threshold(scenario, guess) == pytest.approx(reliability_threshold(scenario), abs=2e-4)
+    assert reliability_threshold(scenario, guess) == pytest.approx(reliability_threshold(scenario), abs=2e-7)
 
 
 def test_the_critical_value_is_where_carrying_on_turns_positive() -> None:
