@@ -12,11 +12,13 @@ import pytest
 from small_sweep import STUDY
 from toy_engines import resolve, simulate_at_once
 
+from commands.sweep import USUAL_OUTCOMES
 from commands.sweep_results import Estimates, conclude
 from experiments.design import build_design
 from experiments.integrity import inspect_folder
 from experiments.ledger import read_ledger
 from experiments.many import run_shard
+from experiments.single import outcome_names
 from experiments.sweep import run_sweep
 from experiments.warmup import warm
 from tests.command_line import ROOT
@@ -83,6 +85,10 @@ def test_points_prepared_as_needed_give_the_same_runs(crew, tmp_path, monkeypatc
     assert point.scenario is not point.scenario
     lean = read_ledger(sweep(tmp_path / "lean"))
     assert {name for name in kept if kept[name] != lean[name]} <= {"provenance.json"}
+
+
+def test_outcomes_that_a_sweep_does_not_check_exist():
+    assert USUAL_OUTCOMES.issubset(outcome_names())
 
 
 READY = """
