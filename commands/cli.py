@@ -427,7 +427,7 @@ def trace(**options: Any) -> None:
     help="Write posterior, ranks, tables (CSV, Excel, Stata) and figures into this folder.",
     metavar="DIR",
 )
-@option("--draws", help="Draws of the posterior.", type=IntRange(50, 20_000), default=200)
+@option("--draws", help="Draws of the posterior.", type=IntRange(50, 20_000), default=500)
 @option("--sets", help="Parameter sets simulated.", type=IntRange(60, 100_000), default=500)
 @option("--unseen", help="Additional sets, to check the surrogate.", type=IntRange(20, 10_000), default=120)
 @workers_option

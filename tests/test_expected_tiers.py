@@ -1,7 +1,8 @@
 """R16: each tier comes in simulated cease-fires as often as Russia expects it to.
 
-`agents.reliability` computes what `environment.events` simulates, in other code. Each run has one scripted attack,
-which calls every tier once. Russia expects the reference case, so what it is not shown is switched off.
+`agents.reliability` computes what `environment.events` simulates, in other code. Each run has one scripted
+violation, which calls each of its tiers once. Russia is not told how tired and how doubtful the states are, and learns
+that only from what they do, so both are switched off.
 """
 
 from __future__ import annotations
@@ -10,16 +11,20 @@ import numpy as np
 import pytest
 from scipy import stats
 
+from agents.ladder import ATTACK, EXPANDED
 from environment import frameworks
 from environment.compiled_scenario import RUSSIA
+from environment.parameters import level_names
+from environment.parties import Situation
 from experiments.compiled import simulate_many
+from experiments.compose import compose
 from experiments.delivery_probability import promised
 from experiments.scenario import resolve
 
 RUNS, LEVEL = 4000, 1e-5
 """A tier that comes four in a hundred times more or less often than expected fails."""
 RESPONDING = [name for name in frameworks.shipped() if frameworks.load(name).tiers]
-NOT_SHOWN = {"response.severity": 0, "cohesion.fatigue": 0, "response.doubt": 0}
+NOT_SHOWN = {"cohesion.fatigue": 0, "response.doubt": 0}
 
 
 def drawn(number, **changes):
@@ -34,6 +39,11 @@ def drawn(number, **changes):
             f"response.{kind}_mean_hours": random.uniform(2.0, 24.0)
             for kind in ("local", "preagreed", "adhoc")
         },
+        "response.severity": random.uniform(0.0, 3.0),
+        "response.war_fear": random.uniform(0.0, 12.0),
+        "response.unpromised": random.uniform(0.0, 2.0),
+        "war.per_exchange": random.uniform(0.02, 0.09),
+        "ladder.arm": "reviews",  # no exchange of fire ends a run early
         "framework.entry.condition": "cease-fire",
         "script.window_hours": 1,
         "halting.protected_hours": 240,
@@ -45,27 +55,45 @@ def drawn(number, **changes):
 def agreement(simulated, expected):
     """By tier: the p-value of how often it came in time, if it comes as often as is expected in another scenario."""
     runs, found = simulate_many(simulated, 5, range(RUNS)), []
-    for tier, chance in enumerate(promised(expected)[RUSSIA].full, 1):
+    for tier, by_level in enumerate(promised(expected)[RUSSIA].by_level, 1):
         came, failed = (int((runs[f"remembered_{kind}_{tier}"] > 0).sum()) for kind in ("kept", "failed"))
-        assert came + failed == RUNS
-        found.append(stats.binomtest(came, RUNS, min(chance, 1.0)).pvalue)
+        level = simulated.values["script.level"]
+        assert came + failed == (
+            RUNS if level == ATTACK or simulated.world.tiers.trigger[tier - 1] != EXPANDED else 0
+        )
+        if came + failed:
+            found.append(stats.binomtest(came, RUNS, min(by_level[level], 1.0)).pvalue)
     return found
 
 
 @pytest.mark.parametrize("number", range(3 * len(RESPONDING)))
 def test_each_tier_comes_as_often_as_russia_expects(number):
     scenario = drawn(number)
-    if scenario.framework.name == "ad-hoc":  # the next test has the other stances
-        scenario = drawn(number, **{"us.initial_stance": "conditional"})
     assert min(agreement(scenario, scenario)) > LEVEL
 
 
-@pytest.mark.xfail(
-    strict=True, reason="US backing moves Ukraine's own answer, and Russia does not expect that"
-)
-def test_ukraine_acts_ad_hoc_as_often_as_russia_expects_under_any_stance():
+@pytest.mark.parametrize("level", [2, 3, 4])
+@pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc"])
+def test_russia_knows_that_lesser_violations_are_answered_differently(framework, level):
+    seen_at_once = {f"ladder.{name}.attributability": 1.0 for name in level_names()}
+    scenario = drawn(
+        RESPONDING.index(framework), **{"script.level": level, "response.severity": 3.0}, **seen_at_once
+    )
+    assert min(agreement(scenario, scenario)) > LEVEL
+
+
+def test_ukraine_acts_ad_hoc_as_often_as_russia_expects_whoever_backs_it():
     scenario = drawn(RESPONDING.index("ad-hoc"), **{"us.initial_stance": "disengaged"})
     assert min(agreement(scenario, scenario)) > LEVEL
+
+
+def test_russia_weighs_each_level_with_the_chance_of_that_level():
+    scenario = drawn(RESPONDING.index("multi-tier"), **{"rules.russia": "rational"})
+    russia = compose(scenario).parties.leaderships[RUSSIA]
+    russia.prospects(Situation(0.0, 3, 0, 1.0, 0.0, 0.0, False, (0, 0, 0, 0), 1.0, True, 1.0, 1.0, 0.5))
+    believed = russia.record["kinds"][0]["plan"]["belief"][:3, : ATTACK + 1]
+    np.testing.assert_allclose(believed, promised(scenario)[RUSSIA].by_level)
+    assert np.ptp(believed[1]) > 0.05
 
 
 def test_partners_who_come_less_often_than_russia_expects_are_noticed():

@@ -85,8 +85,9 @@ def by_rule(case: Case) -> np.ndarray:
     plan["attack"], plan["success"] = case.attack, case.success
     for name in ("gain", "loss", "exposure", "forgone", "final", "resistance", "confirm_rate"):
         plan[name][:6] = getattr(case, name)
-    for name in ("hours", "status", "belief", "cost", "denial"):
+    for name in ("hours", "status", "cost", "denial"):
         plan[name][:tiers] = getattr(case, name)
+    plan["belief"][:tiers] = np.reshape(case.belief, (tiers, 1))
     plan["local"][: len(case.local)] = case.local
     for k, row in enumerate(case.risk):
         plan["risk"][k, :6] = row
