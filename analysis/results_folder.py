@@ -8,7 +8,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from analysis.quantities import HEADLINE_COLUMNS
+from analysis.quantities import HEADLINE_COLUMNS, KEPT, QUANTITIES
 from analysis.quantities import RESIDUAL_COLUMNS as RESIDUALS
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
@@ -102,7 +102,15 @@ class ResultsFolder:
 
 def run_columns(study: Study, *more: str) -> tuple[str, ...]:
     """Columns of the runs of a study that effects and headline measures need, and some more."""
-    needed = (*FIXED, *HEADLINE_COLUMNS, *RESIDUALS, *study.varied(), *study.outcomes, *more)
+    needed = (
+        *FIXED,
+        *HEADLINE_COLUMNS,
+        *QUANTITIES[KEPT].columns,
+        *RESIDUALS,
+        *study.varied(),
+        *study.outcomes,
+        *more,
+    )
     return tuple(dict.fromkeys(needed))
 
 

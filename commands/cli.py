@@ -427,7 +427,7 @@ def trace(**options: Any) -> None:
     help="Write posterior, ranks, tables (CSV, Excel, Stata) and figures into this folder.",
     metavar="DIR",
 )
-@option("--draws", help="Draws of the posterior.", type=IntRange(50, 20_000), default=500)
+@option("--draws", help="Draws of the posterior.", type=IntRange(50, 20_000), default=200)
 @option("--sets", help="Parameter sets simulated.", type=IntRange(60, 100_000), default=500)
 @option("--unseen", help="Additional sets, to check the surrogate.", type=IntRange(20, 10_000), default=120)
 @workers_option
@@ -465,7 +465,7 @@ def calibrate(**options: Any) -> None:
 @option("--scenario", help="Scenario to compare with --events. [default: baseline]")
 @option(
     "--runs",
-    help="Runs per pattern, or pairs per sign. [default: 200; with --signs 250; with --events 1000]",
+    help="Runs per pattern, or pairs per sign. [default: 200; with --signs 800; with --events 1000]",
     type=IntRange(2, 100_000),
 )
 @option(

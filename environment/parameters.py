@@ -18,13 +18,18 @@ type Value = int | float | str | bool
 PARTNERS = ("reliability.coalition", "reliability.usa")
 """Reliability of Ukraine's partners: what the setting ``reliability`` alone sets."""
 ATTACK_LOSS = "ladder.expanded_attack.loss"
-VIOLATORS = {"hardly": 6.2, "marginally": 3.51, "strongly": 2.4}
+VIOLATORS = {"hardly": 6.2, "marginally": 3.31, "strongly": 2.4}
 """Types of violator, by how strongly an attack tempts them: what an hour of it costs one whose gain from it is 1."""
 BESIDE = "payoff.beside_attack"
-APART = {"hardly": 3.4, "marginally": 2.18, "strongly": 1.65}
+APART = {"hardly": 4.46, "marginally": 2.36, "strongly": 1.62}
 """The same types where an attack forgoes the fire that was possible instead."""
 NO_TIER = -1.0
 """Reliability of a tier for which none was set: each responder keeps its own."""
+DEVICES = (
+    "script.", "time.", "ladder.arm", "opportunities.first_sector", "opportunities.sectors", "opportunities.at_once",
+    "opportunities.value_points", "readiness.grain", "cohesion.fatigue_grain", "cohesion.fatigue_highest",
+)  # fmt: skip
+"""How the keys begin that serve only tests and solvers."""
 COMBINED = {
     "reliability": "reliability of the partners: sets reliability.coalition and .usa; Ukraine keeps its own",
     "violator": "how strongly an attack tempts Russia: hardly, marginally or strongly; sets "
@@ -90,6 +95,11 @@ def schema() -> Mapping[str, Spec]:
             key = f"ladder.{level}.{field}"
             specs[key] = Spec(key=key, **(shared | table[level]))
     return specs
+
+
+def for_readers() -> dict[str, Spec]:
+    """All parameters in the order of lists that people read: those that serve only tests and solvers last."""
+    return dict(sorted(schema().items(), key=lambda each: each[0].startswith(DEVICES)))
 
 
 def _measures() -> dict[str, Spec]:

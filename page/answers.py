@@ -21,7 +21,7 @@ import numpy as np
 from analysis.atomic_folder import place_whole
 from analysis.likely import ALONE, GAINED, simulate_draws, stored_draws
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
-from analysis.quantities import HOLDS, QUANTITIES, YEAR, Arm, estimate, estimate_change, partner_tiers
+from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change, partner_tiers
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.identity import SEMANTICS
@@ -99,6 +99,7 @@ def measure(both: Arms, usual: Arms) -> dict[str, dict[str, Any]]:
             "holds": _as_json(holds.value, holds.low, holds.high),
             "more": _as_json(more.value, more.low, more.high),
             "attacks": round(estimate(QUANTITIES["attacks"], arm).value, 3),
+            "kept": _as_json(estimate(QUANTITIES[KEPT], arm).value)[0],
             "endings": {str(ending): int(np.sum(endings == ending)) for ending in np.unique(endings)},
             **{
                 kind: round(sum(float(arm.column(f"violations_{k}").sum()) for k in levels) / years, 1)

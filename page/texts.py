@@ -11,7 +11,7 @@ from typing import Any
 from environment.formatting import fixed
 
 VARIANTS = {
-    "kept": [["kept", "9 in 10 are kept"], ["broken", "2 in 10 are kept"]],
+    "kept": [["kept", "reliable partners"], ["broken", "unreliable partners"]],
     "cautious": [["cautious", "more cautious"], ["hawkish", "more combative"]],
 }
 """Questions with two answers, by the button that asks them."""
@@ -19,8 +19,8 @@ MEANING = {
     "us": "The United States stays out from the first day to the last, and Russia knows it.",
     "small": "Scattered fire and shelling bring Russia twice as much and cost it half as much.",
     "minsk": "As on the Donbas line before 2022: a shorter front, poor sight at night, and a truce that wears off.",
-    "kept": "The coalition states and the United States each keep 9 commitments in 10.",
-    "broken": "The coalition states and the United States each keep 2 commitments in 10.",
+    "kept": "The coalition states and the United States each have a reliability of 90%.",
+    "broken": "The coalition states and the United States each have a reliability of 20%.",
     "cautious": "Ukraine sees less to gain from breaking the cease-fire, and more to lose.",
     "hawkish": "Ukraine sees more to gain from breaking the cease-fire, and less to lose.",
 }
@@ -101,6 +101,8 @@ def reply(key: str, answer: Answer, usual: Answer, more: Mapping[str, float] | N
             f"Such small violations by Russia: {now:.0f} a year with the plan, usually {before:.0f}."
         )
     if key in ("kept", "broken"):
+        kept, usually = (in_hundred(each["plan"]["kept"]) for each in (answer, usual))
+        parts.insert(1, f"They keep {kept} of 100 commitments, usually {usually}.")
         now, before = (each["plan"]["attacks"] for each in (answer, usual))
         parts.append(f"Large attacks a year with the plan: {now:.2f}, usually {before:.2f}.")
     if more is not None:
@@ -116,7 +118,7 @@ def condition(tempted: Mapping[str, Answer]) -> str:
     """For which Russia the first numbers are, and what they are for one that is tempted more."""
     often = [in_hundred(tempted["strongly"][arm]["holds"][0]) for arm in ARMS]
     return (
-        "This is where an attack sometimes pays for Russia. Where it often pays, "
+        "These are cease-fires that have taken hold, where an attack sometimes pays for Russia. Where it often pays, "
         f"{often[0]} in 100 hold with the plan and {often[1]} with monitors alone."
     )
 
@@ -146,6 +148,11 @@ def doubts(usual: Answer, tempted: Mapping[str, Answer], runs: int) -> Sequence[
             "Chance",
             f"Each number comes from {runs:,} simulated cease-fires. Chance leaves {between(plan['holds'][1:])} in "
             f"100 with the plan, and {between(usual['monitors']['holds'][1:])} with monitors alone (95% intervals).",
+        ),
+        (
+            "Many cease-fires never take hold",
+            "These numbers are about cease-fires that have taken hold: both sides mean them at first. Many agreed "
+            "ones end within a month. Where Russia signs without meaning it, far fewer hold.",
         ),
         (
             "To hold is not to be quiet",

@@ -115,3 +115,7 @@ def table_of(
 
     front = options.pop("front", None) or Front(0.0, 5500.0)
     return TalksModel(packages, found, assemble, front, **options)
+
+
+GIVES_WAY = {"talks.red_lines": "cost", "weight.russia.aims": 0.0, "talks.pressure_on_russia": 1.0}
+"""A Russia whose terms can be bought, so that talks agree."""

@@ -181,9 +181,9 @@ HIGH, LOW, HALF = (0.8, 0.7, 0.9), (0.2, 0.1, 0.3), (0.5, 0.4, 0.6)
 @pytest.mark.parametrize(
     ("reach", "few", "full", "expected"),
     [
-        ((0.27, 0.21, 0.36), LOW, HIGH, "once partners keep their commitments at least"),
+        ((0.27, 0.21, 0.36), LOW, HIGH, "once the reliability of partners is at least"),
         ((0.9, 0.7, 1.0), LOW, HALF, "not certain that even full reliability is enough"),
-        (NONE, HIGH, HIGH, "even if partners keep only 5% of their commitments"),
+        (NONE, HIGH, HIGH, "even if the reliability of partners is only 5%"),
         (NONE, LOW, HIGH, "cannot be named with these runs"),
         (NONE, LOW, LOW, "do not fall by half"),
         (NONE, LOW, HALF, "whether that is half is not certain"),
@@ -229,6 +229,8 @@ def test_every_blank_in_the_words_is_a_quantity_or_known() -> None:
     names = {name.partition(":")[0] for name in re.findall(r"\{([a-z][a-z.: -]*)\}", text)}
     assert names <= {
         *QUANTITIES,
+        "reach-kept",
+        "ceasefires",
         "violator",
         "likely",
         "strongest",

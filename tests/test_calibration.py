@@ -198,7 +198,7 @@ def test_the_same_seed_gives_the_same_files(fit: Fit) -> None:
 
 def test_the_shipped_posterior_is_in_its_ranges_and_the_defaults_in_its_bulk() -> None:
     drawn = draws()
-    assert len(drawn) == 200 and tuple(drawn[0]) == keys()
+    assert len(drawn) == 500 and tuple(drawn[0]) == keys()
     cube = places(drawn)
     assert ((cube >= 0.0) & (cube <= 1.0)).all()
     default = places([{key: float(schema()[key].value) for key in keys()}])[0]

@@ -79,9 +79,9 @@ def test_peace_is_worth_more_the_longer_it_lasts() -> None:
 
 
 def test_russia_attacks_less_where_peace_has_its_full_worth_from_the_first_day() -> None:
-    motivated = {"ladder__expanded_attack__loss": 2.0, "scenario__days": 120.0}
+    motivated = {"ladder__expanded_attack__loss": 2.0, "scenario__days": 60.0}
     young, old = (
-        np.sum(many("none", 150, payoff__peace_at_start=x, **motivated)["violations_5"]) for x in (0.0, 1.0)
+        np.sum(many("none", 400, payoff__peace_at_start=x, **motivated)["violations_5"]) for x in (0.0, 1.0)
     )
     assert young > 1.1 * old > 0
 
@@ -91,7 +91,8 @@ def test_russia_attacks_less_where_peace_has_its_full_worth_from_the_first_day()
 
 def test_reliability_belongs_to_the_responder_whatever_the_tier() -> None:
     for framework in ("multi-tier", "article-5", "two-sided"):
-        for tier in world(framework).reliability:
+        known = world(framework)
+        for tier in known.reliability[: known.tiers.size]:
             assert (tier[UKRAINE], tier[UK], tier[USA]) == (0.95, 0.41, 0.45)
 
 
@@ -243,7 +244,8 @@ def test_a_tier_that_could_be_called_only_after_the_collapse_does_not_deter_an_a
     calm = {"choice__precision_russia": 3.0, "background__russia_per_day": 0.0, "false_alarm__per_year": 0.0,
             "background__ukraine_per_day": 0.0, "opportunities__ukraine_per_day": 0.0, "scenario__days": 29.0,
             "ladder__expanded_attack__loss": 0.5, "endings__collapse_hours": 120.0,
-            "framework__tier_3__deadline_hours": 192.0,
+            "framework__tier_3__deadline_hours": 192.0, "reply__harm": 0.0,
+            "reply__relief": 0.0, "reply__standing": 99.0,
             "framework__case__quiet_hours": 1.0}  # fmt: skip
 
     def attacks(opens: float, reliability: float) -> list[float]:

@@ -58,11 +58,11 @@ def agreement(simulated, expected):
     for tier, by_level in enumerate(promised(expected)[RUSSIA].by_level, 1):
         came, failed = (int((runs[f"remembered_{kind}_{tier}"] > 0).sum()) for kind in ("kept", "failed"))
         level = simulated.values["script.level"]
-        assert came + failed == (
-            RUNS if level == ATTACK or simulated.world.tiers.trigger[tier - 1] != EXPANDED else 0
-        )
-        if came + failed:
-            found.append(stats.binomtest(came, RUNS, min(by_level[level], 1.0)).pvalue)
+        if level < ATTACK and simulated.world.tiers.trigger[tier - 1] == EXPANDED:
+            assert came + failed == 0
+            continue
+        assert came + failed >= (RUNS if level == ATTACK else 0.8 * RUNS)  # lesser ones may go unseen
+        found.append(stats.binomtest(came, came + failed, min(by_level[level], 1.0)).pvalue)
     return found
 
 

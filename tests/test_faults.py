@@ -599,7 +599,7 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path: Path) -> N
 @pytest.mark.slow
 def test_the_command_stops_by_precision_and_says_so(tmp_path: Path, env: dict[str, str]) -> None:
     # Chosen so that enough pairs decide in one row and not in the other.
-    chances = ("--seed", "5", "--set", "opportunities.russia_per_day=0.043")
+    chances = ("--seed", "5", "--set", "opportunities.russia_per_day=0.06")
     limits = ("--precision", "9", "--runs", "1000")
     done = finish(command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances), env)
     assert done.returncode == 0, done.stderr

@@ -69,7 +69,7 @@ def test_long_tables_are_folded() -> None:
     text = page()
     assert text.count("<details>") == text.count("</details>") > 5
     shown = re.sub(r"<details>.*?</details>", "", text, flags=re.DOTALL)
-    assert "|--" not in shown and len(shown.splitlines()) < 90
+    assert "|--" not in shown and len(shown.splitlines()) < 100
     assert "50% [15, 85]" in text
 
 
@@ -169,5 +169,5 @@ def test_every_table_names_the_command_that_makes_it(tmp_path: Path) -> None:
     (tmp_path / "signs" / "signs.csv").write_text("name,verdict\none,as expected\n")
     (found,) = sections(places)
     assert "Of 1 tests" in found and found.endswith(
-        "From `ceasefire validate --signs --runs 250 --out results/paper/signs`."
+        "From `ceasefire validate --signs --runs 800 --out results/paper/signs`."
     )

@@ -142,16 +142,21 @@ def sentence(**changes: Any) -> str:
     ("changes", "words"),
     [
         (
-            {},
-            "Expanded attacks a year fall by half once partners keep at least 27 of 100 commitments [21, 36].",
+            {"kept": 0.33, "kept_low": 0.29, "kept_high": 0.4},
+            "once partners keep at least 33 of 100 commitments [29, 40], at a reliability of 27% [21%, 36%].",
+        ),
+        ({}, "Expanded attacks a year fall by half once reliability is at least 27% [21%, 36%]."),
+        (
+            {"parameter": "reliability.usa", "kept": 0.5},
+            "once reliability of the United States is at least 27%",
         ),
         ({"target": 0.3}, "fall by 30% once"),
-        ({"high": math.inf}, "[21, above 100]"),
-        ({"low": -math.inf}, "[below 10, 36]"),
+        ({"high": math.inf}, "[21%, above 100%]"),
+        ({"low": -math.inf}, "[below 10%, 36%]"),
         ({"status": NOWHERE}, "do not fall by half within the range tested"),
         (
             {"status": EVERYWHERE},
-            "fall by half or more at every reliability tested, 10 to 100 of 100 commitments",
+            "fall by half or more at every reliability tested, 10% to 100%",
         ),
         ({"status": TOO_FEW}, "These runs are too few to say"),
         ({"outcome": "days_survived"}, "Days survived rise by half"),

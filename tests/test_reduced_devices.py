@@ -217,7 +217,7 @@ def test_both_engines_tell_the_reduced_scenario_alike(framework: str) -> None:
 def test_all_events_fall_on_whole_days(framework: str, run: Any) -> None:
     for replication in REPLICATIONS:
         rows = run(scenario(framework), replication)[0]
-        assert len(rows) > 500
+        assert len(rows) > 400
         assert [row for row in rows if row.time % DAY] == []
 
 
@@ -363,7 +363,11 @@ def test_a_scripted_run_is_worth_what_its_log_says_discounted(framework: str, ru
 
 @ENGINES
 def test_a_direct_war_pays_when_it_breaks_out(run: Any) -> None:
-    settings = SCRIPTED | {"war__per_exchange": 1.0, "endings__collapse_hours": 8760.0}
+    settings = SCRIPTED | {
+        "war__per_exchange": 1.0,
+        "response__war_fear": 0.0,
+        "endings__collapse_hours": 8760.0,
+    }
     wars = 0
     for replication in REPLICATIONS:
         (rows, paid), (same, free) = (

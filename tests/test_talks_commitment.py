@@ -158,6 +158,8 @@ def degenerate(hazard: float, **talks: Any) -> Setting:
         "talks.on_the_table": "line",
         "talks.uncertainty": "none",
         "worth.runs": RUNS,
+        "talks.red_lines": "cost",
+        "weight.russia.aims": 0.0,
         "red_line.no-cession": 0.0,
         "forecast.optimism": 0.0,
         "forecast.shift": 0.5,

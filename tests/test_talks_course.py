@@ -25,9 +25,11 @@ from experiments.talks.measure import OUTCOMES
 from experiments.talks.memory import Memory
 from experiments.talks.setting import Setting, resolve_talks
 from experiments.talks.terms import ceasefire
+from tests.talks_tables import GIVES_WAY
 
 STRATEGIES = ("boulware", "linear", "conceder", "tit-for-tat", "bayesian", "best-response")
 SHORT: dict[str, Any] = {
+    **GIVES_WAY,
     "talks.on_the_table": "line guarantee",
     "table.line": "current|zone",
     "talks.russia": "conceder",
@@ -65,6 +67,7 @@ DANGER = SHORT | {
     "table.guarantee": "article-5",
     "reliability": 1.0,
     "war.per_exchange": 0.3,
+    "response.war_fear": 0.0,
     "opportunities.russia_per_day": 0.2,
     "abrogation.peace_russia": 40.0,
     **{f"weight.{party}.direct_war": 0.01 for party in ("russia", "ukraine", "us", "europe")},
@@ -275,7 +278,7 @@ REMEMBERING = DISTRUST | {
 def test_what_was_seen_of_the_promises_is_carried_and_fades_until_the_next_truce() -> None:
     """Through the pause and through the talks: to the day on which the next cease-fire takes effect."""
     checked = longer = 0
-    for replication in range(80):
+    for replication in range(200):
         found, scenarios = recorded(REMEMBERING, replication)
         assert len(scenarios) == len(found.truces)
         for before, after, scenario in zip(found.truces, found.truces[1:], scenarios[1:], strict=False):
@@ -609,7 +612,11 @@ def audit(found: Course, outcomes: dict[str, Outcome]) -> None:
 @pytest.mark.slow
 def test_without_guarantees_the_talks_are_those_over_what_is_left_and_nothing_else() -> None:
     """A package that cannot be agreed steers nobody: neither what the mediator tables nor what anybody insists on."""
-    table = {"talks.on_the_table": "line guarantee army sanctions", "worth.runs": 8, "talks.hypotheses": 20}
+    table = GIVES_WAY | {
+        "talks.on_the_table": "line guarantee army sanctions",
+        "worth.runs": 8,
+        "talks.hypotheses": 20,
+    }
     without = resolve_talks("observe-only", settings=table | {"table.guarantee": "observe-only|multi-tier"})
     alone = resolve_talks(settings=table | {"table.guarantee": "observe-only"})
     agreed = 0

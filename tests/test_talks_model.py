@@ -337,10 +337,15 @@ def test_a_text_that_both_accept_is_agreed() -> None:
     assert model.run() == 7 and model.progress.rounds == 1 and model.outcome == AGREED
 
 
-@pytest.mark.parametrize(("pressure", "agreed"), [(0.0, False), (0.09, False), (0.11, True)])
-def test_the_mediator_s_last_text_is_refused_at_a_cost(pressure: float, agreed: bool) -> None:
+@pytest.mark.parametrize(
+    ("side", "pressure", "agreed"),
+    [(1, 0.0, False), (1, 0.09, False), (1, 0.11, True), (0, 0.39, False), (0, 0.41, True)],
+)
+def test_the_mediator_s_last_text_is_refused_at_a_cost_which_is_less_for_russia(
+    side: int, pressure: float, agreed: bool
+) -> None:
     gains = np.full((SIZE, 2), 1.0)
-    gains[7] = (-0.1, 0.5)
+    gains[7, side] = -0.1
     settings = {"talks.pressure": pressure, "talks.deadline_days": 30.0}
     model = table_of(gains, settings, lambda m: Asked(SIZE, [7]))
     assert (model.run() == 7) == agreed
@@ -349,7 +354,7 @@ def test_the_mediator_s_last_text_is_refused_at_a_cost(pressure: float, agreed: 
 
 def test_pressure_is_felt_where_the_deadline_cuts_the_last_session_short() -> None:
     gains = np.full((SIZE, 2), 1.0)
-    gains[7] = (-0.1, 0.5)
+    gains[7] = (0.5, -0.1)
     settings = {"talks.pressure": 0.2, "talks.deadline_days": 28.5}
     model = table_of(gains, settings, lambda m: Asked(SIZE, [7]))
     assert model.run() == 7 and model.progress.rounds == 10  # rounds at 0 and 8 h of the third session

@@ -64,7 +64,13 @@ def test_an_option_says_where_it_comes_from_and_names_what_exists(issue: str, op
 def test_a_red_line_belongs_to_a_party_and_can_be_crossed(line: Any) -> None:
     assert line.party in PARTIES and line.status in STATUSES and line.source and line.said
     low, mode, high = line.cost
-    assert 0.0 <= low <= mode <= high and high > 0.0
+    assert 0.0 <= low <= mode <= high
+    priced = any(
+        option.worth.get(line.party) or option.area_russia
+        for name in line.when
+        for option in issues()[NAMES.index(name)].options
+    )
+    assert high > 0.0 or priced
     for issue, options in line.when.items():
         assert set(options) <= {o.name for o in issues()[NAMES.index(issue)].options}
     crossed = space().has(line.when)

@@ -36,7 +36,9 @@ from environment.rules.draws import uniforms
 from environment.talks.front import WEEK, Front
 from environment.talks.packages import PARTIES, Space, code_of, issues, options_of, red_lines
 from environment.talks.packages import space as space_of
-from environment.talks.parameters import is_drawn, schema, values
+from environment.talks.parameters import is_drawn, schema
+from environment.talks.parameters import values as shipped
+from tests.talks_tables import GIVES_WAY
 
 type Words = dict[str, str]
 
@@ -47,6 +49,10 @@ PACKAGES: list[Words] = [
     {"guarantee": "multi-tier", "term": "15", "deployment": "rear", "army": "600", "sanctions": "phased"},
     {"line": "withdrawal", "guarantee": "article-5", "term": "50", "sequence": "comprehensive"},
 ]
+
+
+def values(settings: dict[str, Any]) -> dict[str, Any]:
+    return shipped(GIVES_WAY | settings)
 
 
 def space_with(packages: list[Words]) -> Space:
@@ -120,6 +126,8 @@ def by_hand(
     )
     crossed = {
         "no-western-forces": party == RUSSIA and chosen["deployment"] != "none",
+        "no-truce-first": party == RUSSIA and chosen["sequence"] == "cease-fire",
+        "no-deal-without-donbas": party == RUSSIA and chosen["line"] == "current",
         "no-cession": party == UKRAINE and chosen["line"] != "current",
         "no-quid-pro-quo": party == UKRAINE
         and chosen["line"] != "current"
@@ -220,13 +228,38 @@ def test_the_disputed_area_counts_by_what_is_left_of_it() -> None:
 # -- red lines -------------------------------------------------------------------------------------
 
 
+def test_by_default_russia_alone_refuses_what_it_says_it_will_not_accept() -> None:
+    whole = space_of()
+    found = Preferences(whole, shipped({}), worth_of(whole.size)).gains(KM2)
+    own = {"deployment": ("none",), "sequence": ("comprehensive",), "line": ("zone", "withdrawal")}
+    assert np.array_equal(found[:, RUSSIA] > REFUSED, whole.has(own))
+    assert (np.delete(found, RUSSIA, axis=1) > REFUSED).all()
+
+
+def test_russia_refuses_nothing_that_every_package_holds_or_that_the_war_has_settled() -> None:
+    first = space_of("line guarantee")  # all have the cease-fire first
+    known = Preferences(first, shipped({}), worth_of(first.size))
+    assert np.array_equal(known.gains(KM2)[:, RUSSIA] == REFUSED, first.has({"line": ("current",)}))
+    assert (known.gains(0.0) > REFUSED).all()
+
+
+def test_what_russia_takes_to_be_its_due_is_no_gain_to_it_until_the_war_has_brought_it() -> None:
+    modest, demanding = ({"weight.russia.aims": share} for share in (0.0, 1.0))
+    less = gains(modest, worth_of(4)) - gains(demanding, worth_of(4))
+    assert less[0, RUSSIA] == pytest.approx(values({})["weight.russia.ground"] * KM2 / 1000.0)
+    assert (less[:, RUSSIA] > 0.0).all() and not np.delete(less, RUSSIA, axis=1).any()
+    assert np.array_equal(gains(modest, worth_of(4), km2=0.0), gains(demanding, worth_of(4), km2=0.0))
+
+
 def test_a_red_line_is_a_cost_or_a_refusal() -> None:
     cost, absolute = gains({}, worth_of(4)), gains({"talks.red_lines": "absolute"}, worth_of(4))
     free = gains({f"red_line.{line.name}": 0.0 for line in red_lines()}, worth_of(4))
     crossed = {(1, UKRAINE), (2, RUSSIA), (2, US), (3, UKRAINE)}
     for place in range(4):
         for party in range(4):
-            if (place, party) in crossed:
+            if (place, party) in {(0, RUSSIA), (1, RUSSIA)}:  # what crosses these is priced by its stakes
+                assert absolute[place, party] == REFUSED and cost[place, party] == free[place, party]
+            elif (place, party) in crossed:
                 assert absolute[place, party] == REFUSED and cost[place, party] < free[place, party]
             else:
                 assert absolute[place, party] == cost[place, party] == free[place, party]
@@ -345,7 +378,7 @@ def test_r40_drawn_values_lie_in_their_ranges_and_follow_their_distribution() ->
     for key, spec in schema().items():
         sample = {row[key] for row in found}
         if not is_drawn(key):
-            assert sample == {spec.value}
+            assert sample == {values({})[key]}
             continue
         low, high = float(spec.low or 0.0), float(spec.high or 0.0)
         assert len(sample) == 400 and low <= min(sample) and max(sample) <= high

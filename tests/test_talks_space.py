@@ -117,5 +117,7 @@ def test_talks_without_anything_open_have_no_solutions() -> None:
 
 @pytest.mark.slow
 def test_the_error_of_the_zone_is_small(told: Told) -> None:
-    setting, worth, found = told
-    assert 0.0 <= zone_error(setting, worth, found.values) < 0.2
+    """Of four packages one may lie on the edge of the zone, so the mean over several courses counts."""
+    setting, worth, _ = told
+    errors = [zone_error(setting, worth, course(setting, 1, k, "compiled").values) for k in range(8)]
+    assert 0.0 <= np.mean(errors) < 0.2

@@ -281,6 +281,9 @@ RUNS = 256
 
 def real(on_the_table: str = "all", runs: int = RUNS, **tables: str) -> tuple[Setting, Any]:
     settings: dict[str, Any] = {"talks.on_the_table": on_the_table, "worth.runs": runs}
+    settings["payoff.peace_ends"] = (
+        0.0  # terms share their simulated years, so nobody sees one coming to its end
+    )
     setting = resolve_talks(settings=settings | {f"table.{key}": value for key, value in tables.items()})
     return setting, simulated(int(setting.values["worth.seed"]), runs, 2)
 

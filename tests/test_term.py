@@ -9,6 +9,7 @@ import pytest
 from environment.compiled_scenario import CLAUSES
 from environment.log import Event, Row
 from environment.model import CeasefireModel
+from environment.parties import Situation
 from environment.rules.slow import lapsed
 from experiments import compiled as engine
 from experiments.compose import compose
@@ -122,14 +123,28 @@ def test_a_term_of_zero_days_equals_observe_only_draw_for_draw(framework: str) -
         assert not any(outcomes[name] for name in of_tiers)
 
 
-def test_a_term_beyond_the_horizon_changes_nothing() -> None:
-    assert run_of({}, 0) == run_of({"entry.term_days": 45}, 0) == run_of({"entry.term_days": 36_525}, 0)
+def test_a_term_of_zero_days_after_a_late_entry_is_neither_feared_nor_waited_for() -> None:
+    late = {"entry.term_days": 0, "framework.entry.condition": "signature", "entry.signature_day": 30}
+    scenario = resolve("multi-tier", settings=late)
+    seen = Situation(24.0, 3, 0, 4.0, 0.0, 0.0, False, (0, 0, 0, 0), 0.0, False, 1.0, 1.0, 0.5, left=29.0)
+    with_it, without = (
+        compose(each).parties.leaderships[0] for each in (scenario, without_response(scenario))
+    )
+    assert with_it.prospects(seen) == pytest.approx(without.prospects(seen))
 
 
-def test_a_term_changes_nothing_before_it_runs_out() -> None:
+BLIND = {"payoff.peace_ends": 0.0}
+"""A violator who does not look ahead to the end of the guarantee."""
+
+
+def test_a_term_beyond_the_horizon_changes_nothing_for_whoever_does_not_look_ahead() -> None:
+    assert run_of(BLIND, 0) == run_of(BLIND | {"entry.term_days": 45}, 0)
+
+
+def test_nor_does_a_term_before_it_runs_out() -> None:
     lapses = 0
     for replication in range(5):
-        unlimited, short = run_of({}, replication), run_of({"entry.term_days": 20}, replication)
+        unlimited, short = run_of(BLIND, replication), run_of(BLIND | {"entry.term_days": 20}, replication)
         at = next((i for i, row in enumerate(short) if row.event == LAPSES), len(short) - 1)
         assert unlimited[:at] == short[:at]
         lapses += short[at].event == LAPSES

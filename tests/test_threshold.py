@@ -23,6 +23,7 @@ PLAIN = {
     "ladder.arm": "full",
     "halting.by_ukraine": 0.0,
     "payoff.collapse": 0.0,
+    "reply.harm": 0.0,
     "planning.tail_hours": 48.0,
     "ladder.expanded_attack.loss": 2.0,
 }

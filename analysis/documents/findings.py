@@ -21,10 +21,20 @@ from tabulate import tabulate
 
 from analysis.documents.paper.paper_numbers import main_drivers
 from analysis.documents.paper.plan import AGREED_PLAN, DRIVERS, SIGNS, TALKS, VALIDATION, PaperResults
+from analysis.documents.paper.study_estimates import StudyRuns
 from analysis.documents.paper.working_paper import Paper
 from analysis.effects.deterrence import PARTS
 from analysis.estimates import CONFIDENCE
-from analysis.quantities import ENDS, HEADLINE, Quantity, describe_period, format_measure
+from analysis.quantities import (
+    ENDS,
+    HEADLINE,
+    KEPT,
+    QUANTITIES,
+    YEAR,
+    Quantity,
+    describe_period,
+    format_measure,
+)
 from environment.formatting import between, estimated, fixed, short
 from experiments.design import OBSERVE_ONLY
 from experiments.identity import SEMANTICS
@@ -81,13 +91,21 @@ def findings_page(
         *_by_framework(frameworks.headline, days),
         "### The effect against reliability",
         TEXTS["effect"].format(days=days),
-        folded_table("Marginally motivated violator", reliability.table.to_dict("records"), EFFECT_COLUMNS),
+        folded_table("Marginally motivated violator", _with_kept(reliability), EFFECT_COLUMNS),
         "### Reliability and type of violator",
         "Observe-only has the plan's monitoring here, so its row differs slightly from the tables above.",
         *_by_reliability(reliability.headline, days),
         *more,
     ]
     return "\n\n".join(parts) + "\n"
+
+
+def _with_kept(stored: StudyRuns) -> list[Row]:
+    """The effects of a study, each with what partners keep at its design point."""
+    return [
+        {**row, **stored.estimate(KEPT, int(row["point"])).columns(KEPT)}
+        for row in stored.table.to_dict("records")
+    ]
 
 
 def answer(paper: Paper) -> str:
@@ -206,8 +224,9 @@ def points_section(folder: Path) -> str:
     """How often the cease-fire holds, and expanded attacks a year, at every design point of a study."""
     headline = pd.read_csv(folder / "headline.csv", dtype={"value": str})
     violators = ", ".join(f"{name} motivated" for name in dict.fromkeys(headline["violator"]))
+    days = float(headline["days"].max()) if "days" in headline else YEAR
     columns = {
-        "holds a year": partial(_percent, "holds"),
+        f"holds {describe_period(days)}": partial(_percent, "holds"),
         "expanded attacks a year": partial(_with_interval, "attacks"),
     }
     rows = headline[headline["value"].notna()].to_dict("records")
@@ -318,11 +337,13 @@ def _percent(name: str, row: Row) -> str:
 
 EFFECT_COLUMNS: Columns = {
     "reliability": itemgetter("value"),
+    "partners keep": lambda row: format_measure(QUANTITIES[KEPT], row),
     "effect": lambda row: estimated(row["effect"], row["low"], row["high"], 2),
     **{part if part == "denial" else f"{part} deterrence": partial(_with_interval, part) for part in PARTS},
     "pairs": lambda row: str(int(row["runs"])),
 }
 SECTIONS = {
+    "first-month": points_section,
     "margins": points_section,
     "modules": points_section,
     DRIVERS: drivers_section,

@@ -23,6 +23,7 @@ from analysis.documents.printed_sweep import (
     wrapped,
 )
 from analysis.effects.deterrence import as_improvements
+from analysis.effects.headline import ceasefires_of
 from analysis.estimates import CONFIDENCE, FEW
 from analysis.likely import PREVENTED, stored_draws
 from analysis.quantities import (
@@ -43,8 +44,6 @@ MOST_ROWS = 10
 MOST_ALONG = 1800
 """Pairs of points from which the summary leaves out the slope, whose tests grow with the cube of their number."""
 SURE = 0.05
-KEPT = {True: " of partners' commitments kept", False: " of all commitments kept"}
-"""By whether Ukraine has a reliability of its own."""
 
 
 def summary_lines(results: Results, outcome: str | None = None, width: float = 0.05) -> list[str]:
@@ -72,6 +71,7 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     lines += ["", *_table(results, table, rows, name).splitlines(), ""]
     least, most = int(table["runs"].min()), int(table["runs"].max())
     runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
+    lines.append(f"These are {ceasefires_of(results.study, scenario_at(results.study, 0).values)}.")
     lines.append(
         f"{runs} paired cease-fires a point; [{CONFIDENCE:.0%} interval] where at least {FEW} pairs decide."
     )
@@ -94,7 +94,7 @@ def _place(results: Results, row: pd.Series[Any]) -> str:
     if names == ("framework",) or len(values) != len(names):
         return str(row["label"])
     if names == (RELIABILITY,):
-        return f"with {100 * float(values[0]):.3g}%{KEPT[results.ukraine_apart]}"
+        return f"with a reliability of {100 * float(values[0]):.3g}%"
     return "with " + " and ".join(
         f"{describe_key(name)} {value}" for name, value in zip(names, values, strict=True)
     )
@@ -117,7 +117,7 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     what += f" seen with monitors alone{_likely(results, int(order.index[0]), outcome)}"
     if len(order) > 1:
         lowest = percent(least["effect"], least["low"], least["high"])
-        weakest = _place(results, least).removesuffix(KEPT[results.ukraine_apart])
+        weakest = _place(results, least).replace("a reliability of ", "")
         what += f", the most of {len(table)} settings; {weakest}, {lowest}"
     unclear = " The most cannot be distinguished from zero." if best["low"] <= 0 else ""
     response = "" if results.parameters == ("framework",) else ", the response"

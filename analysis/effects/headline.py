@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -14,7 +14,7 @@ import pandas as pd
 
 from analysis.documents.tables import cell
 from analysis.effects.deterrence import arms_by_point
-from analysis.quantities import YEAR, Arm, headline_estimates
+from analysis.quantities import UNMEANT, YEAR, Arm, describe_ceasefires, headline_estimates
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.progress import if_long
 from experiments.violators import LOSS, VIOLATORS, violator_at
@@ -82,7 +82,16 @@ def headline_table(
 
 def study_headline(runs: pd.DataFrame, study: Study) -> pd.DataFrame:
     """The measures of a study of cease-fires from its runs, as `headline_table` gives them."""
-    return headline_table(runs, study.varied(), study.days, study.loss())
+    days = study.days or study.settings.get("scenario.days")
+    return headline_table(runs, study.varied(), days, study.loss())
+
+
+def ceasefires_of(study: Study, first: Mapping[str, Any]) -> str:
+    """Which cease-fires a study is about, given the values of its first scenario."""
+    unmeant = {study.settings_at(row)[1].get(UNMEANT) for row in study.rows()}
+    return (
+        describe_ceasefires(first) if len(unmeant) == 1 else "cease-fires that Russia means or does not mean"
+    )
 
 
 def read_headline(file: Path) -> pd.DataFrame:

@@ -21,7 +21,7 @@ from analysis.documents.tables import cell
 from analysis.effects.deterrence import arms_by_point, complete_in_all
 from analysis.effects.headline import typed_arms
 from analysis.estimates import CONFIDENCE, FEW, Floats, corrected_interval, deciding_pairs
-from analysis.quantities import QUANTITIES, Arm, compensated, describe_key, improvement_sign
+from analysis.quantities import ENDS, KEPT, QUANTITIES, Arm, compensated, describe_key, improvement_sign
 from environment.parameters import schema
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.violators import LOSS, VIOLATORS
@@ -57,6 +57,8 @@ class ResponseCurve:
         Of the same replications under observe-only.
     sign
         -1 where a rise is the improvement.
+    kept
+        (p,): share of their commitments that partners keep, where the runs say so.
     """
 
     values: Floats
@@ -65,6 +67,13 @@ class ResponseCurve:
     amount_before: Floats
     time_before: Floats
     sign: int = 1
+    kept: Floats | None = None
+
+    def kept_at(self, value: float) -> float:
+        """What partners keep at a value, on a straight line between those tested; nan where that is not known."""
+        if self.kept is None or not math.isfinite(value):
+            return math.nan
+        return float(np.interp(value, self.values, self.kept))
 
     def __len__(self) -> int:
         return len(self.amount)
@@ -268,7 +277,10 @@ def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> Re
     amount, over, before, over_before = (
         np.column_stack([each[place] for each in side]) for side in (above, below) for place in (0, 1)
     )
-    return ResponseCurve(np.array([value for value, *_ in arms]), amount, over, before, over_before, sign)
+    sums = np.array([[part.sum() for part in QUANTITIES[KEPT].sums(Arm(rows))] for rows in complete[::2]])
+    kept = sums[:, 0] / sums[:, 1] if sums[:, 1].all() else None
+    values = np.array([value for value, *_ in arms])
+    return ResponseCurve(values, amount, over, before, over_before, sign, kept)
 
 
 def _counted(rows: Runs, outcome: str) -> tuple[Floats, Floats]:
@@ -279,11 +291,19 @@ def _counted(rows: Runs, outcome: str) -> tuple[Floats, Floats]:
 
 
 def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], target: float) -> pd.DataFrame:
-    """One row a curve: its place, the target, the fields of `TargetValue`, the ends of the range and the runs."""
+    """One row a curve: its place, the target, the fields of `TargetValue`, the ends of the range and the runs.
+
+    ``kept``, ``kept_low`` and ``kept_high`` are what partners really keep at the value and at the ends of its interval.
+    """
     rows: list[dict[str, Any]] = []
     for place, curve in curves:
+        found = find_target_value(curve, target)
         tested = {"first": curve.values[0], "last": curve.values[-1], "runs": len(curve)}
-        rows.append({**place, "target": target, **vars(find_target_value(curve, target)), **tested})
+        kept = {
+            KEPT + end: curve.kept_at(at)
+            for end, at in zip(ENDS, (found.value, found.low, found.high), strict=True)
+        }
+        rows.append({**place, "target": target, **vars(found), **tested, **kept})
     return pd.DataFrame(rows)
 
 
@@ -291,13 +311,13 @@ def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], targe
 
 PROBABILITY = "probability"
 HALF = 0.5
+RELIABILITY = "reliability"
 WHO = {
-    "reliability": "partners",
-    "reliability.coalition": "states of the coalition",
-    "reliability.usa": "forces of the United States",
+    "reliability.coalition": "the coalition",
+    "reliability.usa": "the United States",
     "reliability.ukraine": "Ukraine's forces",
 }
-"""Whose commitments a parameter is about, in the plural."""
+"""Whose reliability a parameter is."""
 NAMES = {
     ATTACKS: "expanded attacks a year",
     "violence": "violence summed to the horizon",
@@ -321,7 +341,7 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
         return f"These runs are too few to say at which {_plain(parameter)} {name} {changes} {by}{at}."
     if status == EVERYWHERE:
         tested = f"{_value(parameter, row['first'])} to {_value(parameter, row['last'])}"
-        tested += " of 100 commitments" if _is_reliability(parameter) else _unit(parameter)
+        tested += _unit(parameter)
         return f"{subject} {changes} {by} or more at every {_plain(parameter)} tested, {tested}{at}."
     if status == NOWHERE:
         end = row["last"] if row["rising"] else row["first"]
@@ -332,12 +352,13 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
     bound = "at least" if row["rising"] else "at most"
     value = _value(parameter, row["value"])
     span = f"[{_end(parameter, row['low'], row)}, {_end(parameter, row['high'], row)}]"
-    if _is_reliability(parameter):
-        who = WHO.get(parameter, "those called")
-        return f"{subject} {changes} {by} once {who} keep {bound} {value} of 100 commitments {span}{at}."
-    return (
-        f"{subject} {changes} {by} once {_plain(parameter)} is {bound} {value} {span}{_unit(parameter)}{at}."
-    )
+    setting = f"{value} {span}{_unit(parameter)}"
+    kept, *ends = (100 * row.get(KEPT + end, math.nan) for end in ENDS)
+    if parameter == RELIABILITY and not math.isnan(kept):
+        known = "" if math.isnan(sum(ends)) else f" [{ends[0]:.0f}, {ends[1]:.0f}]"
+        once = f"partners keep {bound} {kept:.0f} of 100 commitments{known}"
+        return f"{subject} {changes} {by} once {once}, at a reliability of {setting}{at}."
+    return f"{subject} {changes} {by} once {_plain(parameter)} is {bound} {setting}{at}."
 
 
 def describe_target(target: float) -> str:
@@ -351,20 +372,18 @@ def reach_lines(table: pd.DataFrame) -> list[str]:
 
 
 def _is_reliability(parameter: str) -> bool:
-    return parameter.partition(".")[0] == "reliability"
+    return parameter.partition(".")[0] == RELIABILITY
 
 
 def _plain(parameter: str) -> str:
-    return "reliability" if parameter == "reliability" else describe_key(parameter)
+    return f"reliability of {WHO[parameter]}" if parameter in WHO else describe_key(parameter)
 
 
 def _value(parameter: str, value: float) -> str:
-    return f"{100 * value:.0f}" if _is_reliability(parameter) else f"{value:.3g}"
+    return f"{100 * value:.0f}%" if _is_reliability(parameter) else f"{value:.3g}"
 
 
 def _place(parameter: str, value: float) -> str:
-    if _is_reliability(parameter):
-        return f"{_value(parameter, value)} commitments kept in 100"
     return f"{_plain(parameter)} {_value(parameter, value)}{_unit(parameter)}"
 
 

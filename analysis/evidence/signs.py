@@ -44,7 +44,7 @@ TESTED = ("marginally", "strongly")
 """Types of violator of which there is something to deter."""
 DIRECTIONS = {"rises": 1, "falls": -1, "none": 0}
 DIRECTION_WORDS = {1: "rises", -1: "falls", 0: "no sign"}
-PAIRS = 250
+PAIRS = 800
 """Fewest pairs at full size."""
 AGAIN = 4
 """How many times as many pairs a confirmation has."""

@@ -328,8 +328,7 @@ def finding(rows: pd.DataFrame) -> str:
         if names == ["framework"]:
             return f"(“{framework_title(row['value'])}”)"
         if names == [RELIABILITY]:
-            kept = {0.0: "no commitment", 1.0: "every commitment"}.get(float(row["value"]))
-            return f"if partners keep {kept or f'{100 * float(row["value"]):.3g}% of their commitments'}"
+            return f"at a reliability of {100 * float(row['value']):.3g}%"
         if all(value.replace(".", "").isdigit() for value in places(row).values()):
             return f"at {at_words(row)}"
         return f"({str(row['value']).replace(';', ', ')})"

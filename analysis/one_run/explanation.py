@@ -16,7 +16,7 @@ from experiments.compiled import run
 from experiments.scenario import Scenario, resolve
 
 RELIABLE = 0.9
-"""Share of commitments that reliable partners honour."""
+"""Reliability of reliable partners."""
 
 
 class Counterfactual(NamedTuple):
@@ -50,7 +50,7 @@ def counterfactuals(scenario: Scenario) -> list[Counterfactual]:
     changes = [
         Counterfactual(
             "coalition",
-            f"each coalition state had kept {RELIABLE:.0%} of its commitments",
+            f"the reliability of each coalition state had been {RELIABLE:.0%}",
             {"reliability.coalition": RELIABLE},
         ),
         Counterfactual(
@@ -64,7 +64,7 @@ def counterfactuals(scenario: Scenario) -> list[Counterfactual]:
         Counterfactual("proof", "every inquiry had been conclusive and undisputed", proof),
         Counterfactual(
             "speed",
-            f"an inquiry had taken {delay / 2:g} hours on average, not {delay:g}",
+            f"an undisputed inquiry had taken {delay / 2:g} hours on average, not {delay:g}",
             {"verification.delay_hours": delay / 2},
         ),
         Counterfactual("ukraine", "Ukraine had followed its cautious rules", {"rules.ukraine": "cautious"}),

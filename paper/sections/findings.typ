@@ -6,11 +6,17 @@
 
 == #claim("holds-title")
 
-#claim("holds") #claim("holds-likely") #claim("holds-ends") @tab-headline has all types of violator.
+#claim("holds") #claim("holds-likely") #claim("holds-ends") #claim("holds-term") @tab-headline has all types of violator.
 
 #change #claim("holds-change")
 
 #tabled("headline", [The plan beside monitors alone (observe-only), by type of violator. #how("frameworks")]) <tab-headline>
+
+== #claim("month-title")
+
+#claim("month")
+
+#change #claim("month-change")
 
 == #claim("reliability-title")
 

@@ -4,6 +4,8 @@
 
 *The model compares; it does not forecast.* Only ratios of gains to costs matter for choice, and the evidence does not fix them.
 
+*Cease-fires that have taken hold.* The evidence is of truces that had lasted a month. What is said of those that are not meant rests on an assumed worth of war.
+
 *Forces help by what they can halt, and that is assumed.* Small forces rarely deterred as tripwires @reiter2021 @musgrave2023.
 
 *Ukraine's own action counts as part of the plan.* With monitors alone it returns fire and may retaliate, but does not act to halt a violation. If it

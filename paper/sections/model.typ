@@ -39,7 +39,7 @@ leadership complies or orders a violation of one of five levels: harassing fire,
 incursion or expanded attack. It reviews a violation every day and stops, continues or escalates. Undisciplined units of both
 sides fire without orders.
 
-_Monitors_ detect a violation with a chance that depends on its level, on night and on jamming. A finding of who is
+_Monitors_ detect a violation with a chance that depends on its level, on night and on jamming. An undisputed attempt to find who is
 responsible takes #p("verification.delay_hours") on average, and #ppct("verification.success") of attempts succeed. Responders know
 only what has been found, never what happened.
 
@@ -66,7 +66,7 @@ direct war, and $W$ the value of the best option afterwards: stop, continue or e
 
 The violator also weighs the peace to come, which it expects to end at a rate of #p("payoff.peace_ends") where nobody enforces it. It knows the public stance of
 the United States and how much of the promised force is deployed. Protection that is known to come later therefore makes an attack cheaper now
-@powell2006. It expects that response to a war which the model then plays out, and no other.
+@powell2006. It also sees Ukraine's retaliation, and a known end of the guarantee. It expects that response to a war which the model then plays out, and no other.
 
 Two assumptions that nothing measures decide how attacks and lesser violations hang together. An attack keeps #ppct("payoff.beside_attack") of what strikes at the
 same opening would be worth, and #ppct("halting.local_in_attack") of Ukraine's local action counts against it. Where a result may turn on them, @sec-findings gives it
@@ -79,16 +79,17 @@ motivated. Some opportunities are much better than the typical one, so each type
 == How reliable a promise is
 
 The _reliability_ $r$ of a commitment is the probability that one state honours it in a reference situation. Will, solidarity with those who
-have committed, American backing, the severity of the breach, exposure to Russia, fatigue and doubt about the finding move it up or
-down:
-$ "logit" P_i = "logit" r + "will"_i + "solidarity" + "backing" + "severity" - "exposure"_i - "fatigue"_i - "doubt". $ <eq-promise>
+have committed, American backing, the severity of the breach, the record of earlier ones, exposure to Russia, fatigue, doubt about the finding and fear of
+the direct war that its measures may bring @snyder1984 move it up or down, so the share of commitments that are kept is an outcome:
+$ "logit" P_i = "logit" r + "will"_i + "solidarity" + "backing" + "severity" + "record" \
+  - "exposure"_i - "fatigue"_i - "doubt" - "fear". $ <eq-promise>
 By default a coalition state has the reliability of defence pacts in #cite(<berkemeier2018>, form: "prose"), #p("reliability.coalition"). The values for
 the United States, #p("reliability.usa"), and for Ukraine's own forces, #p("reliability.ukraine"), are judgement. A violator starts from the
 probability that enough states come in time, which follows from these individual chances, and learns from what it sees.
 
 == What is measured
 
-We report first how often the cease-fire holds for a year, how many expanded attacks there are a year while it is in force, and the
+Results are about cease-fires that have taken hold, as is the evidence, unless they say otherwise. We report first how often one lasts a year, how many expanded attacks there are a year while it is in force, and the
 risk of direct war a year. Where a single measure is needed we use the _deterrence effect_: the share of the violence under observe-only that the plan
 prevents, with violence summed over the line and the year, and open war counted from the day on which a cease-fire ends. Its parts are general
 deterrence (attacks that never begin), immediate deterrence (violations that stop at a review) and denial (the physical effect of

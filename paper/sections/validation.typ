@@ -6,9 +6,9 @@
 was fitted.
 
 #if there("validation") [
-  *Held out of the fit, but seen before.* The rows of @tab-patterns took no part in the fit. They are no blind test: the previous version of the model
+  *Held out of the fit, but seen before.* The rows of @tab-patterns took no part in the fit. They are no blind test: an earlier version of the model
   missed the record of armed forces, and the mechanisms that were then added were known to move it. #claim("forces") #claim("observers")
-  #claim("shape")
+  #claim("shape") #claim("alive")
 
   #figure(
     {

@@ -463,7 +463,7 @@ def test_what_the_user_set_is_not_drawn() -> None:
     for every in draws.values():
         assert all(not {KEY, *PARTNERS} & draw.keys() for draw in every)
     assert all({KEY, *PARTNERS} <= draw.keys() for draw in parameter_draws(3, 1, {})[RANGES])
-    assert len(parameter_draws(300, 1, {})[POSTERIOR]) == 200
+    assert len(parameter_draws(600, 1, {})[POSTERIOR]) == 500
 
 
 # -- files, figure ----------------------------------------------------------------------------------

@@ -17,9 +17,17 @@ from typing import Any
 
 from analysis.documents.briefing.assessment import Assessment
 from analysis.documents.briefing.cases import AGREED, RELIABILITIES, changes_of, reliable
-from analysis.documents.briefing.measurements import CHANGE, GAINED, REACH, SPARED, Measurements, scenario_of
+from analysis.documents.briefing.measurements import (
+    CHANGE,
+    GAINED,
+    REACH,
+    REACH_KEPT,
+    SPARED,
+    Measurements,
+    scenario_of,
+)
 from analysis.estimates import Estimate
-from analysis.quantities import HOLDS, QUANTITIES, YEARLY, partner_tiers
+from analysis.quantities import HOLDS, QUANTITIES, YEARLY, describe_ceasefires, partner_tiers
 from environment.formatting import listed
 from environment.framework.parts import Tier
 from environment.framework.text import STATES, clauses
@@ -144,7 +152,8 @@ class Briefing:
         """What is known of the reliability that halves attacks: the key of its sentence."""
         reached = self.measured.get(REACH, self.main, "half")
         if not math.isnan(reached.value):
-            return "reached" if reached.high < 1 else "perhaps"
+            counted = not math.isnan(self.measured.get(REACH_KEPT, self.main, "half").value)
+            return "perhaps" if not reached.high < 1 else "kept" if counted else "reached"
         least, most = (
             side(self.measured.get(SPARED, self.main, CASES[case]), 0.5) for case in ("few", "all")
         )
@@ -194,6 +203,7 @@ class Briefing:
         """A text of answers.toml with its blanks filled."""
         main, strongest = violator or self.main, self.violators[-1]
         known = {"violator": main, "likely": self.assessment.likely, STRONGEST: strongest}
+        known["ceasefires"] = describe_ceasefires(self.scenario.values)
 
         def fill(blank: re.Match[str]) -> str:
             name, _, more = blank[1].partition(":")
@@ -211,7 +221,9 @@ class Briefing:
         """A probability of the scenario as a frequency, with the range of the evidence."""
         spec, value = schema()[key], float(self.scenario.values[key])
         assert spec.low is not None and spec.high is not None  # every probability has a range
-        return f"{100 * value:.3g} times in 100 (range {100 * spec.low:.3g} to {100 * spec.high:.3g})"
+        by = f"attribution.{self.framework.attribution.by.value}.success"
+        scale = 100 * (float(self.scenario.values[by]) if key == "verification.success" else 1.0)
+        return f"{scale * value:.3g} times in 100 (range {scale * spec.low:.3g} to {scale * spec.high:.3g})"
 
     def dependence(self, quantity: str, mark: float, words: Mapping[str, str]) -> str:
         """On which kind of violator a conclusion depends: types agree whose intervals lie on the same side."""

@@ -236,7 +236,7 @@ def drawings(briefing: Briefing) -> list[Drawing]:
         )
         axes.set_ylim(lowest, 100)
         axes.set_xlim(0, 100)
-        axes.set_xlabel("commitments that partners keep (%)")
+        axes.set_xlabel("reliability of partners (%)")
         axes.set_ylabel("attacks prevented (%)")
         title = _finding(
             measured.get(REACH, main, HALF_WORDS).value, measured.get(SPARED, main, reliable(1.0)).value
@@ -257,7 +257,7 @@ def _finding(half: float, most: float) -> str:
         Share of them that full reliability prevents.
     """
     if not math.isnan(half):
-        return f"Partners that keep {100 * half:.0f} of 100 commitments prevent half of the attacks"
+        return f"Partners with a reliability of {100 * half:.0f}% prevent half of the attacks"
     if math.isnan(most):
         return "How many attacks are prevented, by how reliable partners are"
-    return f"Partners that keep every commitment prevent {100 * most:.0f}% of the attacks"
+    return f"Fully reliable partners prevent {100 * most:.0f}% of the attacks"

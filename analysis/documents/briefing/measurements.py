@@ -47,6 +47,7 @@ FILE = "tables/brief.csv"
 """Where the numbers stand in the folder of a briefing."""
 CHANGE, GAINED, SPARED, REACH, SHARE = "change", "gained", "spared", "reach", "share"
 """Quantities beside those of `analysis.quantities`, or what their names begin with."""
+REACH_KEPT = f"{REACH}-kept"
 HALF, HALF_WORDS = 0.5, "half"
 WITHOUT_RESPONSE = ("holds", "attacks", "confirmed")
 """Quantities that mean something where nobody is bound to respond."""
@@ -54,6 +55,7 @@ KEYS = ("quantity", "violator", "case", "setting")
 """Columns of brief.csv that say what a number is: `setting` names what it is the effect of."""
 MEANINGS = {
     REACH: "Reliability from which on expanded attacks a year fall by half, in per cent",
+    REACH_KEPT: "Share of their commitments that partners keep at that reliability, in per cent",
     SPARED: "Expanded attacks a year that the framework prevents, {case}",
     GAINED: "Chance that the cease-fire holds, framework less observe-only",
     f"{SHARE}-violence": "Shapley value of {case} in the fall in violence, share of that without any measure",
@@ -252,6 +254,8 @@ def _in_a_year(
         if len(cases) > 1 and reached.status == REACHED:  # open ends of its interval are those of the range
             low, high = max(reached.low, RELIABILITIES[0]), min(reached.high, 1.0)
             yield REACH, HALF_WORDS, Estimate(reached.value, low, high, math.nan)
+            kept, least, most = map(curve.kept_at, (reached.value, low, high))
+            yield REACH_KEPT, HALF_WORDS, Estimate(kept, least, most, math.nan)
 
 
 def _improvements(curve: ResponseCurve) -> Iterator[Estimate]:

@@ -14,6 +14,7 @@ from analysis.documents.rendering import Drawing
 from analysis.documents.report.replay_commands import K
 from analysis.documents.report.report_data import ReportData
 from analysis.documents.tables import Table
+from analysis.effects.headline import ceasefires_of
 from analysis.quantities import NO_RESIDUALS, describe_key, has_residuals
 from environment import frameworks
 from environment.compiler.kernel import ROOT
@@ -112,6 +113,8 @@ def _design(data: ReportData) -> Iterator[tuple[str, str]]:
     talks = study.kind == "talks"
     yield "What a run is", "a course of talks and its truces" if talks else "one cease-fire"
     if not talks:
+        first = data.stored.provenance.get("first_scenario") or {}
+        yield "About", ceasefires_of(study, first.get("parameters") or {})
         yield "Framework", ", ".join(framework_names(study))
     days = dict.fromkeys(f"{each:g}" for each in sorted(data.horizons))
     yield "Scenario", f"{study.scenario}, {' or '.join(days)} days"
