@@ -48,7 +48,7 @@ def test_a_configuration_depends_on_its_number_alone() -> None:
 def test_the_configurations_are_those_of_always() -> None:
     text = json.dumps([chosen_values(configuration(n)) for n in FIRST[:100]], sort_keys=True)
     digest = hashlib.sha256(text.encode()).hexdigest()
-    assert digest == "b3263077ee8a804790599fd6a345b54999b8e51c4b6a0611017126a88f409538"
+    assert digest == "4d422a10ac4291700162b1f887bd3160ccccfcb9cea639f4b001100937f92af3"
 
 
 def test_every_bound_default_and_choice_of_every_key_occurs(drawn: list[Configuration]) -> None:

@@ -15,7 +15,10 @@ from page.texts import ARMS, VARIANTS, in_hundred, moved, reply
 
 
 def answer(now: float, more: tuple[float, float | None, float | None]) -> dict[str, Any]:
-    arms = {name: {"holds": [now, now, now], "more": more, "small": 60.0, "attacks": 0.5} for name in ARMS}
+    arms = {
+        name: {"holds": [now, now, now], "more": more, "small": 60.0, "kept": 0.4, "attacks": 0.5}
+        for name in ARMS
+    }
     return {**arms, "likely": {"gained": "2 to 45"}}
 
 

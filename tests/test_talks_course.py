@@ -265,6 +265,7 @@ def recorded(settings: dict[str, Any], replication: int) -> tuple[Course, list[S
 
 
 REMEMBERING = DISTRUST | {
+    "reliability": 0.7,
     "talks.breakdown_per_year": 4.0,
     "talks.russia": "linear",
     "talks.ukraine": "linear",
