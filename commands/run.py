@@ -111,13 +111,12 @@ def run_engine(
 
 def _explained(wanted: str) -> str:
     """A key of the scenario or the framework described, or those that a word is found in."""
-    from environment.parameters import DEVICES
+    from environment.parameters import devices_last
     from experiments.explaining import clauses, explain_parameters, meanings_of
     from experiments.scenario import explain
 
-    meanings = meanings_of(schema()) | dict(clauses())
-    ordered = dict(sorted(meanings.items(), key=lambda each: each[0].startswith(DEVICES)))
-    return explain_parameters(wanted, ordered, explain, "ceasefire run --explain")
+    meanings = devices_last(meanings_of(schema()) | dict(clauses()))
+    return explain_parameters(wanted, meanings, explain, "ceasefire run --explain")
 
 
 def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]], chances: str) -> str:

@@ -97,9 +97,9 @@ def schema() -> Mapping[str, Spec]:
     return specs
 
 
-def for_readers() -> dict[str, Spec]:
-    """All parameters in the order of lists that people read: those that serve only tests and solvers last."""
-    return dict(sorted(schema().items(), key=lambda each: each[0].startswith(DEVICES)))
+def devices_last[T](by_key: Mapping[str, T]) -> dict[str, T]:
+    """In the order of lists that people read: keys that serve only tests and solvers last."""
+    return dict(sorted(by_key.items(), key=lambda each: each[0].startswith(DEVICES)))
 
 
 def _measures() -> dict[str, Spec]:

@@ -27,7 +27,7 @@ from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from environment.framework.text import clauses
 from environment.log import lines
-from environment.parameters import for_readers
+from environment.parameters import devices_last, schema
 from environment.sentences import story
 from environment.toml_files import read_text
 from experiments.compiled import run, simulate_many
@@ -70,7 +70,7 @@ def settings() -> dict[str, Any]:
             "source": f"{spec.status}; {spec.source}",
             "main": spec.key in MAIN,
         }
-        for spec in for_readers().values()
+        for spec in devices_last(schema()).values()
     ]
     laws = {name: frameworks.load(name).title for name in frameworks.shipped()}
     return {

@@ -1,7 +1,7 @@
 """R16: each tier comes in simulated cease-fires as often as Russia expects it to.
 
 `agents.reliability` computes what `environment.events` simulates, in other code. Each run has one scripted
-violation, which calls each of its tiers once. Russia is not told how tired and how doubtful the states are, and learns
+violation, which calls each of its tiers once. Russia is not shown how tired and how doubtful the states are, and learns
 that only from what they do, so both are switched off.
 """
 

@@ -69,7 +69,7 @@ def test_long_tables_are_folded() -> None:
     text = page()
     assert text.count("<details>") == text.count("</details>") > 5
     shown = re.sub(r"<details>.*?</details>", "", text, flags=re.DOTALL)
-    assert "|--" not in shown and len(shown.splitlines()) < 100
+    assert "|--" not in shown and len(shown.splitlines()) < 96
     assert "50% [15, 85]" in text
 
 

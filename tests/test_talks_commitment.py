@@ -27,7 +27,7 @@ from tests.bargaining_commitment import (
     shift_threshold,
     stahl_share,
 )
-from tests.talks_tables import table_of
+from tests.talks_tables import GIVES_WAY, table_of
 
 type Floats = NDArray[np.float64]
 
@@ -158,8 +158,7 @@ def degenerate(hazard: float, **talks: Any) -> Setting:
         "talks.on_the_table": "line",
         "talks.uncertainty": "none",
         "worth.runs": RUNS,
-        "talks.red_lines": "cost",
-        "weight.russia.aims": 0.0,
+        **GIVES_WAY,
         "red_line.no-cession": 0.0,
         "forecast.optimism": 0.0,
         "forecast.shift": 0.5,

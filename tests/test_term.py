@@ -138,7 +138,11 @@ BLIND = {"payoff.peace_ends": 0.0}
 
 
 def test_a_term_beyond_the_horizon_changes_nothing_for_whoever_does_not_look_ahead() -> None:
-    assert run_of(BLIND, 0) == run_of(BLIND | {"entry.term_days": 45}, 0)
+    assert (
+        run_of(BLIND, 0)
+        == run_of(BLIND | {"entry.term_days": 45}, 0)
+        == run_of(BLIND | {"entry.term_days": 36_525}, 0)
+    )
 
 
 def test_nor_does_a_term_before_it_runs_out() -> None:
