@@ -76,7 +76,7 @@ def test_a_simulation_that_stores_nothing_gives_the_same_numbers(
 
 def test_another_setting_gives_another_answer(place: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(place)
-    kept = ceasefire("brief", "--runs", "20").stdout  # stored by the first test
+    kept = ceasefire("brief", "--runs", "20", "--set", "reliability=0.95").stdout
     broken = ceasefire("brief", "--runs", "20", "--set", "reliability=0.1").stdout
     assert "More often than not: partners answer" in kept
     assert "Not reliably: partners answer only" in broken

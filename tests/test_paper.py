@@ -69,6 +69,7 @@ OTHER_RESULTS = {
     "forces,P4,rate ratio,0.28,0.54,rate ratio,0.251,0.17,0.32,0.26,0.1,0.4,held out,touches\n"
     "observers,P4,rate ratio,0.8,1,rate ratio,0.95,0.88,1.03,0.97,0.8,1.1,held out,inside\n"
     "shape,P4,shape,0.35,0.75,shape,0.7,0.6,0.8,0.7,0.6,1,held out,inside\n"
+    "alive_1826,P4,alive after five years,0.09,0.36,share,0.29,0.22,0.34,,,,held out,inside\n"
     "strong,P2,first days,-0.95,-0.82,share,-0.73,-0.74,-0.72,,,,by construction,outside\n",
     "signs": "name,outcome,expected,violator,difference,low,high,verdict\n"
     "one,violence,falls,marginally,-2,-3,-1,as expected\ntwo,violence,rises,strongly,-8,-12,-5,WRONG\n",
@@ -165,9 +166,9 @@ def test_outputs_that_are_deleted_are_rebuilt_to_the_same_bytes(
 def test_results_of_other_commands_are_read(built: Paper) -> None:
     text = {name: each.text for name, each in built.numbers.items()}
     assert (text["validation.rows"], text["validation.inside"], text["validation.held-out-inside"]) == (
-        "5",
+        "6",
+        "4",
         "3",
-        "2",
     )
     assert (text["validation.recorded"], text["validation.strong"]) == ("644", "-0.73")
     assert [text[f"signs.{name}"] for name in ("tests", "right", "wrong")] == ["2", "1", "1"]
@@ -182,7 +183,7 @@ def test_results_of_other_commands_are_read(built: Paper) -> None:
         patterns[1]
         == 'P1,records a day,"260 to 1,100 records/d","644 [635, 654]","640 [500, 800]",fitted,met'
     )
-    assert patterns[5].endswith(",by construction,missed")
+    assert patterns[6].endswith(",by construction,missed")
     assert built.verdicts["talks-title"].case == 2, "Russia's share rises here as well"
 
 
