@@ -54,6 +54,11 @@ class Estimate:
         value, low, high = (float(end) for end in np.clip((self.value, self.low, self.high), least, most))
         return Estimate(value, low, high, self.error)
 
+    def times(self, factor: float) -> Estimate:
+        """The same in another unit, or with the other sign."""
+        low, high = (self.low, self.high) if factor >= 0 else (self.high, self.low)
+        return Estimate(factor * self.value, factor * low, factor * high, abs(factor) * self.error)
+
     def columns(self, name: str) -> dict[str, float]:
         """Value and interval as columns of a table: ``name``, ``name_low`` and ``name_high``."""
         return {name: self.value, f"{name}_low": self.low, f"{name}_high": self.high}

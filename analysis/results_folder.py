@@ -194,5 +194,5 @@ def _matters(fault: Fault) -> bool:
     """Whether a report rests on the file: it draws figures again, and reads no file that is not of the sweep."""
     if fault.file == LEDGER or fault.file.startswith((RUNS + "/", FAILURES + "/")):
         return True
-    ours = fault.file.endswith((".csv", ".toml", ".json")) and not fault.file.startswith(ROOM)
+    ours = fault.file.endswith((".csv", ".toml", ".json", ".parquet")) and not fault.file.startswith(ROOM)
     return ours and fault.what != "is not of a sweep"

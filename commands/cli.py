@@ -17,6 +17,7 @@ from commands.options import (
     explain_option,
     format_option,
     log_option,
+    parse_settings,
     posterior_option,
     replication_option,
     scenario_option,
@@ -214,6 +215,18 @@ def sweep(**options: Any) -> None:
 @option("--out", help="Results folder. [default: results/compare-...]", metavar="DIR")
 @scenario_option
 @option("--runs", help="Paired replications per framework.", type=IntRange(2, 10_000_000))
+@option(
+    "--change",
+    "changes",
+    help="Say what a changed assumption does to the answer; keys as for --set. Several change together.",
+    metavar="KEY=VALUE",
+    multiple=True,
+)
+@option(
+    "--assumptions",
+    help="List the five assumptions that move the answer most; takes a minute or two.",
+    is_flag=True,
+)
 @posterior_option
 @sweep_options
 @guarded
@@ -221,12 +234,14 @@ def compare(**options: Any) -> None:
     """Compare frameworks on the same random numbers.
 
     \b
-    Example:
+    Examples:
+      ceasefire compare multi-tier multi-tier-europe         the difference first
       ceasefire compare multi-tier article-5 my-framework.toml
+      ceasefire compare multi-tier --change response.preagreed_mean_hours=36
     """
     from commands.sweep import compare_command
 
-    compare_command(**options)
+    compare_command(**options | {"changes": parse_settings(options["changes"], "--change")})
 
 
 @main.command()

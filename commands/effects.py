@@ -57,10 +57,11 @@ def effects_command(
         "reach": reach is not None,
         "precision": precision != PRECISION,
         "contrasts": contrast == CONTRASTS[0],
+        "differences": contrast == CONTRASTS[1] or "pairs" in named,
         "pairs": contrast == CONTRASTS[1],
     }
     printed = SECTIONS if everything else [name for name in SECTIONS if name in named or implied.get(name)]
-    excluded = {CONTRASTS[0]: ["pairs"], CONTRASTS[1]: ["contrasts"]}.get(contrast, [])
+    excluded = {CONTRASTS[0]: ["differences", "pairs"], CONTRASTS[1]: ["contrasts"]}.get(contrast, [])
     excluded += [] if "reach" in printed else ["reach"]
     complete = form == "json" or target is not None
     names = [name for name in (SECTIONS if complete else printed) if name not in excluded]

@@ -13,8 +13,8 @@ import click
 from click import Choice, FloatRange, IntRange, option
 
 SECTIONS = (
-    "reach", "headline", "contrasts", "pairs", "parts", "same", "along", "interactions", "precision", "front",
-    "survival", "hazards",
+    "reach", "headline", "contrasts", "differences", "pairs", "parts", "same", "along", "interactions", "precision",
+    "front", "survival", "hazards",
 )  # fmt: skip
 """What ``ceasefire effects`` prints by name."""
 
@@ -50,7 +50,7 @@ class Seed(click.ParamType):  # type: ignore[type-arg]
         return number
 
 
-def parse_settings(pairs: tuple[str, ...]) -> dict[str, str]:
+def parse_settings(pairs: tuple[str, ...], where: str = "--set") -> dict[str, str]:
     """Values by dotted key, from ``--set KEY=VALUE`` options."""
     from environment.errors import BadInput
 
@@ -58,7 +58,7 @@ def parse_settings(pairs: tuple[str, ...]) -> dict[str, str]:
     for pair in pairs:
         key, sign, value = pair.partition("=")
         if not sign or not key.strip():
-            raise BadInput("--set", pair, "KEY=VALUE, e.g. reliability=0.5")
+            raise BadInput(where, pair, "KEY=VALUE, e.g. reliability=0.5")
         settings[key.strip()] = expand_home(value.strip())
     return settings
 
@@ -144,7 +144,7 @@ seed_option = option("--seed", help="0 to 2**64 - 1.", type=Seed(), default="1")
 scenario_option = option("--scenario", help="Shipped name or a TOML file.", default="baseline")
 posterior_option = option(
     "--posterior",
-    help="Cross the study with N draws of the calibrated posterior.",
+    help="Cross the study with N draws of the calibrated posterior, and give every row its likely range.",
     type=IntRange(2, 100_000),
     metavar="N",
 )

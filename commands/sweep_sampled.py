@@ -11,9 +11,11 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from analysis.documents.printed_answer import Summary
 from analysis.documents.printed_sweep import effect_table
 from analysis.documents.tables import csv_text, csv_with_parameters, with_parameters
 from analysis.effects.deterrence import effect_csv
+from analysis.effects.differences import guess_table
 from analysis.figures.sweep import Line
 from analysis.results_folder import run_columns
 from analysis.sensitivity.drivers import (
@@ -44,6 +46,7 @@ from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:
     from analysis.sensitivity.outputs import Outputs
+    from commands.sweep_likely import Guesser
     from experiments.sample import Sample
 
 
@@ -157,16 +160,34 @@ def band_line(row: Mapping[Any, Any]) -> str:
     return f"{at}95% of the draws have effects within {band}, ends on the safe side; {noise}."
 
 
-def print_sampled(concluded: Concluded, folder: Path, form: str) -> None:
-    """Print what a sampled study gave, as text or as JSON."""
+def print_sampled(
+    concluded: Concluded, folder: Path, form: str, guesser: Guesser | None = None, everything: bool = False
+) -> None:
+    """Print what a sampled study gave, as text or as JSON.
+
+    Parameters
+    ----------
+    guesser
+        Of a study that ``--posterior`` crossed with draws: its answer is printed as that of any sweep, and the effects
+        of the stored runs only with `everything`.
+    """
     study, table = concluded.study, concluded.table
+    if guesser:
+        guesser.guess_all()
     if form == "json":
         head = {"study": study.name, "folder": str(folder), "seed": study.seed, "runs": study.runs}
         results = {"failed": concluded.failed, "told": concluded.lines, "rows": json_rows(concluded.over)}
-        print(json.dumps(head | results, indent=2))
+        guessed = {"likely": json_rows(guess_table(guesser.gains)), **guesser.asked_json()} if guesser else {}
+        print(json.dumps(head | results | guessed, indent=2))
         return
     if concluded.failed:
         print(first_failure(folder), "", sep="\n")
+    if guesser and guesser.gains:
+        for lines in guesser.screens(Summary(guesser.study, gains=guesser.gains)):
+            print(*lines, "", sep="\n")
+        if not everything:
+            print(f"Effects over {study.sample and study.sample.size} draws (--all prints them): {folder}")
+            return
     print(study.title, study.question, "", sep="\n")
     print("\n".join(concluded.lines))
     print("Over all draws (intervals count draws as clusters):", "", effect_table(table), "", sep="\n")

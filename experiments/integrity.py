@@ -11,7 +11,7 @@ from environment.errors import BadInput, CeasefireError
 from experiments.design import pieces, round_bounds, shard_name
 from experiments.folder import FAILURES, RUNS, SUBFOLDERS, is_ours, read_provenance
 from experiments.folder_lock import LEASE, is_locked
-from experiments.ledger import ASSESSMENT, LEDGER, TABLES, LedgerEntry, Scan, describe_damage, scan_ledger
+from experiments.ledger import BESIDE, LEDGER, TABLES, LedgerEntry, Scan, describe_damage, scan_ledger
 from experiments.manifest import REPORT, manifest_flaws, results_digest
 from experiments.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
 from experiments.progress import if_long
@@ -20,7 +20,7 @@ from experiments.store import failure_file, run_file
 from experiments.study import Study, stored_study
 
 EFFECT, TALKS, FIGURES = "effect.csv", "talks.csv", "figures"
-FILES = {STUDY_FILE, PROVENANCE, ASSESSMENT, *(f"{name}.csv" for name in TABLES)}
+FILES = {STUDY_FILE, PROVENANCE, *BESIDE, *(f"{name}.csv" for name in TABLES)}
 KNOWN = {*SUBFOLDERS, LEDGER, LEASE, REPORT}
 UNKNOWN = {
     RUNS: "continue with --resume, which restores it or sets it aside",

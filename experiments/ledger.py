@@ -25,8 +25,11 @@ TABLES = (
 """Tables that a sweep may leave beside its runs, each a file of comma-separated values."""
 ASSESSMENT = "assessment.json"
 """The assessment of a briefing, which is not computed from its runs."""
+LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
+"""What draws of the posterior say of a sweep, and the runs of its cease-fires without partners."""
+BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
 NAME = re.compile(
-    rf"study\.toml|provenance\.json|{re.escape(ASSESSMENT)}|({'|'.join(TABLES)})\.csv"
+    rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE))}|({'|'.join(TABLES)})\.csv"
     r"|runs/\w[\w.-]*\.parquet|failures/\w[\w.-]*\.txt|figures/\w[\w.-]*"
 )
 """Names of the files that a sweep enters: relative, and none leads out of the folder."""

@@ -19,7 +19,7 @@ from environment import frameworks, tables
 from environment.compiled_scenario import World
 from environment.errors import BadInput, nearest
 from environment.frameworks import Framework
-from environment.parameters import COMBINED, Value, defaults, schema
+from environment.parameters import COMBINED, PARTNERS, Value, defaults, schema
 from environment.toml_files import is_toml, read_toml, user_path
 from experiments.keys import nearest_key, patched
 
@@ -28,6 +28,14 @@ KEYS = ("name", "title", "summary", "set")
 """What a scenario file may hold."""
 KEPT_IN_COMPARISON = ("monitoring", "attribution", "breach", "clock", "case")
 """Parts of a framework that stay the same in the observe-only arm it is compared with."""
+UKRAINE_ACTS = "ukraine-acts"
+"""The framework with monitors and Ukraine's own action, against which what partners add is measured."""
+OF_UKRAINE = ("binds", "entry", "ukraine", "tier_1")
+"""Further parts of a framework that stay without its partners, if its first tier is Ukraine's alone."""
+CHANCES = (*PARTNERS, "reliability.tier_2", "reliability.tier_3", "reliability.tier_4")
+"""Parameters that say how likely partners come; that of a tier is negative where it is not set."""
+OF_PARTNERS = (*CHANCES, "cohesion.")
+"""Begin the keys of parameters that cannot reach a cease-fire in which no partner is bound."""
 
 
 @dataclass(frozen=True)
@@ -176,6 +184,39 @@ def without_response(scenario: Scenario) -> Scenario:
         scenario.settings,
         _without_arm(scenario.values),
     )
+
+
+def without_partners(scenario: Scenario, own_clauses: bool = True) -> Scenario:
+    """The same scenario under `UKRAINE_ACTS`: Ukraine halts violations, and nobody else is bound.
+
+    Parameters of partners have their defaults, so that scenarios which differ in these alone give the same one.
+
+    Parameters
+    ----------
+    own_clauses
+        Whether the framework's clauses on monitoring and on Ukraine's action stay; else they are those of the plan.
+    """
+    parts = (*KEPT_IN_COMPARISON, *(OF_UKRAINE if ukraine_acts_first(scenario.framework) else ()))
+    law = frameworks.leaves(scenario.framework) if own_clauses else {}
+    kept = {key: leaf.value for key, leaf in law.items() if key.partition(".")[0] in parts}
+    usual = {key: value for key, value in defaults().items() if key.startswith(OF_PARTNERS)}
+    framework = _shipped_law(UKRAINE_ACTS, _Patch.from_changes(kept))
+    return Scenario(scenario.name, framework, scenario.settings, _without_arm(scenario.values) | usual)
+
+
+def ukraine_acts_first(framework: Framework) -> bool:
+    """Whether the first tier calls Ukraine and nobody else."""
+    return bool(framework.tiers) and {*framework.tiers[0].called.value} <= {"ukraine", "UKR"}
+
+
+def is_left_to_ukraine(scenario: Scenario) -> bool:
+    """Whether a scenario has the cease-fires of `without_partners`: Ukraine acts, and no partner is bound or comes."""
+    law = scenario.framework
+    if not ukraine_acts_first(law) or law.deployment.on_line.value or scenario.values["ladder.arm"] != "full":
+        return False
+    later = {state for tier in law.tiers[1:] for state in tier.called.value}
+    absent = all(float(scenario.values[key]) <= 0 for key in CHANCES) and not later & {"ukraine", "UKR"}
+    return not later or absent
 
 
 def _without_arm(values: Mapping[str, Value]) -> dict[str, Value]:

@@ -6,6 +6,7 @@
     runs/*.parquet    one row a run, one file a shard
     failures/         tracebacks of failed runs
     effect.csv, figures/
+    likely.json, ukraine-acts.parquet   draws of the posterior, and the same cease-fires without partners
     lease             while a sweep writes: its process
     quarantine/       damaged files that `--resume` has replaced
 

@@ -16,13 +16,14 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 from tabulate import tabulate
 
+from analysis.documents.printed_answer import between_ends, signed
 from analysis.documents.printed_sweep import headline_note
 from analysis.documents.tables import cell, finite, narrow_head
 from analysis.effects.contrasts import CONTROL, MOST_PERMUTED, MOST_POINTS, PAIRS
 from analysis.effects.deterrence import as_improvements, has_parts
 from analysis.effects.reach import describe_target, reach_sentence
 from analysis.estimates import CONFIDENCE, FEW
-from analysis.quantities import HEADLINE, describe_period, format_measure, improvement_sign
+from analysis.quantities import ENDS, HEADLINE, QUANTITIES, describe_period, format_measure, improvement_sign
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
 from environment.formatting import fixed
 
@@ -98,6 +99,7 @@ def build_sections(
     frames: Mapping[str, Callable[[], pd.DataFrame]] = {
         "reach": lambda: results.reach(target, outcome),
         "headline": lambda: results.headline() if outcome is None else pd.DataFrame(),
+        "differences": lambda: results.differences() if outcome is None else pd.DataFrame(),
         "contrasts": lambda: results.contrasts(CONTROL, measured),
         "pairs": lambda: results.contrasts(PAIRS, measured),
         "parts": lambda: _parts(results) if measured == results.outcomes[0] else pd.DataFrame(),
@@ -151,6 +153,13 @@ def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any
             for each in HEADLINE
             if each.key in frame
         }
+    elif name == "differences":
+        columns |= {
+            "quantity": lambda row: QUANTITIES[row["quantity"]].head.format(year="").strip(),
+            "at the default\nparameters": partial(_difference, "difference"),
+        }
+        if frame["best"].notna().any():
+            columns |= {"best guess": partial(_difference, "best"), "likely range": _likely_range}
     elif name == "reach":
         columns["answer"] = reach_sentence
     elif (name == "pairs" and len({*frame["point"], *frame["other"]}) > MOST_POINTS) or (
@@ -160,6 +169,14 @@ def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any
     elif name == "parts" and not has_parts(frame):
         note = words["not_split"]
     return Section(name, words["title"].format(**blanks), note.format(**blanks), frame, columns)
+
+
+def _difference(name: str, row: Row) -> str:
+    return signed(row["quantity"], *(row[name + end] for end in ENDS))
+
+
+def _likely_range(row: Row) -> str:
+    return between_ends(row["quantity"], row["likely_low"], row["likely_high"]) or "-"
 
 
 def _cell(row: Row, column: str | Mapping[str, Any], sign: int) -> str:

@@ -9,23 +9,12 @@ import numpy as np
 import pandas as pd
 from tabulate import tabulate
 
-from analysis.documents.printed_sweep import (
-    RELIABILITY,
-    SUMMED,
-    VIOLENCE,
-    WHO,
-    WHO_EARLIER,
-    Summary,
-    change_word,
-    percent,
-    percent_range,
-    strongest_and_weakest,
-    wrapped,
-)
+from analysis.documents.printed_answer import RELIABILITY, SUMMED, WHO, WHO_EARLIER, Summary
+from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest, wrapped
 from analysis.effects.deterrence import as_improvements
 from analysis.effects.headline import ceasefires_of
 from analysis.estimates import CONFIDENCE, FEW
-from analysis.likely import PREVENTED, stored_draws
+from analysis.guesses import VIOLENCE
 from analysis.quantities import (
     HOLDS,
     NO_RESIDUALS,
@@ -47,7 +36,7 @@ SURE = 0.05
 
 
 def summary_lines(results: Results, outcome: str | None = None, width: float = 0.05) -> list[str]:
-    """The summary of a results folder, at most thirty lines.
+    """The summary of a results folder: the answer as the sweep gave it, then its effects.
 
     Parameters
     ----------
@@ -60,8 +49,10 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     panel = results.panel(outcome)
     table = as_improvements(results.effects(name)).set_index("point")
     table["label"] = pd.Series(panel.labels, index=panel.points)
-    rows = Summary(results.study, results.headline(), table.reset_index(), pd.DataFrame(), {}).rows
-    parts = [
+    summary = Summary(results.study, results.headline(), table.reset_index(), gains=results.gains)
+    first = outcome is None and (summary.is_guessed or results.without_partners is not None)
+    rows, parts = summary.rows, [" ".join(summary.answer()), ""] if first else []
+    parts += [
         f"Effect: {_effect_sentence(results, table, name)}",
         f"Differences: {_differences_sentence(results, name)}",
         f"Price: {_price_sentence(results, table)}",
@@ -71,7 +62,8 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     lines += ["", *_table(results, table, rows, name).splitlines(), ""]
     least, most = int(table["runs"].min()), int(table["runs"].max())
     runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
-    lines.append(f"These are {ceasefires_of(results.study, scenario_at(results.study, 0).values)}.")
+    ceasefires = ceasefires_of(results.study, scenario_at(results.study, 0).values)
+    lines.append(f"These are {ceasefires}; from “Effect” on, at the default parameters.")
     lines.append(
         f"{runs} paired cease-fires a point; [{CONFIDENCE:.0%} interval] where at least {FEW} pairs decide."
     )
@@ -114,7 +106,7 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
         return f"no setting improves {describe_key(outcome)}; the best, {place}, {change} it by {value}."
     change = "adds to" if more else "prevents"
     what = f"{describe_key(outcome)} by {value}" if more else f"{value} of the {describe_key(outcome)}"
-    what += f" seen with monitors alone{_likely(results, int(order.index[0]), outcome)}"
+    what += " seen with monitors alone"
     if len(order) > 1:
         lowest = percent(least["effect"], least["low"], least["high"])
         weakest = _place(results, least).replace("a reliability of ", "")
@@ -122,12 +114,6 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     unclear = " The most cannot be distinguished from zero." if best["low"] <= 0 else ""
     response = "" if results.parameters == ("framework",) else ", the response"
     return f"{_place(results, best)}{response} {change} {what}.{unclear}"
-
-
-def _likely(results: Results, point: int, outcome: str) -> str:
-    """The likely range of an effect on violence, where it is stored."""
-    draws = stored_draws(scenario_at(results.study, point)) if outcome == VIOLENCE else None
-    return f" (likely range {percent_range(draws.range(PREVENTED))})" if draws else ""
 
 
 def _differences_sentence(results: Results, outcome: str) -> str:

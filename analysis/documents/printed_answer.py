@@ -1,0 +1,575 @@
+"""The first screen of a sweep or a comparison: the answer in three sentences, one table, and how to read it.
+
+Where every design point was simulated over draws of the posterior, its numbers are best guesses with likely ranges in
+round brackets. Otherwise they are those of the stored runs at the default parameters, with intervals in square ones.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+from tabulate import tabulate
+
+from analysis.documents.printed_sweep import NOT_KNOWN, change_word, wrapped
+from analysis.documents.tables import cell
+from analysis.effects import partners
+from analysis.effects.deterrence import as_improvements
+from analysis.effects.headline import own_violator, rows_of_own_violator
+from analysis.effects.reach import ATTACKS, reach_sentence
+from analysis.estimates import CONFIDENCE
+from analysis.guesses import ACTS, ADDED, ALONE, GAINED, LEVELS, PREVENTED, VIOLENCE, Gain, Guess
+from analysis.likely import EUROPE, PLAN, fixed_keys, ordered_draws
+from analysis.quantities import (
+    ENDS,
+    HOLDS,
+    KEPT,
+    QUANTITIES,
+    TAKEN_HOLD,
+    YEAR,
+    describe_ceasefires,
+    describe_key,
+    describe_period,
+    format_quantity,
+    partner_tiers,
+)
+from environment.formatting import between, fixed
+from environment.parameters import defaults
+from experiments.design import FULL, OBSERVE_ONLY
+from experiments.scenario import UKRAINE_ACTS, Scenario, is_left_to_ukraine, ukraine_acts_first
+from experiments.sweep import scenario_at
+from experiments.violators import LOSS, describe_violator
+
+if TYPE_CHECKING:
+    from experiments.study import Study
+
+MOST_ROWS = 12
+"""Rows of the table at most; of more design points the strongest and the weakest are shown."""
+RELIABILITY, WAR = "reliability", "war"
+ANYWAY = "where Ukraine halts violations itself in any case"
+WITHOUT_US = "the United States stay out and European states answer the last tier"
+"""What "without the United States" means, everywhere."""
+WHO = "Partners are the coalition and the United States; Ukraine keeps its own reliability."
+WHO_EARLIER = "In that version of the model, reliability is that of everyone who is called, Ukraine included."
+"""Whom the parameter ``reliability`` is about."""
+REFERENCE = (
+    "Reliability is the chance to honour a promise in a reference case; record, fatigue and fear move it."
+)
+FIRST_MONTH = "Taken hold: meant by both sides at first. Many cease-fires are not; see the study first-month."
+SUMMED = "Violence is summed over the whole time: a cease-fire that has ended counts as open war."
+PAYS = {"hardly": "hardly ever", "marginally": "sometimes", "strongly": "often"}
+SMALL = 0.015
+DIGITS = {ATTACKS: 1, WAR: 1}
+"""Decimals of best guesses and of differences; other quantities are whole per cent."""
+
+
+def number(key: str, value: float, finer: bool = False) -> str:
+    """A value of a quantity without its unit: a share as so many of 100."""
+    return fixed(value if key == ATTACKS else 100 * value, DIGITS.get(key, 0) + finer)
+
+
+def between_ends(key: str, low: float, high: float) -> str:
+    """The ends of a likely range; empty where it is not known."""
+    return "" if math.isnan(low) else f"{number(key, low)} to {number(key, high)}"
+
+
+def signed(key: str, value: float, low: float = math.nan, high: float = math.nan) -> str:
+    """A difference with its sign and its interval, to one more decimal."""
+    if math.isnan(value):
+        return NOT_KNOWN
+    text, scale = number(key, value, finer=True), 1 if key == ATTACKS else 100
+    return f"{'+' * (float(text) > 0)}{text} {between(scale * low, scale * high, DIGITS.get(key, 0) + 1)}".rstrip()
+
+
+@dataclass(frozen=True)
+class Shown:
+    """A number with how sure it is: its interval of sampling, its likely range, or both."""
+
+    value: float = math.nan
+    interval: tuple[float, float] = (math.nan, math.nan)
+    likely: tuple[float, float] = (math.nan, math.nan)
+
+    @classmethod
+    def difference(cls, guess: Guess) -> Shown:
+        """A difference of best guesses."""
+        return cls(guess.best, (guess.interval.low, guess.interval.high), guess.range())
+
+    @property
+    def is_known(self) -> bool:
+        """Whether there is a number."""
+        return not math.isnan(self.value)
+
+    @property
+    def is_small(self) -> bool:
+        """Whether a difference in holding needs a decimal to be seen."""
+        return 0 < abs(self.value) < SMALL
+
+    def doubt(self, key: str = HOLDS, name: str = "", finer: bool = False) -> str:
+        """What follows the number: `` [1, 3] (likely range 0 to 6)``; `name` stands before the range."""
+        low, high, least, most = (number(key, end, finer) for end in (*self.interval, *self.likely))
+        text = "" if math.isnan(self.interval[0]) else f" [{low}, {high}]"
+        return text + ("" if math.isnan(self.likely[0]) else f" ({name}{least} to {most})")
+
+    def more(self, of: str = "", name: str = "") -> str:
+        """A difference in cease-fires that hold: ``2 fewer of 100 ... [1, 3]``; its doubt counts the same way."""
+        if self.value == 0:
+            return f"no more{of}"
+        (low, high), (least, most) = self.interval, self.likely
+        size = self if self.value > 0 else Shown(-self.value, (-high, -low), (-most, -least))
+        count = f"{number(HOLDS, size.value, self.is_small)} {'more' if self.value > 0 else 'fewer'}"
+        return f"{count}{of}{size.doubt(HOLDS, name, self.is_small)}"
+
+    def cell(self, key: str) -> str:
+        """As a table has it."""
+        if not self.is_known:
+            return NOT_KNOWN
+        if key in QUANTITIES and math.isnan(self.likely[0]):
+            return format_quantity(QUANTITIES[key], self.value, *self.interval)
+        text = number(key, self.value) + ("" if key in (ATTACKS, ADDED) else "%")
+        return text if self.likely == (0, 0) else text + self.doubt(key)
+
+
+type Numbers = Mapping[str, Shown]
+"""The numbers of a design point, by the keys of `analysis.guesses.Gain.guesses`."""
+
+
+def guessed(gain: Gain) -> dict[str, Shown]:
+    """Best guesses with their likely ranges."""
+    draws = gain.draws()
+    return {key: Shown(draws.best(key), likely=draws.range(key)) for key in draws.values}
+
+
+def of_100(share: float) -> str:
+    """A share as so many of 100; one that is neither 0 nor 1 is not rounded to either."""
+    if math.isnan(share):
+        return "an unknown number"
+    count = round(100 * share)
+    if count == 100 and share < 1:
+        return "more than 99"
+    return "fewer than 1" if count == 0 and share > 0 else str(count)
+
+
+def instead(after: Shown, before: Shown) -> str:
+    """``84 instead of 86``, with intervals where these are all that says how sure it is."""
+    return " instead of ".join(
+        of_100(each.value) + Shown(interval=each.interval).doubt() for each in (after, before)
+    )
+
+
+def from_to(before: float, after: float) -> tuple[str, str]:
+    """Two shares as so many of 100, with a decimal where they are close."""
+    finer = Shown(after - before).is_small
+    return number(HOLDS, before, finer), number(HOLDS, after, finer)
+
+
+def capital(text: str) -> str:
+    """The same as the beginning of a sentence."""
+    return text[0].upper() + text[1:]
+
+
+@dataclass(frozen=True)
+class Summary:
+    """The results of a study, read for its first screen.
+
+    Parameters
+    ----------
+    study
+        As it was run.
+    headline
+        As `analysis.results.Results.headline` gives it; not needed where every point has its draws.
+    effects
+        As `analysis.effects.deterrence.estimate_effects` gives them.
+    reached
+        Where attacks fall by half, as `analysis.effects.reach.reach_table` gives it.
+    gains
+        By design point what draws of the posterior gave.
+    differences
+        Gives `analysis.effects.differences.difference_table`.
+    strongly
+        The same as `gains` where an attack often pays for Russia.
+    """
+
+    study: Study
+    headline: pd.DataFrame = field(default_factory=pd.DataFrame)
+    effects: pd.DataFrame = field(default_factory=pd.DataFrame)
+    reached: pd.DataFrame = field(default_factory=pd.DataFrame)
+    gains: Mapping[int, Gain] = field(default_factory=dict)
+    differences: Callable[[], pd.DataFrame] = pd.DataFrame
+    strongly: Mapping[int, Gain] = field(default_factory=dict)
+
+    @property
+    def is_guessed(self) -> bool:
+        """Whether its numbers are best guesses."""
+        return len(self.gains) == self.study.size()
+
+    @cached_property
+    def rows(self) -> pd.DataFrame:
+        """One row a design point: measures of the framework, ``alone`` of its observe-only, and its effect."""
+        own = rows_of_own_violator(self.headline, self.study)
+        controls = own[own["arm"] == OBSERVE_ONLY].drop_duplicates("baseline").set_index("baseline")
+        full = own[own["arm"] == FULL].drop_duplicates("point").set_index("point")
+        first = as_improvements(self.effects[self.effects["outcome"] == self.study.outcomes[0]]).set_index(
+            "point"
+        )
+        merged = full.assign(**{name: first[name] for name in ("effect", "low", "high")})
+        for key in LEVELS:
+            for end in ENDS:
+                known = controls[key + end] if key in controls else pd.Series(dtype=float)
+                merged[f"{'' if key == HOLDS else key + '_'}alone{end}"] = merged["baseline"].map(known)
+        return merged
+
+    @cached_property
+    def numbers(self) -> dict[int, Numbers]:
+        """By design point."""
+        if self.is_guessed:
+            return {point: guessed(gain) for point, gain in sorted(self.gains.items())}
+        if self.headline.empty or HOLDS not in self.rows:
+            return {}
+        return {int(str(point)): _of_runs(row) for point, row in self.rows.to_dict("index").items()}
+
+    @cached_property
+    def _scenarios(self) -> dict[int, Scenario]:
+        return {}
+
+    def scenario(self, point: int) -> Scenario:
+        """That of a design point."""
+        if point not in self._scenarios:
+            self._scenarios[point] = scenario_at(self.study, point)
+        return self._scenarios[point]
+
+    @cached_property
+    def _values(self) -> list[dict[str, Any]]:
+        return self.study.rows()
+
+    def framework(self, point: int) -> str:
+        """That of a design point, as the study names it."""
+        return self.study.settings_at(self._values[point])[0]
+
+    def subject(self, point: int) -> str:
+        """The framework of a design point in a sentence."""
+        name = self.framework(point)
+        return "the plan" if name == PLAN else f"“{self.scenario(point).framework.title}”"
+
+    @property
+    def _of_frameworks(self) -> bool:
+        return self.study.varied() == ("framework",)
+
+    @cached_property
+    def points(self) -> list[int]:
+        """The design points that are compared; the two rows that every table begins with are not among them."""
+        references = (OBSERVE_ONLY, UKRAINE_ACTS) if self._of_frameworks else ()
+        own = [point for point in self.numbers if self.framework(point) not in references]
+        return own or [*self.numbers]
+
+    @cached_property
+    def named(self) -> int:
+        """The design point of the first sentence: the usual reliability, or where most cease-fires hold."""
+        if self.study.varied() == (RELIABILITY,):
+            usual = float(defaults()["reliability.coalition"])
+            return min(self.points, key=lambda point: abs(float(self._values[point][RELIABILITY]) - usual))
+        return max(self.points, key=self._held)
+
+    def _held(self, point: int) -> float:
+        holds = self.numbers[point][HOLDS]
+        return holds.value if holds.is_known else -1.0
+
+    @property
+    def is_pair(self) -> bool:
+        """Whether two frameworks are compared with each other."""
+        return self._of_frameworks and len(self.points) == 2
+
+    def period(self, point: int) -> str:
+        """The time for which a cease-fire can be seen to hold."""
+        return describe_period(float(self.scenario(point).values["scenario.days"]))
+
+    def of(self, point: int) -> str:
+        """`` of 100 cease-fires that have taken hold``."""
+        return f" of 100 {describe_ceasefires(self.scenario(point).values)}"
+
+    def lines(self, answer: Sequence[str] = (), table: str = "") -> list[str]:
+        """The whole first screen; another answer and another table may stand in place of its own."""
+        if not self.numbers:
+            return self.answer()
+        lines = [*(answer or self.answer()), "", *(table or self.table()).splitlines(), "", *self.foot()]
+        return [piece for line in lines for piece in wrapped(line)]
+
+    # -- the answer in sentences -------------------------------------------------------------------
+
+    def answer(self) -> list[str]:
+        """At most three sentences."""
+        if not self.numbers:
+            return ["Too few runs were completed for an answer."]
+        pair = self._pair() if self.is_pair else []
+        first, *rest = pair or [*self.gain(self.named, self.numbers[self.named]), *self._price(self.named)]
+        return [f"In the model{'' if self.is_guessed else ' at its default parameters'}, {first}", *rest]
+
+    def gain(self, point: int, numbers: Numbers) -> list[str]:
+        """What partners add at a design point, and what the whole framework does; the first sentence is not capital."""
+        scenario, subject, place = self.scenario(point), self.subject(point), self._place(point)
+        of, name, holds = f"{self.of(point)} last {self.period(point)}", "likely range ", numbers[HOLDS]
+        both = f"{instead(holds, numbers[HOLDS + ALONE])}{self._spread(point, numbers)}."
+        if not numbers[GAINED].is_known:
+            return [f"{place}{of_100(holds.value)}{of} with {subject}{holds.doubt()}."]
+        if not numbers[ADDED].is_known or not partner_tiers(scenario.framework):
+            more = numbers[GAINED].more(f"{of} with {subject} than with monitors alone", name)
+            return [f"{place}{self._at_reliability(point)}{more}: {both}"]
+        if ukraine_acts_first(scenario.framework):
+            first = f"{ANYWAY}, {self._partners(point, numbers)} make {numbers[ADDED].more(of, name)}"
+        else:
+            first = numbers[ADDED].more(
+                f"{of} with {subject} than where Ukraine alone halts violations", name
+            )
+        if point in self.strongly:
+            first += f"; if an attack often pays for Russia, {guessed(self.strongly[point])[ADDED].more()}"
+        whole = "the whole plan" if subject == "the plan" else "the whole framework"
+        return [f"{place}{first}.", f"Against monitors alone {whole} keeps {numbers[GAINED].more()}: {both}"]
+
+    def _partners(self, point: int, numbers: Numbers) -> str:
+        """Who adds to what Ukraine does, as the subject of a sentence."""
+        under = "" if self.framework(point) == PLAN else f" under {self.subject(point)}"
+        if self.study.varied() != (RELIABILITY,):
+            return f"the partners' promises{under}"
+        if numbers[KEPT].is_known:
+            return f"partners who keep {number(KEPT, numbers[KEPT].value)}% of their commitments{under}"
+        return f"partners with a reliability of {self._labels(point)[0]}{under}"
+
+    def _at_reliability(self, point: int) -> str:
+        if self.study.varied() != (RELIABILITY,):
+            return ""
+        return f"at a reliability of {_value(RELIABILITY, self._values[point][RELIABILITY])}, "
+
+    def _place(self, point: int) -> str:
+        """Which of several design points the first sentence is about, with a comma after it."""
+        if len(self.points) == 1 or self.study.varied() == (RELIABILITY,):
+            return ""
+        if self._of_frameworks:
+            return f"in the best of {len(self.points)} frameworks, "
+        pairs = (
+            _value(key, value) if key == "framework" else f"{describe_key(key)} {_value(key, value)}"
+            for key, value in self._values[point].items()
+        )
+        return f"at the best of {len(self.points):,} settings ({', '.join(pairs)}), "
+
+    def _spread(self, point: int, numbers: Numbers) -> str:
+        """How the other design points fare, as the end of a sentence."""
+        held = sorted(self._held(each) for each in self.points if self.numbers[each][HOLDS].is_known)
+        if len(held) < 2 or numbers is not self.numbers[point]:
+            return ""
+        if self._of_frameworks:
+            second = max((each for each in self.points if each != point), key=self._held)
+            ahead = self.difference(point, second, HOLDS)
+            return "" if ahead.interval[0] > 0 else f", and not clearly more than {self.subject(second)}"
+        keys = " and ".join(map(describe_key, self.study.varied()))
+        return f"; depending on {keys}, {of_100(held[0])} to {of_100(held[-1])} hold"
+
+    def _price(self, point: int) -> list[str]:
+        """The risk of direct war."""
+        war = self.numbers[point][WAR]
+        said = f"The price is a risk of direct war with those who respond: {war.cell(WAR)} a year."
+        return [said] if war.value > 0 else []
+
+    def difference(self, point: int, other: int, key: str) -> Shown:
+        """A quantity at one design point less that at another."""
+        if self.is_guessed:
+            return Shown.difference(self.gains[point].full.guess(key) - self.gains[other].full.guess(key))
+        for row in self._differences:
+            if row["quantity"] == key and {row["point"], row["other"]} == {point, other}:
+                value, low, high = (row["difference" + end] for end in ENDS)
+                return Shown(value, (low, high)) if row["point"] == point else Shown(-value, (-high, -low))
+        return Shown()
+
+    @cached_property
+    def _differences(self) -> list[dict[Any, Any]]:
+        return self.differences().to_dict("records")
+
+    def _pair(self) -> list[str]:
+        """The second of two frameworks against the first."""
+        before, after = self.points
+        own, other, more = self.numbers[after], self.numbers[before], self.difference(after, before, HOLDS)
+        if not more.is_known:
+            return []
+        change = f"with {self.subject(after)} in place of {self.subject(before)}"
+        if (self.framework(before), self.framework(after)) == (PLAN, EUROPE):
+            change = f"if {WITHOUT_US}"
+        held = more.more(f"{self.of(after)} last {self.period(after)}", "likely range ")
+        was, now = from_to(other[HOLDS].value, own[HOLDS].value)
+        first = f"{change}, {held}: {now} instead of {was}"
+        if {before, after} <= {*self.strongly}:
+            gap = self.strongly[after].full.guess(HOLDS) - self.strongly[before].full.guess(HOLDS)
+            first += f"; if an attack often pays for Russia, {Shown.difference(gap).more()}"
+        attacks, war = (_change(key, self.difference(after, before, key)) for key in (ATTACKS, WAR))
+        sentences = [
+            f"{first}.",
+            f"Attacks a year change by {attacks}, the risk of direct war a year by {war} points.",
+        ]
+        if own[ADDED].is_known and other[ADDED].is_known:
+            sentences.append(
+                f"{capital(ANYWAY)}, the first keeps {other[ADDED].more()} "
+                f"and the second {own[ADDED].more()}."
+            )
+        return sentences
+
+    # -- the table ---------------------------------------------------------------------------------
+
+    def table(self, more: Sequence[tuple[str, Numbers]] = ()) -> str:
+        """Monitors alone and Ukraine acting, where all points share them; a row a design point; then some more."""
+        every, first = [self.numbers[point] for point in self.points], self.numbers[self.points[0]]
+        alone, acts = (_same([each[HOLDS + end].value for each in every]) for end in (ALONE, ACTS))
+        names = self._heads()
+        keys = [HOLDS, *([] if alone else [HOLDS + ALONE]), ADDED, ATTACKS, WAR, PREVENTED]
+        keys = [key for key in keys if key != ADDED or any(each[ADDED].is_known for each in every)]
+        rows: list[tuple[list[str], Numbers]] = (
+            [(["monitors alone"], _reference(first, ALONE))] if alone else []
+        )
+        points = [
+            point for point in self.points if not self._of_frameworks or self.framework(point) != OBSERVE_ONLY
+        ]
+        if acts:
+            same = [point for point in points[:1] if self._is_reference(point)]
+            points = points[len(same) :]
+            rows.append((["Ukraine acts"], self.numbers[same[0]] if same else _reference(first, ACTS)))
+        shown = self._strongest_and_weakest(points, MOST_ROWS - alone)
+        rows += [(self._labels(point), self.numbers[point]) for point in shown]
+        rows += [([label], numbers) for label, numbers in more]
+        outcome = VIOLENCE if self.is_guessed else self.study.outcomes[0]
+        heads = {
+            HOLDS: f"holds\n{self.period(self.named)}", HOLDS + ALONE: "monitors\nalone", ADDED: "partners\nadd",
+            ATTACKS: "attacks\na year", WAR: "direct war\na year",
+            PREVENTED: f"{describe_key(outcome)}\n{change_word(outcome)}",
+        }  # fmt: skip
+        body = [
+            [
+                *labels,
+                *[""] * (len(names) - len(labels)),
+                *(own.get(key, Shown()).cell(key.removesuffix(ALONE)) for key in keys),
+            ]
+            for labels, own in rows
+        ]
+        text = tabulate(
+            body, [*names, *(heads[key] for key in keys)], disable_numparse=True, tablefmt="plain"
+        )
+        left_out = f"\nThe strongest and the weakest {len(shown) // 2} of {len(points)} design points."
+        return text + (left_out if len(shown) < len(points) else "")
+
+    def _is_reference(self, point: int) -> bool:
+        """Whether a design point is the row of Ukraine acting alone."""
+        return self.study.varied() in ((RELIABILITY,), ("framework",)) and (
+            is_left_to_ukraine(self.scenario(point))
+            and (not self._of_frameworks or self.framework(point) == UKRAINE_ACTS)
+        )
+
+    def _strongest_and_weakest(self, points: list[int], most: int) -> list[int]:
+        if len(points) <= most:
+            return points
+        effects = pd.Series({point: self.numbers[point][PREVENTED].value for point in points})
+        order = effects.sort_values(ascending=False).index
+        return sorted({*order[: most // 2], *order[-(most // 2) :]})
+
+    def _heads(self) -> list[str]:
+        if self.study.varied() == (RELIABILITY,):
+            return ["reliability\n(really kept)"]
+        return ["\n".join(describe_key(key).rsplit(" ", 1)) for key in self.study.varied()] or ["framework"]
+
+    def _labels(self, point: int) -> list[str]:
+        labels = [_value(key, value) for key, value in self._values[point].items()] or [self.framework(point)]
+        kept = self.numbers[point][KEPT]
+        if self.study.varied() == (RELIABILITY,) and kept.is_known:
+            return [f"{labels[0]} ({number(KEPT, kept.value)}%)"]
+        return labels
+
+    # -- how to read it ----------------------------------------------------------------------------
+
+    def varied(self, point: int) -> str:
+        """What best guesses are over, and what is not varied in them."""
+        scenario = self.scenario(point)
+        fixed_ones, gain = fixed_keys(scenario), self.gains[point]
+        tempted = "how much an attack tempts Russia among them"
+        if LOSS in fixed_ones:
+            tempted = f"with a {describe_violator(scenario.values)} violator in all"
+        return (
+            f"Best guess (likely range): mean (5th to 95th percentile) over {len(gain)} sets of "
+            f"{len(ordered_draws()[0]) - len(fixed_ones)} fitted parameters that agree with the evidence, {tempted}. "
+            "All else stays as assumed."
+        )
+
+    def foot(self) -> list[str]:
+        """What the reader of the table must know."""
+        named, outcome = self.named, VIOLENCE if self.is_guessed else self.study.outcomes[0]
+        notes = [self.varied(named) if self.is_guessed else self._sampled()]
+        if self.is_guessed and self.is_pair:
+            notes[0] += f" [{CONFIDENCE:.0%} interval of sampling]."
+        notes.append(
+            f"To hold is to be still in force after {self.period(named)}: there may be attacks that are halted."
+        )
+        if float(self.scenario(named).values["scenario.days"]) < YEAR:
+            notes.append(f"Numbers a year are those of {self.period(named)}, scaled up.")
+        if self.study.varied() == (RELIABILITY,):
+            notes += [WHO, REFERENCE]
+        if describe_ceasefires(self.scenario(named).values) == TAKEN_HOLD:
+            notes.append(FIRST_MONTH)
+        if not self.numbers[named][ADDED].is_known:
+            notes.append(
+                f"What partners add is not known here; `{UKRAINE_ACTS}` as a further framework shows it."
+            )
+        return [*notes, *([SUMMED] if outcome == VIOLENCE else []), *self._half()]
+
+    @property
+    def _violator(self) -> str:
+        types = self.headline["violator"].unique()
+        return str(types[0]) if len(types) == 1 else own_violator(self.study.loss())
+
+    def _sampled(self) -> str:
+        least, most = int(self.effects["runs"].min()), int(self.effects["runs"].max())
+        runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
+        who = f"{self._violator.capitalize()} motivated violator: an attack {PAYS[self._violator]} pays for Russia. "
+        who = "" if "violator" in self.study.varied() else who
+        return f"{who}{runs} cease-fires a row; [{CONFIDENCE:.0%} interval] where runs suffice."
+
+    def _half(self) -> list[str]:
+        """Where attacks fall by half, for a single parameter."""
+        if self.reached.empty:
+            return []
+        rows = self.reached[
+            (self.reached["outcome"] == ATTACKS) & (self.reached["violator"] == self._violator)
+        ]
+        basis = "At the default parameters: " if self.is_guessed else ""
+        return [basis + reach_sentence(row) for row in rows.to_dict("records")]
+
+
+def _of_runs(row: Mapping[Any, Any]) -> Numbers:
+    """The numbers of a row of `Summary.rows`."""
+    columns = {key: key for key in (*LEVELS, KEPT)} | {key + ALONE: f"{key}_alone" for key in LEVELS}
+    columns |= {key + ACTS: key + partners.ACTS for key in LEVELS}
+    columns |= {HOLDS + ALONE: "alone", ADDED: HOLDS + partners.ADDED}
+    ends = {key: [row.get(column + end, math.nan) for end in ENDS] for key, column in columns.items()}
+    return {key: Shown(value, (low, high)) for key, (value, low, high) in ends.items()} | {
+        GAINED: Shown(row[HOLDS] - row["alone"]),
+        PREVENTED: Shown(row["effect"], (row["low"], row["high"])),
+        WAR + ACTS: Shown(0.0, (0.0, 0.0)),  # only those who respond can be drawn into war
+    }
+
+
+def _reference(numbers: Numbers, end: str) -> Numbers:
+    """The row of monitors alone, or of Ukraine acting alone."""
+    return {key: numbers[key + end] for key in (*LEVELS, PREVENTED) if key + end in numbers}
+
+
+def _same(values: Sequence[float]) -> bool:
+    return all(value == values[0] for value in values)
+
+
+def _change(key: str, shown: Shown) -> str:
+    if not shown.is_known:
+        return "an unknown number"
+    return signed(key, shown.value) + shown.doubt(key, finer=True)
+
+
+def _value(key: str, value: object) -> str:
+    """A value of a parameter; reliability in per cent."""
+    if key.partition(".")[0] == RELIABILITY and isinstance(value, int | float):
+        return f"{100 * value:.3g}%"
+    return cell(value)

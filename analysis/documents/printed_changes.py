@@ -1,0 +1,168 @@
+"""What a changed assumption does to the answer of a comparison, and which assumptions move it most."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from tabulate import tabulate
+
+from analysis.documents.printed_answer import ANYWAY, WAR, Shown, Summary, capital, from_to, guessed, signed
+from analysis.documents.printed_sweep import wrapped
+from analysis.documents.tables import cell, finite
+from analysis.estimates import CONFIDENCE
+from analysis.guesses import ADDED, LEVELS, ArmDraws, Gain, Guess
+from analysis.likely import fixed_keys, ordered_draws
+from analysis.quantities import HOLDS
+from environment import frameworks
+from environment.parameters import expanded, schema
+from experiments.scenario import Scenario
+
+MOST = 5
+CANDIDATES: Mapping[str, tuple[str, Sequence[Any]]] = {
+    "reliability": ("reliability of partners", (0.22, 0.745)),
+    "measures.denial": ("what forces halt", (0.3, 3.0)),
+    "measures.punishment": ("what measures cost Russia", (0.3, 3.0)),
+    "halting.local_in_attack": ("Ukraine's action against an attack", ()),
+    "payoff.direct_war": ("Russia's fear of direct war", ()),
+    "payoff.beside_incursion": ("worth of land grabs", ()),
+    "war.per_exchange": ("chance of war an exchange of fire", ()),
+    "response.preagreed_mean_hours": ("hours until partners arrive", ()),
+    "response.war_fear": ("partners' fear of war", ()),
+    "verification.success": ("chance of proof", ()),
+    "verification.delay_hours": ("hours until proof", ()),
+    "endings.collapse_hours": ("hours of attack until collapse", ()),
+    "opportunities.value_sigma": ("spread of temptations", ()),
+    "us.initial_stance": ("United States at first", ("disengaged", "committed")),
+}
+"""Assumptions that no evidence fits and that sweeps found to matter: words, and ends where not those of its range."""
+
+
+def candidates(scenario: Scenario) -> Iterator[dict[str, Any]]:
+    """Each candidate at either end, unless the scenario is there already."""
+    for key, (_, ends) in CANDIDATES.items():
+        for end in ends or (schema()[key].low, schema()[key].high):
+            if any(scenario.values[name] != value for name, value in expanded({key: end}).items()):
+                yield {key: end}
+
+
+@dataclass(frozen=True)
+class Change:
+    """Some settings, and by design point the draws with them: in full, and where Ukraine acts alone."""
+
+    settings: Mapping[str, Any]
+    arms: Mapping[int, Sequence[ArmDraws]]
+
+    def both(self, summary: Summary, point: int, key: str) -> tuple[Guess, Guess]:
+        """One of `LEVELS` or `ADDED` at a design point, after and before, on the same draws."""
+        size, gain = len(self.arms[point][0]), summary.gains[point]
+        after, before = (
+            full.guess(HOLDS) - acts.guess(HOLDS) if key == ADDED else full.guess(key)
+            for full, acts in (self.arms[point], (gain.full.first(size), gain.acts.first(size)))
+        )
+        return after, before
+
+    def answer(self, summary: Summary) -> tuple[Guess, Guess]:
+        """The first number of the answer, after and before: the difference of two frameworks, or what partners add."""
+        if not summary.is_pair:
+            return self.both(summary, summary.named, ADDED)
+        first, second = (self.both(summary, point, HOLDS) for point in summary.points)
+        return second[0] - first[0], second[1] - first[1]
+
+    def moves(self, summary: Summary) -> Guess:
+        """By how much it changes the answer."""
+        after, before = self.answer(summary)
+        return after - before
+
+    def rows(self, summary: Summary) -> Iterator[dict[str, Any]]:
+        """Every quantity at every point, as JSON has it."""
+        for point in self.arms:
+            for key in (*LEVELS, ADDED):
+                after, before = self.both(summary, point, key)
+                change, low_high = (after - before).interval, (after - before).range()
+                numbers = {"before": before.best, "after": after.best, **change.columns("change")}
+                numbers |= dict(zip(("likely_low", "likely_high"), low_high, strict=True))
+                place = {
+                    "settings": dict(self.settings),
+                    "point": point,
+                    "quantity": key,
+                    "draws": len(after.values),
+                }
+                yield place | {name: finite(value) for name, value in numbers.items()}
+
+
+def _condition(settings: Mapping[str, Any], before: Scenario) -> str:
+    """``KEY is 36 instead of 12``."""
+    known = {f"framework.{key}": leaf.value for key, leaf in frameworks.leaves(before.framework).items()}
+    known |= before.values
+    said = []
+    for key, value in settings.items():
+        varied = key in ordered_draws()[0] and key not in fixed_keys(before)
+        was = "what the evidence leaves open" if varied else cell(known[key]) if key in known else ""
+        meaning = f" ({schema()[key].meaning.partition(';')[0].partition(':')[0]})" if key in schema() else ""
+        said.append(f"{key}{meaning} is {cell(value)}{was and f' instead of {was}'}")
+    return " and ".join(said)
+
+
+def change_lines(summary: Summary, change: Change, after: Mapping[int, Gain]) -> list[str]:
+    """The first screen of a comparison in which an assumption was changed."""
+    point = summary.points[0] if summary.is_pair else summary.named
+    (held, usual), (war, usual_war) = (change.both(summary, point, key) for key in (HOLDS, WAR))
+    of = f"{summary.of(point)} last {summary.period(point)} with {summary.subject(point)}"
+    now, before = change.answer(summary)
+    what = f"{capital(ANYWAY)}, what partners add"
+    if summary.is_pair:
+        what = f"What {summary.subject(summary.points[1])} keeps more than {summary.subject(point)}"
+    (was, holds), (old, new) = from_to(usual.best, held.best), from_to(before.best, now.best)
+    answer = [
+        f"In the model, if {_condition(change.settings, summary.scenario(point))}, "
+        f"{Shown.difference(held - usual).more(of, 'likely range ')}: {holds} instead of {was}.",
+        f"{what} goes from {old} to {new} of 100: {Shown.difference(now - before).more()}.",
+    ]
+    if war.best or usual_war.best:
+        moved = (war - usual_war).interval
+        answer.append(
+            f"The risk of direct war a year changes by {signed(WAR, moved.value, moved.low, moved.high)} points."
+        )
+    more = [(f"{summary.framework(each)}, changed", guessed(after[each])) for each in summary.points]
+    lines = summary.lines(answer, summary.table(more))
+    return lines if summary.is_pair else [*lines, f"Square brackets: {CONFIDENCE:.0%} interval of sampling."]
+
+
+def ranked(summary: Summary, changes: Sequence[Change]) -> list[Change]:
+    """The changes by how far they move the answer, the farthest first."""
+    return sorted(changes, key=lambda change: -abs(change.moves(summary).best))
+
+
+def assumption_lines(summary: Summary, changes: Sequence[Change]) -> list[str]:
+    """The assumptions that move the answer most, from changes as `ranked` gives them."""
+    by_key: dict[str, list[Change]] = {}
+    for change in changes:
+        by_key.setdefault(next(iter(change.settings)), []).append(change)
+    body = []
+    for key, own in [*by_key.items()][:MOST]:
+        found = [(change.settings[key], change.moves(summary).interval) for change in own]
+        found.sort(key=lambda each: each[1].value)
+        cells = [f"{cell(end)}: {signed(HOLDS, each.value, each.low, each.high)}" for end, each in found]
+        body.append([f"{CANDIDATES[key][0]}\n({key})", *cells])
+    what, answer = f"what partners add {ANYWAY}", summary.numbers[summary.named][ADDED].value
+    if summary.is_pair:
+        first, second = summary.points
+        what = f"what {summary.subject(second)} keeps more than {summary.subject(first)}"
+        answer = summary.difference(second, first, HOLDS).value
+    (key, end), most = next(iter(changes[0].settings.items())), changes[0].moves(summary).interval
+    lines = [
+        f"In the model, {what} is {round(100 * answer)}{summary.of(summary.named)}, as a best guess.",
+        f"{capital(CANDIDATES[key][0])} moves it most: "
+        f"at {cell(end)}, by {signed(HOLDS, most.value, most.low, most.high)}.",
+        "",
+        *tabulate(
+            body, ["assumption", "change at one end", "at the other"], "plain", disable_numparse=True
+        ).splitlines(),
+        "",
+        f"{len(by_key)} assumptions that are not fitted were each set to the ends of their range, over "
+        f"{len(changes[0].moves(summary).values)} sets of the fitted parameters; "
+        f"[{CONFIDENCE:.0%} interval of sampling].",
+    ]
+    return [piece for line in lines for piece in wrapped(line)]

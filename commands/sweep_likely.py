@@ -1,0 +1,202 @@
+"""Which design points of a sweep get a best guess and a likely range, when, and what is asked of them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from analysis.documents.printed_answer import MOST_ROWS, Summary, guessed
+from analysis.documents.printed_changes import Change, assumption_lines, candidates, change_lines, ranked
+from analysis.documents.printed_sweep import wrapped
+from analysis.effects.partners import has_own_clauses
+from analysis.guesses import ADDED, Gain
+from analysis.likely import DRAWS, SHARING, STRONGLY, Simulator, three_arms
+from analysis.quantities import YEAR
+from commands.options import offered
+from environment.errors import BadInput
+from experiments.engines import custom_parties
+from experiments.scenario import Scenario
+from experiments.study import Study, override
+from experiments.sweep import scenario_at
+
+if TYPE_CHECKING:
+    from commands.sweep import Options
+
+FEWEST, USUAL_RUNS = 20, 100
+"""Runs a point below which nothing is simulated over draws unasked, and from which on all `DRAWS` are."""
+SCREENED = 60
+"""Draws with which each of many assumptions is tried."""
+OFFERED = 40
+INDENT = "  "
+"""Stands before a command that can be copied."""
+
+
+class Guesser:
+    """Simulates design points over draws of the posterior, as few as the answer needs.
+
+    Parameters
+    ----------
+    typed
+        The command with its arguments, as the user named them.
+
+    Errors
+    ------
+    BadInput
+        For a change that cannot be made, before anything is simulated.
+    """
+
+    def __init__(self, study: Study, options: Options, typed: Sequence[str]) -> None:
+        self.study = study.model_copy(update={"sample": None})
+        self.gains: dict[int, Gain] = {}
+        self._options, self._typed = options, typed
+        self._asked = bool(options.changes or options.assumptions)
+        self._changes: list[Change] = []
+        if options.changes and options.assumptions:
+            raise BadInput("--assumptions", "given", "either --assumptions or --change")
+        if self._asked and (parties := custom_parties(self._scenarios[0].values)):
+            name, rule = next(iter(parties.items()))
+            raise BadInput(name, rule, "one of the shipped decision rules with --change and --assumptions")
+        if options.changes:
+            try:
+                self._with(options.changes)
+            except BadInput as fault:
+                raise BadInput(
+                    fault.field, fault.received, fault.allowed, where="--change", nearest=fault.nearest
+                ) from None
+
+    @cached_property
+    def _scenarios(self) -> list[Scenario]:
+        """Those of all design points of a study whose table shows them all, or that asks for all; else the first."""
+        size = self.study.size()
+        every = size <= MOST_ROWS or self._asked or self._options.posterior
+        return [scenario_at(self.study, point) for point in range(size if every else 1)]
+
+    @cached_property
+    def _own(self) -> bool:
+        return has_own_clauses(self.study, self._scenarios)
+
+    @cached_property
+    def _simulator(self) -> Simulator:
+        """With fewer draws where few runs are asked for or a run is long, unless all are stored."""
+        usual = Simulator(max(DRAWS, self._options.posterior or 0))
+        if not self._asked and all(usual.knows(each, self._own) for each in self._scenarios):
+            return usual
+        years = max(1.0, *(float(each.values["scenario.days"]) / YEAR for each in self._scenarios))
+        size = (DRAWS if self.study.runs >= USUAL_RUNS else self.study.runs) / years
+        return Simulator(max(FEWEST, int(size), self._options.posterior or 0))
+
+    def _with(self, settings: Any) -> list[Scenario]:
+        """The scenarios with some more settings."""
+        study = override(self.study, "--change", settings=settings)
+        return [scenario_at(study, point) for point in range(len(self._scenarios))]
+
+    def _simulates(self, scenario: Scenario) -> bool:
+        wanted = self.study.runs >= FEWEST or self._asked or bool(self._options.posterior)
+        return wanted and not custom_parties(scenario.values)
+
+    def _gains(self, scenarios: Sequence[Scenario]) -> dict[int, Gain]:
+        self._simulator.simulate(arm for each in scenarios for arm in three_arms(each, self._own))
+        return {point: self._simulator.gain(each, self._own) for point, each in enumerate(scenarios)}
+
+    def guess_all(self) -> None:
+        """Give every point its draws where they are stored, frameworks are compared, or that was asked for."""
+        scenarios, study = self._scenarios, self.study
+        if len(scenarios) < study.size() or self.gains:
+            return
+        wanted = study.varied() == ("framework",) or study.size() == 1 or self._options.posterior
+        if all(
+            self._simulator.knows(each, self._own) or (wanted and self._simulates(each)) for each in scenarios
+        ):
+            self.gains = self._gains(scenarios)
+
+    def screens(self, summary: Summary) -> Iterator[list[str]]:
+        """The lines to print, piece by piece: what is known comes before what takes time."""
+        if not summary.numbers:
+            yield summary.lines()
+        elif self._options.assumptions:
+            yield self._assumptions(summary)
+        elif self._options.changes:
+            changes = self._options.changes
+            after = self._gains(self._with(changes))
+            self._changes = [
+                Change(changes, {point: (gain.full, gain.acts) for point, gain in after.items()})
+            ]
+            yield change_lines(summary, self._changes[0], after)
+        elif summary.is_guessed:
+            yield [*replace(summary, strongly=self._strongly()).lines(), *self._sharing(summary)]
+        else:
+            yield summary.lines()
+            yield self._afterwards(summary)
+
+    def _strongly(self) -> dict[int, Gain]:
+        """The same points where an attack often pays, as far as they are stored."""
+        if self.study.loss() is not None or self.study.varied() != ("framework",):
+            return {}
+        scenarios = enumerate(self._with(STRONGLY))
+        return {
+            k: self._simulator.gain(each, self._own)
+            for k, each in scenarios
+            if self._simulator.knows(each, self._own)
+        }
+
+    def _sharing(self, summary: Summary) -> list[str]:
+        """The assumption on which the share of the partners rests, with a command that changes it."""
+        settings, point = self._options.settings or {}, summary.named
+        if SHARING in self.study.settings or not summary.numbers[point][ADDED].value > 0:
+            return []
+        said = f"How Ukraine and its partners share the gain rests on {SHARING}, which nobody has measured"
+        if self._typed[0] != "compare":
+            return wrapped(f"{said}.")
+        command = offered(*self._typed, settings=settings, runs=self._options.runs, change=f"{SHARING}=1")
+        return [*wrapped(f"{said}:"), INDENT + command]
+
+    def _afterwards(self, summary: Summary) -> list[str]:
+        """The best guess of the point that the answer names, or the command that simulates it."""
+        point, options = summary.named, self._options
+        scenario = summary.scenario(point)
+        if not self._simulator.knows(scenario, self._own) and not self._simulates(scenario):
+            kept = {name: getattr(options, name) for name in ("runs", "seed", "engine")}
+            command = offered(*self._typed, settings=options.settings or {}, **kept, posterior=OFFERED)
+            why = (
+                "A party in plain Python"
+                if custom_parties(scenario.values)
+                else f"A study of fewer than {FEWEST} runs"
+            )
+            return [f"{why} gets no likely range by itself. This simulates the posterior:", INDENT + command]
+        self.gains[point] = self._simulator.gain(scenario, self._own)
+        first, *rest = summary.gain(point, guessed(self.gains[point]))
+        lines = [f"As a best guess, {first}", *rest, replace(summary, gains=self.gains).varied(point)]
+        return [piece for line in lines for piece in wrapped(line)]
+
+    def _assumptions(self, summary: Summary) -> list[str]:
+        """Every candidate at either end of its range, with fewer draws."""
+        points, tried = summary.points if summary.is_pair else [summary.named], []
+        for settings in candidates(summary.scenario(points[0])):
+            scenarios = self._with(settings)
+            tried.append((settings, {point: three_arms(scenarios[point], self._own)[:2] for point in points}))
+        simulator = Simulator(min(SCREENED, self._simulator.size), arms=self._simulator.arms)
+        simulator.simulate(arm for _, arms in tried for pair in arms.values() for arm in pair)
+        changes = [
+            Change(settings, {point: tuple(simulator.simulate(pair)) for point, pair in arms.items()})
+            for settings, arms in tried
+        ]
+        self._changes = ranked(summary, changes)
+        options = self._options
+        change = "{}={}".format(*next(iter(self._changes[0].settings.items())))
+        command = offered(*self._typed, settings=options.settings or {}, runs=options.runs, change=change)
+        return [
+            *assumption_lines(summary, self._changes),
+            "One of them, with all draws and its likely range:",
+            INDENT + command,
+        ]
+
+    def asked_json(self) -> dict[str, Any]:
+        """What ``--change`` or ``--assumptions`` found, as JSON has it."""
+        if not self._asked:
+            return {}
+        summary = Summary(self.study, gains=self.gains)
+        if not self._changes:
+            _ = [*self.screens(summary)]
+        return {"changes": [row for change in self._changes for row in change.rows(summary)]}
