@@ -21,7 +21,7 @@ import pandas as pd
 from scipy import stats
 from tabulate import tabulate
 
-from analysis.evidence.comparison import INSIDE, NO, WHAT, compare_events, compare_tally
+from analysis.evidence.comparison import INSIDE, NO, WHAT, compare_events, compare_tally, overall_verdict
 from analysis.evidence.event_files import read_events_file
 from analysis.evidence.events import interpret_events
 from analysis.evidence.measures import HORIZONS, Batch, SimulatedCeasefire, Tally, simulate
@@ -43,6 +43,7 @@ TRUCES = {
     "additional measures 2020": (date(2020, 7, 27), date(2020, 11, 30)),
 }
 """First day, and the last one that is compared: before the truce collapsed, or the next one began."""
+COLUMNS = ("truce", "measure", "observed", "model", "verdict")
 SUBTYPES = (
     ("Battles", "Armed clash"),
     ("Explosions/Remote violence", "Shelling/artillery/missile attack"),
@@ -59,6 +60,8 @@ ACLED = [
 NOTE = 'Invented event; "both sides" fired near the line, as somebody said. '
 LEVELS = (0.0, 0.25, 0.5, 0.75, 0.9, 1.01)
 """Bounds of the groups in which stated chances are compared with what happened."""
+WHOLE = "all"
+"""Stands beside the names of the measures for the verdict on the whole cease-fire."""
 MADE = f"Model version {SEMANTICS}, written by `python -m benchmarks.events --export FILE --write`."
 
 
@@ -102,12 +105,13 @@ def read_back(one: SimulatedCeasefire, folder: Path) -> Tally:
 def itself(cases: int, against: int, after: int) -> tuple[dict[str, Any], list[dict[str, Any]]]:
     """How often a simulated cease-fire is inside the model's range, and how often it held for each stated chance."""
     pool = simulated(against, 0, 1, after)
-    inside: dict[str, list[bool]] = {name: [] for name in WHAT}
+    inside: dict[str, list[bool]] = {name: [] for name in (WHOLE, *WHAT)}
     said = []
     with tempfile.TemporaryDirectory() as folder:
         for one in simulated(cases, 1, 2, after):
             table, standing, _ = compare_tally(read_back(one, Path(folder)), pool)
-            for measure, verdict in zip(table["name"], table["verdict"], strict=True):
+            verdicts = dict(zip(table["name"], table["verdict"], strict=True))
+            for measure, verdict in (verdicts | {WHOLE: overall_verdict(table)}).items():
                 inside[measure] += [verdict == INSIDE] if verdict != NO else []
             said += [(each.days, each.chance, one.lasted >= each.days) for each in standing.held]
     shares = {name: _share(values) for name, values in inside.items() if values}
@@ -127,11 +131,15 @@ def _share(values: Sequence[bool]) -> dict[str, float]:
 
 
 def truces(export: str, runs: int) -> list[dict[str, str]]:
-    """What a real export gives for each truce and measure: observed, range of the model and verdict."""
+    """What a real export gives for each truce and measure: observed, range of the model and verdict.
+
+    Each row also has the `finding` on its truce: the first line of ``ceasefire validate --events``.
+    """
+    comparisons = {name: compare_events(export, *days, runs=runs) for name, days in TRUCES.items()}
     return [
-        {"truce": name, "measure": what, "observed": seen, "model": span, "verdict": verdict}
-        for name, (start, end) in TRUCES.items()
-        for what, seen, span, verdict in compare_events(export, start, end, runs=runs).rows
+        dict(zip(COLUMNS, (name, what, seen, span, verdict), strict=True), finding=comparison.finding)
+        for name, comparison in comparisons.items()
+        for what, seen, span, verdict in comparison.rows
         if seen != "-" and what != WHAT["a_day"][0]
     ]
 
@@ -168,7 +176,8 @@ def _read(path: str) -> None:
 
 def report(found: Mapping[str, Any]) -> str:
     """The checks as a section of the documentation."""
-    inside = [(WHAT[name][0], *each.values()) for name, each in found["inside"].items()]
+    names = {WHOLE: "**the verdict: every measure**"} | {name: what for name, (what, _) in WHAT.items()}
+    inside = [(names[name], *each.values()) for name, each in found["inside"].items()]
     held = [
         (HORIZONS[each["days"]], *(each[key] for key in ("stated", "share", "low", "high", "cases")))
         for each in found["held"]
@@ -191,20 +200,18 @@ def report(found: Mapping[str, Any]) -> str:
 
 def compared(rows: Sequence[Mapping[str, str]]) -> str:
     """The comparisons with real truces as a section of the documentation."""
-    verdicts = [row["verdict"] for row in rows if row["model"]]
-    inside = f"{verdicts.count(INSIDE)} of {len(verdicts)} measures lie in the model's range"
+    findings = {row["truce"]: f"{row['finding']}." for row in rows}
     parts = [
         MADE,
         "The two agreements of Minsk, and the three later truces for which a fall in the monitors' counts is "
-        f"published, beside simulated cease-fires with monitors alone. {inside}. [Event data]({CHECKS[0]}#measures) "
-        "explains the measures.",
+        "published, beside simulated cease-fires with monitors alone:",
+        tabulate(findings.items(), ("truce", "verdict"), "github"),
         "The data have only events with a death, so later truces have small counts and wide ranges, and the model is "
         "fitted to what monitors counted in the same years: *inside* proves little. Both agreements of Minsk followed "
         "major battles, while the model's former level is that of a line without a truce, not of open war: *outside* "
         "is no surprise there.",
-        tabulate(
-            [row.values() for row in rows], ("truce", "measure", "observed", "model", "verdict"), "github"
-        ),
+        f"The verdicts rest on these measures, which [Event data]({CHECKS[0]}#measures) explains:",
+        tabulate([[row[column] for column in COLUMNS] for row in rows], COLUMNS, "github"),
         "Data: Georeferenced Event Dataset, [Uppsala Conflict Data Program](https://ucdp.uu.se), Uppsala University, "
         "CC BY 4.0.",
     ]

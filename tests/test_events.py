@@ -15,7 +15,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.evidence.comparison import INSIDE, NO, compare_tally
+from analysis.evidence.comparison import INSIDE, NO, OUTSIDE, Comparison, compare_tally
 from analysis.evidence.event_files import CHUNK, GED, GED_WIDTH, frame_columns, read_events_file
 from analysis.evidence.events import Events, interpret_events
 from analysis.evidence.measures import (
@@ -430,17 +430,38 @@ def test_the_command_answers_first_and_writes_the_figure(tmp_path: Path) -> None
     assert set(verdicts) == {"a_day", "start", "later", "back", "quiet", "places", *KINDS}
     assert verdicts["a_day"] == NO and verdicts["start"] != NO
     assert said["standing"]["day"] == AFTER
-    assert b"<desc>After 30 days" in (out / "course.svg").read_bytes()
     assert len(pd.read_csv(out / "course.csv")) == AFTER
     found = compare_events(EXPORT, START, runs=80, draws=4)
     assert found.as_json() == said
     lines = repr(found).splitlines()
     assert said["verdict"] == ("outside" if "outside" in verdicts.values() else INSIDE)
     assert lines[0] == f"{said['finding']}." and ("outside" in lines[0]) == (said["verdict"] == "outside")
-    assert said["finding"] in html.unescape((out / "course.svg").read_text("utf-8"))
+    assert f"<desc>{said['finding']}. After 30 days" in html.unescape((out / "course.svg").read_text("utf-8"))
     assert any(
         line.startswith(f"Read {len(EXPORT)} events (ACLED), 23 May 2025 to 11 July 2025") for line in lines
     )
+
+
+def test_text_and_figure_name_the_one_measure_that_lies_outside() -> None:
+    rng = np.random.default_rng(3)
+    tally = course(0.5, 0.0, 0, rng).tally
+    table, stands, band = compare_tally(tally, [course(0.5, 400.0, i % 10, rng) for i in range(100)])
+    table.loc[table["verdict"] == OUTSIDE, "verdict"] = INSIDE
+    table.loc[table["name"] == "start", ["observed", "low", "high", "verdict"]] = [0.199, 0.201, 0.9, OUTSIDE]
+    model = {
+        "framework": "observe-only",
+        "scenario": "baseline",
+        "settings": {},
+        "runs": 100,
+        "draws": 0,
+        "seed": 1,
+    }
+    events = interpret_events(frame_columns(EXPORT), START)
+    found = Comparison(events, START, START + timedelta(27), tally, table, stands, band, model)
+    verdict = "This cease-fire lies outside the model's range, with less violence at first."
+    figure = html.unescape(found.figure()["course.svg"].decode())
+    assert repr(found).startswith(verdict) and f"<desc>{verdict}" in figure
+    assert "Outside the range: level in the first 14 days: just under 20% (model: 20% to 90%)." in figure
 
 
 def test_weekly_counts_and_late_beginnings_are_not_compared() -> None:
@@ -490,7 +511,7 @@ def test_a_published_section_replaces_the_one_of_its_name_alone() -> None:
     assert published(page, "Another", "new") == f"{page}\n## Another\n\nnew\n"
 
 
-def test_truces_are_counted_where_the_model_has_a_range() -> None:
+def test_a_truce_has_one_verdict_before_its_measures() -> None:
     rows = [
         {
             "truce": "a truce",
@@ -498,8 +519,10 @@ def test_truces_are_counted_where_the_model_has_a_range() -> None:
             "observed": "9 days",
             "model": span,
             "verdict": verdict,
+            "finding": "It lies outside",
         }
         for span, verdict in (("5 to 28 days", INSIDE), ("1 to 2 days", "outside"), ("", f"{NO}: too few"))
     ]
     text = compared(rows)
-    assert "1 of 2 measures" in text and text.count("| a truce") == 3
+    assert text.count("It lies outside") == 1 and text.count("| a truce") == 1 + len(rows)
+    assert text.index("It lies outside") < text.index("longest quiet") and "1 of 2" not in text
