@@ -10,7 +10,7 @@ from typing import Any
 
 from tabulate import tabulate
 
-from analysis.one_run.explanation import explain_ending
+from analysis.one_run.explanation import chance_of_holding, explain_ending
 from analysis.one_run.history import CeasefireHistory, Engine, simulate_history
 from analysis.one_run.summary import summary_lines
 from analysis.quantities import (
@@ -87,7 +87,9 @@ def _print_summary(ceasefire: CeasefireHistory, engine: Engine) -> None:
     responds = bool(scenario.framework.tiers)
     compared = without_response(scenario) if responds else replace(scenario, framework=resolve().framework)
     other = simulate_history(compared, ceasefire.seed, ceasefire.replication, engine)
-    print(*summary_lines(ceasefire, other, explain_ending(ceasefire, engine)), sep="\n")
+    explanation = explain_ending(ceasefire, engine)
+    chance = chance_of_holding(ceasefire, explanation) if explanation else ""
+    print(*summary_lines(ceasefire, other, explanation, chance), sep="\n")
 
 
 def run_engine(

@@ -9,9 +9,10 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import lru_cache
+from itertools import combinations
 from typing import Any
 
-from analysis.one_run.explanation import counterfactuals, explain_ending
+from analysis.one_run.explanation import Rerun, chance_of_holding, counterfactuals, explain_ending
 from analysis.one_run.history import simulate_history
 from environment import frameworks, tables
 from environment.errors import BadInput, nearest
@@ -159,21 +160,42 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
 
 
 def _counterfactual(request: CeasefireRequest) -> str:
-    """The words of the counterfactual that the settings make; empty for any others."""
+    """The words of the one or two counterfactuals that the settings make; empty for any others."""
     usual = replace(request, settings={}).resolved
-    return next((each.words for each in counterfactuals(usual) if each.settings == request.settings), "")
+    singles = counterfactuals(usual)
+    pairs = (first.together_with(second) for first, second in combinations(singles, 2))
+    return next((each.words for each in (*singles, *pairs) if each.settings == request.settings), "")
 
 
 def explanation(request: CeasefireRequest) -> dict[str, Any]:
-    """Why a cease-fire ended early, and what would have saved it; empty if it held."""
-    explained = explain_ending(simulate_history(request.resolved, request.seed, request.replication))
+    """Why a cease-fire ended early, and what would have saved it; empty if it held.
+
+    Returns
+    -------
+    dict
+        The ``reason``, the ``remedy`` and the ``chance`` as sentences; the ``reruns`` with one change, the ``pair`` of
+        changes that saves it where none of them does, and the key of the change that the remedy names (``saved``).
+        The plan with its usual settings has no ``chance``: the page stores one from more cease-fires.
+    """
+    ceasefire = simulate_history(request.resolved, request.seed, request.replication)
+    explained = explain_ending(ceasefire)
     if explained is None:
         return {}
-    reruns = [
-        {**rerun.change._asdict(), "held": rerun.ending == "survived", "fate": rerun.fate}
-        for rerun in explained.reruns
-    ]
-    return {"reason": explained.reason, "reruns": reruns}
+    usual = (request.framework, request.scenario) == (PLAN, BASELINE) and not (
+        request.text or request.settings
+    )
+    return {
+        "reason": explained.reason,
+        "remedy": explained.remedy,
+        "chance": "" if usual else chance_of_holding(ceasefire, explained),
+        "reruns": [_rerun_as_json(rerun) for rerun in explained.reruns],
+        "pair": _rerun_as_json(explained.pair) if explained.pair else None,
+        "saved": explained.saved.change.key if explained.saved else None,
+    }
+
+
+def _rerun_as_json(rerun: Rerun) -> dict[str, Any]:
+    return {**rerun.change._asdict(), "held": rerun.held, "fate": rerun.fate}
 
 
 def next_replication(request: CeasefireRequest, ending: str) -> dict[str, str]:

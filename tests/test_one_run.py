@@ -1,8 +1,11 @@
 """One cease-fire: violations and cases out of the log, why it ended early, and its summary."""
 
+import re
+
 import pytest
 
 from analysis.one_run.explanation import (
+    chance_of_holding,
     counterfactuals,
     explain_ending,
     negligible_change,
@@ -18,8 +21,9 @@ from analysis.one_run.history import (
     simulate_history,
 )
 from analysis.one_run.summary import LINES, WIDTH, summary_lines
-from experiments.compiled import simulate_many
+from experiments.compiled import run, simulate_many
 from experiments.scenario import resolve, without_response
+from page.request import CeasefireRequest, explanation, playback
 from tests.command_line import ceasefire
 from tests.event_logs import event
 
@@ -106,8 +110,24 @@ OPENED = event(110, "case_opened", "Russia", case=1, clock=10)
 INQUIRY = event(105, "verification_begins", evidence=7)
 
 
-def answer(state, honoured):
-    return event(150, "response_decided", state, case=1, tier=2, honoured=honoured)
+def answer(state, honoured, tier=2, strength=0.0, share=0.0):
+    return event(
+        150, "response_decided", state, case=1, tier=tier, honoured=honoured, strength=strength, share=share
+    )
+
+
+def arrives(state, strength, tier=2):
+    return event(155, "response_arrived", state, case=1, tier=tier, strength=strength, arrived=strength)
+
+
+def delivered(tier):
+    return event(160, "tier_delivered", case=1, tier=tier)
+
+
+def collapsed(*events, side="Russia", framework="multi-tier"):
+    attack = event(100, "violation_begins", side, level=5)
+    end = event(220, "ending", sector=None, ending="collapse")
+    return simulated(attack, *events, end, ending="collapse", framework=framework)
 
 
 @pytest.mark.parametrize(
@@ -121,14 +141,92 @@ def answer(state, honoured):
             [event(180, "case_opened", "Russia", case=1, clock=80)],
         ),
         ("Partners were not called", [OPENED]),
-        ("1 of 2 partners kept their commitment", [OPENED, answer("France", "yes"), answer("Spain", "no")]),
-        ("did not halt the attack in time", [OPENED, event(160, "tier_delivered", case=1, tier=2)]),
+        ("Ukraine did not take the agreed local action", [OPENED, answer("Ukraine", "no", 1)]),
+        ("None of 2 coalition states came", [OPENED, answer("France", "no"), answer("Spain", "no")]),
+        (
+            "None of the strength arrived at tier 2, 30% is required: 1 of 2 coalition states stayed away, "
+            "and 1 was still on the way",
+            [OPENED, answer("France", "yes"), answer("Spain", "no")],
+        ),
+        (
+            "32% of the strength arrived at tier 3, 40% is required: 1 of 2 partners stayed away.",
+            [
+                OPENED,
+                delivered(2),
+                answer("United States", "yes", 3, strength=0.32),
+                answer("Spain", "no", 3, share=0.32),
+                arrives("United States", 0.32, 3),
+            ],
+        ),
+        ("The United States did not join", [OPENED, delivered(2), answer("United States", "no", 3)]),
+        ("Tier 3 was not called", [OPENED, delivered(2)]),
+        ("did not halt the attack in the 60 hours that were left", [OPENED, delivered(2), delivered(3)]),
     ],
 )
 def test_the_reason_follows_the_event_log(words, events):
-    attack = event(100, "violation_begins", "Russia", level=5)
-    end = event(220, "ending", sector=None, ending="collapse")
-    assert words in reason(simulated(attack, *events, end, ending="collapse"))
+    assert words in reason(collapsed(*events))
+
+
+def test_the_reason_names_a_missed_quorum():
+    answers = answer("France", "yes", 1, strength=0.2), answer("United States", "no", 1, share=0.2)
+    found = reason(collapsed(OPENED, *answers, framework="article-5"))
+    assert found.startswith("20% of the strength agreed to act, 50% is required")
+
+
+def test_the_reason_names_an_attacker_whom_the_framework_does_not_bind():
+    assert reason(collapsed(side="Ukraine")) == "Nobody was bound to respond to the attack by Ukraine."
+
+
+def test_the_reason_for_a_renunciation_counts_the_calls_that_fell_short():
+    events = OPENED, answer("France", "no"), event(720, "ending", sector=None)
+    assert "short in 1 of 1 calls" in reason(simulated(*events, ending="abrogation", abrogated_by="Russia"))
+
+
+def saving(*needed):
+    """An engine in which a cease-fire holds if it has all the settings of one of some groups."""
+
+    def engine(scenario, seed, replication):
+        held = any(group.items() <= scenario.values.items() for group in needed)
+        return [], {"ending": "survived" if held else "collapse", "days_survived": 9.0}
+
+    return engine
+
+
+RELIABLE, COMMITTED = {"reliability.coalition": 0.9}, {"us.initial_stance": "committed"}
+CONCLUSIVE = {"verification.success": 1.0}
+
+
+@pytest.mark.parametrize(
+    ("events", "needed", "words"),
+    [
+        ([], [RELIABLE, CONCLUSIVE], "With conclusive, undisputed inquiries it holds"),
+        (
+            [OPENED, answer("France", "no"), answer("United States", "no", 3)],
+            [RELIABLE, COMMITTED],
+            "With the United States committed from the start it holds",
+        ),
+        (
+            [],
+            [COMMITTED | CONCLUSIVE],
+            "No single change saves it; with both conclusive, undisputed inquiries and the United States",
+        ),
+        ([], [COMMITTED | CONCLUSIVE | RELIABLE], "No single change saves it, nor do any two together."),
+    ],
+)
+def test_the_remedy_supplies_what_was_missing_with_as_few_changes_as_possible(events, needed, words):
+    assert explain_ending(collapsed(*events), saving(*needed)).remedy.startswith(words)
+
+
+def test_with_monitors_alone_partners_change_only_together_with_the_plan():
+    found = explain_ending(collapsed(framework="observe-only"), saving(COMMITTED))
+    assert [rerun.change.key for rerun in found.reruns] == ["plan", "proof", "speed", "ukraine"]
+    assert found.pair.change.key == "plan+us"
+    assert found.pair.change.applied(resolve("observe-only")).framework.tiers
+
+
+def test_no_counterfactual_commits_absent_partners_or_weakens_reliable_ones():
+    scenario = resolve("multi-tier-europe", settings={"reliability.coalition": 0.95})
+    assert not {"us", "coalition"} & {each.key for each in counterfactuals(scenario)}
 
 
 def replications(scenario, *endings):
@@ -158,6 +256,33 @@ def test_nobody_is_bound_to_respond_with_monitors_alone():
     scenario = without_response(resolve("multi-tier"))
     found = explain_ending(simulate_history(scenario, 1, next(replications(scenario, "collapse"))))
     assert found.reason.startswith("Nobody was bound to respond")
+
+
+def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
+    settings = {"violator": "strongly", "scenario.days": 60}
+    alone, plan = (resolve(name, settings=settings) for name in ("observe-only", "multi-tier"))
+    k = next(k for k in replications(alone, "collapse") if run(plan, 1, k)[1]["ending"] == "survived")
+    why = explanation(
+        CeasefireRequest.parse({"framework": "observe-only", "settings": settings, "replication": k})
+    )
+    assert why["saved"] == "plan" and why["remedy"].startswith("With the agreed plan it holds")
+    held = [simulate_many(each, 1, range(200))["ending"].count("survived") / 2 for each in (alone, plan)]
+    assert [int(share) for share in re.findall(r"(\d+)% \[", why["chance"])] == pytest.approx(held, abs=0.51)
+    words = f"run --framework observe-only --set violator=strongly --days 60 --replication {k}"
+    printed = " ".join(ceasefire(*words.split()).stdout.split())
+    assert f"Why: {why['reason']} {why['remedy']} {why['chance']}" in printed
+
+
+def test_a_long_horizon_gets_no_chance_so_that_the_command_stays_quick():
+    ended = collapsed()
+    found = explain_ending(ended, saving())
+    ended.scenario = resolve(days=15 * 365)
+    assert chance_of_holding(ended, found) == ""
+
+
+def test_the_page_names_both_changes_of_a_pair():
+    request = CeasefireRequest.parse({"settings": COMMITTED | RELIABLE})
+    assert "90% and the United States had been committed" in playback(request)["changed"]
 
 
 def test_a_cease_fire_that_held_needs_no_explanation():

@@ -1,76 +1,171 @@
-"""Why a cease-fire ended early: what the response lacked, and what would have saved it.
+"""Why a cease-fire ended early: what was missing, what would have saved it, and how often cease-fires hold.
 
-The same cease-fire is run again on the same random numbers with one thing changed at a time. The runs diverge at the
-first event that differs, so a rerun may be saved by luck: `negligible_change` shows how often that happens.
+The same cease-fire is run again on the same random numbers with one thing changed at a time, then with two. The runs
+diverge at the first event that differs, so a rerun may be saved by luck: `negligible_change` shows how often that
+happens, and `chance_of_holding` what a change does to many cease-fires.
 """
 
 from __future__ import annotations
 
+import itertools
 import math
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any, NamedTuple
 
-from analysis.one_run.history import CaseHistory, CeasefireHistory, Engine, Violation, simulate_history
-from analysis.quantities import partner_tiers
-from experiments.compiled import run
+from analysis.estimates import proportion
+from analysis.one_run.history import CeasefireHistory, Engine, Violation, simulate_history
+from analysis.one_run.shortfall import shortfall
+from analysis.quantities import HOLDS, QUANTITIES, format_quantity, partner_tiers
+from environment.compiler.kernel import PLAIN
+from experiments.compiled import run, simulate_many
+from experiments.engines import custom_parties
 from experiments.scenario import Scenario, resolve
 
 RELIABLE = 0.9
 """Reliability of reliable partners."""
+MANY, FEWEST, YEAR = 200, 20, 365.0
+"""Cease-fires of up to a year behind a chance; longer ones are fewer, and too few give no chance."""
 
 
 class Counterfactual(NamedTuple):
-    """One thing that could have been different: how it reads after "if", and the settings that make it so."""
+    """Something that could have been different.
+
+    Parameters
+    ----------
+    words, given
+        How it reads after "if", and after "with".
+    settings, framework
+        What makes it so: settings, and the shipped framework that takes the place of the scenario's, if any.
+    """
 
     key: str
     words: str
     settings: Mapping[str, Any]
+    given: str = ""
+    framework: str = ""
+
+    def applied(self, scenario: Scenario) -> Scenario:
+        """The scenario with this change."""
+        if self.framework:
+            scenario = replace(scenario, framework=resolve(self.framework).framework)
+        return with_settings(scenario, self.settings)
+
+    def together_with(self, other: Counterfactual) -> Counterfactual:
+        """Both changes as one."""
+        return Counterfactual(
+            f"{self.key}+{other.key}",
+            f"{self.words} and {other.words}",
+            {**self.settings, **other.settings},
+            f"{self.given} and {other.given}",
+            self.framework or other.framework,
+        )
+
+
+AGREED_PLAN = Counterfactual("plan", "there had been the agreed plan", {}, "the agreed plan", "multi-tier")
+"""What a cease-fire lacks in which no partner is bound."""
 
 
 class Rerun(NamedTuple):
-    """What became of the cease-fire with one thing changed, and of the violation that ended it."""
+    """What became of the cease-fire with a change, and of the violation that ended it."""
 
     change: Counterfactual
     ending: str
     days: float
     fate: str
 
+    @property
+    def held(self) -> bool:
+        """Whether the change saves the cease-fire."""
+        return self.ending == "survived"
+
 
 class Explanation(NamedTuple):
-    """What the response lacked, as a sentence, and the reruns."""
+    """Why a cease-fire ended early.
+
+    Parameters
+    ----------
+    reason
+        What was missing, in sentences.
+    reruns
+        The cease-fire with one thing changed at a time.
+    saved
+        The rerun that holds, if any: by a change that supplies what was missing, else by another, else by two.
+    """
 
     reason: str
     reruns: tuple[Rerun, ...]
+    saved: Rerun | None = None
+
+    @property
+    def pair(self) -> Rerun | None:
+        """The rerun that holds, where it takes two changes."""
+        return None if self.saved in self.reruns else self.saved
+
+    @property
+    def remedy(self) -> str:
+        """What saves the cease-fire, or that nothing does."""
+        if self.saved is None:
+            return f"No single change saves it{', nor do any two together' if len(self.reruns) > 1 else ''}."
+        given, fate = self.saved.change.given, self.saved.fate.replace("The ", "the ", 1)
+        holds = f"it holds: {fate}" if fate else "it holds."
+        return (
+            f"No single change saves it; with both {given} {holds}" if self.pair else f"With {given} {holds}"
+        )
 
 
 def counterfactuals(scenario: Scenario) -> list[Counterfactual]:
-    """What is changed, one thing at a time; nothing that a scenario has already."""
+    """Settings that are changed one at a time; none that a scenario has already, none of a party that is not bound."""
     delay = float(scenario.values["verification.delay_hours"])
-    proof = {"verification.success": 1.0, "attribution.commission.dispute": 0.0}
     changes = [
         Counterfactual(
             "coalition",
             f"the reliability of each coalition state had been {RELIABLE:.0%}",
             {"reliability.coalition": RELIABLE},
+            f"coalition states that are {RELIABLE:.0%} reliable",
         ),
         Counterfactual(
-            "us", "the United States had been committed from day 0", {"us.initial_stance": "committed"}
+            "us",
+            "the United States had been committed from the start",
+            {"us.initial_stance": "committed"},
+            "the United States committed from the start",
         ),
         Counterfactual(
             "forces",
-            "coalition forces had been deployed from day 0",
+            "coalition forces had been deployed from the start",
             {"framework.deployment.half_life_days": 0},
+            "coalition forces deployed from the start",
         ),
-        Counterfactual("proof", "every inquiry had been conclusive and undisputed", proof),
+        Counterfactual(
+            "proof",
+            "every inquiry had been conclusive and undisputed",
+            {"verification.success": 1.0, "attribution.commission.dispute": 0.0},
+            "conclusive, undisputed inquiries",
+        ),
         Counterfactual(
             "speed",
             f"an undisputed inquiry had taken {delay / 2:g} hours on average, not {delay:g}",
             {"verification.delay_hours": delay / 2},
+            "inquiries that take half the time",
         ),
-        Counterfactual("ukraine", "Ukraine had followed its cautious rules", {"rules.ukraine": "cautious"}),
+        Counterfactual(
+            "ukraine",
+            "Ukraine had followed its cautious rules",
+            {"rules.ukraine": "cautious"},
+            "a cautious Ukraine",
+        ),
     ]
+    partners = bool(partner_tiers(scenario.framework))
+    applies = {
+        "coalition": partners and float(scenario.values["reliability.coalition"]) < RELIABLE,
+        "us": partners and scenario.framework.us.participates.value,
+        "forces": partners,
+    }
+    digest = scenario.digest()
     return [
-        change for change in changes if with_settings(scenario, change.settings).digest() != scenario.digest()
+        change
+        for change in changes
+        if applies.get(change.key, True) and change.applied(scenario).digest() != digest
     ]
 
 
@@ -99,15 +194,67 @@ def explain_ending(ceasefire: CeasefireHistory, engine: Engine = run) -> Explana
     """
     if ceasefire.ending == "survived":
         return None
-    scenario, fatal = ceasefire.scenario, ceasefire.fatal
-    reruns = []
-    for change in counterfactuals(scenario):
-        rerun = simulate_history(
-            with_settings(scenario, change.settings), ceasefire.seed, ceasefire.replication, engine
-        )
-        fate = _fate(fatal, rerun) if fatal else ""
-        reruns.append(Rerun(change, rerun.ending, rerun.days, fate))
-    return Explanation(reason(ceasefire), tuple(reruns))
+    scenario, missing = ceasefire.scenario, shortfall(ceasefire)
+    changes = [*([] if partner_tiers(scenario.framework) else [AGREED_PLAN]), *counterfactuals(scenario)]
+    reruns = tuple(_rerun(ceasefire, change, engine) for change in changes)
+    # Any change may save one cease-fire by luck: those that supply what was missing come first.
+    order = [*missing.remedies, *(change.key for change in changes)]
+    ranked = sorted(reruns, key=lambda rerun: order.index(rerun.change.key))
+    saved = next((rerun for rerun in ranked if rerun.held), None)
+    saved = saved or _saving_pair(ceasefire, [rerun.change for rerun in ranked], engine)
+    return Explanation(missing.words, reruns, saved)
+
+
+def reason(ceasefire: CeasefireHistory) -> str:
+    """What was missing when the cease-fire ended."""
+    return shortfall(ceasefire).words
+
+
+def chance_of_holding(ceasefire: CeasefireHistory, explanation: Explanation) -> str:
+    """How many cease-fires like this one hold, also with the change that saves it, as a sentence.
+
+    Empty where that would take long: for a model or a party in plain Python, and for horizons over ten years.
+    """
+    scenario, saved = ceasefire.scenario, explanation.saved
+    days = float(scenario.values["scenario.days"])
+    runs = min(MANY, round(MANY * YEAR / days))
+    if PLAIN or custom_parties(scenario.values) or runs < FEWEST:
+        return ""
+
+    def held(each: Scenario) -> str:
+        endings = simulate_many(each, ceasefire.seed, range(runs))["ending"]
+        share = proportion(sum(ending == "survived" for ending in endings), runs)
+        return format_quantity(QUANTITIES[HOLDS], share.value, share.low, share.high)
+
+    words = f"One course is no rule: of {runs} cease-fires with these settings {held(scenario)} hold for {days:g} days"
+    if saved:
+        change = "both changes" if explanation.pair else "that change"
+        words += f", with {change} {held(saved.change.applied(scenario))}"
+    return f"{words} (95% interval{'s' if saved else ''})."
+
+
+def _rerun(ceasefire: CeasefireHistory, change: Counterfactual, engine: Engine) -> Rerun:
+    fatal = None if ceasefire.ending == "abrogation" else ceasefire.fatal  # no attack ended a renounced one
+    rerun = simulate_history(
+        change.applied(ceasefire.scenario), ceasefire.seed, ceasefire.replication, engine
+    )
+    return Rerun(change, rerun.ending, rerun.days, _fate(fatal, rerun) if fatal else "")
+
+
+def _saving_pair(
+    ceasefire: CeasefireHistory, changes: Sequence[Counterfactual], engine: Engine
+) -> Rerun | None:
+    """The first two changes that save a cease-fire together."""
+    pairs = list(itertools.combinations([each for each in changes if each is not AGREED_PLAN], 2))
+    if AGREED_PLAN in changes:  # it binds partners, so changes to them apply too
+        pairs[:0] = [(AGREED_PLAN, each) for each in counterfactuals(AGREED_PLAN.applied(ceasefire.scenario))]
+    for first, second in pairs:
+        both = first.together_with(second)
+        # Reading a log takes longer than simulating it, so only the one that holds is read.
+        _, outcomes = engine(both.applied(ceasefire.scenario), ceasefire.seed, ceasefire.replication)
+        if outcomes["ending"] == "survived":
+            return _rerun(ceasefire, both, engine)
+    return None
 
 
 def _fate(fatal: Violation, rerun: CeasefireHistory) -> str:
@@ -130,66 +277,3 @@ def _fate(fatal: Violation, rerun: CeasefireHistory) -> str:
     if violation.end == math.inf:
         return "The attack is still under way at the end."
     return f"The attack is {'halted' if violation.halted else 'over'} after {violation.end - hour:.0f} hours."
-
-
-def reason(ceasefire: CeasefireHistory) -> str:
-    """What the response lacked against the violation that ended the cease-fire."""
-    fatal = ceasefire.fatal
-    if ceasefire.ending == "abrogation":
-        return f"{ceasefire.outcomes['abrogated_by']} renounced the cease-fire."
-    if ceasefire.ending == "direct_war":
-        exchanges = (event for event in reversed(ceasefire.events) if event["event"] == "exchange")
-        return (
-            "Responding forces and Russian forces exchanged fire. "
-            f"This exchange had a chance of {next(exchanges)['chance']:.1%} of becoming direct war."
-        )
-    if fatal is None:
-        return "No violation was under way."
-    if not ceasefire.scenario.framework.tiers:
-        return f"Nobody was bound to respond to the attack by {fatal.side}."
-    last, _ = fatal.steps[-1]
-    cases = [
-        case
-        for case in ceasefire.cases
-        if (case.accused, case.sector) == (fatal.side, fatal.sector) and case.closed >= last
-    ]
-    if not cases:
-        return f"{_finding(ceasefire, fatal)}, so no response was called."
-    return _shortfall(cases[-1], ceasefire.scenario)
-
-
-def _finding(ceasefire: CeasefireHistory, fatal: Violation) -> str:
-    """What the inquiry found on a violation for which no case was opened."""
-    last, _ = fatal.steps[-1]
-    later = [event for event in ceasefire.events if event["t"] >= last and event["sector"] == fatal.sector]
-    incident = next((event["evidence"] for event in later if event["event"] == "verification_begins"), None)
-    findings = {event["event"]: event for event in later if incident and event["evidence"] == incident}
-    if "dismissed" in findings:
-        return "An inquiry dismissed the report of the attack"
-    if "verified" in findings and findings["verified"]["actor"] != fatal.side:
-        return f"An inquiry attributed the attack to {findings['verified']['actor']}"
-    return f"The attack was not attributed to {fatal.side} in time"
-
-
-def _shortfall(case: CaseHistory, scenario: Scenario) -> str:
-    """What the partners' response to a case lacked."""
-    theirs = partner_tiers(scenario.framework)
-    if not theirs:
-        return "Nobody but Ukraine was bound to respond."
-    if case.delivered(theirs):
-        return "Partners responded in the required strength and did not halt the attack in time."
-    due = scenario.framework.tiers[theirs[0] - 1].deadline_hours.value
-    answers: dict[str, bool] = {}
-    for number in theirs:
-        if number in case.tiers:
-            answers |= case.tiers[number].answers
-    honoured = f"{sum(answers.values()) or 'None'} of {len(answers)} partners kept their commitment."
-    if case.opened - case.breach >= due:
-        late = (
-            f"It took {case.opened - case.breach:.0f} hours to prove who attacked. "
-            f"Partners were due within {due:g}."
-        )
-        return f"{late} When they were called, {honoured[0].lower()}{honoured[1:]}" if answers else late
-    if not answers:
-        return "Partners were not called before the cease-fire ended."
-    return f"{honoured} Their forces did not arrive in the required strength in time."

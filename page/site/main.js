@@ -148,27 +148,31 @@ async function why() {
     return;
   }
   if (shown !== run) return;
-  const { reason, reruns } = run.why;
-  const held = reruns.filter((each) => each.held);
-  const count = `${held.length || "None"} of ${reruns.length} changes would have saved it`;
-  box.replaceChildren(
-    make("b", { textContent: `Why did it ${ENDS[run.ending][1]}? ` }), `${reason} `,
-    link(`${count}.`, () => $("#saves").scrollIntoView({ block: "center" })));
+  const { reason, remedy = "", chance, reruns, pair, saved: named } = run.why;
   const { lost, saved } = data.saves;
-  const rows = [...held, ...reruns.filter((each) => !each.held)].map((each) => {
+  const held = reruns.filter((each) => each.held);
+  const count = held.length ? `${held.length} of ${reruns.length} single changes would have saved it.` : "See what was tried.";
+  const stored = `One course is no rule: of ${data.runs.toLocaleString("en")} cease-fires ${lost} end early`
+    + `${named in saved ? `, and that change saves ${saved[named]} of them` : ""}.`;
+  box.replaceChildren(
+    make("b", { textContent: `Why did it ${ENDS[run.ending][1]}? ` }), `${reason} ${remedy} ${chance || (usual() ? stored : "")} `,
+    link(count, () => $("#saves").scrollIntoView({ block: "center" })));
+  const rows = [...(pair ? [pair] : []), ...held, ...reruns.filter((each) => !each.held)].map((each) => {
     const item = make("li", { className: each.held ? "held" : "lost" }, `${each.held ? "Yes" : "No"}, if ${each.words}. ${each.fate} `);
-    const settings = { ...view.settings, ...each.settings };
-    if (!files || (usual() && `${view.seed}-${view.replication}` === stories[0].run)) {
-      changed.set(JSON.stringify(settings), each);
-      item.append(link("Watch it", () => { view.settings = settings; open("push").then(() => player.play(true)); $("#stage").scrollIntoView(); }, { ariaLabel: `Watch it if ${each.words}` }));
+    const kept = Object.entries(view.settings).filter(([key]) => !each.framework || !key.startsWith("framework."));
+    const settings = { ...Object.fromEntries(kept), ...each.settings };
+    const other = each.framework ? { framework: each.framework, text: "", settings } : { settings };
+    if (!files || (each !== pair && usual() && `${view.seed}-${view.replication}` === stories[0].run)) {
+      if (!each.framework) changed.set(JSON.stringify(settings), each);
+      item.append(link("Watch it", () => { Object.assign(view, other); open("push").then(() => player.play(true)); $("#stage").scrollIntoView(); }, { ariaLabel: `Watch it if ${each.words}` }));
     }
     if (usual() && each.key in saved) item.append(make("small", { textContent: ` Saves ${saved[each.key]} of ${lost}.` }));
     return item;
   });
   $("#saves").replaceChildren(
     make("h3", { textContent: "Would this cease-fire have held?" }), make("ul", {}, ...rows),
-    make("small", { textContent: "The same cease-fire is run again on the same random numbers with one thing changed at a time. "
-      + `Of ${data.runs.toLocaleString("en")} cease-fires ${lost} end early: so many of them each change saves. `
+    make("small", { textContent: "The same cease-fire is run again on the same random numbers with one thing changed at a time, and with two where one is not enough. "
+      + `Of ${data.runs.toLocaleString("en")} cease-fires with the plan and its usual settings ${lost} end early: so many of them each change saves. `
       + `Luck alone can save one, since all that follows a change differs: a change too small to matter saves ${saved.trifle} of ${lost}.` }));
 }
 
