@@ -280,6 +280,12 @@ def test_a_long_horizon_gets_no_chance_so_that_the_command_stays_quick():
     assert chance_of_holding(ended, found) == ""
 
 
+def test_plain_python_claims_nothing_about_pairs_or_chances(monkeypatch):
+    monkeypatch.setattr("analysis.one_run.explanation.PLAIN", True)
+    found = explain_ending(collapsed(), saving(COMMITTED | CONCLUSIVE))
+    assert (found.remedy, chance_of_holding(collapsed(), found)) == ("No single change saves it.", "")
+
+
 def test_the_page_names_both_changes_of_a_pair():
     request = CeasefireRequest.parse({"settings": COMMITTED | RELIABLE})
     assert "90% and the United States had been committed" in playback(request)["changed"]

@@ -91,11 +91,14 @@ class Explanation(NamedTuple):
         The cease-fire with one thing changed at a time.
     saved
         The rerun that holds, if any: by a change that supplies what was missing, else by another, else by two.
+    pairs_tried
+        Whether two changes were tried together.
     """
 
     reason: str
     reruns: tuple[Rerun, ...]
     saved: Rerun | None = None
+    pairs_tried: bool = False
 
     @property
     def pair(self) -> Rerun | None:
@@ -106,7 +109,7 @@ class Explanation(NamedTuple):
     def remedy(self) -> str:
         """What saves the cease-fire, or that nothing does."""
         if self.saved is None:
-            return f"No single change saves it{', nor do any two together' if len(self.reruns) > 1 else ''}."
+            return f"No single change saves it{', nor do any two together' if self.pairs_tried else ''}."
         given, fate = self.saved.change.given, self.saved.fate.replace("The ", "the ", 1)
         holds = f"it holds: {fate}" if fate else "it holds."
         return (
@@ -201,8 +204,10 @@ def explain_ending(ceasefire: CeasefireHistory, engine: Engine = run) -> Explana
     order = [*missing.remedies, *(change.key for change in changes)]
     ranked = sorted(reruns, key=lambda rerun: order.index(rerun.change.key))
     saved = next((rerun for rerun in ranked if rerun.held), None)
-    saved = saved or _saving_pair(ceasefire, [rerun.change for rerun in ranked], engine)
-    return Explanation(missing.words, reruns, saved)
+    if saved or PLAIN:  # the pairs take a minute until the model is compiled
+        return Explanation(missing.words, reruns, saved)
+    pair = _saving_pair(ceasefire, [rerun.change for rerun in ranked], engine)
+    return Explanation(missing.words, reruns, pair, pairs_tried=True)
 
 
 def reason(ceasefire: CeasefireHistory) -> str:
