@@ -39,6 +39,10 @@
 // The interval alone, in words: of a share, and of a difference in percentage points.
 #let span(name) = [#number(name).percent_low to #number(name).percent_high%]
 #let spanpts(name) = [#number(name).percent_low to #number(name).percent_high points]
+// A share as so many of a hundred; a best guess with its likely range, so and in per cent.
+#let hundred(name) = number(name).percent
+#let guess(name) = [#number(name).percent (#number(name).percent_low to #number(name).percent_high)]
+#let guesspct(name) = [#number(name).percent% (#number(name).percent_low to #number(name).percent_high)]
 
 #let units = (d: "days", h: "hours", "1/y": "a year")
 #let p(key) = {
@@ -68,7 +72,7 @@
   if it.verdict == "no results" { return }
   let scope = (
     n: n, ci: ci, pct: pct, pctci: pctci, pts: pts, less-ci: less-ci, less-pctci: less-pctci, less-pts: less-pts,
-    signed: signed, change: change, more: more, span: span, spanpts: spanpts,
+    signed: signed, change: change, more: more, span: span, spanpts: spanpts, hundred: hundred, guess: guess, guesspct: guesspct,
     p: p, ppct: ppct, prange: prange, fw: fw, hours: hours, what: what,
   )
   let body = eval(it.say, mode: "markup", scope: scope)

@@ -26,6 +26,7 @@ FALLS = (
 LEVELS = (
     "holds",
     "holds-alone",
+    "holds-ukraine-acts",
     "war",
     "whole-risk",
     "missed",

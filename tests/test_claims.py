@@ -37,14 +37,14 @@ def test_every_claim_has_a_sentence_for_any_numbers(kind: str) -> None:
         assert kind == "unknown" or "n/a" not in text, text
 
 
-HELPS = r"that monitors alone do not|adds .* to the chance|prevents attacks|helps|more cease-fires hold$"
+HELPS = r"that monitors alone do not|adds .* to the chance|promises make .* more|prevents attacks|helps|more cease-fires hold$"
 HARMS = r"fewer cease-fires hold|harm|more frequent under the plan|for the worse|do not hold more|hold fewer"
 
 
 @pytest.mark.parametrize(("kind", "right", "wrong"), [("helps", HELPS, HARMS), ("harms", HARMS, HELPS)])
 def test_sentences_follow_the_sign_of_the_results(kind: str, right: str, wrong: str) -> None:
     found = made_paper(kind)
-    for name in ("answer", "answer-likely", "holds-title", "reliability-title", "violations-title"):
+    for name in ("answer", "answer-holds", "holds-title", "reliability-title", "violations-title"):
         text = found.text(name)
         assert re.search(right, text, re.IGNORECASE) and not re.search(wrong, text, re.IGNORECASE), text
 

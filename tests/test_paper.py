@@ -345,7 +345,7 @@ def test_the_renewal_writes_page_figures_readme_and_paper(
     assert all((tmp_path / "docs" / name).stat().st_size > 10_000 for name in (*shown, "paper.pdf"))
     assert "### The model against the evidence" in page and "### Predictions of theory" in page
     answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("\n\n")[0].strip()
-    assert answer.startswith("**In the model the plan") and answer in page
+    assert answer.startswith("**In the model, where Ukraine") and answer in page
 
 
 # -- what is missing or too little -----------------------------------------------------------------

@@ -20,6 +20,7 @@ import pandas as pd
 from tabulate import tabulate
 
 from analysis.documents.paper.paper_numbers import main_drivers
+from analysis.documents.paper.paper_tables import guesses_table, united_states_table
 from analysis.documents.paper.plan import AGREED_PLAN, DRIVERS, SIGNS, TALKS, VALIDATION, PaperResults
 from analysis.documents.paper.study_estimates import StudyRuns
 from analysis.documents.paper.working_paper import Paper
@@ -38,6 +39,7 @@ from analysis.quantities import (
 from environment.formatting import between, estimated, fixed, short
 from experiments.design import OBSERVE_ONLY
 from experiments.identity import SEMANTICS
+from experiments.scenario import UKRAINE_ACTS
 from experiments.violators import VIOLATORS
 
 HEADLINE_BEGINS, HEADLINE_ENDS = "<!-- headline figures -->", "<!-- end of headline figures -->"
@@ -88,12 +90,17 @@ def findings_page(
         f"An hour of expanded attack that gains 1 costs the violator {losses}.",
         "### Every framework",
         "[The guide](guide.md#the-shipped-frameworks) describes each framework.",
+        folded("Best guess (likely range)", guesses_table(paper.numbers).markdown().rstrip()),
         *_by_framework(frameworks.headline, days),
+        "### What the United States change",
+        TEXTS["united_states"],
+        folded("Best guess (likely range)", united_states_table(paper.numbers).markdown().rstrip()),
         "### The effect against reliability",
         TEXTS["effect"].format(days=days),
         folded_table("Marginally motivated violator", _with_kept(reliability), EFFECT_COLUMNS),
         "### Reliability and type of violator",
-        "Observe-only has the plan's monitoring here, so its row differs slightly from the tables above.",
+        "Observe-only has the plan's monitoring here, so its row differs slightly from the tables above. At "
+        "reliability 0 Ukraine acts alone.",
         *_by_reliability(reliability.headline, days),
         *more,
     ]
@@ -111,7 +118,8 @@ def _with_kept(stored: StudyRuns) -> list[Row]:
 def answer(paper: Paper) -> str:
     """The answer in two paragraphs, its first sentence in bold."""
     (first, *rest), price = ANSWER
-    return f"**{paper.text(first)}** {paper.text(*rest)}\n\n{paper.text(*price)}"
+    lead = paper.text(first) or f"{paper.text('holds-title')}."  # draws of a changed model are not stored yet
+    return f"**{lead}** {paper.text(*rest)}\n\n{paper.text(*price)}"
 
 
 def _finding(paper: Paper, finding: Mapping[str, Any], figures: Mapping[str, str]) -> list[str]:
@@ -147,14 +155,16 @@ def folded_table(summary: str, rows: Sequence[Row], columns: Columns) -> str:
 
 
 def _by_framework(headline: pd.DataFrame, days: float) -> list[str]:
-    """For each type of violator a table: frameworks down, observe-only and the plan first; measures across."""
+    """For each type of violator a table: frameworks down, observe-only, Ukraine acting and the plan first; measures across."""
     columns: Columns = {
         "framework": lambda row: f"`{row['framework']}`",
         **{_head(measure, days): partial(format_measure, measure) for measure in HEADLINE},
     }
     rows = headline.drop_duplicates(["violator", "framework"])
     rows = rows.sort_values(
-        "framework", key=lambda names: names.map({OBSERVE_ONLY: 0, AGREED_PLAN: 1}).fillna(2), kind="stable"
+        "framework",
+        key=lambda names: names.map({OBSERVE_ONLY: 0, UKRAINE_ACTS: 1, AGREED_PLAN: 2}).fillna(3),
+        kind="stable",
     )
     return [
         folded_table(f"{str(violator).capitalize()} motivated violator", part.to_dict("records"), columns)

@@ -6,11 +6,11 @@
 
 == #claim("holds-title")
 
-#claim("holds") #claim("holds-likely") #claim("holds-ends") #claim("holds-term") @tab-headline has all types of violator.
+#claim("holds-likely") #claim("holds") #claim("holds-ends") #claim("holds-term") @tab-headline has all types of violator.
 
 #change #claim("holds-change")
 
-#tabled("headline", [The plan beside monitors alone (observe-only), by type of violator. #how("frameworks")]) <tab-headline>
+#tabled("headline", [The plan beside monitors alone (observe-only) and Ukraine acting alone, by type of violator, at the default parameters. #how("frameworks")]) <tab-headline>
 
 == #claim("month-title")
 
@@ -29,7 +29,7 @@
 
 == #claim("price-title")
 
-#claim("price") #claim("price-likely") #claim("price-term")
+#claim("price-likely") #claim("price") #claim("price-term")
 
 #change #claim("price-change")
 
@@ -44,9 +44,11 @@
 
 == #claim("others-title")
 
-#claim("others") #claim("others-likely") #claim("others-price")
+#claim("others-likely") #claim("others") #claim("others-price") @tab-united-states has other readings of the part of the United States.
 
 #change #claim("others-change")
+
+#tabled("united-states", columns: (1fr, auto, auto, auto, auto), [What the United States change: best guesses with likely ranges. Changes are against the first row.], size: 8.2pt) <tab-united-states>
 
 #fig("frameworks", [Cease-fires that hold a year and the risk of direct war a year, by arrangement and type of violator.
   #how("frameworks")])

@@ -97,5 +97,6 @@ what arrives), after the distinction of #cite(<huth1984>, form: "prose").
 
 All comparisons are paired: the same opportunities, weather and moods meet each arrangement @salmon2011. Brackets are #data.confidence
 intervals; a number without one rests on fewer than ten pairs that decide about it. They contain the chance of the simulation and nothing else. The larger
-doubt is in the _likely range_: the fifth to the ninety-fifth percentile over values of the fitted parameters that agree with the evidence. All other
-assumptions keep their values in it, among them what forces can halt and how reliable commitments are.
+doubt is in the _likely range_, in round brackets: the fifth to the ninety-fifth percentile over values of the fitted parameters that agree with the evidence. The
+mean over them is the _best guess_; every other number is of the default parameters. All other
+assumptions keep their values in the range, among them what forces can halt and how reliable commitments are.

@@ -37,7 +37,7 @@ from environment.errors import BadInput, CeasefireError, nearest
 CLAIMS = "claims.toml"
 HOLDS, UNSUPPORTED, ABSENT = "holds", "not supported", "no results"
 NUMBERS = re.compile(
-    r"#(?:less-)?(?:n|iv|ci|pct|pctci|pts|what|signed|change|more|span|spanpts)\(\"([^\"]+)\""
+    r"#(?:less-)?(?:n|iv|ci|pct|pctci|pts|what|signed|change|more|span|spanpts|guess|guesspct|hundred)\(\"([^\"]+)\""
 )
 """How a text asks for a number."""
 LONGEST = 2000
@@ -289,6 +289,9 @@ FORMS: Mapping[str, str] = {
     "more": "{signed_percent_points} {percent_interval}",
     "span": "{percent_low} to {percent_high}%",
     "spanpts": "{percent_low} to {percent_high} points",
+    "hundred": "{percent}",
+    "guess": "{percent} ({percent_low} to {percent_high})",
+    "guesspct": "{percent}% ({percent_low} to {percent_high})",
     "what": "{what}",
 }
 """The functions of paper/lib.typ that print a number, as texts of Markdown with what `printed` gives."""

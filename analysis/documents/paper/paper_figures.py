@@ -47,6 +47,7 @@ ENDS: Mapping[str, tuple[str, float, str, str]] = {
 """By the end of an assumption's name: label, place beside the middle of its line, colour and marker."""
 CHOSEN: Mapping[str, tuple[str, str, str]] = {
     "observe-only": ("monitors alone", GREY, "o"),
+    "ukraine-acts": ("Ukraine acts", GREEN, "P"),
     "ad-hoc": ("argued after each breach", ORANGE, "D"),
     "multi-tier-europe": ("without the United States", "#56B4E9", "^"),
     "multi-tier": ("the plan", BLUE, "o"),
@@ -77,7 +78,7 @@ def _reliability(panels: Sequence[Axes], stored: StudyRuns) -> None:
             level, alone = float(watched[measure]), "with monitors alone"
             axes.axhline(level, color=look[0], lw=0.8, ls=":", zorder=0, label=alone)
         axes.set_ylabel(label)
-        axes.set_xlabel("reliability of partners")
+        axes.set_xlabel("reliability of partners (at 0, Ukraine acts alone)")
     panels[0].yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
 
 

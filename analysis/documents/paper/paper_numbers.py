@@ -27,7 +27,7 @@ from analysis.documents.paper.study_estimates import TABLED, StudyRuns, place, q
 from analysis.documents.tables import cell
 from analysis.effects.theory import ClosedForms, second_tier
 from analysis.estimates import Estimate
-from analysis.quantities import HEADLINE
+from analysis.quantities import HEADLINE, HOLDS
 from analysis.sensitivity.drivers import main_quantity
 from environment.frameworks import shipped
 from experiments.design import OBSERVE_ONLY
@@ -188,18 +188,36 @@ def closed_forms(stored: StudyRuns, theory: ClosedForms) -> Iterator[Number]:
 
 
 def likely_numbers() -> Iterator[Number]:
-    """The likely range of what is reported first, by framework: median, 5th and 95th percentile over the posterior."""
-    for name in shipped():
-        draws = likely.stored_draws(resolve(name))
-        if draws is None:
-            continue
-        for key, what in WORDING["likely"].items():
-            low, high = draws.range(key)
-            yield number(
-                name_of(LIKELY, key, name), draws.at(key, 0.5), low=low, high=high, digits=DIGITS.get(key, 2),
-                runs=len(draws), what=f"{what}, {name}: median and likely range",
-                source=f"{likely.FILE.name}: {key}", replay=("python -m analysis.likely",),
-            )  # fmt: skip
+    """Best guesses with their likely ranges: by framework, by reading of the United States, by how the gain is shared."""
+    cases = {name: resolve(name) for name in shipped()}
+    cases |= {f"sharing-{end}": resolve(settings={likely.SHARING: end}) for end in (0, 1)}
+    for name, scenario in cases.items():
+        yield from _guesses(name, likely.stored_draws(scenario))
+    for ending, own in (("", {}), ("-strongly", likely.STRONGLY)):
+        gains = {
+            f"us-{name}{ending}": likely.stored_gain(resolve(framework, settings={**settings, **own}))
+            for name, (framework, settings) in likely.UNITED_STATES.items()
+        }
+        agreed = gains[f"us-agreed{ending}"]
+        for name, gain in gains.items():
+            if gain and agreed:
+                more = gain.full.guess(HOLDS) - agreed.full.guess(HOLDS)
+                yield from _guesses(name, gain.draws())
+                yield _guess("more", name, more.best, more.range(), len(gain))
+
+
+def _guesses(case: str, draws: likely.PosteriorDraws | None) -> Iterator[Number]:
+    for key in WORDING["likely"]:
+        if draws and key in draws.values:
+            yield _guess(key, case, draws.best(key), draws.range(key), len(draws))
+
+
+def _guess(key: str, case: str, best: float, ends: tuple[float, float], draws: int) -> Number:
+    return number(
+        name_of(LIKELY, key, case), best, low=ends[0], high=ends[1], digits=DIGITS.get(key, 2), runs=draws,
+        what=f"{WORDING['likely'][key]}, {case}: best guess and likely range", source=f"{likely.FILE.name}: {key}",
+        replay=("python -m analysis.likely",),
+    )  # fmt: skip
 
 
 # -- numbers read from tables of other commands ----------------------------------------------------

@@ -11,13 +11,15 @@ import pandas as pd
 from analysis.documents.numbers import Number, name_of, number_text, printed
 from analysis.documents.paper.claims import ABSENT, HOLDS, Verdict
 from analysis.documents.paper.earlier_findings import compare_findings
-from analysis.documents.paper.paper_numbers import main_drivers
-from analysis.documents.paper.plan import AGREED_PLAN, DRIVERS, SIGNS, TALKS, VALIDATION, PaperResults
+from analysis.documents.paper.paper_numbers import WORDING, main_drivers
+from analysis.documents.paper.plan import AGREED_PLAN, DRIVERS, LIKELY, SIGNS, TALKS, VALIDATION, PaperResults
 from analysis.documents.paper.study_estimates import TABLED, StudyRuns
 from analysis.documents.tables import Table, cell, text_table
 from analysis.quantities import YEAR
 from environment.formatting import short
+from environment.frameworks import shipped
 from experiments.design import OBSERVE_ONLY
+from experiments.scenario import UKRAINE_ACTS
 from experiments.violators import VIOLATORS
 
 PLAIN = (*TABLED, "attacks", "strength")
@@ -71,7 +73,7 @@ def paper_tables(
             *(text("frameworks", key, violator, framework) for key in reported.values()),
         )
         for violator in VIOLATORS
-        for framework in (OBSERVE_ONLY, AGREED_PLAN)
+        for framework in (OBSERVE_ONLY, UKRAINE_ACTS, AGREED_PLAN)
     )
     strongly = {"attacks a year, strongly": ("attacks", "strongly"), "war, strongly, %": ("war", "strongly")}
     deadlines = {"deadlines missed, %": ("missed",), "of these called too late, %": ("late",)}
@@ -108,6 +110,7 @@ def paper_tables(
             ((each.finding, each.then, each.now, each.verdict) for each in compare_findings(numbers)),
         ),
     }
+    tables |= {"likely": guesses_table(numbers), "united-states": united_states_table(numbers)}
     others: Mapping[str, Callable[[Path], Table]] = {
         VALIDATION: _patterns,
         SIGNS: _signs,
@@ -118,6 +121,47 @@ def paper_tables(
     if VALIDATION in tables:
         tables["validation.others"] = _other_ceasefires(results.folder(VALIDATION))
     return tables
+
+
+def guesses_table(numbers: Mapping[str, Number]) -> Table:
+    """Best guesses with likely ranges by framework: monitors alone, Ukraine acting and the plan first."""
+    columns = {"holds a year, %": "holds", "partners add, points": "added", "direct war a year, %": "war"}
+    unbound = (OBSERVE_ONLY, UKRAINE_ACTS, "none")
+    rows = []
+    for name in dict.fromkeys((OBSERVE_ONLY, UKRAINE_ACTS, AGREED_PLAN, *shipped())):
+        cells = [
+            _guess(numbers, key, name) if key == "holds" or name not in unbound else ""
+            for key in columns.values()
+        ]
+        rows.append([name, *cells])
+    return text_table(("framework", *columns), "llll", rows)
+
+
+def united_states_table(numbers: Mapping[str, Number]) -> Table:
+    """Best guesses with likely ranges for every reading of the part of the United States."""
+    columns = {
+        "holds a year, %": ("holds", ""),
+        "change, points": ("more", ""),
+        "change if attacks often pay": ("more", "-strongly"),
+        "direct war a year, %": ("war", ""),
+    }
+    rows = (
+        [
+            words,
+            *(
+                "" if (key, name) == ("more", "agreed") else _guess(numbers, key, f"us-{name}{ending}")
+                for key, ending in columns.values()
+            ),
+        ]
+        for name, words in WORDING["united-states"].items()
+    )
+    return text_table(("the United States", *columns), "pllll", rows)
+
+
+def _guess(numbers: Mapping[str, Number], key: str, case: str) -> str:
+    """``87 (59 to 99)``; a dash where the draws of this model are not stored."""
+    found = numbers.get(name_of(LIKELY, key, case))
+    return "{percent} ({percent_low} to {percent_high})".format(**printed(found)) if found else "–"
 
 
 def _patterns(folder: Path) -> Table:
