@@ -37,7 +37,8 @@ def test_every_claim_has_a_sentence_for_any_numbers(kind: str) -> None:
         assert kind == "unknown" or "n/a" not in text, text
 
 
-HELPS = r"that monitors alone do not|adds .* to the chance|promises make .* more|prevents attacks|helps|more cease-fires hold$"
+HELPS = r"that monitors alone do not|adds .* to the chance|promises make .* more|"
+HELPS += r"prevents attacks|helps|more cease-fires hold$"
 HARMS = r"fewer cease-fires hold|harm|more frequent under the plan|for the worse|do not hold more|hold fewer"
 
 

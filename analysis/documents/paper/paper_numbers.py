@@ -188,7 +188,7 @@ def closed_forms(stored: StudyRuns, theory: ClosedForms) -> Iterator[Number]:
 
 
 def likely_numbers() -> Iterator[Number]:
-    """Best guesses with their likely ranges: by framework, by reading of the United States, by how the gain is shared."""
+    """Best guesses with likely ranges: by framework, by how the gain is shared, by the part of the United States."""
     cases = {name: resolve(name) for name in shipped()}
     cases |= {f"sharing-{end}": resolve(settings={likely.SHARING: end}) for end in (0, 1)}
     for name, scenario in cases.items():
