@@ -200,4 +200,4 @@ def test_observe_only_has_one_row_where_it_is_compared_itself(tmp_path: Path) ->
     lines = ceasefire(*words, "--workers", "1").stdout.splitlines()
     begin = next(number for number, line in enumerate(lines) if line.startswith("framework"))
     rows = [line.split("  ")[0] for line in lines[begin + 2 : lines.index("", begin)]]
-    assert rows == ["monitors alone", "(observe-only)", "none"]
+    assert rows == ["monitors alone", "Ukraine acts", "none"]

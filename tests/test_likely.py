@@ -1,16 +1,22 @@
 """The likely range: what draws of the posterior say of an answer, and that the stored ones are of this model."""
 
 import json
+from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
+import pandas as pd
 import pytest
 
 from analysis import likely
-from analysis.likely import ALONE, GAINED, PREVENTED, PosteriorDraws, simulate_draws
+from analysis.guesses import ACTS, ADDED, ALONE, GAINED, PREVENTED, ArmDraws, Guess, PosteriorDraws
+from analysis.likely import Simulator, conditional_draws, ordered_draws, simulate_draws
 from analysis.quantities import HOLDS
+from experiments.delivery_probability import promised
 from experiments.identity import SEMANTICS
+from experiments.posterior import draws
 from experiments.scenario import resolve
+from experiments.violators import LOSS
 
 PAGE = Path(__file__).parents[1] / "docs" / "findings.md"
 
@@ -35,11 +41,85 @@ def test_monitors_alone_gain_nothing_on_themselves():
     assert found.range(GAINED) == found.range(PREVENTED) == (0, 0)
 
 
-def test_a_scenario_keeps_what_it_sets_and_hears_of_every_draw():
+def test_a_range_that_noise_hides_is_not_known():
+    seen = np.random.default_rng(1).normal(0.5, 0.1, 50)
+    assert np.isnan(PosteriorDraws({HOLDS: seen}, {HOLDS: 0.2}).range(HOLDS)).all()
+
+
+def test_a_difference_and_a_ratio_keep_what_their_parts_share():
+    """Two arms have the same large luck; the truth of their difference is 0.2 with a spread of 0.05."""
+    rng = np.random.default_rng(2)
+    level, gap, luck = rng.normal(5, 0.5, 4000), rng.normal(0.2, 0.05, 4000), rng.normal(0, 0.5, (2, 4000))
+    after, before = Guess.mean(level + gap + luck + rng.normal(0, 0.1, (2, 4000))), Guess.mean(level + luck)
+    assert (after - before).range() == pytest.approx((0.2 - 1.645 * 0.05, 0.2 + 1.645 * 0.05), abs=0.01)
+    assert (after - before).interval.error == pytest.approx(
+        np.sqrt(0.05**2 + 0.1**2 / 2) / np.sqrt(4000), rel=0.1
+    )
+    assert (after / before).range() == pytest.approx(np.quantile(1 + gap / level, (0.05, 0.95)), abs=0.003)
+    assert (after / before).interval.low < 1.04 < (after / before).interval.high
+
+
+def test_arms_that_scenarios_share_are_simulated_once():
     heard = []
-    strongly = resolve("multi-tier", "baseline", {"violator": "strongly"}, 60)
-    simulate_draws(strongly, 2, 2, lambda done, of: heard.append((done, of)))
-    assert heard == [(1, 2), (2, 2)]
+    simulator = Simulator(2, 2, progress=lambda done, of: heard.append((done, of)))
+    simulator.gain(resolve(days=20))
+    assert heard == [(done, 6) for done in range(1, 7)]
+    simulator.gain(resolve(settings={"reliability": 0.9, "cohesion.fatigue": 1}, days=20))
+    assert heard[6:] == [(1, 2), (2, 2)]
+    absent = simulator.gain(resolve(settings={"reliability": 0}, days=20)).draws()
+    assert len(heard) == 8 and absent.best(ADDED) == 0 and absent.range(ADDED) == (0, 0)
+
+
+def test_stored_draws_are_those_that_a_simulation_gives():
+    stored = likely.stored_gain(resolve())
+    simulated = ArmDraws.of([*Simulator(3)._draw_by_draw(resolve())])
+    for name, means in stored.full.first(3).means.items():
+        assert simulated.means[name] == pytest.approx(means, rel=0.02, abs=1e-3), name
+
+
+def test_no_best_guess_lies_outside_its_range():
+    for scenario in likely.cases().values():
+        found = likely.stored_draws(scenario)
+        for key in found.values:
+            low, high = found.range(key)
+            assert np.isnan(low) or low <= found.best(key) <= high, key
+
+
+def test_the_gain_is_shared_between_ukraine_and_its_partners():
+    found = likely.stored_draws(resolve())
+    assert found.best(HOLDS + ALONE) < found.best(HOLDS + ACTS) < found.best(HOLDS)
+    assert found.best(ADDED) == pytest.approx(found.best(HOLDS) - found.best(HOLDS + ACTS))
+
+
+def test_few_draws_span_the_temptation_of_the_whole_posterior():
+    assert sorted(map(repr, ordered_draws())) == sorted(map(repr, draws()))
+    every, few = ([each[LOSS] for each in some] for some in (draws(), ordered_draws()[:32]))
+    assert np.quantile(few, (0.25, 0.5, 0.75)) == pytest.approx(
+        np.quantile(every, (0.25, 0.5, 0.75)), rel=0.1
+    )
+
+
+def test_no_fitted_parameter_changes_the_delivery_of_tiers():
+    usual = resolve()
+    for draw in ordered_draws()[:3]:
+        assert repr(promised(replace(usual, values={**usual.values, **draw}))) == repr(promised(usual))
+
+
+def test_other_fitted_parameters_move_with_one_that_is_set_as_the_evidence_ties_them():
+    table = pd.DataFrame(ordered_draws())
+    tied = table.corr("spearman")[LOSS].drop(LOSS)
+    key = tied.abs().idxmax()
+    low, high = (
+        pd.DataFrame(conditional_draws(resolve(settings={LOSS: end})))
+        for end in table[LOSS].quantile([0.1, 0.9])
+    )
+    assert LOSS not in low
+    assert np.sign(high[key].mean() - low[key].mean()) == np.sign(tied[key])
+
+
+def test_a_default_that_is_set_is_not_varied():
+    usual = resolve(settings={"violator": "marginally"})
+    assert LOSS not in conditional_draws(usual)[0] and likely.stored_draws(usual) is None
 
 
 def test_stored_draws_are_read_back_and_those_of_another_model_are_not(tmp_path, monkeypatch):

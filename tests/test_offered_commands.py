@@ -28,6 +28,7 @@ def offers(folder, command):
         (f"run --framework 'my plan.toml' --scenario minsk {SET}", ["--runs", "2"]),
         (f"run --framework 'my plan.toml' --scenario minsk --events {SET}", ["--runs", "2"]),
         (f"compare 'my plan.toml' --scenario minsk --runs 2 --workers 1 {SET}", []),
+        (f"compare 'my plan.toml' --scenario minsk --runs 2 --workers 1 --posterior 2 {SET}", []),
         (f"sweep 'my study.toml' --runs 2 --workers 1 {SET}", []),
     ],
 )

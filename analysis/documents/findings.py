@@ -155,7 +155,7 @@ def folded_table(summary: str, rows: Sequence[Row], columns: Columns) -> str:
 
 
 def _by_framework(headline: pd.DataFrame, days: float) -> list[str]:
-    """For each type of violator a table: frameworks down, observe-only, Ukraine acting and the plan first; measures across."""
+    """For each type of violator a table: frameworks down, the plan and its references first; measures across."""
     columns: Columns = {
         "framework": lambda row: f"`{row['framework']}`",
         **{_head(measure, days): partial(format_measure, measure) for measure in HEADLINE},

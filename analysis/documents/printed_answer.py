@@ -270,7 +270,8 @@ class Summary:
         """The design point of the first sentence: the usual reliability, or where most cease-fires hold."""
         if self.study.varied() == (RELIABILITY,):
             usual = float(defaults()["reliability.coalition"])
-            return min(self.points, key=lambda point: abs(float(self._values[point][RELIABILITY]) - usual))
+            values = {point: float(self._values[point][RELIABILITY]) for point in self.points}
+            return min(values, key=lambda point: (values[point] == 0, abs(values[point] - usual)))
         return max(self.points, key=self._held)
 
     def _held(self, point: int) -> float:
