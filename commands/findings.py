@@ -192,6 +192,7 @@ def basis(plan: PaperPlan) -> str:
 
 def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step]:
     """What remains to be done after the studies of the page; stored results are left out."""
+    from experiments.talks import shipped as worth
     from page import answers
 
     if likely.stale():
@@ -200,6 +201,8 @@ def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step
         yield Step(f"python -m analysis.documents.briefing.shipped {name}", 80, partial(shipped.main, name))
     if answers.stale():
         yield Step("python -m page.answers", 150, answers.renew)
+    if worth.stale():
+        yield Step("python -m experiments.talks.shipped", 300, partial(worth.renew, workers))
     for name in results.missing(optional=True):
         if name not in STUDIES:
             do = partial(make_results, results, name, workers)

@@ -13,6 +13,7 @@ from commands import findings, paper
 from commands.findings import Step, basis, remaining_steps, run_steps
 from environment import sources
 from environment.errors import RunFailed
+from experiments.talks import shipped as worth
 from page import answers
 
 
@@ -21,7 +22,7 @@ def left(results: PaperResults) -> list[str]:
 
 
 def test_stored_results_are_not_simulated_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    for stored in (likely, shipped, answers):
+    for stored in (likely, shipped, answers, worth):
         monkeypatch.setattr(stored, "stale", list)
     results = PaperResults(load_plan(), tmp_path)
     every = left(results)
@@ -34,6 +35,19 @@ def test_stored_results_are_not_simulated_again(tmp_path: Path, monkeypatch: pyt
     assert left(results)[:2] == [
         f"python -m analysis.documents.briefing.shipped {name}" for name in ("none", "ad-hoc")
     ]
+
+
+def test_stale_worth_of_packages_is_renewed_before_the_studies_that_use_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for stored in (likely, shipped, answers):
+        monkeypatch.setattr(stored, "stale", list)
+    renewed: list[int] = []
+    monkeypatch.setattr(worth, "stale", lambda: True)
+    monkeypatch.setattr(worth, "renew", renewed.append)
+    first = next(remaining_steps(PaperResults(load_plan(), tmp_path), 3))
+    first.do()
+    assert first.command == "python -m experiments.talks.shipped" and renewed == [3]
 
 
 def test_another_model_has_a_folder_of_its_own(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -19,7 +19,7 @@ from environment.talks.packages import code_of, issue_of, issues, package_words,
 from experiments import compiled as engine
 from experiments.scenario import Scenario
 from experiments.talks import simulated as kept
-from experiments.talks.additive_outcomes import MONITORS, Brings, Times
+from experiments.talks.additive_outcomes import MONITORS, Brings, Times, summarise
 from experiments.talks.setting import Setting, resolve_talks
 from experiments.talks.simulated import COLUMNS, simulated
 from experiments.talks.worth import Worth, promised_mean
@@ -139,7 +139,8 @@ def test_the_last_year_decides_what_comes_later() -> None:
     lived = np.concatenate([np.full(600, 0.5), np.full(400, YEARS)])
     ending = np.concatenate([np.ones(600), np.zeros(400)])
     runs = np.array([lived, ending, 0 * lived, 0 * lived, 0 * lived, 0 * lived])
-    found = Brings({0: runs}, False, 0.0, Times(RHO, YEARS, HALF)).of(0, 0)
+    times = Times(RHO, YEARS, HALF)
+    found = Brings({0: summarise(runs, times)}, False, 0.0, times).of(0, 0)
     back = 0.5 / 400.0  # half an ending in 400 years
     later = 0.4 * math.exp(-RHO * YEARS) * back / (RHO + back)
     sooner = 0.6 * math.exp(-RHO * 0.5)
@@ -301,7 +302,8 @@ def direct(worth: Worth, words: dict[str, str]) -> Floats:
     found = {c: worth.simulate(worth.scenario(c)) for c in (code, after)}
     responds = words["guarantee"] not in ("observe-only", "none")
     times = Times(RHO, worth.years, HALF)
-    return Brings(found, responds, float(words["term"]), times).of(code, after)
+    summaries = {each: summarise(runs, times) for each, runs in found.items()}
+    return Brings(summaries, responds, float(words["term"]), times).of(code, after)
 
 
 @pytest.fixture

@@ -6,6 +6,7 @@ from environment.compiler.kernel import ROOT, files_digest, rule_sources
 from environment.log import Row
 from environment.outcomes import Outcome
 from experiments.scenario import Scenario
+from experiments.talks import shipped
 from experiments.talks.course import Course, unfold
 from experiments.talks.measure import OUTCOMES, course_outcomes
 from experiments.talks.setting import Setting
@@ -93,12 +94,12 @@ def worth_of(setting: Setting, threads: int = 1) -> Worth:
         if len(_WORTHS) >= KEPT:
             _WORTHS.clear()
         seed, runs = int(setting.values["worth.seed"]), int(setting.values["worth.runs"])
-        _WORTHS[key] = Worth(setting, simulated(seed, runs, threads))
+        _WORTHS[key] = Worth(setting, simulated(seed, runs, threads), shipped.find)
     return _WORTHS[key]
 
 
 def prepare(setting: Setting, told: Told | None = None) -> Worth:
-    """Simulate what a setting's packages are worth, with all cores, before anybody needs it.
+    """Find what a setting's packages are worth before anybody needs it; simulate what is missing on all cores.
 
     Parameters
     ----------

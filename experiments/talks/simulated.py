@@ -45,27 +45,33 @@ def simulated(seed: int, runs: int, threads: int) -> Simulated:
     threads
         Of this process.
     """
-    from experiments import compiled as engine
 
     def of(scenario: Scenario) -> Floats:
         name = _name(scenario.digest(), seed, runs)
         found = _remembered(name)
         if found is None:
-            result = engine.results(scenario, seed, range(runs), threads)
-            found = np.array(
-                [
-                    result["now"] / (365.0 * DAY),
-                    result["ending"].astype(np.float64),
-                    result["t_violence"] / 365.0,
-                    result["t_ground"] / 1000.0,
-                    result["t_responder_cost"],
-                    result["t_war_risk"],
-                ]
-            )
+            found = simulate_runs(scenario, seed, range(runs), threads)
             _store(name, found)
         return found
 
     return of
+
+
+def simulate_runs(scenario: Scenario, seed: int, replications: range, threads: int = 1) -> Floats:
+    """(6, runs): `COLUMNS` of some runs of a cease-fire, bypassing the cache."""
+    from experiments import compiled as engine
+
+    result = engine.results(scenario, seed, replications, threads)
+    return np.array(
+        [
+            result["now"] / (365.0 * DAY),
+            result["ending"].astype(np.float64),
+            result["t_violence"] / 365.0,
+            result["t_ground"] / 1000.0,
+            result["t_responder_cost"],
+            result["t_war_risk"],
+        ]
+    )
 
 
 def _name(digest: str, seed: int, runs: int) -> str:

@@ -1,0 +1,159 @@
+"""What packages are worth under the shipped settings, stored so that a first negotiation starts at once.
+
+``python -m experiments.talks.shipped`` writes the file. It holds summaries of cease-fires by `Worth.key`, so other
+settings use the ones that they share. It is used only while it matches the model: the same `SEMANTICS`, the same code
+in the rules (comments and docstrings aside), and the same results of a few runs, which each process simulates again.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import os
+import tokenize
+import zipfile
+import zlib
+from collections.abc import Iterator
+from dataclasses import astuple, dataclass
+from functools import cache
+from pathlib import Path
+
+import numpy as np
+from numpy.typing import NDArray
+
+from environment.sources import rule_sources, source_text
+from experiments.folder import move
+from experiments.identity import SEMANTICS
+from experiments.progress import bar
+from experiments.talks.additive_outcomes import Rates, Summary, Times, summarise
+from experiments.talks.setting import resolve_talks
+from experiments.talks.simulated import simulate_runs, simulated
+from experiments.talks.worth import Worth
+from experiments.workers import processors
+
+type Floats = NDArray[np.float64]
+
+FILE = Path(__file__).with_name("worth.npz")
+TRUSTS = (0.5, 1.0, 1.5)
+"""Steps of trust that are stored. Talks begin at 1; after a truce they interpolate between two steps."""
+PROBED, PROBE_RUNS = 8, 6
+"""Cease-fires that are simulated again to check the file, and runs of each."""
+TOLERANCE = 1e-9
+"""Relative; the last digits of an exponential differ between processors."""
+
+
+@dataclass(frozen=True)
+class Contents:
+    """The file: `rules` and `probe` of the model that wrote it, and the summaries by key."""
+
+    rules: str
+    probe: Floats
+    rows: dict[int, Floats]
+
+
+def find(key: int) -> Summary | None:
+    """The stored summary under a `Worth.key`; None if it is missing or another model made it."""
+    contents = _read()
+    if contents is None or key not in contents.rows or not _matches():
+        return None
+    row = contents.rows[key]
+    return float(row[0]), Rates(*row[1:6].tolist()), row[6:]
+
+
+def stale() -> bool:
+    """Whether the file lacks a summary of the shipped settings, or another model made it."""
+    worth = _shipped_worth()
+    return any(find(worth.key(*entry)) is None for entry in _entries(worth))
+
+
+def renew(workers: int | None = None) -> None:
+    """Simulate the cease-fires of the shipped settings and write `FILE`."""
+    worth = _shipped_worth(workers or processors())
+    entries = list(_entries(worth))
+    rows = {}
+    with bar(len(entries), "simulating what packages are worth", "summary") as shown:
+        for entry in entries:
+            rows[worth.key(*entry)] = _row(worth.summary(*entry))
+            shown.update()
+    aside = FILE.with_name(f".{os.getpid()}.{FILE.name}")
+    keys = np.array(list(rows), np.uint64)
+    np.savez_compressed(aside, rules=rules(), probe=probe(), keys=keys, rows=np.array(list(rows.values())))
+    move(aside, FILE)
+    _read.cache_clear()
+    _matches.cache_clear()
+
+
+def rules() -> str:
+    """SHA-256 of `SEMANTICS` and the code of the rules, whatever their files are named."""
+    codes = sorted(code_of_source(source_text(path)) for path in rule_sources())
+    return hashlib.sha256("\0".join([str(SEMANTICS), *codes]).encode()).hexdigest()
+
+
+def code_of_source(source: bytes) -> str:
+    """Python source without comments, docstrings, blank lines and spacing."""
+    words = []
+    for token in tokenize.generate_tokens(io.StringIO(source.decode()).readline):
+        if token.type in (tokenize.INDENT, tokenize.DEDENT):
+            words.append(tokenize.tok_name[token.type])
+        elif token.type != tokenize.COMMENT and token.string.strip() and not token.string.startswith('"""'):
+            words.append(token.string)
+    return " ".join(words)
+
+
+def probe() -> Floats:
+    """Summaries of a few runs, spread over the guarantees: they show a change in the engine or in its tables."""
+    worth = _shipped_worth()
+    seed, rows = int(worth.setting.values["worth.seed"]), []
+    for number in range(PROBED):
+        scenario = worth.scenario(worth.codes[number * len(worth.codes) // PROBED])
+        runs = simulate_runs(scenario, seed, range(number * PROBE_RUNS, (number + 1) * PROBE_RUNS))
+        rows.append(_row(summarise(runs, worth.times[0])))
+    return np.array(rows)
+
+
+def _shipped_worth(threads: int = 1) -> Worth:
+    setting = resolve_talks()
+    seed, runs = int(setting.values["worth.seed"]), int(setting.values["worth.runs"])
+    return Worth(setting, simulated(seed, runs, threads))
+
+
+def _entries(worth: Worth) -> Iterator[tuple[int, Times, float, int | None]]:
+    """Arguments of `Worth.summary` for all that is stored; the jackknife needs trust 1 only."""
+    for trust in TRUSTS:
+        batches = [None, *range(worth.batches)] if trust == 1.0 else [None]
+        for code in worth.codes:
+            for times in dict.fromkeys(worth.times):
+                yield from ((code, times, trust, batch) for batch in batches)
+
+
+def _row(summary: Summary) -> Floats:
+    lasting, rates, brought = summary
+    return np.array([lasting, *astuple(rates), *brought])
+
+
+@cache
+def _read() -> Contents | None:
+    """None for a missing or damaged file, which costs time and changes no result."""
+    try:
+        with np.load(io.BytesIO(FILE.read_bytes()), allow_pickle=False) as file:
+            rows = dict(zip(file["keys"].tolist(), file["rows"], strict=True))
+            return Contents(str(file["rules"]), file["probe"], rows)
+    except (OSError, EOFError, KeyError, ValueError, RuntimeError, zipfile.BadZipFile, zlib.error):
+        return None
+
+
+@cache
+def _matches() -> bool:
+    contents = _read()
+    if contents is None or contents.rules != rules():
+        return False
+    now = probe()
+    return now.shape == contents.probe.shape and np.allclose(now, contents.probe, rtol=TOLERANCE, atol=1e-15)
+
+
+if __name__ == "__main__":
+    from experiments.warmup import warm
+
+    warm()
+    renew()
+    print(FILE)
