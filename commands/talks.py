@@ -1,10 +1,11 @@
-"""``ceasefire talks``, which prints one negotiation round by round."""
+"""``ceasefire talks``, which prints how one negotiation ended, and then its rounds."""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
+from functools import cache
 from typing import Any
 
 import mesa  # noqa: F401 - first, since it searches all modules that are loaded
@@ -60,8 +61,8 @@ def talks_command(
     if form == "json":
         print(json.dumps(course_json(setting, worth, negotiation, seed, replication), indent=2))
         return
-    print(f"Talks, scenario {setting.name}, seed {seed}, replication {replication}")
-    print("\n".join(course_lines(setting, worth, negotiation, everything)))
+    heading = f"Talks, scenario {setting.name}, seed {seed}, replication {replication}"
+    print("\n".join(course_lines(setting, worth, negotiation, everything, heading)))
 
 
 def _explained(word: str) -> str:
@@ -72,9 +73,14 @@ def _explained(word: str) -> str:
 @contextmanager
 def progress_bar() -> Iterator[Told]:
     """A progress bar for the worth of packages, on standard error and only if it takes time."""
-    with bar(0, "simulating what packages are worth", "cease-fire", quiet=1.0) as shown:
+    with ExitStack() as stack:
+
+        @cache
+        def opened() -> Any:
+            return stack.enter_context(bar(0, "simulating what packages are worth", "cease-fire", quiet=1.0))
 
         def update(done: int, of: int) -> None:
+            shown = opened()  # where everything is stored, nothing is reported and no bar appears
             shown.total = of
             shown.update(done - shown.n)
 

@@ -13,6 +13,15 @@ from numpy.typing import NDArray
 from agents.bargaining.solutions import solve, zone
 from agents.talks.preferences import REFUSED, Preferences
 from analysis.documents.tables import finite
+from analysis.talks.answer import (
+    REASONS,
+    acceptance,
+    answer_json,
+    answer_sentences,
+    obstacle,
+    same_terms,
+    terms_table,
+)
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.parameters import Value
 from environment.rules.draws import DAY
@@ -21,7 +30,7 @@ from environment.talks.packages import ALL, OPEN, PRINCIPALS, RUSSIA, UKRAINE, i
 from environment.talks.protocols import AGREED
 from environment.talks.sentences import TOLD_TALKS, package_sentence
 from experiments.talks.course import Course, Meeting
-from experiments.talks.measure import admitted, course_outcomes, in_zone, zone_outcomes
+from experiments.talks.measure import admitted, course_outcomes, in_zone, room, zone_outcomes
 from experiments.talks.setting import Setting
 from experiments.talks.worth import Worth
 
@@ -31,20 +40,10 @@ POINTS = {
     "egalitarian": "egalitarian",
     "welfare": "greatest welfare",
 }
-BATCHES = 8
-"""Batches of simulated runs for the jackknife of the zone."""
 PROTOCOLS = {
     "mediated": "the United States tables a text, the parties answer",
     "alternating": "alternating offers",
 }
-REASONS = {
-    "deadline": "the deadline passed before the parties had conceded far enough",
-    "walkout": "a party saw nothing on the table that was better than the war",
-    "breakdown": "the talks broke down for reasons outside them",
-    "horizon": "the time looked at was over",
-    "exhaustion": "the war ended of exhaustion before they had",
-}
-"""Why there was no agreement, by the ending of the talks."""
 ALWAYS = {"ceasefire_begins", "ending"}
 """What is reported of a truce even where only the talks are of interest."""
 
@@ -55,8 +54,21 @@ def talks_story(rows: Iterable[Row], everything: bool = False) -> Iterator[str]:
     return story(list(kept), everything)
 
 
-def course_lines(setting: Setting, worth: Worth, course: Course, everything: bool = False) -> Iterator[str]:
-    """A course round by round, with its conclusion; the page in the browser shows the same lines."""
+def course_lines(
+    setting: Setting, worth: Worth, course: Course, everything: bool = False, heading: str = ""
+) -> Iterator[str]:
+    """The answer, then the course round by round and its analysis; the page in the browser shows the same lines.
+
+    Parameters
+    ----------
+    heading
+        A line between the answer and the rounds.
+    """
+    yield from answer_sentences(setting.space, course)
+    yield from terms_table(setting.space, course)
+    yield ""
+    if heading:
+        yield heading
     yield about(setting)
     yield ""
     yield from talks_story(course.rows, everything)
@@ -71,7 +83,8 @@ def _conclusion(setting: Setting, worth: Worth, course: Course) -> Iterator[str]
     yield ""
     yield from _solution_lines(setting, first)
     yield ""
-    yield agreement_reason(first)
+    for number, talks in enumerate(course.meetings, 1):
+        yield (f"Talks {number}. " if len(course.meetings) > 1 else "") + agreement_reason(talks)
     for number, truce in enumerate(course.truces, 1):
         ending = str(truce.outcomes["ending"]).replace("_", " ")
         yield f"Truce {number}: from day {truce.began / DAY:.0f}, {truce.days:.0f} days, ending: {ending}"
@@ -87,11 +100,26 @@ def _zone_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]
     yield _zone_line(
         "with one, red lines absolute", with_absolute_red_lines(setting, worth, course), "_with_response"
     )
+    yield from _same_terms_lines(setting, course.meetings[0])
     yield (
         f"  whole zone {outcomes['zone']:.1%} (Monte-Carlo error {error:.1%}, {setting.values['worth.runs']} simulated "
         f"runs a cease-fire)"
     )
     yield "  room: the greatest gain over war that both can have at once, in war-years; below 0 there is no zone"
+
+
+def _same_terms_lines(setting: Setting, first: Meeting) -> Iterator[str]:
+    """The rows that the answer compares."""
+    names = ("the plan, other terms the same", "monitors only, the same terms")
+    for name, among in zip(names, same_terms(setting.space), strict=True):
+        if among.any():
+            shares = acceptance(first, among)
+            cells = {
+                "accepts_russia": shares["Russia"],
+                "accepts_ukraine": shares["Ukraine"],
+                "zone": shares["both"],
+            }
+            yield _zone_line(name, cells | {"room": room(first.gains, first.open & among)}, "")
 
 
 def _zone_line(name: str, outcomes: Mapping[str, Any], key: str) -> str:
@@ -142,13 +170,10 @@ def open_issues(setting: Setting) -> int:
 
 def agreement_reason(talks: Meeting) -> str:
     """In one sentence, why there was an agreement or none."""
-    both = zone(talks.gains[:, PRINCIPALS])
     if talks.outcome == AGREED:
         return f"Agreement after {talks.rounds} round{'' if talks.rounds == 1 else 's'}."
-    if not both.any():
-        return "No agreement: no package on the table is better than war for both."
-    if not (both & talks.open).any():
-        return "No agreement: what both prefer to war is vetoed by those who would have to underwrite it."
+    if reason := obstacle(talks):
+        return f"No agreement: {reason}."
     return f"No agreement although there was a zone: {REASONS[TALKS_ENDINGS[talks.outcome]]}."
 
 
@@ -162,7 +187,7 @@ def course_json(
     dict
         ``agreed, package`` (option by issue, or null), ``rounds, zone`` (``size``: packages in it, ``share`` of those
         on the table, with and without a response), ``solutions`` (package and gains), ``distances``, ``truces``
-        and all ``outcomes``.
+        and all ``outcomes``; then the keys of `answer_json`.
     """
     first = course.meetings[0]
     outcomes = course_outcomes(setting, worth, course)
@@ -189,6 +214,7 @@ def course_json(
             for truce in course.truces
         ],
         "outcomes": {key: finite(value) for key, value in outcomes.items()},
+        **answer_json(setting.space, course),
     }
 
 
@@ -241,11 +267,8 @@ def zone_error(setting: Setting, worth: Worth, values: Mapping[str, Value]) -> f
     values
         Parameters of the talks as drawn.
     """
-    runs = int(setting.values["worth.runs"])
-    batches = min(BATCHES, runs)
     shares = []
-    for batch in range(batches):
-        others = np.flatnonzero(np.arange(runs) % batches != batch)
-        preferences = Preferences(setting.space, values, worth.without(others))
+    for table in worth.jackknife():
+        preferences = Preferences(setting.space, values, table)
         shares.append(in_zone(setting, preferences.gains(float(values["forecast.donetsk_km2"]))).mean())
-    return math.sqrt((batches - 1) * float(np.var(shares)))
+    return math.sqrt((len(shares) - 1) * float(np.var(shares)))
