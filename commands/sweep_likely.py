@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -16,6 +16,7 @@ from analysis.likely import DRAWS, SHARING, STRONGLY, Simulator, three_arms
 from analysis.quantities import YEAR
 from commands.options import offered
 from environment.errors import BadInput
+from environment.parameters import expanded
 from experiments.engines import custom_parties
 from experiments.scenario import Scenario
 from experiments.study import Study, override
@@ -87,9 +88,11 @@ class Guesser:
         size = (DRAWS if self.study.runs >= USUAL_RUNS else self.study.runs) / years
         return Simulator(max(FEWEST, int(size), self._options.posterior or 0))
 
-    def _with(self, settings: Any) -> list[Scenario]:
-        """The scenarios with some more settings."""
-        study = override(self.study, "--change", settings=settings)
+    def _with(self, settings: Mapping[str, Any]) -> list[Scenario]:
+        """The scenarios with some more settings; one that stands for several, as ``reliability`` does, replaces all."""
+        replaced = expanded(settings)
+        own = {key: value for key, value in self.study.settings.items() if key not in replaced}
+        study = override(self.study.model_copy(update={"settings": own}), "--change", settings=settings)
         return [scenario_at(study, point) for point in range(len(self._scenarios))]
 
     def _simulates(self, scenario: Scenario) -> bool:
@@ -146,7 +149,7 @@ class Guesser:
         settings, point = self._options.settings or {}, summary.named
         if SHARING in self.study.settings or not summary.numbers[point][ADDED].value > 0:
             return []
-        said = f"How Ukraine and its partners share the gain rests on {SHARING}, which nobody has measured"
+        said = f"The partners' share of the gain rests on {SHARING}, which nobody has measured"
         if self._typed[0] != "compare":
             return wrapped(f"{said}.")
         command = offered(*self._typed, settings=settings, runs=self._options.runs, change=f"{SHARING}=1")

@@ -189,7 +189,11 @@ def test_two_frameworks_give_their_difference_first_and_everywhere_the_same(tmp_
 @pytest.mark.slow
 def test_a_changed_assumption_is_set_against_the_same_draws(tmp_path):
     words = ("compare", "multi-tier", "--runs", "4", *SHORT, "--change")
-    said = json.loads(printed(*words, "reliability=0", "--format", "json", cwd=tmp_path))
+    said = json.loads(
+        printed(
+            *words, "reliability=0", "--set", "reliability.coalition=0.8", "--format", "json", cwd=tmp_path
+        )
+    )
     rows = {row["quantity"]: row for row in said["changes"]}
     assert rows["added"]["after"] == 0 < rows["added"]["before"]
     assert rows["holds"]["change"] == pytest.approx(-rows["added"]["before"])

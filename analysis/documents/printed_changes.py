@@ -18,6 +18,7 @@ from analysis.quantities import HOLDS
 from environment import frameworks
 from environment.parameters import expanded, schema
 from experiments.scenario import Scenario
+from experiments.violators import describe_violator
 
 MOST = 5
 CANDIDATES: Mapping[str, tuple[str, Sequence[Any]]] = {
@@ -98,10 +99,14 @@ def _condition(settings: Mapping[str, Any], before: Scenario) -> str:
     known |= before.values
     said = []
     for key, value in settings.items():
-        varied = key in ordered_draws()[0] and key not in fixed_keys(before)
-        was = "what the evidence leaves open" if varied else cell(known[key]) if key in known else ""
+        meant = [*expanded({key: value})]
+        was = " and ".join(dict.fromkeys(cell(known[each]) for each in meant))
+        if any(each in ordered_draws()[0] and each not in fixed_keys(before) for each in meant):
+            was = "what the evidence leaves open"
+        elif key == "violator":
+            was = describe_violator(before.values)
         meaning = f" ({schema()[key].meaning.partition(';')[0].partition(':')[0]})" if key in schema() else ""
-        said.append(f"{key}{meaning} is {cell(value)}{was and f' instead of {was}'}")
+        said.append(f"{key}{meaning} is {cell(value)} instead of {was}")
     return " and ".join(said)
 
 
