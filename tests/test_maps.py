@@ -10,7 +10,19 @@ from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
 from analysis.effects.theory import map_thresholds, reliability_threshold
-from analysis.figures.maps import MOST_VALUES, _panel, boundary, contour_levels, draw_maps, maps, undecided
+from analysis.figures.frame import words_in
+from analysis.figures.maps import (
+    MOST_VALUES,
+    _panel,
+    boundary,
+    contour_levels,
+    draw_maps,
+    held_finding,
+    held_table,
+    maps,
+    undecided,
+)
+from analysis.results import Results
 from experiments.scenario import resolve
 from experiments.study import parse_study
 from experiments.sweep import design_of
@@ -48,6 +60,33 @@ def test_a_third_parameter_makes_more_maps_and_a_text_none() -> None:
     assert [each.title for each in found] == ["rule: a", "rule: b"]
     assert maps(effect_rows("r;rule", ["0;a", "1;b"], [0.1, 0.2])) == []
     assert maps(effect_rows("r", ["0", "1"], [0.1, 0.2])) == []
+
+
+@pytest.mark.parametrize(
+    ("shares", "first", "second"),
+    [
+        ([0.5, 0.2, 0.9, 0.8], "40 to 60 more", "10 to 30 fewer"),
+        ([0.5, 0.5, 0.4, 0.7], "between 10 fewer and 20 more", "0 to 30 more"),
+        ([0.5, 0.5, 0.6, 0.6], "10 more", "no more"),
+    ],
+)
+def test_the_title_says_what_each_parameter_does(shares: list[float], first: str, second: str) -> None:
+    charts = maps(effect_rows("reliability;delay", ["0;5", "0;9", "1;5", "1;9"], shares))
+    assert held_finding(charts, "a year") == (
+        f"Of 100 cease-fires, raising reliability from 0% to 100% makes {first} hold a year; "
+        f"raising delay from 5 to 9 makes {second} hold"
+    )
+
+
+@pytest.mark.slow
+def test_the_map_of_a_sweep_draws_the_cease_fires_that_hold(stored_grid) -> None:
+    results = Results(stored_grid)
+    headline = results.headline()
+    held = held_table(headline, results.study)
+    assert maps(held)[0].effect.T.ravel().tolist() == headline.query("arm == 'full'")["holds"].tolist()
+    title, seen = words_in(draw_maps(results.effects(), "c", held=held)["map.svg"])
+    assert title.startswith("Of 100 cease-fires, raising reliability from 0% to 50%")
+    assert "hold 60 days" in title and "with monitors alone" in seen and "Ukraine" not in seen
 
 
 def test_a_gap_in_a_map_stays_a_gap() -> None:

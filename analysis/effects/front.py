@@ -22,10 +22,13 @@ from analysis.effects.deterrence import DIRECT_WAR, added_war_risk
 from analysis.effects.panel import Panel, paired_estimates
 from analysis.estimates import CONFIDENCE, Floats
 from analysis.figures.frame import BLUE, GREY, RED, captioned, house_style, plain
+from analysis.figures.sweep import with_titles
 from analysis.quantities import WarRisk
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
+
+    from experiments.study import Study
 
 RESAMPLES = 2000
 
@@ -116,7 +119,9 @@ MOST_NAMED = 24
 """Points that are numbered; of more than these the numbers would cover one another."""
 
 
-def draw_front(table: pd.DataFrame, caption: str, names: str = "") -> dict[str, bytes]:
+def draw_front(
+    table: pd.DataFrame, caption: str, names: str = "", study: Study | None = None
+) -> dict[str, bytes]:
     """Points of a study by what they deter and what they risk, and the front as a line of steps.
 
     Parameters
@@ -127,12 +132,18 @@ def draw_front(table: pd.DataFrame, caption: str, names: str = "") -> dict[str, 
         What the reader must know.
     names
         What the labels are, over the list of points, e.g. ``reliability``.
+    study
+        Knows the titles of the user's own frameworks.
 
     Returns
     -------
     dict
         ``front.svg`` and ``front.png`` as bytes.
     """
+    if names == "framework":
+        table = table.assign(
+            label=with_titles(table.assign(parameter=names, value=table["label"]), study)["value"]
+        )
     with house_style():
         figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")
         axes = figure.subplots()
@@ -206,7 +217,7 @@ def _key(figure: Figure, table: pd.DataFrame, names: str) -> None:
     rows = table.to_dict("records")
     handles = [mpl.lines.Line2D([], [], ls="") for _ in rows]
     labels = [
-        f"{k + 1}  {textwrap.shorten(plain(str(row['label'])), 30)}  "
+        f"{k + 1}  {textwrap.fill(plain(str(row['label'])), 30, subsequent_indent='    ', max_lines=3)}  "
         + ("-" if math.isnan(row["chance"]) else f"{row['chance']:.0%}")
         for k, row in enumerate(rows)
     ]

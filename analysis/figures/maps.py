@@ -1,4 +1,4 @@
-"""The effect over two parameters: a map with its values, contour lines, and where it may be zero."""
+"""Maps over two parameters: the cease-fires that hold, or the effect, with values and contour lines."""
 
 from __future__ import annotations
 
@@ -17,6 +17,8 @@ from matplotlib.patches import Rectangle
 from matplotlib.ticker import PercentFormatter
 
 from analysis.effects.alternatives import OPEN, REVERSED
+from analysis.effects.headline import rows_of_own_violator
+from analysis.effects.partners import ACTS, ADDED
 from analysis.figures.frame import (
     RED,
     caption_below,
@@ -36,12 +38,17 @@ from analysis.figures.sweep import (
     in_percent,
     numeric_names,
     varied,
+    with_titles,
 )
-from analysis.quantities import describe_key
+from analysis.quantities import HOLDS, describe_key, describe_period
+from environment.formatting import fixed
+from experiments.design import FULL
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
+
+    from experiments.study import Study
 
     type Floats = NDArray[np.float64]
 
@@ -63,6 +70,7 @@ LEAST_CONTOURS = 3
 """Cells on each side from which lines between them say anything."""
 CAPTION_WIDTH = 17  # letters an inch
 WIDTH, CELL_WIDTH = 3.3, 0.42  # inches of a panel at least, and of each of its cells
+LEAST_WIDTH = 6.4  # inches of the figure, whose title is a sentence
 RELIABILITY = "reliability"
 BOUNDARY_WORDS = (
     "Broken red line: closed-form threshold r*, from which on half of the attacks that a rational violator would carry "
@@ -142,12 +150,100 @@ def undecided(low: Floats, high: Floats) -> NDArray[np.bool_]:
     return unclear
 
 
+def held_table(headline: pd.DataFrame, study: Study) -> pd.DataFrame | None:
+    """The cease-fires that hold as rows that `maps` reads; None where no run says so.
+
+    ``effect`` is the share that holds; ``low`` and ``high`` bound what partners add to it, and are 0 where too few
+    runs decide for an interval.
+
+    Parameters
+    ----------
+    headline
+        With the columns of `analysis.effects.partners.headline_columns`.
+    """
+    if HOLDS not in headline:
+        return None
+    own = rows_of_own_violator(headline, study)
+    rows, controls = own[own["arm"] == FULL], own[own["arm"] != FULL].drop_duplicates("baseline")
+    unknown = rows[HOLDS + ADDED].notna() & rows[f"{HOLDS}{ADDED}_low"].isna()
+    ends = {end: rows[f"{HOLDS}{ADDED}_{end}"].mask(unknown, 0.0) for end in ("low", "high")}
+    alone = rows["baseline"].map(controls.set_index("baseline")[HOLDS])
+    return rows[["parameter", "value", "point", "days"]].assign(
+        outcome=HOLDS, effect=rows[HOLDS], alone=alone, acts=rows[HOLDS + ACTS], **ends
+    )
+
+
+def held_finding(charts: Sequence[Map], period: str) -> str:
+    """What each parameter does to the cease-fires that hold, from its least to its largest value."""
+    first, parts = charts[0], list[str]()
+    for key, values, axis in ((first.across, first.x, 1), (first.up, first.y, 0)):
+        same = [each for each in charts if np.array_equal((each.y, each.x)[axis], values)]
+        steps = np.concatenate([each.effect.take(-1, axis) - each.effect.take(0, axis) for each in same])
+        if len(values) > 1 and not np.isnan(steps).all():
+            change = f"raising {describe_key(key)} from {_tick(key, values[0])} to {_tick(key, values[-1])}"
+            parts.append(f"{change} makes {_more(steps)} hold" + f" {period}" * (not parts))
+    if not parts:
+        return f"Of 100 cease-fires, {_span(np.concatenate([each.effect.ravel() for each in charts]))} hold {period}"
+    return f"Of 100 cease-fires, {'; '.join(parts)}"
+
+
+def _more(steps: Floats) -> str:
+    """Changes of a share, as so many more or fewer of 100."""
+    least, most = round(100 * np.nanmin(steps)), round(100 * np.nanmax(steps))
+    if least < 0 < most:
+        return f"between {-least} fewer and {most} more"
+    return "no more" if least == most == 0 else f"{_span(np.abs(steps))} {'more' if most > 0 else 'fewer'}"
+
+
+def _span(shares: Floats) -> str:
+    ends = map(_of_100, (np.nanmin(shares), np.nanmax(shares)))
+    return " to ".join(dict.fromkeys(ends))
+
+
+def _of_100(share: float) -> str:
+    """A share that is less than all is not rounded to all."""
+    return ">99" if share < 1 and round(100 * share) == 100 else fixed(100 * share, 0)
+
+
+def _tick(key: str, value: float) -> str:
+    return f"{100 * value:g}%" if key.partition(".")[0] == RELIABILITY else f"{value:g}"
+
+
+def _effect_words(table: pd.DataFrame) -> tuple[str, str, str, str]:
+    """Title, label of the scale, legend and description of a map of effects."""
+    primary = table[table["outcome"] == table["outcome"].iloc[0]]
+    legend = "Hatched: the interval includes 0. Lines: equal effects, each with its value."
+    return finding(in_percent(table)), improvement_label(primary), legend, effect_words(primary)
+
+
+def _held_words(held: pd.DataFrame, charts: Sequence[Map]) -> tuple[str, str, str, str]:
+    """The same of a map of cease-fires that hold."""
+    periods = {describe_period(days) for days in held["days"]}
+    period = periods.pop() if len(periods) == 1 else "to the horizon"
+    arms = {
+        "effect": "under the framework",
+        "alone": "with monitors alone",
+        "acts": "where Ukraine acts alone",
+    }
+    spans = [
+        f"{_span(held[key].to_numpy(float))}% {arm}" for key, arm in arms.items() if held[key].notna().any()
+    ]
+    seen = f"Cease-fires that hold {period}: {', '.join(spans)}."
+    legend = f"Ranges in the title are over the other parameters. {seen}"
+    if held["low"].notna().any():
+        legend += " Hatched: the interval of what partners add includes 0, or too few runs decide for one."
+    legend += " Lines: equal shares, each with its value."
+    return held_finding(charts, period), f"cease-fires that hold {period} (%)", legend, seen
+
+
 def draw_maps(
     table: pd.DataFrame,
     caption: str,
     thresholds: Mapping[int, float | None] | None = None,
+    held: pd.DataFrame | None = None,
+    study: Study | None = None,
 ) -> dict[str, bytes]:
-    """The effect over two parameters as a heat map with contour lines, hatched where its interval includes 0.
+    """The cease-fires that hold, or else the effect, over two parameters as a heat map with contour lines.
 
     Cells are equally large, whatever lies between the values, so contour lines are a guide to the eye.
 
@@ -160,41 +256,43 @@ def draw_maps(
     thresholds
         By design point the closed-form reliability r* of its setting; drawn as a line over maps of which one side
         is reliability.
+    held
+        As `held_table` gives it; drawn in place of the effect.
+    study
+        Knows the titles of the user's own frameworks.
 
     Returns
     -------
     dict
         ``map.svg``, ``map.png`` and ``map.pdf`` as bytes; empty where the design has no map or too large a one.
     """
-    charts, primary = maps(table, thresholds), table[table["outcome"] == table["outcome"].iloc[0]]
+    table = with_titles(table if held is None else held, study)
+    charts = maps(table, thresholds)
     side = max((max(each.effect.shape) for each in charts), default=0)
     known = [each.effect[~np.isnan(each.effect)] for each in charts]
     if not charts or side > MOST_SIDE or len(charts) > MOST_PANELS or not sum(map(len, known)):
         return {}
+    title, label, legend, seen = _effect_words(table) if held is None else _held_words(table, charts)
     every = np.concatenate(known)
     scale = Normalize(float(every.min()), max(float(every.max()), float(every.min()) + 1e-9))
     across = min(MOST_ACROSS, len(charts))
     down = -(-len(charts) // across)
     with house_style():
         wide = max(WIDTH, CELL_WIDTH * max(len(each.x) for each in charts))
-        figure = Figure(figsize=(1.6 + wide * across, 1.0 + 2.7 * down), layout="constrained")
+        figure = Figure(
+            figsize=(max(LEAST_WIDTH, 1.6 + wide * across), 1.6 + 2.7 * down), layout="constrained"
+        )
         grid = panels(figure, len(charts), across)
         lines = False
         for axes, each in zip(grid, charts, strict=True):
             _panel(axes, each, scale)
             lines |= _boundary(axes, each)
-        letters, title = int(figure.get_figwidth() * CAPTION_WIDTH), finding(in_percent(table))
+        letters = int(figure.get_figwidth() * CAPTION_WIDTH)
         shades, percent = mpl.cm.ScalarMappable(scale, COLOURS), PercentFormatter(1, symbol="")
-        figure.colorbar(shades, ax=grid, label=improvement_label(primary), format=percent, shrink=0.8)
-        figure.suptitle(
-            textwrap.fill(title, letters * 2 // 3), x=0.01, ha="left", fontsize=10, fontweight="bold"
-        )
-        note = (
-            f"{plain(caption)} Hatched: the interval includes 0. Lines: equal effects, each with its value."
-            + (f" {BOUNDARY_WORDS}" if lines else "")
-        )
-        caption_below(figure, note, letters)
-        return rendered(figure, "map", title, effect_words(primary))
+        figure.colorbar(shades, ax=grid, label=label, format=percent, shrink=0.8)
+        headline(figure, title)
+        caption_below(figure, f"{plain(caption)} {legend}" + (f" {BOUNDARY_WORDS}" if lines else ""), letters)
+        return rendered(figure, "map", title, seen)
 
 
 def _panel(axes: Axes, drawn: Map, scale: Normalize) -> None:
@@ -217,17 +315,17 @@ def _panel(axes: Axes, drawn: Map, scale: Normalize) -> None:
             axes.add_patch(Rectangle(*strip, facecolor="none", edgecolor=ink, lw=0, hatch="//////"))
         if small:
             back = {"facecolor": shades(scale(value)), "edgecolor": "none", "pad": 1.0}
-            text = f"{100 * value + 0.0:.0f}"
+            text = _of_100(value)
             axes.text(across, up, text, color=ink, fontsize=8, ha="center", va="center", bbox=back, zorder=4)
     if min(drawn.effect.shape) >= LEAST_CONTOURS and not np.isnan(drawn.effect).any():
         _contours(axes, drawn)
     axes.set_xlim(-0.5, len(drawn.x) - 0.5)
     axes.set_ylim(-0.5, len(drawn.y) - 0.5)
-    axes.set_xticks(range(len(drawn.x)), [f"{value:g}" for value in drawn.x])
-    axes.set_yticks(range(len(drawn.y)), [f"{value:g}" for value in drawn.y])
+    axes.set_xticks(range(len(drawn.x)), [_tick(drawn.across, value) for value in drawn.x])
+    axes.set_yticks(range(len(drawn.y)), [_tick(drawn.up, value) for value in drawn.y])
     axes.set_xlabel(describe_key(drawn.across))
     axes.set_ylabel(describe_key(drawn.up))
-    axes.set_title(plain(drawn.title))
+    axes.set_title(textwrap.fill(plain(drawn.title), 44))
 
 
 def boundary(drawn: Map) -> tuple[Floats, Floats]:

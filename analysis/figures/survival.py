@@ -253,8 +253,10 @@ def _forest(axes: Axes, rows: pd.DataFrame, labels: list[str], ends: tuple[float
 # -- The figure of how cease-fires end: one panel an ending, one curve an arm ----------------------
 
 HEIGHT = 3.5
-LABEL_WIDTH = 56
+LABEL_WIDTH = 34
 """Letters of a line of the legend."""
+FOURTH = (ORANGE, ":", "^")
+"""Colour, line and marker of an arm after those of `analysis.figures.frame.ARMS`."""
 LEAST_TOP = 0.02
 """Least upper end of the scale, so that a curve of nothing is not drawn as if it were something."""
 
@@ -268,7 +270,7 @@ def draw_incidence(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dic
     Parameters
     ----------
     arms
-        Curves by cause, by the words for the arm; at most as many as `analysis.figures.frame.ARMS`.
+        Curves by cause, by the words for the arm; at most four.
     caption
         What the reader must know: runs, interval, seed.
 
@@ -282,7 +284,7 @@ def draw_incidence(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dic
         grid = panels(figure, len(CAUSES), len(CAUSES), sharey=True, sharex=True)
         top = max(LEAST_TOP, *(float(c.high.max()) for curves in arms.values() for c in curves.values()))
         for axes, cause in zip(grid, CAUSES, strict=True):
-            for (label, curves), (colour, dashes, _) in zip(arms.items(), ARMS, strict=False):
+            for (label, curves), (colour, dashes, _) in zip(arms.items(), (*ARMS, FOURTH), strict=False):
                 words = textwrap.fill(plain(label), LABEL_WIDTH)
                 _curve(axes, curves[cause], colour, dashes, words, band=0.18)
             axes.grid(axis="y", alpha=0.25, linewidth=0.6)

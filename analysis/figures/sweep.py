@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import textwrap
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
@@ -27,11 +28,15 @@ from analysis.figures.frame import (
     rendered,
 )
 from analysis.quantities import describe_key, framework_title, improvement_sign
-from environment.formatting import estimated
+from environment.formatting import estimated, fixed
+from experiments.design import OBSERVE_ONLY
+from experiments.scenario import UKRAINE_ACTS
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
+
+    from experiments.study import Study
 
 SPLIT = (("general", BLUE, "o"), ("immediate", ORANGE, "s"), ("denial", GREEN, "D"))
 MOST_PANELS = 12
@@ -40,6 +45,10 @@ ACROSS = 4  # panels side by side
 MOST_DOTS = 60
 RELIABILITY = "reliability"
 EFFECT, RISK = ("effect", "low", "high"), ("direct_war_risk", "direct_war_low", "direct_war_high")
+ACTS = ("ukraine_acts", "ukraine_acts_low", "ukraine_acts_high")
+"""Columns of the effect where Ukraine acts and no partner is bound."""
+MONITORS_ALONE, UKRAINE_ALONE = "monitors alone", "Ukraine acts"
+WHO_EARNS = f"{UKRAINE_ALONE}: it halts violations itself and no partner is bound; partners add what lies beyond that."
 HOLLOW = "Hollow: too few runs decide for an interval."
 PRICE = "added direct wars\nin 1,000 cease-fires"
 
@@ -56,6 +65,7 @@ def draw(
     table: pd.DataFrame,
     caption: str,
     *,
+    study: Study | None = None,
     x_label: str = "",
     marks: Sequence[Line] = (),
     threshold: float | None = None,
@@ -66,9 +76,12 @@ def draw(
     Parameters
     ----------
     table
-        Rows as `analysis.effects.deterrence.estimate_effects` gives them; the first outcome is drawn.
+        Rows as `analysis.effects.deterrence.estimate_effects` gives them; the first outcome is drawn. With the
+        columns of `analysis.effects.partners.effect_columns`, Ukraine acting alone is a line or the second row.
     caption
         What the reader must know: runs, interval, seed.
+    study
+        Knows the titles of the user's own frameworks.
     x_label, marks
         Label of the horizontal axis and lines on it.
     threshold
@@ -82,6 +95,7 @@ def draw(
         ``effect.svg``, ``effect.png`` and ``effect.pdf`` as bytes; empty if the design has too many points to
         be drawn.
     """
+    table = with_titles(table, study)
     rows = in_percent(table)
     values = varied(rows)
     numeric = numeric_names(values)
@@ -108,9 +122,67 @@ def draw(
             return {}
         title = finding(rows)
         headline(figure, title)
-        note = f"{caption} {HOLLOW}" if missing_interval_note(rows) else caption
+        note = f"{caption} {WHO_EARNS}" if _has_acts(rows) else caption
+        note += f" {HOLLOW}" if missing_interval_note(rows) else ""
         note_below(figure, note_lines(note, figure.get_figwidth()), below)
         return rendered(figure, "effect", title, effect_words(table))
+
+
+def own_name(framework: str, study: Study) -> str:
+    """What runs and tables call a framework that a study names by its file."""
+    return str(study.files.get(framework, {}).get("name") or framework)
+
+
+def point_titles(study: Study) -> list[str]:
+    """The title of the framework of each design point; with its name where two have the same title."""
+    names = [study.settings_at(row)[0] for row in study.rows()]
+    titles = {name: framework_title(name, study) for name in dict.fromkeys(names)}
+    counts = Counter(titles.values())
+    return [titles[name] + f" ({own_name(name, study)})" * (counts[titles[name]] > 1) for name in names]
+
+
+def with_titles(table: pd.DataFrame, study: Study | None) -> pd.DataFrame:
+    """The same rows with the title of a framework where `value` has its name."""
+    names = str(table["parameter"].iloc[0]).split(";")
+    if "framework" not in names:
+        return table
+    values = varied(table)
+    known = point_titles(study) if study else None
+    titles = (
+        [known[int(point)] for point in table["point"]]
+        if known
+        else map(framework_title, values["framework"])
+    )
+    values["framework"] = [title.replace(";", ",") for title in titles]
+    return table.assign(value=[";".join(row) for row in values.itertuples(index=False)])
+
+
+def _has_acts(rows: pd.DataFrame) -> bool:
+    return ACTS[0] in rows and bool(rows[ACTS[0]].notna().any())
+
+
+def _shared_acts(rows: pd.DataFrame) -> bool:
+    """Whether Ukraine acting alone has one effect at all points."""
+    return _has_acts(rows) and bool(np.ptp(rows[ACTS[0]].to_numpy(float)) == 0)
+
+
+def _acts_line(axes: Axes, x: NDArray[np.float64], rows: pd.DataFrame, named: bool = True) -> None:
+    """The effect of Ukraine acting alone, where it is known."""
+    if _has_acts(rows):
+        axes.plot(x, rows[ACTS[0]], "--", color="black", lw=1.1, label=UKRAINE_ALONE)
+        if named:
+            axes.legend(loc="best")
+
+
+def _with_references(rows: pd.DataFrame) -> pd.DataFrame:
+    """Monitors alone and Ukraine acting as the first rows, where all points share them."""
+    if not _shared_acts(rows):
+        return rows
+    nothing = dict.fromkeys((*EFFECT, *RISK), 0.0)  # only partners can be drawn into direct war
+    acts = nothing | {name: rows[own].iloc[0] for name, own in zip(EFFECT, ACTS, strict=True)}
+    first = pd.DataFrame([nothing | {"value": MONITORS_ALONE}, acts | {"value": UKRAINE_ALONE}])
+    same = rows["value"].isin([framework_title(OBSERVE_ONLY), framework_title(UKRAINE_ACTS)])
+    return pd.concat([first, rows.loc[~same, [*first]]], ignore_index=True)
 
 
 def _against_number(
@@ -134,6 +206,7 @@ def _against_number(
         len(heights), 1, sharex=True, gridspec_kw={"height_ratios": heights}
     )
     _band(top, x, rows, EFFECT, BLUE)
+    _acts_line(top, x, rows)
     top.set_ylabel(improvement_label(rows))
     if middle:
         _parts(middle[0], x, rows)
@@ -155,22 +228,26 @@ def _against_number(
     return figure
 
 
-def _by_category(rows: pd.DataFrame) -> Figure:
+def _by_category(points: pd.DataFrame) -> Figure:
     """One line of dots and intervals per category: the effect left, the added risk of war right."""
-    frameworks = str(rows["parameter"].iloc[0]) == "framework"
-    names = (framework_title(each) if frameworks else str(each).replace(";", ", ") for each in rows["value"])
-    labels = [textwrap.fill(plain(name), LABEL) for name in names]
+    rows = _with_references(points)
+    labels = [textwrap.fill(plain(str(each).replace(";", ", ")), LABEL) for each in rows["value"]]
     tall = max(label.count("\n") for label in labels)
     figure = Figure(figsize=(7.4, 1.5 + (0.34 + 0.13 * tall) * len(rows)))
     left, right = figure.subplots(1, 2, sharey=True, gridspec_kw={"width_ratios": (3, 2)})
     place = np.arange(len(rows))[::-1]
-    pairs = ((left, EFFECT, BLUE, improvement_label(rows)), (right, RISK, RED, PRICE))
+    pairs = ((left, EFFECT, BLUE, improvement_label(points)), (right, RISK, RED, PRICE))
     for axes, (value, low, high), colour, label in pairs:
         axes.hlines(place, rows[low], rows[high], color=colour, lw=2)
         _dots(axes, rows[value].to_numpy(float), place, rows[low].notna().to_numpy(), colour, 5)
         axes.axvline(0, color=GREY, lw=0.8)
         axes.set_xlabel(label)
         axes.grid(axis="y", lw=0.3)
+    if _shared_acts(points):
+        left.axvline(points[ACTS[0]].iloc[0], color="black", lw=0.9, ls="--", zorder=0)
+    elif _has_acts(points):
+        left.plot(points[ACTS[0]], place, "|", color="black", ms=11, mew=1.4, label=UKRAINE_ALONE)
+        left.legend(loc="lower right", bbox_to_anchor=(1, 1), borderaxespad=0, frameon=False)
     left.set_yticks(place, labels)
     left.set_ylim(-0.6, len(rows) - 0.4)
     return figure
@@ -193,6 +270,7 @@ def _multiples(rows: pd.DataFrame, x: NDArray[np.float64], panels: dict[str, NDA
         for axes in (upper, lower):
             axes.set_visible(True)
         _band(upper, at, part, EFFECT, BLUE)
+        _acts_line(upper, at, part, named=number == 0)
         _band(lower, at, part, RISK, RED)
         upper.set_title("\n".join(textwrap.wrap(plain(label), 30)))
         if column == 0:
@@ -307,7 +385,7 @@ def at_words(row: Mapping[Any, Any]) -> str:
 def in_percent(table: pd.DataFrame) -> pd.DataFrame:
     """The first outcome as it is drawn: improvements in per cent, the added risk of war in 1,000 cease-fires."""
     rows = as_improvements(table[table["outcome"] == table["outcome"].iloc[0]]).reset_index(drop=True)
-    scales = dict.fromkeys((*EFFECT, *PARTS), 100) | dict.fromkeys(RISK, 1000)
+    scales = dict.fromkeys((*EFFECT, *PARTS, *ACTS), 100) | dict.fromkeys(RISK, 1000)
     return rows.assign(**{name: scale * rows[name] for name, scale in scales.items() if name in rows})
 
 
@@ -326,7 +404,7 @@ def finding(rows: pd.DataFrame) -> str:
 
     def at(row: Mapping[Any, Any]) -> str:
         if names == ["framework"]:
-            return f"(“{framework_title(row['value'])}”)"
+            return f"(“{row['value']}”)"
         if names == [RELIABILITY]:
             return f"at a reliability of {100 * float(row['value']):.3g}%"
         if all(value.replace(".", "").isdigit() for value in places(row).values()):
@@ -336,6 +414,8 @@ def finding(rows: pd.DataFrame) -> str:
     ordered = known.sort_values("effect", kind="stable").to_dict("records")
     least, most = ordered[0], ordered[-1]
     text = f"{what[0].upper()}{what[1:]}: {most['effect']:.0f}% {at(most)}"
+    if _shared_acts(rows):
+        return f"{text}, {fixed(most[ACTS[0]], 0)}% where Ukraine acts alone"
     return text if len(ordered) == 1 else f"{text}, {least['effect']:.0f}% {at(least)}"
 
 
