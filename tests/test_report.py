@@ -23,6 +23,7 @@ from scipy import optimize, stats
 
 from analysis.documents.numbers import Selector, read_numbers
 from analysis.documents.report.content import content, framework_names
+from analysis.documents.report.page_tables import latex
 from analysis.documents.report.report_data import ReportData, report_data
 from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, csv_table, effect_tables, measured_table
@@ -30,6 +31,7 @@ from analysis.documents.tables import Table
 from analysis.documents.trace import trace
 from analysis.figures.sweep import draw
 from analysis.figures.talks import talks_words
+from analysis.results import Results
 from analysis.results_folder import ResultsFolder, open_unchecked
 from environment.compiler.kernel import ROOT
 from experiments.folder_lock import Lease
@@ -154,8 +156,8 @@ def check_traces(folder: Path, every: int) -> None:
         traced = trace(place, number)
         assert traced.equal and traced.in_file, number.name
         assert traced.shards and not any(shard.fault for shard in traced.shards)
-        if number.name.endswith((".0.41", ".1")):
-            assert len(traced.shards) == len(traced.scenarios) == 4, number.name
+        if number.name.endswith((".0.41", ".1")) and ".likely-" not in number.name:
+            assert len(traced.shards) - (".gain-" in number.name) == len(traced.scenarios) == 4, number.name
             assert {"full", "observe-only"} <= set(traced.scenarios)
 
 
@@ -182,7 +184,10 @@ def test_every_number_is_in_a_table_under_its_name(folder: Path) -> None:
             assert float(selector.find(csv.DictReader(opened))) == number.value
         shown = re.search(rf'title="{re.escape(name)}">([^<]*)<', page)
         assert shown, name
-        assert shown[1] in (number.text, f"{number.text} {number.interval}")
+        scale = 100 if number.in_percent else 1
+        printed = [float(each) for each in re.findall(r"-?[\d.]+", shown[1])]
+        for text, value in zip(printed, (number.value, number.low, number.high), strict=False):
+            assert abs(text - scale * value) <= 0.5001 * scale * 10**-number.digits, name
 
 
 def test_the_commands_that_replay_a_number_give_its_runs(folder: Path) -> None:
@@ -229,12 +234,13 @@ def test_tables_are_latex_that_balances(folder: Path) -> None:
         check_latex(text)
         for rule in ("toprule", "midrule", "bottomrule"):
             assert f"\\{rule}" in text
-        layout = re.search(r"\\begin\{(?:tabular|longtable)\}(?:\[\w+\])?\{([lr]+)\}", text)
-        assert layout, path
-        body = text[text.index(r"\toprule") :]
-        rows = [line for line in body.splitlines() if line.endswith(r"\\")]
-        assert rows and {len(re.findall(r"(?<!\\)&", row)) for row in rows} == {len(layout[1]) - 1}
-        assert not any(re.match(r"\s*\[", row) for row in rows)
+        parts = re.findall(r"\\begin\{(?:tabular|longtable)\}\{([lr]+)\}(.*?)\\bottomrule", text, re.DOTALL)
+        assert parts, path
+        for layout, body in parts:
+            rows = [line for line in body.splitlines() if line.endswith(r"\\")]
+            assert rows and {len(re.findall(r"(?<!\\)&", row)) for row in rows} == {len(layout) - 1}
+            assert not any(re.match(r"\s*\[", row) for row in rows)
+            assert len(layout) <= 5 and body.partition(r"\midrule")[0].count("\\\\\n") <= 2, path
     assert r"50\% of it \& more\_of\_it" not in paths[0].read_text("utf-8")  # the question is not in a table
 
 
@@ -248,13 +254,84 @@ def test_macros_are_letters_and_each_is_its_number(folder: Path) -> None:
     text = (folder / "report" / "numbers.tex").read_text("utf-8")
     check_latex(text)
     defined = re.findall(r"^\\newcommand\{\\([A-Za-z]+)\}\{(.*)\}(?:% (.*))?$", text, re.MULTILINE)
-    assert len(defined) == len(text.splitlines()) - 1
+    assert len(defined) == text.count("newcommand") == text.count("gdef")
     assert len({name for name, *_ in defined}) == len(defined)
     numbers = read_numbers(folder / "report" / "numbers.json")
     named = {name: (macro, shown) for macro, shown, name in defined if name}
     assert set(named) == set(numbers)
     for name, (_, shown) in named.items():
         assert shown.replace(r"\ensuremath{-}", "-") == numbers[name].text
+
+
+def test_shares_have_macros_in_per_cent_that_can_be_traced(folder: Path) -> None:
+    number = read_numbers(folder / "report" / "numbers.json")["little.effect.1"]
+    macro, text = "CfLittleEffectAtOnePercent", f"{100 * number.value:.0f}"
+    assert f"{{\\{macro}}}{{{text}}}" in (folder / "report" / "numbers.tex").read_text("utf-8")
+    for typed in (macro, f"{text}%"):
+        assert "little.effect.1 " in ceasefire("trace", typed, "--report", str(folder)).output
+
+
+# -- who earns the gain ----------------------------------------------------------------------------
+
+
+def test_the_report_begins_with_the_best_guess_of_what_partners_add(folder: Path) -> None:
+    guesses = Results(folder).likely().query("reliability == 0.41").set_index("quantity")
+    numbers = read_numbers(folder / "report" / "numbers.json")
+    for column, key in (("holds_added", "added"), ("gained", "gained"), ("holds", "holds")):
+        number = numbers[f"little.likely-{column}.0.41"]
+        expected = guesses.loc[key, ["best", "likely_low", "likely_high"]].to_list()
+        assert [number.value, number.low, number.high] == pytest.approx(expected, nan_ok=True)
+    text = content(report_data(open_unchecked(folder)), [], [])
+    assert text.lead.startswith("In the model, where Ukraine halts violations itself in any case, partners")
+    assert "Against monitors alone the whole plan keeps" in text.lead and text.basis.startswith("Best guess")
+
+
+def test_without_stored_draws_the_answer_says_that_it_is_at_the_default_parameters(folder: Path) -> None:
+    stored = open_unchecked(folder)
+    entries = {name: entry for name, entry in stored.entries.items() if name != "likely.json"}
+    text = content(report_data(replace(stored, entries=entries)), [], [])
+    assert text.lead.startswith("In the model at its default parameters, where Ukraine") and not text.basis
+
+
+def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder: Path) -> None:
+    rows = (folder / "report" / "tables" / "gain.md").read_text("utf-8").splitlines()[2:]
+    assert [row.split("|")[1].strip() for row in rows] == ["monitors alone", "Ukraine acts", "0", "0.41", "1"]
+    numbers = read_numbers(folder / "report" / "numbers.json")
+    acts, added = numbers["little.gain-holds_ukraine_acts.0"], numbers["little.gain-holds_added.1"]
+    assert acts.value == numbers["little.holds.0"].value
+    assert added.value == pytest.approx(numbers["little.holds.1"].value - acts.value, abs=1e-8)
+    assert b"Ukraine acts" in (folder / "report" / "figures" / "effect.svg").read_bytes()
+
+
+@pytest.mark.parametrize(
+    ("file", "name"),
+    [("likely.json", "little.likely-holds.0.41"), ("ukraine-acts.parquet", "little.gain-holds_added.0.41")],
+)
+def test_trace_checks_the_further_file_that_a_number_rests_on(copy: Path, file: str, name: str) -> None:
+    done = ceasefire("trace", name, "--report", str(copy))
+    assert done.exit_code == 0 and file in done.output and done.output.endswith(": equal\n"), done.output
+    (copy / file).write_bytes((copy / file).read_bytes()[:-9])
+    done = ceasefire("trace", name, "--report", str(copy))
+    assert done.exit_code == 1 and f"{file}: its bytes" in done.output
+    assert ceasefire("trace", "little.effect.0.41", "--report", str(copy)).exit_code == 0
+
+
+def test_the_title_of_a_users_framework_stands_in_text_tables_and_figures(tmp_path: Path) -> None:
+    file = tmp_path / "my-file.toml"
+    file.write_text('name = "mine"\ntitle = "Watch; wait & see"\nsummary = "Nobody acts."\n', "utf-8")
+    words = ["--runs", "4", "--set", "scenario.days=20", "--workers", "1", "--out", str(tmp_path / "out")]
+    done = ceasefire("compare", str(file), "ad-hoc", *words)
+    assert done.exit_code == 0, done.output
+    built = write_report(tmp_path / "out")
+    assert "Watch; wait & see" in built.content.lead
+    assert rb"Watch; wait \& see" in built.files["tables/effect.tex"]
+    assert b"mine,framework,mine," in built.files["tables/effect.csv"]
+    for svg in (
+        built.files["figures/effect.svg"],
+        (tmp_path / "out" / "figures" / "effect.svg").read_bytes(),
+    ):
+        assert b"Watch, wait &amp; see" in svg
+    assert trace(built.folder, built.numbers["compare.gain-holds.mine"]).equal
 
 
 # -- the page and the crate ------------------------------------------------------------------------
@@ -308,7 +385,9 @@ def test_the_crate_can_be_read_and_names_every_file_and_every_shard(folder: Path
             assert by_id[name]["wasDerivedFrom"] == {"@id": "#runs"}
     shards = {entry["sha256"] for entry in said if str(entry.get("name", "")).startswith("runs/")}
     assert shards == set(digests(folder / "runs").values())
-    assert len(by_id["#runs"]["hasPart"]) == len(shards) == 10
+    parts = {by_id[part["@id"]]["name"]: by_id[part["@id"]]["sha256"] for part in by_id["#runs"]["hasPart"]}
+    assert len(parts) == len(shards) + 2 == 12
+    assert all(parts[name] == digests(folder)[name] for name in ("likely.json", "ukraine-acts.parquet"))
     results = {entry["@id"] for entry in by_id["#report"]["result"]}
     assert {"report.html", "numbers.json", "figures/effect.pdf"} <= results
     references = re.findall(r'\{"@id": "([^"]+)"\}', json.dumps(said))
@@ -487,7 +566,7 @@ def test_any_table_of_a_folder_is_reported(copy: Path) -> None:
     assert math.isnan(table.numbers[1].low)
     found = Selector.parse(first.source).find(csv.DictReader(text.splitlines()))
     assert found == "0.5" and table.csv() == text
-    check_latex(table.latex())
+    check_latex(latex(table, "little"))
 
 
 def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(

@@ -10,7 +10,7 @@ from __future__ import annotations
 import json
 import math
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import asdict, dataclass, fields
 from pathlib import Path
 from typing import Any
@@ -25,6 +25,12 @@ NAME = re.compile(r"[a-z][a-z0-9_-]*(\.[a-z0-9_|+-]+)+")
 """What a name looks like: the study, then what is measured, then where."""
 PREFIX = "Cf"
 """Begins every macro, so that none is one of LaTeX's own."""
+SCOPE = "\\CfPrefix"
+"""A macro that an author defines to put another prefix in its place, for two reports of one study."""
+PERCENT = "Percent"
+"""Ends the macro of a share in per cent."""
+ENDINGS = (f"{PERCENT}Interval", "Interval", PERCENT)
+"""Of the further macros of a number."""
 DIGITS = ("Zero", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine")
 SPELLED = {**{str(number): word for number, word in enumerate(DIGITS)}, "|": "Or", "+": "Plus"}
 NUMERAL = re.compile(r"-?\d+(\.\d+)?(e[+-]?\d+)?")
@@ -57,6 +63,8 @@ class Number:
         File, row and column: the text of a `Selector`.
     replay
         Commands that replay its runs or simulate them again.
+    in_percent
+        Whether tables show this share in per cent.
     """
 
     name: str
@@ -71,6 +79,7 @@ class Number:
     runs: int = 0
     source: str = ""
     replay: tuple[str, ...] = ()
+    in_percent: bool = False
 
     @property
     def text(self) -> str:
@@ -81,6 +90,14 @@ class Number:
     def interval(self) -> str:
         """The interval as it is printed, ``[low, high]``; empty where there is none."""
         return between(self.low, self.high, self.digits)
+
+    @property
+    def shown(self) -> Number:
+        """The same as a table shows it."""
+        if not self.in_percent:
+            return self
+        scaled = {key: round_significant(100 * getattr(self, key)) for key in ("value", "low", "high")}
+        return Number(self.name, scaled["value"], scaled["low"], scaled["high"], max(0, self.digits - 2))
 
     def as_json(self) -> dict[str, Any]:
         """All fields as plain JSON values, with `text` and `interval`; null for what is not a number."""
@@ -209,7 +226,7 @@ def macros(names: Iterable[str]) -> dict[str, str]:
     taken: set[str] = set()
     for name in names:
         own = macro(name)
-        while taken & {own, own.removesuffix("Interval"), own + "Interval"}:
+        while any(own + end in taken or own.removesuffix(end) in taken for end in ENDINGS):
             own += "Again"
         taken.add(own)
         by_name[name] = own
@@ -238,28 +255,47 @@ def numbers_json(numbers: Mapping[str, Number]) -> str:
     return json.dumps(entries, indent=1, ensure_ascii=False, allow_nan=False) + "\n"
 
 
-def numbers_tex(numbers: Mapping[str, Number], document: str = "report") -> str:
+def numbers_tex(numbers: Mapping[str, Number], document: str = "report", scoped: bool = False) -> str:
     """The text of numbers.tex: a macro for each number and, with ``Interval``, one for its interval.
 
     Parameters
     ----------
     document
         Whose numbers they are; the command of this name makes the file.
+    scoped
+        Whether the macros begin with the text of `SCOPE` where that is defined.
     """
     names = macros(numbers)
     lines = [
         f"% Each number of the {document} by its name; \\input this file. Made by `ceasefire {document}`."
     ]
-    for name, number in numbers.items():
-        lines.append(f"\\newcommand{{\\{names[name]}}}{{{_tex(number.text)}}}% {name}")
-        if number.interval:
-            lines.append(f"\\newcommand{{\\{names[name]}Interval}}{{{_tex(number.interval)}}}")
-    return "\n".join(lines) + "\n"
+    defined = [each for name, number in numbers.items() for each in _definitions(names[name], number)]
+    plain = [f"\\newcommand{{\\{own}}}{{{text}}}{comment}" for own, text, comment in defined]
+    if not scoped:
+        return "\n".join([*lines, *plain]) + "\n"
+    lines.append(f"% For a second report of the same study: {{\\def{SCOPE}{{Other}}\\input{{numbers.tex}}}}")
+    prefixed = [
+        f"\\expandafter\\gdef\\csname{SCOPE} {own.removeprefix(PREFIX)}\\endcsname{{{text}}}%"
+        for own, text, _ in defined
+    ]
+    asked = f"\\ifdefined{SCOPE}"
+    return "\n".join([*lines, f"{asked}\\else", *plain, f"\\fi{asked}", *prefixed, "\\fi"]) + "\n"
 
 
-def number_files(numbers: Mapping[str, Number], document: str = "report") -> dict[str, bytes]:
+def _definitions(own: str, number: Number) -> Iterator[tuple[str, str, str]]:
+    """Name, text and comment of each macro of a number."""
+    yield own, _tex(number.text), f"% {number.name}"
+    texts = {"Interval": number.interval}
+    if number.in_percent:
+        texts |= {PERCENT: number.shown.text, f"{PERCENT}Interval": number.shown.interval}
+    yield from ((own + end, _tex(text), "") for end, text in texts.items() if text)
+
+
+def number_files(
+    numbers: Mapping[str, Number], document: str = "report", scoped: bool = False
+) -> dict[str, bytes]:
     """The numbers of a document as files, ``numbers.json`` and ``numbers.tex``; parameters as of `numbers_tex`."""
-    return {JSON: numbers_json(numbers).encode(), TEX: numbers_tex(numbers, document).encode()}
+    return {JSON: numbers_json(numbers).encode(), TEX: numbers_tex(numbers, document, scoped).encode()}
 
 
 def read_numbers(path: Path) -> dict[str, Number]:
@@ -270,13 +306,13 @@ def read_numbers(path: Path) -> dict[str, Number]:
     BadInput
         If the file cannot be read or is not one.
     """
-    keys = [each.name for each in fields(Number)]
+    keys = [each.name for each in fields(Number) if each.name != "in_percent"]
     try:
         numbers = {}
         for name, entry in json.loads(path.read_text("utf-8")).items():
             values = {key: entry[key] for key in keys} | {"replay": tuple(entry["replay"])}
             values |= {key: math.nan for key in ("value", "low", "high") if entry[key] is None}
-            numbers[name] = Number(**values)
+            numbers[name] = Number(**values, in_percent=entry.get("in_percent", False))
     except OSError as error:
         raise BadInput("numbers.json", str(path), f"a file that can be read ({error.strerror})") from None
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError):

@@ -22,12 +22,6 @@ if TYPE_CHECKING:
 
 MOST_ROWS = 120
 """Rows that a page shows; a longer table is complete as comma-separated values only."""
-BARE = "-tabular"
-"""Ends the name of a table of LaTeX that has neither caption nor label."""
-BOOKTABS = "% needs \\usepackage{booktabs}\n"
-"""First line of such a file."""
-LONG = 40
-"""Rows from which a table of LaTeX may break over pages."""
 SPECIAL = {
     "\\": r"\textbackslash{}",
     "&": r"\&",
@@ -87,6 +81,8 @@ class Table:
         All rows with all digits.
     numbers
         The numbers in it.
+    groups
+        A name for each column of numbers; a page keeps neighbours of one name together.
     """
 
     heads: tuple[str, ...]
@@ -97,6 +93,7 @@ class Table:
     caption: str = ""
     frame: pd.DataFrame = field(default_factory=pd.DataFrame)
     numbers: tuple[Number, ...] = ()
+    groups: tuple[str, ...] = ()
 
     @property
     def note(self) -> str:
@@ -125,14 +122,6 @@ class Table:
         """Heads, sides and texts as JSON holds them."""
         return {"heads": list(self.heads), "align": self.align, "rows": self.body}
 
-    def latex(self) -> str:
-        """The table for LaTeX with booktabs: rules above, below the heads and below; a long one as longtable."""
-        long = len(self.rows) > LONG
-        layout = {"environment": "longtable"} if long else {"position_float": "centering"}
-        caption = latex_text(f"{self.title}. {self.note}")
-        text = self.tabular(caption=caption, label=f"tab:{self.name}", position="htbp", **layout)
-        return f"% needs \\usepackage{{{'booktabs, longtable' if long else 'booktabs'}}}\n{text}"
-
     def tabular(self, **layout: Any) -> str:
         """The table for LaTeX without caption, label and place, for a float of the author's own."""
         sides = [escape_latex if side == "p" else latex_text for side in self.align]
@@ -141,11 +130,6 @@ class Table:
         columns = self.align.replace("p", "p{7cm}")
         text: str = frame.style.hide(axis="index").to_latex(hrules=True, column_format=columns, **layout)
         return text
-
-    def files(self) -> dict[str, bytes]:
-        """The table in every form of a report, by the ending of its file's name."""
-        texts = {".tex": self.latex(), f"{BARE}.tex": BOOKTABS + self.tabular(), ".md": self.markdown()}
-        return exported(self.frame) | {ending: text.encode() for ending, text in texts.items()}
 
     def markdown(self) -> str:
         """The table for Markdown without its caption: Quarto and Pandoc set it in PDF, Word and HTML alike."""

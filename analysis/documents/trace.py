@@ -5,22 +5,25 @@ from __future__ import annotations
 import csv
 import math
 import tomllib
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 import numpy as np
+import pandas as pd
 
-from analysis.documents.numbers import JSON, Number, Selector, macros, read_numbers, registry
+from analysis.documents.numbers import ENDINGS, JSON, Number, Selector, macros, read_numbers, registry
 from analysis.documents.paper.earlier_findings import EARLIER, count_verdicts
 from analysis.documents.paper.paper_folder import files_of_paper
 from analysis.documents.paper.paper_numbers import closed_forms, likely_numbers, other_numbers, study_numbers
 from analysis.documents.paper.plan import LIKELY, PaperResults, load_plan
 from analysis.documents.paper.working_paper import read_studies, theory_beside
-from analysis.documents.report.replay_commands import K
+from analysis.documents.report.gain_tables import GAIN, GUESSED, RESTS_ON, gain_tables, likely_tables
+from analysis.documents.report.replay_commands import K, replay_commands
 from analysis.documents.report.report_data import ReportData, point_of, report_data
-from analysis.documents.report.report_tables import OWN, design_table, measured_tables
+from analysis.documents.report.report_tables import DECLARED, OWN, design_table, measured_tables
+from analysis.documents.tables import Table
 from analysis.results_folder import ResultsFolder, group_of, open_unchecked
 from environment.errors import BadInput, CeasefireError, nearest
 from experiments.folder import RUNS, read_provenance
@@ -123,10 +126,15 @@ def candidates(numbers: Mapping[str, Number], text: str) -> list[Number]:
         return [numbers[text]]
     plain = text.removeprefix("\\")
     named = {macro: name for name, macro in macros(numbers).items()}
-    for word in (plain, plain.removesuffix("Interval")):
+    for word in (plain, *map(plain.removesuffix, ENDINGS)):
         if word in named:
             return [numbers[named[word]]]
-    return [number for number in numbers.values() if text in (number.text, number.interval)]
+    return [number for number in numbers.values() if text in _printed_forms(number)]
+
+
+def _printed_forms(number: Number) -> tuple[str, ...]:
+    shown = number.shown
+    return number.text, number.interval, shown.text, shown.interval, shown.text + "%" * number.in_percent
 
 
 def unknown_number(numbers: Iterable[str], text: str) -> BadInput:
@@ -160,8 +168,17 @@ def trace(report: Path, number: Number) -> Traced:
     stored, selector = open_unchecked(folder), Selector.parse(number.source)
     at_point = selector.file in POINTED or REPORT in selector.file
     point = point_of(stored, dict(selector.row)) if at_point else None
-    shards, scenarios = _runs_behind(stored, point)
-    inputs = None if any(shard.fault for shard in shards) else report_data(stored, point)
+    guessed = selector.file == f"{OWN}{GUESSED}.csv"  # rests on its draws, and on no stored run
+    shards, scenarios = ((), {}) if guessed else _runs_behind(stored, point)
+    if (further := RESTS_ON.get(selector.file)) in stored.entries:
+        shards += _shards(folder, stored.entries, [str(further)])
+    inputs = None
+    if not any(shard.fault for shard in shards):
+        inputs = (
+            ReportData(stored, pd.DataFrame(), replay_commands(stored))
+            if guessed
+            else report_data(stored, point)
+        )
     return Traced(
         number, macros(read_numbers(report / JSON))[number.name], _function(stored, selector), _cell(report, selector),
         shards, scenarios, inputs.commands.sweep if inputs else "", describe_model_version(stored.provenance),
@@ -197,8 +214,12 @@ def _recalculate(inputs: ReportData, number: Number) -> Number | None:
         from analysis.documents.briefing.measurements import recalculated  # it builds on the report's modules
 
         return recalculated(inputs.stored, number)
-    design = number.source.startswith(f"{OWN}design.csv")
-    tables = [design_table(inputs)] if design else measured_tables(inputs)
+    makers: dict[str, Callable[[ReportData], list[Table]]] = {
+        f"{OWN}design.csv": lambda data: [design_table(data)],
+        f"{OWN}{GUESSED}.csv": likely_tables,
+        f"{OWN}{GAIN}.csv": gain_tables,
+    }
+    tables = makers.get(Selector.parse(number.source).file, measured_tables)(inputs)
     return registry(each for table in tables for each in table.numbers).get(number.name)
 
 
@@ -215,6 +236,8 @@ def _cell(report: Path, selector: Selector) -> str:
 
 def _function(stored: ResultsFolder, selector: Selector) -> str:
     file = Path(selector.file).name
+    if selector.file in RESTS_ON:
+        return str(DECLARED["tables"][Path(file).stem]["calculation"])
     if stored.sampled and file != "design.csv":
         return READ
     file = next((f"{one}.csv" for one in ("effect", "headline") if file.startswith(f"{one}-")), file)
@@ -251,6 +274,7 @@ def as_text(traced: Traced) -> list[str]:
     """What was traced, in lines for a reader."""
     number = traced.number
     in_file = "the same there" if traced.in_file else f"there it is {traced.cell or 'not to be read'}"
+    unit = "draws of the posterior" if number.source.startswith(f"{OWN}{GUESSED}.csv") else "replications"
     lines = [
         f"{number.name} = {number.text} {number.interval}".rstrip(),
         f"  {number.what}",
@@ -260,11 +284,12 @@ def as_text(traced: Traced) -> list[str]:
         if traced.cell is None
         else f"  stands in       {number.source} ({in_file})",
         f"  calculated by   {traced.function}",
-        f"  rests on        {number.runs} replications, study {number.study}, seed {number.seed}",
+        f"  rests on        {number.runs} {unit}, study {number.study}, seed {number.seed}",
     ]
     lines += [f"  scenario        {digest}  {arm}" for arm, digest in traced.scenarios.items()]
     lines += [
-        f"  {shard.rows:>6} runs     {shard.name}  SHA-256 {shard.sha256}, {shard.fault or 'as in the ledger'}"
+        f"  {f'{shard.rows:>6} runs' if shard.rows else 'file':<16}{shard.name}  SHA-256 {shard.sha256}, "
+        f"{shard.fault or 'as in the ledger'}"
         for shard in traced.shards[:MOST_LISTED]
     ]
     if len(traced.shards) > MOST_LISTED:

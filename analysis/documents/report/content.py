@@ -10,18 +10,22 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from analysis.documents.printed_answer import WHO_EARLIER, Summary, guessed
 from analysis.documents.rendering import Drawing
+from analysis.documents.report.gain_tables import GAIN, GUESSED
 from analysis.documents.report.replay_commands import K
 from analysis.documents.report.report_data import ReportData
 from analysis.documents.tables import Table
+from analysis.effects.differences import difference_table
 from analysis.effects.headline import ceasefires_of
-from analysis.quantities import NO_RESIDUALS, describe_key, has_residuals
+from analysis.figures.sweep import own_name
+from analysis.quantities import NO_RESIDUALS, describe_key, framework_title, has_residuals
 from environment import frameworks
 from environment.compiler.kernel import ROOT
 from environment.errors import CeasefireError
 from environment.framework.text import clauses
 from environment.frameworks import Framework
-from experiments.identity import describe_model_version, is_reproducible
+from experiments.identity import UKRAINE_APART, describe_model_version, is_reproducible
 from experiments.study import Study
 
 TEXTS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
@@ -40,7 +44,9 @@ class Content:
     Parameters
     ----------
     title, question, lead
-        The study's, and the main result in a sentence.
+        The study's, and the answer in at most three sentences.
+    basis
+        What its best guesses are over; empty where it has none.
     warning
         What a reader must know first; empty where the sweep has ended and the tree was clean.
     design, provenance
@@ -54,6 +60,7 @@ class Content:
     title: str
     question: str
     lead: str
+    basis: str
     warning: str
     design: Pairs
     tables: Sequence[Table]
@@ -71,10 +78,13 @@ def content(data: ReportData, tables: Sequence[Table], figures: Sequence[Drawing
     study = data.stored.study
     labels, references = " ".join(mark.label for mark in study.figure.marks), TEXTS["references"]
     works = [*references["always"], *(key for name, key in references["named"].items() if name in labels)]
+    usual = figures[0].alt if figures and not data.stored.sampled else TEXTS["sampled"]
+    lead, basis = _answer(data) or (usual, "")
     return Content(
         title=study.title,
         question=study.question,
-        lead=figures[0].alt if figures and not data.stored.sampled else TEXTS["sampled"],
+        lead=lead,
+        basis=basis,
         warning=" ".join(_warnings(data)),
         design=tuple(_design(data)),
         tables=tables,
@@ -92,6 +102,35 @@ def content(data: ReportData, tables: Sequence[Table], figures: Sequence[Drawing
     )
 
 
+def _answer(data: ReportData) -> tuple[str, str] | None:
+    """The sentences that the sweep printed, and what their best guesses are over.
+
+    They describe today's scenarios, so there are none where those are not the ones that were swept.
+    """
+    stored = data.stored
+    if (
+        stored.sampled
+        or data.talks is not None
+        or data.commands.changed
+        or not is_reproducible(stored.provenance)
+    ):
+        return None
+    summary = Summary(
+        stored.study, data.who_earns, data.effects, gains=data.gains,
+        differences=lambda: difference_table(data.runs, stored.study, data.headline, {}),
+    )  # fmt: skip
+    try:
+        lines = summary.answer()
+        if not summary.numbers or summary.named not in data.gains:
+            return " ".join(lines), ""
+        if not summary.is_guessed:
+            first, *rest = summary.gain(summary.named, guessed(data.gains[summary.named]))
+            lines = [f"In the model, {first}", *rest]
+        return " ".join(lines), summary.varied(summary.named)
+    except (CeasefireError, OSError):  # the scenarios of a large design were not resolved before
+        return None
+
+
 def _warnings(data: ReportData) -> Iterator[str]:
     provenance = data.stored.provenance
     if data.stored.missing:
@@ -104,6 +143,11 @@ def _warnings(data: ReportData) -> Iterator[str]:
         yield "The code differed from its commit when this was swept."
     if not is_reproducible(provenance):
         yield describe_model_version(provenance)
+        if (
+            "reliability" in data.stored.study.varied()
+            and int(provenance.get("semantics") or 0) < UKRAINE_APART
+        ):
+            yield WHO_EARLIER
     elif data.commands.changed:
         yield "The scenarios cannot be resolved as they were swept: code, data or a file has changed since."
 
@@ -115,16 +159,22 @@ def _design(data: ReportData) -> Iterator[tuple[str, str]]:
     if not talks:
         first = data.stored.provenance.get("first_scenario") or {}
         yield "About", ceasefires_of(study, first.get("parameters") or {})
-        yield "Framework", ", ".join(framework_names(study))
+        yield "Framework", "; ".join(_with_title(study, name) for name in framework_names(study))
     days = dict.fromkeys(f"{each:g}" for each in sorted(data.horizons))
     yield "Scenario", f"{study.scenario}, {' or '.join(days)} days"
     for key in study.varied():
-        yield f"Varied: {describe_key(key)}", _values([row[key] for row in study.rows()], data.stored.sampled)
+        values = [own_name(str(row[key]), study) if key == "framework" else row[key] for row in study.rows()]
+        yield f"Varied: {describe_key(key)}", _values(values, data.stored.sampled)
     for key, value in study.settings.items():
         yield f"Set: {describe_key(key)}", str(value)
     yield "Compared with", TEXTS["comparisons"]["talks" if talks else study.comparison]
     yield "Outcomes", ", ".join(map(describe_key, study.outcomes))
     yield "Seed", str(data.stored.seed)
+
+
+def _with_title(study: Study, name: str) -> str:
+    title = framework_title(name, study)
+    return name if title == name else f"{title} ({own_name(name, study)})"
 
 
 def _values(values: Sequence[Any], sampled: bool) -> str:
@@ -174,11 +224,12 @@ def _provenance(data: ReportData) -> Iterator[tuple[str, str]]:
 
 
 def _again(data: ReportData, tables: Sequence[Table]) -> Iterator[tuple[str, str]]:
-    """The commands that reproduce runs and report, and those for the last number of the first table."""
+    """The commands that reproduce runs and report, and those for the last number of the first table of both arms."""
     if data.commands.sweep:
         yield "The runs", data.commands.sweep
     yield "This report, from the stored runs", data.command
     yield "Every byte against its ledger", data.commands.report.replace(" report ", " verify ", 1)
+    tables = [table for table in tables if table.name not in (GUESSED, GAIN)]
     names = {cell.number for table in tables[:1] for row in table.rows[-1:] for cell in row}
     example = next((number for table in tables[:1] for number in table.numbers if number.name in names), None)
     if example is not None:

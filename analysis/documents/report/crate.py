@@ -15,10 +15,11 @@ from pathlib import PurePosixPath
 from typing import Any
 
 from analysis.documents.report.content import Content
+from analysis.documents.report.page_tables import BARE
 from analysis.documents.report.report_data import ReportData
-from analysis.documents.tables import BARE
 from environment.errors import BadInput
 from experiments.identity import describe_model_version
+from experiments.ledger import LIKELY, UKRAINE_ACTS_RUNS
 from experiments.plan import PROVENANCE, STUDY_FILE
 
 CRATE = "ro-crate-metadata.json"
@@ -27,6 +28,11 @@ SPDX = "https://spdx.org/licenses/"
 ALLOWED = re.compile(r"https?://[\w.-]+(/[\w.~/+-]*)?|[A-Za-z0-9][A-Za-z0-9.+-]*")
 DERIVED = {"wasDerivedFrom": "http://www.w3.org/ns/prov#wasDerivedFrom"}
 SOFTWARE, SWEEP, REPORT, STORED = "#ceasefire", "#sweep", "#report", "#runs"
+BESIDE = {
+    UKRAINE_ACTS_RUNS: "The same cease-fires where Ukraine acts and no partner is bound",
+    LIKELY: "Means over draws of the posterior, for best guesses and likely ranges",
+}
+"""Further files of a results folder that a report rests on."""
 FORMATS = {
     ".svg": "image/svg+xml",
     ".png": "image/png",
@@ -66,12 +72,14 @@ def crate_json(data: ReportData, text: Content, files: Mapping[str, bytes]) -> b
     _add_software(crate, provenance)
     # The study, its provenance and the shards are context of the crate, not data: it does not hold them.
     shards = data.stored.shards_of(None)
-    ids = {name: {"@id": by_content(entries[name]["sha256"])} for name in (STUDY_FILE, PROVENANCE, *shards)}
+    beside = [name for name in BESIDE if name in entries]
+    sources = (STUDY_FILE, PROVENANCE, *shards, *beside)
+    ids = {name: {"@id": by_content(entries[name]["sha256"])} for name in sources}
     for name, own in ids.items():
-        rows = f"{entries[name]['rows']} runs" if name in shards else None
+        rows = f"{entries[name]['rows']} runs" if name in shards else BESIDE.get(name)
         about = {"name": name, "sha256": entries[name]["sha256"], "encodingFormat": _format(name)}
         _add(crate, own["@id"], "CreativeWork", **about, description=rows)
-    parts = [ids[name] for name in shards]
+    parts = [ids[name] for name in (*shards, *beside)]
     _add(
         crate,
         STORED,

@@ -20,32 +20,31 @@
 #show figure.where(kind: image): set figure.caption(position: bottom)
 #set figure(gap: 0.7em)
 
+#let block-of(part, commands) = {
+  let side(x) = if part.align.at(x) == "l" { left } else { right }
+  let last = part.heads.len() - 1
+  let head(x, lines) = table.cell(align: side(x) + bottom, strong(lines.filter(line => line != "").join(linebreak(), default: "")))
+  block(breakable: part.rows.len() > 24, table(
+    columns: part.widths.enumerate().map(((x, room)) => if room == 0 { auto } else if x == last { 1fr } else { room * 1pt }),
+    align: (x, _) => side(x),
+    stroke: none,
+    inset: (x: 4pt, y: 2.4pt),
+    table.hline(stroke: 0.9pt),
+    table.header(..part.heads.enumerate().map(((x, lines)) => head(x, lines)), table.hline(stroke: 0.5pt)),
+    ..part.rows.map(row => row.enumerate().map(((x, cell)) => if commands and x == last { raw(cell) } else [#cell])).flatten(),
+    table.hline(stroke: 0.9pt),
+  ))
+}
 #let table-of(entry) = {
-  let numbers = entry.heads.len() - entry.texts
-  let last-is-long = entry.long > 40
-  let columns = if last-is-long { (auto,) * (entry.heads.len() - 1) + (1fr,) } else if numbers > 5 {
-    (auto,) * entry.texts + (1fr,) * numbers
-  } else { (auto,) * entry.heads.len() }
-  let breaks = entry.rows.len() > 40  // longer than a page
-  let small = if entry.heads.len() > 12 { 6pt } else if entry.heads.len() > 7 { 7.4pt } else { 8.4pt }
-  show figure: set block(breakable: breaks)
+  show figure: set block(breakable: true)
+  show figure.caption: set block(sticky: true)
   figure(
     kind: table,
     caption: [#strong(entry.title + ".") #entry.note],
     {
-      set text(size: small)
+      set text(size: 8.8pt)
       set par(leading: 0.5em)
-      align(left, table(
-        columns: columns,
-        align: (x, _) => if x < entry.texts { left } else { right },
-        stroke: none,
-        inset: (x: 3.5pt, y: 2.4pt),
-        table.hline(stroke: 0.9pt),
-        table.header(..entry.heads.enumerate().map(((x, head)) => table.cell(align: (if x < entry.texts { left } else { right }) + bottom, strong(head.replace("_", "_" + sym.zws))))),
-        table.hline(stroke: 0.5pt),
-        ..entry.rows.map(row => row.enumerate().map(((place, cell)) => if last-is-long and place == row.len() - 1 { raw(cell) } else [#cell])).flatten(),
-        table.hline(stroke: 0.9pt),
-      ))
+      align(left, for part in entry.blocks { block-of(part, entry.name in ("failures", "single-runs")) })
     },
   )
   v(0.6em)
@@ -71,6 +70,8 @@
 
 = Results
 #report.lead
+
+#text(size: 8.5pt, fill: luma(60), report.basis)
 
 #for entry in report.figures.slice(0, calc.min(1, report.figures.len())) { figure-of(entry) }
 #for entry in report.tables { if entry.name not in ("design", "failures", "single-runs") { table-of(entry) } }

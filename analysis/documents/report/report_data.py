@@ -13,11 +13,17 @@ from analysis.documents.numbers import Number, Selector, name_of, number, part_o
 from analysis.documents.report.replay_commands import ReplayCommands, replay_commands
 from analysis.documents.tables import cell
 from analysis.effects.deterrence import estimate_effects
+from analysis.effects.differences import stored_gains
+from analysis.effects.headline import study_headline
+from analysis.effects.partners import beside, effect_columns, headline_columns, stored_without_partners
 from analysis.effects.theory import ClosedForms, closed_forms
 from analysis.estimates import CONFIDENCE
+from analysis.figures.sweep import point_titles
+from analysis.guesses import Gain
 from analysis.talks.agreement import talks_table
 from environment.errors import RunFailed
-from experiments.design import OBSERVE_ONLY, typed_arm
+from experiments.design import FULL, OBSERVE_ONLY, typed_arm
+from experiments.ledger import LIKELY, UKRAINE_ACTS_RUNS
 
 if TYPE_CHECKING:
     from analysis.results_folder import ResultsFolder
@@ -70,6 +76,47 @@ class ReportData:
         return self.effects[self.effects["outcome"] == self.stored.study.outcomes[0]].reset_index(drop=True)
 
     @cached_property
+    def headline(self) -> pd.DataFrame:
+        """Rows as `analysis.effects.headline.study_headline` gives them."""
+        return study_headline(self.runs, self.stored.study)
+
+    @cached_property
+    def without_partners(self) -> pd.DataFrame | None:
+        """The runs in which Ukraine acts alone, for the design points of `runs`; None where the folder has none."""
+        acts = (
+            stored_without_partners(self.stored.folder) if UKRAINE_ACTS_RUNS in self.stored.entries else None
+        )
+        if acts is None:
+            return None
+        here = {str(point) for point in self.done.loc[self.done["arm"] == FULL, "point"].astype(int).unique()}
+        own = {text: " ".join(filter(here.__contains__, text.split())) for text in acts["points"].unique()}
+        return acts.assign(points=acts["points"].map(own))
+
+    @cached_property
+    def who_earns(self) -> pd.DataFrame:
+        """`headline` with the columns of `analysis.effects.partners.headline_columns`."""
+        more = headline_columns(self.headline, self.stored.study, self.runs, self.without_partners)
+        return beside(self.headline, more)
+
+    @cached_property
+    def drawn(self) -> pd.DataFrame:
+        """`primary` with the columns of `analysis.effects.partners.effect_columns`."""
+        return beside(self.primary, effect_columns(self.primary, self.runs, self.without_partners))
+
+    @cached_property
+    def gains(self) -> dict[int, Gain]:
+        """By design point what draws of the posterior gave, as far as the folder has them."""
+        return stored_gains(self.stored.folder) if LIKELY in self.stored.entries else {}
+
+    @cached_property
+    def _titles(self) -> list[str]:
+        return point_titles(self.stored.study)
+
+    def title_at(self, point: int) -> str:
+        """The title of the framework of a design point."""
+        return self._titles[point]
+
+    @cached_property
     def talks(self) -> pd.DataFrame | None:
         """Rows as `analysis.talks.agreement.talks_table` gives them, with `point`; None for a study of cease-fires."""
         if self.stored.study.kind != "talks":
@@ -111,7 +158,7 @@ class ReportData:
         rows = self.stored.study.rows()
         for key in self.stored.study.varied():
             groups: dict[str, list[str]] = {}
-            for text in dict.fromkeys(_stored_text(row[key]) for row in rows):
+            for text in dict.fromkeys(stored_text(row[key]) for row in rows):
                 groups.setdefault(part_of(text), []).append(text)
             for texts in groups.values():
                 if len(texts) > 1:
@@ -124,9 +171,8 @@ class ReportData:
         unit = "courses" if study.kind == "talks" else "paired replications"
         least, most = self.pairs
         runs = str(most) if least == most else f"{least} to {most}"
-        text = (
-            f"Study {study.name}: {runs} {unit} a point, {CONFIDENCE:.0%} intervals, seed {self.stored.seed}."
-        )
+        basis = "" if study.kind == "talks" or self.stored.sampled else " at the default parameters"
+        text = f"Study {study.name}{basis}: {runs} {unit} a point, {CONFIDENCE:.0%} intervals, seed {self.stored.seed}."
         return f"{more} {text}".strip()
 
     def baseline(self, point: int) -> int:
@@ -193,13 +239,13 @@ def point_of(stored: ResultsFolder, row: Mapping[str, str]) -> int | None:
         return None
     points = []
     for point, values in enumerate(stored.study.rows()):
-        texts = {key: _stored_text(value) for key, value in values.items()}
+        texts = {key: stored_text(value) for key, value in values.items()}
         if all(row.get(key) == text for key, text in texts.items() if key in row or key != "framework"):
             points.append(point)
     return points[0] if len(points) == 1 else None
 
 
-def _stored_text(value: Any) -> str:
+def stored_text(value: Any) -> str:
     """A value of a parameter as tables have it, in which every number is a float."""
     return cell(float(value) if isinstance(value, int | float) and not isinstance(value, bool) else value)
 

@@ -8,11 +8,12 @@ import pandas as pd
 
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportData, typical_points
+from analysis.documents.report.report_tables import place_words
 from analysis.effects.spread import draw_spread, notable_runs
 from analysis.effects.theory import second_tier
-from analysis.figures.maps import draw_maps
+from analysis.figures.maps import draw_maps, held_table
 from analysis.figures.survival import draw_incidence
-from analysis.figures.sweep import Line, at_words, draw
+from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, Line, draw
 from analysis.figures.talks import draw_talks
 from analysis.quantities import describe_key
 from analysis.survival.curves import incidence
@@ -27,7 +28,7 @@ def drawings(data: ReportData) -> list[Drawing]:
     if data.talks is not None:
         figures = [_talks(data, data.talks)]
     else:
-        figures = [_effect(data), _map(data), *_single_points(data)]
+        figures = [_map(data), _effect(data), *_single_points(data)]
     return [figure for figure in figures if figure.files]
 
 
@@ -46,8 +47,9 @@ def _stored(data: ReportData) -> Iterator[Drawing]:
 def _effect(data: ReportData) -> Drawing:
     study, theory = data.stored.study, data.theory
     files = draw(
-        data.effects,
+        data.drawn,
         data.caption(),
+        study=study,
         x_label=study.figure.x_label,
         marks=_marks(study),
         threshold=theory.threshold if theory and study.varied() == ("reliability",) else None,
@@ -65,8 +67,12 @@ def _marks(study: Study) -> list[Line]:
 
 
 def _map(data: ReportData) -> Drawing:
-    caption = data.caption(f"Deterrence effect on {describe_key(data.stored.study.outcomes[0])}.")
-    return Drawing("map", caption, draw_maps(data.effects, data.caption()))
+    study, theory = data.stored.study, data.theory
+    held = held_table(data.who_earns, study) if len(study.varied()) > 1 else None
+    files = draw_maps(data.effects, data.caption(), theory.thresholds if theory else None, held, study)
+    return Drawing(
+        "map", data.caption("A cease-fire holds while it is in force; attacks may be halted."), files
+    )
 
 
 def _talks(data: ReportData, table: pd.DataFrame) -> Drawing:
@@ -89,8 +95,13 @@ def _single_points(data: ReportData) -> Iterator[Drawing]:
 
 def _incidence(data: ReportData, points: Sequence[ComparedArms]) -> Drawing:
     horizon = data.horizons[int(points[0].row["point"])]
-    arms = {_label(points[0]): points[0].full, "observe-only": points[0].control}
-    arms |= {_label(point): point.full for point in points[1:]}
+    arms = {_label(data, points[0]): points[0].full, MONITORS_ALONE: points[0].control}
+    acts = data.without_partners
+    if acts is not None:
+        point = str(points[0].row["point"])
+        own = acts[acts["points"].isin([text for text in acts["points"].unique() if point in text.split()])]
+        arms |= {UKRAINE_ALONE: own} if len(own) else {}
+    arms |= {_label(data, point): point.full for point in points[1:]}
     curves = {
         label: incidence(runs["ending"].astype(str).to_list(), runs["days_survived"].to_numpy(float), horizon)
         for label, runs in arms.items()
@@ -106,7 +117,7 @@ def _spread(data: ReportData, point: ComparedArms) -> Drawing:
     outcome = data.stored.study.outcomes[0]
     arms = [
         (label, runs[outcome].to_numpy(float))
-        for label, runs in ((_label(point), point.full), ("observe-only", point.control))
+        for label, runs in ((_label(data, point), point.full), (MONITORS_ALONE, point.control))
     ]
     marked = notable_runs(point.full, point.control, outcome)
     caption = "Share of runs with at most that, at the point of the median effect; "
@@ -116,5 +127,9 @@ def _spread(data: ReportData, point: ComparedArms) -> Drawing:
     )
 
 
-def _label(point: ComparedArms) -> str:
-    return f"{point.row['framework']} ({at_words(point.row)})"
+def _label(data: ReportData, point: ComparedArms) -> str:
+    title = data.title_at(int(point.row["point"]))
+    if data.stored.study.varied() == ("framework",):
+        return title
+    place = place_words(data, point.row)
+    return place if "framework" in data.stored.study.varied() else f"{title}, {place}"

@@ -17,10 +17,9 @@ from analysis.documents.numbers import NUMERAL, Number, Selector, part_of
 from analysis.documents.report.report_data import ReportData, groups_of, typical_points
 from analysis.documents.tables import MOST_ROWS, Cell, Table, text_table
 from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
-from analysis.effects.headline import study_headline
 from analysis.effects.spread import notable_runs
-from analysis.estimates import CONFIDENCE, proportion
-from analysis.figures.sweep import at_words, places
+from analysis.estimates import proportion
+from analysis.figures.sweep import MONITORS_ALONE, places
 from analysis.quantities import ENDS, HEADLINE, Quantity, describe_key, describe_period, improvement_sign
 from analysis.survival.curves import CAUSES, TITLES
 from environment.errors import CeasefireError
@@ -34,14 +33,16 @@ from experiments.violators import VIOLATORS
 OWN = "report/tables/"
 """Where the tables of a report stand in a results folder."""
 DECLARED = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
-INTERVAL = f"[{CONFIDENCE:.0%}]"
-ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "lasted"}
+ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "held"}
 BEFORE = "_before"
 """Ends the names of columns about observe-only."""
+SIDES = {"": "framework", BEFORE: MONITORS_ALONE}
+"""What stands above the columns of each arm."""
 PLACE = ("framework", "parameter", "value", "point", "runs")
 NOTE = (
     "Attacks, violence and the risk of war are counted until the cease-fire ends. The risk of war is the sum of the "
-    "chances run; under observe-only nobody is bound to answer, so it is 0. Violence 1 is open war on the whole line."
+    "chances run; with monitors alone (observe-only) nobody is bound to answer, so it is 0. Attacks are expanded "
+    "attacks. Violence is that while the cease-fire holds; 100% is open war on the whole line."
 )
 OTHER_TABLES = ("effect.csv", "headline.csv", "talks.csv", "points.csv")
 """Files of a folder that have tables of their own, and the points of a sample, which are settings."""
@@ -74,6 +75,12 @@ class Column:
         Whether it is left out of the page where nothing is in it.
     runs
         Column of the replications that it rests on.
+    percent
+        Whether it is a share that is shown in per cent, with two decimals fewer.
+    likely
+        Whether its interval is a likely range.
+    group
+        Neighbours of one group stay together on a page.
     """
 
     key: str
@@ -85,16 +92,18 @@ class Column:
     stored: bool = False
     optional: bool = False
     runs: str = "runs"
+    percent: bool = False
+    likely: bool = False
+    group: str = ""
 
 
 def columns_of(table: str, **usual: Any) -> list[Column]:
     """The columns of a table in report_tables.toml."""
-    columns = [Column(key, **usual | fields) for key, fields in DECLARED["columns"][table].items()]
-    return [replace(column, head=column.head.format(interval=INTERVAL)) for column in columns]
+    return [Column(key, **usual | fields) for key, fields in DECLARED["columns"][table].items()]
 
 
 def report_tables(data: ReportData) -> list[Table]:
-    """All tables of a report, the main one first."""
+    """The tables of what was measured, of single runs and of the design."""
     others = filter(None, (single_runs_table(data), failures_table(data)))
     return [*measured_tables(data), *others, design_table(data)]
 
@@ -119,6 +128,8 @@ def number_table(
     *,
     measured: int,
     intervals: bool = True,
+    likely: bool = False,
+    groups: Sequence[str] = (),
     **about: str,
 ) -> Table:
     """A table with words at the left and named numbers at the right; a dash stands for a number that is undefined.
@@ -131,8 +142,10 @@ def number_table(
         All rows.
     measured
         How many columns hold numbers.
-    intervals
-        Whether cells show the intervals.
+    intervals, likely
+        Whether cells show the intervals, and whether these are likely ranges.
+    groups
+        As of `Table`.
     about
         ``name``, ``title`` and ``caption``.
     """
@@ -140,12 +153,16 @@ def number_table(
     def cell(number: Number | None) -> Cell:
         if number is None:
             return Cell("-")
-        return Cell(f"{number.text} {number.interval if intervals else ''}".strip(), number.name)
+        shown = number.shown
+        doubt = (
+            f"({shown.interval[1:-1].replace(',', ' to')})" if likely and shown.interval else shown.interval
+        )
+        return Cell(f"{shown.text} {doubt if intervals else ''}".strip(), number.name)
 
     rows = tuple((*map(Cell, texts), *map(cell, own)) for texts, own in zip(labels, numbers, strict=True))
     align = "l" * (len(heads) - measured) + "r" * measured
     known = tuple(number for row in numbers for number in row if number is not None)
-    return Table(tuple(heads), rows, align, frame=frame, numbers=known, **about)
+    return Table(tuple(heads), rows, align, frame=frame, numbers=known, groups=tuple(groups), **about)
 
 
 def measured_table(
@@ -156,6 +173,7 @@ def measured_table(
     file: str = "effect.csv",
     prefix: str = "",
     violator: str = "",
+    single_runs: bool = True,
     intervals: bool = True,
     **about: str,
 ) -> Table:
@@ -171,6 +189,8 @@ def measured_table(
         Begins the names of the columns in the names of the numbers.
     violator
         Type of violator that the runs are of; empty for the study's own.
+    single_runs
+        Whether the runs of a design point and of its observe-only replay its numbers; else the sweep does.
     intervals, about
         As of `number_table`.
     """
@@ -187,22 +207,40 @@ def measured_table(
         source |= where
         source |= {"outcome": str(row["outcome"])} if "outcome" in row else {}
         names = (data.distinct_names.get(each, each[1]) for each in where.items())
+        point, replay = int(row["point"]), {}
+        if single_runs:
+            replay["replay"] = data.commands.single_runs(groups_of(data, point, violator))
         return data.number(
             (prefix + column.key, *names), row[column.key],
             Selector(file if column.stored else f"{OWN}{about['name']}.csv", tuple(source.items()), column.key),
             low=low, high=high, digits=column.digits, unit=column.unit, runs=int(row[column.runs]),
-            what=column.what.format(outcome=outcome, framework=framework, at=at_words(row)),
-            replay=data.commands.single_runs(groups_of(data, int(row["point"]), violator)),
+            what=column.what.format(outcome=outcome, framework=f"“{data.title_at(point)}”", at=place_words(data, row)),
+            in_percent=column.percent, **replay,
         )  # fmt: skip
 
     varied = data.stored.study.varied()
     keys = [key for key in ("framework", "parameter", "value", "outcome", "runs") if key in frame]
     keys += [key for column in columns for key in (column.key, *column.interval)]
     return number_table(
-        [*map(describe_key, varied), *(column.head for column in shown)], [places(row).values() for row in rows],
+        [*map(describe_key, varied), *(column.head for column in shown)],
+        [_titled(data, row).values() for row in rows],
         [[number(row, column) for column in shown] for row in rows], frame[[*dict.fromkeys(keys)]],
-        measured=len(shown), intervals=intervals, **about,
+        measured=len(shown), intervals=intervals, likely=any(column.likely for column in shown),
+        groups=[column.group or column.key for column in shown], **about,
     )  # fmt: skip
+
+
+def _titled(data: ReportData, row: Mapping[Any, Any]) -> dict[str, str]:
+    where = places(row)
+    return where | ({"framework": data.title_at(int(row["point"]))} if "framework" in where else {})
+
+
+def place_words(data: ReportData, row: Mapping[Any, Any]) -> str:
+    """What is varied and its value in words, a framework by its title."""
+    return ", ".join(
+        f"“{value}”" if key == "framework" else f"{describe_key(key)} {value}"
+        for key, value in _titled(data, row).items()
+    )
 
 
 # -- what happens ----------------------------------------------------------------------------------
@@ -210,7 +248,7 @@ def measured_table(
 
 def headline_tables(data: ReportData) -> Iterator[Table]:
     """A table for the study's own violator, then one for every other type that was run."""
-    headline = study_headline(data.runs, data.stored.study)
+    headline = data.headline
     year = describe_period(float(headline["days"].max())) if len(headline) else ""
     for violator in VIOLATORS if len(headline) else ():
         rows = headline[headline["violator"] == violator]
@@ -218,36 +256,38 @@ def headline_tables(data: ReportData) -> Iterator[Table]:
             continue
         further = violator if violator in data.stored.study.further_violators() else ""
         yield measured_table(
-            data, _beside_observe_only(rows), [*_headline_columns(rows, year)],
+            data, beside_observe_only(rows), [*_headline_columns(rows, year)],
             name=f"headline-{further}" if further else "headline",
             title=f"What happens: a {violator} motivated violator",
             caption=data.caption(NOTE), prefix=f"{further}-" if further else "", violator=further,
         )  # fmt: skip
 
 
-def _beside_observe_only(rows: pd.DataFrame) -> pd.DataFrame:
-    """One row a design point, the measures of its observe-only beside its own."""
+def beside_observe_only(rows: pd.DataFrame, more: Sequence[str] = ()) -> pd.DataFrame:
+    """One row a design point, the measures of its observe-only beside its own; `more` are further ones of its own."""
     full = rows[rows["arm"] != OBSERVE_ONLY]
     names = {each.key + end: each.key + BEFORE + end for each in HEADLINE if each.key in rows for end in ENDS}
     alone = rows[rows["arm"] == OBSERVE_ONLY].set_index("baseline")[[*names]].rename(columns=names)
     beside = alone.reindex(full["baseline"]).set_axis(full.index)
-    return pd.concat([full[[*PLACE, *names]], beside], axis=1).reset_index(drop=True)
+    further = [key + end for key in more for end in ENDS]
+    return pd.concat([full[[*PLACE, *names, *further]], beside], axis=1).reset_index(drop=True)
 
 
 def _headline_columns(rows: pd.DataFrame, year: str) -> Iterator[Column]:
-    def column(measure: Quantity, side: str, head: str, arm: str) -> Column:
+    def column(measure: Quantity, side: str, arm: str) -> Column:
         text, key = measure.words.format(year=year).removeprefix("the "), measure.key + side
         what = f"{text[0].upper()}{text[1:]}, under {arm} ({{at}})"
+        head = DECLARED["headline"][measure.key].format(year=year, arm=SIDES[side])
+        digits = max(measure.digits, 1 if measure.key == "war" else 0) + (2 if measure.percent else 0)
         return Column(
-            key, f"{measure.head.format(year=year)}{head} {INTERVAL}", what,
-            measure.digits + (2 if measure.percent else 0), interval=(f"{key}_low", f"{key}_high"),
+            key, head, what, digits, interval=(f"{key}_low", f"{key}_high"), percent=measure.percent, group=measure.key
         )  # fmt: skip
 
     for measure in HEADLINE:
         if measure.key in rows:
             if measure.key != "war":
-                yield column(measure, BEFORE, ", observe-only", "observe-only")
-            yield column(measure, "", "", "{framework}")
+                yield column(measure, BEFORE, "observe-only")
+            yield column(measure, "", "{framework}")
 
 
 # -- effects ---------------------------------------------------------------------------------------
@@ -300,13 +340,16 @@ def _other_effects(data: ReportData, outcomes: Sequence[str]) -> Iterator[Table]
 def endings_table(data: ReportData) -> Table:
     """How cease-fires end: shares under the framework and under observe-only, each with Wilson's interval."""
     columns = []
-    for side, arm, head in (("", "{framework}", ""), (BEFORE, "observe-only", ", observe-only")):
+    for side, arm in (("", "{framework}"), (BEFORE, "observe-only")):
         for ending, title in ENDINGS.items():
             verb = "lasted to the horizon" if ending == "survived" else f"ended in {title}"
             what = f"Share of cease-fires that {verb} under {arm} ({{at}})"
             key = ending + side
             interval = (f"{key}_low", f"{key}_high")
-            columns.append(Column(key, title + head, what, 3, interval=interval, runs=f"runs{side}"))
+            column = Column(
+                key, f"{title} (%), {SIDES[side]}", what, 3, interval=interval, runs=f"runs{side}"
+            )
+            columns.append(replace(column, percent=True, group=SIDES[side]))
     caption = "Shares of all complete runs within the horizon; "
     caption += "intervals (Wilson's) are in endings.csv and numbers.json."
     return measured_table(
@@ -390,7 +433,7 @@ def single_runs_table(data: ReportData) -> Table | None:
         rows.append((str(number), run.words, str(run.replication), fixed(run.value, 2), replay))
     return text_table(
         ("run", "why", "replication", describe_key(outcome), "replay"), "lllll", rows, name="single-runs",
-        title="Single runs worth a look", caption=data.caption(f"At {at_words(arms.row)}."),
+        title="Single runs worth a look", caption=data.caption(f"At {place_words(data, arms.row)}."),
     )  # fmt: skip
 
 
