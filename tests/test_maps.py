@@ -23,6 +23,7 @@ from analysis.figures.maps import (
     undecided,
 )
 from analysis.results import Results
+from commands.sweep_results import Estimates
 from experiments.scenario import resolve
 from experiments.study import parse_study
 from experiments.sweep import design_of
@@ -87,6 +88,13 @@ def test_the_map_of_a_sweep_draws_the_cease_fires_that_hold(stored_grid) -> None
     title, seen = words_in(draw_maps(results.effects(), "c", held=held)["map.svg"])
     assert title.startswith("Of 100 cease-fires, raising reliability from 0% to 50%")
     assert "hold 60 days" in title and "with monitors alone" in seen and "Ukraine" not in seen
+
+
+@pytest.mark.slow
+def test_a_sweep_of_two_numbers_stores_that_map(stored_grid, monkeypatch) -> None:
+    monkeypatch.setattr("analysis.figures.sweep.draw", lambda *_, **__: {})
+    title, seen = words_in(Estimates(stored_grid).files["figures/map.svg"])
+    assert title.startswith("Of 100 cease-fires") and "where Ukraine acts alone" in seen
 
 
 def test_a_gap_in_a_map_stays_a_gap() -> None:

@@ -274,7 +274,8 @@ def as_text(traced: Traced) -> list[str]:
     """What was traced, in lines for a reader."""
     number = traced.number
     in_file = "the same there" if traced.in_file else f"there it is {traced.cell or 'not to be read'}"
-    unit = "draws of the posterior" if number.source.startswith(f"{OWN}{GUESSED}.csv") else "replications"
+    guessed = number.source.startswith(f"{OWN}{GUESSED}.csv")
+    unit, stored = ("draws of the posterior", "draws") if guessed else ("replications", "runs")
     lines = [
         f"{number.name} = {number.text} {number.interval}".rstrip(),
         f"  {number.what}",
@@ -307,7 +308,7 @@ def as_text(traced: Traced) -> list[str]:
     if traced.recalculated is None:
         return [*lines, "  calculated again: not possible, a file of runs is damaged"]
     read, verdict = traced.function == READ, "equal" if traced.equal else "NOT EQUAL"
-    again = "read again from the stored file" if read else "calculated again from the stored runs"
+    again = "read again from the stored file" if read else f"calculated again from the stored {stored}"
     return [*lines, f"  {again}: {full(traced.recalculated)}: {verdict}"]
 
 

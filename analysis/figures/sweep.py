@@ -147,12 +147,11 @@ def with_titles(table: pd.DataFrame, study: Study | None) -> pd.DataFrame:
     if "framework" not in names:
         return table
     values = varied(table)
-    known = point_titles(study) if study else None
-    titles = (
-        [known[int(point)] for point in table["point"]]
-        if known
-        else map(framework_title, values["framework"])
-    )
+    if study:
+        known = point_titles(study)
+        titles = [known[int(point)] for point in table["point"]]
+    else:
+        titles = [framework_title(name) for name in values["framework"]]
     values["framework"] = [title.replace(";", ",") for title in titles]
     return table.assign(value=[";".join(row) for row in values.itertuples(index=False)])
 

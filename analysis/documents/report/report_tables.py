@@ -207,7 +207,7 @@ def measured_table(
         source |= where
         source |= {"outcome": str(row["outcome"])} if "outcome" in row else {}
         names = (data.distinct_names.get(each, each[1]) for each in where.items())
-        point, replay = int(row["point"]), {}
+        point, replay = int(row["point"]), dict[str, Any]()
         if single_runs:
             replay["replay"] = data.commands.single_runs(groups_of(data, point, violator))
         return data.number(
