@@ -12,6 +12,7 @@ import pytest
 from analysis.documents.numbers import macros, number, numbers_tex
 from analysis.documents.report.page_tables import blocks, latex, two_lines
 from analysis.documents.tables import text_table
+from tests.conftest import IN_CI
 
 TITLE = "The 24 h / 72 h plan with a commander who may act at once"
 
@@ -54,7 +55,7 @@ def test_no_macro_in_per_cent_is_that_of_another_number():
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not shutil.which("pdflatex"), reason="needs pdflatex with booktabs")
+@pytest.mark.skipif(not (IN_CI or shutil.which("pdflatex")), reason="needs pdflatex with booktabs")
 def test_three_reports_compile_in_one_document_and_nothing_leaves_the_page(reported, tmp_path):
     shutil.copytree(reported / "report", tmp_path / "little")
     names = sorted(

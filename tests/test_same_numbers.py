@@ -94,7 +94,7 @@ def test_what_is_printed_is_what_the_files_hold(swept: Swept) -> None:
         )
         prevented = percent(*effect.loc[point, ["effect", "low", "high"]])
         for said in (holds, attacks, war, prevented):
-            assert said in line_of(swept.printed, f"{100 * point:.3g}%")
+            assert said in line_of(swept.printed, f"{100 * point:.3g}%" if point else "Ukraine")
         assert holds in line_of(summary, f"{point:g}") and prevented in line_of(summary, f"{point:g}")
 
 
