@@ -6,22 +6,29 @@ import hashlib
 import json
 import sys
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from tabulate import tabulate
 
 from analysis.documents.briefing.annexes import annex_studies
+from analysis.documents.briefing.answers import NumberTable
+from analysis.documents.briefing.assessment import Assessment, posterior_draws
 from analysis.documents.briefing.briefing_files import HTML, PDF, BriefingFiles, with_numbers, write_briefing
 from analysis.documents.briefing.cases import PLAN, brief_study
 from analysis.documents.briefing.measurements import brief_csv, scenario_of
 from analysis.documents.briefing.shipped import assessed
 from analysis.documents.numbers import JSON, numbers_json
+from analysis.documents.tables import finite
 from analysis.effects.deterrence import effect_csv, estimate_effects
+from analysis.estimates import CONFIDENCE
+from analysis.likely import DRAWS
 from analysis.one_run.summary import wrapped
 from analysis.results_folder import run_columns
 from commands.options import check_out
 from commands.report import announce_missing_pdf
+from commands.sweep_likely import FEWEST, USUAL_RUNS
 from commands.workers import announce
 from environment.errors import BadInput, RunFailed
 from experiments.engines import DEFAULT_ENGINE, engine_path, engine_rules_digest
@@ -89,9 +96,16 @@ def folder_of(study: Study) -> Path:
 def briefing(study: Study, annexes: Mapping[str, Study], workers: int | None = None) -> BriefingFiles:
     """Simulate what is missing of a briefing and its annexes, and write it."""
     folder = simulated(study, workers)
-    if not (folder / ASSESSMENT).is_file():
+    file, scenario = folder / ASSESSMENT, scenario_of(study)
+    draws = DRAWS if study.runs >= USUAL_RUNS else max(FEWEST, study.runs)
+    if file.is_file():
+        assessment = Assessment.read(file.read_text("utf-8"))
+    else:
         print("Finding loopholes, and how sure the answer is: up to a minute", file=sys.stderr)
-        store_file(folder, ASSESSMENT, json.dumps(assessed(scenario_of(study)).as_json()).encode())
+        assessment = assessed(scenario, draws)
+    if not assessment.guesses:  # stored by an earlier version
+        assessment = replace(assessment, draws=posterior_draws(scenario, draws))
+    store_file(folder, ASSESSMENT, json.dumps(assessment.as_json()).encode())
     return write_briefing(folder, {key: simulated(annex, workers) for key, annex in annexes.items()})
 
 
@@ -136,16 +150,19 @@ def _lines(written: BriefingFiles) -> list[str]:
     briefing = written.briefing
     first, *more = (text.partition(": ")[2] for text in briefing.lead)
     lines = [f"{briefing.framework.title}: {first}", *(text[0].upper() + text[1:] for text in more)]
-    table = briefing.table()
-    numbers = tabulate(
-        with_numbers(table.rows, written.numbers), table.heads, disable_numparse=True, tablefmt="plain"
-    )
-    lines += [briefing.assessment.sure, "", *numbers.splitlines()]
+    best, table = briefing.best_table(), briefing.table()
+    lines += [briefing.sure, "", *([*_table(best, written), ""] if best else [])]
+    lines += [f"{table.title}, here and below [{CONFIDENCE:.0%} interval]:", *_table(table, written)]
     for answer in briefing.answers:
         lines += ["", answer.question, f"  {answer.answer}"]
     if briefing.assessment.loopholes:
         lines += ["", "Which loopholes are left?", *(f"  {text}" for text in briefing.assessment.loopholes)]
     return [piece for line in lines for piece in wrapped(with_numbers(line, written.numbers))]
+
+
+def _table(table: NumberTable, written: BriefingFiles) -> list[str]:
+    rows = with_numbers(table.rows, written.numbers)
+    return tabulate(rows, table.heads, disable_numparse=True, tablefmt="plain").splitlines()
 
 
 def _as_json(written: BriefingFiles) -> dict[str, Any]:
@@ -154,10 +171,16 @@ def _as_json(written: BriefingFiles) -> dict[str, Any]:
         "framework": briefing.measured.study.framework,
         "folder": str(written.folder.parent),
         "lead": briefing.lead,
-        "likely": briefing.assessment.sure,
+        "likely": briefing.sure,
         "loopholes": briefing.assessment.loopholes,
         "answers": [vars(answer) for answer in briefing.answers],
         "annexes": [vars(table) for table in written.annexes],
     }
     numbers = {name: number.as_json() for name, number in written.numbers.items()}
-    return {**with_numbers(texts, written.numbers), "numbers": numbers}
+    guesses = {
+        key: dict(
+            zip(("best", "likely_low", "likely_high"), map(finite, (each.value, *each.likely)), strict=True)
+        )
+        for key, each in briefing.guesses.items()
+    }
+    return {**with_numbers(texts, written.numbers), "numbers": numbers, "best_guesses": guesses}

@@ -20,13 +20,16 @@ from analysis.documents.briefing.briefing_files import briefing_files, with_numb
 from analysis.documents.briefing.cases import AGREED, CHANGES, brief_study, reliable
 from analysis.documents.briefing.measurements import CHANGE, REACH, SPARED, Estimates, Measurements
 from analysis.documents.briefing.shapley import coalition, coalitions, orders, shapley
+from analysis.documents.printed_answer import Summary
+from analysis.effects.partners import has_own_clauses
 from analysis.estimates import Estimate
-from analysis.likely import ALONE, GAINED, PosteriorDraws
+from analysis.likely import ACTS, ADDED, ALONE, GAINED, PosteriorDraws, ordered_draws, stored_gain
 from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change, partner_tiers
 from environment import frameworks
 from experiments.design import OBSERVE_ONLY
 from experiments.identity import SEMANTICS
 from experiments.scenario import resolve
+from experiments.sweep import compare_study, scenario_at
 from experiments.violators import VIOLATORS
 from tests.test_headline import runs_of
 
@@ -68,21 +71,87 @@ def page_of(assessment: Assessment | None, monkeypatch: pytest.MonkeyPatch) -> s
     return html.unescape(files["brief.html"].decode())
 
 
+def invented_draws(error: float = 0.0) -> PosteriorDraws:
+    """Draws of which the best guesses differ from the stored runs of `briefing_of`."""
+    share = np.linspace(0, 1, 101)
+    arms = {"": 0.5 + share / 2, ACTS: 0.5 + 0.3 * share, ALONE: 0.5 + 0.1 * share}
+    values = {HOLDS + end: held for end, held in arms.items()}
+    values |= {key + end: 0 * share for key in ("attacks", "war") for end in arms}
+    values |= {"war": share / 50, ADDED: arms[""] - arms[ACTS], GAINED: arms[""] - arms[ALONE]}
+    return PosteriorDraws(values, dict.fromkeys(values, error))
+
+
+STRONGLY = {"violator": "strongly"}
+
+
 def test_a_page_needs_no_pdf_and_says_how_sure_it_is(monkeypatch: pytest.MonkeyPatch) -> None:
-    draws = PosteriorDraws(
-        {
-            HOLDS: np.linspace(0.5, 1, 101),
-            HOLDS + ALONE: np.linspace(0, 1, 101),
-            GAINED: np.linspace(0, 0.4, 101),
-        },
-        {HOLDS: 0.0, HOLDS + ALONE: 0.0, GAINED: 0.0},
-    )
-    page = page_of(Assessment(draws, ["Wait for a quiet day."]), monkeypatch)
-    assert "(likely range 52 to 98%)" in page and "keeps 2 to 38 more of 100 cease-fires" in page
+    page = page_of(Assessment(invented_draws(), ["Wait for a quiet day."]), monkeypatch)
+    assert "over 101 sets of values" in page and "75% (52 to 98)" in page
+    assert page.index("Ukraine acts") < page.index("At the default parameters") < page.index("90% [88")
     assert "Which loopholes are left?" in page and "Wait for a quiet day." in page
     assert "an unknown number" not in page and "[[" not in page
     plain = page_of(None, monkeypatch)
-    assert "likely range is not known" in plain and "loopholes" not in plain
+    assert "likely ranges are not known" in plain and "loopholes" not in plain
+
+
+def test_the_first_sentences_give_the_partners_the_whole_plan_and_the_price() -> None:
+    made = briefing_of(settings=STRONGLY, assessment=Assessment(invented_draws()))
+    added, whole, price, rests = made.lead
+    assert "in any case, the partners' promises make 10 more of 100" in added
+    assert added.endswith("(likely range 1 to 19).")
+    assert whole.endswith("the whole plan keeps 20 more (2 to 38): 75 instead of 55.")
+    assert price.endswith("1.0% (0.1 to 1.9) a year.")
+    assert "at the default parameters" in rests
+    table = made.best_table()
+    assert table and [(row[0], row[1][:3]) for row in table.rows] == [
+        ("monitors alone", "55%"),
+        ("Ukraine acts", "65%"),
+        ("the plan", "75%"),
+    ]
+
+
+def test_the_words_of_a_likely_range_say_what_is_varied() -> None:
+    usual, strong = (
+        briefing_of(settings=settings, assessment=Assessment(invented_draws())).sure
+        for settings in ({}, STRONGLY)
+    )
+    fitted = len(ordered_draws()[0])
+    assert f"{fitted} fitted" in usual and "tempts Russia among them" in usual
+    assert f"{fitted - 1} fitted" in strong and "strongly motivated violator in all" in strong
+
+
+def test_a_range_that_is_not_known_is_left_out() -> None:
+    made = briefing_of(settings=STRONGLY, assessment=Assessment(invented_draws(error=1.0)))
+    assert made.lead[0].endswith("last a year.") and "has no range" in made.sure
+    assert not re.search(r"\bnan\b|n/a", str([made.lead, made.best_table()]))
+
+
+def test_an_assessment_of_an_earlier_version_opens_without_best_guesses(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    draws = {key: {"values": [0.2, 0.5, 0.9], "error": 0.01} for key in (HOLDS, HOLDS + ALONE, GAINED)}
+    page = page_of(Assessment.read(json.dumps({"draws": draws, "loopholes": ["One."]})), monkeypatch)
+    assert "What it achieves: at the default parameters" in page and "One." in page
+    assert "(likely range" not in page and "an unknown number" not in page
+
+
+@pytest.mark.parametrize("name", frameworks.shipped())
+def test_a_shipped_briefing_has_the_best_guesses_of_compare(name: str) -> None:
+    made, study = shipped.load(name), compare_study([name])
+    gain = stored_gain(scenario_at(study, 0), has_own_clauses(study, [scenario_at(study, 0)]))
+    assert made and gain
+    printed = " ".join(Summary(study, gains={0: gain}).answer())
+    numbers = re.findall(r"[\d.]+%? \([^)]*\)|\d+ instead of \d+|\(likely range [^)]*\)", printed)
+    assert made.guesses[HOLDS].value == gain.draws().best(HOLDS)
+    assert made.guesses[HOLDS + ALONE].value == gain.draws().best(HOLDS + ALONE)
+    assert not made.partners or (len(numbers) == 4 and all(each in " ".join(made.lead) for each in numbers))
+
+
+def test_where_ukraine_acts_alone_no_reliability_of_partners_is_tried() -> None:
+    assert brief_study("ukraine-acts", {}, 50, 1).size() == 1 + 3
+    assert all(
+        "Ukraine defends itself as" not in each.condition for each in briefing_of("ukraine-acts").answers
+    )
 
 
 def test_an_assessment_reads_back() -> None:
@@ -225,15 +294,16 @@ def test_the_assumption_shown_is_the_setting_in_force() -> None:
 
 
 def test_every_blank_in_the_words_is_a_quantity_or_known() -> None:
-    text = str({key: words for key, words in WORDS.items() if key != "page"})
+    text = str(
+        {key: words for key, words in WORDS.items() if key not in ("page", "sure")}
+        | {"lead": WORDS["lead"] | {"best": ""}}
+    )
     names = {name.partition(":")[0] for name in re.findall(r"\{([a-z][a-z.: -]*)\}", text)}
     assert names <= {
         *QUANTITIES,
         "reach-kept",
         "ceasefires",
         "violator",
-        "likely",
-        "strongest",
         "times",
         "reach",
         "spared",
@@ -394,7 +464,7 @@ def test_every_shipped_framework_has_a_briefing_of_this_model(name: str) -> None
 def test_shipped_numbers_give_every_sentence(name: str) -> None:
     made = shipped.load(name)
     assert made is not None
-    texts = with_numbers([*made.lead, *map(vars, made.answers)], made.measured.numbers)
+    texts = with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers)
     assert len(made.answers) == 5
     assert "unknown number" not in str(texts) and "[[" not in str(texts)
 

@@ -12,7 +12,10 @@ import pytest
 from analysis.documents.briefing.annexes import ANNEXES, annex_studies
 from analysis.documents.briefing.cases import brief_study
 from analysis.documents.briefing.shipped import simulate
+from analysis.quantities import partner_tiers
 from environment.frameworks import load, shipped
+from experiments.folder import store_file
+from experiments.ledger import ASSESSMENT
 from experiments.sweep import design_of
 from tests.command_line import ceasefire
 
@@ -23,7 +26,7 @@ FRAMEWORKS = Path(__file__).parents[1] / "environment" / "data" / "frameworks"
 def _solved(monkeypatch: pytest.MonkeyPatch) -> None:
     """Solving a framework takes a minute, and has tests of its own."""
     monkeypatch.setattr(
-        "analysis.documents.briefing.assessment.loopholes", lambda _: ["Stay below the threshold."]
+        "analysis.documents.briefing.shipped.loopholes", lambda _: ["Stay below the threshold."]
     )
 
 
@@ -60,8 +63,14 @@ def test_a_briefing_is_written_traced_and_reused(place: Path, monkeypatch: pytes
         assert "NOT EQUAL" not in traced.output
     assert ceasefire("verify", said["folder"]).exit_code == 0
 
+    earlier = {"draws": {"holds": {"values": [0.5, 0.9], "error": 0.01}}, "loopholes": ["Known before."]}
+    store_file(Path(said["folder"]), ASSESSMENT, json.dumps(earlier).encode())
     again = ceasefire("brief", "--runs", "20")
     assert again.exit_code == 0 and "Simulating" not in again.stderr
+    assert f"make {round(100 * said['best_guesses']['added']['best'])} more of 100" in " ".join(
+        again.stdout.split()
+    )
+    assert "Known before." in again.stdout and ceasefire("verify", said["folder"]).exit_code == 0
 
 
 def test_a_simulation_that_stores_nothing_gives_the_same_numbers(
@@ -80,6 +89,7 @@ def test_another_setting_gives_another_answer(place: Path, monkeypatch: pytest.M
     broken = ceasefire("brief", "--runs", "20", "--set", "reliability=0.1").stdout
     assert "More often than not: partners answer" in kept
     assert "Not reliably: partners answer only" in broken
+    assert "over 20 sets of values" in " ".join(kept.split())
 
 
 def test_a_framework_without_tiers_has_a_briefing(place: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -107,7 +117,7 @@ def test_bad_input_fails_with_one_sentence_before_anything_runs(
     assert done.exit_code == 2 and expected in done.output and "Simulating" not in done.output
 
 
-@pytest.mark.parametrize("name", [name for name in shipped() if load(name).tiers])
+@pytest.mark.parametrize("name", [name for name in shipped() if partner_tiers(load(name))])
 def test_annexes_of_every_framework_can_be_simulated(name: str) -> None:
     studies = annex_studies(name, {"reliability": 0.6}, 100, 1)
     assert list(studies) == [*ANNEXES]

@@ -1,7 +1,8 @@
 """The text of a briefing: five questions that officials ask, answered from the numbers by the words of answers.toml.
 
 Intervals decide which sentence is used, so other numbers give another sentence. A number in a text is a mark with its
-name (`Measurements.mark`), which `analysis.documents.briefing.briefing_files` prints with its interval.
+name (`Measurements.mark`), which `analysis.documents.briefing.briefing_files` prints with its interval. Those are
+of the default parameters; the first sentences and the first table have best guesses, as ``ceasefire compare`` has.
 """
 
 from __future__ import annotations
@@ -26,7 +27,10 @@ from analysis.documents.briefing.measurements import (
     Measurements,
     scenario_of,
 )
+from analysis.documents.printed_answer import ANYWAY, WAR, Shown, guessed, instead, of_100
 from analysis.estimates import Estimate
+from analysis.guesses import ACTS, ADDED, ALONE
+from analysis.likely import PLAN, STRONGLY, fixed_keys, ordered_draws, stored_gain
 from analysis.quantities import HOLDS, QUANTITIES, YEARLY, describe_ceasefires, partner_tiers
 from environment.formatting import listed
 from environment.framework.parts import Tier
@@ -34,6 +38,9 @@ from environment.framework.text import STATES, clauses
 from environment.measures import load_measures
 from environment.parameters import level_names, schema
 from experiments.design import OBSERVE_ONLY
+from experiments.engines import custom_parties
+from experiments.scenario import UKRAINE_ACTS, ukraine_acts_first
+from experiments.violators import LOSS, describe_violator
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 ABOVE, BELOW, UNCLEAR, UNKNOWN = "above", "below", "unclear", "unknown"
@@ -42,8 +49,7 @@ LEVELS = {1: "harassing fire", 2: "shelling", 3: "a deep strike", 4: "an incursi
 BLANK = re.compile(r"\{([^{}]+)\}")
 CASES = {"alone": OBSERVE_ONLY, "half": "half", "few": reliable(RELIABILITIES[0]), "all": reliable(1.0)}
 """What may follow a quantity in a text, and the case that it stands for."""
-STRONGEST = "strongest"
-"""Follows a quantity that is about the most strongly motivated violator."""
+LIKELY = "likely range "
 MOST_CHANGES = 2
 """Most changes that an answer names."""
 DECISIONS = {
@@ -121,7 +127,7 @@ class Briefing:
     measured
         Its numbers.
     assessment
-        How sure they are, and which loopholes the framework leaves.
+        Its best guesses, and which loopholes the framework leaves.
     """
 
     def __init__(self, measured: Measurements, assessment: Assessment | None = None) -> None:
@@ -131,22 +137,70 @@ class Briefing:
         self.violators = measured.violators
         self.main = "marginally" if "marginally" in self.violators else self.violators[0]
         self.partners = partner_tiers(self.framework)
+        self.guesses = self.assessment.guesses
 
     @cached_property
     def lead(self) -> list[str]:
-        """What the framework achieves, what it risks and what that rests on."""
+        """What partners add, what the framework achieves, what it risks and what that rests on."""
+        if self.partners:
+            last = self.filled(WORDS["lead"]["rests"][self.needed_reliability()])
+        else:
+            last = f"What would change it: at the default parameters, {self.largest_changes(HOLDS)}"
+        return [*(self._best_guesses() if self.guesses else self._at_defaults()), last]
+
+    def _at_defaults(self) -> list[str]:
+        """The first sentences from the stored runs, where there are no best guesses."""
         words = WORDS["lead"]
-        if not self.partners:
-            texts = [words["without"]["achieves"], words["without"]["risks"]]
-            return [*map(self.filled, texts), f"What would change it: {self.largest_changes(HOLDS)}"]
-        texts = [
-            words["holds"][side(self.measured.get(GAINED, self.main), 0.0)],
-            words["risks"],
-            words["rests"][self.needed_reliability()],
-        ]
-        if self.violators[-1] != self.main:
-            texts[:2] = [f"{texts[0]} {words[STRONGEST]['holds']}", f"{texts[1]} {words[STRONGEST]['risks']}"]
+        texts = [words["without"]["achieves"], words["without"]["risks"]]
+        if self.partners:
+            texts = [words["holds"][side(self.measured.get(GAINED, self.main), 0.0)], words["risks"]]
         return [*map(self.filled, texts)]
+
+    def _best_guesses(self) -> list[str]:
+        """The first sentences, in the words of ``ceasefire compare``."""
+        guesses, words = self.guesses, WORDS["lead"]["best"]
+        of = f" of 100 {describe_ceasefires(self.scenario.values)} last a year"
+        blanks = {
+            "both": instead(guesses[HOLDS], guesses[HOLDS + ALONE]),
+            "war": guesses[WAR].cell(WAR),
+            "attacks": guesses["attacks"].cell("attacks"),
+            "anyway": ANYWAY,
+            "kind": "plan" if self.framework.name == PLAN else "framework",
+        }
+        if not self.partners:
+            blanks["gained"] = guesses[GAINED].more(of, LIKELY)
+            blanks["holds"] = f"{of_100(guesses[HOLDS].value)}{of}{guesses[HOLDS].doubt(name=LIKELY)}"
+            keys = ["watched" if guesses[GAINED].value == 0 else "alone", "unanswered"]
+        else:
+            blanks["gained"], blanks["often"] = guesses[GAINED].more(), self._if_often()
+            of += "" if (anyway := ukraine_acts_first(self.framework)) else f" {words['than']}"
+            blanks["added"] = guesses[ADDED].more(of, LIKELY)
+            keys = ["anyway" if anyway else "added", "whole", "price"]
+        return [words[key].format(**blanks) for key in keys]
+
+    def _if_often(self) -> str:
+        """What partners add against a strongly motivated violator, where its draws are stored."""
+        if LOSS in fixed_keys(self.scenario):
+            return ""
+        gain = stored_gain(scenario_of(self.measured.study, STRONGLY))
+        return f"; if an attack often pays for Russia, {guessed(gain)[ADDED].more()}" if gain else ""
+
+    @property
+    def sure(self) -> str:
+        """What the best guesses are over, and what is not varied in them."""
+        words, draws = WORDS["sure"], self.assessment.draws
+        if draws is None or not self.guesses:
+            return str(words["custom" if custom_parties(self.scenario.values) else "unknown"])
+        fixed = fixed_keys(self.scenario)
+        tempted = words["set" if LOSS in fixed else "open"].format(describe_violator(self.scenario.values))
+        texts = [
+            words["varied"].format(
+                draws=len(draws), keys=len(ordered_draws()[0]) - len(fixed), tempted=tempted
+            )
+        ]
+        if any(math.isnan(self.guesses[key].likely[0]) for key in (ADDED, GAINED, HOLDS, WAR)):
+            texts.append(words["noise"])
+        return " ".join([*texts, *([words["sharing"]] if self.partners else [])])
 
     def needed_reliability(self) -> str:
         """What is known of the reliability that halves attacks: the key of its sentence."""
@@ -187,23 +241,23 @@ class Briefing:
             for violator in self.violators
             if violator != self.main
         ]
+        own = "acts to halt violations" if self.framework.tiers else "defends itself as before the cease-fire"
         depends = f"{'; '.join(others)}." if others else "Only one kind was simulated."
         return AnsweredQuestion(
             question["key"],
             question["question"],
-            f"{question['without']} For a {self.main} motivated violator {self.filled(text)}.",
+            f"{question['without']} At the default parameters {self.filled(text)}.",
             [],
             depends[0].upper() + depends[1:],
-            "Ukraine defends itself as before the cease-fire, and nobody else is bound to act.",
+            f"Ukraine {own}, and nobody else is bound to act.",
             self.largest_changes(quantity),
             (),
         )
 
     def filled(self, text: str, violator: str = "") -> str:
         """A text of answers.toml with its blanks filled."""
-        main, strongest = violator or self.main, self.violators[-1]
-        known = {"violator": main, "likely": self.assessment.likely, STRONGEST: strongest}
-        known["ceasefires"] = describe_ceasefires(self.scenario.values)
+        main = violator or self.main
+        known = {"violator": main, "ceasefires": describe_ceasefires(self.scenario.values)}
 
         def fill(blank: re.Match[str]) -> str:
             name, _, more = blank[1].partition(":")
@@ -211,9 +265,7 @@ class Briefing:
                 return known[name]
             if name == "times":
                 return self.frequency(more)
-            case = more.removeprefix(STRONGEST).removeprefix("-")
-            about = strongest if more.startswith(STRONGEST) else main
-            return self.measured.mark(name, about, CASES.get(case, AGREED))
+            return self.measured.mark(name, main, CASES.get(more, AGREED))
 
         return BLANK.sub(fill, text)
 
@@ -321,6 +373,30 @@ class Briefing:
 
     # -- the numbers in a table ----------------------------------------------------------------------
 
+    def best_table(self) -> NumberTable | None:
+        """Monitors alone, Ukraine acting alone and the framework, as best guesses; None without them."""
+        if not self.guesses:
+            return None
+        ends = {"monitors alone": ALONE, "Ukraine acts": ACTS}
+        name = self.framework.name
+        if name not in (OBSERVE_ONLY, UKRAINE_ACTS) or self.guesses[GAINED].value * self.guesses[ADDED].value:
+            ends["the plan" if name == PLAN else "this framework"] = ""
+        keys = {
+            HOLDS: "holds a year",
+            ADDED: "partners add",
+            "attacks": "attacks a year",
+            WAR: "direct war a year",
+        }
+        if not self.partners:
+            del keys[ADDED]
+        rows = [
+            [label, *(self.guesses.get(key + end, Shown()).cell(key) for key in keys)]
+            for label, end in ends.items()
+        ]
+        return NumberTable(
+            "best", "Who earns the gain", [], ["best guess (likely range)", *keys.values()], rows
+        )
+
     def table(self) -> NumberTable:
         """What is measured, a row a quantity and a column a type of violator; unknown quantities are left out."""
         rows = []
@@ -336,7 +412,7 @@ class Briefing:
                 if {*cells} != {"-"}:
                     rows.append([text, *cells])
         heads = ["an attack tempts Russia", *self.violators]
-        return NumberTable("types", "The numbers, by how much an attack tempts Russia", [], heads, rows)
+        return NumberTable("types", "At the default parameters", [], heads, rows)
 
 
 def _measures(tier: Tier) -> list[str]:

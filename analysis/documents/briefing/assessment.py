@@ -1,4 +1,4 @@
-"""What a briefing says besides its numbers: how sure its answer is, and which loopholes the framework leaves."""
+"""What a briefing says besides its stored runs: best guesses with likely ranges, and the loopholes that are left."""
 
 from __future__ import annotations
 
@@ -7,9 +7,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from analysis.likely import ALONE, PosteriorDraws, simulate_draws, stored_draws
-from analysis.quantities import HOLDS
+from analysis.documents.printed_answer import Shown
+from analysis.likely import ADDED, DRAWS, PosteriorDraws, Simulator, stored_gain
 from environment.errors import BadInput
+from experiments.design import OBSERVE_ONLY
+from experiments.engines import custom_parties
 
 if TYPE_CHECKING:
     from experiments.scenario import Scenario
@@ -33,23 +35,12 @@ class Assessment:
     loopholes: Sequence[str] | None = None
 
     @property
-    def likely(self) -> str:
-        """The likely range of how often the cease-fire holds, as it follows that number; empty where it is unknown."""
-        return "" if self.draws is None else f" (likely range {_ends(self.draws, HOLDS)})"
-
-    @property
-    def sure(self) -> str:
-        """How sure the answer is, in sentences."""
-        if self.draws is None:
-            return (
-                "The likely range is not known for this version of the model: `ceasefire brief` simulates it."
-            )
-        return (
-            "How sure that is: the evidence leaves open above all how much an attack tempts Russia. Over "
-            f"{len(self.draws)} sets of values that agree with it, the cease-fire holds a year in "
-            f"{_ends(self.draws, HOLDS)} of cases, with monitors alone in {_ends(self.draws, HOLDS + ALONE)}; the "
-            f"agreement {self.draws.gained}. What responders can halt is assumed and does not vary in these."
-        )
+    def guesses(self) -> dict[str, Shown]:
+        """By the keys of `analysis.guesses.Gain.guesses`; none from earlier versions, which stored ranges alone."""
+        draws = self.draws
+        if draws is None or ADDED not in draws.values:
+            return {}
+        return {key: Shown(draws.best(key), likely=draws.range(key)) for key in draws.values}
 
     def as_json(self) -> dict[str, Any]:
         """As plain values, from which `read` makes the same again."""
@@ -62,14 +53,22 @@ class Assessment:
         return cls(values["draws"] and PosteriorDraws.read(values["draws"]), values["loopholes"])
 
 
-def _ends(draws: PosteriorDraws, key: str) -> str:
-    low, high = (round(100 * end) for end in draws.range(key))
-    return f"{low} to {high}%"
+def _own_clauses(scenario: Scenario) -> bool:
+    """As in ``ceasefire compare``, another framework without tiers stands beside the plan's monitors."""
+    return bool(scenario.framework.tiers) or scenario.framework.name == OBSERVE_ONLY
 
 
-def assess(scenario: Scenario) -> Assessment:
-    """Assess a scenario; takes a minute where it is not one of a shipped framework as agreed."""
-    return Assessment(stored_draws(scenario) or simulate_draws(scenario), loopholes(scenario))
+def known_draws(scenario: Scenario) -> PosteriorDraws | None:
+    """The draws of a scenario that are part of the package."""
+    gain = stored_gain(scenario, _own_clauses(scenario))
+    return gain.draws() if gain else None
+
+
+def posterior_draws(scenario: Scenario, size: int = DRAWS) -> PosteriorDraws | None:
+    """All stored draws of a scenario, or `size` simulated ones; None for a party in plain Python."""
+    if custom_parties(scenario.values):
+        return None
+    return known_draws(scenario) or Simulator(size).gain(scenario, _own_clauses(scenario)).draws()
 
 
 def loopholes(scenario: Scenario) -> list[str] | None:

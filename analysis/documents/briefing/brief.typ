@@ -38,8 +38,10 @@
 #show title: it => block(below: 0.5em, text(size: 17pt, weight: "bold", briefing.title))
 #title()
 #block(below: 0.9em, text(size: 11pt, fill: luma(60), briefing.summary))
-#text(size: 8.5pt, fill: luma(80), briefing.reading)
 #for body in briefing.lead { list.item(body) }
+#if briefing.best != none { numbers(briefing.best) }
+#heading(level: 1, briefing.types.title)
+#text(size: 8.5pt, fill: luma(80), briefing.reading)
 #numbers(briefing.types)
 #if "reliability" in briefing.figures {
   block(breakable: false, {

@@ -143,11 +143,13 @@ def content(briefing: Briefing, annexes: Sequence[NumberTable] = ()) -> dict[str
         "seed": briefing.measured.seed,
         "confidence": CONFIDENCE,
     }
-    reading = f"{words['several' if len(briefing.violators) > 1 else 'single']} {words['reading']}"
+    kinds = "several" if len(briefing.violators) > 1 else "single"
+    reading, best = " ".join(words[key] for key in ("defaults", kinds, "reading")), briefing.best_table()
     return {
         "title": briefing.framework.title,
         "summary": briefing.framework.summary,
-        "lead": [*briefing.lead, briefing.assessment.sure],
+        "lead": [*briefing.lead, briefing.sure],
+        "best": asdict(best) if best else None,
         "types": asdict(briefing.table()),
         "loopholes": list(briefing.assessment.loopholes or ()),
         "answers": [asdict(answer) for answer in briefing.answers],

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from analysis.quantities import partner_tiers
 from environment import frameworks
 from environment.errors import BadInput
 from environment.frameworks import Framework
@@ -42,7 +43,7 @@ class Change:
     settings
         By dotted key.
     frameworks
-        ``with tiers``, ``without tiers`` or ``all``.
+        ``with tiers``, ``without tiers`` or ``all``; only tiers that call partners count.
     """
 
     words: str
@@ -64,7 +65,7 @@ RELIABLE = {reliable(value): value for value in RELIABILITIES}
 
 def changes_of(framework: Framework) -> Mapping[str, Change]:
     """The changes that a briefing on a framework tries."""
-    kinds = ("all", "with tiers" if framework.tiers else "without tiers")
+    kinds = ("all", "with tiers" if partner_tiers(framework) else "without tiers")
     return {name: change for name, change in CHANGES.items() if change.frameworks in kinds}
 
 
@@ -93,7 +94,7 @@ def brief_study(framework: str, settings: Mapping[str, Any], runs: int, seed: in
         raise BadInput(f"--set {HORIZON}", settings[HORIZON], allowed)
     law = frameworks.load(framework)
     cases: Cases = {AGREED: {}}
-    if law.tiers:
+    if partner_tiers(law):
         cases |= {case: {"reliability": value} for case, value in RELIABLE.items()}
     cases |= {name: dict(change.settings) for name, change in changes_of(law).items()}
     return study_of("", law.title, framework, cases, settings, runs, seed)

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 import pandas as pd
@@ -150,11 +150,11 @@ def _meaning(quantity: str, violator: str, case: str) -> str:
     return f"{text}, {violator} motivated violator"
 
 
-def scenario_of(study: Study) -> Scenario:
-    """What a briefing is about: the framework with the settings that all its cases share."""
+def scenario_of(study: Study, more: Mapping[str, Any] | None = None) -> Scenario:
+    """What a briefing is about: the framework with the settings that all its cases share, and some more."""
     framework, settings = study.settings_at({CASE: AGREED})
     law, patch = (study.files.get(name, name) for name in (framework, study.scenario))
-    return resolve(framework=law, scenario=patch, settings=settings, days=study.days)
+    return resolve(framework=law, scenario=patch, settings={**settings, **(more or {})}, days=study.days)
 
 
 def measured(stored: ResultsFolder, point: int | None = None) -> Measurements:

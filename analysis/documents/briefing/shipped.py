@@ -17,12 +17,12 @@ from typing import Any
 import pandas as pd
 
 from analysis.documents.briefing.answers import Briefing
-from analysis.documents.briefing.assessment import Assessment, assess, loopholes
+from analysis.documents.briefing.assessment import Assessment, known_draws, loopholes, posterior_draws
 from analysis.documents.briefing.cases import AGREED, CASE, RELIABLE, brief_study
 from analysis.documents.briefing.measurements import Estimates, Measurements, estimates_of, scenario_of
 from analysis.documents.numbers import round_significant
 from analysis.estimates import Estimate
-from analysis.likely import stored_draws
+from analysis.likely import DRAWS
 from environment import frameworks
 from experiments.compiled import simulate_many
 from experiments.design import OBSERVE_ONLY, Group
@@ -86,18 +86,22 @@ def load(name: str) -> Briefing | None:
                 value, low, high = (math.nan if end is None else float(end) for end in ends)
                 estimates[quantity, violator, case] = Estimate(value, low, high, math.nan)
     study = brief_study(name, {}, int(data["runs"]), int(data["seed"]))
-    assessment = Assessment(stored_draws(scenario_of(study)), data.get("loopholes"))
+    assessment = Assessment(known_draws(scenario_of(study)), data.get("loopholes"))
     return Briefing(Measurements(study, estimates), assessment)
 
 
-def assessed(scenario: Scenario) -> Assessment:
-    """How sure an answer is and which loopholes are left: known for shipped frameworks as agreed, else found now."""
+def assessed(scenario: Scenario, draws: int = DRAWS) -> Assessment:
+    """Best guesses and loopholes: known for shipped frameworks as agreed, else found now, in up to a minute.
+
+    Parameters
+    ----------
+    draws
+        Of the posterior, where they are not stored.
+    """
     shipped = load(scenario.framework.name)
-    if shipped and shipped.scenario.digest() == scenario.digest():
-        known = shipped.assessment
-        if known.draws is not None and known.loopholes is not None:
-            return known
-    return assess(scenario)
+    same = shipped and shipped.scenario.digest() == scenario.digest()
+    known = shipped.assessment.loopholes if shipped and same else None
+    return Assessment(posterior_draws(scenario, draws), loopholes(scenario) if known is None else known)
 
 
 def text_of(briefing: Briefing) -> str:
