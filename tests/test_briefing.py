@@ -141,10 +141,11 @@ def test_a_shipped_briefing_has_the_best_guesses_of_compare(name: str) -> None:
     gain = stored_gain(scenario_at(study, 0), has_own_clauses(study, [scenario_at(study, 0)]))
     assert made and gain
     printed = " ".join(Summary(study, gains={0: gain}).answer())
-    numbers = re.findall(r"[\d.]+%? \([^)]*\)|\d+ instead of \d+|\(likely range [^)]*\)", printed)
-    assert made.guesses[HOLDS].value == gain.draws().best(HOLDS)
-    assert made.guesses[HOLDS + ALONE].value == gain.draws().best(HOLDS + ALONE)
-    assert not made.partners or (len(numbers) == 4 and all(each in " ".join(made.lead) for each in numbers))
+    numbers = re.findall(
+        r"[\d.]+(?:%| more| fewer) \([^)]*\)|\d+ instead of \d+|\(likely range [^)]*\)", printed
+    )
+    assert all(made.guesses[HOLDS + end].value == gain.draws().best(HOLDS + end) for end in ("", ACTS, ALONE))
+    assert not made.partners or (len(numbers) >= 4 and all(each in " ".join(made.lead) for each in numbers))
 
 
 def test_where_ukraine_acts_alone_no_reliability_of_partners_is_tried() -> None:

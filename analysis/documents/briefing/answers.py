@@ -409,7 +409,9 @@ class Briefing:
                     else self.measured.mark(name, violator, case, "=")
                     for violator in self.violators
                 ]
-                if {*cells} != {"-"}:
+                if {*cells} != {"-"} and (
+                    case == AGREED or self.framework.tiers
+                ):  # else it is its own control
                     rows.append([text, *cells])
         heads = ["an attack tempts Russia", *self.violators]
         return NumberTable("types", "At the default parameters", [], heads, rows)

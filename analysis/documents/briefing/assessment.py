@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any
 from analysis.documents.printed_answer import Shown
 from analysis.likely import ADDED, DRAWS, PosteriorDraws, Simulator, stored_gain
 from environment.errors import BadInput
-from experiments.design import OBSERVE_ONLY
 from experiments.engines import custom_parties
 
 if TYPE_CHECKING:
@@ -54,8 +53,8 @@ class Assessment:
 
 
 def _own_clauses(scenario: Scenario) -> bool:
-    """As in ``ceasefire compare``, another framework without tiers stands beside the plan's monitors."""
-    return bool(scenario.framework.tiers) or scenario.framework.name == OBSERVE_ONLY
+    """As in ``ceasefire compare``, a framework without tiers stands beside the plan's monitors, if unchanged."""
+    return bool(scenario.framework.tiers) or any(key.startswith("framework.") for key in scenario.settings)
 
 
 def known_draws(scenario: Scenario) -> PosteriorDraws | None:

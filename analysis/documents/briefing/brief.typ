@@ -1,7 +1,7 @@
 // The PDF of a briefing. Everything in it comes from data.json; nothing is fetched and no date is taken.
 #let briefing = json("data.json")
 #set document(title: briefing.title + ": a briefing", date: none, author: "Ceasefire")
-#set text(font: "Libertinus Serif", size: 9.5pt, lang: "en")
+#set text(font: "Libertinus Serif", size: 9pt, lang: "en")
 #set par(justify: false, leading: 0.56em, spacing: 0.75em)
 #set page(
   paper: "a4",

@@ -211,7 +211,7 @@ def drawings(briefing: Briefing) -> list[Drawing]:
     if not any((SPARED, violator, reliable(1.0)) in measured.estimates for violator in briefing.violators):
         return []
     with house_style():
-        figure = Figure(figsize=(6.6, 2.2), layout="constrained")
+        figure = Figure(figsize=(6.6, 1.9), layout="constrained")
         axes = figure.subplots()
         seen, ends, lowest = [], [], 0.0
         for violator in briefing.violators:
