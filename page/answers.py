@@ -1,5 +1,8 @@
 """The numbers of the page: how often cease-fires hold, under each question, and how sure that is.
 
+Each question has its best guesses under ``best``; the arms beside them are at the default parameters, as the
+cease-fires that can be watched and a visitor's own settings are.
+
 ``python -m page.answers [RUNS]`` simulates and stores them; it is part of ``ceasefire findings --all``.
 """
 
@@ -19,21 +22,28 @@ from typing import Any
 import numpy as np
 
 from analysis.atomic_folder import place_whole
-from analysis.likely import ALONE, GAINED, simulate_draws, stored_draws
+from analysis.documents.printed_answer import WAR, between_ends
+from analysis.guesses import ACTS, ADDED, ALONE, GAINED, Gain
+from analysis.likely import DRAWS, EUROPE, UNITED_STATES, Simulator, stored_draws, three_arms
+from analysis.likely import RUNS as RUNS_A_DRAW
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change, partner_tiers
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.identity import SEMANTICS
-from experiments.scenario import Scenario, without_response
+from experiments.scenario import Scenario
 from experiments.study import DEFAULT_SEED
 from experiments.workers import processors
 from page.request import CeasefireRequest, explanation, playback
-from page.texts import VARIANTS, between, condition, doubts, reply
+from page.texts import VARIANTS, doubts, first_reply, own_reply, reply
 
 DATA = Path(__file__).with_name("site") / "data"
 RUNS, QUICK = 1000, 400
-"""Cease-fires behind a stored number, and behind one that a visitor waits for."""
+"""Cease-fires at the default parameters behind a stored number, and behind one that a visitor waits for."""
+ARMS = {"plan": "", "acts": ACTS, "monitors": ALONE}
+"""In the order of `analysis.likely.three_arms`, each with what ends the keys of its best guesses."""
+FEWEST = 20
+"""Draws of the posterior at least; fewer runs than `DRAWS` get as many draws as runs."""
 TEMPTED = ("hardly", "strongly")
 LONG_YEARS = 7
 """Years for which a line like that of Minsk is followed: from the first agreement to its end."""
@@ -45,7 +55,7 @@ KINDS = {"small": (1, 2), "strikes": (3,)}
 """Levels of the violations that the page counts."""
 
 type Arms = Mapping[str, Arm]
-"""The same cease-fires with the plan and with monitors alone, on the same random numbers."""
+"""The same cease-fires with the plan, where Ukraine acts alone and with monitors alone, on the same random numbers."""
 
 
 def questions() -> Mapping[str, Mapping[str, Any]]:
@@ -57,7 +67,8 @@ def questions() -> Mapping[str, Mapping[str, Any]]:
         small[f"ladder.{level}.loss"] = float(usual[f"ladder.{level}.loss"]) / 2
     return {
         "plan": {},
-        "us": {"settings": {"us.initial_stance": "disengaged", "us.returns_per_year": 0}},
+        "us": {"settings": dict(UNITED_STATES["never"][1])},
+        "europe": {"framework": EUROPE},
         "small": {"settings": small},
         "minsk": {"scenario": "minsk"},
         "kept": {"settings": {"reliability.coalition": 0.9, "reliability.usa": 0.9}},
@@ -78,10 +89,13 @@ def simulate_arms(scenarios: Sequence[Scenario], runs: int, seed: int = DEFAULT_
         return list(crew.map(arm, scenarios))
 
 
-def arms(scenario: Scenario, runs: int) -> Arms:
-    """Simulate a scenario with its response and with monitors alone."""
-    plan, monitors = simulate_arms([scenario, without_response(scenario)], runs)
-    return {"plan": plan, "monitors": monitors}
+def arms(scenario: Scenario, runs: int, known: dict[str, Arm] | None = None) -> Arms:
+    """Simulate the arms of a scenario at the default parameters, but for those that are `known` by their digest."""
+    known = {} if known is None else known
+    named = [(each.digest(), each) for each in three_arms(scenario)]
+    missing = {digest: each for digest, each in named if digest not in known}
+    known.update(zip(missing, simulate_arms([*missing.values()], runs), strict=True))
+    return {name: known[digest] for name, (digest, _) in zip(ARMS, named, strict=True)}
 
 
 @lru_cache(maxsize=2)
@@ -89,10 +103,16 @@ def _usual(runs: int) -> Arms:
     return arms(CeasefireRequest.parse({}).resolved, runs)
 
 
-def measure(both: Arms, usual: Arms) -> dict[str, dict[str, Any]]:
-    """What the page says of both arms, and how much more often they hold than with the usual settings."""
+def _known(runs: int) -> dict[str, Arm]:
+    """The usual arms by their digest: settings that concern partners alone share two of them."""
+    digests = (each.digest() for each in three_arms(CeasefireRequest.parse({}).resolved))
+    return dict(zip(digests, _usual(runs).values(), strict=True))
+
+
+def measure(each: Arms, usual: Arms) -> dict[str, dict[str, Any]]:
+    """Each arm at the default parameters, and how much more often they hold than with the usual settings."""
     measures = {}
-    for name, arm in both.items():
+    for name, arm in each.items():
         holds, more = estimate(QUANTITIES[HOLDS], arm), estimate_change(QUANTITIES[HOLDS], arm, usual[name])
         years, endings = float(arm.years.sum()), np.asarray(arm.runs["ending"])
         measures[name] = {
@@ -109,58 +129,81 @@ def measure(both: Arms, usual: Arms) -> dict[str, dict[str, Any]]:
     return measures
 
 
+def best_guesses(gain: Gain, usual: Gain) -> dict[str, Any]:
+    """The same as best guesses, with intervals of sampling; differences and the risk of war with likely ranges."""
+    guesses, before, draws = gain.guesses(), usual.guesses(), gain.draws()
+    best: dict[str, Any] = {"draws": len(gain), "runs": len(gain) * RUNS_A_DRAW}
+    for name, end in ARMS.items():
+        holds, more = guesses[HOLDS + end].interval, (guesses[HOLDS + end] - before[HOLDS + end]).interval
+        best[name] = {
+            "holds": _as_json(draws.best(HOLDS + end), max(holds.low, 0.0), min(holds.high, 1.0)),
+            "more": _as_json(more.value, more.low, more.high),
+            "attacks": round(draws.best("attacks" + end), 3),
+        }
+    best["plan"]["kept"] = _as_json(draws.best(KEPT))[0]
+    return best | {key: _as_json(draws.best(key), *draws.range(key)) for key in (ADDED, GAINED, WAR)}
+
+
+def likely_ranges(gain: Gain) -> dict[str, str]:
+    """Of each arm, and of what the plan keeps more, so many of 100; empty where it is not known."""
+    keys = {name: HOLDS + end for name, end in ARMS.items()} | {GAINED: GAINED, ADDED: ADDED}
+    draws = gain.draws()
+    return {name: between_ends(HOLDS, *draws.range(key)) for name, key in keys.items()}
+
+
 def _as_json(*numbers: float) -> list[float | None]:
-    return [round(float(each), 4) if np.isfinite(each) else None for each in numbers]
+    return [round(float(each), 6) if np.isfinite(each) else None for each in numbers]
 
 
 def quick_answer(data: Mapping[str, Any]) -> dict[str, Any]:
-    """How often cease-fires hold with settings of a visitor's own, from fewer runs."""
+    """How often cease-fires hold with settings of a visitor's own, and with the usual ones, from fewer runs."""
     usual = _usual(QUICK)
-    measures = measure(arms(CeasefireRequest.parse(data).resolved, QUICK), usual)
-    return {"runs": QUICK, **measures, "text": reply("own", measures, measure(usual, usual))}
+    measures = measure(arms(CeasefireRequest.parse(data).resolved, QUICK, _known(QUICK)), usual)
+    before = measure(usual, usual)
+    return {"runs": QUICK, **measures, "usual": before, "text": own_reply(measures, before)}
 
 
 def answers(runs: int = RUNS) -> dict[str, Any]:
     """Everything that the page says in numbers."""
-    usual, stored, alone = _usual(runs), dict[str, dict[str, Any]](), dict[str, Arm]()
+    simulator = Simulator(min(DRAWS, max(FEWEST, runs)))
+    usual, known, stored = _usual(runs), _known(runs), dict[str, dict[str, Any]]()
+    plan = simulator.gain(CeasefireRequest.parse({}).resolved)
     for key, question in questions().items():
         print(f"ceasefire: answers of the page: {key}", file=sys.stderr, flush=True)
         scenario = CeasefireRequest.parse(question).resolved
-        draws = stored_draws(scenario) or simulate_draws(scenario, runs=max(2, min(40, runs)), controls=alone)
-        likely = {
-            "plan": draws.range(HOLDS),
-            "monitors": draws.range(HOLDS + ALONE),
-            "gained": draws.range(GAINED),
-        }
+        gain = simulator.gain(scenario)
         stored[key] = {
             "asked": question,
-            **measure(arms(scenario, runs), usual),
-            "likely": {name: between(ends) for name, ends in likely.items()},
+            **measure(arms(scenario, runs, known), usual),
+            "best": best_guesses(gain, plan),
+            "likely": likely_ranges(gain),
         }
-        if stored[key]["monitors"] == stored["plan"]["monitors"]:  # fewer draws would give it another range
-            stored[key]["likely"]["monitors"] = stored["plan"]["likely"]["monitors"]
     long = CeasefireRequest.parse(
         {"scenario": "minsk", "settings": {"scenario.days": LONG_YEARS * YEAR}}
     ).resolved
-    lasting = {
-        name: float(arm.ended("survived").mean()) for name, arm in arms(long, max(2, runs // 4)).items()
-    }
+    full, _, alone = three_arms(long)
+    held = [float(arm.ended("survived").mean()) for arm in simulate_arms([full, alone], max(2, runs // 4))]
+    stored["minsk"]["lasting"] = {"years": LONG_YEARS, "plan": held[0], "monitors": held[1]}
     tempted = {
-        kind: measure(arms(CeasefireRequest.parse({"settings": {"violator": kind}}).resolved, runs), usual)
+        kind: best_guesses(
+            simulator.gain(CeasefireRequest.parse({"settings": {"violator": kind}}).resolved), plan
+        )
         for kind in TEMPTED
     }
-    lasted = {"minsk": {"years": LONG_YEARS, **lasting}}
-    for question_key, answer in stored.items():
-        answer["text"] = reply(question_key, answer, stored["plan"], lasted.get(question_key))
-    stored["plan"]["text"] += f" {condition(tempted)}"
-    return {
-        "model": fingerprint(),
-        "runs": runs,
-        "questions": stored,
-        "variants": VARIANTS,
-        "doubts": doubts(stored["plan"], tempted, runs),
-        "saves": count_saved(runs),
+    numbers = {"model": fingerprint(), "runs": runs, "questions": stored, "tempted": tempted}
+    return with_texts(numbers | {"saves": count_saved(runs)})
+
+
+def with_texts(numbers: Mapping[str, Any]) -> dict[str, Any]:
+    """The numbers of the page with the sentences on them."""
+    stored, tempted = numbers["questions"], numbers["tempted"]
+    usual = stored["plan"]
+    first = first_reply(usual["best"], tempted["strongly"])
+    said = {
+        key: {**answer, "text": first if key == "plan" else reply(key, answer, usual)}
+        for key, answer in stored.items()
     }
+    return {**numbers, "questions": said, "variants": VARIANTS, "doubts": doubts(usual, tempted)}
 
 
 def count_saved(runs: int) -> dict[str, Any]:
@@ -185,11 +228,14 @@ def _replications(runs: int, held: bool) -> list[int]:
 
 
 def fingerprint() -> str:
-    """What stored answers and a model have in common: every question's scenario, and how some cease-fires end."""
+    """What stored answers and a model have in common: the scenarios, the plan's draws, and how some runs end."""
     digest = hashlib.sha256(str(SEMANTICS).encode())
     for question in questions().values():
         digest.update(CeasefireRequest.parse(question).resolved.digest().encode())
-    runs = simulate_many(CeasefireRequest.parse({}).resolved, DEFAULT_SEED, range(PROBE))
+    usual = CeasefireRequest.parse({}).resolved
+    draws = stored_draws(usual)
+    digest.update(f"{draws.best(HOLDS):.5f}".encode() if draws else b"")
+    runs = simulate_many(usual, DEFAULT_SEED, range(PROBE))
     for ending, days in zip(runs["ending"], runs["days_survived"], strict=True):
         digest.update(f"{ending} {days:.3f}\n".encode())
     return digest.hexdigest()[:16]

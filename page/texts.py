@@ -1,22 +1,26 @@
 """The sentences of the page on its numbers, and its names of places.
 
-Every sentence follows its numbers, whichever way an effect goes and however small.
+Every sentence follows its numbers, whichever way an effect goes and however small. They are best guesses, as
+``ceasefire compare`` prints them, unless it says that they are of the default parameters.
 """
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from typing import Any
 
 from environment.formatting import fixed
 
 VARIANTS = {
+    "us": [["us", "nobody replaces them"], ["europe", "European states replace them"]],
     "kept": [["kept", "reliable partners"], ["broken", "unreliable partners"]],
     "cautious": [["cautious", "more cautious"], ["hawkish", "more combative"]],
 }
 """Questions with two answers, by the button that asks them."""
 MEANING = {
-    "us": "The United States stays out from the first day to the last, and Russia knows it.",
+    "us": "The United States never come, nobody replaces them, and Russia knows it.",
+    "europe": "Without the United States: {without_us}.",
     "small": "Scattered fire and shelling bring Russia twice as much and cost it half as much.",
     "minsk": "As on the Donbas line before 2022: a shorter front, poor sight at night, and a truce that wears off.",
     "kept": "The coalition states and the United States each have a reliability of 90%.",
@@ -30,7 +34,10 @@ PLACES = {
     "Vovchansk and Kharkiv border": "on the Kharkiv border",
     "Sumy border": "on the Sumy border",
 }
-ARMS = {"plan": "With the plan", "monitors": "With monitors alone"}
+ARMS = {"plan": "With the plan", "acts": "Where Ukraine acts alone", "monitors": "With monitors alone"}
+LIKELY = "likely range "
+VISIBLE = 0.01
+"""Change from which on an answer also names an arm without partners: one square of 100."""
 
 type Answer = Mapping[str, Any]
 
@@ -61,6 +68,14 @@ def between(ends: Sequence[float]) -> str:
     return " to ".join(map(in_hundred, ends))
 
 
+def more(guess: Sequence[float | None], of: str = "", name: str = "") -> str:
+    """A best guess of a difference and the ends of its likely range: ``9 more (0 to 21)``."""
+    from analysis.documents.printed_answer import Shown  # the server shows the page before pandas is loaded
+
+    best, low, high = (math.nan if each is None else each for each in guess)
+    return Shown(best, likely=(low, high)).more(of, name)
+
+
 def moved(name: str, answer: Answer, usual: Answer) -> str:
     """How often cease-fires hold now, and whether that differs from the usual settings."""
     now, before = answer[name]["holds"][0], usual[name]["holds"][0]
@@ -73,81 +88,97 @@ def moved(name: str, answer: Answer, usual: Answer) -> str:
     return f"{ARMS[name]}, {in_hundred(now, before)} in 100 hold a year instead of {in_hundred(before, now)}."
 
 
-def reply(key: str, answer: Answer, usual: Answer, more: Mapping[str, float] | None = None) -> str:
+def own_reply(answer: Answer, usual: Answer) -> str:
+    """What comes of a visitor's own settings, against the usual ones; both at the default parameters."""
+    first = "Your settings: a quick estimate at the default parameters, not a best guess."
+    return " ".join([first, *(moved(name, answer, usual) for name in ARMS)])
+
+
+def first_reply(best: Answer, often: Answer) -> str:
+    """Who earns the gain, and at what price; `often` has the best guesses where an attack often pays for Russia."""
+    from analysis.documents.printed_answer import ANYWAY, WAR, Shown, capital
+    from analysis.quantities import TAKEN_HOLD
+
+    added = more(best["added"], f" of 100 {TAKEN_HOLD} last a year", LIKELY)
+    war, low, high = (math.nan if each is None else each for each in best["war"])
+    return (
+        f"{capital(ANYWAY)}, the partners' promises make {added}; if an attack often pays for Russia, "
+        f"{more(often['added'])}. Against monitors alone the whole plan keeps {more(best['gained'])}. The price is a "
+        f"risk of direct war with those who respond: {Shown(war, likely=(low, high)).cell(WAR)} a year."
+    )
+
+
+def reply(key: str, answer: Answer, usual: Answer) -> str:
     """The answer to a question: what its settings mean, then what comes of them.
 
     Parameters
     ----------
     key
-        Of the question; ``own`` for a visitor's own settings.
+        Of the question.
     answer, usual
-        The numbers, and those of the plan with its usual settings.
-    more
-        For ``minsk``: ``years``, and the shares that hold for so long.
+        What is stored for it, and for the plan with its usual settings.
     """
-    both = [moved(name, answer, usual) for name in ARMS]
-    if key == "plan":
-        plan, alone = (float(in_hundred(answer[arm]["holds"][0])) for arm in ("plan", "monitors"))
-        return (  # the difference of the two numbers that stand above it
-            f"With the plan, {plan - alone:g} more of 100 hold than with monitors alone. "
-            f"Compared on the same assumptions, the likely range is {answer['likely']['gained']}."
-        )
-    if key == "own":
-        return " ".join(["Your settings, a quick estimate.", *both])
-    parts = [MEANING.get(key, ""), *both]
+    from analysis.documents.printed_answer import ANYWAY, WITHOUT_US, capital
+
+    best, before = answer["best"], usual["best"]
+    parts = [MEANING[key].format(without_us=WITHOUT_US)]
+    if key in ("kept", "broken"):
+        kept, usually = (in_hundred(each["plan"]["kept"]) for each in (best, before))
+        parts.append(f"They keep {kept} of 100 commitments, usually {usually}.")
+    parts.append(
+        f"{capital(ANYWAY)}, the partners' promises make {more(best['added'], ' of 100 last a year', LIKELY)}, "
+        f"usually {more([before['added'][0], None, None])}."
+    )
+    others = (name for name in ARMS if name != "plan" and abs(best[name]["more"][0]) >= VISIBLE)
+    parts += [moved(name, best, before) for name in ("plan", *others)]
     if key == "small":
-        now, before = (each["plan"]["small"] for each in (answer, usual))
+        now, was = (each["plan"]["small"] for each in (answer, usual))
         parts.append(
-            f"Such small violations by Russia: {now:.0f} a year with the plan, usually {before:.0f}."
+            f"At the default parameters Russia commits {now:.0f} such small violations a year with the plan, "
+            f"usually {was:.0f}."
         )
     if key in ("kept", "broken"):
-        kept, usually = (in_hundred(each["plan"]["kept"]) for each in (answer, usual))
-        parts.insert(1, f"They keep {kept} of 100 commitments, usually {usually}.")
-        now, before = (each["plan"]["attacks"] for each in (answer, usual))
-        parts.append(f"Large attacks a year with the plan: {now:.2f}, usually {before:.2f}.")
-    if more is not None:
+        now, was = (each["plan"]["attacks"] for each in (best, before))
+        parts.append(f"Large attacks a year with the plan: {now:.1f}, usually {was:.1f}.")
+    if lasting := answer.get("lasting"):
         parts.append(
-            "Minsk had monitors and no agreed response, so compare it with monitors alone: "
-            f"{in_hundred(more['monitors'])} in 100 hold for {more['years']} years, and {in_hundred(more['plan'])} "
-            "with the plan. The real one collapsed."
+            "Minsk had monitors and no agreed response, so compare it with monitors alone: at the default parameters "
+            f"{in_hundred(lasting['monitors'])} in 100 hold for {lasting['years']} years, and "
+            f"{in_hundred(lasting['plan'])} with the plan. The real one collapsed."
         )
-    return " ".join(filter(None, parts))
+    return " ".join(parts)
 
 
-def condition(tempted: Mapping[str, Answer]) -> str:
-    """For which Russia the first numbers are, and what they are for one that is tempted more."""
-    often = [in_hundred(tempted["strongly"][arm]["holds"][0]) for arm in ARMS]
-    return (
-        "These are cease-fires that have taken hold, where an attack sometimes pays for Russia. Where it often pays, "
-        f"{often[0]} in 100 hold with the plan and {often[1]} with monitors alone."
-    )
-
-
-def doubts(usual: Answer, tempted: Mapping[str, Answer], runs: int) -> Sequence[tuple[str, str]]:
+def doubts(usual: Answer, tempted: Mapping[str, Answer]) -> Sequence[tuple[str, str]]:
     """How sure the answer is: heads and sentences, the largest doubt first."""
-    likely, plan = usual["likely"], usual["plan"]
+    best, plan = usual["best"], usual["plan"]
 
     def kind(name: str) -> str:
         shares = [in_hundred(tempted[name][arm]["holds"][0]) for arm in ARMS]
-        return f"{shares[0]} in 100 hold with the plan and {shares[1]} with monitors alone"
+        return "{} in 100 hold with the plan, {} where Ukraine acts alone and {} with monitors alone".format(
+            *shares
+        )
 
-    wars = plan["endings"].get("direct_war", 0)
     return [
         (
             "Much is not known of the parties",
-            "The model was run with many sets of assumptions that all fit the evidence. In 9 of 10 of them, "
-            f"{likely['plan']} in 100 cease-fires hold with the plan, and {likely['monitors']} "
-            f"with monitors alone. Both move together: the plan adds {likely['gained']} in 100. "
-            "What forces can halt and how reliable partners are is assumed, and not varied in this.",
+            f"The model was run with {best['draws']} sets of values that all fit the evidence, how much an attack "
+            "tempts Russia among them. A best guess is the mean over them, and 9 of 10 lie in its likely range. "
+            "What forces can halt, how reliable partners are and what a question sets is not varied in this.",
         ),
         (
             "Nobody can measure how much an attack tempts Russia",
-            f"If it tempts Russia little, {kind('hardly')}; if strongly, {kind('strongly')}.",
+            f"If it hardly ever pays, {kind('hardly')}. If it often pays, {kind('strongly')}.",
+        ),
+        (
+            "Nobody has measured how far Ukraine alone halts an attack",
+            "How Ukraine and its partners share the gain rests on that assumption.",
         ),
         (
             "Chance",
-            f"Each number comes from {runs:,} simulated cease-fires. Chance leaves {between(plan['holds'][1:])} in "
-            f"100 with the plan, and {between(usual['monitors']['holds'][1:])} with monitors alone (95% intervals).",
+            f"Each best guess comes from {best['runs']:,} simulated cease-fires. Chance leaves "
+            f"{between(best['plan']['holds'][1:])} in 100 with the plan, and {between(best['monitors']['holds'][1:])} "
+            "with monitors alone (95% intervals).",
         ),
         (
             "Many cease-fires never take hold",
@@ -156,12 +187,13 @@ def doubts(usual: Answer, tempted: Mapping[str, Answer], runs: int) -> Sequence[
         ),
         (
             "To hold is not to be quiet",
-            "A cease-fire holds if it is still in force after a year. With the plan, an average year has "
-            f"{plan['small']:.0f} small violations by Russia and {plan['strikes']:.0f} series of long-range strikes.",
+            "A cease-fire holds if it is still in force after a year. With the plan, at the default parameters, "
+            f"an average year has {plan['small']:.0f} small violations by Russia and {plan['strikes']:.0f} series of "
+            "long-range strikes.",
         ),
         (
             "Those who respond may be drawn into war",
-            f"With the plan, {wars} of {runs:,} cease-fires end in direct war between Russia and those who respond. "
-            "Do not read this as the chance of a real war.",
+            "The risk of direct war between Russia and those who respond is a number of the model. "
+            "Do not read it as the chance of a real war.",
         ),
     ]

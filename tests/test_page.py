@@ -12,6 +12,7 @@ from urllib.parse import quote
 
 import pytest
 
+from page.answers import DATA
 from page.export import write_page
 from tests.browsers import PATIENCE, open_page
 from tests.page_server import Served
@@ -47,6 +48,28 @@ def test_a_question_is_answered_by_a_click_and_back_returns(opened: Page) -> Non
     opened.go_back()
     opened.wait_for_selector("[data-q=us][aria-pressed=false]")
     assert shown(opened) == before and opened.inner_text("#reply") == first
+
+
+def test_ukraine_acting_alone_stands_between_monitors_and_the_plan(opened: Page) -> None:
+    best = json.loads((DATA / "answers.json").read_text("utf-8"))["questions"]["plan"]["best"]
+    expected = [str(round(100 * best[arm]["holds"][0])) for arm in ("monitors", "acts", "plan")]
+    assert opened.locator("[data-arm] b").all_inner_texts() == expected
+
+
+def test_a_link_to_the_united_states_opens_the_reading_it_always_had(
+    context: BrowserContext, served: Served
+) -> None:
+    page = open_page(context.new_page(), f"{served.address}#q=us")
+    assert "never come, nobody replaces them" in page.inner_text("#reply p")
+    page.get_by_role("button", name="European states replace them").click()
+    assert page.inner_text("#reply p").startswith("Without the United States") and "q=europe" in page.url
+
+
+def test_own_settings_are_not_compared_with_a_best_guess(context: BrowserContext, served: Served) -> None:
+    page = open_page(context.new_page(), f"{served.address}#q=own")
+    page.wait_for_selector("#reply:has-text('Your settings')", timeout=PATIENCE)
+    assert "default parameters" in page.inner_text("[data-arm=acts]")
+    assert page.locator(".squares .moved, .squares .pale").count() == 0
 
 
 def test_why_a_cease_fire_ended_takes_two_clicks(opened: Page) -> None:

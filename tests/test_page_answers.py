@@ -8,10 +8,14 @@ from typing import Any
 
 import pytest
 
+from analysis.documents.printed_answer import WITHOUT_US, Summary
+from analysis.likely import ACTS, ALONE, EUROPE, stored_draws, stored_gain
 from environment import frameworks
-from page.answers import DATA, fingerprint, questions
+from experiments.sweep import compare_study, scenario_at
+from page.answers import DATA, fingerprint, questions, quick_answer, with_texts
+from page.request import CeasefireRequest
 from page.server import SITE
-from page.texts import ARMS, VARIANTS, in_hundred, moved, reply
+from page.texts import ARMS, VARIANTS, in_hundred, more, moved, reply
 
 
 def answer(now: float, more: tuple[float, float | None, float | None]) -> dict[str, Any]:
@@ -19,7 +23,7 @@ def answer(now: float, more: tuple[float, float | None, float | None]) -> dict[s
         name: {"holds": [now, now, now], "more": more, "small": 60.0, "kept": 0.4, "attacks": 0.5}
         for name in ARMS
     }
-    return {**arms, "likely": {"gained": "2 to 45"}}
+    return {**arms, "best": {**arms, "added": [0.08, 0.01, 0.2]}}
 
 
 USUAL = answer(0.9, (0.0, 0.0, 0.0))
@@ -48,7 +52,7 @@ def test_every_question_of_the_page_has_an_answer() -> None:
     asked = set(re.findall(r'data-q="(\w+)"', (SITE / "index.html").read_text("utf-8")))
     variants = {key for both in VARIANTS.values() for key, _ in both}
     assert {"plan"} | asked | variants == set(questions())
-    for key in questions():
+    for key in set(questions()) - {"plan"}:
         assert reply(key, answer(0.8, (-0.1, -0.12, -0.08)), USUAL)
 
 
@@ -61,6 +65,56 @@ def test_the_head_of_the_page_describes_the_plan() -> None:
     ]
 
 
-def test_stored_answers_are_those_of_this_model() -> None:
-    stored = json.loads((DATA / "answers.json").read_text("utf-8"))
+@pytest.fixture(scope="module")
+def stored() -> dict[str, Any]:
+    return json.loads((DATA / "answers.json").read_text("utf-8"))
+
+
+def test_a_difference_shows_its_direction_and_no_unknown_range() -> None:
+    assert more([-0.05, -0.1, -0.02]) == "5 fewer (2 to 10)"
+    assert more([0.09, None, None]) == "9 more"
+
+
+def test_stored_sentences_follow_from_the_stored_numbers(stored: dict[str, Any]) -> None:
+    assert json.loads(json.dumps(with_texts(stored))) == stored
+
+
+@pytest.mark.parametrize("key", ["plan", "us", "europe"])
+def test_the_numbers_on_top_are_the_best_guesses(stored: dict[str, Any], key: str) -> None:
+    draws, best = (
+        stored_draws(CeasefireRequest.parse(questions()[key]).resolved),
+        stored["questions"][key]["best"],
+    )
+    assert draws is not None
+    for name, end in (("plan", ""), ("acts", ACTS), ("monitors", ALONE)):
+        assert best[name]["holds"][0] == pytest.approx(draws.best("holds" + end), abs=1e-6)
+
+
+def test_the_first_sentence_is_that_of_compare(stored: dict[str, Any]) -> None:
+    study = compare_study(["multi-tier"])
+    gain = stored_gain(scenario_at(study, 0))
+    assert gain is not None
+    first, _, price = Summary(study, gains={0: gain}).answer()
+    text = stored["questions"]["plan"]["text"]
+    assert text.lower().startswith(first.lower().removeprefix("in the model, ").removesuffix("."))
+    assert text.endswith(price)
+
+
+def test_without_the_united_states_is_said_of_the_european_framework_alone(stored: dict[str, Any]) -> None:
+    answers = stored["questions"]
+    assert [key for key in answers if "without the united states" in answers[key]["text"].lower()] == [
+        "europe"
+    ]
+    assert answers["europe"]["asked"] == {"framework": EUROPE} and WITHOUT_US in answers["europe"]["text"]
+    assert "nobody replaces them" in answers["us"]["text"]
+
+
+def test_own_settings_are_compared_at_the_default_parameters(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("page.answers.QUICK", 8)
+    found = quick_answer({"settings": {"reliability": 0}})
+    assert "best" not in found and "at the default parameters" in found["text"]
+    assert found["plan"]["holds"] == found["acts"]["holds"] == found["usual"]["acts"]["holds"]
+
+
+def test_stored_answers_are_those_of_this_model(stored: dict[str, Any]) -> None:
     assert stored["model"] == fingerprint(), "stale: run `python -m page.answers`"

@@ -128,7 +128,7 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
           ". Until then their course is the same:"),
         make("ul", {}, ...found.parting.map((line, k) => make("li", { textContent: `${"AB"[k]}: ${line.trim()}` })))] : [];
       result.replaceChildren(
-        table([`${found.runs} cease-fires each`, `A: ${alone ? "monitors alone" : words(a)}`, `B: ${words(b)}`, "B less A, paired"], rows),
+        table([`${found.runs} cease-fires each, at the default parameters`, `A: ${alone ? "monitors alone" : words(a)}`, `B: ${words(b)}`, "B less A, paired"], rows),
         make("p", { textContent: `${found.apart} of ${found.runs} end differently.` }), ...parting,
         row(button("Download (CSV)", () => save("comparison.csv", [["quantity", "a", "b", "change"], ...rows]
           .map((line) => line.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(",")).join("\n")))));
@@ -175,6 +175,7 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
       const report = found.report ? [make("a", { href: `results/${encodeURIComponent(folder)}/report/report.html`, target: "_blank", textContent: "Open its report" })] : [];
       box.replaceChildren(
         make("h4", { textContent: found.title }), make("p", { textContent: `${found.question} ${found.runs.toLocaleString("en")} runs. ${found.made}` }),
+        make("p", { textContent: "These numbers are at the default parameters, unless the study sets them: they are not best guesses. Square brackets are 95% intervals." }),
         table([found.varied, ...keys.map((key) => found.heads[key]), "Watch"], found.points.map((point) => [point.values, ...keys.map((key) => point[key] ?? "-"),
           row(link("a run", () => replay(point.point, {})), link("one that ends early", () => replay(point.point, { ending: "lost" })))])),
         ...report, make("pre", { tabIndex: 0, textContent: `ceasefire effects ${quoted(found.path)}\nceasefire report ${quoted(found.path)}` }));

@@ -12,10 +12,10 @@ export function answers(data, changed) {
 
   function squares(name, found, usual) {
     const box = $(`[data-arm="${name}"]`);
-    const [now, before] = [found[name], usual[name]].map((arm) => whole(arm.holds[0]));
+    const [now, before] = [found.best ?? found, usual].map((arms) => whole(arms[name].holds[0]));
     const range = found.likely?.[name];
     $("b", box).textContent = now;
-    $(".likely", box).textContent = range ? `likely range ${range} (pale)` : "a quick estimate";
+    $(".likely", box).textContent = range ? `best guess; likely range ${range} (pale)` : found.best ? "best guess" : "a quick estimate at the default parameters";
     const [least, most] = range ? range.split(" to ").map(Number) : [now, now];
     const grid = $(".squares", box);
     if (!grid.children.length) grid.append(...Array.from({ length: 100 }, () => make("i")));
@@ -29,7 +29,8 @@ export function answers(data, changed) {
   function show(key, own) {
     shown = own || questions[key] ? key : "plan";
     const found = own ?? questions[shown];
-    for (const arm of ["plan", "monitors"]) squares(arm, found, questions.plan);
+    const usual = own?.usual ?? questions.plan.best; // a quick estimate is never compared with a best guess
+    for (const arm of ["monitors", "acts", "plan"]) squares(arm, found, usual);
     for (const each of document.querySelectorAll("[data-q]")) each.setAttribute("aria-pressed", each.dataset.q === button(shown));
     const box = make("div");
     const choices = (variants[button(shown)] ?? []).map(([key, textContent]) => {
