@@ -194,11 +194,18 @@ def without_partners(scenario: Scenario, own_clauses: bool = True) -> Scenario:
     Parameters
     ----------
     own_clauses
-        Whether the framework's clauses on monitoring and on Ukraine's action stay; else they are those of the plan.
+        Whether the framework's clauses on monitoring and on Ukraine's action stay; else they are those of the plan,
+        but for those that the scenario's settings name.
     """
     parts = (*KEPT_IN_COMPARISON, *(OF_UKRAINE if ukraine_acts_first(scenario.framework) else ()))
-    law = frameworks.leaves(scenario.framework) if own_clauses else {}
-    kept = {key: leaf.value for key, leaf in law.items() if key.partition(".")[0] in parts}
+    law = {
+        key: leaf.value
+        for key, leaf in frameworks.leaves(scenario.framework).items()
+        if key.partition(".")[0] in parts
+    }
+    kept = {
+        key: value for key, value in law.items() if own_clauses or f"framework.{key}" in scenario.settings
+    }
     usual = {key: value for key, value in defaults().items() if key.startswith(OF_PARTNERS)}
     framework = _shipped_law(UKRAINE_ACTS, _Patch.from_changes(kept))
     return Scenario(scenario.name, framework, scenario.settings, _without_arm(scenario.values) | usual)

@@ -107,6 +107,9 @@ FLEETING: dict[str, Any] = {
 }  # fmt: skip
 """With these a horizon of fifty years costs nothing: the cease-fire collapses in its second hour."""
 
+FRAMEWORKS = tuple(name for name in frameworks.shipped() if name != "ukraine-acts")
+"""Those that are changed at random; `ukraine-acts` is the first tier of the plan, which generated ones cover."""
+
 
 class Configuration(NamedTuple):
     """One run in full: a scenario and its address."""
@@ -186,7 +189,7 @@ def _framework(dice: Dice, index: int, settings: dict[str, Any], share: float) -
     if dice.chance(0.5):
         law = generated(dice, max(share, 0.15))
         return f"drawn-{index}", law | wanted
-    name = dice.pick(frameworks.shipped())
+    name = dice.pick(FRAMEWORKS)
     law = changed(dice, name, share)
     settings |= patches(law | wanted, name)
     return name, None

@@ -71,7 +71,7 @@ def test_every_key_takes_values_inside_its_bounds(drawn: list[Configuration]) ->
 
 
 def test_every_shipped_framework_scenario_and_kind_of_setting_occurs(drawn: list[Configuration]) -> None:
-    assert {c.framework for c in drawn if c.law is None} == set(frameworks.shipped())
+    assert {c.framework for c in drawn if c.law is None} == set(frameworks.shipped()) - {"ukraine-acts"}
     assert {c.scenario for c in drawn} == set(shipped())
     assert {name for c in drawn for name in c.profiles} == set(PROFILES)
     assert {sum(f"tier_{k}.trigger" in (c.law or {}) for k in range(1, 5)) for c in drawn} == {0, 1, 2, 3, 4}

@@ -62,8 +62,8 @@ def refused_text(old: str, new: str, known: tuple[str, ...] | None = None) -> Ba
 # ---------------------------------------------------------------------------------- what ships
 
 
-def test_the_nine_frameworks_ship_and_load_under_their_own_names() -> None:
-    assert shipped() == (*NAMES, "two-sided")
+def test_the_frameworks_ship_and_load_under_their_own_names() -> None:
+    assert shipped() == (*NAMES, "two-sided", "ukraine-acts")
     assert [load(name).name for name in shipped()] == list(shipped())
 
 

@@ -130,7 +130,9 @@ def test_enough_goes_on_in_a_transcript(framework: str) -> None:
     }
     if framework not in ("none", "observe-only"):
         assert events >= {"tier_opened", "response_decided", "response_arrived", "tier_delivered"}
-        assert len({event["tier"] for event in told_in} - {None}) >= (1 if framework == "article-5" else 2)
+        assert len({event["tier"] for event in told_in} - {None}) >= min(
+            2, len(frameworks.load(framework).tiers)
+        )
 
 
 def test_a_difference_is_named_by_its_line_and_field() -> None:

@@ -805,6 +805,7 @@ FIRST_HOURS: dict[str, dict[int, int]] = {
     "two-sided": at(tier_1=0, tier_2=24, tier_3=72),
     "forward-tripwire": at(tier_1=0, tier_2=24, tier_3=72),
     "delegated-command": at(tier_1=0, tier_2=0, tier_3=72),
+    "ukraine-acts": at(tier_1=0),
 }
 
 
@@ -820,7 +821,7 @@ def _shipped(number: int, framework: str) -> None:
         assert {row.tier for row in run.find(DELIVERED)} == set(FIRST_HOURS[framework])
 
 
-for _number, _framework in zip((*range(78, 86), 103), FIRST_HOURS, strict=True):
+for _number, _framework in zip((*range(78, 86), 103, 107), FIRST_HOURS, strict=True):
     _shipped(_number, _framework)
 
 

@@ -94,8 +94,8 @@ def test_the_first_line_and_the_table_give_what_partners_kept_in_the_runs(tmp_pa
     )
     said = " ".join(done.stdout.split())
     assert half != 50 and full < 100
-    assert f"with partners who keep {half}% of their commitments" in said and "that have taken hold" in said
-    assert f" 50% {half}% " in said and f" 100% {full}% " in said
+    assert f"partners who keep {half}% of their commitments" in said and "that have taken hold" in said
+    assert f" 50% ({half}%) " in said and f" 100% ({full}%) " in said
     assert pd.read_csv(tmp_path / "out" / "headline.csv")["kept"].max() == pytest.approx(
         full / 100, abs=0.005
     )
@@ -104,5 +104,5 @@ def test_the_first_line_and_the_table_give_what_partners_kept_in_the_runs(tmp_pa
 def test_the_first_month_is_not_called_a_year_or_said_to_have_taken_hold(tmp_path):
     done = ceasefire("sweep", "first-month", "--runs", "10", "--out", "out", "--workers", "1", cwd=tmp_path)
     said = " ".join(done.stdout.split())
-    assert "holds 30 days" in said and "without meaning them" in said
-    assert "holds a year" not in said and "taken hold" not in said
+    assert "last 30 days" in said and "without meaning them" in said
+    assert "last a year" not in said and "taken hold" not in said

@@ -71,6 +71,12 @@ def test_the_plan_without_its_partners_is_the_shipped_framework():
     )
 
 
+def test_a_clause_that_the_user_sets_holds_for_all_three_arms():
+    scenario = resolve("observe-only", settings={"framework.monitoring.coverage_multiplier": 0.5})
+    arms = likely.three_arms(scenario, own_clauses=False)
+    assert [each.framework.monitoring.coverage_multiplier.value for each in arms] == [0.5] * 3
+
+
 @pytest.mark.parametrize(
     ("framework", "settings"),
     [

@@ -86,15 +86,16 @@ def findings_page(
         made,
         *(part for finding in TEXTS["findings"] for part in _finding(paper, finding, figures or {})),
         "## Tables",
-        f"{TEXTS['reading']}\n`{AGREED_PLAN}` is the plan, `{OBSERVE_ONLY}` has monitors and no consequences.\n"
+        f"{TEXTS['reading']}\n`{AGREED_PLAN}` is the plan, `{OBSERVE_ONLY}` has monitors and no consequences; "
+        "[the guide](guide.md#the-shipped-frameworks) describes each framework.\n"
         f"An hour of expanded attack that gains 1 costs the violator {losses}.",
         "### Every framework",
-        "[The guide](guide.md#the-shipped-frameworks) describes each framework.",
         folded("Best guess (likely range)", guesses_table(paper.numbers).markdown().rstrip()),
+        folded(
+            "What the United States change: best guess (likely range)",
+            f"{TEXTS['united_states']}\n\n{united_states_table(paper.numbers).markdown().rstrip()}",
+        ),
         *_by_framework(frameworks.headline, days),
-        "### What the United States change",
-        TEXTS["united_states"],
-        folded("Best guess (likely range)", united_states_table(paper.numbers).markdown().rstrip()),
         "### The effect against reliability",
         TEXTS["effect"].format(days=days),
         folded_table("Marginally motivated violator", _with_kept(reliability), EFFECT_COLUMNS),
@@ -167,7 +168,11 @@ def _by_framework(headline: pd.DataFrame, days: float) -> list[str]:
         kind="stable",
     )
     return [
-        folded_table(f"{str(violator).capitalize()} motivated violator", part.to_dict("records"), columns)
+        folded_table(
+            f"{str(violator).capitalize()} motivated violator, default parameters",
+            part.to_dict("records"),
+            columns,
+        )
         for violator, part in rows.groupby("violator", sort=False)
     ]
 
