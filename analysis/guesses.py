@@ -100,12 +100,14 @@ class Guess:
         """The best guess with its interval of sampling, in which draws count as clusters."""
         return influence_estimate(self.best, self.influence, few=0)
 
-    def range(self, bounds: Sequence[float] = (-math.inf, math.inf)) -> tuple[float, float]:
+    def range(self, bounds: tuple[float, float] = (-math.inf, math.inf)) -> tuple[float, float]:
         """The likely range."""
         return _range(self.values, self.error, self.best, bounds)
 
 
-def _percentiles(values: Floats, error: float, shares: Sequence[float], bounds: Sequence[float]) -> Floats:
+def _percentiles(
+    values: Floats, error: float, shares: Sequence[float], bounds: tuple[float, float]
+) -> Floats:
     """Not known where the draws differ by no more than their noise."""
     known = values[np.isfinite(values)]
     if len(known) < 2 or 0 < known.var(ddof=1) <= error**2:
@@ -113,7 +115,7 @@ def _percentiles(values: Floats, error: float, shares: Sequence[float], bounds: 
     return np.clip(shrunk_quantiles(known[None], np.full((1, 1), error**2), shares)[:, 0], *bounds)
 
 
-def _range(values: Floats, error: float, best: float, bounds: Sequence[float]) -> tuple[float, float]:
+def _range(values: Floats, error: float, best: float, bounds: tuple[float, float]) -> tuple[float, float]:
     """It reaches to the best guess where a few draws pull that outside."""
     low, high = _percentiles(values, error, ENDS, bounds)
     best = float(np.clip(best, *bounds))
