@@ -8,8 +8,8 @@
 
 *Forces help by what they can halt, and that is assumed.* Small forces rarely deterred as tripwires @reiter2021 @musgrave2023.
 
-*Ukraine's own action counts as part of the plan.* With monitors alone it returns fire and may retaliate, but does not act to halt a violation. If it
-would in any case, the plan adds less than it does here.
+*Ukraine's own action is assumed.* With monitors alone it returns fire and may retaliate, but does not act to halt a violation. If it
+would in any case, the plan adds only what the partners add.
 
 *War spreads only through those who respond.* Monitors alone therefore carry no risk of direct war in the model, whatever follows the end of a cease-fire.
 
