@@ -82,7 +82,7 @@ class Guesser:
     def _simulator(self) -> Simulator:
         """With fewer draws where few runs are asked for or a run is long, unless all are stored."""
         usual = Simulator(max(DRAWS, self._options.posterior or 0))
-        if not self._asked and all(usual.knows(each, self._own) for each in self._scenarios):
+        if all(usual.knows(each, self._own) for each in self._scenarios):
             return usual
         years = max(1.0, *(float(each.values["scenario.days"]) / YEAR for each in self._scenarios))
         size = (DRAWS if self.study.runs >= USUAL_RUNS else self.study.runs) / years
@@ -122,11 +122,12 @@ class Guesser:
             yield self._assumptions(summary)
         elif self._options.changes:
             changes = self._options.changes
-            after = self._gains(self._with(changes))
+            scenarios = self._with(changes)
+            after = self._gains(scenarios)
             self._changes = [
                 Change(changes, {point: (gain.full, gain.acts) for point, gain in after.items()})
             ]
-            yield change_lines(summary, self._changes[0], after)
+            yield change_lines(replace(summary, further=scenarios), self._changes[0], after)
         elif summary.is_guessed:
             yield [*replace(summary, strongly=self._strongly()).lines(), *self._sharing(summary)]
         else:
@@ -152,7 +153,13 @@ class Guesser:
         said = f"The partners' share of the gain rests on {SHARING}, which nobody has measured"
         if self._typed[0] != "compare":
             return wrapped(f"{said}.")
-        command = offered(*self._typed, settings=settings, runs=self._options.runs, change=f"{SHARING}=1")
+        command = offered(
+            *self._typed,
+            settings=settings,
+            runs=self._options.runs,
+            posterior=self._options.posterior,
+            change=f"{SHARING}=1",
+        )
         return [*wrapped(f"{said}:"), INDENT + command]
 
     def _afterwards(self, summary: Summary) -> list[str]:
@@ -179,7 +186,9 @@ class Guesser:
         for settings in candidates(summary.scenario(points[0])):
             scenarios = self._with(settings)
             tried.append((settings, {point: three_arms(scenarios[point], self._own)[:2] for point in points}))
-        simulator = Simulator(min(SCREENED, self._simulator.size), arms=self._simulator.arms)
+        simulator = Simulator(
+            min(SCREENED, self._simulator.size, max(FEWEST, self.study.runs)), arms=self._simulator.arms
+        )
         simulator.simulate(arm for _, arms in tried for pair in arms.values() for arm in pair)
         changes = [
             Change(settings, {point: tuple(simulator.simulate(pair)) for point, pair in arms.items()})
@@ -188,10 +197,16 @@ class Guesser:
         self._changes = ranked(summary, changes)
         options = self._options
         change = "{}={}".format(*next(iter(self._changes[0].settings.items())))
-        command = offered(*self._typed, settings=options.settings or {}, runs=options.runs, change=change)
+        command = offered(
+            *self._typed,
+            settings=options.settings or {},
+            runs=options.runs,
+            posterior=options.posterior,
+            change=change,
+        )
         return [
             *assumption_lines(summary, self._changes),
-            "One of them, with all draws and its likely range:",
+            "One of them, with its likely range:",
             INDENT + command,
         ]
 

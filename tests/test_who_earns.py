@@ -100,7 +100,8 @@ def test_the_first_lines_have_the_numbers_of_the_readme():
 
 
 def test_the_doubt_of_fewer_counts_the_same_way():
-    assert Shown(-0.04, (-0.05, -0.03), (-0.1, 0.01)).more() == "4 fewer [3, 5] (-1 to 10)"
+    assert Shown(-0.04, (-0.05, -0.03), (-0.1, 0.01)).more() == "4 fewer [3, 5] (10 fewer to 1 more)"
+    assert Shown(-0.04, likely=(-0.1, -0.01)).more() == "4 fewer (1 to 10)"
     assert Shown(0.004, (0.001, 0.007)).more() == "0.4 more [0.1, 0.7]"
 
 
@@ -220,6 +221,28 @@ def test_assumptions_are_ranked_and_the_offered_command_runs(tmp_path, monkeypat
     (command,) = re.findall(r"ceasefire (compare .*)", text)
     again = " ".join(printed(*shlex.split(command), cwd=tmp_path).split())
     assert again.startswith("In the model, if reliability is") and "last 60 days" in again
+
+
+@pytest.mark.slow
+def test_a_change_of_what_was_not_set_or_of_the_horizon_or_the_violator_is_worded_as_that(tmp_path):
+    changes = (
+        "framework.tier_2.decision=quorum",
+        "framework.tier_2.quorum=0.8",
+        "scenario.days=30",
+        "violator=hardly",
+    )
+    words = [word for change in changes for word in ("--change", change)]
+    text = " ".join(printed("compare", "multi-tier", "--runs", "4", *SHORT, *words, cwd=tmp_path).split())
+    assert "quorum is 0.8 instead of not set" in text and "those that a row sets stay as set" in text
+    assert "last 60 days" not in text and "after 60 days" not in text
+
+
+@pytest.mark.slow
+def test_effects_repeats_the_answer_of_a_comparison_without_draws(tmp_path):
+    text = printed("compare", "multi-tier", "none", "--runs", "6", *SHORT, "--out", "out", cwd=tmp_path)
+    answer = text.split("\n\n")[0].split()
+    assert "in place of the plan" in " ".join(answer)
+    assert printed("effects", "out", cwd=tmp_path).split()[: len(answer)] == answer
 
 
 def test_every_candidate_is_a_setting_with_two_ends_that_is_not_fitted():

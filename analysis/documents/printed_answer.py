@@ -121,6 +121,11 @@ class Shown:
         (low, high), (least, most) = self.interval, self.likely
         size = self if self.value > 0 else Shown(-self.value, (-high, -low), (-most, -least))
         count = f"{number(HOLDS, size.value, self.is_small)} {'more' if self.value > 0 else 'fewer'}"
+        if size.likely[0] < 0 and number(HOLDS, size.likely[0], self.is_small).strip("-0."):
+            ends = (
+                f"{number(HOLDS, -least, self.is_small)} fewer to {number(HOLDS, most, self.is_small)} more"
+            )
+            return f"{count}{of}{Shown(interval=size.interval).doubt(finer=self.is_small)} ({name}{ends})"
         return f"{count}{of}{size.doubt(HOLDS, name, self.is_small)}"
 
     def cell(self, key: str) -> str:
@@ -191,6 +196,8 @@ class Summary:
         Gives `analysis.effects.differences.difference_table`.
     strongly
         The same as `gains` where an attack often pays for Russia.
+    further
+        The scenarios of rows that the table shows beside the design points.
     """
 
     study: Study
@@ -200,6 +207,7 @@ class Summary:
     gains: Mapping[int, Gain] = field(default_factory=dict)
     differences: Callable[[], pd.DataFrame] = pd.DataFrame
     strongly: Mapping[int, Gain] = field(default_factory=dict)
+    further: Sequence[Scenario] = ()
 
     @property
     def is_guessed(self) -> bool:
@@ -258,6 +266,10 @@ class Summary:
     def _of_frameworks(self) -> bool:
         return self.study.varied() == ("framework",)
 
+    @property
+    def _of_reliability(self) -> bool:
+        return self.study.varied() == (RELIABILITY,) and RELIABILITY not in self.study.named
+
     @cached_property
     def points(self) -> list[int]:
         """The design points that are compared; the two rows that every table begins with are not among them."""
@@ -268,7 +280,7 @@ class Summary:
     @cached_property
     def named(self) -> int:
         """The design point of the first sentence: the usual reliability, or where most cease-fires hold."""
-        if self.study.varied() == (RELIABILITY,):
+        if self._of_reliability:
             usual = float(defaults()["reliability.coalition"])
             values = {point: float(self._values[point][RELIABILITY]) for point in self.points}
             return min(values, key=lambda point: (values[point] == 0, abs(values[point] - usual)))
@@ -286,6 +298,17 @@ class Summary:
     def period(self, point: int) -> str:
         """The time for which a cease-fire can be seen to hold."""
         return describe_period(float(self.scenario(point).values["scenario.days"]))
+
+    @cached_property
+    def _in_table(self) -> list[Scenario]:
+        """The scenarios of the rows; of many design points, some stand for all."""
+        return [*map(self.scenario, self._strongest_and_weakest(self.points, MOST_ROWS)), *self.further]
+
+    @property
+    def _until(self) -> str:
+        """The time for which the cease-fires of the table are seen to hold."""
+        periods = {describe_period(float(each.values["scenario.days"])) for each in self._in_table}
+        return periods.pop() if len(periods) == 1 else "its days, at most a year"
 
     def of(self, point: int) -> str:
         """`` of 100 cease-fires that have taken hold``."""
@@ -332,20 +355,20 @@ class Summary:
     def _partners(self, point: int, numbers: Numbers) -> str:
         """Who adds to what Ukraine does, as the subject of a sentence."""
         under = "" if self.framework(point) == PLAN else f" under {self.subject(point)}"
-        if self.study.varied() != (RELIABILITY,):
+        if not self._of_reliability:
             return f"the partners' promises{under}"
         if numbers[KEPT].is_known:
             return f"partners who keep {number(KEPT, numbers[KEPT].value)}% of their commitments{under}"
         return f"partners with a reliability of {self._labels(point)[0]}{under}"
 
     def _at_reliability(self, point: int) -> str:
-        if self.study.varied() != (RELIABILITY,):
+        if not self._of_reliability:
             return ""
         return f"at a reliability of {_value(RELIABILITY, self._values[point][RELIABILITY])}, "
 
     def _place(self, point: int) -> str:
         """Which of several design points the first sentence is about, with a comma after it."""
-        if len(self.points) == 1 or self.study.varied() == (RELIABILITY,):
+        if len(self.points) == 1 or self._of_reliability:
             return ""
         if self._of_frameworks:
             return f"in the best of {len(self.points)} frameworks, "
@@ -363,7 +386,9 @@ class Summary:
         if self._of_frameworks:
             second = max((each for each in self.points if each != point), key=self._held)
             ahead = self.difference(point, second, HOLDS)
-            return "" if ahead.interval[0] > 0 else f", and not clearly more than {self.subject(second)}"
+            return f", and not clearly more than {self.subject(second)}" if ahead.interval[0] <= 0 else ""
+        if of_100(held[0]) == of_100(held[-1]):
+            return ""
         keys = " and ".join(map(describe_key, self.study.varied()))
         return f"; depending on {keys}, {of_100(held[0])} to {of_100(held[-1])} hold"
 
@@ -409,8 +434,8 @@ class Summary:
         ]
         if own[ADDED].is_known and other[ADDED].is_known:
             sentences.append(
-                f"{capital(ANYWAY)}, the first keeps {other[ADDED].more()} "
-                f"and the second {own[ADDED].more()}."
+                f"Against Ukraine halting violations alone, {self.subject(before)} keeps {other[ADDED].more()} "
+                f"and {self.subject(after)} {own[ADDED].more()}."
             )
         return sentences
 
@@ -438,7 +463,7 @@ class Summary:
         rows += [([label], numbers) for label, numbers in more]
         outcome = VIOLENCE if self.is_guessed else self.study.outcomes[0]
         heads = {
-            HOLDS: f"holds\n{self.period(self.named)}", HOLDS + ALONE: "monitors\nalone", ADDED: "partners\nadd",
+            HOLDS: f"holds\n{self._until}", HOLDS + ALONE: "monitors\nalone", ADDED: "partners\nadd",
             ATTACKS: "attacks\na year", WAR: "direct war\na year",
             PREVENTED: f"{describe_key(outcome)}\n{change_word(outcome)}",
         }  # fmt: skip
@@ -471,14 +496,14 @@ class Summary:
         return sorted({*order[: most // 2], *order[-(most // 2) :]})
 
     def _heads(self) -> list[str]:
-        if self.study.varied() == (RELIABILITY,):
+        if self._of_reliability:
             return ["reliability\n(really kept)"]
         return ["\n".join(describe_key(key).rsplit(" ", 1)) for key in self.study.varied()] or ["framework"]
 
     def _labels(self, point: int) -> list[str]:
         labels = [_value(key, value) for key, value in self._values[point].items()] or [self.framework(point)]
         kept = self.numbers[point][KEPT]
-        if self.study.varied() == (RELIABILITY,) and kept.is_known:
+        if self._of_reliability and kept.is_known:
             return [f"{labels[0]} ({number(KEPT, kept.value)}%)"]
         return labels
 
@@ -486,14 +511,22 @@ class Summary:
 
     def varied(self, point: int) -> str:
         """What best guesses are over, and what is not varied in them."""
-        scenario = self.scenario(point)
-        fixed_ones, gain = fixed_keys(scenario), self.gains[point]
-        tempted = "how much an attack tempts Russia among them"
-        if LOSS in fixed_ones:
-            tempted = f"with a {describe_violator(scenario.values)} violator in all"
+        scenarios = self._in_table if self.is_guessed else [self.scenario(point)]
+        kinds = {
+            (len(own), describe_violator(each.values) if LOSS in own else "")
+            for each, own in ((each, fixed_keys(each)) for each in scenarios)
+        }
+        (count, violator), *others = kinds
+        tempted = (
+            f"with a {violator} violator in all"
+            if violator
+            else "how much an attack tempts Russia among them"
+        )
+        which = f"{len(ordered_draws()[0]) - count} fitted parameters that agree with the evidence, {tempted}"
+        if others:
+            which = "the fitted parameters that agree with the evidence; those that a row sets stay as set"
         return (
-            f"Best guess (likely range): mean (5th to 95th percentile) over {len(gain)} sets of "
-            f"{len(ordered_draws()[0]) - len(fixed_ones)} fitted parameters that agree with the evidence, {tempted}. "
+            f"Best guess (likely range): mean (5th to 95th percentile) over {len(self.gains[point])} sets of {which}. "
             "All else stays as assumed."
         )
 
@@ -504,11 +537,11 @@ class Summary:
         if self.is_guessed and self.is_pair:
             notes[0] += f" [{CONFIDENCE:.0%} interval of sampling]."
         notes.append(
-            f"To hold is to be still in force after {self.period(named)}: there may be attacks that are halted."
+            f"To hold is to be still in force after {self._until}: there may be attacks that are halted."
         )
-        if float(self.scenario(named).values["scenario.days"]) < YEAR:
-            notes.append(f"Numbers a year are those of {self.period(named)}, scaled up.")
-        if self.study.varied() == (RELIABILITY,):
+        if any(float(each.values["scenario.days"]) < YEAR for each in self._in_table):
+            notes.append(f"Numbers a year are those of {self._until}, scaled up.")
+        if self._of_reliability:
             notes += [WHO, REFERENCE]
         if describe_ceasefires(self.scenario(named).values) == TAKEN_HOLD:
             notes.append(FIRST_MONTH)
@@ -528,7 +561,9 @@ class Summary:
         runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
         who = f"{self._violator.capitalize()} motivated violator: an attack {PAYS[self._violator]} pays for Russia. "
         who = "" if "violator" in self.study.varied() else who
-        return f"{who}{runs} cease-fires a row; [{CONFIDENCE:.0%} interval] where runs suffice."
+        pairs = self.rows[partners.PAIRS].min() if partners.PAIRS in self.rows else math.nan
+        fewer = f", as few as {pairs:,.0f} for what partners add" if pairs < least else ""
+        return f"{who}{runs} cease-fires a row{fewer}; [{CONFIDENCE:.0%} interval] where runs suffice."
 
     def _half(self) -> list[str]:
         """Where attacks fall by half, for a single parameter."""

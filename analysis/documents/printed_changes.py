@@ -93,6 +93,10 @@ class Change:
                 yield place | {name: finite(value) for name, value in numbers.items()}
 
 
+def _is_unset(key: str, known: Mapping[str, Any]) -> bool:
+    return key not in known or (key in schema() and known[key] == schema()[key].unset)
+
+
 def _condition(settings: Mapping[str, Any], before: Scenario) -> str:
     """``KEY is 36 instead of 12``."""
     known = {f"framework.{key}": leaf.value for key, leaf in frameworks.leaves(before.framework).items()}
@@ -100,7 +104,9 @@ def _condition(settings: Mapping[str, Any], before: Scenario) -> str:
     said = []
     for key, value in settings.items():
         meant = [*expanded({key: value})]
-        was = " and ".join(dict.fromkeys(cell(known[each]) for each in meant))
+        was = " and ".join(
+            dict.fromkeys("not set" if _is_unset(each, known) else cell(known[each]) for each in meant)
+        )
         if any(each in ordered_draws()[0] and each not in fixed_keys(before) for each in meant):
             was = "what the evidence leaves open"
         elif key == "violator":
@@ -114,7 +120,9 @@ def change_lines(summary: Summary, change: Change, after: Mapping[int, Gain]) ->
     """The first screen of a comparison in which an assumption was changed."""
     point = summary.points[0] if summary.is_pair else summary.named
     (held, usual), (war, usual_war) = (change.both(summary, point, key) for key in (HOLDS, WAR))
-    of = f"{summary.of(point)} last {summary.period(point)} with {summary.subject(point)}"
+    days = {each.values["scenario.days"] for each in (summary.scenario(point), *summary.further)}
+    period = summary.period(point) if len(days) == 1 else "their time"
+    of = f"{summary.of(point)} last {period} with {summary.subject(point)}"
     now, before = change.answer(summary)
     what = f"{capital(ANYWAY)}, what partners add"
     if summary.is_pair:
@@ -163,10 +171,10 @@ def assumption_lines(summary: Summary, changes: Sequence[Change]) -> list[str]:
         f"at {cell(end)}, by {signed(HOLDS, most.value, most.low, most.high)}.",
         "",
         *tabulate(
-            body, ["assumption", "change at one end", "at the other"], "plain", disable_numparse=True
+            body, ["assumption", "change at one value", "at the other"], "plain", disable_numparse=True
         ).splitlines(),
         "",
-        f"{len(by_key)} assumptions that are not fitted were each set to the ends of their range, over "
+        f"{len(by_key)} assumptions that are not fitted were each set to a low and a high value, over "
         f"{len(changes[0].moves(summary).values)} sets of the fitted parameters; "
         f"[{CONFIDENCE:.0%} interval of sampling].",
     ]

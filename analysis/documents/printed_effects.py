@@ -49,7 +49,13 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     panel = results.panel(outcome)
     table = as_improvements(results.effects(name)).set_index("point")
     table["label"] = pd.Series(panel.labels, index=panel.points)
-    summary = Summary(results.study, results.headline(), table.reset_index(), gains=results.gains)
+    summary = Summary(
+        results.study,
+        results.headline(),
+        table.reset_index(),
+        gains=results.gains,
+        differences=results.differences,
+    )
     first = outcome is None and (summary.is_guessed or results.without_partners is not None)
     rows, parts = summary.rows, [" ".join(summary.answer()), ""] if first else []
     parts += [
@@ -85,7 +91,7 @@ def _place(results: Results, row: pd.Series[Any]) -> str:
     names, values = results.parameters, str(row["label"]).split(", ")
     if names == ("framework",) or len(values) != len(names):
         return str(row["label"])
-    if names == (RELIABILITY,):
+    if names == (RELIABILITY,) and RELIABILITY not in results.study.named:
         return f"with a reliability of {100 * float(values[0]):.3g}%"
     return "with " + " and ".join(
         f"{describe_key(name)} {value}" for name, value in zip(names, values, strict=True)

@@ -38,6 +38,8 @@ MOST_POINTS, MOST_RUNS = 400, 20_000
 """Design points of a study that has this comparison at most, and cease-fires that are simulated for it in all."""
 ACTS, ADDED = "_ukraine_acts", "_added"
 """End the columns of a measure where Ukraine acts alone, and of what a design point adds to that."""
+PAIRS = "runs_ukraine_acts"
+"""The column with the number of cease-fires behind these."""
 COMPARED = (HOLDS, "attacks")
 NOT_OUTCOMES = ("framework", "arm", "point", "baseline", "status")
 
@@ -156,6 +158,7 @@ def headline_columns(
 ) -> pd.DataFrame:
     """Further columns for `analysis.effects.headline.study_headline`: `COMPARED` with `ACTS` and `ADDED`."""
     names = [column for key in COMPARED for end in (ACTS, ADDED) for column in NOTHING.columns(key + end)]
+    names.append(PAIRS)
     paired, rows = dict(_paired(runs, acts)), {}
     own = headline if headline.empty else rows_of_own_violator(headline, study)
     for place, row in own.to_dict("index").items():
@@ -168,7 +171,7 @@ def headline_columns(
                     estimate(QUANTITIES[key], before).columns(key + ACTS)
                     | estimate_change(QUANTITIES[key], full, before).columns(key + ADDED)
                 ).items()
-            }
+            } | {PAIRS: len(full)}
     empty = dict.fromkeys(names, math.nan)
     return pd.DataFrame([rows.get(place, empty) for place in headline.index], headline.index, names)
 

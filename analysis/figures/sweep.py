@@ -404,7 +404,7 @@ def finding(rows: pd.DataFrame) -> str:
     def at(row: Mapping[Any, Any]) -> str:
         if names == ["framework"]:
             return f"(“{row['value']}”)"
-        if names == [RELIABILITY]:
+        if names == [RELIABILITY] and str(row["value"])[0].isdigit():
             return f"at a reliability of {100 * float(row['value']):.3g}%"
         if all(value.replace(".", "").isdigit() for value in places(row).values()):
             return f"at {at_words(row)}"
