@@ -109,10 +109,10 @@ def _known(runs: int) -> dict[str, Arm]:
     return dict(zip(digests, _usual(runs).values(), strict=True))
 
 
-def measure(each: Arms, usual: Arms) -> dict[str, dict[str, Any]]:
+def measure(both: Arms, usual: Arms) -> dict[str, dict[str, Any]]:
     """Each arm at the default parameters, and how much more often they hold than with the usual settings."""
     measures = {}
-    for name, arm in each.items():
+    for name, arm in both.items():
         holds, more = estimate(QUANTITIES[HOLDS], arm), estimate_change(QUANTITIES[HOLDS], arm, usual[name])
         years, endings = float(arm.years.sum()), np.asarray(arm.runs["ending"])
         measures[name] = {
