@@ -11,14 +11,14 @@ from analysis.documents.printed_answer import MOST_ROWS, Summary, guessed
 from analysis.documents.printed_changes import Change, assumption_lines, candidates, change_lines, ranked
 from analysis.documents.printed_sweep import wrapped
 from analysis.effects.partners import has_own_clauses
-from analysis.guesses import ADDED, Gain
+from analysis.guesses import Gain
 from analysis.likely import DRAWS, SHARING, STRONGLY, Simulator, three_arms
 from analysis.quantities import YEAR
 from commands.options import offered
 from environment.errors import BadInput
 from environment.parameters import expanded
 from experiments.engines import custom_parties
-from experiments.scenario import Scenario
+from experiments.scenario import Scenario, is_left_to_ukraine, ukraine_acts_first
 from experiments.study import Study, override
 from experiments.sweep import scenario_at
 
@@ -147,8 +147,9 @@ class Guesser:
 
     def _sharing(self, summary: Summary) -> list[str]:
         """The assumption on which the share of the partners rests, with a command that changes it."""
-        settings, point = self._options.settings or {}, summary.named
-        if SHARING in self.study.settings or not summary.numbers[point][ADDED].value > 0:
+        settings, scenario = self._options.settings or {}, summary.scenario(summary.named)
+        shared = ukraine_acts_first(scenario.framework) and not is_left_to_ukraine(scenario)
+        if SHARING in self.study.settings or not shared:
             return []
         said = f"The partners' share of the gain rests on {SHARING}, which nobody has measured"
         if self._typed[0] != "compare":

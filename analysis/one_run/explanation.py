@@ -13,7 +13,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
-from analysis.estimates import proportion
 from analysis.one_run.history import CeasefireHistory, Engine, Violation, simulate_history
 from analysis.one_run.shortfall import shortfall
 from analysis.quantities import HOLDS, QUANTITIES, format_quantity, partner_tiers
@@ -225,6 +224,7 @@ def chance_of_holding(ceasefire: CeasefireHistory, explanation: Explanation) -> 
     runs = min(MANY, round(MANY * YEAR / days))
     if PLAIN or custom_parties(scenario.values) or runs < FEWEST:
         return ""
+    from analysis.estimates import proportion  # loads SciPy, which a cease-fire that holds does without
 
     def held(each: Scenario) -> str:
         endings = simulate_many(each, ceasefire.seed, range(runs))["ending"]
