@@ -329,7 +329,7 @@ def test_the_renewal_writes_page_figures_readme_and_paper(
     """With every study stored, `ceasefire findings --all` simulates its own two and writes all that is published."""
     copy, readme = tmp_path / "results", tmp_path / "README.md"
     shutil.copytree(home, copy, ignore=shutil.ignore_patterns("frameworks", "reliability"))
-    for name in ("margins", "modules"):
+    for name in ("first-month", "margins", "modules"):
         conclude(copy / name)
     readme.write_text(f"a\n{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nz\n", encoding="utf-8")
     for stored in (likely, shipped, answers):

@@ -11,6 +11,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
+from analysis.likely import ordered_draws
 from commands.sweep import sweep_command
 from environment.errors import BadInput
 from environment.parameters import level_names, schema
@@ -244,11 +245,21 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(
 ) -> None:
     file = tmp_path / "posterior.csv"
     file.write_text("reliability.tier_2,war.intensity\n" + "".join(f"0.3,{1 + k / 10}\n" for k in range(8)))
+    ordered_draws()  # best guesses keep the shipped draws
     monkeypatch.setattr(posterior, "POSTERIOR", file)
     draw.__globals__["_drawn"].cache_clear()
     out = tmp_path / "out"
-    sweep_command("us-backing", posterior=6, runs=4, out=out, workers=1, settings={"scenario.days": 60.0})
+    sweep_command(
+        "us-backing",
+        posterior=6,
+        runs=4,
+        out=out,
+        workers=1,
+        settings={"scenario.days": 60.0},
+        everything=True,
+    )
     said = capsys.readouterr().out
+    assert said.startswith("In the model, at the best of 12 settings") and "likely range" in said
     assert "intervals count draws as clusters" in said
     effect, over = pd.read_csv(out / "effect.csv"), pd.read_csv(out / "over-sample.csv")
     assert len(over) == 12 and set(over["draws"]) <= {0, 1, 2, 3, 4, 5, 6} and set(effect["runs"]) == {24}
