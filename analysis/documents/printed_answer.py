@@ -15,14 +15,25 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 from tabulate import tabulate
 
-from analysis.documents.printed_sweep import NOT_KNOWN, change_word, wrapped
+from analysis.documents.printed_sweep import NOT_KNOWN, change_word, strongest_and_weakest, wrapped
 from analysis.documents.tables import cell
 from analysis.effects import partners
 from analysis.effects.deterrence import as_improvements
 from analysis.effects.headline import own_violator, rows_of_own_violator
 from analysis.effects.reach import ATTACKS, reach_sentence
 from analysis.estimates import CONFIDENCE
-from analysis.guesses import ACTS, ADDED, ALONE, GAINED, LEVELS, PREVENTED, VIOLENCE, Gain, Guess
+from analysis.guesses import (
+    ACTS,
+    ADDED,
+    ALONE,
+    GAINED,
+    LEVELS,
+    PREVENTED,
+    VIOLENCE,
+    Gain,
+    Guess,
+    PosteriorDraws,
+)
 from analysis.likely import EUROPE, PLAN, fixed_keys, ordered_draws
 from analysis.quantities import (
     ENDS,
@@ -144,7 +155,11 @@ type Numbers = Mapping[str, Shown]
 
 def guessed(gain: Gain) -> dict[str, Shown]:
     """Best guesses with their likely ranges."""
-    draws = gain.draws()
+    return shown_draws(gain.draws())
+
+
+def shown_draws(draws: PosteriorDraws) -> dict[str, Shown]:
+    """The same from what the draws say."""
     return {key: Shown(draws.best(key), likely=draws.range(key)) for key in draws.values}
 
 
@@ -489,11 +504,8 @@ class Summary:
         )
 
     def _strongest_and_weakest(self, points: list[int], most: int) -> list[int]:
-        if len(points) <= most:
-            return points
-        effects = pd.Series({point: self.numbers[point][PREVENTED].value for point in points})
-        order = effects.sort_values(ascending=False).index
-        return sorted({*order[: most // 2], *order[-(most // 2) :]})
+        effects = pd.DataFrame({"effect": [self.numbers[point][PREVENTED].value for point in points]}, points)
+        return [*strongest_and_weakest(effects, most, "design points")[0].index]
 
     def _heads(self) -> list[str]:
         if self._of_reliability:

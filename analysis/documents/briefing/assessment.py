@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from analysis.documents.printed_answer import Shown
+from analysis.documents.printed_answer import Shown, shown_draws
 from analysis.likely import ADDED, DRAWS, PosteriorDraws, Simulator, stored_gain
 from environment.errors import BadInput
 from experiments.engines import custom_parties
@@ -39,7 +39,7 @@ class Assessment:
         draws = self.draws
         if draws is None or ADDED not in draws.values:
             return {}
-        return {key: Shown(draws.best(key), likely=draws.range(key)) for key in draws.values}
+        return shown_draws(draws)
 
     def as_json(self) -> dict[str, Any]:
         """As plain values, from which `read` makes the same again."""
