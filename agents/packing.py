@@ -10,8 +10,7 @@ from agents.coalition import known_to_state
 from agents.leadership import Promised, known_to_leadership
 from agents.party import records
 from agents.policy import PLACES, SUFFIX, load, places
-from environment.compiled_scenario import MAX_TIERS, RUSSIA, UKRAINE, Packed, World
-from environment.monitored import seen_sums
+from environment.compiled_scenario import MAX_TIERS, RUSSIA, UKRAINE, Packed, World, seen_sums
 
 RULES_OF = ("rules_russia", "rules_ukraine")
 WORDS: dict[str, tuple[str, ...]] = {

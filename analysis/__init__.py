@@ -8,6 +8,8 @@ import os
 import sys
 from contextlib import suppress
 
+from environment import package_names  # noqa: F401 - lets former names of modules be imported
+
 if "matplotlib" not in sys.modules and (asked := os.environ.pop("MPLBACKEND", "")):
     try:
         import matplotlib

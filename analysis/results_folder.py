@@ -12,12 +12,18 @@ from analysis.quantities import HEADLINE_COLUMNS, KEPT, QUANTITIES
 from analysis.quantities import RESIDUAL_COLUMNS as RESIDUALS
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
-from experiments.folder import FAILURES, RUNS, read_provenance
-from experiments.folder_lock import describe_holder
-from experiments.integrity import Fault, Report, inspect_folder
-from experiments.ledger import LEDGER, LedgerEntry, describe_damage, scan_ledger
+from experiments.folder import (
+    FAILURES,
+    LEDGER,
+    RUNS,
+    LedgerEntry,
+    describe_damage,
+    describe_holder,
+    read_provenance,
+    scan_ledger,
+)
 from experiments.plan import PROVENANCE, STUDY_FILE
-from experiments.store import load
+from experiments.store import Fault, Report, inspect_folder, load
 from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:

@@ -28,7 +28,7 @@ from analysis.evidence.measures import HORIZONS, Batch, SimulatedCeasefire, Tall
 from benchmarks.common import Figures, finish, say_machine, timed
 from environment.compiler.kernel import ROOT
 from experiments.identity import SEMANTICS
-from experiments.posterior import draws
+from experiments.sampling import draws
 from experiments.warmup import warm
 
 DOCS = ROOT / "docs"

@@ -32,13 +32,12 @@ from commands.sweep_likely import FEWEST, USUAL_RUNS
 from commands.workers import announce
 from environment.errors import BadInput, RunFailed
 from experiments.engines import DEFAULT_ENGINE, engine_path, engine_rules_digest
-from experiments.folder import store_file
+from experiments.folder import ASSESSMENT, store_file
 from experiments.identity import SEMANTICS
-from experiments.ledger import ASSESSMENT
+from experiments.plan import study_toml
 from experiments.store import load
 from experiments.study import Study
 from experiments.sweep import design_of, run_sweep
-from experiments.toml_text import study_toml
 from experiments.warmup import warm
 
 HOME = Path("results")

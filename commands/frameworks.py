@@ -8,13 +8,12 @@ from typing import Any
 
 from environment import tables
 from environment.errors import BadInput, ManyFaults
-from environment.framework.schema import leaves
-from environment.framework.text import describe
-from environment.frameworks import Framework, from_text, load, load_measures, schema, shipped
+from environment.framework_text import describe
+from environment.frameworks import Framework, from_text, leaves, load, load_measures, schema, shipped
 from environment.sourced import table_of
 from environment.toml_files import is_toml
+from experiments.plan import toml_value
 from experiments.study import name_of
-from experiments.toml_text import toml_value
 
 
 def _load(name: str, settings: Mapping[str, Any]) -> Framework:

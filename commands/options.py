@@ -91,8 +91,7 @@ def check_out(out: str | None, results: Path | None = None) -> Path | None:
         For a file, a folder that cannot be made or written into, and anything in a results folder.
     """
     from environment.errors import BadInput
-    from experiments.folder import is_ours
-    from experiments.ledger import LEDGER
+    from experiments.folder import LEDGER, is_ours
 
     if out is None:
         return None
@@ -123,8 +122,7 @@ def check_installed(what: str, extra: str, *libraries: str) -> None:
     """
     from importlib.util import find_spec
 
-    from environment.errors import CeasefireError
-    from environment.extras import as_typed, how_to_install
+    from environment.errors import CeasefireError, as_typed, how_to_install
 
     for name in libraries:
         if find_spec(name) is None:

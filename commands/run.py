@@ -28,8 +28,8 @@ from environment.parameters import level_names, schema
 from environment.sentences import story
 from experiments.design import OBSERVE_ONLY
 from experiments.engines import custom_parties, refuse_custom
+from experiments.keys import describe_violator
 from experiments.scenario import Scenario, resolve, without_response
-from experiments.violators import describe_violator
 
 
 def run_command(
@@ -114,7 +114,7 @@ def run_engine(
 def _explained(wanted: str) -> str:
     """A key of the scenario or the framework described, or those that a word is found in."""
     from environment.parameters import devices_last
-    from experiments.explaining import clauses, explain_parameters, meanings_of
+    from experiments.keys import clauses, explain_parameters, meanings_of
     from experiments.scenario import explain
 
     meanings = devices_last(meanings_of(schema()) | dict(clauses()))

@@ -23,8 +23,8 @@ from commands.options import check_out
 from commands.stopping import stoppable
 from environment import frameworks
 from environment.errors import BadInput
+from experiments.compiled import promised
 from experiments.compose import compose
-from experiments.delivery_probability import promised
 from experiments.reduced import reduced, unreduced
 from experiments.scenario import Scenario, without_response
 from experiments.warmup import warm

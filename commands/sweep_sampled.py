@@ -41,13 +41,13 @@ from analysis.sensitivity.regions import (
 )
 from commands.sweep_results import first_failure, json_rows, stored_runs
 from experiments.folder import store_file
-from experiments.points import read_points
+from experiments.plan import read_points
 from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:
     from analysis.sensitivity.outputs import Outputs
     from commands.sweep_likely import Guesser
-    from experiments.sample import Sample
+    from experiments.sampling import Sample
 
 
 @dataclass(frozen=True)

@@ -15,13 +15,12 @@ from commands.sweep import check_complete, check_outcomes, sweep_and_conclude
 from commands.sweep_results import first_failure, json_rows, stored_runs
 from commands.talks import progress_bar
 from environment.errors import BadInput, RunFailed
-from environment.talks.parameters import schema
+from environment.talks.packages import schema
 from experiments.design import OBSERVE_ONLY, build_design
 from experiments.folder import store_file
 from experiments.study import Study, stored_study
 from experiments.sweep import default_folder, run_sweep
-from experiments.talks.engine import ENGINES, prepare
-from experiments.talks.measure import OUTCOMES
+from experiments.talks.engine import ENGINES, OUTCOMES, prepare
 from experiments.talks.setting import Setting, resolve_talks
 from experiments.warmup import warm
 

@@ -14,8 +14,8 @@ from analysis.talks.negotiation import about, course_json, course_lines
 from commands.options import check_out
 from commands.stopping import stoppable
 from environment.log import write
-from environment.talks.parameters import schema
-from experiments.explaining import explain_parameters, meanings_of
+from environment.talks.packages import schema
+from experiments.keys import explain_parameters, meanings_of
 from experiments.progress import bar
 from experiments.talks.engine import course, prepare
 from experiments.talks.setting import WITHOUT_GUARANTEE, explained, resolve_talks

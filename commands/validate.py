@@ -29,11 +29,11 @@ from commands.sweep_results import json_rows
 from commands.workers import shared
 from environment.errors import BadInput, RunFailed
 from environment.formatting import estimated
+from experiments.cluster import CODE
 from experiments.identity import SEMANTICS
-from experiments.posterior import POSTERIOR, spaced_draws
-from experiments.posterior import draws as posterior_draws
 from experiments.progress import counted
-from experiments.versions import CODE
+from experiments.sampling import POSTERIOR, spaced_draws
+from experiments.sampling import draws as posterior_draws
 from experiments.warmup import warm
 
 PATTERN_RUNS, PATTERN_DRAWS = 200, 40

@@ -14,7 +14,7 @@ from experiments.identity import describe_model_version
 
 if TYPE_CHECKING:
     from analysis.documents.numbers import Number
-    from experiments.integrity import Report
+    from experiments.store import Report
 
 
 class DamagedResults(CeasefireError):
@@ -23,7 +23,7 @@ class DamagedResults(CeasefireError):
 
 def verify_command(folder: str, form: str = "text") -> None:
     """Check a results folder and say what is wrong with it."""
-    from experiments.integrity import inspect_folder
+    from experiments.store import inspect_folder
 
     report = inspect_folder(Path(folder))
     provenance = read_provenance(Path(folder))

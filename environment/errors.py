@@ -1,4 +1,4 @@
-"""Errors with messages for users.
+"""Errors with messages for users, and the commands that install what is missing.
 
 CeasefireError            exit code 1
 |-- BadInput              exit code 2: a value, name, key or file that cannot be used
@@ -9,11 +9,16 @@ CeasefireError            exit code 1
 from __future__ import annotations
 
 import difflib
+import shlex
 import sys
 from collections.abc import Iterable, Sequence
 from datetime import date, time
 from functools import cache, partial
+from importlib.metadata import requires
+from importlib.util import find_spec
 from typing import Any
+
+from environment.package_names import PACKAGE, PREFIX
 
 LONGEST_NAME = 200  # characters that are compared: comparing takes quadratic time
 
@@ -118,3 +123,47 @@ def _short(value: Any, limit: int = 120) -> str:
     except ValueError:  # Python refuses to print integers of more than 4,300 digits
         text = "a number too long to print"
     return text if len(text) <= limit else text[: limit - 3] + "..."
+
+
+# -- Commands that install optional parts, for error messages ----------------------------------
+#
+# The project is not on the public package index, where its name may be somebody else's: an installed package names
+# the libraries that are missing, a checkout its own extra.
+
+
+def how_to_install(extra: str, command: str = "") -> str:
+    """The command that brings an extra where the user stands.
+
+    Parameters
+    ----------
+    extra
+        As in pyproject.toml.
+    command
+        What needs it, such as ``ceasefire app``; a checkout then runs it with the extra.
+    """
+    if PREFIX:
+        pip = (
+            "-m pip install"
+            if find_spec("pip")
+            else f"-m uv pip install --python {shlex.quote(sys.executable)}"
+        )
+        python = shlex.quote(sys.executable) if find_spec("pip") else "python3"
+        return f"{python} {pip} {shlex.join(libraries(extra))}"
+    return (
+        f"python3 -m uv run --extra {extra} {command}" if command else f"python3 -m uv sync --extra {extra}"
+    )
+
+
+def as_typed() -> str:
+    """The command that is running, as the user typed it."""
+    return shlex.join(["ceasefire", *sys.argv[1:]])
+
+
+def libraries(extra: str) -> list[str]:
+    """Requirements of an extra of the installed package, for pip."""
+    parts = [text.partition(";") for text in requires(PACKAGE) or []]
+    return [
+        name.strip()
+        for name, _, marker in parts
+        if marker.replace("'", '"').split() == ["extra", "==", f'"{extra}"']
+    ]

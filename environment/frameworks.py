@@ -7,21 +7,410 @@ framework has), `framework_checks` (what must hold across values), `measures` (w
 """
 
 import functools
+import itertools
 import os
-from collections.abc import Collection, Mapping
-from typing import Any
+import re
+from collections.abc import Collection, Iterator, Mapping
+from types import MappingProxyType
+from typing import Annotated, Any, Literal, Self, get_args
 
-from pydantic import ValidationError
+from pydantic import BaseModel, Field, StringConstraints, ValidationError, ValidationInfo, model_validator
+from pydantic_core import PydanticCustomError
 
 from environment.errors import BadInput
-from environment.framework.faults import bad_input
-from environment.framework.parts import GROUPS, PARTIES, TIER_KEYS, Tier
-from environment.framework.patches import patched
-from environment.framework.schema import Framework, leaves, schema
-from environment.measures import Measure, load_measures
-from environment.parameters import DATA
-from environment.sourced import Leaf, Ranged, Sourced, closest
+from environment.parameters import DATA, Measure, load_measures
+from environment.sourced import (
+    NOTHING,
+    YES_NO,
+    Leaf,
+    Line,
+    Ranged,
+    Sourced,
+    Table,
+    bad_input,
+    closest,
+    leaf_of,
+    refusal,
+    table_of,
+    with_others,
+)
+from environment.tables import state_called
 from environment.toml_files import is_toml, parse_toml, read_text, user_path
+
+# -- The parts of a framework: its general clauses and its tiers, each value with the leaf that bounds it.
+#
+# The defaults of the general clauses are those of the agreed plan, so that a file of one's own can be short.
+
+GROUPS: tuple[str, ...] = ("coalition", "europe", "usa", "ukraine")
+PARTIES: tuple[str, ...] = ("Russia", "Ukraine")
+TIER_KEYS: tuple[str, ...] = ("tier_1", "tier_2", "tier_3", "tier_4")
+YEAR_HOURS = 8760.0
+
+By = Literal["commission", "parties", "us"]
+Counts = Literal["any", "repeated"]
+Starts = Literal["breach", "verification"]
+Scope = Literal["sector", "line"]
+Entry = Literal["cease-fire", "signature", "peace-deal", "quiet-days"]
+Action = Literal["as-of-right", "if-needed"]
+Trigger = Literal["breach", "persist", "expanded"]
+Decision = Literal["automatic", "each", "quorum", "unanimity", "lead"]
+Preparation = Literal["pre-agreed", "ad-hoc"]
+
+
+def _choice(options: Any) -> Leaf:
+    return Leaf("choice", str, choices=get_args(options))
+
+
+COVERAGE = Leaf("ratio", high=1.5)
+HOURS = Leaf("h", high=YEAR_HOURS)
+SHARE = Leaf("share of called weight")
+MEASURE_NAMES = Leaf("measures", tuple, says="measures")
+THRESHOLD = Leaf("probability", low=0.25, high=0.999)
+MATERIALITY = Leaf("severity")
+REPEATED_COUNT = Leaf("incidents", int, low=2, high=8)
+REPEATED_DAYS = Leaf("d", low=1.0, high=365.0)
+QUIET_HOURS = Leaf("h", low=1.0, high=YEAR_HOURS)
+ENTRY_DAYS = Leaf("d", high=18_250.0)
+HALF_LIFE = Leaf("d", high=3_650.0)
+CALLED = Leaf("states", tuple, says=f"{', '.join(GROUPS)} or three-letter codes of states, such as DEU")
+
+
+class Monitoring(Table):
+    """How densely the line is watched, as a multiple of the scenario's reference coverage."""
+
+    coverage_multiplier: Annotated[Sourced[float], COVERAGE] = COVERAGE.default(1.0)
+
+
+class Attribution(Table):
+    """Who says who did it, and from which posterior probability on a finding may be acted upon."""
+
+    by: Annotated[Sourced[By], _choice(By)] = _choice(By).default("commission")
+    posterior_threshold: Annotated[Sourced[float], THRESHOLD] = THRESHOLD.default(0.7)
+
+
+class Breach(Table):
+    """What makes an event a breach: assessed severity over 24 h in a sector, any or only repeated ones."""
+
+    materiality: Annotated[Sourced[float], MATERIALITY] = MATERIALITY.default(0.10)
+    counts: Annotated[Sourced[Counts], _choice(Counts)] = _choice(Counts).default("any")
+    repeated_count: Annotated[Sourced[int], REPEATED_COUNT] = REPEATED_COUNT.default(3)
+    repeated_days: Annotated[Sourced[float], REPEATED_DAYS] = REPEATED_DAYS.default(7.0)
+
+
+class Clock(Table):
+    """From when the hours of the tiers are counted."""
+
+    starts: Annotated[Sourced[Starts], _choice(Starts)] = _choice(Starts).default("breach")
+
+
+class Case(Table):
+    """What one case covers, which quiet hours close it, and whether its record outlives it."""
+
+    scope: Annotated[Sourced[Scope], _choice(Scope)] = _choice(Scope).default("sector")
+    quiet_hours: Annotated[Sourced[float], QUIET_HOURS] = QUIET_HOURS.default(48.0)
+    record_survives: Annotated[Sourced[bool], YES_NO] = YES_NO.default(True)
+
+
+class EntryIntoForce(Table):
+    """When the framework starts to apply; days after the cease-fire, or the number of quiet days."""
+
+    condition: Annotated[Sourced[Entry], _choice(Entry)] = _choice(Entry).default("cease-fire")
+    days: Annotated[Sourced[float], ENTRY_DAYS] = ENTRY_DAYS.default(0.0)
+
+
+class Deployment(Table):
+    """How fast forces build up after the cease-fire (0 days: in place), and where they stand."""
+
+    half_life_days: Annotated[Sourced[float], HALF_LIFE] = HALF_LIFE.default(90.0)
+    on_line: Annotated[Sourced[bool], YES_NO] = YES_NO.default(False)
+
+
+class UkraineClause(Table):
+    """Whether Ukraine may act to halt a violation as of right or only where it is needed."""
+
+    action: Annotated[Sourced[Action], _choice(Action)] = _choice(Action).default("as-of-right")
+
+
+class UsClause(Table):
+    """Whether the United States backs the response with intelligence and logistics."""
+
+    participates: Annotated[Sourced[bool], YES_NO] = YES_NO.default(True)
+
+
+class PartyMeasures(Table):
+    """The measures of one tier against each bound party (none against a party that is not bound)."""
+
+    Russia: Annotated[Sourced[tuple[str, ...]], MEASURE_NAMES] = MEASURE_NAMES.default([])
+    Ukraine: Annotated[Sourced[tuple[str, ...]], MEASURE_NAMES] = MEASURE_NAMES.default([])
+
+
+class Tier(Table):
+    """One rung of the agreed response; its hours count from the start of the clock."""
+
+    name: Line
+    trigger: Annotated[Sourced[Trigger], _choice(Trigger)]
+    opens_hours: Annotated[Sourced[float], HOURS]
+    deadline_hours: Annotated[Sourced[float], Leaf("h", high=YEAR_HOURS, above=True)]
+    expected_hours: Annotated[Sourced[float], HOURS]
+    called: Annotated[Sourced[tuple[str, ...]], CALLED]
+    decision: Annotated[Sourced[Decision], _choice(Decision)]
+    quorum: Annotated[Sourced[float] | None, SHARE] = None
+    lead: Annotated[Sourced[str] | None, Leaf("state", str, says="the three-letter code of a state")] = None
+    preparation: Annotated[Sourced[Preparation], _choice(Preparation)]
+    required_strength: Annotated[Sourced[float], Leaf("share of called weight", above=True)]
+    measures: PartyMeasures
+
+
+# -- Checks of a framework that need more than one value, each with the words of its refusal ---
+
+GROUP_OF_STATE = {"USA": "usa", "UKR": "ukraine"}  # every other state is called as part of the coalition
+
+
+def cross_checks(
+    bound: tuple[str, ...],
+    entry: EntryIntoForce,
+    rungs: Mapping[str, Tier | None],
+    known: Collection[str] | None,
+) -> Iterator[PydanticCustomError]:
+    """Every fault that shows only across values.
+
+    Parameters
+    ----------
+    bound
+        The parties that the framework binds.
+    entry
+        Its entry into force.
+    rungs
+        What stands under each of the keys tier_1 to tier_4, in order.
+    known
+        Three-letter codes that may be called; None: any of the right shape.
+    """
+    numbered = list(rungs.items())
+    last = max((i for i, (_, tier) in enumerate(numbered) if tier), default=0)
+    for key, tier in numbered[:last]:
+        if tier is None:
+            yield refusal(key, NOTHING, "a table: tiers are numbered from tier_1 without a gap")
+    tiers = [(key, tier) for key, tier in numbered if tier]
+    yield from _check_entry(entry)
+    if tiers and "Russia" not in bound:
+        yield refusal("binds", list(bound), "a list with Russia in it, since there are tiers")
+    if bound and not tiers:
+        yield refusal("binds", list(bound), "an empty list, since there are no tiers")
+    for key, tier in tiers:
+        yield from _check_hours(key, tier)
+        yield from _check_called(key, tier, known)
+        yield from _check_decision(key, tier, known)
+        yield from _check_measures(key, tier, bound)
+    for (before, first), (after, second) in itertools.pairwise(tiers):
+        yield from _check_order(before, first, after, second)
+
+
+def _check_entry(entry: EntryIntoForce) -> Iterator[PydanticCustomError]:
+    condition, days = entry.condition.value, entry.days.value
+    if condition == "cease-fire" and days != 0:
+        yield refusal("entry.days", days, "0 (d), since entry.condition is cease-fire")
+    if condition == "quiet-days" and days == 0:
+        allowed = f"a number above 0 and up to {ENTRY_DAYS.high:g} (d), since entry.condition is quiet-days"
+        yield refusal("entry.days", days, allowed)
+
+
+def _check_hours(key: str, tier: Tier) -> Iterator[PydanticCustomError]:
+    opens, due = tier.opens_hours.value, tier.deadline_hours.value
+    expected = tier.expected_hours.value
+    if due < opens:
+        allowed = f"at least {opens:g} (h), the hour at which {key} opens"
+        yield refusal(f"{key}.deadline_hours", due, allowed)
+    elif not opens <= expected <= due:
+        allowed = f"from {opens:g} to {due:g} (h), between opening and deadline of {key}"
+        yield refusal(f"{key}.expected_hours", expected, allowed)
+
+
+def _check_order(before: str, first: Tier, after: str, second: Tier) -> Iterator[PydanticCustomError]:
+    for field in ("opens_hours", "deadline_hours", "expected_hours"):
+        earlier, later = getattr(first, field).value, getattr(second, field).value
+        if later < earlier:
+            allowed = f"at least {earlier:g} (h), the {field} of {before}: hours must not run backwards"
+            yield refusal(f"{after}.{field}", later, allowed)
+
+
+def _check_called(key: str, tier: Tier, known: Collection[str] | None) -> Iterator[PydanticCustomError]:
+    field, called = f"{key}.called", tier.called.value
+    if not called:
+        yield refusal(field, [], "at least one state or group")
+    if "RUS" in called:
+        yield refusal(field, "RUS", "any state but Russia, against which tiers are agreed")
+    for name in called:
+        if name not in GROUPS and not _is_state(name, known):
+            yield refusal(field, name, CALLED.words(), _meant(name, [*GROUPS, *(known or ())]))
+    for name in called:
+        group = GROUP_OF_STATE.get(name, "coalition")
+        if name not in GROUPS and group in called:
+            yield refusal(field, name, f"each state once; {name} is named twice, for {group} includes it")
+    if "coalition" in called and "europe" in called:
+        allowed = "each state once; the European states are named twice, for coalition includes europe"
+        yield refusal(field, "europe", allowed)
+
+
+def _meant(name: str, names: Collection[str]) -> str | None:
+    """The group or code that somebody most likely means, who may have written the name of a state."""
+    exact = {item.casefold(): item for item in names}.get(name.casefold())
+    return exact or state_called(name) or closest(name, names)
+
+
+def _is_state(name: str, known: Collection[str] | None) -> bool:
+    shaped = re.fullmatch("[A-Z]{3}", name) is not None and name != "RUS"
+    return shaped and (known is None or name in known)
+
+
+def _check_decision(key: str, tier: Tier, known: Collection[str] | None) -> Iterator[PydanticCustomError]:
+    decision, called = tier.decision.value, tier.called.value
+    for field, leaf in (("quorum", tier.quorum), ("lead", tier.lead)):
+        if decision == field and leaf is None:
+            yield refusal(f"{key}.{field}", NOTHING, f"a value, since {key}.decision is {field}")
+        if decision != field and leaf is not None:
+            yield refusal(f"{key}.{field}", leaf.value, f"nothing, since {key}.decision is {decision}")
+    if tier.lead is not None:
+        lead = tier.lead.value
+        groups = {GROUP_OF_STATE[lead]} if lead in GROUP_OF_STATE else {"coalition", "europe"}
+        if not _is_state(lead, known) or not ({lead} | groups) & set(called):
+            allowed = f"the three-letter code of a state among those called: {', '.join(called)}"
+            others = [state for state in known or GROUP_OF_STATE if state != lead]
+            yield refusal(f"{key}.lead", lead, allowed, _meant(lead, others))
+
+
+def _check_measures(key: str, tier: Tier, bound: tuple[str, ...]) -> Iterator[PydanticCustomError]:
+    names = tuple(load_measures())
+    for party in PARTIES:
+        field, measures = f"{key}.measures.{party}", getattr(tier.measures, party).value
+        for name in measures:
+            if name not in names:
+                yield refusal(field, name, f"one of {', '.join(names)}", closest(name, names))
+        if party in bound and not measures:
+            yield refusal(field, NOTHING, f"at least one measure, since the framework binds {party}")
+        if party not in bound and measures:
+            yield refusal(field, list(measures), f"no measure, since the framework does not bind {party}")
+
+
+# -- The schema of response frameworks: the whole, its check, and every value that it can have by dotted key.
+
+BOUND = Leaf("parties", tuple, choices=PARTIES)
+Kebab = Annotated[str, StringConstraints(max_length=60, pattern=r"^[a-z0-9]+(-[a-z0-9]+)*$")]
+
+
+class Framework(Table):
+    """A response framework, complete and consistent; `tiers` gives its rungs in order."""
+
+    name: Kebab
+    title: Line
+    summary: Line
+    binds: Annotated[Sourced[tuple[str, ...]], BOUND] = BOUND.default(["Russia"])
+    monitoring: Monitoring = Field(default_factory=Monitoring)
+    attribution: Attribution = Field(default_factory=Attribution)
+    breach: Breach = Field(default_factory=Breach)
+    clock: Clock = Field(default_factory=Clock)
+    case: Case = Field(default_factory=Case)
+    entry: EntryIntoForce = Field(default_factory=EntryIntoForce)
+    deployment: Deployment = Field(default_factory=Deployment)
+    ukraine: UkraineClause = Field(default_factory=UkraineClause)
+    us: UsClause = Field(default_factory=UsClause)
+    tier_1: Tier | None = None
+    tier_2: Tier | None = None
+    tier_3: Tier | None = None
+    tier_4: Tier | None = None
+
+    @property
+    def tiers(self) -> tuple[Tier, ...]:
+        """The tiers in order; empty where nobody is bound to act."""
+        return tuple(tier for tier in (self.tier_1, self.tier_2, self.tier_3, self.tier_4) if tier)
+
+    @model_validator(mode="before")
+    @classmethod
+    def _binds_nobody_without_tiers(cls, raw: Any) -> Any:
+        given = isinstance(raw, Mapping) and ("binds" in raw or not {*TIER_KEYS}.isdisjoint(raw))
+        return raw if given or not isinstance(raw, Mapping) else {**raw, "binds": []}
+
+    @model_validator(mode="after")
+    def _consistent(self, info: ValidationInfo) -> Self:
+        known = (info.context or {}).get("known_states")
+        rungs = {key: getattr(self, key) for key in TIER_KEYS}
+        faults = list(cross_checks(self.binds.value, self.entry, rungs, known))
+        if faults:
+            raise with_others(faults[0], faults[1:])
+        return self
+
+
+@functools.cache
+def schema() -> Mapping[str, Leaf]:
+    """Every value that a framework can have: dotted key to what it may be, in the order of the schema."""
+    return MappingProxyType(dict(_leaf_fields(Framework)))
+
+
+def leaves(framework: Framework) -> dict[str, Sourced[Any]]:
+    """The values a framework has, by dotted key, in the order of the schema."""
+    found: dict[str, Sourced[Any]] = {}
+    for key in schema():
+        item: Any = framework
+        for part in key.split("."):
+            item = getattr(item, part, None)
+        if item is not None:
+            found[key] = item
+    return found
+
+
+def _leaf_fields(model: type[BaseModel], prefix: str = "") -> Iterator[tuple[str, Leaf]]:
+    for name, field in model.model_fields.items():
+        leaf, table = leaf_of(field), table_of(field)
+        if leaf is not None:
+            yield prefix + name, leaf
+        elif table is not None:
+            yield from _leaf_fields(table, f"{prefix}{name}.")
+
+
+# -- Single values of a framework set by dotted key, before the whole is checked ---------------
+
+
+def patched(raw: Mapping[str, Any], settings: Mapping[str, Any], where: str) -> dict[str, Any]:
+    """A copy of a framework's tables with settings by dotted key; BadInput for a key that it has not."""
+    tables = dict(raw)
+    for key, value in settings.items():
+        leaf = _leaf_to_patch(key, value, raw, where)
+        if not isinstance(value, Mapping):
+            value = leaf.assumed(leaf.read(value), "set by the user")
+        _put(tables, key.split("."), value)
+        tier, _, last = key.rpartition(".")
+        if last == "decision":  # the old rule's quorum or lead goes with the old rule
+            for other in ("quorum", "lead"):
+                if other != value.get("value") and f"{tier}.{other}" not in settings:
+                    tables[tier].pop(other, None)
+    return tables
+
+
+def _leaf_to_patch(key: str, value: Any, raw: Mapping[str, Any], where: str) -> Leaf:
+    tiers = [name for name in TIER_KEYS if name in raw]
+    keys = [name for name in schema() if not name.startswith("tier_") or name.split(".")[0] in tiers]
+    if key in keys:
+        return schema()[key]
+    first = str(key).split(".")[0]
+    if first in TIER_KEYS and first not in tiers:
+        allowed = f"a key of {', '.join(tiers)}" if tiers else "keys outside tiers: this framework has none"
+        raise BadInput(str(key), value, allowed, where=where)
+    siblings = [name for name in keys if name.startswith(f"{first}.")]
+    allowed = ", ".join(siblings or dict.fromkeys(name.split(".")[0] for name in keys))
+    raise BadInput(str(key), value, f"a key out of {allowed}", where=where, nearest=closest(key, keys))
+
+
+def _put(table: dict[str, Any], parts: list[str], value: Any) -> None:
+    """Set a nested value in fresh copies of the tables on the way, so that the caller's stay as they are."""
+    for part in parts[:-1]:
+        inner = table.get(part, {})
+        if not isinstance(inner, Mapping):
+            return  # validation names this fault better than a patch could
+        table[part] = inner = dict(inner)
+        table = inner
+    table[parts[-1]] = value
+
+
+# -- Response frameworks as data: what ships, and how one is loaded, patched, checked and written back.
 
 __all__ = [
     "DATA",

@@ -3,19 +3,23 @@
 A checkout has the folders ``environment``, ``agents`` ... at its top, and modules import each other as
 ``environment.log``. A wheel has one top-level name, since another package may be called ``agents``: its build
 puts the folders inside ``ceasefire`` and writes these imports as ``ceasefire.environment.log``. Both names work
-in both places and give the same module.
+in both places and give the same module. So do the names of earlier releases (``former_names.toml``).
 """
 
 from __future__ import annotations
 
 import re
 import sys
-from collections.abc import Sequence
+import tomllib
+from collections.abc import Callable, Sequence
+from functools import cache
 from importlib import import_module
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
+from pathlib import Path
 from types import ModuleType
+from typing import Any
 
 PACKAGE = "ceasefire"
 FOLDERS = ("environment", "agents", "experiments", "analysis", "commands", "page")
@@ -89,7 +93,60 @@ def _name_here(fullname: str) -> str | None:
     return PREFIX + name
 
 
-def install() -> None:
-    """Make both names work in this process."""
-    if not any(type(finder).__name__ == OtherNames.__name__ for finder in sys.meta_path):
-        sys.meta_path.append(OtherNames())
+# -- names of earlier releases ---------------------------------------------------------------------
+
+
+@cache
+def former_places() -> dict[str, list[str]]:
+    """By former module, or ``module:name``: where it stands now."""
+    table = tomllib.loads(Path(__file__).with_name("former_names.toml").read_text("utf-8"))
+    return {old: [new] if isinstance(new, str) else new for old, new in table.items()}
+
+
+def former_names(module: str) -> Callable[[str], Any]:
+    """The ``__getattr__`` of a module, which finds the names that it had in earlier releases."""
+    old = checkout_name(module)
+
+    def find(name: str) -> Any:
+        places = (
+            []
+            if name.startswith("__")
+            else former_places().get(f"{old}:{name}") or former_places().get(old, [])
+        )
+        for place in places:
+            home, _, called = place.partition(":")
+            if hasattr(found := load_module(home), called or name):
+                return getattr(found, called or name)
+        raise AttributeError(f"module {module!r} has no attribute {name!r}")
+
+    return find
+
+
+class FormerNames(MetaPathFinder, Loader):
+    """Finds the modules and packages of earlier releases. It is asked after the files, so it costs nothing else."""
+
+    def find_spec(
+        self, fullname: str, path: Sequence[str] | None = None, target: ModuleType | None = None
+    ) -> ModuleSpec | None:
+        """A module that once had this name, or a package that held one."""
+        old = checkout_name(fullname)
+        if not fullname.startswith(PREFIX) or "." not in old or old.partition(".")[0] not in FOLDERS:
+            return None
+        holds = any(name.startswith(f"{old}.") for name in former_places())
+        return ModuleSpec(fullname, self, is_package=holds) if holds or old in former_places() else None
+
+    def exec_module(self, module: ModuleType) -> None:
+        """Put today's module in its place; where no single one has all its names, let it look them up."""
+        old = checkout_name(module.__name__)
+        places = former_places().get(old, [])
+        renamed = any(name.startswith(f"{old}:") for name in former_places())
+        if len(places) == 1 and not renamed and not hasattr(module, "__path__"):
+            sys.modules[module.__name__] = load_module(places[0])
+        else:
+            vars(module)["__getattr__"] = former_names(module.__name__)
+
+
+def install(finder: type[MetaPathFinder] = OtherNames) -> None:
+    """Make other names work in this process."""
+    if not any(type(known).__name__ == finder.__name__ for known in sys.meta_path):
+        sys.meta_path.append(finder())

@@ -18,25 +18,80 @@ import sys
 import threading
 import time
 import warnings
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import CancelledError
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import lru_cache, partial
+from importlib import metadata
 from typing import Any, Self
 from uuid import uuid4
 
 from tqdm import tqdm
 
-from environment.compiler.kernel import ROOT
-from environment.errors import BadInput, CeasefireError, RunFailed
-from environment.extras import how_to_install
-from experiments.engines import ENGINES, RunResult
+from environment.compiler.kernel import ROOT, files_digest
+from environment.errors import BadInput, CeasefireError, RunFailed, how_to_install
+from experiments.engines import ENGINES, RunResult, engine_rules_digest
+from experiments.identity import LIBRARIES, SEMANTICS, SHORT
 from experiments.many import Receipt, Task
 from experiments.runner import Hire, Later
-from experiments.versions import CODE, code_digest, difference, versions
 from experiments.warmup import warm
 from experiments.workers import Show, Stopped, Worker, Workers
+
+# -- What must be the same on every machine that takes part in one sweep, and the words where it is not.
+#
+# Bytes follow from the model, from what stores its outcomes, and from the libraries below both.
+
+FOLDERS = ("environment", "agents", "experiments")
+KINDS = (".py", ".toml", ".csv")
+
+type Versions = dict[str, str]
+"""A word or digest by what it is of."""
+
+
+def code_digest() -> str:
+    """SHA-256 over all code and data that runs are made of, as they are on disk now."""
+    paths = (path for folder in FOLDERS for path in sorted((ROOT / folder).rglob("*")))
+    return files_digest(path for path in paths if path.suffix in KINDS)
+
+
+CODE = code_digest()
+"""Of the code as it was when this process began: what is in memory does not follow the disk."""
+
+
+def versions(engine: str) -> Versions:
+    """What decides the bytes of a sweep in this process.
+
+    Parameters
+    ----------
+    engine
+        ``module:function``.
+    """
+    entries = {"semantics version": str(SEMANTICS), "rules digest": str(engine_rules_digest(engine))}
+    if engine == ENGINES["compiled"]:
+        from environment.compiler.kernel import loop_digest
+
+        entries["loop digest"] = loop_digest()
+    entries["code digest"] = CODE
+    entries["Python"] = f"{sys.version_info.major}.{sys.version_info.minor}"
+    return entries | {name: metadata.version(name) for name in LIBRARIES}
+
+
+def difference(ours: Mapping[str, str], theirs: Mapping[str, str]) -> str:
+    """In words, what differs: the value there and the value here; empty if nothing does."""
+    return ", ".join(
+        f"{name} {_short(theirs.get(name, 'unknown'))} there and {_short(value)} here"
+        for name, value in ours.items()
+        if theirs.get(name) != value
+    )
+
+
+def _short(value: str) -> str:
+    return value[:SHORT]
+
+
+# -- Shards simulated by the workers of a Dask scheduler; `experiments.runner` stores them, as it does those made
+# here.
 
 CONNECT_SECONDS = 10.0
 CLOSE_SECONDS = 3.0

@@ -1,23 +1,267 @@
-"""The files of a results folder: which folder a sweep may use, and how files are written atomically."""
+"""Writing a results folder: one process at a time, each file whole or not at all, and entered in the ledger."""
 
 from __future__ import annotations
 
+import errno
 import hashlib
 import json
 import os
 import re
 import shutil
+import socket
+import stat
 import time
 import uuid
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 
-from environment.errors import BadInput, FolderInUse
-from experiments.folder_lock import LEASE, describe_holder, foreign_lease_error, is_locked, lease_is_ours
-from experiments.ledger import LEDGER, append_entry, scan_ledger
+from filelock import FileLock, Timeout, lock_descriptor
+
+from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.study import Study
+
+# -- Who may write into a results folder: one process at a time --------------------------------
+#
+# The lock is the operating system's, which releases it when the holder dies; the text in the file identifies the
+# holder.
+
+LEASE = "lease"
+MARK = b"ceasefire lease"
+PATIENCE = 0.5  # seconds: checking whether a folder is locked takes the lock for an instant
+WITHOUT_LOCKS = {errno.ENOSYS, errno.ENOLCK, errno.ENOTSUP, errno.EOPNOTSUPP}
+NO_LOCKS = (
+    "{} is on a file system without locks ({}), by which a results folder is kept from two writers: choose a folder on "
+    "another file system (--out), or have this one mounted with locks (Lustre: the option flock; NFS: its lock service)"
+)
+
+
+class Lease:
+    """The right to write into a folder, which is made if need be; a context manager.
+
+    Errors
+    ------
+    FolderInUse
+        On entering, if another process holds it; names that process.
+    BadInput
+        On entering, if what bears the lease's name is not a lease; it is left as it is.
+    CeasefireError
+        On entering, if the folder's file system has no locks.
+    """
+
+    def __init__(self, folder: Path) -> None:
+        self._folder, self._path = folder, folder / LEASE
+        self._lock = FileLock(self._path, timeout=PATIENCE, fallback_to_soft=False, on_acquired=_sign)
+
+    def __enter__(self) -> Self:
+        self._folder.mkdir(parents=True, exist_ok=True)
+        if not lease_is_ours(self._folder):
+            raise foreign_lease_error(self._folder)
+        try:
+            self._lock.acquire()
+        except Timeout:
+            raise FolderInUse(describe_holder(self._folder)) from None
+        except PermissionError:
+            raise
+        except OSError as error:
+            with suppress(OSError):
+                if not self._path.stat().st_size:
+                    self._path.unlink()
+            if error.errno in WITHOUT_LOCKS:
+                raise CeasefireError(NO_LOCKS.format(self._folder, error.strerror)) from None
+            raise
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        if os.name == "posix":
+            self._path.unlink(missing_ok=True)  # while it is ours; a waiting process notices
+        self._lock.release()
+
+
+def _sign(lease: int) -> None:
+    """Write the holder into a lease from its second byte on: on Windows the locked first byte cannot be read."""
+    since = datetime.now(UTC).isoformat(timespec="seconds")
+    holder = {"what": MARK.decode(), "pid": os.getpid(), "host": socket.gethostname(), "since": since}
+    os.write(lease, b" " + json.dumps(holder).encode() + b"\n")
+
+
+def _text(path: Path) -> bytes:
+    with path.open("rb") as file:
+        file.seek(1)
+        return file.read(1000)
+
+
+def lease_is_ours(folder: Path) -> bool:
+    """Whether the file that bears the lease's name, if there is one, is a lease: neither a link nor another's file."""
+    path = folder / LEASE
+    try:
+        status = path.lstat()
+        return stat.S_ISREG(status.st_mode) and (not status.st_size or MARK in _text(path))
+    except FileNotFoundError:
+        return True
+    except OSError:
+        return False
+
+
+def foreign_lease_error(folder: Path) -> BadInput:
+    """The error for a folder where something else has the lease's name."""
+    allowed = f"a folder without a file {LEASE!r} of another kind (nothing was written)"
+    return BadInput("--out", str(folder), allowed)
+
+
+def is_locked(folder: Path) -> bool:
+    """Whether a living process holds the folder's lease."""
+    if (folder / LEASE).is_symlink():
+        return False
+    try:
+        with (folder / LEASE).open("r+b") as file:
+            return not lock_descriptor(file.fileno(), blocking=False)
+    except OSError:
+        return False
+
+
+def describe_holder(folder: Path) -> str:
+    """Describe the process that holds a folder."""
+    holder = "another process"
+    for _ in range(20):  # the holder locks first, then writes its identity
+        try:
+            content = json.loads(_text(folder / LEASE))
+            holder = f"process {content['pid']} on {content['host']} since {content['since']}"
+            break
+        except (OSError, ValueError, KeyError, TypeError):
+            time.sleep(0.05)
+    return f"{folder} is being written by {holder}: wait for it, stop it, or choose another folder (--out)"
+
+
+# -- The ledger of a results folder: one checked line a file, written last, read first ---------
+#
+# A line holds name, number of runs, SHA-256 of the file and a checksum of itself. It is appended when the file is
+# whole and on disk; what the ledger does not name was never stored.
+
+LEDGER = "ledger"
+TABLES = (
+    "points", "headline", "effect", "talks", "sensitivity", "interactions", "regions", "reversals", "over-sample",
+    "alternatives", "thresholds",
+)  # fmt: skip
+"""Tables that a sweep may leave beside its runs, each a file of comma-separated values."""
+ASSESSMENT = "assessment.json"
+"""The assessment of a briefing, which is not computed from its runs."""
+LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
+"""What draws of the posterior say of a sweep, and the runs of its cease-fires without partners."""
+BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
+NAME = re.compile(
+    rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE))}|({'|'.join(TABLES)})\.csv"
+    r"|runs/\w[\w.-]*\.parquet|failures/\w[\w.-]*\.txt|figures/\w[\w.-]*"
+)
+"""Names of the files that a sweep enters: relative, and none leads out of the folder."""
+DIGEST = re.compile("[0-9a-f]{64}")
+
+type LedgerEntry = dict[str, Any]
+
+
+@dataclass
+class Scan:
+    """A ledger as it is found: entries by name (the last counts), numbers of damaged lines, a torn end."""
+
+    entries: dict[str, LedgerEntry] = field(default_factory=dict)
+    damaged: list[int] = field(default_factory=list)
+    torn: bool = False
+
+
+def ledger_line(name: str, rows: int, sha256: str) -> bytes:
+    """One line of the ledger, with a checksum of its own."""
+    entry: LedgerEntry = {"name": name, "rows": rows, "sha256": sha256}
+    return (json.dumps({**entry, "check": _check(entry)}) + "\n").encode()
+
+
+def append_entry(folder: Path, name: str, rows: int, sha256: str) -> None:
+    """Append a line for a file that is whole and on disk."""
+    with (folder / LEDGER).open("ab") as file:
+        file.write(ledger_line(name, rows, sha256))
+        file.flush()
+        os.fsync(file.fileno())
+
+
+def ledger_text(entries: Iterable[LedgerEntry]) -> bytes:
+    """A whole ledger of some entries."""
+    return b"".join(ledger_line(entry["name"], entry["rows"], entry["sha256"]) for entry in entries)
+
+
+def scan_ledger(folder: Path) -> Scan:
+    """Read a ledger and find its damaged lines.
+
+    A line is also damaged if it names a file that no sweep writes, even with a valid checksum.
+    A last line without its end was being written when the writer was stopped: it is torn, not damaged.
+
+    Errors
+    ------
+    BadInput
+        If the folder has no ledger, that is, is not ours.
+    """
+    path = folder / LEDGER
+    if not path.is_file():
+        raise BadInput("folder", str(folder), "a results folder (this one has no ledger)")
+    lines = path.read_bytes().split(b"\n")
+    scan = Scan(torn=lines[-1] != b"")
+    for number, line in enumerate(lines[:-1], start=1):
+        try:
+            entry = json.loads(line)
+            check = entry.pop("check")
+            if check != _check(entry) or not _is_entry(entry):
+                raise ValueError
+            scan.entries[entry["name"]] = entry
+        except (ValueError, KeyError, AttributeError, TypeError, RecursionError):
+            scan.damaged.append(number)
+    return scan
+
+
+def read_ledger(folder: Path) -> dict[str, LedgerEntry]:
+    """Entries of the ledger by file name; of several for one file the last one counts.
+
+    Errors
+    ------
+    BadInput
+        If the folder has no ledger, that is, is not ours.
+    CeasefireError
+        If a line is damaged. (A last line cut short is left out: that file was never entered.)
+    """
+    scan = scan_ledger(folder)
+    if scan.damaged:
+        raise CeasefireError(f"{folder / LEDGER}: line {scan.damaged[0]} is damaged")
+    return scan.entries
+
+
+def describe_damage(folder: Path, entry: Mapping[str, Any]) -> str | None:
+    """Describe the damage of the file that an entry names; None if it is intact."""
+    try:
+        data = (folder / entry["name"]).read_bytes()
+    except FileNotFoundError:
+        return "is missing"
+    except OSError as error:
+        return f"cannot be read ({error.strerror})"
+    if hashlib.sha256(data).hexdigest() != entry["sha256"]:
+        return f"is damaged: its {len(data)} bytes are not those in the ledger"
+    return None
+
+
+def _is_entry(entry: LedgerEntry) -> bool:
+    """Whether a line has the fields of an entry: a file of a sweep, its rows and its digest."""
+    name, rows, digest = entry["name"], entry["rows"], entry["sha256"]
+    return (
+        (isinstance(name, str) and NAME.fullmatch(name) is not None)
+        and (isinstance(rows, int) and not isinstance(rows, bool) and rows >= 0)
+        and (isinstance(digest, str) and DIGEST.fullmatch(digest) is not None)
+    )
+
+
+def _check(entry: Mapping[str, Any]) -> str:
+    return hashlib.sha256(json.dumps(entry, sort_keys=True).encode()).hexdigest()[:16]
+
+
+# -- The files of a results folder: which folder a sweep may use, and how files are written atomically.
 
 TEMPORARY, RUNS, FAILURES, QUARANTINE = ".tmp", "runs", "failures", "quarantine"
 EARLIER = "earlier"

@@ -1,14 +1,17 @@
-"""Dotted keys and values as people write them: the key that was meant, the number behind ``22%`` or ``"0.5"``."""
+"""Keys and values as people write them: the key that was meant, the number behind a word, what a key means."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import math
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 from environment import frameworks, parameters
 from environment.errors import BadInput, nearest
-from environment.parameters import Value
-from environment.spellings import as_kind, meant
+from environment.formatting import as_kind, meant
+from environment.frameworks import Framework
+from environment.parameters import ATTACK_LOSS, BESIDE, VIOLATORS, Spec, Value, attack_losses
+from environment.sourced import table_of
 
 
 def patched(base: Mapping[str, Value], changes: Mapping[str, Any], where: str | None) -> dict[str, Value]:
@@ -44,3 +47,112 @@ def unquote_number(key: str, value: Any) -> Any:
     leaf = frameworks.schema().get(key.removeprefix("framework.")) if key.startswith("framework.") else None
     kind = leaf.kind if leaf else type(spec.value) if spec else str
     return as_kind(kind, value) if kind in (int, float) else value
+
+
+# -- Types of violator: how much an hour of expanded attack costs one whose gain from it is 1 --
+#
+# That a violator attacks above a threshold is sound theory; where it stands is not known. Results are therefore given
+# by type, and a mixture of types only with its weights.
+
+__all__ = ["BESIDE", "LOSS", "VIOLATORS", "describe_violator", "violator_at"]
+
+LOSS = ATTACK_LOSS
+"""The parameter that distinguishes the types."""
+
+
+def violator_at(loss: float, beside: float = 1.0) -> str:
+    """The type nearest to a loss, by ratio.
+
+    Parameters
+    ----------
+    loss
+        Value of `LOSS`.
+    beside
+        Share of the value of other fire that remains during an attack.
+    """
+    types = attack_losses(beside)
+    distance = {name: abs(math.log(max(loss, 1e-9) / typical)) for name, typical in types.items()}
+    return min(distance, key=distance.__getitem__)
+
+
+def describe_violator(values: Mapping[str, Any]) -> str:
+    """The violator of a scenario's values, e.g. ``marginally motivated``; with its loss if not the type's own."""
+    loss, beside = float(values[LOSS]), float(values[BESIDE])
+    name = violator_at(loss, beside)
+    exact = math.isclose(loss, attack_losses(beside)[name], rel_tol=0.02)
+    return f"{name} motivated" + ("" if exact else f" ({LOSS} {loss:g})")
+
+
+# -- Parameters by key or by word: what ``--explain`` prints -----------------------------------
+
+WIDTH = 44
+PATIENCE = ("patien", "discount", "peace_ends")
+MOTIVE = ("motive", "worth to the violator", "payoff.collapse", "war_value")
+RELATED = {
+    **dict.fromkeys(("patient", "patience", "impatient", "impatience"), PATIENCE),
+    **dict.fromkeys(("wait", "waiting"), (*PATIENCE, "delay")),
+    **dict.fromkeys(("motive", "motives", "motivation"), MOTIVE),
+}
+"""Words that people search for, with what stands for them in keys and meanings."""
+TALKS = "ceasefire talks --explain"
+
+
+def explain_parameters(
+    query: str, meanings: Mapping[str, str], explain: Callable[[str], str], command: str
+) -> str:
+    """The meaning of a key; for a search term, of every key that mentions it; for an empty text, of all keys.
+
+    Parameters
+    ----------
+    meanings
+        Every key with its meaning.
+    explain
+        Describes one key, or the keys under one.
+    command
+        Describes a single key, for the last line.
+
+    Errors
+    ------
+    BadInput
+        For a text that is no key and stands in no meaning.
+    """
+    words = query.casefold().replace(",", " ").split()
+    if words:
+        try:
+            return explain(query.strip())
+        except BadInput as fault:
+            matches = {
+                key: text for key, text in meanings.items() if _mentions(f"{key} {text}".casefold(), words)
+            }
+            if not matches and command != TALKS:
+                from environment.talks.packages import schema
+
+                others = meanings_of(schema()).items()
+                matches = {key: text for key, text in others if _mentions(f"{key} {text}".casefold(), words)}
+                command = TALKS
+            if not matches:
+                allowed = "a key, or a word that stands in what a key means (`--explain` alone lists all)"
+                raise BadInput("--explain", query, allowed, nearest=fault.nearest) from None
+    else:
+        matches = dict(meanings)
+    lines = [f"{key:<{WIDTH}} {text}" for key, text in matches.items()]
+    count = "1 parameter" if len(matches) == 1 else f"{len(matches)} parameters"
+    return "\n".join([*lines, "", f"{count}; {command} KEY describes one."])
+
+
+def meanings_of(specs: Mapping[str, Spec]) -> dict[str, str]:
+    """The meaning of every parameter by its key."""
+    return {key: spec.meaning for key, spec in specs.items()}
+
+
+def clauses() -> Iterator[tuple[str, str]]:
+    """Every key of a framework with what its clause is about."""
+    for key in frameworks.schema():
+        part = key.partition(".")[0]
+        table = table_of(Framework.model_fields[part])
+        about = ((table and table.__doc__) or "The parties that the framework binds.").strip().splitlines()[0]
+        yield f"framework.{key}", about
+
+
+def _mentions(text: str, words: list[str]) -> bool:
+    return all(any(each in text for each in (word, *RELATED.get(word, ()))) for word in words)

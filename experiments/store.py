@@ -1,4 +1,4 @@
-"""The results folder: what is in it can be trusted, or it is not read.
+"""Reading and checking a results folder: what is in it can be trusted, or it is not read.
 
     study.toml        the study, fully resolved
     provenance.json   versions, commit, digest of the rules, seed, machine
@@ -18,21 +18,45 @@ between two runs of the same study.
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Collection, Iterator, Sequence
+import json
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from itertools import batched
-from pathlib import Path
-from typing import TYPE_CHECKING
+from pathlib import Path, PurePosixPath
+from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, CeasefireError
-from experiments.folder import FAILURES, RUNS, write_atomically
-from experiments.ledger import append_entry, read_ledger
-from experiments.many import Receipt
+from experiments.design import pieces, round_bounds, shard_name
+from experiments.folder import (
+    BESIDE,
+    DIGEST,
+    FAILURES,
+    LEASE,
+    LEDGER,
+    RUNS,
+    SUBFOLDERS,
+    TABLES,
+    LedgerEntry,
+    Scan,
+    append_entry,
+    describe_damage,
+    is_locked,
+    is_ours,
+    read_ledger,
+    read_provenance,
+    scan_ledger,
+    write_atomically,
+)
+from experiments.many import Receipt, read_shard
+from experiments.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
 from experiments.progress import if_long
-from experiments.shard_file import read_shard
+from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:
     import pandas as pd
     import pyarrow as pa
+
 
 JOINED = 32  # shards that become one table as they are read
 
@@ -113,3 +137,281 @@ def _tables(
         if hashlib.sha256(data).hexdigest() != entries[name]["sha256"]:
             raise CeasefireError(f"{folder / name}: its bytes are not those in the ledger")
         yield read_shard(data, columns).replace_schema_metadata(None)
+
+
+# -- The manifest of a report inside a results folder: SHA-256 of each of its files, and of the runs it was made from.
+
+REPORT, MANIFEST = "report", "manifest.json"
+MARK = "ceasefire report"
+NAME = re.compile(r"(?:(?:figures|tables)/)?\w[\w.-]*")
+"""Names of the files of a report: relative, and none leads out of it."""
+
+
+def results_digest(entries: Mapping[str, LedgerEntry]) -> str:
+    """SHA-256 over the ledger's entries for the study and its runs, which identifies these runs."""
+    lines = sorted(
+        (name, entry["sha256"])
+        for name, entry in entries.items()
+        if name.startswith("runs/") or name in ("study.toml", "provenance.json")
+    )
+    return hashlib.sha256(json.dumps(lines).encode()).hexdigest()
+
+
+def manifest_text(files: Mapping[str, bytes], results: str) -> bytes:
+    """The text of a manifest.
+
+    Parameters
+    ----------
+    files
+        Every other file of the report, by name.
+    results
+        As `results_digest` gives it.
+    """
+    digests = {name: hashlib.sha256(files[name]).hexdigest() for name in sorted(files)}
+    content = {"what": MARK, "results": results, "files": digests}
+    return (json.dumps(content, indent=1) + "\n").encode()
+
+
+def read_manifest(folder: Path) -> dict[str, Any] | None:
+    """A manifest, if the folder has one that `ceasefire report` wrote; else None."""
+    try:
+        content = json.loads((folder / MANIFEST).read_bytes())
+        files = content["files"]
+        sound = content["what"] == MARK and isinstance(content["results"], str)
+        sound = sound and all(NAME.fullmatch(name) and DIGEST.fullmatch(files[name]) for name in files)
+    except (OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError):
+        return None
+    return dict(content) if sound else None
+
+
+def manifest_flaws(folder: Path, results: str) -> Iterator[tuple[str, str]]:
+    """What is wrong with a report, as (file, what); nothing where it is whole.
+
+    Parameters
+    ----------
+    folder
+        Of the report.
+    results
+        As `results_digest` gives it for the results folder now.
+    """
+    if folder.is_symlink() or not folder.is_dir():
+        yield REPORT, "is not a folder"
+        return
+    manifest = read_manifest(folder)
+    if manifest is None:
+        yield f"{REPORT}/{MANIFEST}", "is missing, or is not one of a report"
+        return
+    if manifest["results"] != results:
+        yield f"{REPORT}/{MANIFEST}", "was made from other runs than are stored now"
+    for name, digest in manifest["files"].items():
+        flaw = _flaw(folder / name, digest)
+        if flaw:
+            yield f"{REPORT}/{name}", flaw
+    for path in sorted(folder.rglob("*")):
+        name = PurePosixPath(path.relative_to(folder)).as_posix()
+        if (path.is_symlink() or not path.is_dir()) and name != MANIFEST and name not in manifest["files"]:
+            yield f"{REPORT}/{name}", "is not in the report's manifest"
+
+
+def _flaw(path: Path, digest: str) -> str | None:
+    try:
+        data = path.read_bytes()
+    except FileNotFoundError:
+        return "is missing"
+    except OSError as error:
+        return f"cannot be read ({error.strerror})"
+    return None if hashlib.sha256(data).hexdigest() == digest else "differs from the report's manifest"
+
+
+# -- Checks a results folder against its checksums and its design; changes nothing -------------
+
+EFFECT, TALKS, FIGURES = "effect.csv", "talks.csv", "figures"
+FILES = {STUDY_FILE, PROVENANCE, *BESIDE, *(f"{name}.csv" for name in TABLES)}
+KNOWN = {*SUBFOLDERS, LEDGER, LEASE, REPORT}
+UNKNOWN = {
+    RUNS: "continue with --resume, which restores it or sets it aside",
+    FAILURES: "continue with --resume, which restores it or sets it aside",
+    FIGURES: "continue with --resume; if it is still unknown then, move it elsewhere",
+}
+AGAIN = "make it again with `ceasefire report`, and move elsewhere what is not of it"
+RESUME = "continue with --resume, which restores it"
+
+
+@dataclass(frozen=True)
+class Fault:
+    """One thing that is wrong: the file, what is wrong, what to do."""
+
+    file: str
+    what: str
+    do: str
+
+
+@dataclass
+class Report:
+    """What was found: files and rows that are whole, faults, shards there and shards in the design."""
+
+    files: int = 0
+    rows: int = 0
+    faults: list[Fault] = field(default_factory=list)
+    shards: int = 0
+    expected: int | None = None
+    complete: bool = False
+    being_written: bool = False
+
+
+def inspect_folder(folder: Path) -> Report:
+    """Check every file of a results folder.
+
+    Errors
+    ------
+    BadInput
+        If the folder is not ours.
+    """
+    if not folder.is_dir() or not is_ours(folder):
+        raise BadInput("DIR", str(folder), "a results folder (one with a ledger of ours)")
+    report = Report(being_written=is_locked(folder))
+    scan = scan_ledger(folder) if (folder / LEDGER).is_file() else Scan()
+    report.faults += [
+        Fault(
+            LEDGER,
+            f"line {number} is damaged",
+            "continue with --resume, which restores the file that it named",
+        )
+        for number in scan.damaged
+    ]
+    if scan.torn and not report.being_written:
+        report.faults.append(
+            Fault(LEDGER, "its last line is cut short", "continue with --resume, which removes it")
+        )
+    names = if_long(sorted(scan.entries), "checking files", "file")
+    intact = {name for name in names if _check_file(folder, scan.entries[name], report)}
+    _check_design(folder, scan.entries, intact, report)
+    _check_report(folder, scan.entries, report)
+    return report
+
+
+def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Report) -> None:
+    """Hold the report, where one was made, against its own manifest and against the runs that are stored now."""
+    if (folder / REPORT).exists() or (folder / REPORT).is_symlink():
+        flaws = manifest_flaws(folder / REPORT, results_digest(entries))
+        report.faults += [Fault(name, what, AGAIN) for name, what in flaws]
+
+
+def _check_file(folder: Path, entry: LedgerEntry, report: Report) -> bool:
+    name = entry["name"]
+    fault = describe_damage(folder, entry)
+    if fault is None and name.startswith(RUNS + "/"):
+        fault = _unreadable(folder / name, entry["rows"])
+    if fault:
+        report.faults.append(Fault(name, fault, RESUME))
+        return False
+    report.files += 1
+    report.rows += entry["rows"]
+    return True
+
+
+def _unreadable(path: Path, rows: int) -> str | None:
+    """What is wrong inside a shard whose bytes are those that were written: pages, and number of rows."""
+    import pyarrow as pa
+
+    try:
+        table = read_shard(path.read_bytes())
+    except (pa.ArrowException, OSError) as error:
+        return f"cannot be read as Parquet ({str(error).splitlines()[0][:100]})"
+    return None if table.num_rows == rows else f"has {table.num_rows} rows, the ledger says {rows}"
+
+
+def _check_design(folder: Path, entries: Mapping[str, LedgerEntry], intact: set[str], report: Report) -> None:
+    """Compare the files with the design: which are missing, which do not belong."""
+    origin = _read_origin(folder, entries)
+    if origin is None and not report.being_written:
+        report.faults += [
+            Fault(name, "is missing, so the design is unknown", RESUME)
+            for name in (STUDY_FILE, PROVENANCE)
+            if name not in entries and not (folder / name).exists()
+        ]
+        if {STUDY_FILE, PROVENANCE} <= intact:
+            report.faults.append(Fault(PROVENANCE, "does not say the design", RESUME))
+    expected = list(_expected(*origin)) if origin else []
+    shards: set[str] = set().union(*expected)
+    designed = shards | {failure_file(Path(name).stem) for name in shards}
+    if origin:
+        report.faults += [
+            Fault(name, "is not of this design", "continue with --resume, which sets it aside")
+            for name in sorted(entries)
+            if name.startswith((RUNS + "/", FAILURES + "/")) and name not in designed
+        ]
+    report.faults += _unknown(folder, entries, designed, report.being_written)
+    report.shards = sum(name.startswith(RUNS + "/") and (not origin or name in shards) for name in intact)
+    if origin:
+        _check_complete(intact, origin[0], expected, report)
+
+
+def _unknown(
+    folder: Path, entries: Mapping[str, LedgerEntry], designed: set[str], being_written: bool
+) -> Iterator[Fault]:
+    """Files that are not in the ledger; while a sweep is writing, its own may not be in it yet."""
+    for path in sorted(folder.iterdir()):
+        name = path.name
+        if name in SUBFOLDERS and (path.is_symlink() or not path.is_dir()):
+            yield Fault(name, "is not a folder", "move it elsewhere")
+        elif name in FILES and name not in entries and not being_written:
+            yield Fault(name, "is not in the ledger", RESUME)
+        elif name not in FILES and name not in KNOWN:
+            yield Fault(name, "is not of a sweep", "move it elsewhere")
+    for room in (RUNS, FAILURES, FIGURES):
+        place = folder / room
+        for path in sorted(place.iterdir()) if place.is_dir() and not place.is_symlink() else ():
+            name = f"{room}/{path.name}"
+            if name in entries or (being_written and (name in designed or room == FIGURES)):
+                continue
+            yield Fault(name, "is not in the ledger", RESUME if name in designed else UNKNOWN[room])
+
+
+def _check_complete(intact: set[str], study: Study, expected: list[set[str]], report: Report) -> None:
+    """Check that shards and effects are complete; if precision decides, up to the last round of each scenario."""
+    required = set().union(*expected)
+    if study.precision is not None:
+        required = _up_to_last(expected, intact)
+    report.expected = len(required)
+    required |= {EFFECT, TALKS} if study.kind == "talks" else {EFFECT}
+    required |= {POINTS_FILE} if study.sample else set()
+    report.complete = required <= intact
+
+
+def _up_to_last(expected: list[set[str]], intact: set[str]) -> set[str]:
+    """The shards of every scenario up to the last round that it has, the first one at least."""
+    files, going = set(expected[0]), set[str]()
+    for names in reversed(expected[1:]):
+        going |= {_scenario_of(name) for name in names & intact}
+        files |= {name for name in names if _scenario_of(name) in going}
+    return files
+
+
+def _scenario_of(name: str) -> str:
+    """What the names of a scenario's shards begin with."""
+    return name.rpartition("-")[0]
+
+
+def _read_origin(folder: Path, entries: Mapping[str, LedgerEntry]) -> tuple[Study, Mapping[str, Any]] | None:
+    """Study and provenance of a folder, if both are whole."""
+    if not {STUDY_FILE, PROVENANCE} <= entries.keys():
+        return None
+    if any(describe_damage(folder, entries[name]) for name in (STUDY_FILE, PROVENANCE)):
+        return None
+    try:
+        study = stored_study(folder)
+    except CeasefireError:
+        return None
+    provenance = read_provenance(folder)
+    return (study, provenance) if provenance else None
+
+
+def _expected(study: Study, provenance: Mapping[str, Any]) -> Iterator[set[str]]:
+    """Names of the files of every round."""
+    for bounds in round_bounds(study):
+        yield {
+            run_file(shard_name(group["group"], group["arm"], group.get("first", 0) + first))
+            for group in provenance["scenarios"]
+            for first, _ in pieces(*bounds)
+        }

@@ -1,7 +1,7 @@
 """A study: one question, the design that answers it and what is measured, as a TOML file.
 
 `load_study` reads a shipped study by name or a user's file and `parse_study` checks it;
-`experiments.toml_text` writes it back.
+`experiments.plan` writes it back.
 """
 
 from __future__ import annotations
@@ -18,17 +18,20 @@ from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, StringConstr
 from pydantic_core import ErrorDetails, PydanticCustomError
 
 from environment.errors import BadInput, nearest
+from environment.formatting import NAME, as_kind, as_name, meant
 from environment.parameters import expanded
 from environment.sourced import NOTHING
-from environment.spellings import NAME, as_kind, as_name, meant
 from environment.toml_files import is_toml, read_toml, user_path
-from experiments.keys import unquote_number
-from experiments.sample import Sample, read_sample, within
-from experiments.sampling import draw
-from experiments.study_checks import check_study
-from experiments.study_files import with_files
-from experiments.study_toml import ALLOWED, MOST_RUNS, commas_noticed, read_study_toml
-from experiments.violators import BESIDE, LOSS, VIOLATORS
+from experiments.keys import BESIDE, LOSS, VIOLATORS, unquote_number
+from experiments.sampling import Sample, draw, read_sample, within
+from experiments.study_files import (
+    ALLOWED,
+    MOST_RUNS,
+    check_study,
+    commas_noticed,
+    read_study_toml,
+    with_files,
+)
 
 SHIPPED = Path(__file__).parent / "studies"
 DEFAULT_SEED = 1

@@ -25,7 +25,7 @@ from analysis.quantities import (
 from analysis.results import Results
 from environment import frameworks
 from environment.errors import BadInput, CeasefireError
-from environment.framework.text import clauses
+from environment.framework_text import clauses
 from environment.log import lines
 from environment.parameters import devices_last, schema
 from environment.sentences import story

@@ -20,7 +20,7 @@ from analysis.one_run.history import (
     TierResponse,
     Violation,
 )
-from environment.framework.parts import Tier
+from environment.frameworks import Tier
 from page.texts import at
 
 LEVELS = ("", "scattered fire", "shelling", "long-range strikes", "a local incursion", "a large attack")

@@ -21,7 +21,7 @@ import numpy as np
 
 from environment.errors import BadInput
 from environment.log import ENDINGS, Event, Row, lines
-from environment.talks.sentences import TOLD_TALKS
+from environment.sentences import TOLD_TALKS
 from experiments.compose import compose
 from tests.configurations import Configuration, configuration, scenario_of
 

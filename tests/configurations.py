@@ -17,8 +17,8 @@ from typing import Any, NamedTuple
 from environment import frameworks
 from environment.parameters import Spec, schema
 from experiments import scenario as scenarios
+from experiments.plan import _key, toml_value
 from experiments.scenario import Scenario, resolve
-from experiments.toml_text import _key, toml_value
 from tests.dice import Dice
 from tests.drawn_frameworks import Law, bounds, changed, generated, patches, text
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from environment import frameworks
-from environment.agenda import Class
+from environment.basics import Class
 from environment.compiled_scenario import RUSSIA
 from environment.compiler.kernel import whole
 from environment.events.commitments import record as common_record

@@ -12,11 +12,8 @@ from numpy.typing import NDArray
 from agents.talks.delegations import Principal, negotiator
 from environment.parameters import Value
 from environment.rules.talks import waiting
-from environment.talks.front import Front
-from environment.talks.model import TalksModel
-from environment.talks.packages import Space, issues
-from environment.talks.parameters import values
-from environment.talks.parties import Table, Turn
+from environment.talks.model import Front, Table, TalksModel, Turn
+from environment.talks.packages import Space, issues, values
 
 type Floats = NDArray[np.float64]
 

@@ -9,7 +9,7 @@ import pytest
 
 from environment import frameworks
 from environment.log import ENDINGS, Event, Row
-from environment.talks.sentences import TOLD_TALKS
+from environment.sentences import TOLD_TALKS
 from experiments.compose import compose
 from tests import agreement, faults
 from tests.agreement import (

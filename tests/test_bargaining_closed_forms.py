@@ -9,8 +9,7 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from agents.bargaining.equilibrium import BestResponse
-from agents.bargaining.view import View
+from agents.talks.negotiators import BestResponse, View
 from tests import bargaining_commitment as c
 
 inside = st.floats(0.02, 0.98)

@@ -10,10 +10,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agents.bargaining import solutions
-from agents.bargaining.gains import Bools, Floats, Ints
-from agents.bargaining.mediator import SingleText, objection
-from agents.bargaining.negotiators import (
+from agents.talks import bargaining as solutions
+from agents.talks.bargaining import Bools, Floats, Ints, SingleText, objection
+from agents.talks.negotiators import (
     STRATEGIES,
     Bayesian,
     BestResponse,

@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 import numpy as np
 import pytest
 
-from agents.bargaining import solutions
-from agents.bargaining.gains import Floats
+from agents.talks import bargaining as solutions
+from agents.talks.bargaining import Floats
 
 pytestmark = pytest.mark.oracle
 

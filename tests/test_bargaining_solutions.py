@@ -11,8 +11,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from hypothesis.extra import numpy as hnp
 
-from agents.bargaining import solutions as s
-from agents.bargaining.gains import Floats
+from agents.talks import bargaining as s
+from agents.talks.bargaining import Floats
 
 SOLUTIONS = ("nash", "kalai_smorodinsky", "egalitarian", "welfare")
 

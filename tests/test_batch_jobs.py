@@ -12,7 +12,7 @@ import pytest
 from processes import ROOT, await_that, env, finish, kill_group, start
 
 from environment.package_names import FOLDERS
-from experiments.ledger import scan_ledger
+from experiments.folder import scan_ledger
 
 __all__ = ["env"]
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(os.name != "posix", reason="signals to a process group")]

@@ -28,9 +28,9 @@ from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_chang
 from environment import frameworks
 from experiments.design import OBSERVE_ONLY
 from experiments.identity import SEMANTICS
+from experiments.keys import VIOLATORS
 from experiments.scenario import resolve
 from experiments.sweep import compare_study, scenario_at
-from experiments.violators import VIOLATORS
 from tests.test_headline import runs_of
 
 TYPES = tuple(VIOLATORS)

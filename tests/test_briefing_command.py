@@ -14,8 +14,7 @@ from analysis.documents.briefing.cases import brief_study
 from analysis.documents.briefing.shipped import simulate
 from analysis.quantities import partner_tiers
 from environment.frameworks import load, shipped
-from experiments.folder import store_file
-from experiments.ledger import ASSESSMENT
+from experiments.folder import ASSESSMENT, store_file
 from experiments.sweep import design_of
 from tests.command_line import ceasefire
 

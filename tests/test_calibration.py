@@ -36,7 +36,7 @@ from analysis.evidence.calibration.space import (
 )
 from analysis.evidence.patterns import targets
 from environment.parameters import schema
-from experiments.posterior import draws
+from experiments.sampling import draws
 from tests.command_line import ceasefire
 
 GOAL, SPREAD = np.array([1.0, -0.5]), np.array([0.5, 1.0])

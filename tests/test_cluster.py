@@ -24,10 +24,9 @@ from test_kills import COMMAND_STUDY, shards_in, stored
 from toy_engines import BAD, poison, poison_for_all, simulate_at_once
 
 from environment.errors import BadInput, CeasefireError, RunFailed
-from experiments.cluster import GREETING, _greeted, connected
-from experiments.integrity import inspect_folder
+from experiments.cluster import GREETING, _greeted, connected, difference
+from experiments.store import inspect_folder
 from experiments.study import Study, override
-from experiments.versions import difference
 
 __all__ = ["env"]
 pytestmark = pytest.mark.skipif(os.name != "posix", reason="signals to a process group")

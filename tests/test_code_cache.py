@@ -12,8 +12,7 @@ from pathlib import Path
 import pytest
 
 import ceasefire
-from environment.compiler.code_cache import VARIABLE, CodeStore
-from environment.sources import ROOT
+from environment.sources import ROOT, VARIABLE, CodeStore
 from experiments import compiled, warmup
 from experiments.compose import compose
 from experiments.scenario import resolve
@@ -75,7 +74,7 @@ def test_a_folder_that_cannot_be_written_gives_a_notice_and_a_temporary_one(tmp_
     blocked.touch()
     done = run_python(
         "import subprocess, sys\n"
-        "from environment.compiler.code_cache import CodeStore\n"
+        "from environment.sources import CodeStore\n"
         "from environment.sources import loop_sources, rule_sources\n"
         "rules, loop = CodeStore('rules', rule_sources()), CodeStore('loop', loop_sources())\n"
         "assert rules.folder.parents[1] == loop.folder.parents[1]\n"

@@ -12,7 +12,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from environment import live
+from environment import loop as live
 from environment.compiler.kernel import ROOT
 from environment.log import Event, lines
 from experiments import compiled as engine

@@ -17,7 +17,7 @@ from typing import NamedTuple
 import pytest
 
 from environment import sentences
-from environment.agenda import Class
+from environment.basics import Class
 from environment.compiler.kernel import ROOT, RULES, rule_sources
 from environment.log import Event
 from environment.rules.draws import STREAMS

@@ -15,10 +15,10 @@ from toy_engines import resolve, simulate_at_once
 from commands.sweep import USUAL_OUTCOMES
 from commands.sweep_results import Estimates, conclude
 from experiments.design import build_design
-from experiments.integrity import inspect_folder
-from experiments.ledger import read_ledger
+from experiments.folder import read_ledger
 from experiments.many import run_shard
 from experiments.single import outcome_names
+from experiments.store import inspect_folder
 from experiments.sweep import run_sweep
 from experiments.warmup import warm
 from tests.command_line import ROOT

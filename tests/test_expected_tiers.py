@@ -16,9 +16,8 @@ from environment import frameworks
 from environment.compiled_scenario import RUSSIA
 from environment.parameters import level_names
 from environment.parties import Situation
-from experiments.compiled import simulate_many
+from experiments.compiled import promised, simulate_many
 from experiments.compose import compose
-from experiments.delivery_probability import promised
 from experiments.scenario import resolve
 
 RUNS, LEVEL = 4000, 1e-5

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from environment import extras
+from environment import errors as extras
 from tests.command_line import ceasefire
 
 OLD = Path(__file__).with_name("released") / "results" / "semantics-5.tar.xz"

@@ -21,12 +21,9 @@ from toy_engines import constant_share, noisy_share, simulate_at_once
 from commands.sweep_results import NarrowEnough
 from commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
-from experiments.folder import store_file
-from experiments.folder_lock import Lease
+from experiments.folder import Lease, _check, ledger_line, store_file
 from experiments.identity import SEMANTICS
-from experiments.integrity import inspect_folder
-from experiments.ledger import _check, ledger_line
-from experiments.store import load
+from experiments.store import inspect_folder, load
 from experiments.study import override
 
 __all__ = ["env"]

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from pydantic import ValidationError
 
 from environment.errors import BadInput
-from environment.framework.text import clauses, describe, differences
+from environment.framework_text import clauses, describe, differences
 from environment.frameworks import (
     DATA,
     Framework,

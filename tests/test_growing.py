@@ -13,7 +13,7 @@ from toy_engines import resolve
 
 from environment.errors import BadInput
 from experiments import design, sweep
-from experiments.integrity import inspect_folder
+from experiments.store import inspect_folder
 from experiments.study import NESTED, Study, parse_study
 
 simulated: list[tuple[Any, int]] = []

@@ -17,10 +17,10 @@ from analysis.estimates import rate
 from analysis.quantities import HEADLINE, Arm, format_quantity, single_run_values
 from analysis.quantities import headline_estimates as measures
 from experiments.design import typed_arm
+from experiments.keys import BESIDE, LOSS, VIOLATORS, describe_violator, violator_at
 from experiments.scenario import resolve
 from experiments.study import parse_study
 from experiments.sweep import design_of
-from experiments.violators import BESIDE, LOSS, VIOLATORS, describe_violator, violator_at
 from tests.command_line import ceasefire
 from tests.test_effects import SWEEP, runs_frame
 

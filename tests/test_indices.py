@@ -11,8 +11,7 @@ from SALib.analyze import sobol as salib
 from SALib.sample import sobol as design
 
 from analysis.sensitivity.indices import SobolIndices, elementary, screening, sobol_indices
-from experiments.sample import Sample
-from experiments.sampling import draw, unit_points
+from experiments.sampling import Sample, draw, unit_points
 
 FIRST, TOTAL = (0.3139, 0.4424, 0.0), (0.5576, 0.4424, 0.2437)
 VARIANCE = 13.8446

@@ -10,8 +10,8 @@ import numpy as np
 import pytest
 
 from agents import ladder
-from environment.compiler.inner import take_shortcuts
 from environment.compiler.kernel import compiled
+from environment.compiler.lean import take_shortcuts
 from environment.events import days
 from environment.layout import blank_state
 from environment.rules.draws import poisson
@@ -63,7 +63,7 @@ def test_counts_of_background_fire_are_those_of_the_rule_or_left_to_it() -> None
 
 
 def test_only_inner_functions_count_every_index_from_the_start() -> None:
-    assert take_shortcuts(), "see what has become of the names in environment/compiler/inner.py"
+    assert take_shortcuts(), "see what has become of the names in environment/compiler/lean.py"
 
     @numba.njit(no_cpython_wrapper=True, no_cfunc_wrapper=True)
     def theirs(table, index):

@@ -20,9 +20,9 @@ import pytest
 from processes import ROOT, await_that, env, finish, group_members, kill_group, small_sweep, start
 from small_sweep import sweep
 
-from experiments.integrity import inspect_folder
-from experiments.ledger import read_ledger, scan_ledger
+from experiments.folder import read_ledger, scan_ledger
 from experiments.plan import _git
+from experiments.store import inspect_folder
 from tests.command_line import ceasefire
 
 __all__ = ["env"]
@@ -181,7 +181,7 @@ HOLDER = """
     sys.path.insert(0, {root!r})
     from pathlib import Path
     from environment.errors import FolderInUse
-    from experiments.folder_lock import Lease
+    from experiments.folder import Lease
     while time.time() < float(sys.argv[2]): time.sleep(0.001)
     try:
         with Lease(Path(sys.argv[1])):

@@ -12,11 +12,11 @@ from analysis import likely
 from analysis.guesses import ACTS, ADDED, ALONE, GAINED, PREVENTED, ArmDraws, Guess, PosteriorDraws
 from analysis.likely import Simulator, conditional_draws, ordered_draws, simulate_draws
 from analysis.quantities import HOLDS
-from experiments.delivery_probability import promised
+from experiments.compiled import promised
 from experiments.identity import SEMANTICS
-from experiments.posterior import draws
+from experiments.keys import LOSS
+from experiments.sampling import draws
 from experiments.scenario import resolve
-from experiments.violators import LOSS
 
 PAGE = Path(__file__).parents[1] / "docs" / "findings.md"
 

@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 from environment.errors import BadInput
 from environment.toml_files import parse_toml
 from experiments.keys import meant, unquote_number
+from experiments.plan import toml_value
 from experiments.scenario import SHIPPED, read_patch
 from experiments.study import SHIPPED as STUDIES
 from experiments.study import parse_study
-from experiments.toml_text import toml_value
 
 SHORT = settings(max_examples=100, derandomize=True, deadline=None)
 PLAIN = st.booleans() | st.integers(-(2**63), 2**63 - 1) | st.floats(allow_nan=False) | st.text(max_size=20)

@@ -12,9 +12,8 @@ from toy_engines import simulate_at_once
 
 from commands.stopping import guarded
 from environment.errors import BadInput, FolderInUse
-from experiments.folder import read_provenance
-from experiments.folder_lock import Lease
-from experiments.integrity import inspect_folder
+from experiments.folder import Lease, read_provenance
+from experiments.store import inspect_folder
 
 simulated, changed = [], set()
 
@@ -64,7 +63,7 @@ def test_a_changed_rule_is_refused_and_changes_nothing(tmp_path, source):
 
 
 def test_recheck_compares_every_run(tmp_path, monkeypatch):
-    monkeypatch.setattr("experiments.changed_source.RUNS_COMPARED", 1)
+    monkeypatch.setattr("experiments.resume.RUNS_COMPARED", 1)
     simulated.clear()
     sweep(tmp_path)
     once = len(simulated)

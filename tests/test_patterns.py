@@ -31,8 +31,7 @@ from analysis.evidence.patterns import (
     weibull_shape,
 )
 from environment.parameters import level_names, schema
-from experiments.posterior import draws
-from experiments.sample import ORDERED_FIELDS
+from experiments.sampling import ORDERED_FIELDS, draws
 from experiments.scenario import resolve
 from tests.command_line import ceasefire
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from environment.agenda import Class
+from environment.basics import Class
 from environment.compiled_scenario import RUSSIA, UKRAINE
 from environment.events import violations
 from environment.log import Event

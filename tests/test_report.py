@@ -34,8 +34,8 @@ from analysis.figures.talks import talks_words
 from analysis.results import Results
 from analysis.results_folder import ResultsFolder, open_unchecked
 from environment.compiler.kernel import ROOT
-from experiments.folder_lock import Lease
-from experiments.manifest import read_manifest
+from experiments.folder import Lease
+from experiments.store import read_manifest
 from tests import small_sweep
 from tests.command_line import ceasefire
 from tests.stored_sweeps import digests
@@ -463,7 +463,7 @@ def test_an_incomplete_folder_is_refused_unless_partial(copy: Path) -> None:
 
 
 def test_a_folder_that_a_sweep_is_writing_is_in_use(copy: Path) -> None:
-    words = "import sys; from pathlib import Path; from experiments.folder_lock import Lease\n"
+    words = "import sys; from pathlib import Path; from experiments.folder import Lease\n"
     words += "with Lease(Path(sys.argv[1])): print('held', flush=True); sys.stdin.read()"
     holder = subprocess.Popen(
         [sys.executable, "-c", words, str(copy)], cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE

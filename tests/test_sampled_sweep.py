@@ -28,9 +28,8 @@ from analysis.sensitivity.regions import (
 )
 from commands.sweep_sampled import Concluded, _regions, band_line, conclude_sampled, print_sampled
 from environment.errors import BadInput
-from experiments.integrity import inspect_folder
-from experiments.points import read_points
-from experiments.store import load
+from experiments.plan import read_points
+from experiments.store import inspect_folder, load
 from experiments.study import Study, parse_study
 from experiments.sweep import run_sweep
 

@@ -15,15 +15,13 @@ from analysis.likely import ordered_draws
 from commands.sweep import sweep_command
 from environment.errors import BadInput
 from environment.parameters import level_names, schema
-from experiments import posterior
+from experiments import sampling as posterior
 from experiments.design import build_design
-from experiments.integrity import inspect_folder
-from experiments.points import points_csv, read_points
-from experiments.sample import Sample, uncertain
-from experiments.sampling import draw, prior_draws, signed
+from experiments.plan import points_csv, read_points, study_toml
+from experiments.sampling import Sample, draw, prior_draws, signed, uncertain
+from experiments.store import inspect_folder
 from experiments.study import Study, load_study, override, parse_study
 from experiments.sweep import design_of
-from experiments.toml_text import study_toml
 
 KEYS: dict[str, Any] = {
     "reliability": [0.2, 0.8],

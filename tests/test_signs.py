@@ -29,7 +29,7 @@ from analysis.evidence.signs import (
     simulate_outcomes,
 )
 from environment.errors import BadInput
-from experiments.violators import LOSS
+from experiments.keys import LOSS
 from tests.command_line import ceasefire
 
 ROW = {

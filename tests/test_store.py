@@ -16,10 +16,16 @@ import pandas as pd
 import pytest
 
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
-from experiments.folder import check_folder, free_folder, last_folder, make_subfolders, store_file
-from experiments.folder_lock import Lease
+from experiments.folder import (
+    Lease,
+    check_folder,
+    free_folder,
+    last_folder,
+    make_subfolders,
+    read_ledger,
+    store_file,
+)
 from experiments.identity import SEMANTICS
-from experiments.ledger import read_ledger
 from experiments.store import load
 from experiments.study import NESTED, Study, parse_study
 from experiments.sweep import compare_study, run_sweep

@@ -11,12 +11,10 @@ from typing import Any
 
 import pytest
 
-from environment.compiler.code_cache import VARIABLE, CodeStore
 from environment.errors import CeasefireError
-from environment.sources import ROOT
+from environment.sources import ROOT, VARIABLE, CodeStore
 from experiments import workers
-from experiments.folder import make_subfolders, write_atomically
-from experiments.folder_lock import Lease
+from experiments.folder import Lease, make_subfolders, write_atomically
 from experiments.study_files import _party
 from experiments.workers import processors
 

@@ -10,8 +10,8 @@ import pytest
 from analysis.talks.answer import answer_json, answer_sentences, concessions, same_terms, terms_table
 from environment.log import TALKS_ENDINGS
 from environment.rules.draws import DAY
+from environment.talks.model import AGREED
 from environment.talks.packages import RUSSIA, UKRAINE, code_of, package_words, space
-from environment.talks.protocols import AGREED
 from experiments.talks.course import Course, Meeting, Truce
 from tests.test_talks_command import talks
 

@@ -19,13 +19,13 @@ import pytest
 from click.testing import Result
 
 from environment.log import TALKS_ENDINGS
+from environment.talks.model import AGREED
 from environment.talks.packages import package_words, space
-from environment.talks.protocols import AGREED
 from experiments.design import build_design, replay
 from experiments.store import load
 from experiments.study import load_study
 from experiments.talks.course import Meeting
-from experiments.talks.measure import OUTCOMES
+from experiments.talks.engine import OUTCOMES
 from experiments.talks.setting import resolve_talks
 from tests.command_line import ROOT, ceasefire, in_a_process
 

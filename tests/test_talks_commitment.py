@@ -13,10 +13,10 @@ import numpy as np
 import pytest
 from numpy.typing import NDArray
 
-from agents.bargaining.solutions import acceptable, zone
+from agents.talks.bargaining import acceptable, zone
 from agents.talks.preferences import PEACE, RETURN, SHIFTED, UKRAINE, Preferences
+from environment.talks.model import AGREED
 from environment.talks.packages import RUSSIA, package_words
-from environment.talks.protocols import AGREED
 from experiments.talks.engine import worth_of
 from experiments.talks.setting import Setting, resolve_talks
 from tests.bargaining_commitment import (

@@ -15,16 +15,21 @@ from environment.outcomes import Outcome
 from environment.rules import draws
 from environment.rules.draws import DAY, exponential, uniforms
 from environment.rules.talks import believed_delivery
+from environment.talks.model import AGREED, EXHAUSTION
 from environment.talks.packages import code_of, options_of
-from environment.talks.protocols import AGREED, EXHAUSTION
 from experiments import compiled as engine
 from experiments.scenario import Scenario
-from experiments.talks.course import Course, unfold
-from experiments.talks.engine import TRUCES, course, course_outcomes, simulate, simulate_mesa, worth_of
-from experiments.talks.measure import OUTCOMES
-from experiments.talks.memory import Memory
-from experiments.talks.setting import Setting, resolve_talks
-from experiments.talks.terms import ceasefire
+from experiments.talks.course import Course, Memory, unfold
+from experiments.talks.engine import (
+    OUTCOMES,
+    TRUCES,
+    course,
+    course_outcomes,
+    simulate,
+    simulate_mesa,
+    worth_of,
+)
+from experiments.talks.setting import Setting, ceasefire, resolve_talks
 from tests.talks_tables import GIVES_WAY
 
 STRATEGIES = ("boulware", "linear", "conceder", "tit-for-tat", "bayesian", "best-response")

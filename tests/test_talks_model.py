@@ -8,18 +8,26 @@ from typing import Any
 import numpy as np
 import pytest
 
-from agents.bargaining.negotiators import STRATEGIES
 from agents.talks.delegations import Broker
-from agents.talks.preference_beliefs import Guess, Prior
+from agents.talks.negotiators import STRATEGIES
+from agents.talks.preferences import Guess, Prior
 from environment.log import Event, Row, record, usa
 from environment.rules import draws
 from environment.rules.draws import DAY, HOUR, exponential
 from environment.sentences import story
-from environment.talks.front import WEEK, Front
-from environment.talks.model import TalksModel
+from environment.talks.model import (
+    AGREED,
+    BREAKDOWN,
+    DEADLINE,
+    EXHAUSTION,
+    HORIZON,
+    WALKOUT,
+    WEEK,
+    Front,
+    TalksModel,
+)
 from environment.talks.packages import Space, issues, package_words
 from environment.talks.packages import space as space_of
-from environment.talks.protocols import AGREED, BREAKDOWN, DEADLINE, EXHAUSTION, HORIZON, WALKOUT
 from tests.talks_tables import Asked, Fixed, line_space, table_of
 
 SIZE = 40

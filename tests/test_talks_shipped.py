@@ -10,8 +10,7 @@ import pytest
 from experiments import compiled
 from experiments.talks import engine, shipped
 from experiments.talks.setting import resolve_talks
-from experiments.talks.simulated import simulate_runs, simulated
-from experiments.talks.worth import Worth
+from experiments.talks.worth import Worth, simulate_runs, simulated
 from tests.command_line import ceasefire
 
 TINY = {"talks.on_the_table": "guarantee", "table.guarantee": "observe-only|multi-tier", "worth.runs": 8}

@@ -8,16 +8,15 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from agents.bargaining.front import pareto_front, zone
+from agents.talks.bargaining import pareto_front, zone
 from agents.talks.preferences import REFUSED
 from analysis.figures.talks import Offer, TalksSpace, draw_talks_space, talks_space
 from analysis.talks.negotiation import zone_error
 from environment.log import Event
+from environment.talks.model import AGREED, DEADLINE
 from environment.talks.packages import PRINCIPALS
-from environment.talks.protocols import AGREED, DEADLINE
 from experiments.talks.course import Course, Meeting
-from experiments.talks.engine import course, prepare
-from experiments.talks.measure import zone_outcomes
+from experiments.talks.engine import course, prepare, zone_outcomes
 from experiments.talks.setting import Setting, resolve_talks
 from experiments.talks.worth import Worth
 from tests.command_line import ceasefire

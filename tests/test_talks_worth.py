@@ -18,11 +18,10 @@ from environment.rules.draws import uniforms
 from environment.talks.packages import code_of, issue_of, issues, package_words, space
 from experiments import compiled as engine
 from experiments.scenario import Scenario
-from experiments.talks import simulated as kept
+from experiments.talks import worth as kept
 from experiments.talks.additive_outcomes import MONITORS, Brings, Times, summarise
 from experiments.talks.setting import Setting, resolve_talks
-from experiments.talks.simulated import COLUMNS, simulated
-from experiments.talks.worth import Worth, promised_mean
+from experiments.talks.worth import COLUMNS, Worth, promised_mean, simulated
 
 type Floats = NDArray[np.float64]
 

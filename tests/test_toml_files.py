@@ -13,11 +13,11 @@ import pytest
 from environment import frameworks
 from environment.errors import BadInput
 from environment.toml_files import decimal_commas, parse_toml, read_toml
+from experiments.plan import study_toml
 from experiments.scenario import resolve
 from experiments.study import load_study, stored_study
 from experiments.study_files import with_stored_files
 from experiments.sweep import design_of
-from experiments.toml_text import study_toml
 from tests.command_line import ceasefire
 
 ROOT = Path(__file__).resolve().parents[1]

@@ -39,8 +39,8 @@ from analysis.quantities import (
 from environment.formatting import between, estimated, fixed, short
 from experiments.design import OBSERVE_ONLY
 from experiments.identity import SEMANTICS
+from experiments.keys import VIOLATORS
 from experiments.scenario import UKRAINE_ACTS
-from experiments.violators import VIOLATORS
 
 HEADLINE_BEGINS, HEADLINE_ENDS = "<!-- headline figures -->", "<!-- end of headline figures -->"
 """Marks in a README before and after the answer."""

@@ -51,9 +51,9 @@ from analysis.quantities import (
 from environment.formatting import between, fixed
 from environment.parameters import defaults
 from experiments.design import FULL, OBSERVE_ONLY
+from experiments.keys import LOSS, describe_violator
 from experiments.scenario import UKRAINE_ACTS, Scenario, is_left_to_ukraine, ukraine_acts_first
 from experiments.sweep import scenario_at
-from experiments.violators import LOSS, describe_violator
 
 if TYPE_CHECKING:
     from experiments.study import Study

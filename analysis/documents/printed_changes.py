@@ -17,8 +17,8 @@ from analysis.likely import fixed_keys, ordered_draws
 from analysis.quantities import HOLDS
 from environment import frameworks
 from environment.parameters import expanded, schema
+from experiments.keys import describe_violator
 from experiments.scenario import Scenario
-from experiments.violators import describe_violator
 
 MOST = 5
 CANDIDATES: Mapping[str, tuple[str, Sequence[Any]]] = {

@@ -26,10 +26,9 @@ from analysis.documents.report.report_tables import DECLARED, OWN, design_table,
 from analysis.documents.tables import Table
 from analysis.results_folder import ResultsFolder, group_of, open_unchecked
 from environment.errors import BadInput, CeasefireError, nearest
-from experiments.folder import RUNS, read_provenance
+from experiments.folder import LEDGER, RUNS, LedgerEntry, describe_damage, read_ledger, read_provenance
 from experiments.identity import SEMANTICS, describe_model_version, is_reproducible
-from experiments.ledger import LEDGER, LedgerEntry, describe_damage, read_ledger
-from experiments.manifest import REPORT
+from experiments.store import REPORT
 
 CALCULATIONS: Mapping[str, Mapping[str, str]] = tomllib.loads(
     Path(__file__).with_name("calculations.toml").read_text("utf-8")

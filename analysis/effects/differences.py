@@ -17,7 +17,7 @@ from analysis.estimates import NOTHING
 from analysis.guesses import LEVELS, ArmDraws, Gain
 from analysis.quantities import QUANTITIES, Arm, estimate_change
 from experiments.design import FULL
-from experiments.ledger import LIKELY
+from experiments.folder import LIKELY
 
 if TYPE_CHECKING:
     from experiments.study import Study

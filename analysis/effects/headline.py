@@ -16,8 +16,8 @@ from analysis.documents.tables import cell
 from analysis.effects.deterrence import arms_by_point
 from analysis.quantities import UNMEANT, YEAR, Arm, describe_ceasefires, headline_estimates
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
+from experiments.keys import LOSS, VIOLATORS, violator_at
 from experiments.progress import if_long
-from experiments.violators import LOSS, VIOLATORS, violator_at
 
 if TYPE_CHECKING:
     from analysis.quantities import Runs

@@ -23,10 +23,10 @@ from analysis.estimates import NOTHING
 from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change, improvement_sign
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.engines import CHUNK_RUNS, custom_parties
-from experiments.ledger import UKRAINE_ACTS_RUNS
+from experiments.folder import UKRAINE_ACTS_RUNS
+from experiments.many import read_shard
 from experiments.progress import if_long
 from experiments.scenario import Scenario, is_left_to_ukraine, without_partners
-from experiments.shard_file import read_shard
 from experiments.sweep import scenario_at
 from experiments.workers import processors
 

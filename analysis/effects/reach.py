@@ -24,7 +24,7 @@ from analysis.estimates import CONFIDENCE, FEW, Floats, corrected_interval, deci
 from analysis.quantities import ENDS, KEPT, QUANTITIES, Arm, compensated, describe_key, improvement_sign
 from environment.parameters import schema
 from experiments.design import FULL, OBSERVE_ONLY
-from experiments.violators import LOSS, VIOLATORS
+from experiments.keys import LOSS, VIOLATORS
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

@@ -13,8 +13,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from agents.bargaining.front import pareto_front, zone
-from agents.bargaining.gains import Bools, Floats, Ints
+from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
 from agents.talks.preferences import REFUSED
 from analysis.figures.frame import BLUE, GREEN, GREY, ORANGE, PURPLE, captioned, house_style, plain
 from analysis.figures.sweep import Line, at_words
@@ -22,8 +21,8 @@ from analysis.talks.agreement import PAIRED
 from analysis.talks.negotiation import POINTS, solutions
 from environment.formatting import estimated
 from environment.log import Event, Row, actor_name
+from environment.talks.model import AGREED
 from environment.talks.packages import PRINCIPALS
-from environment.talks.protocols import AGREED
 from experiments.talks.course import Course
 from experiments.talks.setting import Setting
 

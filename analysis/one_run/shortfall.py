@@ -8,7 +8,7 @@ from typing import NamedTuple
 from analysis.one_run.history import CaseHistory, CeasefireHistory, TierResponse, Violation
 from analysis.quantities import partner_tiers
 from environment import tables
-from environment.framework.parts import Tier
+from environment.frameworks import Tier
 
 US = "United States"
 PROOF = ("proof", "speed")

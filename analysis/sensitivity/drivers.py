@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from matplotlib.figure import SubFigure
     from numpy.typing import NDArray
 
-    from experiments.sample import Sample
+    from experiments.sampling import Sample
 
 WIDEST = 0.5
 """Half of the intervals of total orders must be narrower for the relative effect to be shown first: wider ones say

@@ -121,7 +121,7 @@ def outputs(
     runs
         As `experiments.store.load` gives them.
     points
-        `row` and `moved` of the sampled points (`experiments.points.read_points`).
+        `row` and `moved` of the sampled points (`experiments.plan.read_points`).
     grid
         The combinations (`Study.grid`).
     keys

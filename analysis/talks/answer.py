@@ -10,9 +10,10 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.bargaining.solutions import zone
+from agents.talks.bargaining import zone
 from environment.log import TALKS_ENDINGS
 from environment.rules.draws import DAY
+from environment.talks.model import AGREED
 from environment.talks.packages import (
     PARTIES,
     PRINCIPALS,
@@ -23,9 +24,8 @@ from environment.talks.packages import (
     issues,
     package_words,
 )
-from environment.talks.protocols import AGREED
 from experiments.talks.course import Course, Meeting
-from experiments.talks.measure import share
+from experiments.talks.engine import share
 from experiments.talks.setting import RESPONDING, WITHOUT_GUARANTEE
 
 type Bools = NDArray[np.bool_]

@@ -10,7 +10,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.bargaining.solutions import solve, zone
+from agents.talks.bargaining import solve, zone
 from agents.talks.preferences import REFUSED, Preferences
 from analysis.documents.tables import finite
 from analysis.talks.answer import (
@@ -25,12 +25,11 @@ from analysis.talks.answer import (
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.parameters import Value
 from environment.rules.draws import DAY
-from environment.sentences import story
+from environment.sentences import TOLD_TALKS, package_sentence, story
+from environment.talks.model import AGREED
 from environment.talks.packages import ALL, OPEN, PRINCIPALS, RUSSIA, UKRAINE, issues, package_words
-from environment.talks.protocols import AGREED
-from environment.talks.sentences import TOLD_TALKS, package_sentence
 from experiments.talks.course import Course, Meeting
-from experiments.talks.measure import admitted, course_outcomes, in_zone, room, zone_outcomes
+from experiments.talks.engine import admitted, course_outcomes, in_zone, room, zone_outcomes
 from experiments.talks.setting import Setting
 from experiments.talks.worth import Worth
 

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from environment.agenda import Class
-from environment.basics import add, note
+from environment.basics import Class, add, note
 from environment.compiled_scenario import CLAUSES, MAX_TIERS, RUSSIA, UKRAINE
 from environment.compiler.kernel import compiled
 from environment.events.commitments import note_tier, posterior_of, record

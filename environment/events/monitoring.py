@@ -8,8 +8,7 @@ from __future__ import annotations
 import math
 from typing import Any
 
-from environment.agenda import Class
-from environment.basics import SIDE_ACTOR, add, draw, note
+from environment.basics import SIDE_ACTOR, Class, add, draw, note
 from environment.compiled_scenario import CLAUSES, RUSSIA, UKRAINE
 from environment.compiler.kernel import compiled
 from environment.events.cases import breach, free, ledger_changed

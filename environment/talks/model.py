@@ -1,29 +1,325 @@
 """The table as a Mesa model: sessions and rounds on the clock, while the war goes on at the front.
 
 The delegations, the mediator and those consulted are agents, known by their contract alone
-(`environment.talks.parties`). Time is that of the whole course: ms since the first talks began.
+(`environment.talks.model`). Time is that of the whole course: ms since the first talks began.
 """
 
 from __future__ import annotations
 
+from abc import abstractmethod
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from enum import IntEnum
+from typing import Protocol
 
+import mesa
 import numpy as np
+from numpy.typing import NDArray
 
-from environment.agenda import Entry
-from environment.event_model import ClockworkModel
-from environment.log import VENUES, Event, europe, usa
+from environment.basics import Agenda, Entry
+from environment.log import VENUES, Event, Row, europe, usa
 from environment.parameters import Value
 from environment.rules import draws
-from environment.rules.draws import DAY, HOUR, exponential, milliseconds
-from environment.rules.talks import breakdown_chance
-from environment.talks import protocols
-from environment.talks.front import WEEK, Front
-from environment.talks.packages import Space
-from environment.talks.parties import Consulted, Mask, Table, Turn
-from environment.talks.protocols import AGREED, BREAKDOWN, DEADLINE, EXHAUSTION, HORIZON, WALKOUT
+from environment.rules.draws import DAY, HOUR, exponential, milliseconds, normal, uniforms
+from environment.rules.incidents import ground_tempo
+from environment.rules.talks import breakdown_chance, ground_in_donetsk
+from environment.talks.packages import RUSSIA, UKRAINE, Space
+
+# -- A Mesa model whose events are an ordered agenda: the clock that a cease-fire and the talks share.
+#
+# Mesa holds the agents and the clock (one unit of time is one hour); our agenda holds the events, because Mesa's own
+# ties are first in, first out, and the order of ties is part of the model. One event of Mesa's stands for the next
+# instant of the agenda.
+
+
+class ClockworkModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
+    """Agents, an agenda of events, draws by address and a log.
+
+    Parameters
+    ----------
+    seed
+        0 to 2**64 - 1.
+    replication
+        0 to 2**32 - 1.
+    keep_log
+        Whether to keep the event log.
+    heartbeat
+        Whether Mesa's hourly step runs (only where something watches: it costs more than the model).
+    """
+
+    def __init__(self, seed: int, replication: int, keep_log: bool, heartbeat: bool) -> None:
+        super().__init__(rng=seed)
+        self.key0, self.key1 = seed & 0xFFFFFFFF, seed >> 32
+        self.replication = replication
+        self.agenda = Agenda()
+        self.log: list[Row] = []
+        self.keep_log = keep_log
+        self.now = 0
+        if not heartbeat:
+            self._default_schedule.stop()
+
+    @property
+    @abstractmethod
+    def over(self) -> bool:
+        """Whether nothing more is to happen."""
+
+    @abstractmethod
+    def happen(self, entry: Entry) -> None:
+        """Do what an entry of the agenda stands for."""
+
+    def draw(self, stream: int, actor: int, index: int) -> tuple[float, float]:
+        """Two uniforms in [0, 1) at an address: a pure function of what they are for (R01)."""
+        return uniforms(self.key0, self.key1, self.replication, stream, actor, index)
+
+    def note(
+        self,
+        event: Event,
+        actor: int = -1,
+        sector: int = -1,
+        level: int = -1,
+        case: int = -1,
+        clock: int = -1,
+        tier: int = -1,
+        clause: int = -1,
+        evidence: int = -1,
+        x: float = 0.0,
+        y: float = 0.0,
+        z: float = 0.0,
+    ) -> None:
+        """Enter an event in the log."""
+        if self.keep_log:
+            self.log.append(
+                Row(self.now, event, actor, sector, level, case, clock, tier, clause, evidence, x, y, z)
+            )
+
+    def step(self) -> None:
+        """The heartbeat: nothing happens on it; it lets a page look once an hour."""
+
+    def _arm(self) -> None:
+        time = self.agenda.next_time()
+        if time is not None:
+            self.schedule_event(self._on_instant, at=time / HOUR)
+
+    def _on_instant(self) -> None:
+        """Everything due at this instant, in the order of its keys."""
+        self.now = self.agenda.next_time() or 0
+        while not self.over and self.agenda.next_time() == self.now:
+            self.happen(self.agenda.pop())
+        if self.over:
+            self.agenda.clear()
+        else:
+            self._arm()
+
+    @property
+    def day(self) -> int:
+        """Number of whole days since the beginning."""
+        return self.now // DAY
+
+
+# -- What the table knows of those who sit at it: their contract, and what they see when it is their turn.
+
+type Mask = NDArray[np.bool_]
+
+
+@dataclass(frozen=True)
+class Turn:
+    """What a delegation sees when it is its turn to speak.
+
+    Parameters
+    ----------
+    open
+        (P,): packages on which nobody who was consulted has laid a veto.
+    progress
+        Share of the time to the deadline that has passed, 0 to 1.
+    left
+        Turns that are left, this one included.
+    years
+        Mean time to the next turn.
+    breakdown
+        Chance that the talks break down before it.
+    opening, last
+        Whether it is the first of a session; whether it is the last before the deadline.
+    """
+
+    open: Mask
+    progress: float
+    left: int
+    years: float
+    breakdown: float
+    opening: bool
+    last: bool
+
+
+class Delegation(Protocol):
+    """A principal at the table, Russia or Ukraine: without its consent there is no agreement."""
+
+    def informed(self, donetsk_km2: float) -> None:
+        """It reckons anew what every package is worth to it."""
+
+    def stays(self, open_packages: Mask) -> bool:
+        """Whether anything on the table is better for it than the war."""
+
+    def proposes(self, turn: Turn) -> int:
+        """The package that it offers, or -1."""
+
+    def answers(self, turn: Turn, package: int) -> bool:
+        """Whether it accepts an offer or a text."""
+
+    def hears(self, turn: Turn, package: int) -> None:
+        """The other side has made an offer."""
+
+    def objects(self, package: int) -> int:
+        """The issue of a text that it minds most."""
+
+
+class Consulted(Protocol):
+    """Somebody who can withhold its own forces or guarantees."""
+
+    def informed(self, donetsk_km2: float) -> None:
+        """It reckons anew what every package is worth to it."""
+
+    def admits(self) -> Mask:
+        """(P,): packages that it is ready to underwrite."""
+
+
+class Mediator(Consulted, Protocol):
+    """Who tables texts; it underwrites guarantees of its own as well."""
+
+    def tables(self, turn: Turn, text: int, objections: Mapping[int, int], refused: frozenset[int]) -> int:
+        """The next text, from the last one (-1: none yet) and what each party minded in it; -1 if it has none."""
+
+    def hears(self, turn: Turn, side: int, text: int, accepted: bool) -> None:
+        """A party has answered its text."""
+
+
+@dataclass(frozen=True)
+class Table:
+    """Everybody: the principals in the order Russia, Ukraine, the mediator, and Europe, which is consulted."""
+
+    principals: tuple[Delegation, Delegation]
+    mediator: Mediator
+    europe: Consulted
+
+
+# -- The war that goes on while there is no cease-fire: ground is lost week by week (R42) ------
+
+WEEK = 7 * DAY
+
+
+@dataclass
+class Front:
+    """Ground taken since the course began, what is left of the disputed area, km2, and how far truces shifted power.
+
+    Land that an agreement cedes is not counted here.
+    """
+
+    taken: float
+    donetsk: float
+    shift: float = 0.0  # of power against Ukraine, after a truce
+
+    def loses(self, ground: float, share: float) -> None:
+        """Ground is taken, a share of it in Donetsk oblast while any is left."""
+        self.taken += ground
+        self.donetsk -= ground_in_donetsk(ground, share, self.donetsk)
+
+    def advance(
+        self,
+        values: Mapping[str, Value],
+        start: int,
+        end: int,
+        draw: Callable[[int, int, int], tuple[float, float]],
+    ) -> float:
+        """Let the front move from one instant to a later one of the same week.
+
+        Parameters
+        ----------
+        values
+            Parameters of the talks.
+        start, end
+            ms since the course began.
+        draw
+            Two uniforms by stream, actor and index.
+
+        Returns
+        -------
+        float
+            Ground taken, km2.
+        """
+        u, _ = draw(draws.FRONT, 0, start // WEEK)
+        median = float(values["forecast.tempo"]) * (1.0 + self.shift)
+        tempo = ground_tempo(median, float(values["forecast.tempo_sigma"]), normal(u))
+        ground = tempo * (end - start) / DAY
+        self.loses(ground, float(values["forecast.donetsk_share"]))
+        return float(ground)
+
+
+# -- The two protocols: stacked alternating offers, and one text that the mediator tables and the parties answer.
+
+AGREED, DEADLINE, WALKOUT, BREAKDOWN, HORIZON, EXHAUSTION = range(6)
+"""How talks end: places in `log.TALKS_ENDINGS`."""
+
+
+def alternating(talks: TalksModel) -> None:
+    """One turn of alternating offers: a party offers, the other accepts or speaks next (Rubinstein 1982).
+
+    Whoever is consulted has said beforehand what it will underwrite, and nothing else can be offered, so the
+    two principals' consent is the last (the stacked form of the protocol: Aydoğan et al. 2017).
+    """
+    p = talks.progress
+    p.rounds += 1
+    side, other = p.speaker, 1 - p.speaker
+    turn = talks.turn()
+    package = talks.table.principals[side].proposes(turn)
+    p.speaker = other
+    if package < 0:
+        return
+    code = float(talks.space.codes[package])
+    talks.note(Event.OFFER, side, x=code, y=float(p.rounds))
+    answering = talks.table.principals[other]
+    answering.hears(turn, package)
+    accepts = answering.answers(turn, package)
+    talks.note(Event.ANSWER, other, x=code, y=float(accepts), z=-1.0)
+    if accepts:
+        talks.agreed = package
+        talks.end(AGREED)
+
+
+def mediated(talks: TalksModel) -> None:
+    """One round of a mediated single text: it is tabled, both answer, and say what they mind (Raiffa 1982)."""
+    p = talks.progress
+    p.rounds += 1
+    turn = talks.turn()
+    if turn.opening:
+        p.refused.clear()  # the parties concede from session to session: what was refused may be tabled again
+    text = talks.table.mediator.tables(turn, p.text, p.objections, frozenset(p.refused))
+    p.text, p.objections = text, {}
+    if text < 0:
+        return
+    code = float(talks.space.codes[text])
+    talks.note(Event.TEXT_TABLED, usa(), x=code, y=float(p.rounds))
+    for side in (RUSSIA, UKRAINE):
+        _answer(talks, turn, side, text)
+    if not p.objections:
+        talks.agreed = text
+        talks.end(AGREED)
+    p.refused.add(text)
+
+
+def _answer(talks: TalksModel, turn: Turn, side: int, text: int) -> None:
+    """A party answers a text; if it declines, it says what it minds most."""
+    delegation = talks.table.principals[side]
+    accepts = delegation.answers(turn, text)
+    if not accepts:
+        talks.progress.objections[side] = delegation.objects(text)
+    minded = float(talks.progress.objections.get(side, -1))
+    talks.note(Event.ANSWER, side, x=float(talks.space.codes[text]), y=float(accepts), z=minded)
+    talks.table.mediator.hears(turn, side, text, accepts)
+
+
+PROTOCOLS: dict[str, Callable[[TalksModel], None]] = {"alternating": alternating, "mediated": mediated}
+
+
+# -- The table as a Mesa model: sessions and rounds on the clock, while the war goes on at the front.
 
 YEAR = 365 * DAY
 FAR = 1 << 62
@@ -136,7 +432,7 @@ class TalksModel(ClockworkModel):
             self._session()
         elif kind is TalksClass.ROUND:
             self.progress.place = entry.detail
-            protocols.PROTOCOLS[str(self.values["talks.protocol"])](self)
+            PROTOCOLS[str(self.values["talks.protocol"])](self)
         elif kind is TalksClass.BREAKDOWN:
             self.end(BREAKDOWN)
         else:

@@ -27,8 +27,7 @@ from experiments.identity import SEMANTICS
 from experiments.progress import bar
 from experiments.talks.additive_outcomes import Rates, Summary, Times, summarise
 from experiments.talks.setting import resolve_talks
-from experiments.talks.simulated import simulate_runs, simulated
-from experiments.talks.worth import Worth
+from experiments.talks.worth import Worth, simulate_runs, simulated
 from experiments.workers import processors
 
 type Floats = NDArray[np.float64]

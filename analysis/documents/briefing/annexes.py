@@ -26,8 +26,7 @@ from analysis.documents.briefing.shapley import coalitions
 from analysis.quantities import HOLDS, partner_tiers
 from environment import frameworks
 from environment.frameworks import Framework
-from environment.measures import load_measures
-from environment.parameters import schema
+from environment.parameters import load_measures, schema
 from experiments.study import Study
 
 YEARS = (1, 5, 15, 50)

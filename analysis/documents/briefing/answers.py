@@ -33,14 +33,13 @@ from analysis.guesses import ACTS, ADDED, ALONE
 from analysis.likely import PLAN, STRONGLY, fixed_keys, ordered_draws, stored_gain
 from analysis.quantities import HOLDS, QUANTITIES, YEARLY, describe_ceasefires, partner_tiers
 from environment.formatting import listed
-from environment.framework.parts import Tier
-from environment.framework.text import STATES, clauses
-from environment.measures import load_measures
-from environment.parameters import level_names, schema
+from environment.framework_text import STATES, clauses
+from environment.frameworks import Tier
+from environment.parameters import level_names, load_measures, schema
 from experiments.design import OBSERVE_ONLY
 from experiments.engines import custom_parties
+from experiments.keys import LOSS, describe_violator
 from experiments.scenario import UKRAINE_ACTS, ukraine_acts_first
-from experiments.violators import LOSS, describe_violator
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 ABOVE, BELOW, UNCLEAR, UNKNOWN = "above", "below", "unclear", "unknown"

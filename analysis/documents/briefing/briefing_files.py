@@ -35,9 +35,9 @@ from analysis.estimates import CONFIDENCE
 from analysis.figures.frame import GREY, VIOLATOR_LINES, house_style, label_ends, rendered
 from analysis.results_folder import ResultsFolder, open_unchecked
 from environment.formatting import between
+from experiments.folder import ASSESSMENT
 from experiments.identity import SEMANTICS
-from experiments.ledger import ASSESSMENT
-from experiments.manifest import REPORT
+from experiments.store import REPORT
 
 HTML, PDF = "brief.html", "brief.pdf"
 HERE = Path(__file__).parent

@@ -35,10 +35,10 @@ from analysis.quantities import (
     war_risk,
 )
 from experiments.design import OBSERVE_ONLY
+from experiments.keys import VIOLATORS
 from experiments.scenario import Scenario, resolve
 from experiments.store import load
 from experiments.study import DEFAULT_SEED, Study
-from experiments.violators import VIOLATORS
 
 if TYPE_CHECKING:
     from analysis.results_folder import ResultsFolder

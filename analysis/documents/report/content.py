@@ -23,7 +23,7 @@ from analysis.quantities import NO_RESIDUALS, describe_key, framework_title, has
 from environment import frameworks
 from environment.compiler.kernel import ROOT
 from environment.errors import CeasefireError
-from environment.framework.text import clauses
+from environment.framework_text import clauses
 from environment.frameworks import Framework
 from experiments.identity import UKRAINE_APART, describe_model_version, is_reproducible
 from experiments.study import Study

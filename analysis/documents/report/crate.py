@@ -18,8 +18,8 @@ from analysis.documents.report.content import Content
 from analysis.documents.report.page_tables import BARE
 from analysis.documents.report.report_data import ReportData
 from environment.errors import BadInput
+from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS
 from experiments.identity import describe_model_version
-from experiments.ledger import LIKELY, UKRAINE_ACTS_RUNS
 from experiments.plan import PROVENANCE, STUDY_FILE
 
 CRATE = "ro-crate-metadata.json"

@@ -23,7 +23,7 @@ from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, own_name
 from analysis.guesses import ACTS, ADDED, ALONE, GAINED
 from analysis.quantities import ENDS, HOLDS, describe_period
 from experiments.design import OBSERVE_ONLY
-from experiments.ledger import LIKELY, UKRAINE_ACTS_RUNS
+from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS
 from experiments.scenario import UKRAINE_ACTS
 
 GUESSED, GAIN = "likely", "gain"

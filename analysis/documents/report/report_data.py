@@ -23,7 +23,7 @@ from analysis.guesses import Gain
 from analysis.talks.agreement import talks_table
 from environment.errors import RunFailed
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
-from experiments.ledger import LIKELY, UKRAINE_ACTS_RUNS
+from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS
 
 if TYPE_CHECKING:
     from analysis.results_folder import ResultsFolder

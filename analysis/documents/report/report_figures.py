@@ -17,7 +17,7 @@ from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, Line, draw
 from analysis.figures.talks import draw_talks
 from analysis.quantities import describe_key
 from analysis.survival.curves import incidence
-from experiments.ledger import describe_damage
+from experiments.folder import describe_damage
 from experiments.study import Study
 
 

@@ -25,10 +25,9 @@ from analysis.survival.curves import CAUSES, TITLES
 from environment.errors import CeasefireError
 from environment.formatting import fixed
 from experiments.design import FULL, OBSERVE_ONLY
-from experiments.folder import RUNS
-from experiments.ledger import describe_damage
+from experiments.folder import RUNS, describe_damage
+from experiments.keys import VIOLATORS
 from experiments.progress import if_long
-from experiments.violators import VIOLATORS
 
 OWN = "report/tables/"
 """Where the tables of a report stand in a results folder."""

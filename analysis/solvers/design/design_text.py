@@ -12,7 +12,7 @@ from analysis.solvers.design.objectives import NAMES, Evaluation, format_objecti
 from analysis.solvers.design.pipeline import SearchResult
 from analysis.solvers.design.wording import changed_clauses, describe_changes, gains
 from environment.formatting import listed
-from environment.framework.text import describe
+from environment.framework_text import describe
 
 WIDTH = 100
 NOTE = (

@@ -15,7 +15,7 @@ from analysis.solvers.design.pipeline import SearchResult
 from analysis.solvers.design.space import plain_values
 from analysis.solvers.design.wording import changed_clauses
 from environment import frameworks
-from environment.framework.text import differences
+from environment.framework_text import differences
 from environment.frameworks import Framework
 
 DIGITS = ".10g"

@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any
 from environment import frameworks
 from environment.errors import BadInput, nearest
 from environment.frameworks import TIER_KEYS, Framework
-from environment.measures import load_measures
+from environment.parameters import load_measures
 
 if TYPE_CHECKING:
     import numpy as np

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from analysis.solvers.design.objectives import format_objective
 from analysis.solvers.design.space import DesignSpace, Point, Value, called_options, data, plain_values
 from environment.formatting import listed
-from environment.framework.text import clauses
+from environment.framework_text import clauses
 from environment.frameworks import TIER_KEYS, Framework, load_measures
 
 ADDS, LEAVES = " adds ", " leaves out "

@@ -14,8 +14,8 @@ from typing import Any
 import numba
 import numpy as np
 
-from environment.compiler.code_cache import CodeStore
 from environment.compiler.kernel import kept
+from environment.sources import CodeStore
 
 STORE = CodeStore("solver", [Path(__file__)])
 serial: Callable[..., Any] = partial(kept, store=STORE)

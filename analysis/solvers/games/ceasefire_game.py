@@ -24,23 +24,22 @@ import numpy as np
 from pydantic import ValidationError
 
 from agents.choice import decision_rules
-from agents.decision_tables import tabulate
 from agents.ladder import DAY_HOURS, boundaries, confirmed_by, plan_end, stage_hours
+from agents.leadership import tabulate
 from analysis.solvers.games.tree import Game, Node, Number, end, move, nature
 from environment.compiled_scenario import RUSSIA, World
 from environment.errors import BadInput
-from environment.framework.faults import bad_input
 from environment.parameters import level_names, patched
 from environment.rules.incidents import climb_cost, opportunity_value
 from environment.rules.tiers import BREACH, EXPANDED, halting_rate
-from environment.sourced import Leaf, Ranged, Table
+from environment.sourced import Leaf, Ranged, Table, bad_input
 from environment.toml_files import read_toml
-from experiments.delivery_probability import promised
+from experiments.compiled import promised
 from experiments.scenario import Scenario
 
 # -- The numbers of a case, from a scenario, and what the responders have at stake -----------------
 #
-# Everything of the violator's side is read from the tables that the simulation reads (`agents.decision_tables`,
+# Everything of the violator's side is read from the tables that the simulation reads (`agents.leadership`,
 # `environment.compiled_scenario`), so that the game and the simulation cannot part.
 
 EXPANDED_LEVEL = 5

@@ -1,1 +1,0 @@
-"""Response frameworks: their schema, checks, single values and text."""
