@@ -17,17 +17,17 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.russia import Russia
 from environment.compiled_scenario import RUSSIA, World
 from environment.compiler.kernel import carray, compiled, pointer, rule, whole
 from environment.errors import BadInput
-from environment.parties import STOP, Outlook, Situation
+from environment.package_names import former_names
+from environment.parties import STOP
 from environment.rules.draws import lasting
 from environment.rules.monitoring import is_material
 from environment.state import CONFIRMED, FREE, VERIFYING, WAITING, slot_of
 
-if TYPE_CHECKING:
-    from environment.model import CeasefireModel
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 type Ints = NDArray[np.int64]
 type Choices = NDArray[np.int8]
@@ -365,43 +365,3 @@ def looks_up(worlds: Any, states: Any, review: bool) -> int:
     if review:
         return solved_answer(world, state, seen.sector, seen.value)
     return solved_order(world, state, seen.sector, seen.value)
-
-
-# -- the party that follows it ---------------------------------------------------------------------------
-
-
-class Solved(Russia):
-    """Russia's leadership by a solved policy; of a state that the policy does not know it complies, or stops (R33).
-
-    Parameters
-    ----------
-    model
-        The model; what the policy rests on is read off its state, the evidence ledger included.
-    policy
-        The policy that the scenario names, whose arrays the compiled rules read.
-    """
-
-    def __init__(self, model: CeasefireModel, policy: SolvedPolicy, *promised: Any) -> None:
-        super().__init__(model, RUSSIA, "quantal", *promised)
-        self.policy = policy
-
-    def at_opportunity(self, situation: Situation) -> int:
-        """Level of violation to order, 0 to comply."""
-        return self._looks_up(situation, False)
-
-    def at_review(self, situation: Situation) -> int:
-        """Stop, persist, or escalate one level."""
-        return self._looks_up(situation, True)
-
-    def gives_up(self, outlook: Outlook) -> bool:
-        """Never: the policy plans within the cease-fire."""
-        return False
-
-    def _looks_up(self, situation: Situation, review: bool) -> int:
-        self.shown(situation)
-        return int(looks_up(self.model.live.world, self.model.live.states, review))
-
-    @property
-    def unknown(self) -> int:
-        """How often it stood in a state that the policy does not know."""
-        return int(self.model.live.state["unknown"])

@@ -5,7 +5,7 @@ from __future__ import annotations
 import functools
 import math
 import tomllib
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -90,6 +90,8 @@ COMBINED = {
 """Settings that stand for several parameters, and what each does."""
 SOLVABLE = "rules.russia"
 """The rule of choice that may be a solved policy, read from a file."""
+DECLARED: dict[str, Spec] = {}
+"""Parameters that classes of parties bring (`declare`)."""
 
 
 @dataclass(frozen=True)
@@ -138,7 +140,7 @@ class Spec:
 @cache
 def schema() -> Mapping[str, Spec]:
     """All parameters by dotted key, those of the violation ladder and of the measures included."""
-    specs = read_specs("parameters.toml") | _measures()
+    specs = read_specs("parameters.toml") | _measures() | DECLARED
     with (DATA / "ladder.toml").open("rb") as file:
         ladder = tomllib.load(file)
     for field, table in ladder["fields"].items():
@@ -147,6 +149,13 @@ def schema() -> Mapping[str, Spec]:
             key = f"ladder.{level}.{field}"
             specs[key] = Spec(key=key, **(shared | table[level]))
     return specs
+
+
+def declare(specs: Iterable[Spec]) -> None:
+    """Add a party's own parameters to the schema."""
+    if new := {spec.key: spec for spec in specs}:
+        DECLARED.update(new)
+        schema.cache_clear()
 
 
 def devices_last[T](by_key: Mapping[str, T]) -> dict[str, T]:

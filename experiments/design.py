@@ -19,7 +19,7 @@ from environment.errors import CeasefireError
 from experiments.progress import if_long
 from experiments.sampling import check_digest
 from experiments.study import NESTED, Study, Value
-from experiments.study_files import named
+from experiments.study_model import named
 
 if TYPE_CHECKING:
     from experiments.scenario import Scenario

@@ -14,6 +14,13 @@ from environment.parameters import ATTACK_LOSS, BESIDE, VIOLATORS, Spec, Value, 
 from environment.sourced import table_of
 
 
+def schema() -> Mapping[str, Spec]:
+    """All parameters, also those that parties bring. This loads the parties, and with them Numba."""
+    from agents import cast  # noqa: F401
+
+    return parameters.schema()
+
+
 def patched(base: Mapping[str, Value], changes: Mapping[str, Any], where: str | None) -> dict[str, Value]:
     """Values with changes applied, as `environment.parameters.patched`; errors suggest what was meant."""
     try:
@@ -125,9 +132,9 @@ def explain_parameters(
                 key: text for key, text in meanings.items() if _mentions(f"{key} {text}".casefold(), words)
             }
             if not matches and command != TALKS:
-                from environment.talks.packages import schema
+                from environment.talks import packages
 
-                others = meanings_of(schema()).items()
+                others = meanings_of(packages.schema()).items()
                 matches = {key: text for key, text in others if _mentions(f"{key} {text}".casefold(), words)}
                 command = TALKS
             if not matches:

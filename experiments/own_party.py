@@ -9,25 +9,29 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from numbers import Integral
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from zlib import crc32
 
 import numpy as np
 
 from environment.errors import BadInput, CeasefireError, RunFailed
+from environment.package_names import former_names
 from environment.parties import Outlook, Reply, Situation
 from environment.toml_files import user_path
 
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
+
 FIELDS = ("rules.russia", "rules.ukraine")
-CONTRACT = (
-    ("at_opportunity", "at_review", "gives_up", "learns"),
-    ("at_opportunity", "at_review", "gives_up", "learns", "replies", "watches"),
-)
-"""Methods that a party must have, by side: those of `Leadership` and `Defender` in `environment.parties`."""
+
+
+def field_of(side: int | str) -> str:
+    """The setting that names a party: by its role, or 0 for Russia and 1 for Ukraine."""
+    return f"rules.{side}" if isinstance(side, str) else FIELDS[side]
 
 
 @contextmanager
-def blamed_on(reference: str, side: int, what: str) -> Iterator[None]:
+def blamed_on(reference: str, side: int | str, what: str) -> Iterator[None]:
     """Report any error of the user's party in one sentence, and fail the run."""
     try:
         yield
@@ -35,7 +39,7 @@ def blamed_on(reference: str, side: int, what: str) -> Iterator[None]:
         raise
     except Exception as error:  # the code is the user's
         raise RunFailed(
-            f"{FIELDS[side]}: {reference}: {what} raised {type(error).__name__}: {error}"
+            f"{field_of(side)}: {reference}: {what} raised {type(error).__name__}: {error}"
         ) from error
 
 
@@ -49,10 +53,10 @@ class CheckedParty:
     reference
         FILE.py:CLASS, for the message.
     side
-        0 Russia, 1 Ukraine.
+        As of `field_of`.
     """
 
-    def __init__(self, party: Any, reference: str, side: int) -> None:
+    def __init__(self, party: Any, reference: str, side: int | str) -> None:
         self._party, self._reference, self._side = party, reference, side
 
     def __getattr__(self, name: str) -> Any:
@@ -96,11 +100,11 @@ class CheckedParty:
             answer = getattr(self._party, method)(seen)
         if not isinstance(answer, Integral | np.bool_) or not 0 <= int(answer) <= highest:
             allowed = f"{method} of {self._reference} to return a whole number from 0 to {highest}"
-            raise BadInput(FIELDS[self._side], answer, allowed)
+            raise BadInput(field_of(self._side), answer, allowed)
         return int(answer)
 
 
-def custom_party(reference: str, side: int) -> Any:
+def custom_party(reference: str, side: int | str) -> Any:
     """Load a party that a user has written in plain Python, by its reference FILE.py:CLASS.
 
     The class either derives from the shipped `Russia` or `Ukraine` and overrides what it will, or has every
@@ -111,7 +115,7 @@ def custom_party(reference: str, side: int) -> Any:
     BadInput
         No such file or class, or a class that does not keep the contract.
     """
-    field = FIELDS[side]
+    field = field_of(side)
     party_class = named_in_file(field, reference, "CLASS")
     if not inspect.isclass(party_class):
         raise BadInput(field, reference, "FILE.py:CLASS with a class of that file")
@@ -119,7 +123,7 @@ def custom_party(reference: str, side: int) -> Any:
     return party_class
 
 
-def check_contract(party_class: type, side: int, reference: str) -> None:
+def check_contract(party_class: type, side: int | str, reference: str) -> None:
     """Check that a class has every method that a side's party must have.
 
     Raises
@@ -127,10 +131,16 @@ def check_contract(party_class: type, side: int, reference: str) -> None:
     BadInput
         A method is missing.
     """
-    missing = [m for m in CONTRACT[side] if not callable(getattr(party_class, m, None))]
+    from agents.cast import CAST
+    from agents.party import ThirdParty
+
+    kind = CAST[field_of(side).removeprefix("rules.")]
+    if issubclass(kind, ThirdParty) and not issubclass(party_class, ThirdParty):
+        raise BadInput(field_of(side), reference, f"a class that derives from {kind.__name__} or ThirdParty")
+    missing = [m for m in kind.asked if not callable(getattr(party_class, m, None))]
     if missing:
-        methods = f"a class with the methods {', '.join(CONTRACT[side])} (it lacks {missing[0]})"
-        raise BadInput(FIELDS[side], reference, methods)
+        methods = f"a class with the methods {', '.join(kind.asked)} (it lacks {missing[0]})"
+        raise BadInput(field_of(side), reference, methods)
 
 
 def named_in_file(field: str, reference: str, kind: str) -> Any:

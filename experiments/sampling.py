@@ -23,7 +23,8 @@ import numpy as np
 from pydantic import BaseModel, ConfigDict, Field
 
 from environment.errors import BadInput, nearest, notice
-from environment.parameters import DATA, Spec, check, expanded, level_names, schema
+from environment.parameters import DATA, Spec, check, expanded, level_names
+from experiments.keys import schema
 
 # -- The stored posterior: draws of a scenario's parameters that the calibration left, one a line
 

@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 from unicodedata import normalize
 
+from agents import cast  # noqa: F401 - the parties, which may bring parameters
 from environment import frameworks, tables
 from environment.compiled_scenario import World
 from environment.errors import BadInput, nearest

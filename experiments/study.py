@@ -1,4 +1,4 @@
-"""A study: one question, the design that answers it and what is measured, as a TOML file.
+"""Reads a study: one question, the design that answers it and what is measured, as a TOML file.
 
 `load_study` reads a shipped study by name or a user's file and `parse_study` checks it;
 `experiments.plan` writes it back.
@@ -6,253 +6,57 @@
 
 from __future__ import annotations
 
-import math
+import os
 import re
-from collections.abc import Mapping
-from itertools import product
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from pathlib import Path
 from types import MappingProxyType
-from typing import Annotated, Any, Literal
+from typing import TYPE_CHECKING, Any
 
-from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints, ValidationError
-from pydantic_core import ErrorDetails, PydanticCustomError
+from pydantic import ValidationError
+from pydantic_core import ErrorDetails
 
-from environment.errors import BadInput, nearest
-from environment.formatting import NAME, as_kind, as_name, meant
-from environment.parameters import expanded
+from environment import frameworks
+from environment.errors import BadInput, nearest, notice
+from environment.formatting import as_kind, as_name, listed, meant
+from environment.package_names import former_names
 from environment.sourced import NOTHING
-from environment.toml_files import is_toml, read_toml, user_path
-from experiments.keys import BESIDE, LOSS, VIOLATORS, unquote_number
-from experiments.sampling import Sample, draw, read_sample, within
-from experiments.study_files import (
+from environment.toml_files import decimal_commas, is_toml, read_text, read_toml, user_path
+from experiments.keys import unquote_number
+from experiments.sampling import Sample, read_sample
+from experiments.study_model import (
     ALLOWED,
-    MOST_RUNS,
+    DEFAULT_SEED,
+    FRAMEWORK_SETTINGS,
+    LITERALS,
+    NESTED,
+    NUMBERS,
+    PATTERNS,
+    Figure,
+    Mark,
+    Study,
+    Value,
+    Violator,
     check_study,
-    commas_noticed,
-    read_study_toml,
-    with_files,
 )
 
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
+
+__all__ = [
+    "DEFAULT_SEED",
+    "FRAMEWORK_SETTINGS",
+    "NESTED",
+    "Study",
+    "Value",
+    "Violator",
+    "load_study",
+    "override",
+    "parse_study",
+]
+
 SHIPPED = Path(__file__).parent / "studies"
-DEFAULT_SEED = 1
-LARGEST_SEED = 2**64 - 1
-NESTED = ("opportunities", "reviews", "full")
-"""The arms in which the ladder is weighed at opportunities only, at reviews as well, and in full."""
-# Settings that cannot reach a cease-fire in which nobody is bound to act (see design.py).
-FRAMEWORK_SETTINGS = ("reliability", "cohesion", "response")
-
-LITERALS = (
-    "opportunities", "reviews", "full", "same-monitoring", "observe-only", "ceasefire", "talks",
-    "latin-hypercube", "sobol", "morris", "posterior", *VIOLATORS,
-)  # fmt: skip
-
-NUMBERS: dict[str, type] = {"days": float, "runs": int, "seed": int, "precision": float}
-
-type Value = bool | int | float | str
-type Comparison = Literal["same-monitoring", "observe-only"]
-type Arm = Literal["opportunities", "reviews", "full"]
-type Kind = Literal["ceasefire", "talks"]
-type Violator = Literal["hardly", "marginally", "strongly"]
-
-
-def _scalar(value: Any) -> Any:
-    finite = not isinstance(value, float) or math.isfinite(value)
-    if isinstance(value, bool | int | float | str) and finite:
-        return value
-    raise PydanticCustomError("scalar", "Input should be a finite number, true, false or a text")
-
-
-def _setting(value: Any) -> Any:
-    return [_scalar(item) for item in value] if isinstance(value, list) else _scalar(value)
-
-
-Scalar = Annotated[Any, BeforeValidator(_scalar)]
-Setting = Annotated[Any, BeforeValidator(_setting)]
-Values = Annotated[tuple[Scalar, ...], Field(min_length=1)]
-Name = Annotated[str, StringConstraints(pattern=r"^[a-z0-9][a-z0-9-]{0,63}$")]
-Label = Annotated[str, StringConstraints(pattern=r"^[a-z][a-z_]{0,31}$")]
-ValueName = Annotated[str, StringConstraints(pattern=r"^[^\s,;\"][^,;\"\x00-\x1f]{0,63}$")]
-PATTERNS = {
-    "^[a-z0-9": f"{NAME}, at most 64",
-    "^[a-z]": "lower-case letters and underscores, at most 32",
-    "^[^": "a text without commas, semicolons and quotes, at most 64 characters",
-}
-"""Descriptions of the allowed texts, by the beginning of their pattern."""
-Text = Annotated[str, StringConstraints(strict=True, min_length=1, max_length=4000)]
-
-
-class _Strict(BaseModel):
-    model_config = ConfigDict(extra="forbid", frozen=True)
-
-
-class Mark(_Strict):
-    """A value on the horizontal axis worth a labelled line, e.g. a measured reliability."""
-
-    value: Annotated[float, Field(strict=True, allow_inf_nan=False)]
-    label: Text
-
-
-class Figure(_Strict):
-    """Hints for the figure: the label of the horizontal axis and the marks on it."""
-
-    x_label: str = ""
-    marks: tuple[Mark, ...] = ()
-
-
-class Study(_Strict):
-    """A study as `parse_study` leaves it: checked, every default filled in.
-
-    Parameters
-    ----------
-    kind
-        What a run is: one cease-fire, or a course of talks and the truces that follow.
-    parameters, points
-        The design: a grid (every combination of the values listed per dotted key) or a list of
-        points. The key ``framework`` varies the framework itself.
-    named
-        Values that stand for several settings at once: parameter, name of the value, its settings (the
-        framework may be among them). All names of a parameter are varied unless `parameters` lists some.
-    together
-        Parameters that move in step: name, and by dotted key as many values each. The name's own values are those of
-        the first key.
-    sample
-        Points drawn over ranges, each crossed with the grid where there is one.
-    runs
-        Paired replications per design point; the most of them, where `precision` is given.
-    precision
-        Width of the 95% interval of every primary effect at which the sweep may stop.
-    arms
-        Nested arms of the framework. All three, `NESTED`, split the effect into general and immediate deterrence and
-        denial, at three times the runs.
-    comparison
-        What the framework is compared with: nobody bound and its own monitoring and attribution
-        (so that the effect is that of the response), or the framework observe-only as shipped.
-    framework_settings
-        Keys, or groups of keys, that the comparison arm (observe-only) does without.
-    files
-        What the framework and scenario files hold that the study names; filled in when it is read.
-    violators
-        Further types of violator for which the framework in full and observe-only are run as well: their results stand
-        in `headline.csv`, the effects are those of the scenario's own violator.
-    """
-
-    name: Name = "study"
-    title: Text
-    question: Text
-    kind: Kind = "ceasefire"
-    framework: Text = "multi-tier"
-    scenario: Text = "baseline"
-    days: Annotated[float, Field(strict=True, gt=0, le=36525, allow_inf_nan=False)] | None = None
-    runs: Annotated[int, Field(strict=True, ge=1, le=MOST_RUNS)] = 100
-    seed: Annotated[int, Field(strict=True, ge=0, le=LARGEST_SEED)] | None = None
-    precision: Annotated[float, Field(strict=True, gt=0, le=10, allow_inf_nan=False)] | None = None
-    arms: Annotated[tuple[Arm, ...], Field(min_length=1)] = ("full",)
-    outcomes: Annotated[tuple[Text, ...], Field(min_length=1)] = ("violence", "days_survived")
-    comparison: Comparison = "same-monitoring"
-    framework_settings: tuple[Text, ...] = FRAMEWORK_SETTINGS
-    violators: tuple[Violator, ...] = ()
-    settings: dict[str, Setting] = {}
-    parameters: dict[str, Values] = {}
-    points: tuple[dict[str, Scalar], ...] = ()
-    named: dict[Label, Annotated[dict[ValueName, dict[str, Setting]], Field(min_length=1)]] = {}
-    together: dict[Label, Annotated[dict[str, Values], Field(min_length=1)]] = {}
-    sample: Sample | None = None
-    figure: Figure = Figure()
-    files: dict[str, dict[str, Any]] = {}
-
-    def varied(self) -> tuple[str, ...]:
-        """Names of the parameters varied: those that are drawn, then the grid's in the order of the file."""
-        if self.points:
-            return tuple(self.points[0])
-        return (*self._sampled()[0], *self.parameters) if self.sample else tuple(self.parameters)
-
-    def grid(self) -> list[dict[str, Value]]:
-        """The combinations of the values listed; a single empty one where only a sample is taken."""
-        if self.points:
-            return [dict(point) for point in self.points]
-        return [dict(zip(self.parameters, row, strict=True)) for row in product(*self.parameters.values())]
-
-    def rows(self) -> list[dict[str, Value]]:
-        """The design points, each a value per parameter; the last parameter varies fastest.
-
-        Every sampled point stands with every combination of the grid, one after the other.
-        """
-        if self.sample is None:
-            return self.grid()
-        return [{**point, **values} for point in self._sampled() for values in self.grid()]
-
-    def settings_at(self, values: Mapping[str, Value]) -> tuple[str, dict[str, Any]]:
-        """Framework and settings of a design point, what has a name spelled out."""
-        settings: dict[str, Any] = {"framework": self.framework, **self.settings}
-        for key, value in values.items():
-            settings |= self.meant(key, value)
-        return str(settings.pop("framework")), settings
-
-    def meant(self, key: str, value: Value) -> dict[str, Any]:
-        """The settings that a value of a parameter stands for."""
-        if key in self.named:
-            return dict(self.named[key][str(value)])
-        if key in self.together:
-            lists = self.together[key]
-            place = next(iter(lists.values())).index(value)
-            return {own: each[place] for own, each in lists.items()}
-        return {key: value}
-
-    def columns(self) -> list[tuple[dict[str, Value], dict[str, Value]]]:
-        """Every point of the grid: its values, and the same with those that move in step, each under its key."""
-        return [
-            (
-                row,
-                row
-                | {
-                    own: v
-                    for key in self.together
-                    if key in row
-                    for own, v in self.meant(key, row[key]).items()
-                },
-            )
-            for row in self.grid()
-        ]
-
-    def loss(self) -> float | None:
-        """What an hour of expanded attack costs the violator, where the study sets it for all of its points."""
-        usual = {key: value for key, value in self.settings.items() if key != BESIDE}
-        loss = expanded(usual).get(LOSS)
-        return float(loss) if isinstance(loss, int | float) else None
-
-    def further_violators(self) -> tuple[str, ...]:
-        """Types of violator that are run beside the study's own; none where the study chooses the type itself."""
-        chosen = (
-            *self.settings,
-            *self.varied(),
-            *(key for names in self.named.values() for own in names.values() for key in own),
-            *(key for lists in self.together.values() for key in lists),
-        )
-        return (
-            ()
-            if self.sample or any(key == "violator" or within(LOSS, [key]) for key in chosen)
-            else self.violators
-        )
-
-    def size(self) -> int:
-        """Number of design points."""
-        grid = len(self.points) or math.prod(len(values) for values in self.parameters.values())
-        return grid if self.sample is None else grid * self.sample.points()
-
-    def first_replication(self, point: int) -> int:
-        """Number of the first replication of a design point: each row of a sample has numbers of its own."""
-        if self.sample is None:
-            return 0
-        return point // (len(self.grid()) * self.sample.row_length()) * self.runs
-
-    def _sampled(self) -> list[dict[str, Value]]:
-        """The sampled points; what the study itself sets is left out of the posterior's."""
-        assert self.sample is not None
-        points = draw(self.sample).points
-        if self.sample.method != "posterior":
-            return points
-        names = (*self.settings, *self.parameters)
-        return [{key: value for key, value in point.items() if not within(key, names)} for point in points]
 
 
 def shipped_studies() -> list[str]:
@@ -481,3 +285,129 @@ def _names(fault: ErrorDetails) -> list[str]:
     if inner == "figure":
         return list(Mark.model_fields if "marks" in fault["loc"][:-1] else Figure.model_fields)
     return [*Study.model_fields, "frameworks"]
+
+
+# -- The file itself ---------------------------------------------------------------------------
+
+
+def read_study_toml(path: Path, where: str) -> dict[str, Any]:
+    """The tables of a study's file.
+
+    Errors
+    ------
+    BadInput
+        For a file that cannot be read. A number too long to read is refused with what its field may be.
+    """
+    try:
+        return read_toml(path, where)
+    except BadInput as fault:
+        if fault.field not in ALLOWED:
+            raise
+        raise BadInput(fault.field, fault.received, ALLOWED[fault.field], where=fault.where) from None
+
+
+@contextmanager
+def commas_noticed(path: Path, where: str) -> Iterator[None]:
+    """While a study is checked, explain how lists with decimal commas are read, or why they are rejected."""
+    lists = decimal_commas(read_text(path, where))
+    try:
+        yield
+    except BadInput as fault:
+        for each in lists:
+            key = each.key.removeprefix("parameters.").removeprefix("sample.keys.")
+            if key and key in fault.field:
+                allowed = f"numbers with a decimal point: write [{', '.join(each.meant)}]"
+                raise BadInput(each.key, each.written, allowed, where=where) from None
+        raise
+    for each in lists:
+        notice(
+            f"{where}: {each.key or 'a list'} = {each.written} is read as {listed(each.read)}; "
+            f"for {listed(each.meant)} write a decimal point: [{', '.join(each.meant)}]"
+        )
+
+
+# -- The files that a study names: looked up beside it, and stored whole with it ---------------
+
+PARTY = re.compile(r"(.+\.py)(:\w+)|(.+\.npz)()", re.IGNORECASE)
+"""A decision rule of the user's own: a class in a file, or a solved policy."""
+
+
+def with_files(study: Study, base: Path) -> Study:
+    """The study with every framework and scenario file that it names.
+
+    A file that is missing is left out: where a folder is resumed, it may hold it (`with_stored_files`).
+
+    Parameters
+    ----------
+    base
+        The folder of the study; what is not there is looked up in the current folder.
+
+    Errors
+    ------
+    BadInput
+        For a file that cannot be used.
+    """
+    from experiments.scenario import read_patch
+
+    files = dict(study.files)
+    changes: dict[str, Any] = {}
+    for law in _laws(study):
+        path = _beside(law, base)
+        if law not in files and is_toml(law) and path is not None:
+            files[law] = frameworks.to_mapping(frameworks.load(path))
+    path = _beside(study.scenario, base)
+    if study.scenario not in files and is_toml(study.scenario) and path is not None:
+        if study.kind == "talks":  # whose settings carry the scenario by name
+            changes["scenario"] = str(path)
+        else:
+            name, values, _ = read_patch(str(path))
+            files[study.scenario] = {"name": name, "set": values}
+    changes["settings"] = {key: _party(value, base) for key, value in study.settings.items()}
+    changes["parameters"] = {
+        key: tuple(_party(value, base) for value in values) for key, values in study.parameters.items()
+    }
+    return study.model_copy(update={**changes, "files": files})
+
+
+def with_stored_files(study: Study, folder: Path) -> Study:
+    """The study with the files that a results folder holds, where they are no longer where the study names them."""
+    try:
+        stored = read_toml(folder / "study.toml").get("files", {})
+    except BadInput:
+        return study
+    named = {*_laws(study), study.scenario} - set(study.files)
+    files = {name: stored[name] for name in named if isinstance(stored, dict) and name in stored}
+    return study.model_copy(update={"files": {**study.files, **files}}) if files else study
+
+
+def _laws(study: Study) -> Iterator[str]:
+    """Every framework that a study names."""
+    yield study.framework
+    for lists in (study.parameters, *study.together.values()):
+        yield from map(str, lists.get("framework", ()))
+    for values in study.points:
+        yield str(values.get("framework", study.framework))
+    for names in study.named.values():
+        for values in names.values():
+            yield str(values.get("framework", study.framework))
+
+
+def _beside(name: str, base: Path) -> Path | None:
+    """The file that a study means; None where there is none."""
+    path = user_path(name)
+    return next((place for place in (base / path, path) if place.is_file()), None)
+
+
+def _party(value: Any, base: Path) -> Any:
+    """The text of a setting, with the file of a decision rule looked up as a framework's is."""
+    rule = PARTY.fullmatch(value) if isinstance(value, str) else None
+    if rule is None:
+        return value
+    file, name = (rule[1], rule[2]) if rule[1] else (rule[3], "")
+    path = user_path(file)
+    if path.is_file() or not (base / path).is_file():
+        return value
+    try:
+        return os.path.relpath(base / path) + name
+    except ValueError:  # on another drive of Windows
+        return f"{(base / path).absolute()}{name}"

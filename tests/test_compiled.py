@@ -101,7 +101,10 @@ def test_a_party_in_plain_python_is_refused_by_name(command: list[str], tmp_path
 def test_scenarios_have_records_of_one_type_so_that_the_loop_is_compiled_once() -> None:
     settings = {"rules.russia": "types", "scenario.days": 3, "us.initial_stance": "disengaged"}
     scenarios = [*map(resolve, FRAMEWORKS), resolve("none", "minsk", settings)]
-    assert len({tuple(part.dtype for part in engine.packed(scenario)) for scenario in scenarios}) == 1
+    packed = map(engine.packed, scenarios)
+    assert (
+        len({(world.dtype, *(table.dtype for table in parties.values())) for world, parties in packed}) == 1
+    )
 
 
 # -- nothing stale ---------------------------------------------------------------------------------

@@ -189,7 +189,7 @@ def test_relative_links_lead_somewhere(name: str) -> None:
 
 @pytest.mark.parametrize("name", ["ODD.md", "CONTRIBUTING.md", "DESIGN.md"])
 def test_files_that_are_named_exist(name: str) -> None:
-    prose = re.sub(r"```.*?```", "", text(name), flags=re.DOTALL)
+    prose = re.sub(r"```.*?```|- Write `[^`]+`", "", text(name), flags=re.DOTALL)
     folders = "environment|agents|experiments|analysis|commands|page|tests|examples"
     named = re.findall(rf"`((?:{folders})/[\w./-]*)`", prose)
     assert len(named) > 10
@@ -355,7 +355,13 @@ def check_outcome(printed: list[str]) -> None:
     assert outcomes["worst_day"] >= outcomes["recorded_per_day"] > 0
 
 
-RECIPES = {1: check_rule, 2: check_framework, 3: check_decision_rule, 4: check_outcome}
+def check_party(printed: list[str]) -> None:
+    compiled, without, in_python = (json.loads(each)["outcomes"] for each in printed)
+    assert compiled == in_python
+    assert compiled["recorded_per_day"] < without["recorded_per_day"]
+
+
+RECIPES = {1: check_rule, 2: check_framework, 3: check_decision_rule, 4: check_outcome, 5: check_party}
 
 
 @pytest.mark.slow

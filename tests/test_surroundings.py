@@ -15,7 +15,7 @@ from environment.errors import CeasefireError
 from environment.sources import ROOT, VARIABLE, CodeStore
 from experiments import workers
 from experiments.folder import Lease, make_subfolders, write_atomically
-from experiments.study_files import _party
+from experiments.study import _party
 from experiments.workers import processors
 
 

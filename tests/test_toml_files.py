@@ -15,8 +15,7 @@ from environment.errors import BadInput
 from environment.toml_files import decimal_commas, parse_toml, read_toml
 from experiments.plan import study_toml
 from experiments.scenario import resolve
-from experiments.study import load_study, stored_study
-from experiments.study_files import with_stored_files
+from experiments.study import load_study, stored_study, with_stored_files
 from experiments.sweep import design_of
 from tests.command_line import ceasefire
 

@@ -25,7 +25,7 @@ from environment.rules.incidents import ground_tempo
 from environment.rules.talks import breakdown_chance, ground_in_donetsk
 from environment.talks.packages import RUSSIA, UKRAINE, Space
 
-# -- A Mesa model whose events are an ordered agenda: the clock that a cease-fire and the talks share.
+# -- A Mesa model whose events are an ordered agenda ------------------------------------------
 #
 # Mesa holds the agents and the clock (one unit of time is one hour); our agenda holds the events, because Mesa's own
 # ties are first in, first out, and the order of ties is part of the model. One event of Mesa's stands for the next

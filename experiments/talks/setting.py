@@ -7,16 +7,21 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from environment import frameworks
 from environment.errors import BadInput, nearest
 from environment.frameworks import Framework
+from environment.package_names import former_names
 from environment.parameters import COMBINED, Value, patched
 from environment.parameters import schema as ceasefire_schema
 from environment.parameters import schema as schema_of_talks
 from environment.talks.packages import Option, Space, issue_of, issues, options_of, schema, space, values
+from experiments.engines import custom_parties
 from experiments.scenario import Scenario, resolve
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 RESPONDING = tuple(
     option.name for option in issue_of("guarantee").options if frameworks.load(option.framework).tiers
@@ -26,8 +31,6 @@ CONCEDING = ("boulware", "linear", "conceder")
 """Ways of bargaining that make sense where only a mediator makes proposals."""
 WITHOUT_GUARANTEE = "observe-only"
 """Framework whose name stands for talks in which no guarantee is on the table."""
-CUSTOM = ("rules.russia", "rules.ukraine")
-"""Keys under which a cease-fire takes a party in plain Python."""
 LONGEST_WORTH = 5.0  # years; the shortest term on the table, within which nothing lapses
 
 
@@ -160,10 +163,11 @@ def resolve_talks(
                 key, theirs[key], "a parameter of the talks or of a cease-fire", where="--set",
                 nearest=nearest(key, known),
             )  # fmt: skip
-    for key in CUSTOM:
-        if ".py:" in str(theirs.get(key, "")):
-            allowed = "one of the shipped decision rules: what packages are worth is simulated on the compiled engine"
-            raise BadInput(key, theirs[key], allowed, where="--set")
+    for key, rule in custom_parties(theirs).items():
+        allowed = (
+            "one of the shipped decision rules: what packages are worth is simulated on the compiled engine"
+        )
+        raise BadInput(key, rule, allowed, where="--set")
     resolve("multi-tier", scenario, theirs)
     found = values(ours, "--set")
     if float(found["worth.years"]) > LONGEST_WORTH:

@@ -12,8 +12,7 @@ from analysis.quantities import partner_tiers
 from environment import frameworks
 from environment.errors import BadInput
 from environment.frameworks import Framework
-from experiments.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study
-from experiments.study_files import with_files
+from experiments.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study, with_files
 
 CASE = "case"
 """The parameter that names a case."""

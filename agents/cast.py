@@ -1,0 +1,16 @@
+"""Who takes part in every cease-fire. A new party is its own file and a line here."""
+
+from __future__ import annotations
+
+from environment.package_names import load_module
+from environment.questions import CAST, enter
+
+__all__ = ["CAST", "PARTIES"]
+
+PARTIES = (
+    "agents.russia:Russia",
+    "agents.ukraine:Ukraine",
+    "agents.coalition:State",
+)
+
+enter([getattr(load_module(module), name) for module, name in (each.split(":") for each in PARTIES)])
