@@ -1,0 +1,244 @@
+"""What each party is doing now and why, read from the model's log, state and agenda. Looking changes nothing.
+
+Plain Python: the compiled loop uses none of it.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from environment import tables
+from environment.basics import Class
+from environment.compiled_scenario import AUTOMATIC, LEAD, RUSSIA, SIDES
+from environment.errors import BadInput
+from environment.log import FIRST_STATE, STANCES, Event, Row
+from environment.questions import CAST, in_python
+from environment.rules.draws import DAY, HOUR
+from environment.rules.tiers import risk_of_joining
+from environment.state import ORDERED, RETALIATION
+
+if TYPE_CHECKING:
+    from environment.model import CeasefireModel
+
+COMPLIES, VIOLATES, RENOUNCES = "complies", "violates", "renounces"
+"""What a leadership may be doing."""
+SENDS, DELIVERED, DECLINES, BLOCKED, IDLE = "sends", "has delivered", "declines", "is blocked", "not called"
+RESPONSES = SENDS, DELIVERED, DECLINES, BLOCKED, IDLE
+"""What a state may be doing; of its answers to several calls the earliest in this order comes first."""
+TAKES_PART = "takes part"
+"""What a third party is doing."""
+NOTABLE = 0.2
+"""Log-odds from which a term of a state's decision (R13) is named as a reason."""
+
+
+class Activity(NamedTuple):
+    """One thing that a party is doing. A field that does not apply is None; times are the model's hours."""
+
+    who: str
+    what: str
+    why: str
+    sector: str | None = None
+    since: float | None = None
+    until: float | None = None  # when what it sends is due to arrive, or its violation's next daily review
+    level: int | None = None  # of a violation, 1 to 5
+    tier: int | None = None  # 1 for the first
+    strength: float | None = None  # points that it has delivered (R15)
+
+
+class Snapshot:
+    """A model at this hour, read once for any number of its parties.
+
+    Raises
+    ------
+    BadInput
+        The model keeps no event log.
+    """
+
+    def __init__(self, model: CeasefireModel) -> None:
+        self.model, self.world, self.log, self.state = model, model.world, model.log, model.state
+        if not model.place:
+            raise BadInput("keep_log", False, "True: what a party is doing is read from the event log")
+        cases = self.state.cases
+        self._slots = {serial: slot for slot, serial in enumerate(cases.serial) if serial}
+        self._calls: dict[tuple[int, int], Row] = {}  # by case and tier
+        self._answers: dict[tuple[int, int, int], Row] = {}  # by case, tier and state: its last row
+        first = min((cases.clock[slot] for slot in self._slots.values()), default=model.now + 1)
+        for row in self.log[bisect_left(self.log, first, key=lambda row: row.time) :]:
+            if row.event == Event.TIER_OPENED and row.case in self._slots:
+                self._calls[row.case, row.tier] = row
+            elif row.event in (Event.RESPONSE_DECIDED, Event.RESPONSE_ARRIVED):
+                self._answers[row.case, row.tier, row.actor - FIRST_STATE] = row
+        coming = model.agenda.waiting(Class.ARRIVE) if self._calls and not model.over else []
+        self._due = {(entry.mark, entry.detail + 1, entry.actor): entry.time / HOUR for entry in coming}
+
+    def of(self, party: Any) -> list[Activity]:
+        """All that a party is doing, the foremost first."""
+        if party.table == "members":
+            return self.responder(party.place)
+        if party.table == "leaders":
+            return self.leadership(party.place)
+        return [Activity(type(party).__name__, TAKES_PART, "It is a third party, and acts once a day.")]
+
+    # -- Russia and Ukraine ------------------------------------------------------------------------
+
+    def leadership(self, side: int) -> list[Activity]:
+        """What Russia (0) or Ukraine (1) is doing: its violations, the gravest first, or that it complies."""
+        sectors = self.world.sectors
+        going = [k for k in range(sectors) if self.state.violations.level[side * sectors + k]]
+        found = [self._violation(side, sector) for sector in going]
+        found.sort(key=lambda each: (-(each.level or 0), each.since))
+        review = self._last(side, Event.STRATEGIC_REVIEW) if self.model.over else None
+        if review and review.x:
+            why = "At its strategic review it chose open war."
+            found.insert(0, Activity(SIDES[side], RENOUNCES, why, since=review.time / HOUR))
+        return found or [self._compliance(side)]
+
+    def _violation(self, side: int, sector: int) -> Activity:
+        violations, slot = self.state.violations, side * self.world.sectors + sector
+        began, level, source = violations.began[slot], violations.level[slot], violations.source[slot]
+        order = self._last(side, Event.OPPORTUNITY, sector=sector, since=began)
+        if source == RETALIATION:
+            why = "It chose to retaliate for a Russian violation there."
+        elif source != ORDERED:
+            why = "Its units opened fire without an order."
+        elif order and order.time == began:
+            why = f"It gave the order at an opportunity worth {order.x:.1f} times a typical one."
+        else:
+            why = "The scenario prescribes it."
+        if review := self._last(side, Event.REVIEW, sector=sector, since=began + 1):
+            choice = "go on" if review.level == level else "escalate"
+            why += f" On {_day(review)} it chose to {choice}."
+        until = None if self.model.over else (violations.reviewed[slot] + DAY) / HOUR
+        return Activity(SIDES[side], VIOLATES, why, _sector_name(sector), began / HOUR, until, level)
+
+    def _compliance(self, side: int) -> Activity:
+        ended = self._last(side, Event.VIOLATION_ENDS, Event.HALTED)
+        last = self._last(side, Event.VIOLATION_ENDS, Event.HALTED, Event.OPPORTUNITY, Event.REPLY)
+        if last is None:
+            why = "It has met no opportunity for a violation yet."
+        elif last.event == Event.REPLY:
+            why = f"On {_day(last)} it reported a Russian violation and did not retaliate."
+        elif last.event == Event.OPPORTUNITY:
+            why = f"It ordered nothing at its last opportunity, on {_day(last)}."
+        elif last.event == Event.HALTED:
+            why = f"Its last violation was halted on {_day(last)}."
+        else:
+            why = f"It chose to stop its last violation on {_day(last)}."
+        return Activity(SIDES[side], COMPLIES, why, since=ended.time / HOUR if ended else 0.0)
+
+    def _last(self, actor: int, *events: Event, sector: int | None = None, since: int = 0) -> Row | None:
+        """The latest row of an actor among some events."""
+        for row in reversed(self.log):
+            if row.time < since:
+                break
+            if row.actor == actor and row.event in events and sector in (None, row.sector):
+                return row
+        return None
+
+    # -- states that can be called -----------------------------------------------------------------
+
+    def responder(self, index: int) -> list[Activity]:
+        """What a state is doing for each tier of an open case that has called it, or that it is not called."""
+        row, tiers = tables.states()[index], self.world.tiers
+        who = "Ukraine's forces" if index == self.world.ukraine_state else row.name
+        found = [
+            self._response(who, index, call)
+            for call in self._calls.values()
+            if index in tiers.called[self._accused(call)][call.tier - 1]
+        ]
+        found.sort(key=lambda each: (RESPONSES.index(each.what), -(each.tier or 0), -(each.since or 0.0)))
+        if not any(index in called for side in tiers.called for called in side[: tiers.size]):
+            return [Activity(who, IDLE, "No tier of this framework calls on it.")]
+        why = "No open case has called on it." if self.model.in_force else "The framework is not in force."
+        return found or [Activity(who, IDLE, why)]
+
+    def _accused(self, call: Row) -> int:
+        return self._slots[call.case] // (self.world.sectors + 1)
+
+    def _response(self, who: str, index: int, call: Row) -> Activity:
+        key, slot, k = (call.case, call.tier, index), self._slots[call.case], call.tier - 1
+        last = self._answers.get(key)
+        called = Activity(who, BLOCKED, "", _sector_name(call.sector), call.time / HOUR, tier=call.tier)
+        if last is None:
+            lead = tables.states()[self.world.tiers.lead[k]].name
+            return called._replace(
+                why=f"The state that leads the tier ({lead}) declined, so it was not asked."
+            )
+        if last.event == Event.RESPONSE_ARRIVED:
+            why = "It honoured the call."
+            if self.state.cases.withheld[slot][k]:
+                why += " The violation is over, so local action is withheld."
+            return called._replace(what=DELIVERED, why=why, since=last.time / HOUR, strength=last.x)
+        if not last.x:
+            return called._replace(what=DECLINES, why=self._refusal(index, call, last))
+        if not self.state.cases.committed[slot][k]:
+            return called._replace(why="It was willing, but too few others were for the tier's quorum.")
+        return called._replace(what=SENDS, why="It honours the call.", until=self._due.get(key))
+
+    def _refusal(self, index: int, call: Row, answer: Row) -> str:
+        """Why a state declined. The decision is a draw, so reasons only lower its chance."""
+        k, needed = call.tier - 1, self.world.p.response_posterior_to_act
+        automatic = self.world.tiers.decision[k] == AUTOMATIC
+        if not automatic and call.y < needed:
+            return f"The evidence is too weak: {call.y:.0%} sure, and states act from {needed:.0%}."
+        if in_python(self.model.parties.responders[index], CAST["states"]):
+            return "It decides by a rule of the user's own."
+        why = f"Its answer is a matter of chance, at a reliability of {self.world.reliability[k][index]:.0%}."
+        terms = [] if automatic else sorted(self._terms(index, call, answer))
+        against = [words for shift, words in terms if shift <= -NOTABLE]
+        return f"{why} What lowered the chance: {', '.join(against)}." if against else why
+
+    def _terms(self, index: int, call: Row, answer: Row) -> Iterator[tuple[float, str]]:
+        """Terms of `agents.coalition.chance` in log-odds, as far as they can be recovered after the call.
+
+        The week's mood and Ukraine's standing at the call are not kept, and the day's background is today's.
+        """
+        world, p, k, side = self.world, self.world.p, call.tier - 1, self._accused(call)
+        member: Any = self.model.parties.responders[index]
+        severity = min(1.0, world.level["severity"][call.level] + self.state.observed[call.sector])
+        yield p.cohesion_will * member.base_will, "its low political will"
+        yield -p.cohesion_exposure * member.base_exposure, "its exposure to Russia"
+        yield p.cohesion_solidarity * (answer.z - self._expected_share(index, call)), "the refusals of others"
+        yield p.response_severity * (severity - p.response_severity_reference), "a minor breach"
+        yield -p.response_doubt * (1.0 - call.y), "doubt about the evidence"
+        if index == world.ukraine_state:
+            return
+        if member.tired_at * HOUR <= call.time:  # a later delivery has overwritten what it was
+            yield -p.cohesion_fatigue * member.fatigue_at(call.time / HOUR), "fatigue"
+        if side == RUSSIA:
+            weight, days = float(world.tiers.war_weight[side, k, call.level]), p.planning_tail_hours / 24.0
+            risk = risk_of_joining(p.war_per_exchange, weight, severity, days)
+            yield -p.response_war_fear * risk, "the risk of direct war"
+        if not world.us_backs or self._stance(call.time) == "disengaged":
+            if index != world.usa:
+                yield -p.response_backing * member.reference_backing, "the lack of US backing"
+            elif self._stance(call.time) != "committed":
+                yield -p.us_stance_effect, "its disengagement"
+
+    def _expected_share(self, index: int, call: Row) -> float:
+        """Share of the called weight that was expected of those who decide before a state."""
+        world, k, side = self.world, call.tier - 1, self._accused(call)
+        called = world.tiers.called[side][k]
+        lead = world.tiers.lead[k] if world.tiers.decision[k] == LEAD else None
+        before = called[: called.index(index)]
+        expected = sum(world.weight[i] * (1.0 if i == lead else world.reliability[k][i]) for i in before)
+        return float(expected / world.tiers.weight[side][k])
+
+    def _stance(self, time: int) -> str:
+        """Stance of the United States at an earlier instant."""
+        if not self.state.stance_changes:
+            return STANCES[self.state.stance]
+        changes = (
+            row for row in reversed(self.log) if row.event == Event.STANCE_CHANGES and row.time <= time
+        )
+        return next((STANCES[int(row.x)] for row in changes), str(self.world.p.us_initial_stance))
+
+
+def _day(row: Row) -> str:
+    return f"day {row.time // DAY + 1}"
+
+
+def _sector_name(sector: int) -> str:
+    return tables.sectors()[sector].name
