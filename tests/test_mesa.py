@@ -221,9 +221,20 @@ def test_the_data_collector_has_every_outcome_at_each_step() -> None:
         looked_at.step()
         rows.append(model.outcomes())
     table = model.datacollector.get_model_vars_dataframe()
-    assert list(table.index) == [24.0 * day for day in range(DAYS + 1)]
-    assert table.to_dict("records") == rows
+    assert list(table.index) == list(table["hours"]) == [24.0 * day for day in range(DAYS + 1)]
+    assert table[list(rows[0])].to_dict("records") == rows
+    assert table["belief_2"].iloc[-1] == model.parties.leaderships[0].belief(1, model.time)
     assert looked_at.datacollector.get_model_vars_dataframe().equals(table)
+
+
+@pytest.mark.parametrize("replication", ["abc", "", -1, 2**32, 1.5, None, True])
+def test_a_bad_replication_gets_one_message(replication: Any) -> None:
+    with pytest.raises(BadInput, match=r"replication.*a whole number from 0 to 2\*\*32 - 1"):
+        CeasefireModel(replication=replication)
+
+
+def test_a_replication_may_come_from_a_text_field() -> None:
+    assert CeasefireModel(replication="7", days=DAYS).run() == CeasefireModel(replication=7, days=DAYS).run()
 
 
 def test_reset_rng_before_the_run_gives_the_run_of_that_seed(whole: CeasefireModel) -> None:
@@ -233,7 +244,8 @@ def test_reset_rng_before_the_run_gives_the_run_of_that_seed(whole: CeasefireMod
     model.reset_rng(5)
     model.run()
     assert model.log == whole.log and model.outcomes() == whole.outcomes()
-    assert model.datacollector.get_model_vars_dataframe().iloc[-1].to_dict() == whole.outcomes()
+    last = model.datacollector.get_model_vars_dataframe().iloc[-1].to_dict()
+    assert whole.outcomes().items() <= last.items()
 
 
 def test_reset_rng_in_mid_run_changes_what_is_drawn_from_then_on(whole: CeasefireModel) -> None:
