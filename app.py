@@ -1,8 +1,8 @@
 """Mesa's page as Solara finds it: ``solara run app.py``."""
 
-from page.mesa import Page
+from page.mesa import Layout, Page
 from page.solara_server import install
 
-__all__ = ["Page"]
+__all__ = ["Layout", "Page"]
 
 install()  # without it Solara serves every Host and every Origin

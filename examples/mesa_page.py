@@ -1,30 +1,31 @@
-"""A cease-fire in Mesa's SolaraViz, with a component of one's own. Run it with: solara run examples/mesa_page.py"""
+"""A cease-fire in Mesa's SolaraViz, with components of your own. Run it with: solara run examples/mesa_page.py"""
 
+import pandas as pd
 import solara
-from mesa.visualization import SolaraViz
+from mesa.visualization import Slider, SolaraViz, make_plot_component
 
 from ceasefire import CeasefireModel
-from ceasefire.page.mesa import chart, clocks, front
+from ceasefire.page.mesa import CONTROLS, OPENING, Layout, chart, clocks, front
+
+__all__ = ["Layout", "Page"]  # Solara looks for these names
 
 
-def responders(model):
-    """The five most tired states."""
-    tired = sorted(model.parties.responders, key=lambda state: -state.fatigue_at(model.time))[:5]
-    solara.Markdown(
-        "\n".join(f"- {state.name}: fatigue {state.fatigue_at(model.time):.2f}" for state in tired)
-    )
+def doings(model):
+    """A component is a function of the model. This one counts the agents by what they are doing."""
+    table = pd.DataFrame(agent.doing() for agent in model.agents)
+    solara.Markdown("\n".join(f"- {what}: {count}" for what, count in table["what"].value_counts().items()))
 
 
-slider = {"type": "SliderFloat", "label": "Reliability", "value": 0.41, "min": 0.0, "max": 1.0, "step": 0.01}
+violence = make_plot_component("violence")  # any column of model.datacollector
+
+# Any key of `ceasefire run --set` can be a control.
+controls = {**CONTROLS, "verification.delay_hours": Slider("Hours to verify", 15, 1, 72, 1)}
 
 
 @solara.component
 def Page():
     """A model for each visitor; `page = SolaraViz(CeasefireModel())` would be one for all."""
-    model = solara.use_memo(lambda: CeasefireModel(hours_per_step=24), [])
+    model = solara.use_memo(lambda: CeasefireModel(**OPENING), [])
     SolaraViz(
-        model,
-        components=[front, clocks, chart, responders],
-        model_params={"reliability": slider, "hours_per_step": 24, "seed": 1},
-        name="Cease-fire",
+        model, components=[front, clocks, chart, doings, violence], model_params=controls, name="Cease-fire"
     )

@@ -2,15 +2,21 @@
 
 from __future__ import annotations
 
+import re
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
+import solara
+from mesa.visualization import make_plot_component
 
 from environment.errors import BadInput
-from page.mesa import load_panels
+from environment.log import Event
+from environment.model import CeasefireModel
+from page import mesa_pictures
+from page.mesa import CONTROLS, OPENING, load_panels
 from tests.browsers import PATIENCE
 from tests.page_server import ROOT, Served, free_port, running
 
@@ -67,24 +73,96 @@ def step(page: Page, hours: float) -> None:
     page.get_by_text(f"Time: {hours}", exact=True).wait_for(timeout=PATIENCE)
 
 
-def test_the_example_shows_map_and_tiers_and_each_visitor_has_a_model(
-    browser: Browser, example: Served
-) -> None:
+def test_the_opening_has_an_early_attack_that_calls_every_tier_and_is_halted() -> None:
+    """If the model has changed, pick another: `PICKED` in page/mesa_pictures.py. Then renew docs/page/mesa.png."""
+    model = CeasefireModel(**OPENING)
+    model.run_until(72)
+    assert model.parties.leaderships[0].doing().level == 5
+    model.run_until(10 * 24)
+    answers = {(row.tier, bool(row.x)) for row in model.log if row.event == Event.RESPONSE_DECIDED}
+    assert answers >= {(1, True), (2, True), (2, False), (3, True), (3, False)}
+    assert any(row.event == Event.HALTED and row.level == 5 for row in model.log) and not model.over
+
+
+def test_the_picture_says_what_is_picked_whose_land_it_is_and_who_pledged_no_troops() -> None:
+    picture = mesa_pictures.everybody(CeasefireModel(**OPENING))
+    assert "simulated cease-fire, picked for its events" in picture and "RUSSIAN-HELD" in picture
+    marked = set(re.findall(r"</svg>([\w ]+)\*", picture))
+    assert {"Germany", "Italy", "Poland", "Finland", "Iceland"} <= marked and "France" not in marked
+    assert "picked" not in mesa_pictures.everybody(CeasefireModel())
+
+
+@pytest.mark.parametrize("framework", CONTROLS["framework"]["values"])
+def test_every_framework_is_drawn_to_its_ending_and_drawing_changes_nothing(framework: str) -> None:
+    settings = {**OPENING, "framework": framework, "violator": "strongly", "hours_per_step": 30, "days": 12}
+    watched, alone = CeasefireModel(**settings), CeasefireModel(**settings)
+    while watched.running:
+        watched.step()
+        picture = mesa_pictures.everybody(watched)
+        shown = picture + mesa_pictures.tiers(watched) + mesa_pictures.course(watched)
+        assert picture.count('class="party') == len(watched.agents) == 39
+        assert not re.search(r"\bnan\b|None|[{}]|-\d+ hours", shown)
+    assert 'class="ending"' in picture
+    assert alone.run() == watched.outcomes() and alone.log == watched.log
+
+
+@pytest.mark.parametrize("backend", ["matplotlib", "altair"])
+def test_mesa_s_plots_draw_the_model_s_collector(backend: str) -> None:
+    model = CeasefireModel(**OPENING)
+    model.step()
+    plot, _ = make_plot_component(["belief_2", "commitments_kept"], backend=backend)
+    box, context = solara.render(plot(model), handle_error=False)
+    assert type(box.children[0]).__name__ in ("Image", "VegaLite")
+    context.close()
+
+
+def test_the_example_shows_all_agents_and_each_visitor_has_a_model(browser: Browser, example: Served) -> None:
     first, second = browser.new_page(), browser.new_page()
     for page in (first, second):
         page.goto(example.address, timeout=PATIENCE)
-        page.get_by_text("Tiers of the response").wait_for(timeout=PATIENCE)
-        page.get_by_text("fatigue").first.wait_for(timeout=PATIENCE)
-        assert page.locator("img").count() >= 2
-    step(first, 24.0)
+        for shown in (page.get_by_text("Tiers of the response"), page.get_by_text("complies: 2")):
+            shown.wait_for(timeout=PATIENCE)
+        page.locator(".vue-grid-item img").wait_for(timeout=PATIENCE)
+        assert page.locator(".party").count() == 39
+    step(first, 3.0)
     assert second.get_by_text("Time: 0.0", exact=True).count() == 1
-    first.get_by_role("slider").last.press("End")
+    first.get_by_role("slider", name="Hours a step").press("End")
     first.get_by_role("button", name="Reset").click()
     first.get_by_text("Time: 0.0", exact=True).wait_for(timeout=PATIENCE)
     step(first, 24.0)
-    assert not first.get_by_text("error in step").count()
     first.close()
     second.close()
+
+
+def test_reasons_can_be_read_by_everyone_and_a_bad_number_gets_one_message(
+    context: BrowserContext, tmp_path: Path
+) -> None:
+    from axe_playwright_python.sync_playwright import Axe
+
+    (tmp_path / "own.py").write_text(PANELS)
+    with running(tmp_path / "run", "--panel", f"{tmp_path / 'own.py'}:states") as server:
+        page = context.new_page()
+        page.set_default_timeout(PATIENCE)
+        page.goto(server.address)
+        page.get_by_role("slider", name="Hours a step").press("End")
+        page.get_by_role("button", name="Reset").click()
+        for day in range(1, 5):
+            step(page, 24.0 * day)
+        page.get_by_role("heading", name="Day 5, hour 0").wait_for()
+        page.locator(".party.declines").first.focus()
+        page.locator(".tip:visible", has_text="Its answer is a matter of chance").wait_for()
+        for colours in ("light", "dark"):
+            page.emulate_media(color_scheme=colours)
+            page.locator(f".v-application.theme--{colours}").wait_for()
+            page.wait_for_function("() => !document.getAnimations().length")
+            assert not Axe().run(page, context={"include": [[".ceasefire"]]}).response["violations"]
+        page.get_by_label("Cease-fire number").fill("abc")
+        page.get_by_role("button", name="Reset").click()
+        page.get_by_text("a whole number from 0 to 2**32 - 1").wait_for()
+        assert not page.get_by_text("Traceback").count()
+        page.get_by_role("button", name="Start again").click()
+        page.get_by_role("heading", name="Day 1, hour 0").wait_for()
+        page.close()
 
 
 def test_panels_follow_the_run_and_one_that_raises_says_so(context: BrowserContext, tmp_path: Path) -> None:
@@ -103,9 +181,9 @@ def test_panels_follow_the_run_and_one_that_raises_says_so(context: BrowserConte
         page.locator(".panel-drawing img").wait_for(timeout=PATIENCE)
         page.locator(".panel-cases button").click()
         page.locator(".panel-cases", has_text="clicked 1").wait_for(timeout=PATIENCE)
-        step(page, 6.0)
-        page.locator(".panel-clock", has_text="hour 1006").wait_for(timeout=PATIENCE)
-        page.locator(".panel-raises", has_text="at hour 6").wait_for(timeout=PATIENCE)
+        step(page, 3.0)
+        page.locator(".panel-clock", has_text="hour 1003").wait_for(timeout=PATIENCE)
+        page.locator(".panel-raises", has_text="at hour 3").wait_for(timeout=PATIENCE)
         page.get_by_text("How often cease-fires hold").click()
         page.click("#collapses", timeout=PATIENCE)
         page.wait_for_selector("#play:has-text('Pause')", timeout=PATIENCE)
