@@ -30,7 +30,7 @@ from commands.stopping import guarded
 
 COMMANDS = {
     "Simulate": ("run", "sweep", "compare", "talks"),
-    "Analyse": ("effects", "solve", "design", "validate", "calibrate"),
+    "Analyse": ("effects", "solve", "design", "validate", "predict", "calibrate"),
     "Publish": ("brief", "report", "trace", "findings", "paper", "verify"),
     "Set up": ("frameworks", "app", "compile"),
 }
@@ -522,6 +522,42 @@ def validate(**options: Any) -> None:
         signs_command(file=signs, **options)
     else:
         patterns_command(**options)
+
+
+@main.command()
+@option(
+    "--events",
+    "file",
+    help="Compare a real cease-fire with it: ACLED, UCDP GED or daily counts.",
+    metavar="FILE",
+)
+@option("--from", "start", help="First day of that cease-fire, e.g. 2027-03-01.", metavar="DATE")
+@option(
+    "--to", "end", help="Last day on which it was in force. [default: last day of the data]", metavar="DATE"
+)
+@option("--country", help="Country that counts, if FILE has several.", multiple=True, metavar="NAME")
+@option(
+    "--prediction", "made", help="A prediction.json of your own instead of the shipped one.", metavar="FILE"
+)
+@option("--out", help="Simulate a new prediction with today's date into this folder.", metavar="DIR")
+@option("--runs", help="Cease-fires an arrangement, with --out.", type=IntRange(1, 100_000), default=1000)
+@workers_option
+@seed_option
+@guarded
+def predict(**options: Any) -> None:
+    """Test the model on a cease-fire that is still to come.
+
+    Prints how violations should change within a cease-fire, as ranges that were stored with their date. With --events,
+    compares a real cease-fire with them.
+
+    \b
+    Examples:
+      ceasefire predict
+      ceasefire predict --events events.csv --from 2027-03-01
+    """
+    from commands.predict import predict_command
+
+    predict_command(**options)
 
 
 @main.command()

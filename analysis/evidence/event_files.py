@@ -50,6 +50,7 @@ NAMES = {
     "latitude": ("latitude", "centroidlatitude", "lat"),
     "longitude": ("longitude", "centroidlongitude", "lon", "long", "lng"),
     "remark": ("description",),
+    "accused": ("accused", "attributedto"),
 }
 """What a column is, and its names in the versions of ACLED and UCDP, in own tables, and as a shapefile cuts them."""
 OTHER = "other: "

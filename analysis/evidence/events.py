@@ -43,6 +43,7 @@ ACLED = {
 UCDP = {"1": UNKNOWN}
 """Type of violence with a state on one side; the data have no weapons."""
 UCDP_OTHERS = {"2": "between groups", "3": "against civilians"}
+ACCUSED = {"russia": 0, "russianfederation": 0, "ukraine": 1}
 EXERCISE = "live-fire exercise"
 SEVERAL = {"several", "multiple", "numerous", "uncountable"}
 """What monitors write where they could not count the shots of one observation."""
@@ -84,7 +85,8 @@ class Events:
     first, last
         Days of the first and the last of them.
     table
-        A row for each violation, or for several alike: `day`, `length` in days, `kind`, `place` and `number`.
+        A row for each violation, or for several alike: `day`, `length` in days, `kind`, `place`, `number`
+        and the side that is `accused` (0 Russia, 1 Ukraine, -1 none).
     country
         The countries that count; empty where the data name none.
     regions, others
@@ -198,6 +200,7 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
         raise BadInput("events", f"{events.read:,} events, none a violation", "battles, shelling, strikes")
     events.regions = _counted(_region(columns), number, counts)
     table = {"day": day, "length": length, "kind": kind, "place": _places(columns), "number": number}
+    table["accused"] = _accused(columns, events.notes)
     events.table = pd.DataFrame({name: column[counts] for name, column in table.items()})
     return events
 
@@ -462,6 +465,16 @@ def _places(columns: pd.DataFrame) -> Ints:
         return pd.factorize(north * 1000 + east)[0]
     regions = _region(columns)
     return np.where(regions == "", -1, pd.factorize(regions)[0])
+
+
+def _accused(columns: pd.DataFrame, notes: list[str]) -> Ints:
+    """The side to which monitors attribute each event; -1 for none."""
+    if "accused" not in columns:
+        return np.full(len(columns), -1)
+    side = _mapped(columns["accused"], lambda text: ACCUSED.get(plain_name(text), -1), np.int64)
+    if len(unread := columns["accused"][(side < 0) & ~_missing(columns["accused"])]):
+        notes.append(f"{_some(len(unread), 'row')} accusing neither Russia nor Ukraine ({unread.iloc[0]!r})")
+    return side
 
 
 def _counted(names: NDArray[Any], number: Ints, rows: NDArray[np.bool_]) -> dict[str, int]:

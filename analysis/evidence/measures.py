@@ -92,7 +92,7 @@ def measures(tally: Tally) -> dict[str, float]:
         "later": _mean(after[FIRST_DAYS:]) / former if len(after) >= 2 * FIRST_DAYS else math.nan,
         "back": back if known and len(weekly) else math.nan,
         "quiet": float(np.diff([-1, *loud, len(after)]).max() - 1) if known else math.nan,
-        "places": _places(tally, tally.day >= 0) / _places(tally, tally.day < 0),
+        "places": effective_places(tally, tally.day >= 0) / effective_places(tally, tally.day < 0),
     }
 
 
@@ -118,7 +118,7 @@ def _mean(days: Floats) -> float:
     return float(days.mean()) if len(days) else math.nan
 
 
-def _places(tally: Tally, rows: NDArray[np.bool_]) -> float:
+def effective_places(tally: Tally, rows: NDArray[np.bool_]) -> float:
     """The effective number of places (Laakso and Taagepera 1979), corrected for few violations."""
     rows = rows & (tally.place >= 0)
     counts = np.bincount(tally.place[rows], tally.number[rows])
@@ -297,7 +297,7 @@ def simulate(batch: Batch) -> list[SimulatedCeasefire]:
         if lasted > batch.after:
             one = live_run(under, batch.seed, replication)
             one.go(batch.after * DAY + 1)
-            parts = zip(next(former), _written(one.log, under, batch.after, rng), strict=True)
+            parts = zip(next(former), written(one.log, under, batch.after, rng), strict=True)
             day, kind, place, number = map(np.concatenate, parts)
             tally = Tally(day, kind, place, number, batch.before, batch.after)
             ceasefires.append(SimulatedCeasefire(tally, lasted, batch.number))
@@ -308,7 +308,7 @@ def _former(without: Scenario, batch: Batch, rng: np.random.Generator) -> Iterat
     """Stretches of the line before the cease-fire, their days counted back from -1."""
     for replication in batch.replications:
         days = without.world.horizon // DAY
-        day, *others = _written(run(without, batch.seed, replication)[0], without, days, rng)
+        day, *others = written(run(without, batch.seed, replication)[0], without, days, rng)
         if not len(day):
             allowed = (
                 "one with monitors, since the model counts what they record (observe-only: monitors alone)"
@@ -320,7 +320,7 @@ def _former(without: Scenario, batch: Batch, rng: np.random.Generator) -> Iterat
             yield day[inside] - end, kind, place, number
 
 
-def _written(rows: Sequence[Row], scenario: Scenario, days: int, rng: np.random.Generator) -> Written:
+def written(rows: Sequence[Row], scenario: Scenario, days: int, rng: np.random.Generator) -> Written:
     """What monitors recorded in the first days of a run.
 
     The log has the number of a day and what went on in each sector. Each recorded violation is given to something that

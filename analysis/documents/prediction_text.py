@@ -1,0 +1,182 @@
+"""The test before the fact in words: the page that states it, and what a comparison with events prints."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+
+from tabulate import tabulate
+
+from analysis.evidence.prediction import (
+    FINDINGS,
+    FRAMEWORKS,
+    INTENTS,
+    LOOKS,
+    MEASURES,
+    NEVER,
+    SIZES,
+    Observed,
+    Prediction,
+    case_of,
+)
+from environment.formatting import listed
+
+MONITORS, PLAN = FRAMEWORKS
+HELD, UNMEANT = INTENTS
+ARRANGEMENTS = [(framework, intent) for intent in INTENTS for framework in FRAMEWORKS]
+HEADS = [f"{intent}, {FRAMEWORKS[framework]}" for framework, intent in ARRANGEMENTS]
+NONE = "-"
+
+PAGE = """# A test before the fact
+
+{answer}
+
+Written on {date} by `ceasefire predict`, with model version {semantics} (rules `{rules}`). The ranges are stored in
+`prediction.json`, whose digest is `{digest}`. Quote it wherever you cite the test.
+
+The page says what would be seen under each arrangement. It does not say whether a government will sign a cease-fire,
+or keep one.
+
+## The ranges
+
+Each cell has the median and, in brackets, the range of 95% of the simulated cease-fires that are still in force on
+that day. *Taken hold*: Russia values the peace. *Not meant*: it signs for a pause, and reconsiders within the first
+month; how it then acts is assumed, not fitted. A dash: too few last so long, or show the measure.
+*None*: violence has not returned by that day.
+
+{tables}
+
+## What would count against the model
+
+A measure outside its range is a miss. {chance}
+
+## How to compare
+
+    ceasefire predict --events events.csv --from 2027-03-01
+
+`--from` is the first day of the cease-fire. If it has ended, give its last day as `--to`. The command takes the later
+of days {looks} that the data reach. It reads [the same files](events.md#data) as `validate --events`, and simulates
+nothing.
+
+Ratios of few events move more by chance, so there are ranges for sources that note {sizes} violations in days 1 to
+14. The tables have the last; the command takes the largest that yours reaches. To compare who is accused, add a
+column `accused` with `Russia` or `Ukraine` on each incident that monitors have attributed; it takes {findings} from
+day 15 on. The first two weeks have too few for a ratio.
+
+## Method and limits
+
+{runs:,} cease-fires an arrangement, over {draws} versions of the model that agree with the evidence; seed {seed}.
+Violations are what the model's monitors record, of both sides, ordered or not. The level before the cease-fire is no
+measure, since open war came before. The model was fitted to truces in Donbas, on a shorter line and with other
+weapons. Its places are sectors of the line, yours are half-degree cells or regions. A source whose coverage changes
+during these days shows a change that did not happen.
+"""
+
+
+def page(prediction: Prediction) -> str:
+    """The prediction as Markdown."""
+    monitors, plan = (case_of(prediction, framework, HELD, LOOKS[-1], SIZES[-1]) for framework in FRAMEWORKS)
+    tables = []
+    for look in reversed(LOOKS):
+        cases = [case_of(prediction, *arrangement, look, SIZES[-1]) for arrangement in ARRANGEMENTS]
+        rows = [[what, *(_range(name, case, True) for case in cases)] for name, what in MEASURES.items()]
+        rows.append(["simulated cease-fires behind it", *(f"{case['lasted']:,}" for case in cases)])
+        tables += [f"**Days 15 to {look}**", tabulate(rows, ["", *HEADS], "pipe", disable_numparse=True)]
+    words = {
+        "answer": _answer(monitors, plan),
+        "chance": _chance(monitors, plan),
+        "date": _day(date.fromisoformat(prediction["date"])),
+        "rules": prediction["rules"][:16],
+        "tables": "\n\n".join(tables),
+        "looks": listed([str(look) for look in LOOKS]),
+        "sizes": listed([str(size) for size in SIZES]),
+    }
+    return PAGE.format(**prediction | words, findings=FINDINGS)
+
+
+def _answer(monitors: Mapping[str, Any], plan: Mapping[str, Any]) -> str:
+    if "level" not in monitors["ranges"] or "level" not in plan["ranges"]:
+        return "Too few cease-fires were simulated for a range."
+    (low, median, high), with_plan = monitors["ranges"]["level"], plan["ranges"]["level"]
+    return (
+        f"If a cease-fire between Russia and Ukraine takes hold, the model expects days 15 to {LOOKS[-1]} to have "
+        f"{median:.1f} times the daily violations of the\nfirst two weeks with monitors alone ({low:.1f} to "
+        f"{high:.1f}), and {with_plan[1]:.1f} times with the plan ({with_plan[0]:.1f} to {with_plan[2]:.1f})."
+    )
+
+
+def _chance(monitors: Mapping[str, Any], plan: Mapping[str, Any]) -> str:
+    own, other = monitors["own_outside"], monitors["other_outside"]
+    if own is None or other is None:
+        return ""
+    apart = "So these measures test the model; one cease-fire cannot show by them whether the plan works."
+    return (
+        f"By day {LOOKS[-1]}, {own:.0%} of the model's own cease-fires with monitors alone miss one or more, and "
+        f"{plan['own_outside']:.0%} of those\nwith the plan, so one narrow miss is weak evidence. Held against the "
+        f"ranges for monitors alone, {other:.0%} of the cease-fires with the plan miss one."
+        + (f"\n{apart}" if other < 0.5 else "")
+    )
+
+
+def comparison(prediction: Prediction, observed: Observed, notes: list[str]) -> str:
+    """What a real cease-fire makes of the prediction; `notes` say how its data were read."""
+    cases = [case_of(prediction, *each, observed.look, observed.size) for each in ARRANGEMENTS]
+    misses = [observed.misses(case) for case in cases]
+    fitting = [f'"{head}"' for head, missed in zip(HEADS, misses, strict=True) if missed == []]
+    rows = [
+        [what.partition(":")[0], _value(name, observed.measures[name])]
+        + [
+            _range(name, case, False) + (" MISS" if name in (missed or ()) else "")
+            for case, missed in zip(cases, misses, strict=True)
+        ]
+        for name, what in MEASURES.items()
+    ]
+    heads = ["measure", "observed", *(head.replace(", ", ",\n") for head in HEADS)]
+    made, own = date.fromisoformat(prediction["date"]), cases[0]["own_outside"]
+    lines = [
+        f"Up to day {observed.look} this cease-fire lies within the ranges "
+        + (
+            f"predicted for {listed(fitting)}."
+            if fitting
+            else "of no arrangement: each has a miss, or no range."
+        ),
+        *(
+            [f"It began before the prediction of {_day(made)}, so it is no test of it."]
+            * (observed.start <= made)
+        ),
+        "",
+        tabulate(rows, heads, disable_numparse=True),
+        "",
+        f"Days 15 to {observed.look} against days 1 to 14. Ranges of 95% of simulated cease-fires, for a source that "
+        f"notes {observed.size} violations in the first two weeks.",
+        *(
+            [f"By chance alone {own:.0%} of the model's own cease-fires have a miss."]
+            if own is not None
+            else []
+        ),
+        f"Prediction of {_day(made)}, digest {prediction['digest'][:16]}.",
+        *([f"Data: {'; '.join(notes)}."] if notes else []),
+    ]
+    return "\n".join(lines)
+
+
+def _range(name: str, case: Mapping[str, Any], with_median: bool) -> str:
+    if name not in case["ranges"]:
+        return NONE
+    low, median, high = (_value(name, value) for value in case["ranges"][name])
+    span = low if low == high else f"{low} to {high}"
+    return f"{median} ({span})" if with_median and low != high else span
+
+
+def _value(name: str, value: float) -> str:
+    if math.isnan(value):
+        return NONE
+    if name == "return" and value == NEVER:
+        return "none"
+    return format(value, {"level": ".2f", "places": ".2f", "accused": ".0%"}.get(name, ".0f"))
+
+
+def _day(day: date) -> str:
+    return f"{day.day} {day:%B %Y}"
