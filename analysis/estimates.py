@@ -1,5 +1,10 @@
 """Estimates with their intervals, the one place for them: of what runs decide together, of means, of shares.
 
+The runs of one replication share their random numbers across all settings of a study. A `Paired` estimate therefore
+keeps what each replication adds to its error, and so do its differences and ratios: what two design points have in
+common cancels (delta method; Cochran, Sampling Techniques, 3rd ed., 6.3-6.4). An `Estimate` is the end of it: a number
+with its interval.
+
 Most are Student's t intervals of means of skewed numbers, corrected for skewness.
 
 What a cease-fire costs is skewed: most runs are quiet and a few end in war. The plain t interval then holds the
@@ -14,16 +19,20 @@ from __future__ import annotations
 
 import math
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from scipy import optimize, special
+
+from environment.package_names import former_names
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
     import pandas as pd
     from numpy.typing import NDArray
+
+    type Places = NDArray[np.int64]
 
 type Floats = NDArray[np.float64]
 
@@ -67,28 +76,119 @@ class Estimate:
 NOTHING = Estimate(math.nan, math.nan, math.nan, math.nan)
 
 
-def ratio_of_means[Runs: (Floats, pd.Series)](amount: Runs, over: Runs) -> tuple[float, Runs]:
-    """Mean amount over mean of what it is counted over, and the influence of every run on it (delta method).
+@dataclass(frozen=True)
+class Paired:
+    """A number calculated from means over n replications, or k such numbers; what is calculated from them is one again.
 
-    Both are nan where there is nothing to count it over. See Cochran, Sampling Techniques, 3rd ed., 6.3-6.4.
+    Parameters
+    ----------
+    value
+        A number, or (k,).
+    influence
+        (n,) or (n, k), of mean 0: the error of `value` is that of the mean of these, to first order.
+    most
+        What the values cannot exceed, one or (k,): no interval goes beyond. Arithmetic forgets it.
+
+    Examples
+    --------
+    >>> alone, full = Paired.mean(np.array([4.0, 8.0, 12.0])), Paired.mean(np.array([1.0, 2.0, 3.0]))
+    >>> fall = (alone - full) / alone
+    >>> float(fall.value), float(fall.error)  # every pair falls by the same share
+    (0.75, 0.0)
     """
-    base = float(over.mean()) if len(over) else 0.0
-    if not base > 0:
-        return math.nan, math.nan * over
-    value = float(amount.mean()) / base
-    return value, (amount - value * over) / base
+
+    value: Any
+    influence: Floats
+    most: Floats | float = math.inf
+
+    @classmethod
+    def mean(cls, values: Floats) -> Paired:
+        """The mean over replications of (n,) or (n, k) values; nan of none."""
+        value = _mean(values)
+        return cls(value, values - value)
+
+    @classmethod
+    def ratio(cls, amount: Floats, over: Floats) -> Paired:
+        """Mean amount over the mean of what it is counted over; nan where there is nothing to count it over."""
+        base = _positive(_mean(over))
+        value = _mean(amount) / base
+        return cls(value, (amount - value * over) / base)
+
+    def __sub__(self, other: Paired) -> Paired:
+        return Paired(self.value - other.value, self.influence - other.influence)
+
+    def __rsub__(self, number: float) -> Paired:
+        return Paired(number - self.value, -self.influence)
+
+    def __rmul__(self, factor: float) -> Paired:
+        return Paired(factor * self.value, factor * self.influence)
+
+    def __truediv__(self, other: Paired) -> Paired:
+        """Not known where the divisor is not above 0."""
+        base = _positive(other.value)
+        value = self.value / base
+        return Paired(value, (self.influence - value * other.influence) / base)
+
+    def __getitem__(self, places: Any) -> Paired:
+        """One or some of k numbers."""
+        most = self.most[places] if isinstance(self.most, np.ndarray) else self.most
+        return Paired(self.value[places], self.influence[:, places], most)
+
+    def difference(self, first: Sequence[int] | Places, second: Sequence[int] | Places) -> Paired:
+        """The values at some places less those at others."""
+        return self[np.asarray(first, int)] - self[np.asarray(second, int)]
+
+    def combined(self, weights: Floats) -> Paired:
+        """Linear combinations: `weights` is (k, m); one that rests on what is not known is nan."""
+        known = np.isfinite(self.value) & np.isfinite(self.influence).all(axis=0)
+        lost = (weights[~known] != 0).any(axis=0)
+        value, influence = (np.where(known, each, 0.0) @ weights for each in (self.value, self.influence))
+        return Paired(np.where(lost, math.nan, value), np.where(lost, math.nan, influence))
+
+    @property
+    def error(self) -> Any:
+        """The standard error; nan from fewer than two pairs."""
+        return standard_error(self.influence)
+
+    @property
+    def covariance(self) -> Floats:
+        """(k, k): of the estimates."""
+        return np.atleast_2d(np.cov(self.influence, rowvar=False)) / len(self.influence)
+
+    @property
+    def deciding(self) -> Any:
+        """How many pairs decide about it (`deciding_pairs`)."""
+        return deciding_pairs(self.influence)
+
+    @property
+    def statistic(self) -> Any:
+        """The t statistic of the null that it is 0, without its skewness; tests with it agree with the intervals."""
+        with np.errstate(divide="ignore", invalid="ignore"):
+            return hall_transform(self.value / self.error, skewness(self.influence), len(self.influence))
+
+    def interval(self, confidence: float = CONFIDENCE, few: int = 0) -> tuple[Any, Any]:
+        """Low and high; nan where fewer than `few` pairs decide."""
+        low, high = corrected_interval(self.value, self.influence, confidence=confidence)
+        guessed = self.deciding < few
+        return np.where(guessed, math.nan, low), np.where(guessed, math.nan, np.minimum(high, self.most))
+
+    def columns(self, name: str) -> dict[str, Floats]:
+        """Values and intervals as columns of a table: ``name``, ``name_low`` and ``name_high``."""
+        low, high = self.interval()
+        return {name: self.value, f"{name}_low": low, f"{name}_high": high}
+
+    def to_estimate(self, confidence: float = CONFIDENCE, few: int = FEW) -> Estimate:
+        """A single number with its interval; without one where fewer than `few` pairs decide."""
+        ends = (np.minimum(self.value, self.most), *self.interval(confidence, few), self.error)
+        return Estimate(*map(float, ends))
 
 
-def influence_estimate(
-    value: float, influence: Floats | pd.Series[float], confidence: float = CONFIDENCE, few: int = FEW
-) -> Estimate:
-    """An estimate from the influence of every run or pair on it; no interval where fewer than `few` decide."""
-    column = np.asarray(influence, np.float64)[:, None]
-    error = float(standard_error(column)[0])
-    if float(deciding_pairs(column)[0]) < few:
-        return Estimate(value, math.nan, math.nan, error)
-    low, high = corrected_interval(np.array([value]), column, confidence=confidence)
-    return Estimate(value, float(low[0]), float(high[0]), error)
+def _mean(values: Floats) -> Any:
+    return values.mean(axis=0) if len(values) else np.full(values.shape[1:], math.nan)[()]
+
+
+def _positive(value: Any) -> Any:
+    return np.where(value > 0, value, math.nan)[()]
 
 
 def t_estimate(value: float, error: float, freedom: float, confidence: float = CONFIDENCE) -> Estimate:
@@ -202,15 +302,16 @@ def compensated_rate(amount: Floats, over: Floats) -> Estimate:
     fewer than `FEW` runs have one, a t interval would depend on whether the sample happens to hold any; this one allows
     for one event more.
     """
-    value, influence = ratio_of_means(amount, over)
+    ratio = Paired.ratio(amount, over)
+    value = float(ratio.value)
     if math.isnan(value):
         return NOTHING
-    parts, total = influence * over.mean(), float(over.sum())
+    parts, total = ratio.influence * over.mean(), float(over.sum())
     if np.count_nonzero(np.abs(parts) > 0.5) >= FEW:
-        return influence_estimate(value, influence, few=0)
+        return ratio.to_estimate(few=0)
     square = max(float(np.sum(parts**2)), SYMMETRIC)
     low, high = _with_one_more(max(value * total, 0.0), square, 1.0, CONFIDENCE)
-    return Estimate(value, low / total, high / total, float(standard_error(influence[:, None])[0]))
+    return Estimate(value, low / total, high / total, float(ratio.error))
 
 
 def held_share(alive: NDArray[np.bool_]) -> Estimate:
@@ -229,14 +330,13 @@ def rate(amount: Floats, time: Floats, most: float = 1.0) -> Estimate:
     The ratio is linearised, and its t interval corrected for skewness. Where most amounts are 0 and fewer
     than `FEW` runs decide, it is that of rare events, each worth `most` while few were seen.
     """
-    value, influence = ratio_of_means(amount, time)
-    if math.isnan(value):
-        return NOTHING
     rarely = 2 * np.count_nonzero(amount) < len(amount)
-    estimate = influence_estimate(value, influence, few=FEW if rarely else 0)
+    estimate = Paired.ratio(amount, time).to_estimate(few=FEW if rarely else 0)
+    if math.isnan(estimate.value):
+        return NOTHING
     if not amount.any() or math.isnan(estimate.low):
         least, greatest = (end / float(time.sum()) for end in rare_event_interval(amount, most))
-        return Estimate(value, least, greatest, estimate.error if amount.any() else math.nan)
+        return Estimate(estimate.value, least, greatest, estimate.error if amount.any() else math.nan)
     return estimate.within(0.0, math.inf)  # no mean is negative
 
 
@@ -277,10 +377,10 @@ def inverse_hall_transform(x: Floats | float, skew: Floats, size: int) -> Floats
 
 
 def standard_error(influence: Floats) -> Floats:
-    """(k,): standard errors of the means of (n, k) numbers; exactly 0 where all are 0, nan from one row."""
+    """Standard errors of the means of (n,) or (n, k) numbers; exactly 0 where all are 0, nan from one row."""
     size = len(influence)
     if size < 2:
-        return np.full(influence.shape[1], math.nan)
+        return np.full(influence.shape[1:], math.nan)
     spread = np.std(influence, axis=0, ddof=1) / math.sqrt(size)
     done: Floats = np.where(np.all(influence == 0, axis=0), 0.0, spread)
     return done
@@ -302,10 +402,13 @@ def corrected_interval(
     """
     size = len(influence)
     if size < 2:
-        nothing = np.full(len(value), math.nan)
+        nothing = np.full(np.shape(value), math.nan)
         return nothing, nothing
     reach = t_quantile(size, confidence) if quantile is None else quantile
     error, skew = standard_error(influence), skewness(influence)
     return value - inverse_hall_transform(reach, skew, size) * error, value - inverse_hall_transform(
         -reach, skew, size
     ) * error
+
+
+__getattr__ = former_names(__name__)

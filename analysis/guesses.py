@@ -15,7 +15,7 @@ from typing import Any
 
 import numpy as np
 
-from analysis.estimates import Estimate, Floats, influence_estimate, shrunk_quantiles
+from analysis.estimates import Estimate, Floats, Paired, shrunk_quantiles
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, Arm, compensated
 
 ENDS = (0.05, 0.95)
@@ -63,27 +63,22 @@ class Guess:
         values = halves.mean(0)
         return cls(float(values.mean()), values - values.mean(), values, (halves[0] - halves[1]) / 2)
 
+    @property
+    def pooled(self) -> Paired:
+        """The best guess with its error of sampling, in which draws count as clusters."""
+        return Paired(self.best, self.influence)
+
     def __sub__(self, other: Guess) -> Guess:
-        return Guess(
-            self.best - other.best,
-            self.influence - other.influence,
-            self.values - other.values,
-            self.noise - other.noise,
-        )
+        best = self.pooled - other.pooled
+        return Guess(best.value, best.influence, self.values - other.values, self.noise - other.noise)
 
     def __truediv__(self, other: Guess) -> Guess:
-        """By the delta method; nan where there is nothing to divide by."""
-        base, each = (
-            other.best if other.best > 0 else math.nan,
-            np.where(other.values > 0, other.values, math.nan),
+        """Not known where there is nothing to divide by; the noise of a draw moves its ratio as an influence does."""
+        best, each = (
+            self.pooled / other.pooled,
+            Paired(self.values, self.noise) / Paired(other.values, other.noise),
         )
-        best, values = self.best / base, self.values / each
-        return Guess(
-            best,
-            (self.influence - best * other.influence) / base,
-            values,
-            (self.noise - values * other.noise) / each,
-        )
+        return Guess(float(best.value), best.influence, each.value, each.influence)
 
     def where(self, known: Any) -> Guess:
         """The same with the range of some draws alone."""
@@ -97,8 +92,8 @@ class Guess:
 
     @property
     def interval(self) -> Estimate:
-        """The best guess with its interval of sampling, in which draws count as clusters."""
-        return influence_estimate(self.best, self.influence, few=0)
+        """The best guess with its interval of sampling."""
+        return self.pooled.to_estimate(few=0)
 
     def range(self, bounds: tuple[float, float] = (-math.inf, math.inf)) -> tuple[float, float]:
         """The likely range."""

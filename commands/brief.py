@@ -10,8 +10,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from tabulate import tabulate
-
 from analysis.documents.briefing.annexes import annex_studies
 from analysis.documents.briefing.answers import NumberTable
 from analysis.documents.briefing.assessment import Assessment, posterior_draws
@@ -19,8 +17,8 @@ from analysis.documents.briefing.briefing_files import HTML, PDF, BriefingFiles,
 from analysis.documents.briefing.cases import PLAN, brief_study
 from analysis.documents.briefing.measurements import brief_csv, scenario_of
 from analysis.documents.briefing.shipped import assessed
-from analysis.documents.numbers import JSON, numbers_json
-from analysis.documents.tables import finite
+from analysis.documents.numbers import JSON, finite, numbers_json
+from analysis.documents.tables import text_table
 from analysis.effects.deterrence import effect_csv, estimate_effects
 from analysis.estimates import CONFIDENCE
 from analysis.likely import DRAWS
@@ -161,7 +159,7 @@ def _lines(written: BriefingFiles) -> list[str]:
 
 def _table(table: NumberTable, written: BriefingFiles) -> list[str]:
     rows = with_numbers(table.rows, written.numbers)
-    return tabulate(rows, table.heads, disable_numparse=True, tablefmt="plain").splitlines()
+    return text_table(table.heads, "l", rows).text("plain").splitlines()
 
 
 def _as_json(written: BriefingFiles) -> dict[str, Any]:

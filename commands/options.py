@@ -5,12 +5,16 @@ from __future__ import annotations
 import os
 import re
 import shlex
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import click
 from click import Choice, FloatRange, IntRange, option
+
+if TYPE_CHECKING:
+    from experiments.study import Study
 
 SECTIONS = (
     "reach", "headline", "contrasts", "differences", "pairs", "parts", "same", "along", "interactions", "precision",
@@ -219,3 +223,38 @@ SWEEP = (
     ),
     format_option,
 )
+
+
+@dataclass(frozen=True)
+class Options:
+    """The options that sweep and compare share; None takes the study's own or the default."""
+
+    out: str | Path | None = None
+    runs: int | None = None
+    workers: int | None = None
+    seed: int | None = None
+    settings: Mapping[str, Any] | None = None
+    form: str = "text"
+    engine: str | None = None
+    resume: bool = False
+    recheck: bool = False
+    part: tuple[int, int] | None = None
+    precision: float | None = None
+    cluster: str | None = None
+    posterior: int | None = None
+    split: bool = False
+    everything: bool = False
+    changes: Mapping[str, Any] | None = None
+    assumptions: bool = False
+
+
+def check_outcomes(study: Study, known: Sequence[str]) -> None:
+    """Refuse a study whose outcomes are not among those that a run has."""
+    from environment.errors import BadInput, nearest
+
+    for number, name in enumerate(study.outcomes):
+        if name not in known:
+            allowed = f"one of {', '.join(known)}"
+            raise BadInput(
+                f"outcomes.{number}", name, allowed, where=study.name, nearest=nearest(name, known)
+            )

@@ -239,6 +239,25 @@ def resumable(folder: Path) -> Iterator[None]:
         raise RunFailed(f"{error}. {_resume(folder)}") from None
 
 
+def sweep_and_conclude[Found](
+    run: Callable[..., Path], folder: Path, conclusion: Callable[[Path], Found]
+) -> Found:
+    """Run a sweep and conclude it while its folder is held; an interruption names the command that resumes it."""
+    conclusions: list[Found] = []
+    with resumable(folder):
+        run(finish=lambda folder: conclusions.append(conclusion(folder)))
+    return conclusions[0]
+
+
+def check_complete(folder: Path, failed: int) -> Path:
+    """The folder of a sweep; fails if runs failed, which are then the only ones that it lacks."""
+    from environment.errors import RunFailed
+
+    if failed:
+        raise RunFailed(f"{failed} runs failed; the rest is complete in {folder}")
+    return folder
+
+
 def _resume(folder: Path) -> str:
     if not (folder / "ledger").is_file():
         return "Nothing was stored yet"

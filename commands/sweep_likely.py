@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from analysis.documents.printed_answer import MOST_ROWS, Summary, guessed
 from analysis.documents.printed_changes import Change, assumption_lines, candidates, change_lines, ranked
@@ -14,16 +14,14 @@ from analysis.effects.partners import has_own_clauses
 from analysis.guesses import Gain
 from analysis.likely import DRAWS, SHARING, STRONGLY, Simulator, three_arms
 from analysis.quantities import YEAR
-from commands.options import offered
+from commands.options import Options, offered
 from environment.errors import BadInput
 from environment.parameters import expanded
 from experiments.engines import custom_parties
+from experiments.progress import above_bars
 from experiments.scenario import Scenario, is_left_to_ukraine, ukraine_acts_first
 from experiments.study import Study, override
 from experiments.sweep import scenario_at
-
-if TYPE_CHECKING:
-    from commands.sweep import Options
 
 FEWEST, USUAL_RUNS = 20, 100
 """Runs a point below which nothing is simulated over draws unasked, and from which on all `DRAWS` are."""
@@ -113,6 +111,13 @@ class Guesser:
             self._simulator.knows(each, self._own) or (wanted and self._simulates(each)) for each in scenarios
         ):
             self.gains = self._gains(scenarios)
+
+    def answer(self, summary: Summary, prints: bool = True) -> None:
+        """Simulate what the first screen needs, and print it."""
+        for lines in self.screens(summary):
+            if prints:
+                with above_bars():
+                    print(*lines, "", sep="\n", flush=True)
 
     def screens(self, summary: Summary) -> Iterator[list[str]]:
         """The lines to print, piece by piece: what is known comes before what takes time."""
@@ -217,5 +222,5 @@ class Guesser:
             return {}
         summary = Summary(self.study, gains=self.gains)
         if not self._changes:
-            _ = [*self.screens(summary)]
+            self.answer(summary, prints=False)
         return {"changes": [row for change in self._changes for row in change.rows(summary)]}

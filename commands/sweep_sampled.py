@@ -13,10 +13,10 @@ import pandas as pd
 
 from analysis.documents.printed_answer import Summary
 from analysis.documents.printed_sweep import effect_table
-from analysis.documents.tables import csv_text, csv_with_parameters, with_parameters
-from analysis.effects.deterrence import effect_csv
+from analysis.documents.tables import csv_text, json_rows
+from analysis.effects.deterrence import COLUMNS
 from analysis.effects.differences import guess_table
-from analysis.figures.sweep import Line
+from analysis.figures.sweep import marks_of
 from analysis.results_folder import run_columns
 from analysis.sensitivity.drivers import (
     draw_drivers,
@@ -39,7 +39,7 @@ from analysis.sensitivity.regions import (
     reversals,
     reversals_table,
 )
-from commands.sweep_results import first_failure, json_rows, stored_runs
+from commands.sweep_results import first_failure, store_table, stored_runs
 from experiments.folder import store_file
 from experiments.plan import read_points
 from experiments.study import Study, stored_study
@@ -75,11 +75,10 @@ def conclude_sampled(folder: Path) -> Concluded:
     results = outputs(runs, points, grid, drawn, study.outcomes[0])
     table = pooled_effects(runs, points, len(grid), keys, study.outcomes, study.runs)
     over = over_sample(results, table, study.outcomes[0])
-    store_file(folder, "effect.csv", csv_with_parameters(effect_csv(table), study).encode())
-    _write(folder, "over-sample.csv", with_parameters(over, study))
-    marks = [Line(mark.value, mark.label) for mark in study.figure.marks]
+    store_table(folder, "effect.csv", table[[*COLUMNS]], study)
+    store_table(folder, "over-sample.csv", over, study)
     caption = _caption(study, study.sample)
-    _draw(folder, draw_over_sample(over, results, caption, study.figure.x_label, marks))
+    _draw(folder, draw_over_sample(over, results, caption, study.figure.x_label, marks_of(study)))
     lines: list[str] = []
     if study.sample.method in ("sobol", "morris"):
         lines = _drivers(folder, study.sample, results, caption)
@@ -183,8 +182,7 @@ def print_sampled(
     if concluded.failed:
         print(first_failure(folder), "", sep="\n")
     if guesser and guesser.gains:
-        for lines in guesser.screens(Summary(guesser.study, gains=guesser.gains)):
-            print(*lines, "", sep="\n")
+        guesser.answer(Summary(guesser.study, gains=guesser.gains))
         if not everything:
             print(f"Effects over {study.sample and study.sample.size} draws (--all prints them): {folder}")
             return

@@ -8,11 +8,12 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from analysis.documents.tables import csv_text, csv_with_parameters
-from analysis.effects.deterrence import effect_csv, estimate_effects, replications
+from analysis.documents.tables import json_rows
+from analysis.effects.deterrence import COLUMNS, estimate_effects, replications
 from analysis.talks.agreement import format_talks, talks_table
-from commands.sweep import check_complete, check_outcomes, sweep_and_conclude
-from commands.sweep_results import first_failure, json_rows, stored_runs
+from commands.options import Options, check_outcomes
+from commands.stopping import check_complete, sweep_and_conclude
+from commands.sweep_results import first_failure, store_table, stored_runs
 from commands.talks import progress_bar
 from environment.errors import BadInput, RunFailed
 from environment.talks.packages import schema
@@ -26,8 +27,6 @@ from experiments.warmup import warm
 
 if TYPE_CHECKING:
     import pandas as pd
-
-    from commands.sweep import Options
 
 
 def run_talks(study: Study, options: Options) -> Path:
@@ -87,7 +86,7 @@ def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
     tuple
         The study, its rows (`analysis.talks.agreement.talks_table`) and the number of failed runs.
     """
-    from analysis.figures.sweep import Line
+    from analysis.figures.sweep import marks_of
     from analysis.figures.talks import draw_talks
 
     study = stored_study(folder)
@@ -96,16 +95,15 @@ def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
     if not (runs.loc[treated, "status"] == "done").any():
         raise RunFailed(f"every course with guarantees on the table failed. {first_failure(folder)}")
     effect = estimate_effects(runs, study.varied(), study.outcomes)
-    store_file(folder, "effect.csv", csv_with_parameters(effect_csv(effect), study).encode())
+    store_table(folder, "effect.csv", effect[[*COLUMNS]], study)
     table = talks_table(runs, study.varied())
-    store_file(folder, "talks.csv", csv_with_parameters(csv_text(table), study).encode())
+    store_table(folder, "talks.csv", table, study)
     caption = (
         f"{study.title}. {replications(study, effect)} courses a point, the same draws at every point; 95% intervals; "
         f"seed {study.seed}. A party accepts a package that it prefers to the war. The worth of packages is simulated "
         f"once a point ({_worth_runs(study)} runs a cease-fire); its own error is not in the intervals."
     )
-    marks = [Line(mark.value, mark.label) for mark in study.figure.marks]
-    for name, data in draw_talks(table, caption, study.figure.x_label, marks).items():
+    for name, data in draw_talks(table, caption, study.figure.x_label, marks_of(study)).items():
         store_file(folder, f"figures/{name}", data)
     return study, table, failed
 

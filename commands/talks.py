@@ -14,6 +14,7 @@ from analysis.talks.negotiation import about, course_json, course_lines
 from commands.options import check_out
 from commands.stopping import stoppable
 from environment.log import write
+from environment.package_names import former_names
 from environment.talks.packages import schema
 from experiments.keys import explain_parameters, meanings_of
 from experiments.progress import bar
@@ -85,3 +86,6 @@ def progress_bar() -> Iterator[Told]:
             shown.update(done - shown.n)
 
         yield update
+
+
+__getattr__ = former_names(__name__)

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
-from tabulate import tabulate
 
-from analysis.documents.tables import csv_text, write_copies
+from analysis.documents.tables import Table, csv_text, json_rows, write_copies
 from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS, compare_events
 from analysis.evidence.other_ceasefires import case_tasks, cases_table, wars_fit
 from analysis.evidence.patterns import effects_at, estimate_at_draw, patterns_table, record_run, tasks
@@ -25,7 +24,6 @@ from analysis.evidence.signs import (
     simulate_outcomes,
 )
 from commands.options import check_out
-from commands.sweep_results import json_rows
 from commands.workers import shared
 from environment.errors import BadInput, RunFailed
 from environment.formatting import estimated
@@ -98,7 +96,7 @@ def _write(folder: Path, patterns: pd.DataFrame, others: pd.DataFrame, about: Ma
 
 def _patterns_text(table: pd.DataFrame) -> str:
     posterior = _intervals(table, "median", "post_low", "post_high")
-    columns = {
+    columns: dict[str, Iterable[str]] = {
         "": table["pattern"],
         "pattern": table["what"],
         "target": [
@@ -110,7 +108,7 @@ def _patterns_text(table: pd.DataFrame) -> str:
         "use": table["use"],
         "verdict": table["verdict"],
     }
-    return tabulate(columns, headers="keys", disable_numparse=True)
+    return Table.of(columns).text()
 
 
 def _intervals(table: pd.DataFrame, *names: str) -> list[str]:
@@ -125,17 +123,14 @@ def _others_text(table: pd.DataFrame) -> str:
         for low, high, unit in table[["observed_low", "observed_high", "unit"]].itertuples(index=False)
     ]
     posterior = [text.replace("inf", "later") for text in _intervals(table, "ours", "low", "high")]
-    columns = {
+    columns: dict[str, Iterable[str]] = {
         "case": table["what"],
         "observed": observed,
         "posterior": posterior,
         "verdict": table["verdict"],
     }
     wars = "fit" if wars_fit(table) else "do not fit"
-    return (
-        f"{tabulate(columns, headers='keys', disable_numparse=True)}\n"
-        f"The four wars {wars}: the rule allows one outside the central 95%."
-    )
+    return f"{Table.of(columns).text()}\nThe four wars {wars}: the rule allows one outside the central 95%."
 
 
 def _effects_text(every: pd.DataFrame, partners: pd.DataFrame) -> str:
@@ -146,7 +141,7 @@ def _effects_text(every: pd.DataFrame, partners: pd.DataFrame) -> str:
     ):
         rows = table[["effect", "low", "high"]].itertuples(index=False)
         columns[head] = [estimated(effect, low, high, 3) for effect, low, high in rows]
-    return tabulate(columns, headers="keys", disable_numparse=True)
+    return Table.of(columns).text()
 
 
 FILE = "signs.csv"

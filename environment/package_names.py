@@ -18,7 +18,7 @@ from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
 from pathlib import Path
-from types import ModuleType
+from types import CodeType, ModuleType
 from typing import Any
 
 PACKAGE = "ceasefire"
@@ -144,6 +144,11 @@ class FormerNames(MetaPathFinder, Loader):
             sys.modules[module.__name__] = load_module(places[0])
         else:
             vars(module)["__getattr__"] = former_names(module.__name__)
+
+    def get_code(self, fullname: str) -> CodeType:
+        """What ``python -m`` runs under a former name: today's module."""
+        today = PREFIX + former_places()[checkout_name(fullname)][0]
+        return compile(f"import runpy; runpy.run_module({today!r}, run_name='__main__')", fullname, "exec")
 
 
 def install(finder: type[MetaPathFinder] = OtherNames) -> None:

@@ -212,9 +212,15 @@ def without_partners(scenario: Scenario, own_clauses: bool = True) -> Scenario:
     return Scenario(scenario.name, framework, scenario.settings, _without_arm(scenario.values) | usual)
 
 
+def partner_tiers(framework: Framework) -> list[int]:
+    """Numbers of the tiers that call others than Ukraine."""
+    own = {"ukraine", "UKR"}
+    return [number for number, tier in enumerate(framework.tiers, 1) if not set(tier.called.value) <= own]
+
+
 def ukraine_acts_first(framework: Framework) -> bool:
     """Whether the first tier calls Ukraine and nobody else."""
-    return bool(framework.tiers) and {*framework.tiers[0].called.value} <= {"ukraine", "UKR"}
+    return bool(framework.tiers) and 1 not in partner_tiers(framework)
 
 
 def is_left_to_ukraine(scenario: Scenario) -> bool:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import doctest
 import math
 from itertools import combinations
 from typing import Any
@@ -12,6 +13,7 @@ import pytest
 from scipy import stats
 from statsmodels.stats.multitest import multipletests
 
+from analysis import estimates
 from analysis.effects.contrasts import (
     LEAST_RESAMPLES,
     PAIRS,
@@ -26,7 +28,6 @@ from analysis.effects.contrasts import (
 from analysis.effects.deterrence import added_risk, effect_part, estimate_effects, relative_fall
 from analysis.effects.front import dominates, pareto_front
 from analysis.effects.panel import (
-    PairedEstimates,
     Panel,
     build_panel,
     detectable_difference,
@@ -35,6 +36,7 @@ from analysis.effects.panel import (
     runs_needed,
 )
 from analysis.estimates import (
+    Paired,
     corrected_interval,
     deciding_pairs,
     hall_transform,
@@ -193,7 +195,7 @@ def test_many_comparisons_hold_all_at_once(monkeypatch: pytest.MonkeyPatch) -> N
 def test_corrections_are_those_of_statsmodels() -> None:
     random = np.random.default_rng(6)
     noise = random.standard_normal((200, 4))
-    each = PairedEstimates(np.array([0.0, 0.2, 0.25, 0.5]), noise - noise.mean(axis=0))
+    each = Paired(np.array([0.0, 0.2, 0.25, 0.5]), noise - noise.mean(axis=0))
     found = p_values(each)
     for name, method in (("p_holm", "holm"), ("p_bh", "fdr_bh")):
         assert found[name] == pytest.approx(multipletests(found["p"], method=method)[1])
@@ -265,7 +267,7 @@ def test_fewer_pairs_than_points_test_nothing() -> None:
 def test_wald_is_hotellings_test() -> None:
     data = np.random.default_rng(9).standard_normal((30, 3)) + 0.3
     mean = data.mean(axis=0)
-    found = wald_test("", PairedEstimates(mean, data - mean))
+    found = wald_test("", Paired(mean, data - mean))
     statistic = 30 * mean @ np.linalg.solve(np.cov(data, rowvar=False), mean)
     assert found.statistic == pytest.approx(statistic) and found.restrictions == 3
     assert found.p == pytest.approx(stats.f.sf(27 / (3 * 29) * statistic, 3, 27))
@@ -418,3 +420,7 @@ def test_the_table_of_precision_has_every_point_and_every_step() -> None:
     found = precision_table(grid(np.random.default_rng(18), 100, [[0.9, 0.5], [0.6, 0.4]]), "violence", 0.05)
     assert found["needed"].gt(2).all() and found["step"].isna().tolist() == [False, False, False, True]
     assert found["step"][0] == pytest.approx(0.4, abs=0.1)
+
+
+def test_the_example_of_an_estimate_that_calculates_runs() -> None:
+    assert doctest.testmod(estimates) == (0, 3)

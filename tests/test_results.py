@@ -15,7 +15,7 @@ import pandas as pd
 import pytest
 from click.testing import Result
 
-from analysis.documents.tables import csv_text, csv_with_parameters
+from analysis.documents.tables import csv_text, with_parameters
 from analysis.effects.deterrence import estimate_effects, relative_fall
 from analysis.results import FIGURES, Picture, Results
 from environment.compiler.kernel import ROOT
@@ -124,8 +124,10 @@ def test_old_columns_of_a_file_stay_and_new_ones_follow() -> None:
         },
         "test",
     )
-    text = "parameter,value,effect\nboth,0.1,0.25\nboth,0.3,\n,,1\n"
-    assert csv_with_parameters(text, study).splitlines() == [
+    table = pd.DataFrame(
+        {"parameter": ["both", "both", ""], "value": ["0.1", "0.3", ""], "effect": [0.25, None, 1]}
+    )
+    assert csv_text(with_parameters(table, study)).splitlines() == [
         "parameter,value,effect,both,reliability.coalition,reliability.usa",
         "both,0.1,0.25,0.1,0.1,0", "both,0.3,,0.3,0.3,1", ",,1,,,",
     ]  # fmt: skip

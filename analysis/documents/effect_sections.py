@@ -14,11 +14,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pandas as pd
-from tabulate import tabulate
 
 from analysis.documents.printed_answer import between_ends, signed
 from analysis.documents.printed_sweep import headline_note
-from analysis.documents.tables import cell, finite, narrow_head
+from analysis.documents.tables import Columns, Row, Table, cell, json_rows, narrow_head
 from analysis.effects.contrasts import CONTROL, MOST_PERMUTED, MOST_POINTS, PAIRS
 from analysis.effects.deterrence import as_improvements, has_parts
 from analysis.effects.reach import describe_target, reach_sentence
@@ -35,8 +34,6 @@ SMALL = 0.001
 """p-values below this are printed as such."""
 MOST_ROWS = 40
 """Rows of a section that are printed; all of them go into files and JSON."""
-
-type Row = Mapping[Any, Any]
 
 
 @dataclass(frozen=True)
@@ -59,26 +56,18 @@ class Section:
     title: str
     note: str
     frame: pd.DataFrame
-    columns: Mapping[str, Callable[[Row], str]]
+    columns: Columns
 
     def text(self) -> str:
         """Heading, note and the first rows as plain text."""
-        rows = self.frame.head(MOST_ROWS).to_dict("records")
-        body = [[text(row) for text in self.columns.values()] for row in rows]
-        table = tabulate(body, [*self.columns], disable_numparse=True, tablefmt="simple")
-        more = len(self.frame) - len(rows)
+        table = Table.by_row(self.frame.head(MOST_ROWS), self.columns).text()
+        more = max(0, len(self.frame) - MOST_ROWS)
         left_out = f"\n... and {more} more rows; --format json and --out have them all." if more else ""
         return f"{self.title.upper()}\n{self.note}\n\n{table}{left_out}"
 
     def records(self) -> list[dict[str, Any]]:
         """All rows as JSON has them, null where there is no number."""
-        return [
-            {
-                str(key): finite(value.item() if hasattr(value, "item") else value)
-                for key, value in row.items()
-            }
-            for row in self.frame.to_dict("records")
-        ]
+        return json_rows(self.frame)
 
 
 def build_sections(

@@ -10,20 +10,20 @@ from __future__ import annotations
 
 import math
 import tomllib
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 from operator import itemgetter
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
-from tabulate import tabulate
 
 from analysis.documents.paper.paper_numbers import main_drivers
 from analysis.documents.paper.paper_tables import guesses_table, united_states_table
 from analysis.documents.paper.plan import AGREED_PLAN, DRIVERS, SIGNS, TALKS, VALIDATION, PaperResults
 from analysis.documents.paper.study_estimates import StudyRuns
 from analysis.documents.paper.working_paper import Paper
+from analysis.documents.tables import Columns, Row, Table, places, text_table
 from analysis.effects.deterrence import PARTS
 from analysis.estimates import CONFIDENCE
 from analysis.quantities import (
@@ -51,10 +51,6 @@ ANSWER = ("answer", "answer-holds", "answer-likely"), ("answer-price", "answer-d
 TEXTS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 MOST_DRIVERS = 10
 """Parameters of the table of drivers."""
-
-type Row = Mapping[Any, Any]
-type Columns = Mapping[str, Callable[[Row], str]]
-"""Columns of a table: by heading the text of a row."""
 
 
 def findings_page(
@@ -149,10 +145,9 @@ def folded(summary: str, text: str) -> str:
 
 def folded_table(summary: str, rows: Sequence[Row], columns: Columns) -> str:
     """A table of Markdown that opens on a click."""
-    body = [
-        [str(text(row)).replace("|", "\\|") for text in columns.values()] for row in rows
-    ]  # a bar begins a column
-    return folded(summary, tabulate(body, [*columns], tablefmt="github", disable_numparse=True))
+    body = Table.by_row(rows, columns).body
+    escaped = [[str(text).replace("|", "\\|") for text in row] for row in body]  # a bar begins a column
+    return folded(summary, text_table([*columns], "l", escaped).text("github"))
 
 
 def _by_framework(headline: pd.DataFrame, days: float) -> list[str]:
@@ -179,10 +174,10 @@ def _by_framework(headline: pd.DataFrame, days: float) -> list[str]:
 
 def _by_reliability(headline: pd.DataFrame, days: float) -> list[str]:
     """For each measure a table: reliability down, types of violator across."""
-    places: dict[str, dict[str, Row]] = {}
+    by_place: dict[str, dict[str, Row]] = {}
     for row in headline.to_dict("records"):
-        places.setdefault(row["value"] or OBSERVE_ONLY, {})[row["violator"]] = row
-    rows = [{"place": place, **by_violator} for place, by_violator in places.items()]
+        by_place.setdefault(row["value"] or OBSERVE_ONLY, {})[row["violator"]] = row
+    rows = [{"place": place, **by_violator} for place, by_violator in by_place.items()]
     types = [name for name in VIOLATORS if name in rows[0]]
     return [
         folded_table(
@@ -221,18 +216,17 @@ def sections(results: PaperResults) -> list[str]:
 def _study_section(folder: Path, rows: Sequence[Row], columns: Columns, note: str) -> str:
     """What a study asks, a row a design point, and a note that ends before the number of runs."""
     study = tomllib.loads((folder / "study.toml").read_text("utf-8"))
-    keys = str(rows[0]["parameter"]).split(";")
-    places: Columns = {
-        key.replace("framework.", "").replace("_", " ").replace(".", ", "): partial(_place, number)
-        for number, key in enumerate(keys)
+    where: Columns = {
+        key.replace("framework.", "").replace("_", " ").replace(".", ", "): partial(_place, key)
+        for key in places(rows[0])
     }
-    shown = folded_table(f"{len(rows)} design points", rows, {**places, **columns})
+    shown = folded_table(f"{len(rows)} design points", rows, {**where, **columns})
     return f"### {study['title']}\n\n{study['question']}\n\n{shown}\n\n{note.format(runs=int(study['runs']))}"
 
 
-def _place(number: int, row: Row) -> str:
+def _place(key: str, row: Row) -> str:
     """A value of a design point; two that may both apply are joined by a word."""
-    return str(row["value"]).split(";")[number].replace("|", " or ")
+    return places(row)[key].replace("|", " or ")
 
 
 def points_section(folder: Path) -> str:

@@ -15,7 +15,6 @@ from dataclasses import asdict, dataclass, fields
 from pathlib import Path
 from typing import Any
 
-from analysis.documents.tables import finite
 from environment.errors import BadInput
 from environment.formatting import between, fixed
 
@@ -168,6 +167,11 @@ def number(name: str, value: float, **fields: Any) -> Number:
     ends = {end: round_significant(float(fields.get(end, math.nan))) for end in ("low", "high")}
     own = {"study": name.partition(".")[0], **fields, **ends}
     return Number(name, round_significant(float(value)), **own)
+
+
+def finite(value: Any) -> Any:
+    """A value as JSON can hold it: null for what is not a number."""
+    return None if isinstance(value, float) and not math.isfinite(value) else value
 
 
 def round_significant(value: float) -> float:

@@ -13,10 +13,9 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 import pandas as pd
-from tabulate import tabulate
 
 from analysis.documents.printed_sweep import NOT_KNOWN, change_word, strongest_and_weakest, wrapped
-from analysis.documents.tables import cell
+from analysis.documents.tables import cell, text_table
 from analysis.effects import partners
 from analysis.effects.deterrence import as_improvements
 from analysis.effects.headline import own_violator, rows_of_own_violator
@@ -40,19 +39,22 @@ from analysis.quantities import (
     HOLDS,
     KEPT,
     QUANTITIES,
+    RELIABILITY,
     TAKEN_HOLD,
     YEAR,
     describe_ceasefires,
     describe_key,
     describe_period,
+    format_parameter,
     format_quantity,
-    partner_tiers,
+    is_reliability,
+    varies_reliability,
 )
 from environment.formatting import between, fixed
 from environment.parameters import defaults
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.keys import LOSS, describe_violator
-from experiments.scenario import UKRAINE_ACTS, Scenario, is_left_to_ukraine, ukraine_acts_first
+from experiments.scenario import UKRAINE_ACTS, Scenario, is_left_to_ukraine, partner_tiers, ukraine_acts_first
 from experiments.sweep import scenario_at
 
 if TYPE_CHECKING:
@@ -60,8 +62,9 @@ if TYPE_CHECKING:
 
 MOST_ROWS = 12
 """Rows of the table at most; of more design points the strongest and the weakest are shown."""
-RELIABILITY, WAR = "reliability", "war"
+WAR, LIKELY = "war", "likely range "
 ANYWAY = "where Ukraine halts violations itself in any case"
+OFTEN = "; if an attack often pays for Russia, "
 WITHOUT_US = "the United States stay out and European states answer the last tier"
 """What "without the United States" means, everywhere."""
 WHO = "Partners are the coalition and the United States; Ukraine keeps its own reliability."
@@ -191,6 +194,37 @@ def capital(text: str) -> str:
     return text[0].upper() + text[1:]
 
 
+def added_sentence(
+    scenario: Scenario, numbers: Numbers, of: str, subject: str, who: str, strongly: Gain | None = None
+) -> str:
+    """What partners add to Ukraine acting alone; the sentence is not capital.
+
+    Parameters
+    ----------
+    of, subject, who
+        Which cease-fires last how long; the framework; its partners.
+    strongly
+        The draws where an attack often pays for Russia.
+    """
+    if ukraine_acts_first(scenario.framework):
+        said = f"{ANYWAY}, {who} make {numbers[ADDED].more(of, LIKELY)}"
+    else:
+        said = numbers[ADDED].more(f"{of} with {subject} than where Ukraine alone halts violations", LIKELY)
+    return f"{said}{OFTEN}{guessed(strongly)[ADDED].more()}." if strongly else f"{said}."
+
+
+def whole_sentence(numbers: Numbers, subject: str, further: str = "") -> str:
+    """What a framework achieves against monitors alone; not capital."""
+    whole = "plan" if subject == "the plan" else "framework"
+    both = instead(numbers[HOLDS], numbers[HOLDS + ALONE])
+    return f"against monitors alone the whole {whole} keeps {numbers[GAINED].more()}: {both}{further}."
+
+
+def price_sentence(numbers: Numbers) -> str:
+    """The risk of direct war; not capital."""
+    return f"the price is a risk of direct war with those who respond: {numbers[WAR].cell(WAR)} a year."
+
+
 @dataclass(frozen=True)
 class Summary:
     """The results of a study, read for its first screen.
@@ -281,10 +315,6 @@ class Summary:
     def _of_frameworks(self) -> bool:
         return self.study.varied() == ("framework",)
 
-    @property
-    def _of_reliability(self) -> bool:
-        return self.study.varied() == (RELIABILITY,) and RELIABILITY not in self.study.named
-
     @cached_property
     def points(self) -> list[int]:
         """The design points that are compared; the two rows that every table begins with are not among them."""
@@ -295,7 +325,7 @@ class Summary:
     @cached_property
     def named(self) -> int:
         """The design point of the first sentence: the usual reliability, or where most cease-fires hold."""
-        if self._of_reliability:
+        if varies_reliability(self.study):
             usual = float(defaults()["reliability.coalition"])
             values = {point: float(self._values[point][RELIABILITY]) for point in self.points}
             return min(values, key=lambda point: (values[point] == 0, abs(values[point] - usual)))
@@ -349,41 +379,37 @@ class Summary:
     def gain(self, point: int, numbers: Numbers) -> list[str]:
         """What partners add at a design point, and what the whole framework does; the first sentence is not capital."""
         scenario, subject, place = self.scenario(point), self.subject(point), self._place(point)
-        of, name, holds = f"{self.of(point)} last {self.period(point)}", "likely range ", numbers[HOLDS]
-        both = f"{instead(holds, numbers[HOLDS + ALONE])}{self._spread(point, numbers)}."
+        of, holds = f"{self.of(point)} last {self.period(point)}", numbers[HOLDS]
+        spread = self._spread(point, numbers)
         if not numbers[GAINED].is_known:
             return [f"{place}{of_100(holds.value)}{of} with {subject}{holds.doubt()}."]
         if not numbers[ADDED].is_known or not partner_tiers(scenario.framework):
-            more = numbers[GAINED].more(f"{of} with {subject} than with monitors alone", name)
-            return [f"{place}{self._at_reliability(point)}{more}: {both}"]
-        if ukraine_acts_first(scenario.framework):
-            first = f"{ANYWAY}, {self._partners(point, numbers)} make {numbers[ADDED].more(of, name)}"
-        else:
-            first = numbers[ADDED].more(
-                f"{of} with {subject} than where Ukraine alone halts violations", name
-            )
-        if point in self.strongly:
-            first += f"; if an attack often pays for Russia, {guessed(self.strongly[point])[ADDED].more()}"
-        whole = "the whole plan" if subject == "the plan" else "the whole framework"
-        return [f"{place}{first}.", f"Against monitors alone {whole} keeps {numbers[GAINED].more()}: {both}"]
+            more = numbers[GAINED].more(f"{of} with {subject} than with monitors alone", LIKELY)
+            return [
+                f"{place}{self._at_reliability(point)}{more}: {instead(holds, numbers[HOLDS + ALONE])}{spread}."
+            ]
+        added = added_sentence(
+            scenario, numbers, of, subject, self._partners(point, numbers), self.strongly.get(point)
+        )
+        return [place + added, capital(whole_sentence(numbers, subject, spread))]
 
     def _partners(self, point: int, numbers: Numbers) -> str:
         """Who adds to what Ukraine does, as the subject of a sentence."""
         under = "" if self.framework(point) == PLAN else f" under {self.subject(point)}"
-        if not self._of_reliability:
+        if not varies_reliability(self.study):
             return f"the partners' promises{under}"
         if numbers[KEPT].is_known:
             return f"partners who keep {number(KEPT, numbers[KEPT].value)}% of their commitments{under}"
         return f"partners with a reliability of {self._labels(point)[0]}{under}"
 
     def _at_reliability(self, point: int) -> str:
-        if not self._of_reliability:
+        if not varies_reliability(self.study):
             return ""
         return f"at a reliability of {_value(RELIABILITY, self._values[point][RELIABILITY])}, "
 
     def _place(self, point: int) -> str:
         """Which of several design points the first sentence is about, with a comma after it."""
-        if len(self.points) == 1 or self._of_reliability:
+        if len(self.points) == 1 or varies_reliability(self.study):
             return ""
         if self._of_frameworks:
             return f"in the best of {len(self.points)} frameworks, "
@@ -409,9 +435,7 @@ class Summary:
 
     def _price(self, point: int) -> list[str]:
         """The risk of direct war."""
-        war = self.numbers[point][WAR]
-        said = f"The price is a risk of direct war with those who respond: {war.cell(WAR)} a year."
-        return [said] if war.value > 0 else []
+        return [capital(price_sentence(self.numbers[point]))] if self.numbers[point][WAR].value > 0 else []
 
     def difference(self, point: int, other: int, key: str) -> Shown:
         """A quantity at one design point less that at another."""
@@ -436,12 +460,12 @@ class Summary:
         change = f"with {self.subject(after)} in place of {self.subject(before)}"
         if (self.framework(before), self.framework(after)) == (PLAN, EUROPE):
             change = f"if {WITHOUT_US}"
-        held = more.more(f"{self.of(after)} last {self.period(after)}", "likely range ")
+        held = more.more(f"{self.of(after)} last {self.period(after)}", LIKELY)
         was, now = from_to(other[HOLDS].value, own[HOLDS].value)
         first = f"{change}, {held}: {now} instead of {was}"
         if {before, after} <= {*self.strongly}:
             gap = self.strongly[after].full.guess(HOLDS) - self.strongly[before].full.guess(HOLDS)
-            first += f"; if an attack often pays for Russia, {Shown.difference(gap).more()}"
+            first += OFTEN + Shown.difference(gap).more()
         attacks, war = (_change(key, self.difference(after, before, key)) for key in (ATTACKS, WAR))
         sentences = [
             f"{first}.",
@@ -490,9 +514,7 @@ class Summary:
             ]
             for labels, own in rows
         ]
-        text = tabulate(
-            body, [*names, *(heads[key] for key in keys)], disable_numparse=True, tablefmt="plain"
-        )
+        text = text_table([*names, *(heads[key] for key in keys)], "l", body).text("plain")
         left_out = f"\nThe strongest and the weakest {len(shown) // 2} of {len(points)} design points."
         return text + (left_out if len(shown) < len(points) else "")
 
@@ -508,14 +530,14 @@ class Summary:
         return [*strongest_and_weakest(effects, most, "design points")[0].index]
 
     def _heads(self) -> list[str]:
-        if self._of_reliability:
+        if varies_reliability(self.study):
             return ["reliability\n(really kept)"]
         return ["\n".join(describe_key(key).rsplit(" ", 1)) for key in self.study.varied()] or ["framework"]
 
     def _labels(self, point: int) -> list[str]:
         labels = [_value(key, value) for key, value in self._values[point].items()] or [self.framework(point)]
         kept = self.numbers[point][KEPT]
-        if self._of_reliability and kept.is_known:
+        if varies_reliability(self.study) and kept.is_known:
             return [f"{labels[0]} ({number(KEPT, kept.value)}%)"]
         return labels
 
@@ -553,7 +575,7 @@ class Summary:
         )
         if any(float(each.values["scenario.days"]) < YEAR for each in self._in_table):
             notes.append(f"Numbers a year are those of {self._until}, scaled up.")
-        if self._of_reliability:
+        if varies_reliability(self.study):
             notes += [WHO, REFERENCE]
         if describe_ceasefires(self.scenario(named).values) == TAKEN_HOLD:
             notes.append(FIRST_MONTH)
@@ -618,6 +640,6 @@ def _change(key: str, shown: Shown) -> str:
 
 def _value(key: str, value: object) -> str:
     """A value of a parameter; reliability in per cent."""
-    if key.partition(".")[0] == RELIABILITY and isinstance(value, int | float):
-        return f"{100 * value:.3g}%"
+    if is_reliability(key) and isinstance(value, int | float):
+        return format_parameter(key, value)
     return cell(value)

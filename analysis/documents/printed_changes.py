@@ -6,11 +6,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from tabulate import tabulate
-
+from analysis.documents.numbers import finite
 from analysis.documents.printed_answer import ANYWAY, WAR, Shown, Summary, capital, from_to, guessed, signed
 from analysis.documents.printed_sweep import wrapped
-from analysis.documents.tables import cell, finite
+from analysis.documents.tables import cell, text_table
 from analysis.estimates import CONFIDENCE
 from analysis.guesses import ADDED, LEVELS, ArmDraws, Gain, Guess
 from analysis.likely import fixed_keys, ordered_draws
@@ -170,9 +169,9 @@ def assumption_lines(summary: Summary, changes: Sequence[Change]) -> list[str]:
         f"{capital(CANDIDATES[key][0])} moves it most: "
         f"at {cell(end)}, by {signed(HOLDS, most.value, most.low, most.high)}.",
         "",
-        *tabulate(
-            body, ["assumption", "change at one value", "at the other"], "plain", disable_numparse=True
-        ).splitlines(),
+        *text_table(["assumption", "change at one value", "at the other"], "l", body)
+        .text("plain")
+        .splitlines(),
         "",
         f"{len(by_key)} assumptions that are not fitted were each set to a low and a high value, over "
         f"{len(changes[0].moves(summary).values)} sets of the fitted parameters; "

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 import pandas as pd
-from tabulate import tabulate
 
-from analysis.documents.printed_answer import RELIABILITY, SUMMED, WHO, WHO_EARLIER, Summary
+from analysis.documents.printed_answer import SUMMED, WHO, WHO_EARLIER, Summary
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest, wrapped
+from analysis.documents.tables import text_table
 from analysis.effects.deterrence import as_improvements
 from analysis.effects.headline import ceasefires_of
 from analysis.estimates import CONFIDENCE, FEW
@@ -19,9 +19,13 @@ from analysis.quantities import (
     HOLDS,
     NO_RESIDUALS,
     QUANTITIES,
+    RELIABILITY,
     describe_key,
     format_measure,
+    format_parameter,
     improvement_sign,
+    is_reliability,
+    varies_reliability,
 )
 from experiments.sweep import scenario_at
 
@@ -91,8 +95,8 @@ def _place(results: Results, row: pd.Series[Any]) -> str:
     names, values = results.parameters, str(row["label"]).split(", ")
     if names == ("framework",) or len(values) != len(names):
         return str(row["label"])
-    if names == (RELIABILITY,) and RELIABILITY not in results.study.named:
-        return f"with a reliability of {100 * float(values[0]):.3g}%"
+    if varies_reliability(results.study):
+        return f"with a reliability of {format_parameter(RELIABILITY, float(values[0]))}"
     return "with " + " and ".join(
         f"{describe_key(name)} {value}" for name, value in zip(names, values, strict=True)
     )
@@ -136,7 +140,7 @@ def _differences_sentence(results: Results, outcome: str) -> str:
     along = results.along(outcome) if len(pairs) < MOST_ALONG else pd.DataFrame()
     if len(along) == 1:
         row, sign = along.iloc[0], improvement_sign(outcome)
-        step = 0.1 if str(row["parameter"]).startswith(RELIABILITY) else 1
+        step = 0.1 if is_reliability(row["parameter"]) else 1
         slope, *ends = (100 * step * sign * row[name] for name in ("slope", "low", "high"))
         low, high = sorted(ends)
         change = "adds" if slope >= 0 else "takes"
@@ -192,8 +196,7 @@ def _table(results: Results, table: pd.DataFrame, rows: pd.DataFrame, outcome: s
             "-" if held is None else format_measure(QUANTITIES[HOLDS], held, key) for key in (HOLDS, "alone")
         ]
         body.append([row["label"], percent(row["effect"], row["low"], row["high"]), *levels, _thousand(row)])
-    widths = [36, *[None] * 4]
-    return tabulate(body, heads, disable_numparse=True, tablefmt="plain", maxcolwidths=widths) + left_out
+    return text_table(heads, "l", body).text("plain", [36, *[None] * 4]) + left_out
 
 
 def _thousand(row: pd.Series[Any]) -> str:

@@ -6,7 +6,7 @@ import io
 import math
 import re
 import textwrap
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from pathlib import Path
@@ -16,8 +16,10 @@ import numpy as np
 import pandas as pd
 from tabulate import tabulate
 
+from analysis.documents.numbers import Number, finite
+from environment.package_names import former_names
+
 if TYPE_CHECKING:
-    from analysis.documents.numbers import Number
     from experiments.study import Study
 
 MOST_ROWS = 120
@@ -51,6 +53,12 @@ DIGITS = 10
 """Significant digits in files of comma-separated values: all that a mean carries, and the same every time."""
 OTHER = "other."
 """Begins the columns of the second point of a comparison."""
+JOIN = ";"
+"""Stands between several parameters, and between their values, in the columns ``parameter`` and ``value``."""
+
+type Row = Mapping[Any, Any]
+type Columns = Mapping[str, Callable[[Row], str]]
+"""Columns of a table: by heading, what makes its text from a row."""
 
 
 @dataclass(frozen=True)
@@ -95,6 +103,17 @@ class Table:
     numbers: tuple[Number, ...] = ()
     groups: tuple[str, ...] = ()
 
+    @classmethod
+    def of(cls, columns: Mapping[str, Iterable[str]], align: str = "l") -> Table:
+        """From the texts of each column, by heading."""
+        return text_table([*columns], align, zip(*columns.values(), strict=True))
+
+    @classmethod
+    def by_row(cls, rows: Sequence[Row] | pd.DataFrame, columns: Columns, align: str = "l") -> Table:
+        """From rows of values, and how each column shows them."""
+        records = rows.to_dict("records") if isinstance(rows, pd.DataFrame) else rows
+        return cls.of({head: map(text, records) for head, text in columns.items()}, align)
+
     @property
     def note(self) -> str:
         """The caption, and what a page leaves out."""
@@ -113,6 +132,21 @@ class Table:
     def body(self) -> list[list[str]]:
         """The texts of its rows."""
         return [[one.text for one in row] for row in self.rows]
+
+    def text(self, style: str = "simple", widths: Sequence[int | None] | None = None) -> str:
+        """The table as plain text, without its caption.
+
+        Parameters
+        ----------
+        style
+            ``simple`` has a rule below the heads, ``plain`` none, ``github`` bars between the columns.
+        widths
+            Letters after which the cells of each column are wrapped.
+        """
+        sides = ["right" if letter == "r" else "left" for letter in self.align] if self.rows else None
+        return tabulate(
+            self.body, self.heads, style, disable_numparse=True, colalign=sides, maxcolwidths=widths
+        )
 
     def csv(self) -> str:
         """The text of its file of comma-separated values: fixed digits, empty where undefined."""
@@ -144,8 +178,9 @@ def text_table(
     title: str = "",
     caption: str = "",
 ) -> Table:
-    """A table of texts alone; parameters as of `Table`."""
-    body = [[*row] for row in rows]
+    """A table of texts alone; parameters as of `Table`. Short rows are filled, and `align` by its last letter."""
+    body = [[*row, *[""] * (len(heads) - len(row))] for row in rows]
+    align = align.ljust(len(heads), align[-1])
     frame = pd.DataFrame(body, columns=[*heads], dtype=object)
     return Table(
         tuple(heads), tuple(tuple(map(Cell, row)) for row in body), align, name, title, caption, frame
@@ -205,7 +240,7 @@ def spreadsheet_text(value: Any) -> Any:
     if not isinstance(value, str) or not FORMULA.match(value):
         return value
     try:
-        float(value.partition(";")[0])
+        float(value.partition(JOIN)[0])
     except ValueError:
         return f"'{value}"
     return value
@@ -275,9 +310,43 @@ def narrow_head(head: str) -> str:
     return "\n".join(textwrap.wrap(head, HEAD_WIDTH))
 
 
-def finite(value: Any) -> Any:
-    """A value as JSON can hold it: null for what is not a number."""
-    return None if isinstance(value, float) and not math.isfinite(value) else value
+def json_rows(table: pd.DataFrame) -> list[dict[str, Any]]:
+    """The rows of a table as JSON has them; what is not known is None."""
+    return [
+        {
+            str(name): finite(value.item() if isinstance(value, np.generic) else value)
+            for name, value in row.items()
+        }
+        for row in table.to_dict("records")
+    ]
+
+
+# -- Which design point a row is about --------------------------------------------------------------
+#
+# Files and frames say it in two cells, ``parameter`` and ``value``, however many parameters a study varies. They are
+# joined and taken apart here; other code sees a value, or a column, for each parameter.
+
+
+def place_cells(values: Mapping[str, Any]) -> dict[str, str]:
+    """``parameter`` and ``value`` of a row, from a value for each parameter."""
+    return {"parameter": JOIN.join(values), "value": JOIN.join(map(cell, values.values()))}
+
+
+def places(row: Row) -> dict[str, str]:
+    """By parameter, its value in a row as text."""
+    return dict(zip(str(row["parameter"]).split(JOIN), str(row["value"]).split(JOIN), strict=True))
+
+
+def varied(rows: pd.DataFrame) -> pd.DataFrame:
+    """A column of texts for each parameter; empty in a row that is about no point, as observe-only is."""
+    cells = rows[["parameter", "value"]].to_dict("records")
+    names = places(next((row for row in cells if row["parameter"]), cells[0]))
+    return pd.DataFrame([*map(places, cells)], columns=[*names]).fillna("")
+
+
+def place_text(row: Row) -> str:
+    """The values of a row in a sentence or on an axis."""
+    return str(row["value"]).replace(JOIN, ", ")
 
 
 def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
@@ -292,7 +361,7 @@ def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
     """
     columns = study.columns()
     names = {
-        join.join(map(cell, row.values())): k for k, (row, _) in enumerate(columns) for join in (";", ", ")
+        join.join(map(cell, row.values())): k for k, (row, _) in enumerate(columns) for join in (JOIN, ", ")
     }
     if "point" in table and not {"parameter", "value"} <= {*table}:
         points = {begin: table[key] for begin, key in (("", "point"), (OTHER, "other")) if key in table}
@@ -309,7 +378,4 @@ def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
     )
 
 
-def csv_with_parameters(text: str, study: Study) -> str:
-    """`with_parameters` for the text of a file: its own columns stay as they are."""
-    table = pd.read_csv(io.StringIO(text), dtype=str, keep_default_na=False)
-    return csv_text(with_parameters(table, study))
+__getattr__ = former_names(__name__)

@@ -16,7 +16,6 @@ from analysis.effects.contrasts import p_values
 from analysis.effects.panel import Panel, paired_estimates
 
 if TYPE_CHECKING:
-    import pandas as pd
     from numpy.typing import NDArray
 
     from experiments.study import Study

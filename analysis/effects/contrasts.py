@@ -19,14 +19,14 @@ import numpy as np
 import pandas as pd
 from scipy import special
 
-from analysis.effects.panel import SCALES, PairedEstimates, Panel, paired_estimates
+from analysis.effects.panel import SCALES, Panel, paired_estimates
 from analysis.estimates import (
     CONFIDENCE,
     FEW,
     Floats,
+    Paired,
     blank_unreliable,
     corrected_interval,
-    deciding_pairs,
     hall_transform,
     skewness,
     t_quantile,
@@ -103,7 +103,7 @@ def contrasts(table: Panel, outcome: str, kind: str = CONTROL) -> pd.DataFrame:
         {
             "first": [table.labels[a] for a in first], "second": names["second"],
             "point": [table.points[a] for a in first], "other": names["other"],
-            "outcome": outcome, "pairs": table.size, "deciding": deciding_pairs(effect.influence),
+            "outcome": outcome, "pairs": table.size, "deciding": effect.deciding,
             **scales["difference"].columns("difference"),
             **{name: np.exp(ends) for name, ends in scales["log_ratio"].columns("ratio").items()},
             **effect.columns("effect"), "error": effect.error, "all_low": joint.low, "all_high": joint.high,
@@ -112,15 +112,12 @@ def contrasts(table: Panel, outcome: str, kind: str = CONTROL) -> pd.DataFrame:
     )  # fmt: skip
 
 
-def p_values(each: PairedEstimates) -> dict[str, Floats]:
+def p_values(each: Paired) -> dict[str, Floats]:
     """Two-sided p-values that each value is 0, plain, by Holm and by BH; they agree with the intervals."""
     from statsmodels.stats.multitest import multipletests  # loads much that a sweep does without
 
-    error, size = each.error, len(each.influence)
-    with np.errstate(divide="ignore", invalid="ignore"):
-        statistic = hall_transform(each.value / error, skewness(each.influence), size)
-        plain = 2 * special.stdtr(max(1, size - 1), -np.abs(statistic))
-    plain = np.where(error > 0, plain, math.nan)
+    plain = 2 * special.stdtr(max(1, len(each.influence) - 1), -np.abs(each.statistic))
+    plain = np.where(each.error > 0, plain, math.nan)
     tested = np.isfinite(plain)
     columns = {"p": plain, "p_holm": np.full(len(plain), math.nan), "p_bh": np.full(len(plain), math.nan)}
     for name, method in (("p_holm", "holm"), ("p_bh", "fdr_bh")):
@@ -129,7 +126,7 @@ def p_values(each: PairedEstimates) -> dict[str, Floats]:
     return columns
 
 
-def simultaneous_intervals(each: PairedEstimates, seed: int = SEED) -> SimultaneousIntervals:
+def simultaneous_intervals(each: Paired, seed: int = SEED) -> SimultaneousIntervals:
     """Intervals that hold the truth all at once, and the p-values that go with them.
 
     Pairs are drawn again with replacement, the same ones for every comparison, and statistics are straightened
@@ -145,9 +142,9 @@ def simultaneous_intervals(each: PairedEstimates, seed: int = SEED) -> Simultane
     high = low.copy()
     if not len(moving):
         return SimultaneousIntervals(low, high, p)
-    part = PairedEstimates(each.value[moving], each.influence[:, moving])
+    part = each[moving]
     resamples = min(MOST_RESAMPLES, max(LEAST_RESAMPLES, WORK // max(size, len(moving))))
-    here = np.abs(hall_transform(part.value / part.error, skewness(part.influence), size))
+    here = np.abs(part.statistic)
     blocks = np.array_split(np.arange(len(moving)), -(-len(moving) * resamples // HELD))
     drawn, rarest, observed = np.empty((resamples, len(moving))), np.ones(resamples), np.empty(len(moving))
     for block in if_long(blocks, "resampling comparisons", "block", many=4):
@@ -252,7 +249,7 @@ def homogeneity_test(table: Panel, outcome: str) -> HypothesisTest:
 
 
 def joint_test(
-    null: str, effect: PairedEstimates, weights: Floats, groups: NDArray[np.int64], line: Floats | None = None
+    null: str, effect: Paired, weights: Floats, groups: NDArray[np.int64], line: Floats | None = None
 ) -> HypothesisTest:
     """The null that some combinations of the effects are 0, all at once.
 
@@ -288,7 +285,7 @@ def _permuted(values: Floats, weights: Floats, groups: NDArray[np.int64]) -> flo
     return (1 + larger) / (1 + PERMUTATIONS)
 
 
-def wald_test(null: str, each: PairedEstimates) -> HypothesisTest:
+def wald_test(null: str, each: Paired) -> HypothesisTest:
     """The null that all values are 0, on the directions in which the runs vary.
 
     So many pairs vary in one direction less than there are pairs. Where they do in all of these and there are more
@@ -334,7 +331,7 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
         design = np.column_stack([column, *(groups == g for g in np.unique(groups))]).astype(float)
         solve = np.linalg.pinv(design)
         slope = effect.combined(solve[:1].T)
-        low, high = np.where(deciding_pairs(slope.influence) < FEW, math.nan, slope.interval())
+        low, high = slope.interval(few=FEW)
         within = joint_test("", effect, _orthogonal(design[:, 1:]), groups)
         rest = joint_test("", effect, _orthogonal(design), groups, design @ (solve @ effect.value))
         rows.append(
@@ -390,7 +387,7 @@ def interactions(table: Panel, outcome: str) -> pd.DataFrame:
     low, high = estimates.interval()
     numbers = {"interaction": estimates.value, "low": low, "high": high, **p_values(estimates)}
     tested = pd.DataFrame(rows).assign(**numbers)
-    return blank_unreliable(tested, deciding_pairs(estimates.influence), numbers.keys() - {"interaction"})
+    return blank_unreliable(tested, estimates.deciding, numbers.keys() - {"interaction"})
 
 
 def _squares(

@@ -12,7 +12,6 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import reduce
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
@@ -20,7 +19,7 @@ import numpy as np
 import pandas as pd
 from scipy import special
 
-from analysis.documents.tables import cell, csv_text
+from analysis.documents.tables import csv_text, place_cells
 from analysis.estimates import (
     CONFIDENCE,
     FEW,
@@ -28,11 +27,19 @@ from analysis.estimates import (
     NOTHING,
     Estimate,
     Floats,
-    influence_estimate,
+    Paired,
     rare_event_interval,
-    ratio_of_means,
 )
-from analysis.quantities import MOST_PER_EXCHANGE, RESIDUALS, WarRisk, compensated, improvement_sign, war_risk
+from analysis.quantities import (
+    MOST_PER_EXCHANGE,
+    RESIDUALS,
+    WarRisk,
+    compensated,
+    complete_in_all,
+    improvement_sign,
+    select_runs,
+    war_risk,
+)
 from environment.errors import BadInput, nearest
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.progress import if_long
@@ -74,10 +81,6 @@ def relative_fall(
 ) -> Estimate:
     """The effect 1 - mean(treated) / mean(control), paired, with its interval.
 
-    The ratio is linearised (delta method): the interval is that of the mean of
-    e_i = ((1 - effect) control_i - treated_i) / mean(control), a t interval corrected for its skewness
-    (`analysis.estimates`). See Cochran, Sampling Techniques, 3rd ed., 6.3-6.4.
-
     Parameters
     ----------
     treated, control
@@ -97,11 +100,11 @@ def relative_fall(
     size = len(control)
     if size and bool(np.array_equal(treated, control)):
         return Estimate(0.0, 0.0, 0.0, 0.0)
-    left, influence = ratio_of_means(treated, control)
+    fall = 1 - Paired.ratio(treated, control)
     if size < 2 or not treated.any():
-        return Estimate(1 - left, math.nan, math.nan, math.nan)
+        return Estimate(float(fall.value), math.nan, math.nan, math.nan)
     most = 1.0 if (float(np.min(treated)) >= 0 if bounded is None else bounded) else math.inf
-    return influence_estimate(1 - left, -influence, confidence, few).within(-math.inf, most)
+    return replace(fall, most=most).to_estimate(confidence, few)
 
 
 def effect_part(
@@ -118,7 +121,7 @@ def effect_part(
     """
     if len(control) and bool(np.array_equal(upper, lower)):
         return Estimate(0.0, 0.0, 0.0, 0.0)
-    return influence_estimate(*ratio_of_means(upper - lower, control), confidence, few)
+    return Paired.ratio(upper - lower, control).to_estimate(confidence, few)
 
 
 def added_risk(
@@ -182,8 +185,7 @@ def mean_difference(
     """The paired difference of means, e.g. of restricted mean survival; t interval corrected for skewness."""
     if len(control) < 2:
         return NOTHING
-    gap = treated - control
-    return influence_estimate(float(np.mean(gap)), gap - np.mean(gap), confidence, few)
+    return Paired.mean(treated - control).to_estimate(confidence, few)
 
 
 def estimate_effects(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> pd.DataFrame:
@@ -226,8 +228,7 @@ def estimate_effects(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Se
     labels = {
         point: {
             "framework": str(first.at[point, "framework"]),
-            "parameter": ";".join(parameters),
-            "value": ";".join(cell(first.at[point, key]) for key in parameters),
+            **place_cells({key: first.at[point, key] for key in parameters}),
         }
         for point in points
     }
@@ -284,9 +285,9 @@ def arms_by_point(
     def split(arm: str, by: str) -> dict[Any, Runs]:
         places = np.flatnonzero(columns["arm"] == arm)
         groups = pd.Series(places).groupby(columns[by][places]).indices
-        return {key: _rows(columns, places[some]) for key, some in groups.items()}
+        return {key: select_runs(columns, places[some]) for key, some in groups.items()}
 
-    none, controls = _rows(columns, slice(0)), split(control, "baseline")
+    none, controls = select_runs(columns, slice(0)), split(control, "baseline")
     treated = {name: split(name, "point") for name in names}
     points = runs.loc[runs["arm"] == names[-1], ["point", "baseline"]].drop_duplicates().astype(int)
     return {
@@ -294,23 +295,6 @@ def arms_by_point(
         | {OBSERVE_ONLY: controls.get(baseline, none)}
         for point, baseline in points.sort_values("point").itertuples(index=False)
     }
-
-
-def complete_in_all(arms: Sequence[Runs]) -> list[Runs]:
-    """The replications that are complete in every arm, in their order."""
-    numbers = [np.asarray(rows["replication"]) for rows in arms]
-    shared = reduce(np.intersect1d, numbers, numbers[0])
-    return [
-        rows
-        if np.array_equal(own, shared)
-        else _rows(rows, np.intersect1d(own, shared, return_indices=True)[1])
-        for rows, own in zip(arms, numbers, strict=True)
-    ]
-
-
-def _rows(runs: Runs, places: Any) -> Runs:
-    """Some of the runs, by their places."""
-    return {str(name): np.asarray(column)[places] for name, column in runs.items()}
 
 
 def effect_on(outcome: str, full: Runs, control: Runs) -> Estimate:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.documents.tables import cell
+from analysis.documents.tables import place_cells
 from analysis.effects.deterrence import arms_by_point
 from analysis.quantities import UNMEANT, YEAR, Arm, describe_ceasefires, headline_estimates
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
@@ -67,8 +67,11 @@ def headline_table(
                 shown.add(baseline)
                 named = {"arm": OBSERVE_ONLY, "framework": OBSERVE_ONLY, "parameter": "", "value": ""}
                 rows.append(place | named | _estimates(Arm(before, days, ())))
-            values = ";".join(cell(first[key]) for key in parameters)
-            named = {"arm": FULL, "framework": framework, "parameter": ";".join(parameters), "value": values}
+            named = {
+                "arm": FULL,
+                "framework": framework,
+                **place_cells({key: first[key] for key in parameters}),
+            }
             bound = () if framework in UNANSWERED else None
             rows.append(place | named | _estimates(Arm(treated, days, bound)))
     table = pd.DataFrame(rows)
@@ -136,6 +139,6 @@ def _horizon(arms: Sequence[Runs], default: float | None) -> float:
 
 def _estimates(arm: Arm) -> dict[str, float]:
     row: dict[str, float] = {"runs": len(arm)}
-    for key, estimate in headline_estimates(arm).items():
-        row |= estimate.columns(key)
+    for key, found in headline_estimates(arm).items():
+        row |= found.columns(key)
     return row

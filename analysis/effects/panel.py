@@ -1,8 +1,7 @@
 """The runs of a sweep as a panel: the same replications under every design point, and what each pair says.
 
-An effect is a smooth function of two means, so its error is, to first order, that of the mean of one
-number a pair (its *influence*). With the influences of all points side by side, any function of
-several effects (differences, sums, tests) has the covariance that common random numbers give.
+With the influences of all points side by side (`analysis.estimates.Paired`), any function of several effects
+(differences, sums, tests) has the covariance that common random numbers give.
 """
 
 from __future__ import annotations
@@ -17,26 +16,24 @@ import pandas as pd
 from scipy import special
 
 from analysis.documents.tables import cell
-from analysis.effects.deterrence import DIRECT_WAR, arms_by_point, complete_in_all
+from analysis.effects.deterrence import DIRECT_WAR, arms_by_point
 from analysis.estimates import (
     CONFIDENCE,
     NOTHING,
     Estimate,
     Floats,
-    corrected_interval,
-    standard_error,
+    Paired,
     t_quantile,
 )
-from analysis.quantities import RESIDUALS, compensated, has_residuals, war_risk
+from analysis.quantities import RESIDUALS, compensated, complete_in_all, has_residuals, war_risk
 from environment.errors import BadInput, nearest
+from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
 
     from analysis.quantities import Runs
-
-    type Places = NDArray[np.int64]
 
 DAYS = "days_survived"
 SCALES = ("difference", "log_ratio", "effect")
@@ -133,58 +130,7 @@ def _columns(arms: Sequence[Runs], names: Sequence[str]) -> dict[str, Floats]:
     return columns
 
 
-@dataclass(frozen=True)
-class PairedEstimates:
-    """Smooth functions of means with the influence of every pair.
-
-    Parameters
-    ----------
-    value
-        (k,).
-    influence
-        (n, k), of mean 0: the error of `value` is that of the mean of these, to first order.
-    most
-        What the values cannot exceed, one or (k,): no interval goes beyond.
-    """
-
-    value: Floats
-    influence: Floats
-    most: Floats | float = math.inf
-
-    @property
-    def error(self) -> Floats:
-        """(k,): standard errors; nan from fewer than two pairs."""
-        return standard_error(self.influence)
-
-    @property
-    def covariance(self) -> Floats:
-        """(k, k): of the estimates."""
-        return np.atleast_2d(np.cov(self.influence, rowvar=False)) / len(self.influence)
-
-    def interval(self) -> tuple[Floats, Floats]:
-        """Low and high, each (k,)."""
-        low, high = corrected_interval(self.value, self.influence)
-        return low, np.minimum(high, self.most)
-
-    def columns(self, name: str) -> dict[str, Floats]:
-        """Values and intervals as columns of a table: ``name``, ``name_low`` and ``name_high``."""
-        low, high = self.interval()
-        return {name: self.value, f"{name}_low": low, f"{name}_high": high}
-
-    def difference(self, first: Sequence[int] | Places, second: Sequence[int] | Places) -> PairedEstimates:
-        """The values at some places less those at others."""
-        a, b = np.asarray(first, int), np.asarray(second, int)
-        return PairedEstimates(self.value[a] - self.value[b], self.influence[:, a] - self.influence[:, b])
-
-    def combined(self, weights: Floats) -> PairedEstimates:
-        """Linear combinations: `weights` is (k, m); one that rests on what is not known is nan."""
-        known = np.isfinite(self.value) & np.isfinite(self.influence).all(axis=0)
-        lost = (weights[~known] != 0).any(axis=0)
-        value, influence = (np.where(known, each, 0.0) @ weights for each in (self.value, self.influence))
-        return PairedEstimates(np.where(lost, math.nan, value), np.where(lost, math.nan, influence))
-
-
-def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> PairedEstimates:
+def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paired:
     """An outcome of every point against its observe-only, on one of the `SCALES`.
 
     Equal pairs are 0 on every scale, to the last bit; where the mean under observe-only (or, for the
@@ -192,22 +138,20 @@ def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paire
     framework the effect is 1 and its influences are nan: how rare it is such runs cannot say.
     """
     treated, control, most = table.treated[outcome], table.control[outcome], np.full(len(table), math.inf)
-    above, below = treated.mean(axis=0), control.mean(axis=0)
-    with np.errstate(divide="ignore", invalid="ignore"):
-        if scale == "difference":
-            value, influence = above - below, treated - control - (above - below)
-        elif scale == "log_ratio":
-            value, influence = np.log(above / below), treated / above - control / below
-            value = np.where((above > 0) & (below > 0), value, math.nan)
-        else:
-            ratio = above / below
-            value, influence = 1 - ratio, (ratio * control - treated) / below
-            value = np.where(below > 0, value, math.nan)
-            influence = np.where(treated.any(axis=0), influence, math.nan)
-            never_negative = (treated >= 0).all(axis=0) | (table.compensated and outcome in RESIDUALS)
-            most[never_negative] = 1.0  # what cannot be negative falls by all at most
+    if scale == "difference":
+        found = Paired.mean(treated) - Paired.mean(control)
+    elif scale == "log_ratio":
+        above, below = treated.mean(axis=0), control.mean(axis=0)
+        with np.errstate(divide="ignore", invalid="ignore"):
+            value = np.where((above > 0) & (below > 0), np.log(above / below), math.nan)
+            found = Paired(value, treated / above - control / below)
+    else:
+        fall = 1 - Paired.ratio(treated, control)
+        found = Paired(fall.value, np.where(treated.any(axis=0), fall.influence, math.nan))
+        never_negative = (treated >= 0).all(axis=0) | (table.compensated and outcome in RESIDUALS)
+        most[never_negative] = 1.0  # what cannot be negative falls by all at most
     same = np.all(treated == control, axis=0)
-    return PairedEstimates(np.where(same, 0.0, value), np.where(same, 0.0, influence), most)
+    return Paired(np.where(same, 0.0, found.value), np.where(same, 0.0, found.influence), most)
 
 
 # -- Runs needed for an interval of some width, and the differences that runs can detect -----------
@@ -228,7 +172,7 @@ def runs_needed(influence: Floats, width: float) -> Estimate:
     Parameters
     ----------
     influence
-        (n,): of the pairs of a pilot (`analysis.effects.panel.PairedEstimates`).
+        (n,): of the pairs of a pilot (`analysis.estimates.Paired`).
     width
         Width of the interval, above 0.
 
@@ -316,3 +260,6 @@ def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
             detectable=[*map(detectable_difference, steps), *undefined],
         )
     )
+
+
+__getattr__ = former_names(__name__)

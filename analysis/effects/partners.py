@@ -17,10 +17,18 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.effects.deterrence import arms_by_point, as_improvements, complete_in_all, effect_on
+from analysis.effects.deterrence import arms_by_point, as_improvements, effect_on
 from analysis.effects.headline import rows_of_own_violator
 from analysis.estimates import NOTHING
-from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change, improvement_sign
+from analysis.quantities import (
+    HOLDS,
+    QUANTITIES,
+    Arm,
+    complete_in_all,
+    estimate,
+    estimate_change,
+    improvement_sign,
+)
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.engines import CHUNK_RUNS, custom_parties
 from experiments.folder import UKRAINE_ACTS_RUNS

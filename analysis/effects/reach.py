@@ -18,10 +18,21 @@ import numpy as np
 import pandas as pd
 
 from analysis.documents.tables import cell
-from analysis.effects.deterrence import arms_by_point, complete_in_all
+from analysis.effects.deterrence import arms_by_point
 from analysis.effects.headline import typed_arms
-from analysis.estimates import CONFIDENCE, FEW, Floats, corrected_interval, deciding_pairs
-from analysis.quantities import ENDS, KEPT, QUANTITIES, Arm, compensated, describe_key, improvement_sign
+from analysis.estimates import CONFIDENCE, FEW, Floats, Paired
+from analysis.quantities import (
+    ENDS,
+    KEPT,
+    QUANTITIES,
+    RELIABILITY,
+    Arm,
+    compensated,
+    complete_in_all,
+    describe_key,
+    format_parameter,
+    improvement_sign,
+)
 from environment.parameters import schema
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.keys import LOSS, VIOLATORS
@@ -87,17 +98,16 @@ class ResponseCurve:
             falls: Floats = self.sign * (1 - treated / before)
         return np.where(np.isfinite(falls), falls, math.nan)
 
+    def paired(self) -> Paired:
+        """The improvement at each value, with its error."""
+        left = Paired.ratio(self.amount, self.time) / Paired.ratio(self.amount_before, self.time_before)
+        return Paired(
+            self.improvement()[0], np.nan_to_num(-self.sign * left.influence, posinf=0.0, neginf=0.0)
+        )
+
     def influence(self) -> Floats:
-        """(n, p): the influence of each replication on the improvement, of mean 0 (delta method)."""
-        with np.errstate(divide="ignore", invalid="ignore"):
-            above, below = (
-                self.amount.sum(0) / self.time.sum(0),
-                self.amount_before.sum(0) / self.time_before.sum(0),
-            )
-            treated = (self.amount - above * self.time) / self.time.mean(0)
-            before = (self.amount_before - below * self.time_before) / self.time_before.mean(0)
-            influences: Floats = -self.sign * (treated / below - above / below**2 * before)
-        return np.where(np.isfinite(influences), influences, 0.0)
+        """(n, p): the influence of each replication on the improvement."""
+        return self.paired().influence
 
     def grouped(self) -> ResponseCurve:
         """The same curve with at most `GROUPS` rows, each the sum of as many replications."""
@@ -163,30 +173,30 @@ def find_target_value(curve: ResponseCurve, target: float) -> TargetValue:
     target
         Share of the outcome under observe-only, above 0: .5 for a fall by half.
     """
-    improvement, influence = curve.improvement()[0], curve.influence()
+    found = curve.paired()
+    improvement = found.value
     known = np.isfinite(improvement)
     if len(curve) < 2 or not known.any():
         return TargetValue(TOO_FEW)
     rising = bool(improvement[known][-1] >= improvement[known][0])
-    low, high = corrected_interval(improvement, influence)
+    low, high = found.interval()
     end = int(np.flatnonzero(known)[-1 if rising else 0])
     known_end = TargetValue(
         TOO_FEW,
-        math.nan,
-        math.nan,
-        math.nan,
-        rising,
-        *(float(each[end]) for each in (improvement, low, high)),
+        rising=rising,
+        best=float(improvement[end]),
+        best_low=float(low[end]),
+        best_high=float(high[end]),
     )
     order = slice(None) if rising else slice(None, None, -1)
     values = (curve.values if rising else -curve.values)[order]
     value = float(crossing(values, improvement[None, order], target)[0])
     if not math.isfinite(value):
         place = 0 if value < 0 else len(values) - 1
-        decided = _decided(influence[:, order][:, [place]])
+        decided = _decided(found[order][[place]])
         return replace(known_end, status=(EVERYWHERE if value < 0 else NOWHERE) if decided else TOO_FEW)
     left = int(np.searchsorted(values, value, side="right")) - 1
-    if not _decided(influence[:, order][:, [left, min(left + 1, len(values) - 1)]]):
+    if not _decided(found[order][[left, min(left + 1, len(values) - 1)]]):
         return known_end
     answers = np.concatenate(
         [crossing(values, part[:, order], target) for part in _resampled(curve.grouped())]
@@ -199,10 +209,9 @@ def find_target_value(curve: ResponseCurve, target: float) -> TargetValue:
     return replace(known_end, status=REACHED, value=value if rising else -value, low=least, high=most)
 
 
-def _decided(influence: Floats) -> bool:
-    """Whether enough replications decide about each column; one that does not vary is certain."""
-    number = deciding_pairs(influence)
-    return bool((np.isnan(number) | (number >= FEW)).all()) and bool(influence.any())
+def _decided(some: Paired) -> bool:
+    """Whether enough replications decide about each number; one that does not vary is certain."""
+    return not (some.deciding < FEW).any() and bool(some.influence.any())
 
 
 def _resampled(curve: ResponseCurve) -> Iterator[Floats]:
@@ -311,7 +320,6 @@ def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], targe
 
 PROBABILITY = "probability"
 HALF = 0.5
-RELIABILITY = "reliability"
 WHO = {
     "reliability.coalition": "the coalition",
     "reliability.usa": "the United States",
@@ -371,16 +379,12 @@ def reach_lines(table: pd.DataFrame) -> list[str]:
     return [f"- {row['violator']} motivated: {reach_sentence(row)}" for row in table.to_dict("records")]
 
 
-def _is_reliability(parameter: str) -> bool:
-    return parameter.partition(".")[0] == RELIABILITY
-
-
 def _plain(parameter: str) -> str:
     return f"reliability of {WHO[parameter]}" if parameter in WHO else describe_key(parameter)
 
 
 def _value(parameter: str, value: float) -> str:
-    return f"{100 * value:.0f}%" if _is_reliability(parameter) else f"{value:.3g}"
+    return format_parameter(parameter, value, percent=".0f")
 
 
 def _place(parameter: str, value: float) -> str:

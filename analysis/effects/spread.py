@@ -5,7 +5,6 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
 import numpy as np
 import pandas as pd
@@ -16,9 +15,6 @@ from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimates import Floats
 from analysis.figures.frame import ARMS, POINT, caption_below, house_style, plain, rendered
 from environment.formatting import fixed, listed
-
-if TYPE_CHECKING:
-    pass
 
 PRIMARY, DAYS = "violence", "days_survived"
 

@@ -14,16 +14,15 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import numpy as np
 import pandas as pd
 from scipy import stats
 from statsmodels.stats.multitest import multipletests
-from tabulate import tabulate
 
-from analysis.effects.deterrence import mean_difference
-from analysis.estimates import FEW, Estimate, deciding_pairs, hall_transform, skewness, standard_error
+from analysis.documents.tables import text_table
+from analysis.estimates import FEW, Estimate, Floats, Paired
 from analysis.estimates import NOTHING as NONE
 from analysis.quantities import YEAR
 from environment.errors import BadInput, nearest
@@ -33,11 +32,6 @@ from environment.toml_files import is_toml, read_toml, user_path
 from experiments.engines import ENGINES, load_engine
 from experiments.keys import LOSS
 from experiments.scenario import Scenario, resolve
-
-if TYPE_CHECKING:
-    from numpy.typing import NDArray
-
-    type Floats = NDArray[np.float64]
 
 FILE = Path(__file__).with_name("signs.toml")
 TESTED = ("marginally", "strongly")
@@ -65,18 +59,20 @@ def yearly(runs: Mapping[str, Any], *names: str) -> Floats:
     A plain count stops with the cease-fire, so whatever ends it sooner would seem to prevent violations.
     """
     count = np.sum([runs[name] for name in names], axis=0, dtype=float)
-    years = np.asarray(runs["days_survived"], float) / YEAR
-    rate = count.sum() / years.sum()
-    return np.asarray(rate + (count - rate * years) / years.mean())
+    return _linearised(count, np.asarray(runs["days_survived"], float) / YEAR)
 
 
 def share(runs: Mapping[str, Any], part: str, whole: str) -> Floats:
     """A ratio of two sums, linearised like `yearly`; zero where the runs have nothing of the whole."""
     if whole not in runs or not np.any(runs[whole]):
         return np.zeros(len(runs["days_survived"]))
-    some, every = np.asarray(runs[part], float), np.asarray(runs[whole], float)
-    ratio = some.sum() / every.sum()
-    return np.asarray(ratio + (some - ratio * every) / every.mean())
+    return _linearised(np.asarray(runs[part], float), np.asarray(runs[whole], float))
+
+
+def _linearised(amount: Floats, over: Floats) -> Floats:
+    """(n,): numbers whose mean is a ratio of sums, and whose spread is that of the ratio."""
+    ratio = Paired.ratio(amount, over)
+    return np.asarray(ratio.value + ratio.influence)
 
 
 def _last_tier(runs: Mapping[str, Any]) -> Floats:
@@ -316,8 +312,8 @@ def _judge(sign: Sign, violator: str, gap: Floats, wrong: bool = False) -> dict[
     wrong
         Whether a confirmation found them significant in the wrong direction.
     """
-    difference = mean_difference(gap, np.zeros_like(gap))
-    deciding = float(deciding_pairs((gap - gap.mean())[:, None])[0]) if np.ptp(gap) > 0 else 0.0
+    difference = Paired.mean(gap)
+    deciding = float(difference.deciding) if np.ptp(gap) > 0 else 0.0
     if sign.expected == 0:
         verdict = DIVIDED
     elif deciding < FEW:
@@ -326,7 +322,7 @@ def _judge(sign: Sign, violator: str, gap: Floats, wrong: bool = False) -> dict[
         verdict = WRONG
     else:
         verdict = RIGHT if opposite_p(gap, -sign.expected) < LEVEL / 2 else UNCLEAR
-    return _row(sign, violator, difference, len(gap), deciding, verdict)
+    return _row(sign, violator, difference.to_estimate(few=0), len(gap), deciding, verdict)
 
 
 def _row(
@@ -344,10 +340,7 @@ def opposite_p(gap: Floats, expected: int) -> float:
     """One-sided p-value of differences opposite to the expected direction; 1 if none is expected or nothing differs."""
     if expected == 0 or not np.ptp(gap) > 0:
         return 1.0
-    influence = (gap - gap.mean())[:, None]
-    error = float(standard_error(influence)[0])
-    statistic = float(hall_transform(np.array([gap.mean() / error]), skewness(influence), len(gap))[0])
-    p = float(stats.t.sf(-expected * statistic, len(gap) - 1))
+    p = float(stats.t.sf(-expected * Paired.mean(gap).statistic, len(gap) - 1))
     return 1.0 if math.isnan(p) else p
 
 
@@ -391,7 +384,7 @@ def signs_text(table: pd.DataFrame, pairs: int, seed: int, file: str | None = No
     lines = [
         "Does each setting move the model the way theory expects? Mean paired difference [95%].",
         "",
-        tabulate(body, heads, disable_numparse=True, maxcolwidths=[None, None, 24, None, None, None]),
+        text_table(heads, "l", body).text(widths=[None, None, 24, None, None, None]),
         "",
         f"{', '.join(verdicts)}.",
         *disputes,

@@ -16,6 +16,7 @@ from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 from matplotlib.ticker import PercentFormatter
 
+from analysis.documents.tables import varied
 from analysis.effects.alternatives import OPEN, REVERSED
 from analysis.effects.headline import rows_of_own_violator
 from analysis.effects.partners import ACTS, ADDED
@@ -37,10 +38,15 @@ from analysis.figures.sweep import (
     improvement_label,
     in_percent,
     numeric_names,
-    varied,
     with_titles,
 )
-from analysis.quantities import HOLDS, describe_key, describe_period
+from analysis.quantities import (
+    HOLDS,
+    RELIABILITY,
+    describe_key,
+    describe_period,
+    format_parameter,
+)
 from environment.formatting import fixed
 from experiments.design import FULL
 
@@ -48,6 +54,8 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
 
+    from analysis.effects.study_tables import StudyTables
+    from analysis.effects.theory import ClosedForms
     from experiments.study import Study
 
     type Floats = NDArray[np.float64]
@@ -71,7 +79,6 @@ LEAST_CONTOURS = 3
 CAPTION_WIDTH = 17  # letters an inch
 WIDTH, CELL_WIDTH = 3.3, 0.42  # inches of a panel at least, and of each of its cells
 LEAST_WIDTH = 6.4  # inches of the figure, whose title is a sentence
-RELIABILITY = "reliability"
 BOUNDARY_WORDS = (
     "Broken red line: closed-form threshold r*, from which on half of the attacks that a rational violator would carry "
     "through are broken off before the last tier."
@@ -206,7 +213,7 @@ def _of_100(share: float) -> str:
 
 
 def _tick(key: str, value: float) -> str:
-    return f"{100 * value:g}%" if key.partition(".")[0] == RELIABILITY else f"{value:g}"
+    return format_parameter(key, value, "g", "g")
 
 
 def _effect_words(table: pd.DataFrame) -> tuple[str, str, str, str]:
@@ -293,6 +300,14 @@ def draw_maps(
         headline(figure, title)
         caption_below(figure, f"{plain(caption)} {legend}" + (f" {BOUNDARY_WORDS}" if lines else ""), letters)
         return rendered(figure, "map", title, seen)
+
+
+def draw_study_maps(tables: StudyTables, caption: str, theory: ClosedForms | None) -> dict[str, bytes]:
+    """`draw_maps` for the runs of a study; nothing where it varies one parameter."""
+    if len(tables.study.varied()) < 2:
+        return {}
+    held = held_table(tables.who_earns, tables.study)
+    return draw_maps(tables.primary, caption, theory.thresholds if theory else None, held, tables.study)
 
 
 def _panel(axes: Axes, drawn: Map, scale: Normalize) -> None:

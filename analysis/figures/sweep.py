@@ -12,6 +12,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
+from analysis.documents.tables import JOIN, place_text, places, varied
 from analysis.effects.deterrence import PARTS, as_improvements, has_parts, missing_interval_note
 from analysis.figures.frame import (
     BLUE,
@@ -27,7 +28,14 @@ from analysis.figures.frame import (
     plain,
     rendered,
 )
-from analysis.quantities import describe_key, framework_title, improvement_sign
+from analysis.quantities import (
+    RELIABILITY,
+    describe_key,
+    format_parameter,
+    framework_title,
+    improvement_sign,
+    is_reliability,
+)
 from environment.formatting import estimated, fixed
 from experiments.design import OBSERVE_ONLY
 from experiments.scenario import UKRAINE_ACTS
@@ -36,6 +44,8 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
 
+    from analysis.effects.study_tables import StudyTables
+    from analysis.effects.theory import ClosedForms
     from experiments.study import Study
 
 SPLIT = (("general", BLUE, "o"), ("immediate", ORANGE, "s"), ("denial", GREEN, "D"))
@@ -43,7 +53,6 @@ MOST_PANELS = 12
 LABEL = 34  # letters of a line beside an axis
 ACROSS = 4  # panels side by side
 MOST_DOTS = 60
-RELIABILITY = "reliability"
 EFFECT, RISK = ("effect", "low", "high"), ("direct_war_risk", "direct_war_low", "direct_war_high")
 ACTS = ("ukraine_acts", "ukraine_acts_low", "ukraine_acts_high")
 """Columns of the effect where Ukraine acts and no partner is bound."""
@@ -104,7 +113,7 @@ def draw(
     with house_style():
         if len(values.columns) == 1 and numeric:
             name = numeric[0]
-            scale, unit = (100, " (%)") if name.startswith(RELIABILITY) else (1, "")
+            scale, unit = (100, " (%)") if is_reliability(name) else (1, "")
             figure = _against_number(
                 rows,
                 scale * values[name].to_numpy(float),
@@ -128,6 +137,25 @@ def draw(
         return rendered(figure, "effect", title, effect_words(table))
 
 
+def marks_of(study: Study) -> list[Line]:
+    """The lines that a study asks for."""
+    return [Line(mark.value, mark.label) for mark in study.figure.marks]
+
+
+def draw_study(tables: StudyTables, caption: str, theory: ClosedForms | None) -> dict[str, bytes]:
+    """`draw` for the runs of a study, with its marks and closed forms."""
+    study = tables.study
+    return draw(
+        tables.drawn,
+        caption,
+        study=study,
+        x_label=study.figure.x_label,
+        marks=marks_of(study),
+        threshold=theory.threshold if theory else None,
+        strengths=theory.second_tier(study) if theory else (),
+    )
+
+
 def own_name(framework: str, study: Study) -> str:
     """What runs and tables call a framework that a study names by its file."""
     return str(study.files.get(framework, {}).get("name") or framework)
@@ -143,17 +171,16 @@ def point_titles(study: Study) -> list[str]:
 
 def with_titles(table: pd.DataFrame, study: Study | None) -> pd.DataFrame:
     """The same rows with the title of a framework where `value` has its name."""
-    names = str(table["parameter"].iloc[0]).split(";")
-    if "framework" not in names:
-        return table
     values = varied(table)
+    if "framework" not in values:
+        return table
     if study:
         known = point_titles(study)
         titles = [known[int(point)] for point in table["point"]]
     else:
         titles = [framework_title(name) for name in values["framework"]]
-    values["framework"] = [title.replace(";", ",") for title in titles]
-    return table.assign(value=[";".join(row) for row in values.itertuples(index=False)])
+    values["framework"] = [title.replace(JOIN, ",") for title in titles]
+    return table.assign(value=[JOIN.join(row) for row in values.itertuples(index=False)])
 
 
 def _has_acts(rows: pd.DataFrame) -> bool:
@@ -230,7 +257,7 @@ def _against_number(
 def _by_category(points: pd.DataFrame) -> Figure:
     """One line of dots and intervals per category: the effect left, the added risk of war right."""
     rows = _with_references(points)
-    labels = [textwrap.fill(plain(str(each).replace(";", ", ")), LABEL) for each in rows["value"]]
+    labels = [textwrap.fill(plain(place_text(row)), LABEL) for row in rows.to_dict("records")]
     tall = max(label.count("\n") for label in labels)
     figure = Figure(figsize=(7.4, 1.5 + (0.34 + 0.13 * tall) * len(rows)))
     left, right = figure.subplots(1, 2, sharey=True, gridspec_kw={"width_ratios": (3, 2)})
@@ -351,12 +378,6 @@ def _second_axis(strip: Axes, strengths: Sequence[tuple[float, float]]) -> None:
     above.set_xlabel("R₂: chance that tier 2, once called, is delivered in the time allowed", fontsize=8)
 
 
-def varied(rows: pd.DataFrame) -> pd.DataFrame:
-    """What is varied, a column of texts for each parameter, of rows with `parameter` and `value`."""
-    names = str(rows["parameter"].iloc[0]).split(";")
-    return pd.DataFrame([str(value).split(";") for value in rows["value"]], columns=names)
-
-
 def numeric_names(values: pd.DataFrame) -> list[str]:
     """The parameters whose values, as texts, are all numbers and not always the same."""
     numbers = values.apply(pd.to_numeric, errors="coerce")
@@ -369,11 +390,6 @@ def by_setting(values: pd.DataFrame, shown: Sequence[str]) -> dict[str, NDArray[
     names = [*map(str, others)]
     labels = [", ".join(f"{describe_key(key)}: {row[key]}" for key in names) for _, row in others.iterrows()]
     return {label: np.array(labels) == label for label in dict.fromkeys(labels)}
-
-
-def places(row: Mapping[Any, Any]) -> dict[str, str]:
-    """What is varied and its value, as texts, of a row with `parameter` and `value`."""
-    return dict(zip(str(row["parameter"]).split(";"), str(row["value"]).split(";"), strict=True))
 
 
 def at_words(row: Mapping[Any, Any]) -> str:
@@ -399,16 +415,16 @@ def finding(rows: pd.DataFrame) -> str:
     known = rows.dropna(subset=["effect"])
     if known.empty:
         return "No effect can be calculated"
-    what, names = improvement_label(rows).removesuffix(" (%)"), str(rows["parameter"].iloc[0]).split(";")
+    what, names = improvement_label(rows).removesuffix(" (%)"), [*varied(rows)]
 
     def at(row: Mapping[Any, Any]) -> str:
         if names == ["framework"]:
             return f"(“{row['value']}”)"
         if names == [RELIABILITY] and str(row["value"])[0].isdigit():
-            return f"at a reliability of {100 * float(row['value']):.3g}%"
+            return f"at a reliability of {format_parameter(RELIABILITY, float(row['value']))}"
         if all(value.replace(".", "").isdigit() for value in places(row).values()):
             return f"at {at_words(row)}"
-        return f"({str(row['value']).replace(';', ', ')})"
+        return f"({place_text(row)})"
 
     ordered = known.sort_values("effect", kind="stable").to_dict("records")
     least, most = ordered[0], ordered[-1]

@@ -15,8 +15,10 @@ from matplotlib.ticker import PercentFormatter
 
 from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
 from agents.talks.preferences import REFUSED
+from analysis.documents.tables import varied
 from analysis.figures.frame import BLUE, GREEN, GREY, ORANGE, PURPLE, captioned, house_style, plain
 from analysis.figures.sweep import Line, at_words
+from analysis.quantities import is_reliability
 from analysis.talks.agreement import PAIRED
 from analysis.talks.negotiation import POINTS, solutions
 from environment.formatting import estimated
@@ -53,6 +55,7 @@ def draw_talks(
     dict
         ``zone.svg``, ``zone.png`` and ``zone.pdf`` as bytes.
     """
+    values = varied(table)
     numbers = pd.to_numeric(table["value"], errors="coerce").to_numpy(float)
     numeric = not np.isnan(numbers).any()
     x = numbers if numeric else np.arange(len(table), dtype=float)
@@ -63,15 +66,15 @@ def draw_talks(
             axes = half.subplots()
             drawn(axes, x, table, numeric)
             half.legend(loc="outside lower center", ncols=2, columnspacing=1.0, fontsize=7.5)
-            axes.set_xlabel(plain(x_label) or str(table["parameter"].iloc[0]).replace(";", ", "))
+            axes.set_xlabel(plain(x_label) or ", ".join(values.columns))
             axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
             axes.grid(axis="y", alpha=0.25, linewidth=0.6)
             if numeric:
                 _mark(axes, marks, named=drawn is _agreement)
-                if str(table["parameter"].iloc[0]).startswith("reliability"):
+                if is_reliability(values.columns[0]):
                     axes.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
             else:
-                axes.set_xticks(x, [_wrapped(value) for value in table["value"]], fontsize=7.5)
+                axes.set_xticks(x, [*map(_wrapped, values.itertuples(index=False))], fontsize=7.5)
                 axes.margins(x=0.12)
         return captioned(
             figure, "zone", _finding(table), talks_words(table), plain(caption), CAPTION_WIDTH, 7.5
@@ -159,8 +162,8 @@ def _mark(axes: Axes, marks: Sequence[Line], named: bool) -> None:
             )  # fmt: skip
 
 
-def _wrapped(value: str) -> str:
-    parts = (part.replace("|", " or ").replace("-", NO_BREAK) for part in plain(str(value)).split(";"))
+def _wrapped(values: Sequence[str]) -> str:
+    parts = (plain(value).replace("|", " or ").replace("-", NO_BREAK) for value in values)
     return "\n".join(textwrap.fill(part, LABEL_WIDTH, break_long_words=False) for part in parts)
 
 

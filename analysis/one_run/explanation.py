@@ -15,11 +15,11 @@ from typing import Any, NamedTuple
 
 from analysis.one_run.history import CeasefireHistory, Engine, Violation, simulate_history
 from analysis.one_run.shortfall import shortfall
-from analysis.quantities import HOLDS, QUANTITIES, format_quantity, partner_tiers
+from analysis.quantities import HOLDS, QUANTITIES, format_quantity
 from environment.compiler.kernel import PLAIN
 from experiments.compiled import run, simulate_many
 from experiments.engines import custom_parties
-from experiments.scenario import Scenario, resolve
+from experiments.scenario import Scenario, partner_tiers, resolve
 
 RELIABLE = 0.9
 """Reliability of reliable partners."""

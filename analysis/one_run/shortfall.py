@@ -6,9 +6,9 @@ import math
 from typing import NamedTuple
 
 from analysis.one_run.history import CaseHistory, CeasefireHistory, TierResponse, Violation
-from analysis.quantities import partner_tiers
 from environment import tables
 from environment.frameworks import Tier
+from experiments.scenario import partner_tiers
 
 US = "United States"
 PROOF = ("proof", "speed")

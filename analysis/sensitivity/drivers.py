@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
-from tabulate import tabulate
 
+from analysis.documents.tables import Table
 from analysis.estimates import CONFIDENCE, mean_estimate
 from analysis.figures.frame import BLUE, GREEN, GREY, ORANGE, RED, captioned, house_style, panels, plain
 from analysis.quantities import describe_key
@@ -148,7 +148,7 @@ def ranks_text(each: Sensitivity) -> str:
             "mu* by\nnoise alone": [f"{value:.3g}" for value in rows["mu_star_noise"]],
         }
     columns = {"rank": _intervals(rows, "rank", 0), "parameter": [*map(describe_key, rows.index)]} | columns
-    return f"{head}\n\n{tabulate(columns, 'keys', disable_numparse=True, tablefmt='simple')}"
+    return f"{head}\n\n{Table.of(columns).text()}"
 
 
 def _sobol_head(sobol: SobolIndices, quantity: str) -> str:

@@ -17,19 +17,20 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
+from analysis.documents.tables import place_text, varied
 from analysis.effects.deterrence import estimate_effects
 from analysis.estimates import (
     CONFIDENCE,
     NOTHING,
     Estimate,
+    Paired,
     mean_estimate,
-    ratio_of_means,
     shrunk_quantiles,
     t_estimate,
 )
 from analysis.figures.frame import BLUE, GREY, ORANGE, RED, captioned, house_style, plain
-from analysis.figures.sweep import Line, at_words, numeric_names, varied
-from analysis.quantities import RESIDUALS, compensated, describe_key, war_risk
+from analysis.figures.sweep import Line, at_words, numeric_names
+from analysis.quantities import RESIDUALS, compensated, complete_in_all, describe_key, war_risk
 from analysis.sensitivity.outputs import DRAWS, EFFECT, WAR, Outputs
 from environment.formatting import estimated
 from experiments.design import OBSERVE_ONLY
@@ -171,9 +172,8 @@ def pooled_effects(
 def _clustered(row: dict[Any, Any], frame: pd.DataFrame, block: int) -> dict[Any, Any]:
     """A row with intervals that count the draws."""
     done = frame[(frame["status"] == "done") & (frame["baseline"] == row["point"])]
-    arms = [done[done["arm"] == arm].set_index("replication") for arm in ("full", OBSERVE_ONLY)]
-    full, base = (arm.loc[arms[0].index.intersection(arms[1].index)] for arm in arms)
-    rows = full.index.to_numpy() // block
+    full, base = complete_in_all([done[done["arm"] == arm] for arm in ("full", OBSERVE_ONLY)])
+    rows = np.asarray(full["replication"]) // block
     treated, control = (compensated(arm, row["outcome"]) for arm in (full, base))
     effect = clustered_fall(treated, control, rows, bounded=row["outcome"] in RESIDUALS)
     wars = [war_risk(arm).values for arm in (full, base)]
@@ -195,23 +195,22 @@ def _clustered(row: dict[Any, Any], frame: pd.DataFrame, block: int) -> dict[Any
 def clustered_fall(
     treated: Floats, control: Floats, rows: NDArray[np.int64], bounded: bool = False
 ) -> Estimate:
-    """1 - mean(treated) / mean(control), linearised as `effects.relative_fall` does, its error from clusters."""
-    left, influence = ratio_of_means(treated, control)
-    if math.isnan(left):
+    """1 - mean(treated) / mean(control), its error from clusters."""
+    fall = 1 - Paired.ratio(treated, control)
+    if math.isnan(fall.value):
         return NOTHING
     most = 1.0 if bounded or float(treated.min()) >= 0 else math.inf
-    return _from_clusters(1 - left, influence, rows).within(-math.inf, most)
+    return _from_clusters(fall, rows).within(-math.inf, most)
 
 
 def clustered_mean(treated: Floats, control: Floats, rows: NDArray[np.int64]) -> Estimate:
     """The paired difference of means, its error from clusters."""
-    gap = treated - control
-    middle = float(gap.mean()) if len(gap) else math.nan
-    return _from_clusters(middle, gap - middle, rows)
+    return _from_clusters(Paired.mean(treated - control), rows)
 
 
-def _from_clusters(value: float, away: Floats, rows: NDArray[np.int64]) -> Estimate:
+def _from_clusters(found: Paired, rows: NDArray[np.int64]) -> Estimate:
     """The t interval from sums over clusters (Cameron and Miller 2015, J. Human Resources 50: 317-372)."""
+    value, away = float(found.value), found.influence
     names, place = np.unique(rows, return_inverse=True)
     if len(names) < 2:
         return Estimate(value, math.nan, math.nan, math.nan)
@@ -325,7 +324,7 @@ def _rows(axes: Axes, table: pd.DataFrame) -> None:
         axes.hlines(place[known], *ends, color=ORANGE, lw=5, alpha=0.45, label="band of the draws")
     axes.hlines(place, table["low"], table["high"], color=BLUE, lw=2, label="95% interval")
     axes.plot(table["effect"], place, "o", color=BLUE, ms=5, label="effect over all draws")
-    axes.set_yticks(place, [str(value).replace(";", ", ") for value in table["value"]])
+    axes.set_yticks(place, [*map(place_text, table.to_dict("records"))])
     axes.axvline(0, color=GREY, lw=0.8)
     axes.set_ylim(-0.6, len(table) - 0.4)
     axes.set_xlabel(f"deterrence effect ({', '.join(describe_key(str(key)) for key in varied(table))})")

@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from agents.talks.bargaining import solve, zone
 from agents.talks.preferences import REFUSED, Preferences
-from analysis.documents.tables import finite
+from analysis.documents.numbers import finite
 from analysis.talks.answer import (
     REASONS,
     acceptance,
@@ -23,6 +23,7 @@ from analysis.talks.answer import (
     terms_table,
 )
 from environment.log import TALKS_ENDINGS, Event, Row
+from environment.package_names import former_names
 from environment.parameters import Value
 from environment.rules.draws import DAY
 from environment.sentences import TOLD_TALKS, package_sentence, story
@@ -271,3 +272,6 @@ def zone_error(setting: Setting, worth: Worth, values: Mapping[str, Value]) -> f
         preferences = Preferences(setting.space, values, table)
         shares.append(in_zone(setting, preferences.gains(float(values["forecast.donetsk_km2"]))).mean())
     return math.sqrt((len(shares) - 1) * float(np.var(shares)))
+
+
+__getattr__ = former_names(__name__)

@@ -23,10 +23,11 @@ from analysis.documents.briefing.answers import (
 from analysis.documents.briefing.cases import AGREED, CASE, PLAN, VARIATIONS, Cases, measures_of, study_of
 from analysis.documents.briefing.measurements import CHANGE, SHARE, Measurements
 from analysis.documents.briefing.shapley import coalitions
-from analysis.quantities import HOLDS, partner_tiers
+from analysis.quantities import HOLDS
 from environment import frameworks
 from environment.frameworks import Framework
 from environment.parameters import load_measures, schema
+from experiments.scenario import partner_tiers
 from experiments.study import Study
 
 YEARS = (1, 5, 15, 50)

@@ -27,11 +27,20 @@ from analysis.documents.briefing.measurements import (
     Measurements,
     scenario_of,
 )
-from analysis.documents.printed_answer import ANYWAY, WAR, Shown, guessed, instead, of_100
+from analysis.documents.printed_answer import (
+    LIKELY,
+    WAR,
+    Shown,
+    added_sentence,
+    instead,
+    of_100,
+    price_sentence,
+    whole_sentence,
+)
 from analysis.estimates import Estimate
 from analysis.guesses import ACTS, ADDED, ALONE
 from analysis.likely import PLAN, STRONGLY, fixed_keys, ordered_draws, stored_gain
-from analysis.quantities import HOLDS, QUANTITIES, YEARLY, describe_ceasefires, partner_tiers
+from analysis.quantities import HOLDS, QUANTITIES, YEARLY, describe_ceasefires
 from environment.formatting import listed
 from environment.framework_text import STATES, clauses
 from environment.frameworks import Tier
@@ -39,7 +48,7 @@ from environment.parameters import level_names, load_measures, schema
 from experiments.design import OBSERVE_ONLY
 from experiments.engines import custom_parties
 from experiments.keys import LOSS, describe_violator
-from experiments.scenario import UKRAINE_ACTS, ukraine_acts_first
+from experiments.scenario import UKRAINE_ACTS, partner_tiers
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 ABOVE, BELOW, UNCLEAR, UNKNOWN = "above", "below", "unclear", "unknown"
@@ -48,7 +57,6 @@ LEVELS = {1: "harassing fire", 2: "shelling", 3: "a deep strike", 4: "an incursi
 BLANK = re.compile(r"\{([^{}]+)\}")
 CASES = {"alone": OBSERVE_ONLY, "half": "half", "few": reliable(RELIABILITIES[0]), "all": reliable(1.0)}
 """What may follow a quantity in a text, and the case that it stands for."""
-LIKELY = "likely range "
 MOST_CHANGES = 2
 """Most changes that an answer names."""
 DECISIONS = {
@@ -159,30 +167,29 @@ class Briefing:
         """The first sentences, in the words of ``ceasefire compare``."""
         guesses, words = self.guesses, WORDS["lead"]["best"]
         of = f" of 100 {describe_ceasefires(self.scenario.values)} last a year"
+        if self.partners:
+            subject = "the plan" if self.framework.name == PLAN else "this framework"
+            often = (
+                None
+                if LOSS in fixed_keys(self.scenario)
+                else stored_gain(scenario_of(self.measured.study, STRONGLY))
+            )
+            return [
+                words["added"]
+                + added_sentence(self.scenario, guesses, of, subject, "the partners' promises", often),
+                words["whole"] + whole_sentence(guesses, subject),
+                words["price"] + price_sentence(guesses),
+            ]
         blanks = {
             "both": instead(guesses[HOLDS], guesses[HOLDS + ALONE]),
-            "war": guesses[WAR].cell(WAR),
             "attacks": guesses["attacks"].cell("attacks"),
-            "anyway": ANYWAY,
-            "kind": "plan" if self.framework.name == PLAN else "framework",
+            "gained": guesses[GAINED].more(of, LIKELY),
+            "holds": f"{of_100(guesses[HOLDS].value)}{of}{guesses[HOLDS].doubt(name=LIKELY)}",
         }
-        if not self.partners:
-            blanks["gained"] = guesses[GAINED].more(of, LIKELY)
-            blanks["holds"] = f"{of_100(guesses[HOLDS].value)}{of}{guesses[HOLDS].doubt(name=LIKELY)}"
-            keys = ["watched" if guesses[GAINED].value == 0 else "alone", "unanswered"]
-        else:
-            blanks["gained"], blanks["often"] = guesses[GAINED].more(), self._if_often()
-            of += "" if (anyway := ukraine_acts_first(self.framework)) else f" {words['than']}"
-            blanks["added"] = guesses[ADDED].more(of, LIKELY)
-            keys = ["anyway" if anyway else "added", "whole", "price"]
-        return [words[key].format(**blanks) for key in keys]
-
-    def _if_often(self) -> str:
-        """What partners add against a strongly motivated violator, where its draws are stored."""
-        if LOSS in fixed_keys(self.scenario):
-            return ""
-        gain = stored_gain(scenario_of(self.measured.study, STRONGLY))
-        return f"; if an attack often pays for Russia, {guessed(gain)[ADDED].more()}" if gain else ""
+        return [
+            words[key].format(**blanks)
+            for key in ("alone" if guesses[GAINED].value else "watched", "unanswered")
+        ]
 
     @property
     def sure(self) -> str:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from analysis.documents.printed_answer import Shown, shown_draws
 from analysis.likely import ADDED, DRAWS, PosteriorDraws, Simulator, stored_gain
 from environment.errors import BadInput
+from environment.package_names import former_names
 from experiments.engines import custom_parties
 
 if TYPE_CHECKING:
@@ -91,3 +92,6 @@ def loopholes(scenario: Scenario) -> list[str] | None:
 def _own(scenario: Scenario) -> dict[str, Any]:
     """What a scenario sets besides its framework."""
     return {key: value for key, value in scenario.settings.items() if not key.startswith("framework.")}
+
+
+__getattr__ = former_names(__name__)

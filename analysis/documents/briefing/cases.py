@@ -8,10 +8,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from analysis.quantities import partner_tiers
 from environment import frameworks
 from environment.errors import BadInput
 from environment.frameworks import Framework
+from experiments.scenario import partner_tiers
 from experiments.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study, with_files
 
 CASE = "case"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -19,7 +19,7 @@ from analysis.documents.report.replay_commands import K, replay_commands
 from analysis.documents.tables import csv_text
 from analysis.effects.headline import own_violator, typed_arms
 from analysis.effects.reach import ATTACKS, REACHED, ResponseCurve, find_target_value, response_curve
-from analysis.estimates import FEW, NOTHING, Estimate, corrected_interval, deciding_pairs
+from analysis.estimates import FEW, NOTHING, Estimate
 from analysis.quantities import (
     HOLDS,
     QUANTITIES,
@@ -31,12 +31,11 @@ from analysis.quantities import (
     compensated,
     estimate,
     estimate_change,
-    partner_tiers,
     war_risk,
 )
 from experiments.design import OBSERVE_ONLY
 from experiments.keys import VIOLATORS
-from experiments.scenario import Scenario, resolve
+from experiments.scenario import Scenario, partner_tiers, resolve
 from experiments.store import load
 from experiments.study import DEFAULT_SEED, Study
 
@@ -260,12 +259,10 @@ def _in_a_year(
 
 def _improvements(curve: ResponseCurve) -> Iterator[Estimate]:
     """The improvement at every value; without an interval where few replications decide or no attack is left."""
-    values, influence = curve.improvement()[0], curve.influence()
-    lows, highs = corrected_interval(values, influence)
-    few = ~(deciding_pairs(influence) >= FEW) | ~curve.amount.any(axis=0)
-    lows, highs = np.where(few, math.nan, lows), np.where(few, math.nan, np.minimum(highs, 1.0))
-    for value, low, high in zip(values.tolist(), lows.tolist(), highs.tolist(), strict=True):
-        yield Estimate(value, low, high, math.nan)
+    found = replace(curve.paired(), most=1.0)
+    few = ~(found.deciding >= FEW) | ~curve.amount.any(axis=0)
+    for value, low, high in zip(found.value, *np.where(few, math.nan, found.interval()), strict=True):
+        yield Estimate(float(value), float(low), float(high), math.nan)
 
 
 def brief_csv(numbers: Mapping[str, Number]) -> str:

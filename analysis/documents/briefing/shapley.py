@@ -11,17 +11,11 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING
 
 import numpy as np
 
 from analysis.documents.briefing.cases import AGREED, Cases
-from analysis.estimates import Estimate, t_estimate
-
-if TYPE_CHECKING:
-    from numpy.typing import NDArray
-
-    type Floats = NDArray[np.float64]
+from analysis.estimates import NOTHING, Estimate, Floats, Paired, t_estimate
 
 PAIRS = 6
 """Pairs of orders that are drawn."""
@@ -75,8 +69,7 @@ def shapley(outcomes: Mapping[str, Floats], measures: int, relative: bool) -> It
     relative
         Whether values are falls relative to the mean without any measure, or plain rises.
     """
-    none = outcomes[coalition((), measures)]
-    base = float(none.mean())
+    none = Paired.mean(outcomes[coalition((), measures)])
     steps: dict[int, list[Floats]] = {place: [] for place in range(measures)}
     for order in orders(measures):
         for size, place in enumerate(order):
@@ -84,20 +77,17 @@ def shapley(outcomes: Mapping[str, Floats], measures: int, relative: bool) -> It
             steps[place].append(after - before)
     for place in range(measures):
         added = np.array(steps[place])
-        value, influence = float(added.mean()), added.mean(axis=0) - added.mean()
-        pairs = added.mean(axis=1).reshape(PAIRS, 2).mean(axis=1)
-        if relative:
-            if not base > 0:
-                yield Estimate(math.nan, math.nan, math.nan, math.nan)
-                continue
-            influence = -(influence - value / base * (none - base)) / base
-            value, pairs = -value / base, -pairs / base
-        yield _with_interval(value, influence, pairs)
+        share, pairs = Paired.mean(added.mean(axis=0)), added.mean(axis=1).reshape(PAIRS, 2).mean(axis=1)
+        if not relative:
+            yield _with_interval(share, pairs)
+        else:
+            yield _with_interval(-1 * share / none, pairs / none.value) if none.value > 0 else NOTHING
 
 
-def _with_interval(value: float, influence: Floats, pairs: Floats) -> Estimate:
+def _with_interval(share: Paired, pairs: Floats) -> Estimate:
     """Both errors added up, with the degrees of freedom of Welch and Satterthwaite."""
-    parts = [(float(np.var(each, ddof=1)) / len(each), len(each) - 1) for each in (influence, pairs)]
+    value = float(share.value)
+    parts = [(float(np.var(each, ddof=1)) / len(each), len(each) - 1) for each in (share.influence, pairs)]
     variance = sum(part for part, _ in parts)
     if not variance > 0:
         return Estimate(value, value, value, 0.0)

@@ -75,7 +75,7 @@ class Content:
 
 def content(data: ReportData, tables: Sequence[Table], figures: Sequence[Drawing]) -> Content:
     """Put a report together from its parts."""
-    study = data.stored.study
+    study = data.study
     labels, references = " ".join(mark.label for mark in study.figure.marks), TEXTS["references"]
     works = [*references["always"], *(key for name, key in references["named"].items() if name in labels)]
     usual = figures[0].alt if figures and not data.stored.sampled else TEXTS["sampled"]
@@ -143,17 +143,14 @@ def _warnings(data: ReportData) -> Iterator[str]:
         yield "The code differed from its commit when this was swept."
     if not is_reproducible(provenance):
         yield describe_model_version(provenance)
-        if (
-            "reliability" in data.stored.study.varied()
-            and int(provenance.get("semantics") or 0) < UKRAINE_APART
-        ):
+        if "reliability" in data.study.varied() and int(provenance.get("semantics") or 0) < UKRAINE_APART:
             yield WHO_EARLIER
     elif data.commands.changed:
         yield "The scenarios cannot be resolved as they were swept: code, data or a file has changed since."
 
 
 def _design(data: ReportData) -> Iterator[tuple[str, str]]:
-    study = data.stored.study
+    study = data.study
     talks = study.kind == "talks"
     yield "What a run is", "a course of talks and its truces" if talks else "one cease-fire"
     if not talks:
@@ -200,7 +197,7 @@ def _framework(data: ReportData, name: str) -> Framework | None:
     design = data.commands.design
     if design is not None and data.talks is None:
         for point in design.points:
-            if data.stored.study.settings_at(point.values)[0] == name:
+            if data.study.settings_at(point.values)[0] == name:
                 return point.scenario.framework
     try:
         return frameworks.load(name)

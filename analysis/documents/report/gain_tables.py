@@ -16,7 +16,7 @@ from analysis.documents.report.report_tables import (
     columns_of,
     measured_table,
 )
-from analysis.documents.tables import MOST_ROWS, Cell, Table
+from analysis.documents.tables import MOST_ROWS, Cell, Table, place_cells
 from analysis.effects import partners
 from analysis.effects.headline import rows_of_own_violator
 from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, own_name
@@ -41,7 +41,7 @@ GUESSES = {
 
 def likely_tables(data: ReportData) -> list[Table]:
     """The best guesses of the design points that have them; none where the folder has none."""
-    study, rows = data.stored.study, []
+    study, rows = data.study, []
     values = study.rows() if data.gains else []
     for point, gain in sorted(data.gains.items()):
         draws = gain.draws()
@@ -49,8 +49,7 @@ def likely_tables(data: ReportData) -> list[Table]:
         place = values[point] | {"framework": framework}
         row: dict[str, Any] = {
             "framework": framework,
-            "parameter": ";".join(study.varied()),
-            "value": ";".join(stored_text(place[key]) for key in study.varied()),
+            **place_cells({key: stored_text(place[key]) for key in study.varied()}),
             "point": point,
             "runs": len(gain),
         }
@@ -70,7 +69,7 @@ def gain_tables(data: ReportData) -> list[Table]:
     if data.without_partners is None or data.who_earns.empty:
         return []
     rows = beside_observe_only(
-        rows_of_own_violator(data.who_earns, data.stored.study),
+        rows_of_own_violator(data.who_earns, data.study),
         (HOLDS + partners.ACTS, HOLDS + partners.ADDED),
     )
     return [_table(data, GAIN, rows, data.caption(DECLARED["tables"][GAIN]["caption"]))]
@@ -92,7 +91,7 @@ def _table(data: ReportData, name: str, frame: pd.DataFrame, caption: str) -> Ta
     shared = all(frame[key].notna().all() and frame[key].nunique() == 1 for key in REFERENCES)
     if not shared or len(frame) > MOST_ROWS:
         return table
-    references = (OBSERVE_ONLY, UKRAINE_ACTS) if data.stored.study.varied() == ("framework",) else ()
+    references = (OBSERVE_ONLY, UKRAINE_ACTS) if data.study.varied() == ("framework",) else ()
     return _with_reference_rows(table, [value in references for value in frame["value"]])
 
 

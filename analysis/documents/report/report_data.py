@@ -12,14 +12,14 @@ import pandas as pd
 from analysis.documents.numbers import Number, Selector, name_of, number, part_of
 from analysis.documents.report.replay_commands import ReplayCommands, replay_commands
 from analysis.documents.tables import cell
-from analysis.effects.deterrence import estimate_effects
 from analysis.effects.differences import stored_gains
-from analysis.effects.headline import study_headline
-from analysis.effects.partners import beside, effect_columns, headline_columns, stored_without_partners
+from analysis.effects.partners import stored_without_partners
+from analysis.effects.study_tables import StudyTables
 from analysis.effects.theory import ClosedForms, closed_forms
 from analysis.estimates import CONFIDENCE
 from analysis.figures.sweep import point_titles
 from analysis.guesses import Gain
+from analysis.quantities import complete_in_all
 from analysis.talks.agreement import talks_table
 from environment.errors import RunFailed
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
@@ -29,8 +29,7 @@ if TYPE_CHECKING:
     from analysis.results_folder import ResultsFolder
 
 
-@dataclass(frozen=True)
-class ReportData:
+class ReportData(StudyTables):
     """Runs of a results folder and what is calculated from them.
 
     Parameters
@@ -45,10 +44,11 @@ class ReportData:
         Under which the user publishes the report; empty where nothing is said.
     """
 
-    stored: ResultsFolder
-    runs: pd.DataFrame
-    commands: ReplayCommands
-    licence: str = ""
+    def __init__(
+        self, stored: ResultsFolder, runs: pd.DataFrame, commands: ReplayCommands, licence: str = ""
+    ) -> None:
+        super().__init__(stored.study, runs)
+        self.stored, self.commands, self.licence = stored, commands, licence
 
     @property
     def command(self) -> str:
@@ -59,26 +59,6 @@ class ReportData:
     def done(self) -> pd.DataFrame:
         """The complete runs."""
         return self.runs[self.runs["status"] == "done"]
-
-    @property
-    def failed(self) -> int:
-        """Number of failed runs."""
-        return int((self.runs["status"] == "failed").sum())
-
-    @cached_property
-    def effects(self) -> pd.DataFrame:
-        """Rows as `analysis.effects.deterrence.estimate_effects` gives them."""
-        return estimate_effects(self.runs, self.stored.study.varied(), self.stored.study.outcomes)
-
-    @cached_property
-    def primary(self) -> pd.DataFrame:
-        """The effects on the primary outcome."""
-        return self.effects[self.effects["outcome"] == self.stored.study.outcomes[0]].reset_index(drop=True)
-
-    @cached_property
-    def headline(self) -> pd.DataFrame:
-        """Rows as `analysis.effects.headline.study_headline` gives them."""
-        return study_headline(self.runs, self.stored.study)
 
     @cached_property
     def without_partners(self) -> pd.DataFrame | None:
@@ -93,24 +73,13 @@ class ReportData:
         return acts.assign(points=acts["points"].map(own))
 
     @cached_property
-    def who_earns(self) -> pd.DataFrame:
-        """`headline` with the columns of `analysis.effects.partners.headline_columns`."""
-        more = headline_columns(self.headline, self.stored.study, self.runs, self.without_partners)
-        return beside(self.headline, more)
-
-    @cached_property
-    def drawn(self) -> pd.DataFrame:
-        """`primary` with the columns of `analysis.effects.partners.effect_columns`."""
-        return beside(self.primary, effect_columns(self.primary, self.runs, self.without_partners))
-
-    @cached_property
     def gains(self) -> dict[int, Gain]:
         """By design point what draws of the posterior gave, as far as the folder has them."""
         return stored_gains(self.stored.folder) if LIKELY in self.stored.entries else {}
 
     @cached_property
     def _titles(self) -> list[str]:
-        return point_titles(self.stored.study)
+        return point_titles(self.study)
 
     def title_at(self, point: int) -> str:
         """The title of the framework of a design point."""
@@ -119,30 +88,30 @@ class ReportData:
     @cached_property
     def talks(self) -> pd.DataFrame | None:
         """Rows as `analysis.talks.agreement.talks_table` gives them, with `point`; None for a study of cease-fires."""
-        if self.stored.study.kind != "talks":
+        if self.study.kind != "talks":
             return None
-        table = talks_table(self.runs, self.stored.study.varied())
+        table = talks_table(self.runs, self.study.varied())
         points = self.done.loc[self.done["arm"] != OBSERVE_ONLY, "point"].dropna().astype(int)
-        return table.assign(point=sorted(points.unique()), framework=self.stored.study.framework)
+        return table.assign(point=sorted(points.unique()), framework=self.study.framework)
 
     @cached_property
     def theory(self) -> ClosedForms | None:
         """The closed forms, where the scenarios are still those that were swept."""
         if self.commands.design is None or self.talks is not None or self.stored.sampled:
             return None
-        return closed_forms(self.stored.study, self.commands.design.scenarios, self.stored.folder)
+        return closed_forms(self.study, self.commands.design.scenarios, self.stored.folder)
 
     @cached_property
     def pairs(self) -> tuple[int, int]:
         """Fewest and most paired replications of a design point."""
         if self.stored.sampled:
-            return self.stored.study.runs, self.stored.study.runs
+            return self.study.runs, self.study.runs
         return int(self.primary["runs"].min()), int(self.primary["runs"].max())
 
     @cached_property
     def horizons(self) -> list[float]:
         """Days for which the runs of each design point are followed."""
-        study = self.stored.study
+        study = self.study
         key = "talks.horizon_days" if study.kind == "talks" else "scenario.days"
         first = self.stored.provenance.get("first_scenario") or {}
         usual = {**(first.get("parameters") or {}), **(first.get("talks") or {})}.get(key)
@@ -155,8 +124,8 @@ class ReportData:
     def distinct_names(self) -> Mapping[tuple[str, str], str]:
         """By parameter and value: values that would be equal in the names of numbers, each with a number at its end."""
         names: dict[tuple[str, str], str] = {}
-        rows = self.stored.study.rows()
-        for key in self.stored.study.varied():
+        rows = self.study.rows()
+        for key in self.study.varied():
             groups: dict[str, list[str]] = {}
             for text in dict.fromkeys(stored_text(row[key]) for row in rows):
                 groups.setdefault(part_of(text), []).append(text)
@@ -167,7 +136,7 @@ class ReportData:
 
     def caption(self, more: str = "") -> str:
         """What the reader of every table and figure must know: runs, interval, seed."""
-        study = self.stored.study
+        study = self.study
         unit = "courses" if study.kind == "talks" else "paired replications"
         least, most = self.pairs
         runs = str(most) if least == most else f"{least} to {most}"
@@ -194,13 +163,13 @@ class ReportData:
         fields
             Of `Number`; by default it rests on all runs, and the sweep is what replays it.
         """
-        name, sweep = self.stored.study.name, self.commands.sweep
+        name, sweep = self.study.name, self.commands.sweep
         usual: dict[str, Any] = {"runs": len(self.runs), "replay": (sweep,) if sweep else ()}
         about = {"study": name, "seed": self.stored.seed, "source": str(source)}
         return number(name_of(name, *parts), value, **about | usual | fields)
 
 
-def report_data(stored: ResultsFolder, point: int | None = None) -> ReportData:
+def report_data(stored: ResultsFolder, point: int | None = None, licence: str = "") -> ReportData:
     """Load what is stored, all of it or what one design point needs.
 
     Errors
@@ -208,7 +177,7 @@ def report_data(stored: ResultsFolder, point: int | None = None) -> ReportData:
     RunFailed
         If no run of the frameworks is complete.
     """
-    data = ReportData(stored, stored.runs(point), replay_commands(stored))
+    data = ReportData(stored, stored.runs(point), replay_commands(stored), licence)
     if not (data.done["arm"] != OBSERVE_ONLY).any():
         raise RunFailed(f"{stored.folder}: no run under a framework is complete, so nothing can be reported")
     return data
@@ -273,14 +242,6 @@ def typical_points(data: ReportData) -> list[ComparedArms]:
     same = [row for row in rows if data.baseline(int(row["point"])) == baseline]
     median = same[(len(same) - 1) // 2]
     chosen = [largest, median] if median["point"] != largest["point"] else [largest]
-    return [arms for arms in (_compared_arms(data, row) for row in chosen) if len(arms.full)]
-
-
-def _compared_arms(data: ReportData, row: Mapping[Any, Any]) -> ComparedArms:
-    point, done = int(row["point"]), data.done.sort_values("replication")
-    full = done[(done["point"] == point) & (done["arm"] == "full")]
-    control = done[(done["arm"] == OBSERVE_ONLY) & (done["baseline"] == data.baseline(point))]
-    both = {*full["replication"]} & {*control["replication"]}
-    return ComparedArms(
-        row, *(arm[arm["replication"].isin(both)].reset_index(drop=True) for arm in (full, control))
-    )
+    own = next(iter(data.arms.values()))
+    compared = (ComparedArms(row, *map(pd.DataFrame, complete_in_all(own[row["point"]]))) for row in chosen)
+    return [arms for arms in compared if len(arms.full)]

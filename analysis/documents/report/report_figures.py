@@ -10,15 +10,13 @@ from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, ReportData, typical_points
 from analysis.documents.report.report_tables import place_words
 from analysis.effects.spread import draw_spread, notable_runs
-from analysis.effects.theory import second_tier
-from analysis.figures.maps import draw_maps, held_table
+from analysis.figures.maps import draw_study_maps
 from analysis.figures.survival import draw_incidence
-from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, Line, draw
+from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, draw_study, marks_of
 from analysis.figures.talks import draw_talks
 from analysis.quantities import describe_key
 from analysis.survival.curves import incidence
 from experiments.folder import describe_damage
-from experiments.study import Study
 
 
 def drawings(data: ReportData) -> list[Drawing]:
@@ -45,16 +43,7 @@ def _stored(data: ReportData) -> Iterator[Drawing]:
 
 
 def _effect(data: ReportData) -> Drawing:
-    study, theory = data.stored.study, data.theory
-    files = draw(
-        data.drawn,
-        data.caption(),
-        study=study,
-        x_label=study.figure.x_label,
-        marks=_marks(study),
-        threshold=theory.threshold if theory and study.varied() == ("reliability",) else None,
-        strengths=second_tier(study, theory) if theory else (),
-    )
+    study, files = data.study, draw_study(data, data.caption(), data.theory)
     caption = (
         f"Outcome: {describe_key(study.outcomes[0])}. Effect = 1 - framework / observe-only, on the same draws; bands "
         "and bars are its interval."
@@ -62,26 +51,20 @@ def _effect(data: ReportData) -> Drawing:
     return Drawing("effect", data.caption(caption), files)
 
 
-def _marks(study: Study) -> list[Line]:
-    return [Line(mark.value, mark.label) for mark in study.figure.marks]
-
-
 def _map(data: ReportData) -> Drawing:
-    study, theory = data.stored.study, data.theory
-    held = held_table(data.who_earns, study) if len(study.varied()) > 1 else None
-    files = draw_maps(data.effects, data.caption(), theory.thresholds if theory else None, held, study)
+    files = draw_study_maps(data, data.caption(), data.theory)
     return Drawing(
         "map", data.caption("A cease-fire holds while it is in force; attacks may be halted."), files
     )
 
 
 def _talks(data: ReportData, table: pd.DataFrame) -> Drawing:
-    study = data.stored.study
+    study = data.study
     caption = (
         "A party accepts a package that it prefers to the war. The worth of packages is simulated once a point; its "
         "own error is not in the intervals."
     )
-    files = draw_talks(table, data.caption(), study.figure.x_label, _marks(study))
+    files = draw_talks(table, data.caption(), study.figure.x_label, marks_of(study))
     return Drawing("zone", data.caption(caption), files)
 
 
@@ -114,7 +97,7 @@ def _incidence(data: ReportData, points: Sequence[ComparedArms]) -> Drawing:
 
 
 def _spread(data: ReportData, point: ComparedArms) -> Drawing:
-    outcome = data.stored.study.outcomes[0]
+    outcome = data.study.outcomes[0]
     arms = [
         (label, runs[outcome].to_numpy(float))
         for label, runs in ((_label(data, point), point.full), (MONITORS_ALONE, point.control))
@@ -129,7 +112,7 @@ def _spread(data: ReportData, point: ComparedArms) -> Drawing:
 
 def _label(data: ReportData, point: ComparedArms) -> str:
     title = data.title_at(int(point.row["point"]))
-    if data.stored.study.varied() == ("framework",):
+    if data.study.varied() == ("framework",):
         return title
     place = place_words(data, point.row)
-    return place if "framework" in data.stored.study.varied() else f"{title}, {place}"
+    return place if "framework" in data.study.varied() else f"{title}, {place}"

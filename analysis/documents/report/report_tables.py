@@ -15,11 +15,11 @@ import pandas as pd
 
 from analysis.documents.numbers import NUMERAL, Number, Selector, part_of
 from analysis.documents.report.report_data import ReportData, groups_of, typical_points
-from analysis.documents.tables import MOST_ROWS, Cell, Table, text_table
+from analysis.documents.tables import MOST_ROWS, Cell, Table, places, text_table
 from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
 from analysis.effects.spread import notable_runs
 from analysis.estimates import proportion
-from analysis.figures.sweep import MONITORS_ALONE, places
+from analysis.figures.sweep import MONITORS_ALONE
 from analysis.quantities import ENDS, HEADLINE, Quantity, describe_key, describe_period, improvement_sign
 from analysis.survival.curves import CAUSES, TITLES
 from environment.errors import CeasefireError
@@ -217,7 +217,7 @@ def measured_table(
             in_percent=column.percent, **replay,
         )  # fmt: skip
 
-    varied = data.stored.study.varied()
+    varied = data.study.varied()
     keys = [key for key in ("framework", "parameter", "value", "outcome", "runs") if key in frame]
     keys += [key for column in columns for key in (column.key, *column.interval)]
     return number_table(
@@ -253,7 +253,7 @@ def headline_tables(data: ReportData) -> Iterator[Table]:
         rows = headline[headline["violator"] == violator]
         if rows.empty:
             continue
-        further = violator if violator in data.stored.study.further_violators() else ""
+        further = violator if violator in data.study.further_violators() else ""
         yield measured_table(
             data, beside_observe_only(rows), [*_headline_columns(rows, year)],
             name=f"headline-{further}" if further else "headline",
@@ -294,7 +294,7 @@ def _headline_columns(rows: pd.DataFrame, year: str) -> Iterator[Column]:
 
 def effect_tables(data: ReportData) -> list[Table]:
     """All tables of measured effects, the main one first."""
-    outcomes = data.stored.study.outcomes
+    outcomes = data.study.outcomes
     if data.talks is not None:
         return [*_other_effects(data, outcomes)]
     split = "general + immediate + denial = effect." if has_parts(data.primary) else ""
@@ -393,7 +393,7 @@ def design_table(data: ReportData) -> Table:
     """How much was run: design points, pairs, runs, failures, and the threshold in closed form."""
     unit = "courses" if data.talks is not None else "paired replications"
     values = {
-        "points": len(data.stored.study.rows()),
+        "points": len(data.study.rows()),
         "pairs": data.pairs[0],
         "runs": len(data.runs),
         "failed": data.failed,
@@ -422,7 +422,7 @@ def single_runs_table(data: ReportData) -> Table | None:
     points = typical_points(data) if data.talks is None and not data.stored.sampled else []
     if not points:
         return None
-    arms, outcome = points[-1], data.stored.study.outcomes[0]
+    arms, outcome = points[-1], data.study.outcomes[0]
     groups = groups_of(data, int(arms.row["point"]))
     commands = dict(zip(("control", "treated"), map(data.commands.runs.get, groups), strict=False))
     rows = []
@@ -481,13 +481,13 @@ def csv_table(data: ReportData, name: str, text: str) -> Table:
     every = list(rows[0]) if rows else next(csv.reader(io.StringIO(text)), ["(empty)"])
     repeated = set()  # columns that repeat what `value` says
     if {*LABELS} <= {*every}:
-        repeated = {key for _, full in data.stored.study.columns() for key in full}
+        repeated = {key for _, full in data.study.columns() for key in full}
     heads = [
         head
         for head in every
         if head not in repeated and (head not in LABELS or any(row[head] for row in rows))
     ]
-    known = (*LABELS, *data.stored.study.varied())
+    known = (*LABELS, *data.study.varied())
     labels = [
         head
         for head in heads

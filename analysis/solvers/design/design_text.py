@@ -5,8 +5,7 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Mapping, Sequence
 
-from tabulate import tabulate
-
+from analysis.documents.tables import text_table
 from analysis.solvers.design.improve import ALL, SingleChange
 from analysis.solvers.design.objectives import NAMES, Evaluation, format_objective, settings
 from analysis.solvers.design.pipeline import SearchResult
@@ -164,7 +163,7 @@ def _robustness(result: SearchResult) -> str:
 
 
 def _table(rows: Sequence[Sequence[object]], heads: Sequence[str]) -> str:
-    return tabulate(rows, headers=heads, disable_numparse=True)
+    return text_table(heads, "l", ([*map(str, row)] for row in rows)).text()
 
 
 def _filled(text: str, indent: str = "") -> str:

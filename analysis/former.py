@@ -1,0 +1,74 @@
+"""Functions of earlier releases that are called otherwise today; `environment/former_names.toml` leads here."""
+
+from __future__ import annotations
+
+import io
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+import pandas as pd
+
+from analysis.documents.tables import csv_text, with_parameters
+from analysis.effects import deterrence
+from analysis.estimates import CONFIDENCE, FEW, Estimate, Floats, Paired
+
+if TYPE_CHECKING:
+    from analysis.documents.briefing.answers import Briefing
+    from analysis.documents.briefing.assessment import Assessment
+    from analysis.effects.theory import ClosedForms
+    from experiments.scenario import Scenario
+    from experiments.study import Study
+
+
+def relative_fall(
+    treated: Floats, control: Floats, confidence: float = CONFIDENCE, bounded: bool | None = None
+) -> Estimate:
+    """The effect 1 - mean(treated) / mean(control), paired."""
+    return deterrence.relative_fall(treated, control, bounded, confidence=confidence)
+
+
+def share_of(upper: Floats, lower: Floats, control: Floats, confidence: float = CONFIDENCE) -> Estimate:
+    """A part of the effect, (mean(upper) - mean(lower)) / mean(control), paired."""
+    return deterrence.effect_part(upper, lower, control, confidence=confidence)
+
+
+def mean_difference(treated: Floats, control: Floats, confidence: float = CONFIDENCE) -> Estimate:
+    """The paired difference of means."""
+    return deterrence.mean_difference(treated, control, confidence=confidence)
+
+
+def ratio_of_means(amount: Any, over: Any) -> tuple[float, Any]:
+    """Value and influence of `analysis.estimates.Paired.ratio`."""
+    ratio = Paired.ratio(amount, over)
+    return float(ratio.value), ratio.influence
+
+
+def influence_estimate(
+    value: float, influence: Any, confidence: float = CONFIDENCE, few: int = FEW
+) -> Estimate:
+    """An estimate from the influence of every pair on it."""
+    return Paired(value, np.asarray(influence, np.float64)).to_estimate(confidence, few)
+
+
+def csv_with_parameters(text: str, study: Study) -> str:
+    """`analysis.documents.tables.with_parameters` for the text of a file."""
+    return csv_text(with_parameters(pd.read_csv(io.StringIO(text), dtype=str, keep_default_na=False), study))
+
+
+def second_tier(study: Study, theory: ClosedForms) -> list[tuple[float, float]]:
+    """Reliability against R_2."""
+    return theory.second_tier(study)
+
+
+def assess(scenario: Scenario) -> Assessment:
+    """Best guesses and loopholes of a scenario."""
+    from analysis.documents.briefing.shipped import assessed
+
+    return assessed(scenario)
+
+
+def text_of(made: Briefing) -> str:
+    """The numbers of a briefing as they are shipped."""
+    from analysis.documents.briefing import shipped
+
+    return shipped.text_of(made)
