@@ -14,7 +14,7 @@ from analysis.estimates import CONFIDENCE, FEW, Estimate, Floats, Paired
 
 if TYPE_CHECKING:
     from analysis.documents.briefing.answers import Briefing
-    from analysis.documents.briefing.assessment import Assessment
+    from analysis.documents.briefing.measurements import Assessment
     from analysis.effects.theory import ClosedForms
     from experiments.scenario import Scenario
     from experiments.study import Study

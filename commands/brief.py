@@ -12,10 +12,9 @@ from typing import Any
 
 from analysis.documents.briefing.annexes import annex_studies
 from analysis.documents.briefing.answers import NumberTable
-from analysis.documents.briefing.assessment import Assessment, posterior_draws
 from analysis.documents.briefing.briefing_files import HTML, PDF, BriefingFiles, with_numbers, write_briefing
 from analysis.documents.briefing.cases import PLAN, brief_study
-from analysis.documents.briefing.measurements import brief_csv, scenario_of
+from analysis.documents.briefing.measurements import Assessment, brief_csv, posterior_draws, scenario_of
 from analysis.documents.briefing.shipped import assessed
 from analysis.documents.numbers import JSON, finite, numbers_json
 from analysis.documents.tables import text_table

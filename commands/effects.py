@@ -8,8 +8,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from analysis.documents.effect_sections import Section, build_sections
-from analysis.documents.printed_effects import summary_lines
+from analysis.documents.effect_sections import Section, build_sections, summary_lines
 from analysis.documents.tables import exported, workbook
 from analysis.quantities import NO_RESIDUALS
 from analysis.results import FIGURES, Results

@@ -24,9 +24,8 @@ from analysis.documents.findings import (
     sections,
     with_headline,
 )
-from analysis.documents.paper.paper_folder import write_paper
 from analysis.documents.paper.plan import DRIVERS, SOURCES, TALKS, PaperPlan, PaperResults, load_plan
-from analysis.documents.paper.working_paper import build_paper, build_parts
+from analysis.documents.paper.working_paper import build_paper, build_parts, write_paper
 from analysis.effects.theory import closed_forms
 from commands.options import check_out
 from commands.paper import make_results

@@ -11,14 +11,15 @@ from dataclasses import replace
 from pathlib import Path
 
 from analysis.documents.paper.claims import ABSENT, HOLDS, UNSUPPORTED
-from analysis.documents.paper.paper_folder import (
+from analysis.documents.paper.plan import PaperResults, load_plan
+from analysis.documents.paper.working_paper import (
+    Paper,
+    build_paper,
     check_archive,
     check_paper_folder,
     write_archive,
     write_paper,
 )
-from analysis.documents.paper.plan import PaperResults, load_plan
-from analysis.documents.paper.working_paper import Paper, build_paper
 from commands.options import check_out
 from commands.stopping import PART, stoppable
 from commands.workers import format_cores, format_duration, slowness

@@ -10,9 +10,8 @@ from typing import Any
 from analysis.documents.printed_answer import MOST_ROWS, Summary, guessed
 from analysis.documents.printed_changes import Change, assumption_lines, candidates, change_lines, ranked
 from analysis.documents.printed_sweep import wrapped
-from analysis.effects.partners import has_own_clauses
-from analysis.guesses import Gain
-from analysis.likely import DRAWS, SHARING, STRONGLY, Simulator, three_arms
+from analysis.effects.study_tables import has_own_clauses
+from analysis.likely import DRAWS, SHARING, STRONGLY, Gain, Simulator, three_arms
 from analysis.quantities import YEAR
 from commands.options import Options, offered
 from environment.errors import BadInput

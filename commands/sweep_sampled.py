@@ -15,7 +15,7 @@ from analysis.documents.printed_answer import Summary
 from analysis.documents.printed_sweep import effect_table
 from analysis.documents.tables import csv_text, json_rows
 from analysis.effects.deterrence import COLUMNS
-from analysis.effects.differences import guess_table
+from analysis.effects.study_tables import guess_table
 from analysis.figures.sweep import marks_of
 from analysis.results_folder import run_columns
 from analysis.sensitivity.drivers import (

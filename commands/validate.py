@@ -11,8 +11,16 @@ import pandas as pd
 
 from analysis.documents.tables import Table, csv_text, json_rows, write_copies
 from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS, compare_events
-from analysis.evidence.other_ceasefires import case_tasks, cases_table, wars_fit
-from analysis.evidence.patterns import effects_at, estimate_at_draw, patterns_table, record_run, tasks
+from analysis.evidence.patterns import (
+    case_tasks,
+    cases_table,
+    effects_at,
+    estimate_at_draw,
+    patterns_table,
+    record_run,
+    tasks,
+    wars_fit,
+)
 from analysis.evidence.signs import (
     PAIRS,
     WRONG,

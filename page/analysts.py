@@ -13,7 +13,7 @@ import numpy as np
 
 from analysis.documents.briefing.briefing_files import page
 from analysis.documents.briefing.shipped import load as stored_briefing
-from analysis.effects.headline import rows_of_own_violator
+from analysis.effects.study_tables import rows_of_own_violator
 from analysis.quantities import (
     HEADLINE,
     YEAR,

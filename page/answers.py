@@ -23,8 +23,19 @@ import numpy as np
 
 from analysis.atomic_folder import place_whole
 from analysis.documents.printed_answer import WAR, between_ends
-from analysis.guesses import ACTS, ADDED, ALONE, GAINED, Gain
-from analysis.likely import DRAWS, EUROPE, UNITED_STATES, Simulator, stored_draws, three_arms
+from analysis.likely import (
+    ACTS,
+    ADDED,
+    ALONE,
+    DRAWS,
+    EUROPE,
+    GAINED,
+    UNITED_STATES,
+    Gain,
+    Simulator,
+    stored_draws,
+    three_arms,
+)
 from analysis.likely import RUNS as RUNS_A_DRAW
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change, partner_tiers

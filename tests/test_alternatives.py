@@ -9,7 +9,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.effects.alternatives import (
+from analysis.effects.contrasts import (
     NOTHING,
     OPEN,
     REVERSED,

@@ -15,13 +15,28 @@ import pytest
 from analysis.documents.briefing import shipped
 from analysis.documents.briefing.annexes import annex_studies, annex_table
 from analysis.documents.briefing.answers import ABOVE, BELOW, UNCLEAR, UNKNOWN, WORDS, Briefing, side
-from analysis.documents.briefing.assessment import Assessment, loopholes
 from analysis.documents.briefing.briefing_files import briefing_files, with_numbers
-from analysis.documents.briefing.cases import AGREED, CHANGES, brief_study, reliable
-from analysis.documents.briefing.measurements import CHANGE, REACH, SPARED, Estimates, Measurements
-from analysis.documents.briefing.shapley import coalition, coalitions, orders, shapley
+from analysis.documents.briefing.cases import (
+    AGREED,
+    CHANGES,
+    brief_study,
+    coalition,
+    coalitions,
+    orders,
+    reliable,
+    shapley,
+)
+from analysis.documents.briefing.measurements import (
+    CHANGE,
+    REACH,
+    SPARED,
+    Assessment,
+    Estimates,
+    Measurements,
+    loopholes,
+)
 from analysis.documents.printed_answer import Summary
-from analysis.effects.partners import has_own_clauses
+from analysis.effects.study_tables import has_own_clauses
 from analysis.estimates import Estimate
 from analysis.likely import ACTS, ADDED, ALONE, GAINED, PosteriorDraws, ordered_draws, stored_gain
 from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change, partner_tiers

@@ -7,7 +7,7 @@ import pytest
 
 from analysis.documents.numbers import number
 from analysis.documents.paper.claims import HOLDS, Claim, is_true, judge, refuse_unsupported, sentence
-from analysis.documents.paper.earlier_findings import (
+from analysis.documents.paper.paper_numbers import (
     DEPENDS,
     LARGER,
     REVERSED,

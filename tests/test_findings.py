@@ -22,8 +22,7 @@ from analysis.documents.findings import (
     talks_section,
     with_headline,
 )
-from analysis.documents.paper.plan import AGREED_PLAN, OTHERS, PaperResults, load_plan
-from analysis.documents.paper.study_estimates import StudyRuns
+from analysis.documents.paper.plan import AGREED_PLAN, OTHERS, PaperResults, StudyRuns, load_plan
 from commands.workers import format_duration
 from environment.sources import ROOT
 from experiments.identity import SEMANTICS

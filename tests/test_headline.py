@@ -12,7 +12,7 @@ import pytest
 from analysis.documents.printed_sweep import effect_table, headline_lines
 from analysis.documents.tables import csv_text
 from analysis.effects.deterrence import as_improvements, effect_csv, estimate_effects
-from analysis.effects.headline import headline_table, read_headline
+from analysis.effects.study_tables import headline_table, read_headline
 from analysis.estimates import rate
 from analysis.quantities import HEADLINE, Arm, format_quantity, single_run_values
 from analysis.quantities import headline_estimates as measures

@@ -9,8 +9,20 @@ import pandas as pd
 import pytest
 
 from analysis import likely
-from analysis.guesses import ACTS, ADDED, ALONE, GAINED, PREVENTED, ArmDraws, Guess, PosteriorDraws
-from analysis.likely import Simulator, conditional_draws, ordered_draws, simulate_draws
+from analysis.likely import (
+    ACTS,
+    ADDED,
+    ALONE,
+    GAINED,
+    PREVENTED,
+    ArmDraws,
+    Guess,
+    PosteriorDraws,
+    Simulator,
+    conditional_draws,
+    ordered_draws,
+    simulate_draws,
+)
 from analysis.quantities import HOLDS
 from experiments.compiled import promised
 from experiments.identity import SEMANTICS

@@ -8,8 +8,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.evidence.other_ceasefires import case_tasks, cases, cases_table, wars_fit
-from analysis.evidence.patterns import LOOSE
+from analysis.evidence.patterns import LOOSE, case_tasks, cases, cases_table, wars_fit
 from experiments.sampling import draws
 
 

@@ -7,7 +7,7 @@ import json
 import numpy as np
 import pytest
 
-from analysis.talks.answer import answer_json, answer_sentences, concessions, same_terms, terms_table
+from analysis.talks.negotiation import answer_json, answer_sentences, concessions, same_terms, terms_table
 from environment.log import TALKS_ENDINGS
 from environment.rules.draws import DAY
 from environment.talks.model import AGREED

@@ -13,7 +13,7 @@ import pytest
 from analysis import likely
 from analysis.documents import printed_changes
 from analysis.documents.printed_answer import Shown, Summary
-from analysis.guesses import ADDED, GAINED
+from analysis.likely import ADDED, GAINED
 from analysis.results import Results
 from environment.sources import ROOT
 from experiments.compiled import simulate_many

@@ -18,10 +18,17 @@ from typing import Any
 
 import pandas as pd
 
+from analysis.documents.paper.exhibits import guesses_table, united_states_table
 from analysis.documents.paper.paper_numbers import main_drivers
-from analysis.documents.paper.paper_tables import guesses_table, united_states_table
-from analysis.documents.paper.plan import AGREED_PLAN, DRIVERS, SIGNS, TALKS, VALIDATION, PaperResults
-from analysis.documents.paper.study_estimates import StudyRuns
+from analysis.documents.paper.plan import (
+    AGREED_PLAN,
+    DRIVERS,
+    SIGNS,
+    TALKS,
+    VALIDATION,
+    PaperResults,
+    StudyRuns,
+)
 from analysis.documents.paper.working_paper import Paper
 from analysis.documents.tables import Columns, Row, Table, places, text_table
 from analysis.effects.deterrence import PARTS

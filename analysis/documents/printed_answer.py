@@ -16,24 +16,27 @@ import pandas as pd
 
 from analysis.documents.printed_sweep import NOT_KNOWN, change_word, strongest_and_weakest, wrapped
 from analysis.documents.tables import cell, text_table
-from analysis.effects import partners
+from analysis.effects import study_tables
 from analysis.effects.deterrence import as_improvements
-from analysis.effects.headline import own_violator, rows_of_own_violator
 from analysis.effects.reach import ATTACKS, reach_sentence
+from analysis.effects.study_tables import own_violator, rows_of_own_violator
 from analysis.estimates import CONFIDENCE
-from analysis.guesses import (
+from analysis.likely import (
     ACTS,
     ADDED,
     ALONE,
+    EUROPE,
     GAINED,
     LEVELS,
+    PLAN,
     PREVENTED,
     VIOLENCE,
     Gain,
     Guess,
     PosteriorDraws,
+    fixed_keys,
+    ordered_draws,
 )
-from analysis.likely import EUROPE, PLAN, fixed_keys, ordered_draws
 from analysis.quantities import (
     ENDS,
     HOLDS,
@@ -153,7 +156,7 @@ class Shown:
 
 
 type Numbers = Mapping[str, Shown]
-"""The numbers of a design point, by the keys of `analysis.guesses.Gain.guesses`."""
+"""The numbers of a design point, by the keys of `analysis.likely.Gain.guesses`."""
 
 
 def guessed(gain: Gain) -> dict[str, Shown]:
@@ -242,7 +245,7 @@ class Summary:
     gains
         By design point what draws of the posterior gave.
     differences
-        Gives `analysis.effects.differences.difference_table`.
+        Gives `analysis.effects.study_tables.difference_table`.
     strongly
         The same as `gains` where an attack often pays for Russia.
     further
@@ -595,7 +598,7 @@ class Summary:
         runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
         who = f"{self._violator.capitalize()} motivated violator: an attack {PAYS[self._violator]} pays for Russia. "
         who = "" if "violator" in self.study.varied() else who
-        pairs = self.rows[partners.PAIRS].min() if partners.PAIRS in self.rows else math.nan
+        pairs = self.rows[study_tables.PAIRS].min() if study_tables.PAIRS in self.rows else math.nan
         fewer = f", as few as {pairs:,.0f} for what partners add" if pairs < least else ""
         return f"{who}{runs} cease-fires a row{fewer}; [{CONFIDENCE:.0%} interval] where runs suffice."
 
@@ -613,8 +616,8 @@ class Summary:
 def _of_runs(row: Mapping[Any, Any]) -> Numbers:
     """The numbers of a row of `Summary.rows`."""
     columns = {key: key for key in (*LEVELS, KEPT)} | {key + ALONE: f"{key}_alone" for key in LEVELS}
-    columns |= {key + ACTS: key + partners.ACTS for key in LEVELS}
-    columns |= {HOLDS + ALONE: "alone", ADDED: HOLDS + partners.ADDED}
+    columns |= {key + ACTS: key + study_tables.ACTS for key in LEVELS}
+    columns |= {HOLDS + ALONE: "alone", ADDED: HOLDS + study_tables.ADDED}
     ends = {key: [row.get(column + end, math.nan) for end in ENDS] for key, column in columns.items()}
     return {key: Shown(value, (low, high)) for key, (value, low, high) in ends.items()} | {
         GAINED: Shown(row[HOLDS] - row["alone"]),

@@ -11,8 +11,7 @@ from analysis.documents.printed_answer import ANYWAY, WAR, Shown, Summary, capit
 from analysis.documents.printed_sweep import wrapped
 from analysis.documents.tables import cell, text_table
 from analysis.estimates import CONFIDENCE
-from analysis.guesses import ADDED, LEVELS, ArmDraws, Gain, Guess
-from analysis.likely import fixed_keys, ordered_draws
+from analysis.likely import ADDED, LEVELS, ArmDraws, Gain, Guess, fixed_keys, ordered_draws
 from analysis.quantities import HOLDS
 from environment import frameworks
 from environment.parameters import expanded, schema

@@ -14,14 +14,18 @@ import numpy as np
 import pandas as pd
 
 from analysis.documents.numbers import ENDINGS, JSON, Number, Selector, macros, read_numbers, registry
-from analysis.documents.paper.earlier_findings import EARLIER, count_verdicts
-from analysis.documents.paper.paper_folder import files_of_paper
-from analysis.documents.paper.paper_numbers import closed_forms, likely_numbers, other_numbers, study_numbers
+from analysis.documents.paper.paper_numbers import (
+    EARLIER,
+    closed_forms,
+    count_verdicts,
+    likely_numbers,
+    other_numbers,
+    study_numbers,
+)
 from analysis.documents.paper.plan import LIKELY, PaperResults, load_plan
-from analysis.documents.paper.working_paper import read_studies, theory_beside
+from analysis.documents.paper.working_paper import files_of_paper, read_studies, theory_beside
 from analysis.documents.report.gain_tables import GAIN, GUESSED, RESTS_ON, gain_tables, likely_tables
-from analysis.documents.report.replay_commands import K, replay_commands
-from analysis.documents.report.report_data import ReportData, point_of, report_data
+from analysis.documents.report.report_data import K, ReportData, point_of, replay_commands, report_data
 from analysis.documents.report.report_tables import DECLARED, OWN, design_table, measured_tables
 from analysis.documents.tables import Table
 from analysis.results_folder import ResultsFolder, group_of, open_unchecked

@@ -19,7 +19,7 @@ import pandas as pd
 
 from analysis.documents.tables import cell
 from analysis.effects.deterrence import arms_by_point
-from analysis.effects.headline import typed_arms
+from analysis.effects.study_tables import typed_arms
 from analysis.estimates import CONFIDENCE, FEW, Floats, Paired
 from analysis.quantities import (
     ENDS,
@@ -245,7 +245,7 @@ def response_curves(
     outcomes
         Columns of the runs, or `ATTACKS`.
     loss
-        As of `analysis.effects.headline.headline_table`.
+        As of `analysis.effects.study_tables.headline_table`.
     """
     typed = sorted(typed_arms(runs, loss), key=lambda arms: TYPES.index(arms[0]))
     arms = {names: arms_by_point(runs, (names[2],), names[1]) for names in typed}

@@ -7,16 +7,21 @@ import gzip
 import io
 import itertools
 import json
+import math
 import os
 import re
 import struct
 import zipfile
 import zlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from datetime import date
 from pathlib import Path
 from typing import IO, Any, cast
+from unicodedata import normalize
 
+import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 from pandas.api.types import union_categoricals
 from pyarrow import ArrowException, parquet
 
@@ -373,3 +378,96 @@ def _known(names: Sequence[Any]) -> dict[str, int]:
 
 def _no_dates(received: str, where: str) -> BadInput:
     return BadInput("file", received, f"a table with a column of {DATES}", where=where)
+
+
+# -- Dates, counts and names as people and programs write them into the cells of a table -------
+
+MISSING = {
+    "",
+    "na",
+    "n/a",
+    "#n/a",
+    "nan",
+    "nat",
+    "none",
+    "null",
+    "<na>",
+    ".",
+    "-",
+    "\N{EN DASH}",
+    "\N{EM DASH}",
+}
+TIME = (
+    r"(?:T\d[\d:.]*|(?:^|,?\s+)\d\d?[:h]\d\d[\d:.,]*|\s\d{6}\b)(?:\s*[AaPp][Mm])?"
+    r"(?:\s*(?:Z|UTC|GMT|MSK|[A-Z]{1,2}[ESD]T|[A-Z][a-z]+/\w+))?(?:\s*[+-]\d\d?(?::?\d\d)?)?(?:\s*[(\[].*)?"
+    r"|[+-]\d\d:\d\d$|(?:\+|\s-)[01]\d[034][05]$"
+)
+"""A time of day with its zone. It is cut off, so that the day stays as it is written."""
+SERIALS = {r"[34]\d{4}(?:\.\d+)?": ("1899-12-30", 86400.0), r"1\d{12}": ("1970-01-01", 0.001)}
+"""Dates that are numbers, as in Excel and in the JSON of pandas: their origin, and the seconds of a unit."""
+GROUPED = re.compile(r"([1-9]\d{0,2}([ '.,])(?:\d{2,3}\2)*\d{3})(?:(?!\2)[.,](\d+))?")
+PLAIN = re.compile(r"[+-]?\d+(?:([.,])\d*)?(?:[eE][+-]?\d+)?")
+
+
+def parse_dates(texts: Sequence[str], start: date) -> NDArray[Any]:
+    """The day that each text names; NaT where it names none.
+
+    Errors
+    ------
+    BadInput
+        If every date can be read with the day or the month first.
+    """
+    codes, different = pd.factorize(pd.Series(texts, dtype="str").str.replace(TIME, "", regex=True))
+    plain = pd.Series(different).str.normalize("NFKC").str.replace(TIME, "", regex=True).str.strip()
+    yearless = plain.str.fullmatch(r"\d\d?\.\d\d?\.?(?:[^\d.].*)?") & ~plain.str.contains(r"\d{4}")
+    plain = plain.mask(yearless, plain.str.replace(r"^(\d+\.\d+).*", rf"\1.{start.year}", regex=True))
+    numbers = plain.str.extract(r"^(\d\d?)([-/.])(\d\d?)[-/.]\d\d").dropna()
+    first, second = (numbers[place].astype(int) > 12 for place in (0, 2))
+    if len(numbers) and first.any() == second.any() and not (numbers[1] == ".").all():
+        raise BadInput("date", plain[numbers.index[0]], "dates like 2021-07-05: these can be read both ways")
+    year_first, days = plain.str.match(r"\d{4}"), pd.Series(pd.NaT, plain.index, dtype="datetime64[s]")
+    for rows, day_first in ((year_first, False), (~year_first, not second.any())):
+        dated = plain[rows & plain.str.contains(r"\d.*[^\d:].*\d|^\d{8}$")]  # not a lone number
+        parsed = pd.to_datetime(dated, format="mixed", dayfirst=day_first, errors="coerce", utc=True)
+        days.update(parsed.dt.tz_localize(None).dt.as_unit("s"))
+    days[plain.str.fullmatch(r"\w+\W+\w+\W+0\d{3}")] = np.datetime64(
+        "0001-01-01"
+    )  # pandas reads 0025 as 2025
+    for form, (origin, unit) in SERIALS.items():
+        serial = plain.str.fullmatch(form)
+        days[serial] = np.datetime64(origin) + (plain[serial].to_numpy(float) * unit).astype("timedelta64[s]")
+    for years in (-1, 1):  # of dates without a year, the nearest
+        other = days.where(yearless) + pd.DateOffset(years=years)
+        days = days.mask(
+            yearless & ((other - pd.Timestamp(start)).abs() < (days - pd.Timestamp(start)).abs()), other
+        )
+    return days.to_numpy()[codes]
+
+
+def parse_counts(texts: Sequence[str]) -> list[float]:
+    """The numbers of one column; nan where a text is none.
+
+    A point or comma before three digits separates thousands, unless another cell has it as its decimal mark.
+    """
+    plain = [
+        normalize("NFKC", text).replace("\N{RIGHT SINGLE QUOTATION MARK}", "'").strip() for text in texts
+    ]
+    decimal = {found[1] for text in plain if (found := PLAIN.fullmatch(text)) and not GROUPED.fullmatch(text)}
+
+    def number(text: str) -> float:
+        if (found := GROUPED.fullmatch(text)) and found[2] not in decimal:
+            return float(f"{found[1].replace(found[2], '')}.{found[3] or 0}")
+        return float(text.replace(",", ".")) if PLAIN.fullmatch(text) else math.nan
+
+    return [number(text) for text in plain]
+
+
+def unified_names(column: pd.Series[Any]) -> NDArray[Any]:
+    """Names that differ only in capitals or spaces, in their most frequent spelling; empty where one is missing."""
+    codes, texts = pd.factorize(column, use_na_sentinel=False)
+    names = [" ".join(normalize("NFC", str(text)).split()) for text in texts]
+    keys = [name.replace(" ", "").casefold() for name in names]
+    usual = dict.fromkeys(MISSING, "")
+    for place in np.argsort(-np.bincount(codes), kind="stable"):
+        usual.setdefault(keys[place], names[place])
+    return np.array([usual[key] for key in keys], object)[codes]

@@ -12,8 +12,7 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from analysis.evidence.event_cells import MISSING, parse_counts, parse_dates, unified_names
-from analysis.evidence.event_files import OTHER, plain_name
+from analysis.evidence.event_files import MISSING, OTHER, parse_counts, parse_dates, plain_name, unified_names
 from analysis.evidence.measures import KINDS, WEEK, YEAR, Ints, Tally
 from environment.errors import BadInput, nearest
 from environment.formatting import listed

@@ -17,9 +17,8 @@ from matplotlib.patches import Rectangle
 from matplotlib.ticker import PercentFormatter
 
 from analysis.documents.tables import varied
-from analysis.effects.alternatives import OPEN, REVERSED
-from analysis.effects.headline import rows_of_own_violator
-from analysis.effects.partners import ACTS, ADDED
+from analysis.effects.contrasts import OPEN, REVERSED
+from analysis.effects.study_tables import ACTS, ADDED, rows_of_own_violator
 from analysis.figures.frame import (
     RED,
     caption_below,
@@ -166,7 +165,7 @@ def held_table(headline: pd.DataFrame, study: Study) -> pd.DataFrame | None:
     Parameters
     ----------
     headline
-        With the columns of `analysis.effects.partners.headline_columns`.
+        With the columns of `analysis.effects.study_tables.headline_columns`.
     """
     if HOLDS not in headline:
         return None
@@ -440,7 +439,7 @@ def draw_alternatives(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
     Parameters
     ----------
     table
-        As `analysis.effects.alternatives.compare_alternatives` gives it.
+        As `analysis.effects.contrasts.compare_alternatives` gives it.
     caption
         Runs, interval, seed; the legend is added.
 

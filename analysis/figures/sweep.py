@@ -86,7 +86,7 @@ def draw(
     ----------
     table
         Rows as `analysis.effects.deterrence.estimate_effects` gives them; the first outcome is drawn. With the
-        columns of `analysis.effects.partners.effect_columns`, Ukraine acting alone is a line or the second row.
+        columns of `analysis.effects.study_tables.effect_columns`, Ukraine acting alone is a line or the second row.
     caption
         What the reader must know: runs, interval, seed.
     study

@@ -16,7 +16,6 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from analysis.documents.briefing.assessment import Assessment
 from analysis.documents.briefing.cases import AGREED, RELIABILITIES, changes_of, reliable
 from analysis.documents.briefing.measurements import (
     CHANGE,
@@ -24,6 +23,7 @@ from analysis.documents.briefing.measurements import (
     REACH,
     REACH_KEPT,
     SPARED,
+    Assessment,
     Measurements,
     scenario_of,
 )
@@ -38,8 +38,7 @@ from analysis.documents.printed_answer import (
     whole_sentence,
 )
 from analysis.estimates import Estimate
-from analysis.guesses import ACTS, ADDED, ALONE
-from analysis.likely import PLAN, STRONGLY, fixed_keys, ordered_draws, stored_gain
+from analysis.likely import ACTS, ADDED, ALONE, PLAN, STRONGLY, fixed_keys, ordered_draws, stored_gain
 from analysis.quantities import HOLDS, QUANTITIES, YEARLY, describe_ceasefires
 from environment.formatting import listed
 from environment.framework_text import STATES, clauses

@@ -16,13 +16,13 @@ from matplotlib.figure import Figure
 
 from analysis.documents.briefing.annexes import annex_table
 from analysis.documents.briefing.answers import WORDS, Briefing, NumberTable
-from analysis.documents.briefing.assessment import Assessment
 from analysis.documents.briefing.cases import RELIABLE, reliable
 from analysis.documents.briefing.measurements import (
     FILE,
     HALF_WORDS,
     REACH,
     SPARED,
+    Assessment,
     Measurements,
     brief_csv,
     measured,

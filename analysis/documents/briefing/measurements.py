@@ -1,7 +1,8 @@
-"""The numbers of a briefing from its runs: levels, what each change moves, and the reliability that halves attacks."""
+"""The numbers of a briefing: those of its runs, its best guesses, and the loopholes that are left."""
 
 from __future__ import annotations
 
+import json
 import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -12,14 +13,25 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.documents.briefing.cases import AGREED, CASE, RELIABILITIES, RELIABLE, changes_of, measures_of
-from analysis.documents.briefing.shapley import COALITION, coalitions, shapley
+from analysis.documents.briefing.cases import (
+    AGREED,
+    CASE,
+    COALITION,
+    RELIABILITIES,
+    RELIABLE,
+    changes_of,
+    coalitions,
+    measures_of,
+    shapley,
+)
 from analysis.documents.numbers import Number, Selector, name_of, number, registry
-from analysis.documents.report.replay_commands import K, replay_commands
+from analysis.documents.printed_answer import Shown, shown_draws
+from analysis.documents.report.report_data import K, replay_commands
 from analysis.documents.tables import csv_text
-from analysis.effects.headline import own_violator, typed_arms
 from analysis.effects.reach import ATTACKS, REACHED, ResponseCurve, find_target_value, response_curve
+from analysis.effects.study_tables import own_violator, typed_arms
 from analysis.estimates import FEW, NOTHING, Estimate
+from analysis.likely import ADDED, DRAWS, PosteriorDraws, Simulator, stored_gain
 from analysis.quantities import (
     HOLDS,
     QUANTITIES,
@@ -33,7 +45,9 @@ from analysis.quantities import (
     estimate_change,
     war_risk,
 )
+from environment.errors import BadInput
 from experiments.design import OBSERVE_ONLY
+from experiments.engines import custom_parties
 from experiments.keys import VIOLATORS
 from experiments.scenario import Scenario, partner_tiers, resolve
 from experiments.store import load
@@ -41,6 +55,7 @@ from experiments.study import DEFAULT_SEED, Study
 
 if TYPE_CHECKING:
     from analysis.results_folder import ResultsFolder
+
 
 FILE = "tables/brief.csv"
 """Where the numbers stand in the folder of a briefing."""
@@ -294,3 +309,83 @@ def recalculated(stored: ResultsFolder, number: Number) -> Number | None:
     case = dict(Selector.parse(number.source).row).get("case")
     cases = [str(row[CASE]) for row in stored.study.rows()]
     return measured(stored, cases.index(case) if case in cases else None).numbers.get(number.name)
+
+
+# -- Best guesses and loopholes ----------------------------------------------------------------------
+
+MARK = "Loophole: "
+
+
+@dataclass(frozen=True)
+class Assessment:
+    """How sure a briefing is, and what an optimal violator would make of the framework.
+
+    Parameters
+    ----------
+    draws
+        Of the posterior; None where they were not simulated.
+    loopholes
+        In sentences; None where the framework was not solved.
+    """
+
+    draws: PosteriorDraws | None = None
+    loopholes: Sequence[str] | None = None
+
+    @property
+    def guesses(self) -> dict[str, Shown]:
+        """By the keys of `analysis.likely.Gain.guesses`; none from earlier versions, which stored ranges alone."""
+        draws = self.draws
+        if draws is None or ADDED not in draws.values:
+            return {}
+        return shown_draws(draws)
+
+    def as_json(self) -> dict[str, Any]:
+        """As plain values, from which `read` makes the same again."""
+        return {"draws": self.draws and self.draws.as_json(), "loopholes": self.loopholes}
+
+    @classmethod
+    def read(cls, text: str) -> Assessment:
+        """From the text of its file."""
+        values: Mapping[str, Any] = json.loads(text)
+        return cls(values["draws"] and PosteriorDraws.read(values["draws"]), values["loopholes"])
+
+
+def _own_clauses(scenario: Scenario) -> bool:
+    """As in ``ceasefire compare``, a framework without tiers stands beside the plan's monitors, if unchanged."""
+    return bool(scenario.framework.tiers) or any(key.startswith("framework.") for key in scenario.settings)
+
+
+def known_draws(scenario: Scenario) -> PosteriorDraws | None:
+    """The draws of a scenario that are part of the package."""
+    gain = stored_gain(scenario, _own_clauses(scenario))
+    return gain.draws() if gain else None
+
+
+def posterior_draws(scenario: Scenario, size: int = DRAWS) -> PosteriorDraws | None:
+    """All stored draws of a scenario, or `size` simulated ones; None for a party in plain Python."""
+    if custom_parties(scenario.values):
+        return None
+    return known_draws(scenario) or Simulator(size).gain(scenario, _own_clauses(scenario)).draws()
+
+
+def loopholes(scenario: Scenario) -> list[str] | None:
+    """How an optimal violator gets round a framework, in sentences; None where it cannot be solved exactly."""
+    from analysis.solvers.exact.iteration import NotSolved
+    from analysis.solvers.exact.solution import solve
+    from analysis.solvers.exact.solution_text import policy_sentences
+    from experiments.compose import compose
+    from experiments.reduced import reduced
+
+    try:
+        small = reduced(scenario.framework, _own(scenario))
+        solution = solve(small.world, compose(small, keep_log=False).parties.responders, coarse=True)
+        texts = policy_sentences(solution)
+    except (BadInput, NotSolved):
+        return None
+    ways = [text.removeprefix(MARK) for text in texts if text.startswith(MARK)]
+    return [way[0].upper() + way[1:] for way in ways]
+
+
+def _own(scenario: Scenario) -> dict[str, Any]:
+    """What a scenario sets besides its framework."""
+    return {key: value for key, value in scenario.settings.items() if not key.startswith("framework.")}

@@ -17,9 +17,17 @@ from typing import Any
 import pandas as pd
 
 from analysis.documents.briefing.answers import Briefing
-from analysis.documents.briefing.assessment import Assessment, known_draws, loopholes, posterior_draws
 from analysis.documents.briefing.cases import AGREED, CASE, RELIABLE, brief_study
-from analysis.documents.briefing.measurements import Estimates, Measurements, estimates_of, scenario_of
+from analysis.documents.briefing.measurements import (
+    Assessment,
+    Estimates,
+    Measurements,
+    estimates_of,
+    known_draws,
+    loopholes,
+    posterior_draws,
+    scenario_of,
+)
 from analysis.documents.numbers import round_significant
 from analysis.estimates import Estimate
 from analysis.likely import DRAWS

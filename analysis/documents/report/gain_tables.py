@@ -17,10 +17,10 @@ from analysis.documents.report.report_tables import (
     measured_table,
 )
 from analysis.documents.tables import MOST_ROWS, Cell, Table, place_cells
-from analysis.effects import partners
-from analysis.effects.headline import rows_of_own_violator
+from analysis.effects import study_tables
+from analysis.effects.study_tables import rows_of_own_violator
 from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, own_name
-from analysis.guesses import ACTS, ADDED, ALONE, GAINED
+from analysis.likely import ACTS, ADDED, ALONE, GAINED
 from analysis.quantities import ENDS, HOLDS, describe_period
 from experiments.design import OBSERVE_ONLY
 from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS
@@ -30,13 +30,13 @@ GUESSED, GAIN = "likely", "gain"
 """Names of the tables of best guesses and of the stored runs."""
 RESTS_ON = {f"{OWN}{GUESSED}.csv": LIKELY, f"{OWN}{GAIN}.csv": UKRAINE_ACTS_RUNS}
 """By the file of a table, the file of the results folder that it needs."""
-REFERENCES = {HOLDS + BEFORE: MONITORS_ALONE, HOLDS + partners.ACTS: UKRAINE_ALONE}
+REFERENCES = {HOLDS + BEFORE: MONITORS_ALONE, HOLDS + study_tables.ACTS: UKRAINE_ALONE}
 """Columns that become the first two rows where all design points share them."""
 GUESSES = {
-    HOLDS + BEFORE: HOLDS + ALONE, HOLDS + partners.ACTS: HOLDS + ACTS, HOLDS: HOLDS, HOLDS + partners.ADDED: ADDED,
-    GAINED: GAINED, "war": "war",
+    HOLDS + BEFORE: HOLDS + ALONE, HOLDS + study_tables.ACTS: HOLDS + ACTS, HOLDS: HOLDS,
+    HOLDS + study_tables.ADDED: ADDED, GAINED: GAINED, "war": "war",
 }  # fmt: skip
-"""By column, its key in `analysis.guesses.Gain.guesses`."""
+"""By column, its key in `analysis.likely.Gain.guesses`."""
 
 
 def likely_tables(data: ReportData) -> list[Table]:
@@ -70,7 +70,7 @@ def gain_tables(data: ReportData) -> list[Table]:
         return []
     rows = beside_observe_only(
         rows_of_own_violator(data.who_earns, data.study),
-        (HOLDS + partners.ACTS, HOLDS + partners.ADDED),
+        (HOLDS + study_tables.ACTS, HOLDS + study_tables.ADDED),
     )
     return [_table(data, GAIN, rows, data.caption(DECLARED["tables"][GAIN]["caption"]))]
 
