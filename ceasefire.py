@@ -16,8 +16,6 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-__version__ = "0.2.0"
-
 ROOT = Path(__file__).resolve().parent
 
 
@@ -39,8 +37,9 @@ if "__path__" not in globals():  # a module of a checkout, not the package of a 
     __path__: list[str] = []  # lets `ceasefire.agents.russia` be imported here too
     _use_checkout()
 
-from environment.package_names import install, load_module  # noqa: E402 - the folders can be found from here on
+from environment.package_names import VERSION, install, load_module  # noqa: E402 - found from here on
 
+__version__ = VERSION
 install()
 
 if TYPE_CHECKING:

@@ -11,7 +11,6 @@ from typing import Any
 import click
 from click import Choice, FloatRange, IntRange, option
 
-from ceasefire import __version__
 from commands.options import (
     SECTIONS,
     explain_option,
@@ -27,6 +26,7 @@ from commands.options import (
     workers_option,
 )
 from commands.stopping import guarded
+from environment.package_names import VERSION
 
 COMMANDS = {
     "Simulate": ("run", "sweep", "compare", "talks"),
@@ -65,7 +65,7 @@ CONTEXT = {"help_option_names": ["-h", "--help"], "max_content_width": 110, "sho
 
 
 @click.group(cls=Sections, context_settings=CONTEXT)
-@click.version_option(__version__, prog_name="ceasefire")
+@click.version_option(VERSION, prog_name="ceasefire")
 def main() -> None:
     """Simulate cease-fires and measure whether an agreed response to violations deters them.
 
