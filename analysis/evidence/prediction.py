@@ -124,7 +124,7 @@ def measured(task: Task) -> list[dict[str, Any]]:
 
 def predict(rows: Iterable[Mapping[str, Any]], runs: int, draws: int, seed: int, day: date) -> Prediction:
     """The ranges of `measured` rows, with when and by which model they were made."""
-    table = pd.DataFrame(rows, columns=["framework", "intent", "look", "size", *MEASURES])
+    table = pd.DataFrame([*rows], columns=["framework", "intent", "look", "size", *MEASURES])
     cases = []
     for look, size in ((look, size) for look in LOOKS for size in SIZES):
         alike = table[(table["look"] == look) & (table["size"] == size)]
