@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from commands.options import check_installed
+from environment.errors import BadInput
 
 if TYPE_CHECKING:
     from page.gate import AccessRules
@@ -23,13 +24,16 @@ def app_command(
     keep: float,
     panels: tuple[str, ...] = (),
     export: str | None = None,
+    url: str | None = None,
 ) -> None:
     """Serve the page until Ctrl-C, or write it as files; parameters as the options of ``ceasefire app``."""
     if export is not None:
         from page.export import write_page
 
-        print(f"Page: {write_page(export) / 'index.html'}")
+        print(f"Page: {write_page(export, url or '') / 'index.html'}")
         return
+    if url is not None:
+        raise BadInput("--url", url, "only together with --export")
     from page.server import application
     from page.serving import access_rules, has_display, listen, serve
 

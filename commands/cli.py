@@ -714,6 +714,7 @@ def paper(**options: Any) -> None:
     metavar="FILE.py:NAME",
 )
 @option("--export", help="Write the page as files for any web host instead of serving it.", metavar="FOLDER")
+@option("--url", help="Where the exported folder will be on the web, for link previews.", metavar="ADDRESS")
 @guarded
 def app(**options: Any) -> None:
     """Open the model in a browser.

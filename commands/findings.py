@@ -199,7 +199,7 @@ def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step
     for name in shipped.stale():
         yield Step(f"python -m analysis.documents.briefing.shipped {name}", 80, partial(shipped.main, name))
     if answers.stale():
-        yield Step("python -m page.answers", 270, answers.renew)
+        yield Step("python -m page.answers", 840, answers.renew)
     if worth.stale():
         yield Step("python -m experiments.talks.shipped", 300, partial(worth.renew, workers))
     for name in results.missing(optional=True):

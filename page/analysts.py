@@ -27,25 +27,24 @@ from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from environment.framework_text import clauses
 from environment.log import lines
-from environment.parameters import devices_last, schema
+from environment.parameters import COMBINED, Spec, devices_last, schema
 from environment.sentences import story
 from environment.toml_files import read_text
 from experiments.compiled import run, simulate_many
-from experiments.design import OBSERVE_ONLY, run_again
+from experiments.design import run_again
 from experiments.folder import is_ours
 from experiments.identity import SHORT
+from experiments.keys import LOSS, VIOLATORS, violator_at
 from experiments.scenario import Scenario, shipped, title_and_summary, without_response
-from experiments.study import parse_study
-from experiments.sweep import design_of
 from page.answers import simulate_arms
-from page.request import PLAN, CeasefireRequest, own_framework
+from page.request import MOST_DAYS, PLAN, CeasefireRequest, own_framework
 
 MOST_PAIRS = 1000
 """Pairs of one-year cease-fires in a comparison; of longer ones fewer."""
 MOST_POINTS, MOST_FOLDERS = 500, 200
 MAIN = (
-    "reliability.coalition", "reliability.usa", "reliability.ukraine", "us.initial_stance", "verification.delay_hours",
-    "verification.success", "monitoring.night", "opportunities.russia_per_day", "ladder.expanded_attack.loss",
+    "violator", "reliability.coalition", "reliability.usa", "reliability.ukraine", "us.initial_stance",
+    "verification.delay_hours", "verification.success", "monitoring.night", "opportunities.russia_per_day",
     "rules.russia", "rules.ukraine", "scenario.days",
 )  # fmt: skip
 """Parameters that the form shows before anything is searched."""
@@ -56,6 +55,15 @@ MAIN = (
 
 def settings() -> dict[str, Any]:
     """Every parameter with its meaning, range, status and source; frameworks and scenarios by name."""
+    known = schema()
+    combined = {
+        "violator": Spec(
+            "violator", violator_at(float(known[LOSS].value)), "type", "assumed", known[LOSS].source,
+            COMBINED["violator"].partition(":")[0], tuple(VIOLATORS),
+        ),
+        "reliability": replace(known["reliability.coalition"], key="reliability", meaning=COMBINED["reliability"]),
+    }  # fmt: skip
+    days = {"scenario.days": replace(known["scenario.days"], max=MOST_DAYS)}
     specs = [
         {
             "key": spec.key,
@@ -70,7 +78,7 @@ def settings() -> dict[str, Any]:
             "source": f"{spec.status}; {spec.source}",
             "main": spec.key in MAIN,
         }
-        for spec in devices_last(schema()).values()
+        for spec in (combined | devices_last(known) | days).values()
     ]
     laws = {name: frameworks.load(name).title for name in frameworks.shipped()}
     return {
@@ -141,17 +149,6 @@ def _first_difference(scenarios: Sequence[Scenario], seed: int, replication: int
 
 def _written(quantity: Any, value: Any) -> str:
     return format_quantity(quantity, value.value, value.low, value.high)
-
-
-def alone(request: CeasefireRequest) -> CeasefireRequest:
-    """The same cease-fire with monitors alone, by settings that the command line takes too."""
-    if request.text:
-        raise BadInput("framework", "one of your own", "a shipped one; `ceasefire compare FILE` takes any")
-    study = {"title": "page", "question": "page", "parameters": {"framework": [request.framework]}}
-    study |= {"scenario": request.scenario, "settings": dict(request.settings)}
-    groups = design_of(parse_study(study, "the page")).groups
-    control = next(group for group in groups if group.arm == OBSERVE_ONLY)
-    return replace(request, framework=control.framework, settings=control.settings)
 
 
 def log(data: Mapping[str, Any]) -> str:

@@ -1,7 +1,7 @@
 """The numbers of the page: how often cease-fires hold, under each question, and how sure that is.
 
 Each question has its best guesses under ``best``; the arms beside them are at the default parameters, as the
-cease-fires that can be watched and a visitor's own settings are.
+stored cease-fires that can be watched and a visitor's own settings are. `page.grid` adds the two pictures.
 
 ``python -m page.answers [RUNS]`` simulates and stores them; it is part of ``ceasefire findings --all``.
 """
@@ -12,9 +12,11 @@ import hashlib
 import json
 import sys
 import tempfile
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from datetime import date
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
@@ -22,11 +24,9 @@ from typing import Any
 import numpy as np
 
 from analysis.atomic_folder import place_whole
-from analysis.documents.printed_answer import WAR, between_ends
+from analysis.documents.printed_answer import WAR
 from analysis.likely import (
-    ACTS,
     ADDED,
-    ALONE,
     DRAWS,
     EUROPE,
     GAINED,
@@ -38,6 +38,7 @@ from analysis.likely import (
 )
 from analysis.likely import RUNS as RUNS_A_DRAW
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
+from analysis.one_run.history import simulate_history
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change, partner_tiers
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
@@ -45,14 +46,14 @@ from experiments.identity import SEMANTICS
 from experiments.scenario import Scenario
 from experiments.study import DEFAULT_SEED
 from experiments.workers import processors
+from page.document import DATA
+from page.first_section import DAYS
+from page.grid import ARMS, grid, likely_ranges, positions
 from page.request import CeasefireRequest, explanation, playback
 from page.texts import VARIANTS, doubts, first_reply, own_reply, reply
 
-DATA = Path(__file__).with_name("site") / "data"
 RUNS, QUICK = 1000, 400
 """Cease-fires at the default parameters behind a stored number, and behind one that a visitor waits for."""
-ARMS = {"plan": "", "acts": ACTS, "monitors": ALONE}
-"""In the order of `analysis.likely.three_arms`, each with what ends the keys of its best guesses."""
 FEWEST = 20
 """Draws of the posterior at least; fewer runs than `DRAWS` get as many draws as runs."""
 TEMPTED = ("hardly", "strongly")
@@ -125,17 +126,14 @@ def measure(both: Arms, usual: Arms) -> dict[str, dict[str, Any]]:
     measures = {}
     for name, arm in both.items():
         holds, more = estimate(QUANTITIES[HOLDS], arm), estimate_change(QUANTITIES[HOLDS], arm, usual[name])
-        years, endings = float(arm.years.sum()), np.asarray(arm.runs["ending"])
+        endings = np.asarray(arm.runs["ending"])
         measures[name] = {
             "holds": _as_json(holds.value, holds.low, holds.high),
             "more": _as_json(more.value, more.low, more.high),
             "attacks": round(estimate(QUANTITIES["attacks"], arm).value, 3),
             "kept": _as_json(estimate(QUANTITIES[KEPT], arm).value)[0],
             "endings": {str(ending): int(np.sum(endings == ending)) for ending in np.unique(endings)},
-            **{
-                kind: round(sum(float(arm.column(f"violations_{k}").sum()) for k in levels) / years, 1)
-                for kind, levels in KINDS.items()
-            },
+            **_yearly(arm),
         }
     return measures
 
@@ -155,23 +153,24 @@ def best_guesses(gain: Gain, usual: Gain) -> dict[str, Any]:
     return best | {key: _as_json(draws.best(key), *draws.range(key)) for key in (ADDED, GAINED, WAR)}
 
 
-def likely_ranges(gain: Gain) -> dict[str, str]:
-    """Of each arm, and of what the plan keeps more, so many of 100; empty where it is not known."""
-    keys = {name: HOLDS + end for name, end in ARMS.items()} | {GAINED: GAINED, ADDED: ADDED}
-    draws = gain.draws()
-    return {name: between_ends(HOLDS, *draws.range(key)) for name, key in keys.items()}
-
-
 def _as_json(*numbers: float) -> list[float | None]:
     return [round(float(each), 6) if np.isfinite(each) else None for each in numbers]
 
 
 def quick_answer(data: Mapping[str, Any]) -> dict[str, Any]:
     """How often cease-fires hold with settings of a visitor's own, and with the usual ones, from fewer runs."""
-    usual = _usual(QUICK)
-    measures = measure(arms(CeasefireRequest.parse(data).resolved, QUICK, _known(QUICK)), usual)
+    return _quick_answer(
+        json.dumps(replace(CeasefireRequest.parse(data), seed=1, replication=0).as_json()), QUICK
+    )
+
+
+@lru_cache(maxsize=64)
+def _quick_answer(request: str, runs: int) -> dict[str, Any]:
+    """A class that opens one link waits for one simulation."""
+    usual = _usual(runs)
+    measures = measure(arms(CeasefireRequest.parse(json.loads(request)).resolved, runs, _known(runs)), usual)
     before = measure(usual, usual)
-    return {"runs": QUICK, **measures, "usual": before, "text": own_reply(measures, before)}
+    return {"runs": runs, **measures, "usual": before, "text": own_reply(measures, before)}
 
 
 def answers(runs: int = RUNS) -> dict[str, Any]:
@@ -202,7 +201,12 @@ def answers(runs: int = RUNS) -> dict[str, Any]:
         for kind in TEMPTED
     }
     numbers = {"model": fingerprint(), "runs": runs, "questions": stored, "tempted": tempted}
-    return with_texts(numbers | {"saves": count_saved(runs)})
+    numbers |= {
+        "date": date.today().isoformat(),
+        "saves": count_saved(runs),
+        "breaches": count_breaches(runs),
+    }
+    return with_texts(numbers | {"grid": grid(simulator, runs)})
 
 
 def with_texts(numbers: Mapping[str, Any]) -> dict[str, Any]:
@@ -233,6 +237,30 @@ def count_saved(runs: int) -> dict[str, Any]:
         return {"lost": len(lost), "saved": dict(zip(tried, crew.map(saved, tried.values()), strict=True))}
 
 
+def count_breaches(runs: int) -> dict[str, Any]:
+    """Under the plan at the default parameters: who breaks cease-fires first, how often and last; deadlines missed."""
+    usual, plan = CeasefireRequest.parse({}).resolved, _usual(runs)["plan"]
+    month = with_settings(usual, {"scenario.days": DAYS[0]})
+    begun = (simulate_history(month, DEFAULT_SEED, k).violations for k in range(min(runs, QUICK)))
+    fatal = (simulate_history(usual, DEFAULT_SEED, k).fatal for k in _replications(runs, held=False))
+    met, missed = (float(plan.column(f"deadlines_{name}").sum()) for name in ("met", "missed"))
+    return {
+        "first": Counter(violations[0].side if violations else "nobody" for violations in begun),
+        "fatal": Counter(violation.side if violation else "nobody" for violation in fatal),
+        "ukraine": _yearly(plan, "_ukraine"),
+        "missed": round(missed / (met + missed), 4),
+    }
+
+
+def _yearly(arm: Arm, side: str = "") -> dict[str, float]:
+    """Violations of each of `KINDS` in a year in force; by Russia, or with the end of Ukraine's columns."""
+    years = float(arm.years.sum())
+    return {
+        kind: round(sum(float(arm.column(f"violations_{k}{side}").sum()) for k in levels) / years, 1)
+        for kind, levels in KINDS.items()
+    }
+
+
 def _replications(runs: int, held: bool) -> list[int]:
     endings = _usual(runs)["plan"].runs["ending"]
     return [k for k, ending in enumerate(endings) if (ending == "survived") == held]
@@ -240,9 +268,9 @@ def _replications(runs: int, held: bool) -> list[int]:
 
 def fingerprint() -> str:
     """What stored answers and a model have in common: the scenarios, the plan's draws, and how some runs end."""
-    digest = hashlib.sha256(str(SEMANTICS).encode())
-    for question in questions().values():
-        digest.update(CeasefireRequest.parse(question).resolved.digest().encode())
+    digest = hashlib.sha256(f"{SEMANTICS} {DAYS} {[*positions()]}".encode())
+    for request in (*map(CeasefireRequest.parse, questions().values()), *positions().values()):
+        digest.update(request.resolved.digest().encode())
     usual = CeasefireRequest.parse({}).resolved
     draws = stored_draws(usual)
     digest.update(f"{draws.best(HOLDS):.5f}".encode() if draws else b"")
@@ -275,13 +303,15 @@ def write_stories(folder: Path, count: int, with_reruns: bool, runs: int = RUNS)
     for request in (replace(usual, replication=k) for k in chosen):
         story = {**playback(request), "why": explanation(request)}
         name = f"{request.seed}-{request.replication}"
-        for rerun in story["why"].get("reruns", ()) if with_reruns and not listed else ():
+        reruns = story["why"].get("reruns", ()) if with_reruns and not listed else ()
+        for rerun in reruns:
             other = replace(request, settings=rerun["settings"])
             write_json(
                 folder / f"run-{name}-{rerun['key']}.json", {**playback(other), "why": explanation(other)}
             )
         write_json(folder / f"run-{name}.json", story)
-        listed.append({"run": name, "ending": story["ending"]})
+        changes = {rerun["key"]: rerun["settings"] for rerun in reruns}
+        listed.append({"run": name, "ending": story["ending"], "reruns": changes})
     write_json(folder / "runs.json", listed)
 
 

@@ -12,6 +12,7 @@ from functools import lru_cache
 from itertools import combinations
 from typing import Any
 
+from analysis.likely import DRAWS, conditional_draws
 from analysis.one_run.explanation import Rerun, chance_of_holding, counterfactuals, explain_ending
 from analysis.one_run.history import simulate_history
 from environment import frameworks, tables
@@ -20,13 +21,16 @@ from environment.frameworks import Framework
 from environment.log import record
 from environment.parameters import Value, schema
 from experiments.compiled import run, simulate_many
+from experiments.design import OBSERVE_ONLY
 from experiments.scenario import Scenario, resolve, shipped
+from experiments.study import parse_study
+from experiments.sweep import design_of
 from page.playback import Playback, idle
 
 PLAN, BASELINE = "multi-tier", "baseline"
 MOST_DAYS = 3653.0
 """The longest cease-fire that the page shows."""
-LIMITS = {"seed": 2**64, "replication": 2**32}
+LIMITS = {"seed": 2**64, "replication": 2**32, "version": DRAWS}
 TRIES, STEP = 2000, 50
 """Cease-fires among which the next one is looked for, and how many are simulated at once."""
 
@@ -47,6 +51,8 @@ class CeasefireRequest:
         Values by dotted key, as after ``--set``.
     seed, replication
         The random numbers.
+    version
+        Place of a draw of the posterior, whose values the fitted parameters take; None for their defaults.
     """
 
     framework: str
@@ -55,6 +61,7 @@ class CeasefireRequest:
     settings: Mapping[str, Value]
     seed: int
     replication: int
+    version: int | None = None
 
     @classmethod
     def parse(cls, data: Mapping[str, Any]) -> CeasefireRequest:
@@ -83,12 +90,20 @@ class CeasefireRequest:
             _whole_number(name, data.get(name, default))
             for name, default in (("seed", 1), ("replication", 0))
         ]
-        return cls(framework, text, scenario, settings, *numbers)
+        version = None if data.get("version") is None else _whole_number("version", data["version"])
+        return cls(framework, text, scenario, settings, numbers[0], numbers[1], version)
 
     def as_json(self) -> dict[str, Any]:
         """The request as the browser sends it; its own numbers end at 2**53, so these are text."""
         numbers = {"seed": str(self.seed), "replication": str(self.replication)}
         return {**vars(self), "settings": dict(self.settings), **numbers}
+
+    @property
+    def fitted(self) -> dict[str, float]:
+        """The settings that the version stands for; those of the request go before them."""
+        if self.version is None:
+            return {}
+        return conditional_draws(replace(self, version=None).resolved)[self.version]
 
     @property
     def resolved(self) -> Scenario:
@@ -99,7 +114,9 @@ class CeasefireRequest:
         BadInput
             For what does not fit together, and a cease-fire longer than `MOST_DAYS`.
         """
-        return _resolved(self.framework, self.text, self.scenario, json.dumps(self.settings))
+        return _resolved(
+            self.framework, self.text, self.scenario, json.dumps({**self.fitted, **self.settings})
+        )
 
 
 def _whole_number(name: str, value: Any) -> int:
@@ -137,6 +154,17 @@ def own_framework(text: str) -> Framework:
     return law
 
 
+def alone(request: CeasefireRequest) -> CeasefireRequest:
+    """The same cease-fire with monitors alone, by settings that the command line takes too."""
+    if request.text:
+        raise BadInput("framework", "one of your own", "a shipped one; `ceasefire compare FILE` takes any")
+    study = {"title": "page", "question": "page", "parameters": {"framework": [request.framework]}}
+    study |= {"scenario": request.scenario, "settings": dict(request.settings)}
+    groups = design_of(parse_study(study, "the page")).groups
+    control = next(group for group in groups if group.arm == OBSERVE_ONLY)
+    return replace(request, framework=control.framework, settings=control.settings)
+
+
 # -- one cease-fire ------------------------------------------------------------------------------------
 
 
@@ -147,6 +175,7 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
     tiers = scenario.framework.tiers
     return {
         **request.as_json(),
+        "fitted": request.fitted,
         "title": scenario.framework.title,
         "changed": _counterfactual(request),
         "tiers": [
@@ -182,7 +211,7 @@ def explanation(request: CeasefireRequest) -> dict[str, Any]:
     if explained is None:
         return {}
     usual = (request.framework, request.scenario) == (PLAN, BASELINE) and not (
-        request.text or request.settings
+        request.text or request.settings or request.fitted
     )
     return {
         "reason": explained.reason,

@@ -5,12 +5,13 @@ from __future__ import annotations
 import asyncio
 import json
 import logging
+import math
 import mimetypes
 import re
 import threading
 import time
-from collections import Counter
-from collections.abc import AsyncIterator, Callable, Iterable, Mapping
+from collections import Counter, defaultdict, deque
+from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import asynccontextmanager, nullcontext
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -21,21 +22,21 @@ from starlette.concurrency import run_in_threadpool
 from starlette.middleware import Middleware
 from starlette.middleware.gzip import GZipMiddleware
 from starlette.requests import Request
-from starlette.responses import HTMLResponse, JSONResponse, PlainTextResponse, Response
+from starlette.responses import FileResponse, HTMLResponse, JSONResponse, PlainTextResponse, Response
 from starlette.routing import Mount, Route
 from starlette.staticfiles import StaticFiles
 
-from environment import tables
 from environment.errors import CeasefireError
 from experiments.warmup import compile_in_background, is_compiled, warm
+from page.document import PAPER, SITE, findings_page, front_line, served_page, single_file, stored
 from page.gate import AccessRules, Gate
-from page.texts import label
 
-SITE = Path(__file__).with_name("site")
 BODY_BYTES = 1 << 18
 """Largest question; the largest that the page asks holds a framework's text."""
 WAITING = 6
 """Questions of one visitor that may wait for each other."""
+SECONDS = 8.0
+"""What a slow question is expected to take until one of its kind has been timed."""
 COOKIE = re.compile(r"[0-9a-f-]{36}")
 COUNT = re.compile(r"compiled (\d+) of (\d+) functions")
 DOCUMENT = (
@@ -100,6 +101,45 @@ class Visitors:
             self._last[visitor] = self.clock()
 
 
+class Line:
+    """The questions that keep all processors busy: one at a time, and each visitor can learn how long that takes.
+
+    Parameters
+    ----------
+    clock
+        Seconds.
+    """
+
+    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+        self.clock, self._begun = clock, 0.0
+        self._waiting: list[tuple[str, str]] = []
+        self._took: defaultdict[str, deque[float]] = defaultdict(lambda: deque(maxlen=5))
+        self._turn = asyncio.Lock()
+
+    @asynccontextmanager
+    async def turn(self, visitor: str, name: str) -> AsyncIterator[None]:
+        """Wait until the questions before this one are answered."""
+        self._waiting.append((visitor, name))
+        try:
+            async with self._turn:
+                self._begun = self.clock()
+                yield
+                self._took[name].append(self.clock() - self._begun)
+        finally:
+            self._waiting.remove((visitor, name))
+
+    def wait(self, visitor: str) -> dict[str, int]:
+        """How many questions are ``ahead`` of a visitor's, and the ``seconds`` until its answer; empty without one."""
+        ahead = next((k for k, (who, _) in enumerate(self._waiting) if who == visitor), None)
+        if ahead is None:
+            return {}
+        first, *rest = (max(self._took[name], default=SECONDS) for _, name in self._waiting[: ahead + 1])
+        return {
+            "ahead": ahead,
+            "seconds": math.ceil(max(1.0, first - (self.clock() - self._begun)) + sum(rest)),
+        }
+
+
 class Model:
     """The model behind the page. It is compiled once, in a process of its own; the page shows stored answers meanwhile.
 
@@ -150,7 +190,7 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
     """Load the model; returns what the page may ask of it, by name."""
     from page import analysts
     from page.answers import quick_answer
-    from page.request import CeasefireRequest, explanation, next_replication, playback
+    from page.request import CeasefireRequest, alone, explanation, next_replication, playback
 
     return {
         "run": Endpoint(lambda data: playback(CeasefireRequest.parse(data))),
@@ -158,7 +198,7 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         "next": Endpoint(
             lambda data: next_replication(CeasefireRequest.parse(data), str(data.get("ending", "")))
         ),
-        "alone": Endpoint(lambda data: vars(analysts.alone(CeasefireRequest.parse(data)))),
+        "alone": Endpoint(lambda data: vars(alone(CeasefireRequest.parse(data)))),
         "log": Endpoint(analysts.log),
         "framework": Endpoint(analysts.framework_text),
         "check": Endpoint(analysts.check_framework),
@@ -169,18 +209,6 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         "compare": Endpoint(analysts.compare, slow=True),
         "talks": Endpoint(lambda data: analysts.talks(data, progress), slow=True),
     }
-
-
-class PageFiles(StaticFiles):  # type: ignore[misc]
-    """The page's files; whoever opens the page gets a cookie, without which the model answers nobody."""
-
-    async def get_response(self, path: str, scope: Any) -> Response:
-        """A file."""
-        answer = await super().get_response(path, scope)
-        answer.headers["cache-control"] = "no-cache"  # kept by the browser, which asks whether it has changed
-        if path in (".", "index.html") and not visitor_of(Request(scope)):
-            answer.set_cookie(cookie_name(scope), str(uuid4()), httponly=True, samesite="strict")
-        return answer
 
 
 def cookie_name(scope: Any) -> str:
@@ -207,7 +235,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
     for ending, kind in KINDS.items():
         mimetypes.add_type(kind, ending)  # some systems say otherwise, and `nosniff` would stop the page
     root = results.resolve()
-    visitors, model, busy = Visitors(rules), Model(root), asyncio.Semaphore(1)
+    visitors, model, line = Visitors(rules), Model(root), Line()
 
     async def answer(name: str, request: Request) -> Any:
         visitor, data = visitor_of(request), await _body(request)
@@ -215,13 +243,13 @@ def application(results: Path, rules: AccessRules) -> Starlette:
             raise RequestRefused(403, "Open the page first.")
         model.begin()  # beside Mesa's page nobody has asked for it before
         if name == "status":
-            return {"ready": bool(model.endpoints), "done": model.done, "of": model.of}
+            return {"ready": bool(model.endpoints), "done": model.done, "of": model.of, **line.wait(visitor)}
         if not model.endpoints:
             raise RequestRefused(503, "The model is being prepared.")
         if name not in model.endpoints:
             raise RequestRefused(404, "There is no such question.")
         endpoint = model.endpoints[name]
-        async with visitors.turn(visitor), busy if endpoint.slow else nullcontext():
+        async with visitors.turn(visitor), line.turn(visitor, name) if endpoint.slow else nullcontext():
             return await run_in_threadpool(endpoint.answer, data)
 
     async def api(request: Request) -> Response:
@@ -235,11 +263,18 @@ def application(results: Path, rules: AccessRules) -> Starlette:
             logging.getLogger(__name__).debug("a question that cannot be read", exc_info=True)
             return JSONResponse({"error": "This question cannot be read."}, 400)
 
+    def index(request: Request) -> Response:
+        """Whoever opens the page gets a cookie, without which the model answers nobody."""
+        answer = HTMLResponse(served_page())
+        if not visitor_of(request):
+            answer.set_cookie(cookie_name(request.scope), str(uuid4()), httponly=True, samesite="strict")
+        return answer
+
     async def briefing(request: Request) -> Response:
         from page.analysts import briefing as briefing_page
 
         try:
-            async with busy:
+            async with line.turn("", "briefing"):
                 text = await run_in_threadpool(briefing_page, request.path_params["name"])
         except CeasefireError as fault:
             return PlainTextResponse(str(fault), 404)
@@ -257,14 +292,6 @@ def application(results: Path, rules: AccessRules) -> Starlette:
         answer.headers["content-security-policy"] = DOCUMENT
         return answer
 
-    async def front(request: Request) -> Response:
-        return JSONResponse(front_line())
-
-    async def settings(request: Request) -> Response:
-        from page.analysts import settings as all_settings
-
-        return JSONResponse(await run_in_threadpool(all_settings))
-
     @asynccontextmanager
     async def begun(app: Starlette) -> AsyncIterator[None]:
         model.begin()
@@ -273,27 +300,36 @@ def application(results: Path, rules: AccessRules) -> Starlette:
     return Starlette(
         routes=[
             Route("/api/{name}", api, methods=["POST"]),
-            Route("/data/front.json", front),
-            Route("/data/settings.json", settings),
+            Route("/", index),
+            Route("/index.html", index),
+            Route("/ceasefire.html", _download),
+            Route("/findings.html", _findings),
+            Route("/paper.pdf", lambda request: FileResponse(PAPER, filename="ceasefire-paper.pdf")),
+            Route("/data/front.json", lambda request: JSONResponse(front_line())),
+            Route("/data/settings.json", lambda request: JSONResponse(_settings())),
             Route("/briefing/{name}.html", briefing),
             Route("/results/{folder}/report/{file:path}", report),
-            Mount("/", PageFiles(directory=SITE, html=True)),
+            Mount("/", StaticFiles(directory=SITE)),
         ],
         middleware=[Middleware(Gate, rules=rules), Middleware(GZipMiddleware, minimum_size=1000)],
         lifespan=begun,
     )
 
 
-def front_line() -> dict[str, Any]:
-    """Where the map has its sectors, from the south to the north, and the places that are struck from afar."""
-    places: dict[str, Iterable[Any]] = {"sectors": tables.sectors(), "targets": tables.targets()}
-    return {
-        kind: [
-            {"name": each.name, "label": label(each.name), "lat": each.lat, "lon": each.lon}
-            for each in sectors
-        ]
-        for kind, sectors in places.items()
-    }
+def _settings() -> dict[str, Any]:
+    from page.analysts import settings  # the page is shown before the model is loaded
+
+    return settings()
+
+
+def _download(request: Request) -> Response:
+    """The page as one file, to be sent to somebody."""
+    text = single_file(stored() | {"settings": _settings()})
+    return HTMLResponse(text, headers={"content-disposition": "attachment"})
+
+
+def _findings(request: Request) -> Response:
+    return HTMLResponse(findings_page(), headers={"content-security-policy": DOCUMENT})
 
 
 async def _body(request: Request) -> dict[str, Any]:

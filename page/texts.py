@@ -151,7 +151,7 @@ def reply(key: str, answer: Answer, usual: Answer) -> str:
 
 def doubts(usual: Answer, tempted: Mapping[str, Answer]) -> Sequence[tuple[str, str]]:
     """How sure the answer is: heads and sentences, the largest doubt first."""
-    best, plan = usual["best"], usual["plan"]
+    best = usual["best"]
 
     def kind(name: str) -> str:
         shares = [in_hundred(tempted[name][arm]["holds"][0]) for arm in ARMS]
@@ -184,16 +184,5 @@ def doubts(usual: Answer, tempted: Mapping[str, Answer]) -> Sequence[tuple[str, 
             "Many cease-fires never take hold",
             "These numbers are about cease-fires that have taken hold: both sides mean them at first. Many agreed "
             "ones end within a month. Where Russia signs without meaning it, far fewer hold.",
-        ),
-        (
-            "To hold is not to be quiet",
-            "A cease-fire holds if it is still in force after a year. With the plan, at the default parameters, "
-            f"an average year has {plan['small']:.0f} small violations by Russia and {plan['strikes']:.0f} series of "
-            "long-range strikes.",
-        ),
-        (
-            "Those who respond may be drawn into war",
-            "The risk of direct war between Russia and those who respond is a number of the model. "
-            "Do not read it as the chance of a real war.",
         ),
     ]

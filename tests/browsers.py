@@ -5,6 +5,10 @@ from __future__ import annotations
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from threading import Thread
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
@@ -51,6 +55,17 @@ def launched() -> Iterator[Browser]:
             yield found
         finally:
             found.close()
+
+
+@contextmanager
+def hosted(folder: Path) -> Iterator[str]:
+    """A plain web host for a folder, on a port of its own; its address."""
+    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=folder)) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield f"http://127.0.0.1:{server.server_port}/"
+        finally:
+            server.shutdown()
 
 
 def open_page(page: Page, address: str) -> Page:

@@ -10,7 +10,15 @@ from tests.browsers import PATIENCE, launched, open_page
 from tests.page_server import ROOT, running
 
 FOLDER = ROOT / "docs" / "page"
-SIZES = {1280: 900, 390: 844}
+PICTURES = {
+    **{
+        f"{width}-{each}": (width, {"color_scheme": each})
+        for width in (1280, 390)
+        for each in ("light", "dark")
+    },
+    "forced-colours": (1280, {"forced_colors": "active", "color_scheme": "dark"}),
+    "printed": (720, {"media": "print", "color_scheme": "dark"}),
+}
 COLOURS = 160
 
 
@@ -24,22 +32,24 @@ def smaller(path: Path) -> None:
 
 
 def main(folder: Path = FOLDER) -> None:
-    """The first screen at both widths in light and dark colours, and why a cease-fire ended."""
+    """The page at both widths in light and dark colours, in forced colours, and on paper."""
     folder.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory() as own, running(Path(own)) as served, launched() as browser:
-        for width, height in SIZES.items():
-            for colours in ("light", "dark"):
-                view = {"width": width, "height": height}
-                context = browser.new_context(viewport=view, color_scheme=colours)  # type: ignore[arg-type]
-                page = open_page(context.new_page(), served.address)
-                name = f"{width}-{colours}.png"
-                if name == "1280-dark.png":
-                    page.get_by_role("button", name="Why does it").click()
-                    page.wait_for_selector("#saves li", timeout=PATIENCE)
-                page.screenshot(path=folder / name, full_page=True)
-                smaller(folder / name)
-                context.close()
-                print(folder / name, flush=True)
+        for name, (width, media) in PICTURES.items():
+            context = browser.new_context(viewport={"width": width, "height": 900})
+            page = context.new_page()
+            page.emulate_media(**media)
+            open_page(page, served.address)
+            if name == "1280-dark":
+                page.get_by_label("often", exact=True).check()
+                page.locator("#hundred [data-kind=partners]").first.click()
+                page.get_by_role("button", name="Why does it").click()
+                page.wait_for_selector("#saves li", timeout=PATIENCE)
+            path = folder / f"{name}.png"
+            page.screenshot(path=path, full_page=True, animations="disabled")
+            smaller(path)
+            context.close()
+            print(path, flush=True)
 
 
 if __name__ == "__main__":

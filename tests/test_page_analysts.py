@@ -9,7 +9,7 @@ import pytest
 from environment.errors import BadInput
 from experiments.scenario import without_response
 from page import analysts
-from page.request import CeasefireRequest
+from page.request import CeasefireRequest, alone
 
 
 def test_monitors_alone_are_settings_that_the_command_line_takes() -> None:
@@ -19,7 +19,7 @@ def test_monitors_alone_are_settings_that_the_command_line_takes() -> None:
         {"framework": "article-5", "settings": {"scenario.days": 30.0}},
     ):
         asked = CeasefireRequest.parse(choice)
-        assert analysts.alone(asked).resolved.digest() == without_response(asked.resolved).digest()
+        assert alone(asked).resolved.digest() == without_response(asked.resolved).digest()
 
 
 def test_a_comparison_says_where_two_courses_part() -> None:
@@ -52,3 +52,13 @@ def test_a_stored_run_can_be_watched(stored_sweep: Path) -> None:
     assert "words" not in run and CeasefireRequest.parse(run).resolved
     with pytest.raises(BadInput, match="one of the list"):
         analysts.stored(root, {"folder": "../" + name})
+
+
+def test_the_type_of_violator_is_among_the_settings() -> None:
+    spec = next(each for each in analysts.settings()["parameters"] if each["key"] == "violator")
+    asked = [CeasefireRequest.parse({"settings": {"violator": kind}}) for kind in spec["choices"]]
+    digests = dict(zip(spec["choices"], (each.resolved.digest() for each in asked), strict=True))
+    assert (
+        len({*digests.values()}) == 3
+        and digests[spec["value"]] == CeasefireRequest.parse({}).resolved.digest()
+    )

@@ -10,11 +10,10 @@ import pytest
 
 from analysis.documents.printed_answer import WITHOUT_US, Summary
 from analysis.likely import ACTS, ALONE, EUROPE, stored_draws, stored_gain
-from environment import frameworks
 from experiments.sweep import compare_study, scenario_at
 from page.answers import DATA, fingerprint, questions, quick_answer, with_texts
+from page.document import served_page
 from page.request import CeasefireRequest
-from page.server import SITE
 from page.texts import ARMS, VARIANTS, in_hundred, more, moved, reply
 
 
@@ -49,20 +48,11 @@ def test_a_share_near_an_end_is_not_rounded_to_it() -> None:
 
 
 def test_every_question_of_the_page_has_an_answer() -> None:
-    asked = set(re.findall(r'data-q="(\w+)"', (SITE / "index.html").read_text("utf-8")))
+    asked = set(re.findall(r'data-q="(\w+)"', served_page()))
     variants = {key for both in VARIANTS.values() for key, _ in both}
     assert {"plan"} | asked | variants == set(questions())
     for key in set(questions()) - {"plan"}:
         assert reply(key, answer(0.8, (-0.1, -0.12, -0.08)), USUAL)
-
-
-def test_the_head_of_the_page_describes_the_plan() -> None:
-    lead = re.search(r'class="lead">(.*?)<button', (SITE / "index.html").read_text("utf-8"), re.DOTALL)
-    tiers = frameworks.load("multi-tier").tiers
-    assert lead and re.findall(r"(\d+) hours", lead[1]) == [
-        f"{tiers[0].deadline_hours.value:g}",
-        f"{tiers[2].opens_hours.value:g}",
-    ]
 
 
 @pytest.fixture(scope="module")

@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 
 from page.gate import AccessRules
-from page.server import WAITING, RequestRefused, Visitors
+from page.server import SECONDS, WAITING, Line, RequestRefused, Visitors
 from page.serving import CannotListen, access_rules, listen
 from tests.page_server import PATIENCE, ROOT, Answer, Served, free_port, running, socket_headers
 
@@ -111,6 +111,7 @@ def test_nothing_in_a_question_names_a_file(served: Served, tmp_path: Path) -> N
         {"scenario": str(file)},
         {"settings": {"scenario.days": 1e6}},
         {"replication": "-1"},
+        {"version": 10_000},
         {"text": "name = 1"},
         {"settings": []},
     ):
@@ -168,6 +169,26 @@ def test_places_and_questions_of_visitors_are_limited() -> None:
     clock.now = 61
     done(ask("c"))
     assert [type(each) for each in done(many())].count(RequestRefused) == 1
+
+
+def test_a_visitor_learns_how_long_a_question_will_take() -> None:
+    clock = Clock()
+    line = Line(clock)
+
+    async def ask(who: str) -> list[dict[str, int]]:
+        async with line.turn(who, "answer"):
+            await asyncio.sleep(0.01)
+            clock.now += 1
+            waits = [line.wait(each) for each in "abc"]
+            clock.now += 2
+            return waits
+
+    async def three() -> Any:
+        return await asyncio.gather(*map(ask, "abc"))
+
+    untimed, timed, _ = done(three())
+    assert untimed[2] == {"ahead": 2, "seconds": 3 * SECONDS - 1}
+    assert timed == [{}, {"ahead": 0, "seconds": 2}, {"ahead": 1, "seconds": 5}]
 
 
 def test_a_port_in_use_is_named() -> None:

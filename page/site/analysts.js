@@ -1,13 +1,9 @@
 // For analysts, folded away: every setting as a form, two settings compared, frameworks, results, briefings, talks.
 
-import { $, api, files, json, link, make } from "./dom.js";
+import { USUAL, one } from "./address.js";
+import { $, api, files, json, link, make, save, waiting } from "./dom.js";
 
 const quoted = (text) => (/^[\w./:=,+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
-const save = (name, text) => {
-  const address = URL.createObjectURL(new Blob([text]));
-  make("a", { href: address, download: name }).click();
-  URL.revokeObjectURL(address);
-};
 const table = (head, rows) => make("div", { className: "table", tabIndex: 0 }, make("table", {},
   make("thead", {}, make("tr", {}, ...head.map((textContent) => make("th", { textContent, scope: "col" })))),
   make("tbody", {}, ...rows.map(([first, ...rest]) => make("tr", {},
@@ -27,30 +23,15 @@ function group(key) {
   return first[0].toUpperCase() + first.slice(1);
 }
 
-export function analysts({ USUAL, one, changes, watch, ask, place }) {
+export function analysts({ watch, ask, place }) {
   let known, run;
   let mine = one({}); // what the form says; becomes what is watched, compared or asked by a button
   let beside = null; // what it is compared with: the usual plan where nothing else was kept
   const drawn = {};
-  const asked = (choice = mine) => ({ ...choice, seed: run?.seed ?? "1", replication: run?.replication ?? "0" });
+  const asked = (choice = mine) => ({ ...one(choice), seed: run?.seed ?? "1", replication: run?.replication ?? "0" });
   const part = (name) => $(`[data-part="${name}"]`);
 
-  /** Do something that takes a moment, and say below the part's title how it went. */
-  async function busy(name, work, word = "Simulating …") {
-    const said = $("[role=status]", part(name));
-    Object.assign(said, { className: "", textContent: word });
-    const following = setInterval(async () => {
-      const { done, of } = await api("status").catch(() => ({}));
-      if (done < of && said.textContent.endsWith("…")) said.textContent = `${word.replace(" …", "")}: ${done} of ${of} cease-fires …`;
-    }, 2000);
-    try {
-      said.textContent = (await work()) ?? "";
-    } catch (error) {
-      Object.assign(said, { className: "error", textContent: error.message });
-    } finally {
-      clearInterval(following);
-    }
-  }
+  const busy = (name, work, word) => waiting($("[role=status]", part(name)), work, word);
 
   // ---------------------------------------------------------------- settings
   function flags(choice) {
@@ -76,6 +57,7 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
       if (input.value === "") input.value = value;
       if (input.value === String(value)) delete mine.settings[key];
       else mine.settings[key] = choices.length ? input.value : Number(input.value);
+      if (key === "violator") delete mine.settings["ladder.expanded_attack.loss"]; // it would go before the type
       mark();
       commands();
     };
@@ -102,7 +84,7 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
       search, make("div", { className: "fields", id: "fields" }),
       row(
         button("Run this cease-fire", () => busy("settings", async () => { await watch(chosen()); return "It is above."; })),
-        button("How often does it hold?", () => busy("settings", async () => { await ask(mine); $("#answer").scrollIntoView({ block: "center" }); return "The answer is above."; })),
+        button("How often does it hold?", () => busy("settings", async () => { await ask(one(mine)); return "The answer is above, under “What if”."; })),
         button("Usual settings", () => { mine = one({}); settings(); })),
       make("p", { textContent: "The same on the command line:" }), make("pre", { id: "command", tabIndex: 0 }));
     fields();
@@ -153,7 +135,7 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
       use.disabled = faults.length > 0;
       found.replaceChildren(make("ul", { className: faults.length ? "error" : "" }, ...(faults.length ? faults : clauses).map((textContent) => make("li", { textContent }))));
     };
-    editor.oninput = () => { clearTimeout(last); last = setTimeout(() => busy("framework", check, "Checking …"), 400); };
+    editor.oninput = () => { clearTimeout(last); last = setTimeout(() => busy("framework", check, "Checking"), 400); };
     const use = button("Use it in the form", () => { mine.text = editor.value; settings(); desk.show("settings"); });
     part("framework").lastChild.replaceChildren(editor, row(use, button("Download (TOML)", () => save("my-framework.toml", editor.value))), found);
     await check();
@@ -168,7 +150,7 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
       const replay = (point, more) => busy("results", async () => {
         const answer = await api("stored-run", { folder, point, ...more });
         if (answer.words) return answer.words;
-        await watch(one(answer));
+        await watch(answer);
         return "It is above.";
       });
       const keys = Object.keys(found.heads);
@@ -179,7 +161,7 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
         table([found.varied, ...keys.map((key) => found.heads[key]), "Watch"], found.points.map((point) => [point.values, ...keys.map((key) => point[key] ?? "-"),
           row(link("a run", () => replay(point.point, {})), link("one that ends early", () => replay(point.point, { ending: "lost" })))])),
         ...report, make("pre", { tabIndex: 0, textContent: `ceasefire effects ${quoted(found.path)}\nceasefire report ${quoted(found.path)}` }));
-    }, "Reading …");
+    }, "Reading");
     const choice = select([["", "Choose a results folder"], ...folders.map((name) => [name, name])], "", (name) => name && open(name), "Results folder");
     part("results").lastChild.replaceChildren(folders.length ? choice
       : make("p", { textContent: "There is no results folder yet. `ceasefire sweep reliability` makes one; `ceasefire app --results DIR` looks elsewhere." }), box);
@@ -187,7 +169,8 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
 
   // ---------------------------------------------------------------- briefings, talks, downloads
   function briefing() {
-    const links = Object.entries(known.frameworks).map(([name, textContent]) => make("li", {}, make("a", { href: `briefing/${name}.html`, target: "_blank", textContent })));
+    const links = Object.entries(known.frameworks).map(([name, textContent]) => make("li", {}, "documents" in document.documentElement.dataset
+      ? make("a", { href: `briefing/${name}.html`, target: "_blank", textContent }) : `${textContent}: ceasefire brief ${name}`));
     part("briefing").lastChild.replaceChildren(make("p", { textContent: "Who responds, what counts as a breach, what forces may do, what it costs, and whether it could become war:" }),
       make("ul", {}, ...links), make("p", { textContent: "For a framework of your own:" }), make("pre", { tabIndex: 0, textContent: "ceasefire brief FILE.toml" }));
   }
@@ -206,7 +189,7 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
     const log = () => busy("downloads", async () => { save(`${name}.jsonl`, await api("log", asked(run))); });
     part("downloads").lastChild.replaceChildren(
       row(...(files ? [] : [button("Event log of the cease-fire above (JSON Lines)", log)]), button("Its story (JSON)", () => save(`${name}.json`, JSON.stringify(run))),
-        ...["answers", "settings"].map((each) => make("a", { href: `data/${each}.json`, download: "", textContent: `All ${each} (JSON)` }))),
+        ...["answers", "settings"].map((each) => button(`All ${each} (JSON)`, async () => save(`${each}.json`, JSON.stringify(await json(`data/${each}.json`)))))),
       make("p", { textContent: "Tables, figures and workbooks come from the command line:" }),
       make("pre", { tabIndex: 0, textContent: "ceasefire sweep reliability\nceasefire effects results/FOLDER\nceasefire report results/FOLDER\nceasefire --help" }),
       make("p", { textContent: "Beliefs, will and fatigue of every party at any hour, from a function of yours beside the model in Mesa's page:" }),
@@ -216,13 +199,13 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
   const parts = { settings, compare, framework, results, briefing, talks, downloads };
   async function fill(name) {
     known ??= await json("data/settings.json");
-    await busy(name, () => parts[name](), "Loading …");
+    await busy(name, () => parts[name](), "Loading");
   }
   for (const name of Object.keys(parts)) {
     part(name).append(make("p", { role: "status" }), make("div", { id: name === "settings" ? "form" : "" }));
     part(name).addEventListener("toggle", () => {
+      place(part(name).open ? name : $("[data-part][open]")?.dataset.part ?? "", beside);
       if (!part(name).open) return;
-      place(name, beside);
       if (!drawn[name] || name === "compare" || name === "downloads") drawn[name] = fill(name);
     });
   }
@@ -230,7 +213,7 @@ export function analysts({ USUAL, one, changes, watch, ask, place }) {
     /** What is watched now: the form begins with it. */
     follow(view, found) {
       run = found;
-      mine = one(view);
+      mine = one({ ...view, version: null, settings: { ...found.fitted, ...view.settings } });
       if (drawn.settings) fill("settings");
     },
     /** Open a part. */

@@ -29,8 +29,8 @@ function map(front) {
   const fit = () => {
     const wide = phone.matches ? NARROW : WIDE;
     svg.setAttribute("viewBox", `0 0 ${wide} ${HIGH}`);
-    corner.replaceChildren(...["RUSSIA AND", "LAND IT HOLDS"].map(
-      (line, k) => draw("text", { class: "side", x: wide - 12, y: HIGH - 28 + 15 * k, "text-anchor": "end" }, line)));
+    corner.replaceChildren(draw("text", { class: "side", x: wide - 12, y: 24, "text-anchor": "end" }, "RUSSIA"),
+      draw("text", { class: "side", x: 232, y: 280 }, "RUSSIAN-HELD UKRAINE"));
   };
   fit();
   phone.addEventListener("change", fit);
@@ -188,7 +188,7 @@ function caption(run, t, active) {
   const worst = Math.max(0, ...active.map((s) => s.now));
   const past = run.moments.filter((m) => m.t <= t);
   const last = past.at(-1);
-  if (t >= run.end || (last?.weight >= 4 && t - last.t < 3)) return last;
+  if (t >= run.end || last?.t === t || (last?.weight >= 4 && t - last.t < 3)) return last;
   const gravest = past.filter((m) => t - m.t < 24).sort((a, b) => b.weight - a.weight || b.t - a.t)[0];
   if (gravest && (gravest.weight >= 5 || worst)) return gravest;
   const going = active.find((each) => each.now === worst);
@@ -203,6 +203,7 @@ const tone = ({ weight, side }, held) => {
 };
 
 // ---------------------------------------------------------------- the player
+const EVENT = 4; // weight of a moment that is worth a step
 const PACE = [300, 200, 150, 80, 14, 14]; // hours a second by the gravest violation: quiet days pass fast
 
 export function stage(front, { ended, moved }) {
@@ -231,8 +232,9 @@ export function stage(front, { ended, moved }) {
     }
     $("#hour").value = Math.round(t);
     $("#hour").setAttribute("aria-valuetext", `${day}: ${found.text}`);
-    $("#before").disabled = t <= 0;
-    $("#after").disabled = t >= run.end;
+    if (document.activeElement !== $("#day")) $("#day").value = Math.floor(t / 24);
+    $("#before").ariaDisabled = t <= 0; // a disabled button would lose the focus, and the keys with it
+    $("#after").ariaDisabled = t >= run.end;
     ended(t >= run.end);
   }
   function go(to) {
@@ -266,8 +268,9 @@ export function stage(front, { ended, moved }) {
     }
     requestAnimationFrame(frame);
   }
-  const next = (way) => {
-    const stop = run.moments.filter((m) => m.key && way * (m.t - t) > 0).sort((a, b) => way * (a.t - b.t))[0];
+  /** Go to the next event that has a caption, or to the next one that the time line marks. */
+  const next = (way, marked = false) => {
+    const stop = run.moments.filter((m) => (m.key || (!marked && m.weight >= EVENT)) && way * (m.t - t) > 0).at(way > 0 ? 0 : -1);
     play(false);
     if (stop) go(stop.t);
   };
@@ -275,9 +278,13 @@ export function stage(front, { ended, moved }) {
   $("#after").onclick = () => next(1);
   $("#before").onclick = () => next(-1);
   $("#hour").oninput = (event) => go(Number(event.target.value));
-  addEventListener("keydown", (event) => {
-    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("input, select, textarea, button, summary, a, pre, ol")) return;
-    const act = { " ": () => play(!playing), ArrowRight: () => next(1), ArrowLeft: () => next(-1) }[event.key];
+  $("#day").oninput = ({ target }) => { if (target.value) { if (playing) play(false); go(24 * target.value); } };
+  $("#stage").addEventListener("keydown", (event) => {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("#day, select, ol")) return;
+    const act = {
+      ArrowRight: () => next(1), ArrowLeft: () => next(-1), PageDown: () => next(1, true), PageUp: () => next(-1, true),
+      ...(event.target.closest("button, summary") ? {} : { " ": () => play(!playing) }),
+    }[event.key];
     if (act) { act(); event.preventDefault(); }
   });
   new ResizeObserver(() => { if (run) { grow = chart(run, go); grow(t); } }).observe($("#time"));
@@ -290,6 +297,7 @@ export function stage(front, { ended, moved }) {
       said = undefined;
       run.end = run.moments.at(-1).t;
       $("#hour").max = Math.ceil(run.end);
+      $("#day").max = Math.floor(run.end / 24);
       grow = chart(run, go);
       poster = hour == null;
       t = Math.min(hour ?? (run.moments.find((m) => m.weight >= 10)?.t ?? 0) + 6, run.end);

@@ -1,0 +1,98 @@
+// The view and its address: beliefs, time, question, cease-fire and hour. What a link has out of range is brought into it.
+
+import { all, json } from "./dom.js";
+
+export const USUAL = { framework: "multi-tier", scenario: "baseline", text: "", settings: {}, version: null };
+const [{ grid, questions }, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
+const CONTROLS = all("#beliefs fieldset");
+export const OPENING = { seed: "1", replication: stories[0].run.split("-")[1] };
+const PLAIN = { ...Object.fromEntries(CONTROLS.map((each) => [each.name, each.dataset.usual])), day: 365, square: null, q: "plan", part: "" };
+
+/** What makes a cease-fire apart from its random numbers; what is left out is usual. */
+export const one = (choice) => ({ ...Object.fromEntries(Object.keys(USUAL).map((key) => [key, choice[key] ?? USUAL[key]])), settings: { ...choice.settings } });
+const changes = (choice) => Object.fromEntries(Object.entries(one(choice)).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(USUAL[key])));
+export const isUsual = (choice) => !Object.keys(changes(choice)).length;
+
+/** The section that an address opens at, unless it names one. */
+const section = (given) => (given.get("q") !== "own" && ["run", "hour", "cease-fire"].some((key) => given.has(key)) ? "stage" : given.has("q") ? "questions" : "answer");
+
+export function write(view) {
+  const found = new URLSearchParams(Object.keys(PLAIN).filter((key) => view[key] !== PLAIN[key]).map((key) => [key, view[key]]));
+  if (view.seed !== OPENING.seed || view.replication !== OPENING.replication || view.hour != null || !isUsual(view)) found.set("run", `${view.seed}-${view.replication}`);
+  if (view.hour != null) found.set("hour", Math.ceil(view.hour * 100 - 1e-6) / 100);
+  if (!isUsual(view)) found.set("cease-fire", JSON.stringify(changes(view)));
+  if (view.q === "own") found.set("own", JSON.stringify(changes(view.own)));
+  if (view.beside) found.set("beside", JSON.stringify(changes(view.beside)));
+  if (found.size && view.at !== section(found)) found.set("at", view.at);
+  return String(found);
+}
+
+/** A link of the page with six tabs, in today's form. */
+function former({ tab, a, b, hours }) {
+  const text = ({ days, settings, ...rest }) => JSON.stringify({ ...rest, settings: { ...settings, ...(days == null ? {} : { "scenario.days": days }) } });
+  const both = ["ask", "ensembles"].includes(tab);
+  const { seed = 1, replication = 0 } = both ? b : a;
+  const part = { brief: "briefing", ask: "compare", ensembles: "compare", talks: "talks", about: "sure" }[tab] ?? "";
+  return new URLSearchParams({ "cease-fire": text(both ? b : a), run: `${seed}-${replication}`, part, ...(hours ? { hour: hours } : {}), ...(both ? { beside: text(a) } : {}) });
+}
+
+/** The view that an address names, and the names of what had to be changed in it. */
+export async function read(address) {
+  let given = new URLSearchParams(address);
+  const mended = new Set();
+  const kept = (name, value, used) => { if (value != null && String(value) !== String(used)) mended.add(name); return used; };
+  const within = (name, value, low, high, usual) => kept(name, value, Number.isNaN(parseFloat(value)) ? usual : Math.min(high ?? 1e300, Math.max(low ?? -1e300, parseFloat(value))));
+  const among = (name, value, options, usual) => {
+    const off = (option) => Math.abs(option - parseFloat(value));
+    const nearest = options.filter((option) => !Number.isNaN(off(option))).sort((a, b) => off(a) - off(b))[0];
+    return kept(name, value, options.find((option) => String(option) === value) ?? nearest ?? usual);
+  };
+  const whole = (name, text, bits) => kept(name, text, /^-?\d+$/.test(text) ? String([0n, BigInt(text), 2n ** bits - 1n].sort((a, b) => (a < b ? -1 : 1))[1]) : OPENING[name]);
+
+  async function choice(name) {
+    if (!given.has(name)) return null;
+    try {
+      const found = one(JSON.parse(given.get(name)));
+      const { parameters, frameworks, scenarios } = await json("data/settings.json");
+      const settings = Object.entries(found.settings).map(([key, value]) => {
+        const spec = parameters.find((each) => each.key === key);
+        if (!spec) return [key, key.startsWith("framework.") ? value : kept(key, value, undefined)];
+        if (spec.choices.length) return [key, among(key, value, spec.choices, undefined)];
+        if (value === spec.value || typeof spec.value === "string") return [key, value];
+        const number = within(key, value, spec.min, spec.max, spec.value);
+        return [key, spec.allowed.startsWith("a whole") ? kept(key, number, Math.round(number)) : number];
+      });
+      return {
+        framework: among("framework", found.framework, Object.keys(frameworks), USUAL.framework),
+        scenario: among("scenario", found.scenario, Object.keys(scenarios), USUAL.scenario),
+        text: String(found.text),
+        settings: Object.fromEntries(settings.filter(([, value]) => value !== undefined)),
+        version: found.version === null ? null : Math.round(within("version", found.version, 0, questions.plan.best.draws - 1, 0)),
+      };
+    } catch {
+      mended.add(name);
+      return null;
+    }
+  }
+
+  try {
+    if (given.has("view")) given = former(JSON.parse(given.get("view")));
+  } catch {
+    mended.add("view");
+  }
+  const [, seed, replication] = /^(-?[^-]*)-?(.*)$/s.exec(given.get("run") ?? `${OPENING.seed}-${OPENING.replication}`);
+  const watched = await choice("cease-fire") ?? one({});
+  const view = {
+    ...watched, seed: whole("seed", seed, 64n), replication: whole("replication", replication, 32n),
+    ...Object.fromEntries(CONTROLS.map(({ name, elements }) => [name, among(name, given.get(name), [...elements].map((each) => each.value), PLAIN[name])])),
+    day: among("day", given.get("day"), grid.days, PLAIN.day),
+    square: within("square", given.get("square"), 0, null, null),
+    hour: within("hour", given.get("hour"), 0, null, null),
+    q: among("q", given.get("q"), [...Object.keys(questions), "own"], PLAIN.q),
+    part: among("part", given.get("part"), ["", "sure", ...all("[data-part]").map((each) => each.dataset.part)], ""),
+    own: await choice("own") ?? watched,
+    beside: await choice("beside"),
+    at: among("at", given.get("at"), ["answer", "questions", "stage"], section(given)),
+  };
+  return { view, mended: [...mended] };
+}

@@ -1,0 +1,118 @@
+"""The pictures of the page: squares are real cease-fires, and their counts are the numbers of the command line."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from html import unescape
+
+import numpy as np
+import pytest
+
+from analysis.likely import Guess, Simulator, stored_draws, three_arms
+from analysis.quantities import Arm
+from environment.log import ENDINGS
+from experiments.compiled import simulate_many
+from experiments.scenario import resolve
+from page import grid
+from page.document import findings_page, served_page, single_file, stored
+from page.first_section import DAYS, KINDS, USUAL, YEAR, scene, verdict
+from page.request import CeasefireRequest
+
+
+@pytest.fixture(scope="module")
+def positions():
+    return stored(pattern="answers")["answers"]["grid"]["positions"]
+
+
+def test_every_count_is_its_share_at_every_position_and_time(positions):
+    assert list(positions) == list(grid.positions())
+    for name, position in positions.items():
+        assert len({square[1] for square in position["squares"]}) == 100
+        for k, day in enumerate(DAYS):
+            said = scene(position, day)
+            assert sum(said[kind] for kind in KINDS) == 100
+            assert said["monitors"] == said["anyway"] + said["dotted"]
+            assert said["acts"] == said["anyway"] + said["ukraine"] + said["worse"]
+            assert said["plan"] == said["anyway"] + said["ukraine"] + said["partners"]
+            for arm, shares in position["shares"].items():
+                rare = arm == "plan" and day < YEAR  # too few end so early to meet every count
+                assert abs(said[arm] - round(100 * shares[k])) <= rare, (name, day, arm)
+
+
+@pytest.mark.parametrize("name", [USUAL, "strongly 0.41 agreed", "open 0.41 without", "open 0.6 agreed"])
+def test_a_year_has_the_best_guesses_of_the_command_that_the_page_names(positions, name):
+    said = scene(positions[name], YEAR)
+    _, _, framework, *flags = shlex.split(said["command"])
+    draws = stored_draws(resolve(framework, settings=dict(flag.split("=") for flag in flags[1::2])))
+    for arm, end in grid.ARMS.items():
+        assert said[arm] == round(100 * draws.best("holds" + end))
+    assert "{:.0f} to {:.0f}".format(*(100 * end for end in draws.range("added"))) in said["added"]
+
+
+@pytest.mark.parametrize("name", [USUAL, "strongly 0.9 without"])
+def test_a_square_ends_as_stored_when_it_is_watched(positions, name):
+    """Also a probe: stored squares of another model fail here."""
+    position = positions[name]
+    for version, replication, *ends in [each for each in position["squares"] if each[2] < 2 * YEAR][:3]:
+        for arm, day, ending in zip(grid.ARMS, ends[::2], ends[1::2], strict=True):
+            asked = position["asked"][arm]
+            settings = asked["settings"] | {"scenario.days": min(day + 1, DAYS[-1])}
+            request = CeasefireRequest.parse({**asked, "settings": settings, "version": version})
+            run = simulate_many(request.resolved, 1, range(replication, replication + 1))
+            assert (int(run["days_survived"][0]), run["ending"][0]) == (day, ENDINGS[ending])
+
+
+def test_a_small_grid_can_be_simulated():
+    request = grid.positions()["strongly 0.2 agreed"]
+    position = grid.position(request, Simulator(4, 2, progress=lambda done, of: None), {})
+    watched = [CeasefireRequest.parse(asked).resolved.digest() for asked in position["asked"].values()]
+    assert watched == [each.digest() for each in three_arms(request.resolved)]
+    assert sum(scene(position)[kind] for kind in KINDS) == 100
+    assert [(each["runs"], each["clear"]) for each in grid.versions(2, [2, 3])] == [(3, 0), (3, 0)]
+
+
+def test_other_times_continue_the_best_guess_for_a_year():
+    year = Guess.mean(np.full((2, 4), 0.6))
+    days = np.array([[10.0], [200.0], [400.0], [1825.0]])
+    assert [grid.lasting(year, days, day)[0] for day in (5, 30, 365, 730)] == pytest.approx(
+        [1, 0.8, 0.6, 0.3]
+    )
+
+
+def test_the_weightier_count_is_met_where_both_cannot_be():
+    first = np.arange(200) < 120
+    picked = grid.pick(np.array([first, first]), np.array([30.0, 50.0]), np.array([1.0, 2.0]))
+    assert (len(set(picked)), first[picked].sum()) == (100, 50)
+
+
+def test_a_gain_within_chance_does_not_count_for_the_plan():
+    words = verdict([{"clear": k, "plan": 0.6 + k / 5, "monitors": 0.5} for k in (1, 1, 0, -1)])
+    assert re.findall(r"\d+", words) == ["3", "4", "2", "1"]
+
+    def arm(held):
+        days = np.where(np.arange(200) < held, 365.0, 9.0)
+        return Arm({"days_survived": days, "ending": ["collapse"] * 200, "replication": np.arange(200)})
+
+    assert [grid.clear_sign(arm(held), arm(100), 2) for held in (109, 103, 100, 91)] == [1, 0, 0, -1]
+
+
+def test_the_numbers_and_squares_stand_in_the_html(positions):
+    page, said = served_page(), scene(positions[USUAL])
+    title = re.sub("<.*?>", "", re.search(r'id="answer-title".*?>(.*?)</h2>', page)[1])
+    assert re.findall(r"\d+", title) == [str(n) for n in (100, said["monitors"], said["acts"], said["plan"])]
+    squares = re.findall(r'data-kind="(\w+)"', page.partition('id="hundred"')[2].partition("</div>")[0])
+    assert [squares.count(kind) for kind in KINDS] == [said[kind] for kind in KINDS]
+    assert re.findall(r"(\d+) hours", re.search(r'class="lead">(.*?)</p>', page)[1]) == ["24", "72"]
+    assert "Financial Times" in page and "Paris Declaration: Robust" in unescape(page)
+
+
+def test_text_in_the_data_stays_text():
+    page = single_file(stored(pattern="answers") | {"runs": ["</script><b>"]})
+    assert "</script><b>" not in page
+
+
+def test_the_findings_have_their_figures_and_no_link_into_the_repository():
+    page = findings_page()
+    assert "<table>" in page and 'src="data:image/png' in page
+    assert not re.findall(r'(?:href|src)="(?!data:|https:|#)[^"]*', page)
