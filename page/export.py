@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from matplotlib.figure import Figure
-from matplotlib.patches import Rectangle
+from matplotlib.patches import Circle, Rectangle
 
 from analysis.atomic_folder import place_whole, refuse_others
 from analysis.figures.frame import house_style, rendered
@@ -31,7 +31,7 @@ LOOKS = {
     "anyway": ("#b4bfc6", "", "hold in any case"),
     "ukraine": ("#0b66a0", "U", "because Ukraine acts"),
     "partners": ("#0a7a55", "+", "because partners respond"),
-    "worse": ("#c03a17", "×", "end only with partners"),
+    "worse": ("#c03a17", "×", "Ukraine alone keeps"),
     "ends": ("#ffffff", "×", "end"),
 }
 """Colour, mark and words of each kind of square in the picture for link previews."""
@@ -100,7 +100,7 @@ def preview(position: Mapping[str, Any]) -> dict[str, bytes]:
         figure = Figure((7.5, 3.9375))
         axes = figure.add_axes((0.05, 0.04, 0.9, 0.7), xlim=(0, 20), ylim=(7.6, -0.4), aspect="equal")
         axes.set_axis_off()
-        figure.text(0.05, 0.93, title, size=15, weight="bold", va="top", color=ink, linespacing=1.4)
+        figure.text(0.05, 0.93, title, size=14, weight="bold", va="top", color=ink, linespacing=1.4)
 
         def draw(kind: str, x: float, y: float, size: float) -> None:
             colour, mark, _ = LOOKS[kind]
@@ -118,6 +118,18 @@ def preview(position: Mapping[str, Any]) -> dict[str, bytes]:
 
         for k, square in enumerate(squares(position)):
             draw(square.kind, k % 20, k // 20, 0.86)
+            if square.dotted:
+                axes.add_patch(
+                    Circle((k % 20 + 0.8, k // 20 + 0.06), 0.13, facecolor=ink, edgecolor="white", zorder=2)
+                )
+        axes.text(
+            12.7,
+            6.9,
+            f"●   {said['dotted']} hold with monitors too",
+            color=ink,
+            size=10,
+            va="center_baseline",
+        )
         for k, (kind, (_, _, words)) in enumerate(LOOKS.items()):
             x, y = (0, 6, 12.6)[k % 3], 5.6 + k // 3
             draw(kind, x, y, 0.6)

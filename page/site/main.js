@@ -25,7 +25,7 @@ const usual = () => isUsual(view);
 const asked = (more) => ({ ...one(view), seed: view.seed, replication: view.replication, ...more });
 /** Write the view into the address; `at` is the section that was used last, where a link opens. */
 function remember(way, at) {
-  if (at) Object.assign(view, { at, part: "" });
+  if (at) { Object.assign(view, { at, part: "" }); $("#notice").textContent = ""; }
   if (location.hash === "#guess") return;
   optional(() => history[`${way}State`](null, "", `${location.href.split("#")[0]}${write(view) && "#"}${write(view)}`));
 }
