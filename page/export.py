@@ -31,7 +31,7 @@ LOOKS = {
     "anyway": ("#b4bfc6", "", "hold in any case"),
     "ukraine": ("#0b66a0", "U", "because Ukraine acts"),
     "partners": ("#0a7a55", "+", "because partners respond"),
-    "worse": ("#c03a17", "×", "Ukraine alone keeps"),
+    "worse": ("#c03a17", "×", "end by the response"),
     "ends": ("#ffffff", "×", "end"),
 }
 """Colour, mark and words of each kind of square in the picture for link previews."""
@@ -130,8 +130,10 @@ def preview(position: Mapping[str, Any]) -> dict[str, bytes]:
             size=10,
             va="center_baseline",
         )
-        for k, (kind, (_, _, words)) in enumerate(LOOKS.items()):
+        for k, kind in enumerate(kind for kind in LOOKS if said[kind]):
             x, y = (0, 6, 12.6)[k % 3], 5.6 + k // 3
             draw(kind, x, y, 0.6)
-            axes.text(x + 0.85, y + 0.3, f"{said[kind]} {words}", color=ink, size=10, va="center_baseline")
+            axes.text(
+                x + 0.85, y + 0.3, f"{said[kind]} {LOOKS[kind][2]}", color=ink, size=10, va="center_baseline"
+            )
         return rendered(figure, "preview", title, title, kinds=("png",))
