@@ -28,8 +28,10 @@ def app_command(
 ) -> None:
     """Serve the page until Ctrl-C, or write it as files; parameters as the options of ``ceasefire app``."""
     if export is not None:
+        from commands.options import check_out
         from page.export import write_page
 
+        check_out(export)
         print(f"Page: {write_page(export, url or '') / 'index.html'}")
         return
     if url is not None:

@@ -12,8 +12,8 @@ from typing import Any
 
 import jinja2
 
-from ceasefire import __version__
 from environment import frameworks, tables
+from environment.package_names import VERSION
 from experiments.identity import SEMANTICS
 from page import first_section
 from page.first_section import CONTROLS, DAYS, USUAL, scene
@@ -85,7 +85,7 @@ def _render(data: Mapping[str, Any], **values: Any) -> str:
         tiers=frameworks.load("multi-tier").tiers,
         sources=_sources(),
         reports=_reports(),
-        version=f"Ceasefire {__version__}, model version {SEMANTICS}",
+        version=f"Ceasefire {VERSION}, model version {SEMANTICS}",
         **values,
     )
 

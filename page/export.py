@@ -14,7 +14,6 @@ from matplotlib.patches import Circle, Rectangle
 
 from analysis.atomic_folder import place_whole, refuse_others
 from analysis.figures.frame import house_style, rendered
-from commands.options import check_out
 from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from experiments.warmup import warm
@@ -53,8 +52,7 @@ def write_page(out: str, url: str = "") -> Path:
     if url and not re.fullmatch(r"https?://[^/\s?#]+[^\s?#]*", url):
         raise BadInput("--url", url, "the address of a folder, such as https://example.org/ceasefire/")
     url = url and url.removesuffix("index.html").rstrip("/") + "/"
-    target = check_out(out)
-    assert target is not None
+    target = Path(out)
     known = target / MARK
     names = known.read_text("utf-8").splitlines() if known.is_file() else None
     refuse_others(target, names, "a new folder, or one that holds an exported page")
