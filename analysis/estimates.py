@@ -169,8 +169,8 @@ class Paired:
     def interval(self, confidence: float = CONFIDENCE, few: int = 0) -> tuple[Any, Any]:
         """Low and high; nan where fewer than `few` pairs decide."""
         low, high = corrected_interval(self.value, self.influence, confidence=confidence)
-        guessed = self.deciding < few
-        return np.where(guessed, math.nan, low), np.where(guessed, math.nan, np.minimum(high, self.most))
+        low, high, guessed = np.minimum(low, self.most), np.minimum(high, self.most), self.deciding < few
+        return np.where(guessed, math.nan, low), np.where(guessed, math.nan, high)
 
     def columns(self, name: str) -> dict[str, Floats]:
         """Values and intervals as columns of a table: ``name``, ``name_low`` and ``name_high``."""

@@ -261,3 +261,10 @@ def test_every_kind_of_design_is_drawn_or_left_out() -> None:
     many = pd.concat([named] * 30).assign(value=[f"name{i}" for i in range(90)])
     assert draw(named, "c") and draw(crossed, "c")
     assert draw(many, "c") == {}
+
+
+def test_an_interval_that_is_cut_at_a_bound_keeps_its_ends_in_order():
+    rng = np.random.default_rng(1)
+    control, treated = rng.random(40), rng.normal(size=40) - 0.3
+    found = relative_fall(treated, control, True)
+    assert found.low <= found.high <= 1.0

@@ -76,6 +76,17 @@ def test_a_short_or_sparse_record_gets_the_ranges_that_are_its_own(tmp_path):
     assert printed.startswith("Up to day 21") and row(printed, "level")[1] == f"{low:.2f} to {high:.2f}"
 
 
+def test_days_between_the_looks_are_said_to_be_left_out(tmp_path):
+    assert "Days 22 to 85 were not compared" in compared(tmp_path, [30] * 22 + [900] * 63).stdout
+
+
+def test_who_is_accused_counts_incidents_not_rows(tmp_path):
+    rows = (f"{START + timedelta(day)},{each}" for day in range(90) for each in ("27,Russia", "3,Ukraine"))
+    (tmp_path / "events.csv").write_text("\n".join(["date,count,accused", *rows]))
+    printed = ceasefire("predict", "--events", str(tmp_path / "events.csv"), "--from", str(START)).stdout
+    assert row(printed, "who is accused")[0] == "90%"
+
+
 def test_a_cease_fire_of_the_past_is_said_to_be_no_test(tmp_path):
     assert "no test of it" in compared(tmp_path, [30] * 30, start=date(2020, 7, 27)).stdout
 

@@ -26,6 +26,12 @@ def test_what_it_changes_reaches_the_outcomes():
     assert mediator.successes > 0
 
 
+def test_one_that_is_removed_acts_no_more():
+    model, mediator = with_mediator(success=1.0)
+    mediator.remove()
+    assert model.run() == CeasefireModel(days=60).run() and mediator.record["successes"] == 0
+
+
 class Counting(Mediator):
     def each_day(self, world, state):
         self.seen = [*getattr(self, "seen", []), self.luck]

@@ -52,6 +52,9 @@ month; how it then acts is assumed, not fitted. A dash: too few last so long, or
 
 A measure outside its range is a miss. {chance}
 
+The ranges are wide: a course in which nothing changes can lie within them. An early end is no miss, since the test
+makes no claim about how long a cease-fire lasts.
+
 ## How to compare
 
     ceasefire predict --events events.csv --from 2027-03-01
@@ -111,12 +114,13 @@ def _chance(monitors: Mapping[str, Any], plan: Mapping[str, Any]) -> str:
     own, other = monitors["own_outside"], monitors["other_outside"]
     if own is None or other is None:
         return ""
-    apart = "So these measures test the model; one cease-fire cannot show by them whether the plan works."
+    reverse = plan["other_outside"]
+    apart = "So these measures test the model; one cease-fire says little by them of whether the plan works."
     return (
         f"By day {LOOKS[-1]}, {own:.0%} of the model's own cease-fires with monitors alone miss one or more, and "
         f"{plan['own_outside']:.0%} of those\nwith the plan, so one narrow miss is weak evidence. Held against the "
-        f"ranges for monitors alone, {other:.0%} of the cease-fires with the plan miss one."
-        + (f"\n{apart}" if other < 0.5 else "")
+        f"ranges of the other arrangement, {reverse:.0%} of those with monitors alone\nmiss one, and {other:.0%} of "
+        "those with the plan." + (f" {apart}" if max(other, reverse) < 0.5 else "")
     )
 
 
@@ -135,6 +139,7 @@ def comparison(prediction: Prediction, observed: Observed, notes: list[str]) -> 
     ]
     heads = ["measure", "observed", *(head.replace(", ", ",\n") for head in HEADS)]
     made, own = date.fromisoformat(prediction["date"]), cases[0]["own_outside"]
+    waiting = f"Days {observed.look + 1} to {observed.days} were not compared: the next ranges are for day {LOOKS[-1]}."
     lines = [
         f"Up to day {observed.look} this cease-fire lies within the ranges "
         + (
@@ -142,6 +147,7 @@ def comparison(prediction: Prediction, observed: Observed, notes: list[str]) -> 
             if fitting
             else "of no arrangement: each has a miss, or no range."
         ),
+        *([waiting] if observed.look < observed.days < LOOKS[-1] else []),
         *(
             [f"It began before the prediction of {_day(made)}, so it is no test of it."]
             * (observed.start <= made)

@@ -199,6 +199,7 @@ class Observed(NamedTuple):
     look: int
     size: int
     measures: dict[str, float]
+    days: int = 0  # that the data cover
 
     def misses(self, case: Mapping[str, Any]) -> list[str] | None:
         """The measures that lie outside what was predicted; None if none can be compared."""
@@ -229,5 +230,5 @@ def observe(events: Events, start: date, end: date | None = None) -> Observed:
         raise BadInput("events", f"{early} violations in the first {FIRST_DAYS} days", allowed)
     day = (events.table["day"] - pd.Timestamp(start)).dt.days
     named = events.table[(day >= FIRST_DAYS) & (day < look) & (events.table["accused"] >= 0)]
-    accused = (named["accused"] == RUSSIA).tolist()
-    return Observed(start, look, max(size for size in SIZES if size <= early), changes(tally, accused))
+    accused = (named["accused"] == RUSSIA).repeat(named["number"]).tolist()
+    return Observed(start, look, max(size for size in SIZES if size <= early), changes(tally, accused), days)
