@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import contextlib
+import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -24,3 +26,37 @@ def in_a_process(*words: str, cwd: Path = ROOT) -> subprocess.CompletedProcess[s
     """Run a command in a process of its own, as a shell does."""
     program = [sys.executable, str(ROOT / "ceasefire.py"), *words]
     return subprocess.run(program, cwd=cwd, capture_output=True, text=True, timeout=300, check=False)
+
+
+def printed(*words: str, cwd: Path | None = None) -> str:
+    """The standard output of a command that must succeed."""
+    done = ceasefire(*words, cwd=cwd)
+    assert done.exit_code == 0, done.output
+    return done.stdout
+
+
+def python(
+    *words: str | Path, cwd: Path = ROOT, check: bool = True, **variables: str
+) -> subprocess.CompletedProcess[str]:
+    """Run Python in a process of its own, with some more environment variables."""
+    done = subprocess.run(
+        [sys.executable, *words],
+        cwd=cwd,
+        env=os.environ | variables,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert done.returncode == 0 or not check, done.stdout[-4000:] + done.stderr[-4000:]
+    return done
+
+
+def table_in(text: str, first_heading: str) -> dict[str, dict[str, str]]:
+    """A printed table with headings of two lines: by the first cell of each row, its cells by their headings."""
+    block = next(block for block in text.split("\n\n") if re.match(rf"{first_heading}  ", block))
+    lines = block.splitlines()
+    starts = [found.start() for found in re.finditer(r"(?:^|(?<=  ))\S", lines[0])]
+    spans = list(zip(starts, [*starts[1:], None], strict=True))
+    upper, lower, *rows = ([line[start:end].strip() for start, end in spans] for line in lines)
+    headings = [f"{one} {other}".strip() for one, other in zip(upper, lower, strict=True)]
+    return {row[0]: dict(zip(headings, row, strict=True)) for row in rows}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import fnmatch
+import gc
 import importlib.util
 import os
 import shutil
@@ -48,18 +48,13 @@ EVERYTHING = "python3 -m uv sync --all-extras --group checks"
 IN_CI = os.environ.get("CI") == "true"
 
 
-def _slow_module(path: Path) -> tuple[str, ...] | None:
-    """The packages that a slow module needs; None for any other module."""
-    return next((needs for name, needs in SLOW_MODULES.items() if fnmatch.fnmatch(path.name, name)), None)
-
-
 def _missing(packages: tuple[str, ...]) -> list[str]:
     return [name for name in packages if importlib.util.find_spec(name) is None]
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
     """Import no slow module that will not run, or cannot; in CI a missing package fails."""
-    needs = _slow_module(collection_path)
+    needs = SLOW_MODULES.get(collection_path.name)
     if needs is None:
         return None
     left_out = str(config.option.markexpr).startswith("not (slow")
@@ -82,19 +77,45 @@ def pytest_report_header(config: pytest.Config) -> list[str]:
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Mark the tests of slow modules, and those that use the browser."""
     for item in items:
-        if _slow_module(item.path) is not None:
+        if item.path.name in SLOW_MODULES:
             item.add_marker("slow")
         if {"browser", "context"} & set(getattr(item, "fixturenames", ())):
             item.add_marker("browser")
 
 
-@pytest.fixture(scope="session", autouse=True)
-def _compiled_once() -> None:
-    """One of several workers compiles the model, the others wait for it; a single process compiles what it uses."""
-    if "PYTEST_XDIST_WORKER" in os.environ:
-        from experiments.warmup import warm
+def pytest_collection_finish() -> None:
+    """Spare the garbage collector the libraries and the collected tests, which stay to the end."""
+    gc.freeze()
+    gc.set_threshold(20_000, 20, 20)
 
-        warm(quiet=True)
+
+@pytest.fixture(scope="session", autouse=True)
+def _workers_start_ready() -> None:
+    """Compile the model once, and have the server that forks a sweep's workers load what any test's engine needs.
+
+    The server would load only what the first sweep of the session needs, and each later worker the rest.
+    """
+    from experiments import warmup, workers
+
+    if "PYTEST_XDIST_WORKER" in os.environ:  # a single process compiles what it uses
+        warmup.warm(quiet=True)
+    workers.PRELOADED += [workers.READY, "pandas", "pytest", "experiments.runner", "experiments.sweep"]
+
+
+@pytest.fixture(scope="session")
+def env(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
+    """The environment for programs that tests start; all workers of pytest share the bytecode."""
+    from tests.processes import environment
+
+    mine = tmp_path_factory.getbasetemp()
+    return environment((mine.parent if "PYTEST_XDIST_WORKER" in os.environ else mine) / "bytecode")
+
+
+@pytest.fixture
+def unrendered(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Figures are composed and their files left empty, for a test that reads none: rendering takes seconds."""
+    for method in ("savefig", "draw_without_rendering"):
+        monkeypatch.setattr(f"matplotlib.figure.Figure.{method}", lambda *_, **__: None)
 
 
 @dataclass
@@ -133,7 +154,7 @@ class Watched:
 
 @pytest.fixture(scope="session")
 def stored_sweep(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The results folder of a small study of reliability, alone in its parent but for the study's file."""
+    """The results folder of a small study of reliability; beside it lie the study's file and `printed.txt`."""
     from tests.stored_sweeps import build_once, sweep_little
 
     return build_once(tmp_path_factory, "little", sweep_little) / "results"

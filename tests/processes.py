@@ -12,8 +12,6 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-import pytest
-
 TESTS = Path(__file__).resolve().parent
 ROOT = TESTS.parent
 PATIENCE = 120.0  # seconds that anything may take
@@ -98,10 +96,3 @@ def mounted(folder: Path, size: str) -> Iterator[Callable[[str], None] | None]:
         yield again
     finally:
         subprocess.run(["umount", "-l", str(folder)], check=True)
-
-
-@pytest.fixture(scope="session")
-def env(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
-    """The environment for children; all workers of pytest share what they keep."""
-    mine = tmp_path_factory.getbasetemp()
-    return environment((mine.parent if "PYTEST_XDIST_WORKER" in os.environ else mine) / "bytecode")

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from environment import frameworks
@@ -225,3 +226,47 @@ def play(*acts: Act, framework: str = "multi-tier", seed: int = 1, **settings: A
 def hours(*numbers: float) -> list[int]:
     """Hours as the ms of the log."""
     return [_at(h) for h in numbers]
+
+
+# -- parties that do as they are told --------------------------------------------------------------
+
+OWN = '''
+from agents.russia import Russia
+from agents.ukraine import Ukraine
+
+
+class Striker(Russia):
+    """Violates at LEVEL at every opportunity and goes on for DAYS days."""
+
+    def at_opportunity(self, situation):
+        return LEVEL
+
+    def at_review(self, situation):
+        return 0 if situation.age >= 24 * DAYS else 1
+
+    def gives_up(self, outlook):
+        return False
+
+
+class Raider(Ukraine):
+    """The same on the other side."""
+
+    def at_opportunity(self, situation):
+        return LEVEL
+
+    def at_review(self, situation):
+        return 0 if situation.age >= 24 * DAYS else 1
+
+    def replies(self, reply):
+        return False
+
+    def gives_up(self, outlook):
+        return False
+'''
+
+
+def own_parties(folder: Path, level: int, days: int) -> Path:
+    """A file with a `Striker` and a `Raider`, who violate at a level for some days whatever they believe."""
+    path = folder / f"own_{level}_{days}.py"
+    path.write_text(OWN.replace("LEVEL", str(level)).replace("DAYS", str(days)), encoding="utf-8")
+    return path

@@ -15,6 +15,8 @@ from typing import Any
 import pytest
 from filelock import FileLock
 
+from tests.command_line import printed
+
 LITTLE = """
 name = "little"
 title = "A little study"
@@ -30,6 +32,17 @@ reliability = [0.0, 0.41, 1.0]
 [figure]
 x_label = "reliability"
 marks = [{value = 0.41, label = "defence pacts (Berkemeier & Fuhrmann)"}]
+"""
+COMMAND_STUDY = """
+name = "two-days"
+title = "Two days"
+question = "Does it last?"
+days = 2
+runs = 12
+arms = ["opportunities", "reviews", "full"]
+outcomes = ["violence"]
+[parameters]
+reliability = [0.2, 0.9]
 """
 GRID: dict[str, Any] = {
     "name": "little",
@@ -57,13 +70,12 @@ def build_once(factory: pytest.TempPathFactory, name: str, build: Callable[[Path
 
 
 def sweep_little(folder: Path) -> None:
-    """Sweep one parameter over 400 cease-fires of two months, as the command does."""
-    from commands.sweep import sweep_command
-
+    """Sweep one parameter over 400 cease-fires of two months, and keep what the command prints."""
     folder.mkdir()
     study = folder / "little.toml"
     study.write_text(LITTLE, "utf-8")
-    sweep_command(str(study), out=folder / "results", workers=2, form="json")
+    text = printed("sweep", str(study), "--out", str(folder / "results"), "--workers", "2")
+    (folder / "printed.txt").write_text(text, "utf-8")
 
 
 def sweep_grid(folder: Path) -> None:
@@ -86,3 +98,17 @@ def digests(folder: Path) -> dict[str, str]:
         for path in sorted(folder.rglob("*"))
         if path.is_file()
     }
+
+
+def stored(folder: Path) -> dict[str, str]:
+    """The digests of what is promised byte for byte: the runs and `effect.csv`."""
+    paths = [*sorted(folder.glob("runs/*")), folder / "effect.csv"]
+    return {path.name: hashlib.sha256(path.read_bytes()).hexdigest() for path in paths}
+
+
+def shards_in(folder: Path) -> set[str]:
+    """The shards that the ledger of a running sweep names."""
+    from experiments.folder import scan_ledger
+
+    entries = scan_ledger(folder).entries if (folder / "ledger").is_file() else ()
+    return {name for name in entries if name.startswith("runs/")}

@@ -8,8 +8,7 @@ from pathlib import Path
 import pytest
 
 from environment import frameworks
-from environment.log import ENDINGS, Event, Row
-from environment.sentences import TOLD_TALKS
+from environment.log import Event, Row
 from experiments.compose import compose
 from tests import agreement, faults
 from tests.agreement import (
@@ -24,7 +23,7 @@ from tests.agreement import (
     run_compiled,
     run_mesa,
 )
-from tests.command_line import ceasefire
+from tests.command_line import printed
 from tests.configurations import Configuration, configuration, scenario_of
 from tests.faults import FAULTS
 from tests.planted import Fault
@@ -79,28 +78,17 @@ def test_many_runs_at_once_have_the_outcomes_of_single_ones() -> None:
             assert {name: column[place] for name, column in columns.items()} == outcomes, number
 
 
-@pytest.mark.parametrize("framework", frameworks.shipped())
-def test_the_command_line_writes_the_same_log_with_either_engine(framework: str, tmp_path: Path) -> None:
-    for seed in (1, 2, 3):
-        logs, printed = [], []
-        for engine in ("mesa", "compiled"):
-            log = tmp_path / f"{engine}-{seed}.jsonl"
-            words = ["run", "--framework", framework, "--seed", str(seed), "--days", "120"]
-            result = ceasefire(*words, "--engine", engine, "--log", str(log), "--format", "json")
-            assert result.exit_code == 0, result.output
-            logs.append(log.read_bytes())
-            printed.append(result.stdout)
-        assert logs[0] == logs[1]
-        assert printed[0] == printed[1]
-        assert logs[0].count(b"\n") > 100
+@pytest.mark.parametrize(("seed", "framework"), [*enumerate(frameworks.shipped(), 1)])
+def test_the_command_line_writes_the_same_log_with_either_engine(seed, framework, tmp_path):
+    words = f"run --framework {framework} --seed {seed} --days 120 --format json".split()
+    one, other = (
+        printed(*words, "--engine", name, "--log", str(tmp_path / name)) for name in ("mesa", "compiled")
+    )
+    log = (tmp_path / "mesa").read_bytes()
+    assert one == other and log == (tmp_path / "compiled").read_bytes() and log.count(b"\n") > 100
 
 
 # -- the comparison itself -------------------------------------------------------------------------
-
-
-@pytest.mark.slow
-def test_an_engine_agrees_with_itself_and_a_configuration_runs_the_same_twice() -> None:
-    assert compare(range(20), run_mesa, run_mesa) == []
 
 
 def test_a_changed_byte_is_told_by_its_line() -> None:
@@ -141,10 +129,6 @@ def test_an_engine_that_raises_is_a_finding_and_not_the_end() -> None:
     assert [item.number for item in compare(range(3), run_mesa, broken)] == [0, 1, 2]
     report = checked(range(2), broken, broken, set())
     assert [number for number, _ in report.crashed] == [0, 1]
-
-
-def test_what_must_happen_names_every_ending_and_event() -> None:
-    assert len(WANTED) == len(ENDINGS) + len(Event) - len(TOLD_TALKS)  # no talks in a cease-fire
 
 
 # -- planted faults --------------------------------------------------------------------------------

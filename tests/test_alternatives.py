@@ -126,6 +126,7 @@ def test_the_shipped_study_resolves_and_every_assumption_changes_something() -> 
     assert same == []
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_a_fresh_folder_of_alternatives_is_whole(tmp_path: Path) -> None:
     (tmp_path / "study.toml").write_text(STUDY)

@@ -9,12 +9,12 @@ import signal
 import sys
 
 import pytest
-from processes import ROOT, await_that, env, finish, kill_group, start
+from processes import ROOT, await_that, finish, kill_group, start
 
 from environment.package_names import FOLDERS
-from experiments.folder import scan_ledger
+from tests.command_line import printed
+from tests.stored_sweeps import shards_in
 
-__all__ = ["env"]
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(os.name != "posix", reason="signals to a process group")]
 STUDY = """
 name = "jobs"
@@ -36,33 +36,26 @@ def stored(folder):
     return {path.name: path.read_bytes() for path in (*folder.glob("runs/*"), *folder.glob("*.csv"))}
 
 
-def await_a_shard(folder):
-    def has_one():
-        return (folder / "ledger").is_file() and any("runs/" in name for name in scan_ledger(folder).entries)
-
-    await_that(has_one, "no shard was stored")
-
-
+@pytest.mark.usefixtures("unrendered")
 def test_four_parts_of_which_two_are_stopped_join_to_the_whole(tmp_path, env):
     values = [step / 15 for step in range(16)]
     (tmp_path / "study.toml").write_text(STUDY.format(days=365, runs=120, values=values))
-    whole = start(sweep(tmp_path, "whole"), env)
+    whole = printed(*sweep(tmp_path, "whole")[2:])
     for number in (1, 2):
-        assert finish(sweep(tmp_path, "array", "--part", f"{number}/4"), env).returncode == 0
+        printed(*sweep(tmp_path, "array", "--part", f"{number}/4")[2:])
 
     killed = start(sweep(tmp_path, "array", "--part", "3/4"), env)
-    await_a_shard(tmp_path / "array/parts/3-of-4")
+    await_that(lambda: shards_in(tmp_path / "array/parts/3-of-4"), "no shard was stored")
     kill_group(killed)
 
     out_of_time = start(sweep(tmp_path, "array", "--part", "4/4"), env)
-    await_a_shard(tmp_path / "array/parts/4-of-4")
+    await_that(lambda: shards_in(tmp_path / "array/parts/4-of-4"), "no shard was stored")
     os.killpg(out_of_time.pid, signal.SIGTERM)  # a scheduler signals every process of a job
     last = out_of_time.communicate(timeout=60)[1].splitlines()[-1]
     assert out_of_time.returncode == 143
     assert last.startswith("ceasefire: interrupted. What was finished is kept") and "--part 4/4" in last
 
-    joined = finish(sweep(tmp_path, "array", "--resume"), env)
-    assert joined.stdout.replace("array", "whole") == whole.communicate(timeout=120)[0], joined.stderr
+    assert printed(*sweep(tmp_path, "array", "--resume")[2:]).replace("array", "whole") == whole
     assert stored(tmp_path / "array") == stored(tmp_path / "whole")
 
 

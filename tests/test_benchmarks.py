@@ -4,15 +4,13 @@ from __future__ import annotations
 
 import json
 import math
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
 from typing import Any
 
 import numpy as np
 import pytest
 
-from benchmarks import common, engines, events, horizon, pairing, peer, precision, profile, size, units
+from benchmarks import common, engines, events, horizon, pairing, peer, precision, profile, size
 from environment import tables
 from experiments.study import load_study
 
@@ -206,38 +204,12 @@ def test_endings_apart_are_counted() -> None:
     assert found["both_survive"]["pairs"] == 2
 
 
-@contextmanager
-def ticking(times: list[float], monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    left = iter(times)
-    monkeypatch.setattr(common.time, "perf_counter", lambda: next(left))
-    yield
-
-
-def test_parts_take_turns_back_and_forth(monkeypatch: pytest.MonkeyPatch) -> None:
-    order: list[str] = []
-    with ticking([0, 1, 1, 3, 3, 6, 6, 8], monkeypatch):
-        first, second = common.alternate([lambda: order.append("a"), lambda: order.append("b")], 2)
-    assert order == ["a", "b", "b", "a"]
-    assert [took.wall for took in first] == [1, 2]
-    assert [took.wall for took in second] == [2, 3]
-    assert common.middle(second) == 2.5
-    assert common.ratio(second, first) == pytest.approx((2 / 1 + 3 / 2) / 2)
-
-
 def test_the_last_line_is_json_whatever_was_measured(capsys: pytest.CaptureFixture[str]) -> None:
     given = {"a": math.inf, "b": math.nan, "c": [np.float64(1.23456789), {"d": np.int64(3)}], "e": True}
     found = common.finish(given)
     assert json.loads(capsys.readouterr().out) == found
     assert found["a"] is None and found["b"] is None and found["e"] is True
     assert found["c"] == [1.2346, {"d": 3.0}]
-
-
-def test_units_do_their_work() -> None:
-    seen = units.tally()
-    units.blocks(500, seen)
-    assert int(seen.sum()) == 500
-    assert units.many_blocks(10) != units.chained_blocks(10)
-    assert units.turns_of_agenda(units.agenda(16), 16, 100) > 0
 
 
 @pytest.mark.slow

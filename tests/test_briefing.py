@@ -344,6 +344,17 @@ def test_quantities_agree_with_a_calculation_by_hand() -> None:
     assert estimate_change(QUANTITIES["comes"], part, part) == Estimate(0.0, 0.0, 0.0, 0.0)
 
 
+def test_intervals_that_hold_together_are_wider_than_one_alone():
+    fire = np.random.default_rng(1).poisson(3.0, (2, 200))
+    after, before = (
+        Arm({"replication": np.arange(200), "exchanges": each, "days_survived": np.full(200, 365.0)})
+        for each in fire
+    )
+    one, many = (estimate_change(QUANTITIES["fire"], after, before, size) for size in (1, 20))
+    assert one.value == many.value == pytest.approx(fire[0].mean() - fire[1].mean())
+    assert many.low < one.low < one.high < many.high
+
+
 def test_the_risk_of_direct_war_is_exactly_zero_where_no_partner_is_called() -> None:
     runs = runs_of(("full",), exchanges=0.0).assign(war_risk=0.0)
     assert estimate(QUANTITIES["war"], Arm(runs, 365.0, [])) == Estimate(0.0, 0.0, 0.0, 0.0)

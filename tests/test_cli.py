@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import json
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -13,7 +11,7 @@ from click.testing import CliRunner
 from ceasefire import main
 from commands.options import parse_settings
 from environment import frameworks
-from tests.command_line import ROOT, ceasefire, in_a_process
+from tests.command_line import ceasefire, in_a_process, printed, python
 
 BAD = [
     (("run", "--framework", "multitier"), ("framework", "multitier", "did you mean 'multi-tier'")),
@@ -66,18 +64,7 @@ def test_run_writes_json_and_an_event_log(tmp_path: Path) -> None:
     done = in_a_process("run", "--scenario", "certain", "--days", "30", "--format", "json", "--log", str(log))
     assert done.returncode == 0
     said = json.loads(done.stdout)
-    for key in (
-        "framework",
-        "scenario",
-        "seed",
-        "days_survived",
-        "ending",
-        "violations",
-        "cases",
-        "tiers",
-        "deadlines",
-    ):
-        assert key in said
+    assert {"framework", "scenario", "seed", "days_survived", "ending", "cases", "tiers"} <= set(said)
     assert said["violations"] == {"1": 0, "2": 0, "3": 0, "4": 0, "5": 1}
     assert said["deadlines"] == {"met": 3, "missed": 0}
     events = [json.loads(line) for line in log.read_text().splitlines()]
@@ -94,43 +81,23 @@ def test_run_writes_json_and_an_event_log(tmp_path: Path) -> None:
     ]  # fmt: skip
 
 
-def test_run_prints_events_and_then_the_outcome() -> None:
-    done = in_a_process("run", "--events", "--days", "20", "--seed", "18446744073709551615")
-    assert done.returncode == 0 and "the cease-fire takes effect" in done.stdout
-    assert "\x1b" not in done.stdout and "Outcome" in done.stdout
+def test_run_prints_events_and_then_the_outcome():
+    text = printed("run", "--events", "--days", "20", "--seed", str(2**64 - 1))
+    assert text.index("the cease-fire takes effect") < text.index("Outcome") and "\x1b" not in text
 
 
-@pytest.mark.parametrize(
-    "words",
-    [
-        (),
-        ("run",),
-        ("frameworks",),
-        ("frameworks", "show"),
-        ("sweep",),
-        ("compare",),
-        ("verify",),
-        ("validate",),
-    ],
-)
-def test_help_loads_no_heavy_library(words: tuple[str, ...]) -> None:
-    script = (
-        "import sys; sys.argv = ['ceasefire', *sys.argv[1:], '--help']\n"
-        "import ceasefire\n"
-        "try:\n    ceasefire.main()\nexcept SystemExit as end:\n    code = end.code\n"
-        "heavy = {'numba', 'mesa', 'numpy', 'pandas', 'scipy', 'matplotlib', 'pydantic'} & set(sys.modules)\n"
-        "sys.exit(f'loaded {heavy}' if heavy else code)\n"
-    )
-    done = subprocess.run(
-        [sys.executable, "-c", script, *words],
-        cwd=ROOT,
-        capture_output=True,
-        text=True,
-        timeout=60,
-        check=False,
-    )
-    assert done.returncode == 0, done.stderr
-    assert "Usage:" in done.stdout
+HELP = """
+import sys
+from ceasefire import main
+for words in [(), ("frameworks", "show"), *((name,) for name in main.commands)]:
+    assert main([*words, "--help"], standalone_mode=False) == 0
+    heavy = {"numba", "mesa", "numpy", "pandas", "scipy", "matplotlib", "pydantic"} & set(sys.modules)
+    assert not heavy, (words, heavy)
+"""
+
+
+def test_no_help_loads_a_heavy_library():
+    assert python("-c", HELP).stdout.count("Usage:") == 2 + len(main.commands)
 
 
 def test_help_lists_every_command_in_a_section_with_a_whole_sentence() -> None:

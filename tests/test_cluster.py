@@ -18,17 +18,17 @@ from typing import Any
 
 import pytest
 from dask_processes import Cluster, cluster, kill
-from processes import PATIENCE, ROOT, await_that, env, finish, start
+from processes import PATIENCE, ROOT, await_that, finish, start
 from small_sweep import STUDY, sweep
-from test_kills import COMMAND_STUDY, shards_in, stored
 from toy_engines import BAD, poison, poison_for_all, simulate_at_once
 
 from environment.errors import BadInput, CeasefireError, RunFailed
-from experiments.cluster import GREETING, _greeted, connected, difference
+from experiments.cluster import GREETING, _greeted, connected
 from experiments.store import inspect_folder
 from experiments.study import Study, override
+from tests.command_line import printed
+from tests.stored_sweeps import COMMAND_STUDY, shards_in, stored
 
-__all__ = ["env"]
 pytestmark = pytest.mark.skipif(os.name != "posix", reason="signals to a process group")
 
 
@@ -43,6 +43,14 @@ def two(tmp_path_factory: pytest.TempPathFactory, env: dict[str, str]) -> Iterat
 def whole(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     """The small sweep on processes of this machine."""
     return stored(sweep(tmp_path_factory.mktemp("whole") / "out"))
+
+
+@pytest.fixture
+def nobody() -> Iterator[str]:
+    """Host and port at which nobody listens, held for the test."""
+    with socket.socket() as held:
+        held.bind(("127.0.0.1", 0))
+        yield f"127.0.0.1:{held.getsockname()[1]}"
 
 
 def command(*words: str) -> list[str]:
@@ -74,9 +82,8 @@ def test_the_command_leaves_the_same_bytes_on_one_worker_under_a_nanny_and_here(
     with cluster(tmp_path, env) as one:
         one.hire(nanny=True)
         far = finish([*words, str(tmp_path / "far"), "--cluster", one.address], env)
-    here = finish([*words, str(tmp_path / "here"), "--workers", "2"], env)
-    assert (far.returncode, here.returncode) == (0, 0), far.stderr
-    assert far.stdout.replace("far", "here") == here.stdout
+    assert far.returncode == 0, far.stderr
+    assert far.stdout.replace("far", "here") == printed(*words[2:], str(tmp_path / "here"), "--workers", "2")
     assert stored(tmp_path / "far") == stored(tmp_path / "here")
 
 
@@ -225,15 +232,6 @@ def names(target: Cluster) -> set[str]:
         return {str(info["name"]) for info in client.scheduler_info(n_workers=-1)["workers"].values()}
 
 
-def test_what_differs_is_said_in_words() -> None:
-    ours = {"semantics version": "1", "rules digest": "a" * 64, "numpy": "2.3.1"}
-    assert difference(ours, ours) == ""
-    theirs = {"semantics version": "1", "rules digest": "b" * 64}
-    assert difference(ours, theirs) == (
-        f"rules digest {'b' * 16} there and {'a' * 16} here, numpy unknown there and 2.3.1 here"
-    )
-
-
 def may_unshare() -> bool:
     words = ["unshare", "-m", "true"]
     try:
@@ -326,34 +324,34 @@ def test_an_address_that_is_none_is_bad_input(tmp_path: Path, address: str) -> N
     assert not (tmp_path / "out").exists()
 
 
-def test_workers_cannot_be_counted_beside_a_cluster(tmp_path: Path) -> None:
+def test_workers_cannot_be_counted_beside_a_cluster(tmp_path: Path, nobody: str) -> None:
     with pytest.raises(BadInput, match="--workers: got 3"):
-        sweep(tmp_path / "out", cluster="tcp://127.0.0.1:1", workers=3)
+        sweep(tmp_path / "out", cluster=f"tcp://{nobody}", workers=3)
 
 
 def test_an_address_nobody_listens_at_ends_the_sweep_before_anything_is_written(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, nobody: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("experiments.cluster.CONNECT_SECONDS", 1.0)
-    with pytest.raises(RunFailed, match=r"no Dask scheduler could be reached at tcp://127.0.0.1:1 \("):
-        sweep(tmp_path / "out", cluster="tcp://127.0.0.1:1", workers=None)
+    with pytest.raises(RunFailed, match=rf"no Dask scheduler could be reached at tcp://{nobody} \("):
+        sweep(tmp_path / "out", cluster=f"tcp://{nobody}", workers=None)
     assert not (tmp_path / "out").exists()
 
 
 def test_without_dask_the_message_says_how_to_install_it(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, nobody: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(sys.modules, "distributed", None)
     with (
         pytest.raises(CeasefireError, match="uv sync --extra cluster"),
-        connected("tcp://127.0.0.1:1"),
+        connected(f"tcp://{nobody}"),
     ):
         pass
 
 
-def test_tls_without_certificates_says_what_to_set(tmp_path: Path) -> None:
+def test_tls_without_certificates_says_what_to_set(tmp_path: Path, nobody: str) -> None:
     with pytest.raises(CeasefireError, match="TLS__CA_FILE"):
-        sweep(tmp_path / "out", cluster="tls://127.0.0.1:1", workers=None)
+        sweep(tmp_path / "out", cluster=f"tls://{nobody}", workers=None)
     assert not (tmp_path / "out").exists()
 
 

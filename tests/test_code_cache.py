@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-import os
 import shutil
-import subprocess
-import sys
 from collections.abc import Callable
 from pathlib import Path
 
@@ -16,18 +13,13 @@ from environment.sources import ROOT, VARIABLE, CodeStore
 from experiments import compiled, warmup
 from experiments.compose import compose
 from experiments.scenario import resolve
-
-
-def run_python(code: str, cwd: Path = ROOT, **environment: str) -> subprocess.CompletedProcess[str]:
-    return subprocess.run(
-        [sys.executable, "-c", code], cwd=cwd, capture_output=True, text=True, check=False,
-        env={**os.environ, **environment},
-    )  # fmt: skip
+from tests.command_line import python
 
 
 def test_rules_loaded_after_a_numba_setting_changed_are_kept_with_the_others() -> None:
     """Numba rereads its settings then, and forgets those that a program has set."""
-    done = run_python(
+    python(
+        "-c",
         "import os\n"
         "from environment.rules.draws import exponential\n"
         "os.environ['NUMBA_NUM_THREADS'] = '1'\n"
@@ -36,9 +28,8 @@ def test_rules_loaded_after_a_numba_setting_changed_are_kept_with_the_others() -
         "from agents.choice import subjective\n"
         "from environment.compiler.kernel import rules_store\n"
         "for rule in (exponential, subjective):\n"
-        "    assert rule.stats.cache_path.startswith(str(rules_store().folder)), rule.stats.cache_path\n"
+        "    assert rule.stats.cache_path.startswith(str(rules_store().folder)), rule.stats.cache_path\n",
     )
-    assert done.returncode == 0, done.stderr
 
 
 CALLED = """
@@ -51,7 +42,7 @@ print(sum(exponential.stats.cache_hits.values()), exponential.stats.cache_path, 
 
 def test_another_checkout_of_the_same_sources_uses_what_was_compiled(tmp_path: Path) -> None:
     kept = {VARIABLE: str(tmp_path / "kept"), "PYTHONPATH": ""}
-    hits, before, _ = run_python(CALLED, **kept).stdout.split()
+    hits, before, _ = python("-c", CALLED, **kept).stdout.split()
     assert hits == "0"
     other = tmp_path / "other"
     for name in ("environment", "agents"):
@@ -59,12 +50,12 @@ def test_another_checkout_of_the_same_sources_uses_what_was_compiled(tmp_path: P
             ROOT / name, other / name, copy_function=shutil.copyfile,  # with times of its own
             ignore=shutil.ignore_patterns("__pycache__"),
         )  # fmt: skip
-    hits, after, _ = run_python(CALLED, cwd=other, **kept).stdout.split()
+    hits, after, _ = python("-c", CALLED, cwd=other, **kept).stdout.split()
     assert (hits, after) == ("1", before)
 
 
 def test_numbas_own_settings_do_not_move_compiled_code() -> None:
-    done = run_python(CALLED, NUMBA_CACHE_LOCATOR_CLASSES="InTreeCacheLocator", NUMBA_CACHE_DIR="elsewhere")
+    done = python("-c", CALLED, NUMBA_CACHE_LOCATOR_CLASSES="InTreeCacheLocator", NUMBA_CACHE_DIR="elsewhere")
     _, used, folder = done.stdout.split()
     assert used.startswith(folder), done.stderr
 
@@ -72,7 +63,8 @@ def test_numbas_own_settings_do_not_move_compiled_code() -> None:
 def test_a_folder_that_cannot_be_written_gives_a_notice_and_a_temporary_one(tmp_path: Path) -> None:
     blocked = tmp_path / "a file"
     blocked.touch()
-    done = run_python(
+    done = python(
+        "-c",
         "import subprocess, sys\n"
         "from environment.sources import CodeStore\n"
         "from environment.sources import loop_sources, rule_sources\n"
@@ -83,7 +75,6 @@ def test_a_folder_that_cannot_be_written_gives_a_notice_and_a_temporary_one(tmp_
         "subprocess.run([sys.executable, '-c', again], check=True)\n",
         **{VARIABLE: str(blocked)},
     )
-    assert done.returncode == 0, done.stderr
     first, second = done.stdout.split()
     assert first == second, "processes started by a command use its folder"
     assert not Path(first).exists(), "it is removed when the command ends"
@@ -135,20 +126,20 @@ def test_the_first_use_as_a_library_compiles_with_progress(
 
 def test_numba_switched_off_for_everything_runs_the_model_as_ordinary_python() -> None:
     code = f"import os; os.environ.pop('CEASEFIRE_PLAIN', None); {FIRST_RUN.strip().replace(chr(10), '; ')}"
-    done = run_python(code, NUMBA_DISABLE_JIT="1")
+    done = python("-c", code, NUMBA_DISABLE_JIT="1")
     assert (done.stdout.split(), done.stderr) == (["True", "False"], "")
 
 
 def test_a_first_run_is_plain_while_the_model_is_compiled(tmp_path: Path) -> None:
     before = {"CEASEFIRE_PLAIN": "0", VARIABLE: str(tmp_path)}
-    assert run_python(FIRST_RUN, **before).stdout.split() == ["False", "True"], "the user has decided"
+    assert python("-c", FIRST_RUN, **before).stdout.split() == ["False", "True"], "the user has decided"
     code = f"import os; del os.environ['CEASEFIRE_PLAIN']; {FIRST_RUN.strip().replace(chr(10), '; ')}"
-    done = run_python(code, **before)
+    done = python("-c", code, **before)
     assert done.stdout.split() == ["compiles", "True", "False"], done.stderr
     assert "compiling the model" in done.stderr
     (mark,) = (folder / "warm" for folder in (tmp_path / "loop").iterdir())
     mark.touch()
-    assert run_python(code, **before).stdout.split() == ["False", "False"]
+    assert python("-c", code, **before).stdout.split() == ["False", "False"]
 
 
 COMPILES = """
@@ -162,7 +153,7 @@ print(*started)
 
 
 def test_other_work_starts_only_while_the_model_is_compiled(tmp_path: Path) -> None:
-    assert run_python(COMPILES, **{VARIABLE: str(tmp_path)}).stdout.split() == ["meanwhile", "compiled"]
+    assert python("-c", COMPILES, **{VARIABLE: str(tmp_path)}).stdout.split() == ["meanwhile", "compiled"]
 
 
 WAITS = """
@@ -191,13 +182,14 @@ print(*seen)
 
 
 def test_workers_wait_for_the_process_that_compiles(tmp_path: Path) -> None:
-    done = run_python(WAITS, **{VARIABLE: str(tmp_path)})
+    done = python("-c", WAITS, **{VARIABLE: str(tmp_path)})
     assert done.stdout.split() == ["compiled", "ready", "CeasefireError"], done.stderr
 
 
 @pytest.mark.slow
 def test_compiling_ahead_leaves_nothing_to_compile_when_python_asks_a_party() -> None:
-    done = run_python(
+    python(
+        "-c",
         "from experiments import warmup\n"
         "warmup.compile_decisions()\n"
         "from numba.core import event\n"
@@ -210,6 +202,5 @@ def test_compiling_ahead_leaves_nothing_to_compile_when_python_asks_a_party() ->
         "        assert len(leader.prospects(seen)) == 6\n"
         "        leader.at_review(seen)\n"
         "    model.parties.responders[0].fatigue_at(1.0)\n"
-        "assert not compiled.buffer, compiled.buffer\n"
+        "assert not compiled.buffer, compiled.buffer\n",
     )
-    assert done.returncode == 0, done.stderr

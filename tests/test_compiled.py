@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import os
 import shutil
-import subprocess
-import sys
-from itertools import pairwise
+from itertools import cycle, pairwise
 from pathlib import Path
 
 import numpy as np
@@ -18,14 +15,13 @@ from environment.log import Event, lines
 from experiments import compiled as engine
 from experiments.compose import compose
 from experiments.scenario import resolve
-from tests.command_line import ceasefire
+from tests.command_line import ceasefire, python
 from tests.scripted_runs import FRAMEWORKS
 
 PARTY = "examples/cautious_neighbour.py:CautiousNeighbour"
 
 
-@pytest.mark.parametrize("framework", FRAMEWORKS)
-@pytest.mark.parametrize("seed", [0, 1, 2**64 - 1])
+@pytest.mark.parametrize(("framework", "seed"), [*zip(FRAMEWORKS, cycle([0, 1, 2**64 - 1]))])
 def test_a_year_has_the_same_log_and_outcomes_in_both_engines(framework: str, seed: int) -> None:
     scenario = resolve(framework)
     model = compose(scenario, seed, 3)
@@ -129,11 +125,7 @@ def copied(folder: Path) -> Path:
 
 
 def asked(folder: Path, code: str) -> str:
-    done = subprocess.run(
-        [sys.executable, "-c", code], cwd=folder, capture_output=True, text=True, check=True,
-        env={**os.environ, "PYTHONPATH": str(folder)},
-    )  # fmt: skip
-    return done.stdout.strip()
+    return python("-c", code, cwd=folder, PYTHONPATH=str(folder)).stdout.strip()
 
 
 def test_whatever_the_loop_is_made_of_changes_where_it_is_kept(tmp_path: Path) -> None:

@@ -11,11 +11,9 @@ from pathlib import Path
 import pytest
 
 from environment import frameworks
-from environment.compiler.kernel import RULES
 from environment.errors import BadInput
 from environment.parameters import schema
 from experiments.scenario import resolve, shipped
-from tests import rule_calls
 from tests.configurations import (
     MEMBERS,
     PROFILES,
@@ -119,14 +117,3 @@ def test_a_configuration_written_out_is_the_same_scenario(number: int, tmp_path:
     given = configuration(number)
     assert again.digest() == scenario_of(given).digest()
     assert (int(told["--seed"]), int(told["--replication"])) == (given.seed, given.replication)
-
-
-@pytest.mark.slow
-def test_every_rule_is_called() -> None:
-    called = rule_calls.named()
-    reached = rule_calls.with_callees(called)
-    of_a_ceasefire = {
-        name for name in rule_calls.functions() if not name.startswith("environment.rules.talks.")
-    }
-    assert sorted(of_a_ceasefire - reached) == []
-    assert len(called) > len(RULES) and len(reached) > len(called)

@@ -15,6 +15,7 @@ from analysis.documents.printed_sweep import effect_table, foot_lines, head_line
 from analysis.effects.deterrence import (
     COLUMNS,
     added_risk,
+    days_gained,
     effect_csv,
     estimate_effects,
     mean_difference,
@@ -149,6 +150,11 @@ def test_the_gain_in_survival_agrees_with_a_hand_calculation() -> None:
     found = mean_difference(np.array([10.0, 20.0, 30.0]), np.array([9.0, 17.0, 28.0]))
     assert found.value == pytest.approx(2.0)
     assert found.high - 2.0 == pytest.approx(4.302652730 / math.sqrt(3))
+
+
+def test_days_are_gained_where_the_cease_fire_lasts_longer():
+    longer, shorter = (pd.DataFrame({"days_survived": days + np.arange(40.0)}) for days in (200, 100))
+    assert days_gained(longer, shorter).value == 100 == -days_gained(shorter, longer).value
 
 
 def test_the_split_adds_up_to_the_effect() -> None:

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import errno
-import os
 import subprocess
-import sys
 
 import numpy as np
 import pytest
@@ -15,16 +13,13 @@ from environment import frameworks
 from environment.errors import BadInput
 from environment.sources import ROOT
 from experiments import plan
-from tests.command_line import ceasefire
+from tests.command_line import ceasefire, python
 from tests.released.inventory import GRID
 
 
 def script(folder, text, *options, **variables):
     (folder / "script.py").write_text(text)
-    return subprocess.run(
-        [sys.executable, *options, "script.py"], cwd=folder, capture_output=True, text=True, check=False,
-        env={**os.environ, "PYTHONPATH": str(ROOT), **variables},
-    )  # fmt: skip
+    return python(*options, "script.py", cwd=folder, check=False, PYTHONPATH=str(ROOT), **variables)
 
 
 THREADS = """

@@ -24,6 +24,7 @@ def test_an_installed_package_names_the_missing_libraries(monkeypatch: pytest.Mo
     assert "ceasefire" not in said.rpartition(" install ")[2].replace(extras.sys.executable, "")
 
 
+@pytest.mark.usefixtures("unrendered")
 def test_a_report_has_its_page_and_tables_without_an_extra(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -13,9 +13,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from processes import ROOT, env, finish, mounted, small_sweep
+from processes import ROOT, finish, mounted, small_sweep
 from small_sweep import STUDY, sweep
-from test_kills import COMMAND_STUDY, stored
 from toy_engines import constant_share, noisy_share, simulate_at_once
 
 from commands.sweep_results import NarrowEnough
@@ -25,8 +24,8 @@ from experiments.folder import Lease, _check, ledger_line, store_file
 from experiments.identity import SEMANTICS
 from experiments.store import inspect_folder, load
 from experiments.study import override
-
-__all__ = ["env"]
+from tests.command_line import printed
+from tests.stored_sweeps import COMMAND_STUDY, stored
 
 
 @pytest.fixture(scope="module")
@@ -313,17 +312,14 @@ FORGED: list[dict[str, Any]] = [
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", range(len(FORGED)))
-def test_ledger_lines_with_foreign_paths_are_ignored(copy: Path, whole: Path, number: int) -> None:
-    victim = copy.parent / "victim.txt"
+def test_ledger_lines_with_foreign_paths_are_ignored(copy, whole):
+    victim, first = copy.parent / "victim.txt", len(lines(copy)) + 1
     victim.write_text("keep")
-    entry = {
-        key: value.format(outside=copy.parent) if key == "name" and isinstance(value, str) else value
-        for key, value in FORGED[number].items()
-    }
     with (copy / "ledger").open("a") as file:
-        file.write(json.dumps({**entry, "check": _check(entry)}) + "\n")
-    assert [fault.what for fault in inspect_folder(copy).faults] == [f"line {len(lines(copy))} is damaged"]
+        for entry in json.loads(json.dumps(FORGED).replace("{outside}", copy.parent.as_posix())):
+            file.write(json.dumps({**entry, "check": _check(entry)}) + "\n")
+    damaged = [f"line {first + number} is damaged" for number in range(len(FORGED))]
+    assert [fault.what for fault in inspect_folder(copy).faults] == damaged
     with pytest.raises(CeasefireError, match="is damaged"):
         load(copy)
     sweep(copy, resume=True, workers=1)
@@ -494,8 +490,7 @@ def test_files_that_may_not_grow_end_the_sweep_with_one_sentence(
         assert {fault.what for fault in inspect_folder(folder).faults} <= {
             "is not in the ledger", "its last line is cut short", "is missing, so the design is unknown",
         }  # fmt: skip
-    assert finish(small_sweep(folder, "resume"), env).returncode == 0
-    assert stored(folder) == stored(whole)
+    assert stored(sweep(folder, resume=True)) == stored(whole)
 
 
 @pytest.mark.slow
@@ -511,9 +506,7 @@ def test_a_full_disk_ends_the_sweep_with_one_sentence_and_it_can_be_resumed(
         assert done.returncode == 1, done.stderr
         assert "No space left on device" in done.stderr and "Traceback" not in done.stderr
         remount("size=50m")
-        last = finish(small_sweep(folder, "resume"), env)
-        assert last.returncode == 0, last.stderr
-        assert stored(folder) == stored(whole)
+        assert stored(sweep(folder, resume=True)) == stored(whole)
 
 
 def command(study: Path, folder: Path, *words: str) -> list[str]:
@@ -523,6 +516,7 @@ def command(study: Path, folder: Path, *words: str) -> list[str]:
     return [sys.executable, str(ROOT / "ceasefire.py"), "sweep", str(study), *options]
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path: Path, env: dict[str, str]) -> None:
     with mounted(tmp_path / "disk", "60k") as remount:
@@ -536,18 +530,19 @@ def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path: Path, env: 
         assert last.startswith("ceasefire: No space left on device: ")
         assert last.endswith(f"--out {tmp_path}/disk/out --resume")
         remount("size=50m")
-        assert finish([*words, "--resume"], env).returncode == 0
-        assert finish([sys.executable, str(ROOT / "ceasefire.py"), "verify", words[-1]], env).returncode == 0
+        printed(*words[2:], "--resume")
+        printed("verify", words[-1])
 
 
 def test_a_folder_that_cannot_be_written_is_one_sentence(tmp_path: Path, env: dict[str, str]) -> None:
     with mounted(tmp_path / "disk", "1m") as remount:
         if remount:
             remount("ro")
-        else:
+        elif os.getuid():
             (tmp_path / "disk").chmod(0o555)
-        folder = tmp_path / "disk" / "out" if remount or os.getuid() else Path("/sys/ceasefire")
-        done = finish(small_sweep(folder), env)
+        else:
+            pytest.skip("root may write anywhere, and may not mount here")
+        done = finish(small_sweep(tmp_path / "disk" / "out"), env)
         assert done.returncode == 1
         assert len(done.stderr.splitlines()) == 1 and "Traceback" not in done.stderr
 
@@ -593,17 +588,17 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path: Path) -> N
         assert stored(copy) == stored(whole)
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
-def test_the_command_stops_by_precision_and_says_so(tmp_path: Path, env: dict[str, str]) -> None:
+def test_the_command_stops_by_precision_and_says_so(tmp_path: Path) -> None:
     # Chosen so that enough pairs decide in one row and not in the other.
     chances = ("--seed", "5", "--set", "opportunities.russia_per_day=0.06")
     limits = ("--precision", "9", "--runs", "1000")
-    done = finish(command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances), env)
-    assert done.returncode == 0, done.stderr
-    assert "Each row stopped once its interval was at most 9 wide, checked after 200 pairs" in done.stdout
-    assert "At the limit of 1000 pairs 1 row is still wider or without an interval" in done.stdout
+    text = printed(*command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances)[2:])
+    assert "Each row stopped once its interval was at most 9 wide, checked after 200 pairs" in text
+    assert "At the limit of 1000 pairs 1 row is still wider or without an interval" in text
     sizes = load(tmp_path / "out", ["arm", "point"]).groupby(["arm", "point"], observed=True).size()
     assert sizes.min() == 800 and sizes.max() == 1000, (
         "a row without an interval goes on, the other one stops"
     )
-    assert "800 to 1000 paired replications per row" in done.stdout
+    assert "800 to 1000 paired replications per row" in text

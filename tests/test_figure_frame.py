@@ -1,9 +1,6 @@
 """The frame of figures: a user's matplotlib neither breaks nor changes one, and each says in words what it shows."""
 
 import hashlib
-import os
-import subprocess
-import sys
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -14,8 +11,8 @@ from matplotlib.figure import Figure
 
 from analysis.effects.spread import draw_spread
 from analysis.figures.frame import house_style, rendered, words_in
+from tests.command_line import ROOT, python
 
-ROOT = Path(__file__).resolve().parent.parent
 SVG = "{http://www.w3.org/2000/svg}"
 
 
@@ -38,12 +35,9 @@ def test_the_users_settings_do_not_change_a_figure_and_stand_again_after_it() ->
 def test_a_backend_that_is_not_installed_and_a_matplotlibrc_do_not_count(tmp_path: Path) -> None:
     """Jupyter sets MPLBACKEND for every command in a cell; its backend need not be installed where that runs."""
     (tmp_path / "matplotlibrc").write_text("text.usetex: True\nfont.size: 20\n")
-    there = subprocess.run(
-        [sys.executable, "-c", "import analysis; from tests.test_figure_frame import digest; print(digest())"],
-        env={**os.environ, "MPLBACKEND": "no-such-backend", "MATPLOTLIBRC": str(tmp_path), "PYTHONPATH": str(ROOT)},
-        cwd=tmp_path, capture_output=True, text=True, check=False,
-    )  # fmt: skip
-    assert there.returncode == 0, there.stderr
+    code = "import analysis; from tests.test_figure_frame import digest; print(digest())"
+    users = {"MPLBACKEND": "no-such-backend", "MATPLOTLIBRC": str(tmp_path)}
+    there = python("-c", code, cwd=tmp_path, PYTHONPATH=str(ROOT), **users)
     assert there.stdout.split() == [digest()]
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -21,7 +20,7 @@ from experiments.keys import BESIDE, LOSS, VIOLATORS, describe_violator, violato
 from experiments.scenario import resolve
 from experiments.study import parse_study
 from experiments.sweep import design_of
-from tests.command_line import ceasefire
+from tests.command_line import printed, table_in
 from tests.test_effects import SWEEP, runs_frame
 
 ARMS = ("observe-only", "full", "observe-only-strongly", "full-strongly")
@@ -184,20 +183,9 @@ def test_a_violator_stays_of_its_type_where_an_attack_forgoes_more(beside: float
     assert resolve("observe-only", {"name": "mine", "set": {LOSS: 3.0}}, {BESIDE: beside}).values[LOSS] == 3.0
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
-def test_observe_only_has_one_row_where_it_is_compared_itself(tmp_path: Path) -> None:
-    words = [
-        "compare",
-        "observe-only",
-        "none",
-        "--runs",
-        "4",
-        "--set",
-        "scenario.days=30",
-        "--out",
-        str(tmp_path),
-    ]
-    lines = ceasefire(*words, "--workers", "1").stdout.splitlines()
-    begin = next(number for number, line in enumerate(lines) if line.startswith("framework"))
-    rows = [line.split("  ")[0] for line in lines[begin + 2 : lines.index("", begin)]]
-    assert rows == ["monitors alone", "Ukraine acts", "none"]
+def test_observe_only_has_one_row_where_it_is_compared_itself(tmp_path):
+    words = ("--runs", "4", "--set", "scenario.days=30", "--workers", "1", "--out", str(tmp_path))
+    table = table_in(printed("compare", "observe-only", "none", *words), "framework")
+    assert [*table] == ["monitors alone", "Ukraine acts", "none"]

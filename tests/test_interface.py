@@ -1,8 +1,6 @@
 """`import ceasefire` from a notebook or a script; the examples in its docstrings are run."""
 
 import doctest
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -12,6 +10,7 @@ from analysis import results
 from commands import interface
 from environment import formatting
 from environment.compiler.kernel import ROOT
+from tests.command_line import python
 
 SCRIPT = """
 import ceasefire
@@ -55,17 +54,14 @@ def test_both_engines_give_the_same_log() -> None:
 
 def test_importing_loads_no_heavy_library() -> None:
     code = "import sys, ceasefire; print({'numpy', 'pandas', 'numba', 'mesa', 'click'} & set(sys.modules))"
-    done = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True, check=True)
-    assert done.stdout == "set()\n"
+    assert python("-c", code).stdout == "set()\n"
 
 
 @pytest.mark.slow
 def test_a_script_without_a_main_guard_runs_a_study(tmp_path: Path) -> None:
     script = tmp_path / "script.py"
     script.write_text(f"import sys; sys.path.insert(0, {str(ROOT)!r})" + SCRIPT)
-    done = subprocess.run([sys.executable, script], cwd=tmp_path, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stderr
-    assert len(done.stdout.splitlines()) == 1, "the script ran once"
+    assert len(python(script, cwd=tmp_path).stdout.splitlines()) == 1, "the script ran once"
 
 
 @pytest.mark.slow

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import os
 import random
@@ -10,42 +9,29 @@ import shutil
 import signal
 import subprocess
 import sys
-import textwrap
 import time
 from pathlib import Path
 
 import pyarrow.dataset as ds
 import pyarrow.parquet as pq
 import pytest
-from processes import ROOT, await_that, env, finish, group_members, kill_group, small_sweep, start
+from processes import ROOT, await_that, finish, group_members, kill_group, small_sweep, start
 from small_sweep import sweep
 
-from experiments.folder import read_ledger, scan_ledger
+from experiments.folder import read_ledger
 from experiments.plan import _git
 from experiments.store import inspect_folder
 from tests.command_line import ceasefire
+from tests.stored_sweeps import COMMAND_STUDY, shards_in, stored
 
-__all__ = ["env"]
 pytestmark = pytest.mark.skipif(os.name != "posix", reason="signals to a process group")
 SECONDS = 1.5  # about how long the small sweep runs once it has begun
-
-
-def stored(folder: Path) -> dict[str, str]:
-    """Digests of what is promised byte for byte."""
-    paths = [*sorted(folder.glob("runs/*")), folder / "effect.csv"]
-    return {path.name: hashlib.sha256(path.read_bytes()).hexdigest() for path in paths}
 
 
 @pytest.fixture(scope="module")
 def whole(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     """The small sweep, never interrupted."""
     return stored(sweep(tmp_path_factory.mktemp("whole") / "out"))
-
-
-def shards_in(folder: Path) -> set[str]:
-    if not (folder / "ledger").is_file():
-        return set()
-    return {name for name in scan_ledger(folder).entries if name.startswith("runs/")}
 
 
 def kill_and_go_on(tmp_path: Path, env: dict[str, str], whole: dict[str, str], kills: int, seed: int) -> None:
@@ -75,9 +61,7 @@ def kill_and_go_on(tmp_path: Path, env: dict[str, str], whole: dict[str, str], k
                 assert {f.what for f in inspect_folder(folder).faults} <= {
                     "is not in the ledger", "its last line is cut short",
                 }  # fmt: skip
-        last = finish(small_sweep(folder, "resume"), env)
-        assert last.returncode == 0, last.stderr
-        assert stored(folder) == whole
+        assert stored(sweep(folder, resume=True)) == whole
         report = inspect_folder(folder)
         assert report.complete and report.faults == []
         assert list((folder / ".tmp").iterdir()) == [] and not (folder / "lease").exists()
@@ -95,19 +79,6 @@ def test_killed_at_many_random_instants_and_gone_on_with_it_is_the_same(
     tmp_path: Path, env: dict[str, str], whole: dict[str, str]
 ) -> None:
     kill_and_go_on(tmp_path, env, whole, kills=200, seed=2)
-
-
-COMMAND_STUDY = """
-name = "two-days"
-title = "Two days"
-question = "Does it last?"
-days = 2
-runs = 12
-arms = ["opportunities", "reviews", "full"]
-outcomes = ["violence"]
-[parameters]
-reliability = [0.2, 0.9]
-"""
 
 
 @pytest.mark.parametrize("kills", [2, pytest.param(20, marks=pytest.mark.long)])
@@ -177,52 +148,47 @@ def test_asking_git_takes_no_lock(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
 # -- leases ----------------------------------------------------------------------------------------
 
 HOLDER = """
-    import sys, time
-    sys.path.insert(0, {root!r})
-    from pathlib import Path
-    from environment.errors import FolderInUse
-    from experiments.folder import Lease
-    while time.time() < float(sys.argv[2]): time.sleep(0.001)
-    try:
-        with Lease(Path(sys.argv[1])):
-            print("held", flush=True)
-            time.sleep(float(sys.argv[3]))
-    except FolderInUse as error:
-        sys.exit(str(error))
-    """
+import sys
+from pathlib import Path
+from environment.errors import FolderInUse
+from experiments.folder import Lease
+print("ready", flush=True)
+sys.stdin.readline()
+try:
+    with Lease(Path(sys.argv[1])):
+        print("held", flush=True)
+        sys.stdin.read()
+except FolderInUse as error:
+    sys.exit(str(error))
+"""
 
 
-def holder(tmp_path: Path, when: float, seconds: float) -> list[str]:
-    script = tmp_path / "holder.py"
-    script.write_text(textwrap.dedent(HOLDER.format(root=str(ROOT))))
-    return [sys.executable, str(script), str(tmp_path / "out"), str(when), str(seconds)]
+def race(folder: Path, env: dict[str, str], count: int) -> list[tuple[subprocess.Popen[str], str]]:
+    """Processes that ask for a folder at once, each with its answer. The winner holds it until its input ends."""
+    words = [sys.executable, "-c", HOLDER, str(folder)]
+    racers = [start(words, env, cwd=ROOT, stdin=subprocess.PIPE) for _ in range(count)]
+    assert {racer.stdout.readline() for racer in racers} == {"ready\n"}
+    for racer in racers:
+        print(file=racer.stdin, flush=True)
+    return [(racer, racer.stdout.readline()) for racer in racers]
 
 
 @pytest.mark.parametrize("trial", range(3))
-def test_of_eight_that_begin_at_once_one_holds_the_folder(
-    tmp_path: Path, env: dict[str, str], trial: int
-) -> None:
-    when = time.time() + 4
-    words = holder(tmp_path, when, 6)
-    racers = [start(words, env) for _ in range(8)]
-    said = [racer.communicate(timeout=60) for racer in racers]
-    (winner,) = [racer for racer in racers if racer.returncode == 0]
-    assert [out for out, _ in said].count("held\n") == 1
-    for racer, (out, errors) in zip(racers, said, strict=True):
-        if racer is not winner:
-            assert out == "" and f"process {winner.pid} on " in errors
-    assert not (tmp_path / "out" / "lease").exists()
+def test_of_eight_that_begin_at_once_one_holds_the_folder(tmp_path, env, trial):
+    racers = race(tmp_path, env, 8)
+    errors = [racer.communicate(timeout=60)[1] for racer, _ in racers]
+    (winner,) = [racer for racer, answer in racers if answer == "held\n"]
+    assert winner.returncode == 0 and sum(f"process {winner.pid} on " in text for text in errors) == 7
+    assert not (tmp_path / "lease").exists()
 
 
-def test_a_dead_holder_s_lease_is_taken_over(tmp_path: Path, env: dict[str, str]) -> None:
-    first = start(holder(tmp_path, 0, 600), env)
-    lease = tmp_path / "out" / "lease"
-    await_that(lambda: lease.is_file() and lease.read_bytes().endswith(b"\n"), "the lease was not taken")
-    assert json.loads(lease.read_bytes())["pid"] == first.pid
+def test_a_dead_holder_s_lease_is_taken_over(tmp_path, env):
+    ((first, _),) = race(tmp_path, env, 1)
     kill_group(first)
-    assert lease.exists()
-    second = finish(holder(tmp_path, 0, 0), env)
-    assert (second.returncode, second.stdout) == (0, "held\n")
+    assert json.loads((tmp_path / "lease").read_bytes())["pid"] == first.pid
+    ((second, answer),) = race(tmp_path, env, 1)
+    second.communicate(timeout=60)
+    assert (second.returncode, answer) == (0, "held\n")
 
 
 def test_of_two_sweeps_on_one_folder_the_second_exits_3_and_names_the_first(

@@ -10,7 +10,7 @@ import pytest
 from experiments.study import stored_study
 from tests.command_line import ceasefire
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unrendered")]
 STUDY = 'name = "mine"\ntitle = "Mine"\nquestion = "?"\n[parameters]\nreliability = [0.2, 0.9]\n'
 SET = "--set scenario.days=5 --set us.lean=0.3"
 

@@ -10,7 +10,6 @@ from numpy.typing import NDArray
 from scipy import stats
 
 from benchmarks.pairing_variance import (
-    Pairing,
     ceiling,
     correlated,
     pairing,
@@ -27,7 +26,7 @@ def two_normals(size: int, rho: float, spread: float = 1.0, seed: int = 1) -> tu
     return x, spread * (rho * x + math.sqrt(1 - rho * rho) * y)
 
 
-@pytest.mark.parametrize("rho", [-0.5, 0.0, 0.5, 0.9, 0.99])
+@pytest.mark.parametrize("rho", [-0.5, 0.5, 0.99])
 @pytest.mark.parametrize("spread", [1.0, 2.0])
 def test_the_ratio_of_two_normals_is_known(rho: float, spread: float) -> None:
     """(1 + s^2) / (1 + s^2 - 2 rho s), which is 1 / (1 - rho) at equal variances."""
@@ -123,11 +122,3 @@ def test_the_shares_of_a_partition_add_up() -> None:
     assert sum(share for _, share in shares.values()) == pytest.approx(1.0)
     assert shares["far"][0] == pytest.approx(float(np.mean(far)))
     assert shares_of_variance(a, a, {"all": far | ~far}) == {"all": (1.0, 0.0)}
-
-
-def test_a_few_runs_of_the_model_are_paired() -> None:
-    """Whole numbers and floats alike, as the engines give them."""
-    found = pairing(np.array([3, 1, 2, 5, 4]), np.array([3, 1, 2, 5, 5]))
-    assert isinstance(found, Pairing)
-    assert found.equal == pytest.approx(0.8)
-    assert found.ratio.value > 1

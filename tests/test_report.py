@@ -403,7 +403,9 @@ def test_the_pdf_is_tagged_and_has_its_fonts_inside(folder: Path) -> None:
 # -- the command -----------------------------------------------------------------------------------
 
 
-def test_the_command_says_what_is_in_the_report(folder: Path, tmp_path: Path) -> None:
+def test_a_report_elsewhere_lists_its_files_and_is_not_replaced_once_it_holds_the_users(
+    folder: Path, tmp_path: Path
+) -> None:
     out = tmp_path / "elsewhere"
     done = ceasefire("report", str(folder), "--out", str(out), "--format", "json")
     assert done.exit_code == 0, done.output
@@ -411,6 +413,10 @@ def test_the_command_says_what_is_in_the_report(folder: Path, tmp_path: Path) ->
     assert said["report"] == str(out) and set(said["figures"]) == {"effect", "incidence", "spread"}
     assert set(said["files"]) == set(digests(out)) == set(digests(folder / "report"))
     assert digests(out) == digests(folder / "report")
+    (out / "chapter.tex").write_text("mine", "utf-8")
+    done = ceasefire("report", str(folder), "--out", str(out))
+    assert done.exit_code == 2 and "chapter.tex" in done.output
+    assert (out / "chapter.tex").read_text("utf-8") == "mine"
 
 
 def test_verify_is_green_with_a_report_and_sees_a_change_in_it(copy: Path) -> None:
@@ -550,6 +556,10 @@ def test_failed_runs_and_scenarios_that_cannot_be_resolved_are_said(tmp_path: Pa
     assert ceasefire("verify", str(place)).exit_code == 0
     assert trace(place / "report", built.numbers["small.effect.0.5"]).equal
     assert built.numbers["small.effect.1"].value == pytest.approx(0.5, abs=1e-6)  # violence is halved at 1
+    (runs,) = (table for table in built.content.tables if table.name == "single-runs")
+    replays = {row[1].text: row[-1].text for row in runs.rows}
+    assert "--framework multi-tier" in replays["median violence"]
+    assert replays["most violence under observe-only"] == "-", "the study does not say how to run that arm"
 
 
 def test_any_table_of_a_folder_is_reported(copy: Path) -> None:
@@ -585,31 +595,12 @@ def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(
     assert ceasefire("verify", str(copy)).exit_code == 0
 
 
-def test_a_report_with_anything_of_somebody_elses_in_it_is_not_replaced(copy: Path, tmp_path: Path) -> None:
-    out = tmp_path / "mine"
-    assert ceasefire("report", str(copy), "--out", str(out)).exit_code == 0
-    (out / "chapter.tex").write_text("mine", "utf-8")
-    done = ceasefire("report", str(copy), "--out", str(out))
-    assert done.exit_code == 2 and "chapter.tex" in done.output
-    assert (out / "chapter.tex").read_text("utf-8") == "mine"
-
-
 def test_the_report_of_another_results_folder_is_not_replaced(copy: Path, folder: Path) -> None:
     before = digests(copy)
     for out in (copy / "report", copy / "new"):
         done = ceasefire("report", str(folder), "--out", str(out))
         assert done.exit_code == 2 and "holds" in done.output
     assert digests(copy) == before
-
-
-def test_single_runs_are_replayed_by_the_command_of_their_own_arm(tmp_path: Path) -> None:
-    built = write_report(
-        small_sweep.sweep(tmp_path / "small")
-    )  # that of observe-only cannot be told from the study
-    (runs,) = (table for table in built.content.tables if table.name == "single-runs")
-    replays = {row[1].text: row[-1].text for row in runs.rows}
-    assert "--framework multi-tier" in replays["median violence"]
-    assert replays["most violence under observe-only"] == "-"
 
 
 def test_every_point_is_followed_for_its_own_days(folder: Path) -> None:

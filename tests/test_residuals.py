@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from functools import partial
 from itertools import product
 from typing import Any
 
@@ -59,13 +59,18 @@ def test_residuals_average_to_zero_where_endings_are_frequent() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("settings", [TEMPTED, TEMPTED | {"halting.protected_hours": 72.0}, GIVING_UP],
-                         ids=["default", "protected hours", "abrogations"])  # fmt: skip
 @pytest.mark.parametrize("framework", frameworks.shipped())
-def test_residuals_average_to_zero_under_every_framework(framework: str, settings: dict[str, Any]) -> None:
-    runs = runs_of(framework, 1000, settings)
-    if settings is GIVING_UP:
-        assert (runs["ending"] == "abrogation").sum() > 20
+def test_residuals_average_to_zero_under_every_framework(framework):
+    assert_means_of_zero(runs_of(framework, 1000, TEMPTED))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("framework", ["observe-only", "multi-tier", "forward-tripwire", "two-sided"])
+def test_residuals_average_to_zero_with_protected_hours_and_with_frequent_abrogations(framework):
+    """Without tiers, with them, with a force on the line, and with both sides bound."""
+    assert_means_of_zero(runs_of(framework, 1000, TEMPTED | {"halting.protected_hours": 72.0}))
+    runs = runs_of(framework, 1000, GIVING_UP)
+    assert (runs["ending"] == "abrogation").sum() > 20
     assert_means_of_zero(runs)
 
 
@@ -124,39 +129,39 @@ def sample(population: tuple[Arm, Arm], picked: np.ndarray) -> list[Arm]:
     return [{name: column[picked] for name, column in arm.items()} for arm in population]
 
 
-def measured(arm: int, key: str) -> Callable[[Any, Any], Estimate]:
-    """One of the measures that are reported first."""
-    return lambda *arms: measures(Completed(arms[arm]))[key]
+def estimates(plan: Arm, before: Arm) -> dict[str, Estimate]:
+    """What is reported first of a sample. Under observe-only nobody answers, so its risk of war is exactly 0."""
+    found = {f"{key} under plan": each for key, each in measures(Completed(plan)).items()}
+    found |= {f"{key} under observe-only": each for key, each in measures(Completed(before)).items()}
+    return found | {
+        "effect": effect_on("violence", plan, before),
+        "added war": added_war_risk(war_risk(plan), war_risk(before)),
+        "days gained": days_gained(plan, before),
+    }
 
 
-ESTIMATES: dict[str, Callable[[Any, Any], Estimate]] = {
-    "effect": lambda plan, before: effect_on("violence", plan, before),
-    "added war": lambda plan, before: added_war_risk(war_risk(plan), war_risk(before)),
-    "days gained": days_gained,
-} | {
-    f"{key} under {('plan', 'observe-only')[arm]}": measured(arm, key)
-    for arm, key in product((0, 1), ("holds", "attacks", "war", "intensity"))
-    if (arm, key) != (1, "war")  # nobody answers, so that risk is exactly 0
-}
+ESTIMATES = ["effect", "added war", "days gained", "war under plan"]
+ESTIMATES += map(" under ".join, product(("holds", "attacks", "intensity"), ("plan", "observe-only")))
+
+
+@pytest.fixture(scope="module", params=[100, 300, 1000])
+def trials(population, request):
+    """A size of samples, and the estimates of many samples of that size."""
+    size, random = request.param, np.random.default_rng(request.param)
+    return size, [estimates(*sample(population, random.integers(0, POPULATION, size))) for _ in range(TRIALS)]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("size", [100, 300, 1000])
 @pytest.mark.parametrize("name", ESTIMATES)
-def test_intervals_hold_the_truth_as_often_as_they_say(
-    population: tuple[Arm, Arm], name: str, size: int, request: pytest.FixtureRequest
-) -> None:
+def test_intervals_hold_the_truth_as_often_as_they_say(population, trials, name, request):
+    size, samples = trials
     if size == 100 and name in ("added war", "war under plan"):
         reason = "with 100 runs the interval of the risk of direct war holds the truth 89 times in 100"
         request.applymarker(pytest.mark.xfail(strict=True, reason=reason))
-    estimate, random = ESTIMATES[name], np.random.default_rng(size)
-    truth, inside, given = estimate(*population).value, 0, 0
-    for _ in range(TRIALS):
-        found = estimate(*sample(population, random.integers(0, POPULATION, size)))
-        given += not np.isnan([found.low, found.high]).any()
-        inside += found.low <= truth <= found.high
-    assert given > 0.8 * TRIALS, "few samples are so small that they have no interval"
-    assert LEAST <= inside / given <= MOST
+    truth, found = estimates(*population)[name].value, [each[name] for each in samples]
+    given = [each for each in found if not np.isnan([each.low, each.high]).any()]
+    assert len(given) > 0.8 * TRIALS, "few samples are so small that they have no interval"
+    assert LEAST <= np.mean([each.low <= truth <= each.high for each in given]) <= MOST
 
 
 @pytest.mark.slow
@@ -178,7 +183,7 @@ def test_intervals_hold_the_truth_where_their_width_stopped_the_sweep(
     population: tuple[Arm, Arm], width: float
 ) -> None:
     study = override(load_study("reliability"), "test", runs=3200, precision=width)
-    estimate, random = ESTIMATES["effect"], np.random.default_rng(7)
+    estimate, random = partial(effect_on, "violence"), np.random.default_rng(7)
     truth, inside, pairs = estimate(*population).value, 0, []
     for _ in range(TRIALS):
         picked = random.integers(0, POPULATION, study.runs)

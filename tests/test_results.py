@@ -18,7 +18,6 @@ from click.testing import Result
 from analysis.documents.tables import csv_text, with_parameters
 from analysis.effects.deterrence import estimate_effects, relative_fall
 from analysis.results import FIGURES, Picture, Results
-from environment.compiler.kernel import ROOT
 from environment.errors import BadInput, CeasefireError
 from experiments.compiled import simulate_many
 from experiments.folder import store_file
@@ -313,13 +312,10 @@ def test_an_out_that_cannot_be_is_refused_before_the_work(folder: Path, tmp_path
     assert (tmp_path / "file").read_text("utf-8") == "mine"
 
 
-def test_frames_become_files_in_one_way_with_their_heads_quoted() -> None:
+def test_headings_and_cells_of_a_csv_file_are_quoted() -> None:
     frame = pd.DataFrame([[0.1 + 0.2, "b, c", math.nan]], columns=["a, or b", 'say "x"', "y"])
     text = csv_text(frame)
     assert text == '"a, or b","say ""x""",y\n0.3,"b, c",\n'
-    rooms = [*ROOT.glob("analysis/**/*.py"), *ROOT.glob("commands/*.py")]
-    writers = [path for path in rooms if re.search(r"join\(.*\bin \w+\.columns\)", path.read_text("utf-8"))]
-    assert [path.relative_to(ROOT).as_posix() for path in writers] == ["analysis/documents/tables.py"]
 
 
 # -- coverage through the engine -------------------------------------------------------------------

@@ -16,7 +16,7 @@ from analysis.figures import sweep as drawing
 from analysis.quantities import HEADLINE, QUANTITIES, format_quantity
 from analysis.results import Results
 from page.analysts import stored
-from tests.command_line import ceasefire
+from tests.command_line import printed, table_in
 
 pytestmark = pytest.mark.slow
 POINTS = (0.0, 0.5, 1.0)
@@ -27,12 +27,6 @@ violators = ["hardly", "strongly"]
 outcomes = ["violence"]
 parameters.reliability = {list(POINTS)}
 """
-
-
-def told(*words: str) -> str:
-    done = ceasefire(*words)
-    assert done.exit_code == 0, done.output
-    return done.stdout
 
 
 class Swept:
@@ -47,7 +41,7 @@ class Swept:
             return {}
 
         patched.setattr(drawing, "rendered", watched)
-        self.printed = told("sweep", str(place / "same.toml"), "--out", str(self.folder), "--workers", "1")
+        self.printed = printed("sweep", str(place / "same.toml"), "--out", str(self.folder), "--workers", "1")
         self.results = Results(self.folder)
         own = self.results.headline()
         self.own = own[(own["violator"] == "marginally") & (own["arm"] == "full")].set_index("reliability")
@@ -59,17 +53,12 @@ def swept(tmp_path_factory: pytest.TempPathFactory) -> Swept:
         return Swept(tmp_path_factory.mktemp("same"), patched)
 
 
-def line_of(text: str, start: str) -> str:
-    """The last line that begins with a value of the parameter: tables come after sentences."""
-    return [line for line in text.splitlines() if line.split()[:1] == [start]][-1]
-
-
 def test_files_frames_and_the_report_hold_the_same_numbers(swept: Swept) -> None:
     effect = swept.results.effects().set_index("reliability")
     file = pd.read_csv(swept.folder / "effect.csv").set_index("reliability")
     first = pd.read_csv(swept.folder / "headline.csv")
     first = first[(first["violator"] == "marginally") & (first["arm"] == "full")].set_index("reliability")
-    told("report", str(swept.folder))
+    printed("report", str(swept.folder))
     numbers = json.loads((swept.folder / "report" / "numbers.json").read_text("utf-8"))
     for point in POINTS:
         same = [row.loc[point, ["effect", "low", "high"]].to_numpy(float) for row in (effect, file)]
@@ -83,19 +72,17 @@ def test_files_frames_and_the_report_hold_the_same_numbers(swept: Swept) -> None
             assert numbers[f"same.{quantity.key}.{point:g}"]["value"] == pytest.approx(value, rel=1e-8)
 
 
-def test_what_is_printed_is_what_the_files_hold(swept: Swept) -> None:
+def test_printed_tables_show_the_studys_own_violator(swept):
     effect = swept.results.effects().set_index("reliability")
-    summary = told("effects", str(swept.folder))
-    for point in POINTS:
-        row = swept.own.loc[point]
-        holds, attacks, war = (
-            format_quantity(QUANTITIES[key], *(row[key + end] for end in ("", "_low", "_high")))
-            for key in ("holds", "attacks", "war")
+    _, *first = table_in(swept.printed, "reliability").values()
+    summary = table_in(printed("effects", str(swept.folder)), "reliability").values()
+    for point, *rows in zip(POINTS, first, summary, strict=True):
+        holds = format_quantity(
+            QUANTITIES["holds"], *swept.own.loc[point, ["holds", "holds_low", "holds_high"]]
         )
-        prevented = percent(*effect.loc[point, ["effect", "low", "high"]])
-        for said in (holds, attacks, war, prevented):
-            assert said in line_of(swept.printed, f"{100 * point:.3g}%" if point else "Ukraine")
-        assert holds in line_of(summary, f"{point:g}") and prevented in line_of(summary, f"{point:g}")
+        for row in rows:
+            assert row["holds 150 days"] == holds
+            assert row["violence prevented"] == percent(*effect.loc[point, ["effect", "low", "high"]])
 
 
 def test_the_threshold_is_one_number(swept: Swept) -> None:
@@ -103,7 +90,7 @@ def test_the_threshold_is_one_number(swept: Swept) -> None:
     row = table[(table["outcome"] == "attacks") & (table["violator"] == "marginally")].iloc[0].to_dict()
     sentence = reach_sentence(row)
     assert sentence in " ".join(swept.printed.split())
-    assert sentence in " ".join(told("effects", str(swept.folder), "--section", "reach").split())
+    assert sentence in " ".join(printed("effects", str(swept.folder), "--section", "reach").split())
 
 
 def test_the_figure_shows_the_same_effects(swept: Swept) -> None:

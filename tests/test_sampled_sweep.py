@@ -123,6 +123,7 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path: Pat
     assert (tmp_path / "m" / "figures" / "screening.png").is_file()
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_held_out_points_confirm_the_box_in_which_deterrence_fails(tmp_path: Path) -> None:
     keys = {**KEYS, "reliability": [0.3, 1.0]}  # the effect is about r - 0.2

@@ -10,6 +10,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
+from toy_engines import resolve
 
 from analysis.likely import ordered_draws
 from commands.sweep import sweep_command
@@ -224,19 +225,10 @@ def test_the_points_are_stored_and_read_without_drawing_them(tmp_path: Path) -> 
 def test_a_design_without_a_sample_is_what_it_was() -> None:
     study = load_study("speed")
     assert study.sample is None and "sample" not in study_toml(study)
-    assert all(group.first == 0 for group in build_design(study, _Toy).groups)  # type: ignore[arg-type]
+    assert all(group.first == 0 for group in build_design(study, resolve).groups)
 
 
-class _Toy:
-    """Stands for a scenario: what it was resolved from is what it is."""
-
-    def __init__(self, framework: str, scenario: str, settings: dict[str, Any], days: float | None) -> None:
-        self._name = repr((framework, scenario, settings, days))
-
-    def digest(self) -> str:
-        return self._name
-
-
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]

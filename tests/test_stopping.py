@@ -15,6 +15,7 @@ import pytest
 from commands import workers
 from commands.stopping import guarded, interruption_noticed
 from tests.command_line import ROOT
+from tests.processes import await_that, start
 
 
 def test_interrupted_command_reuses_its_results(tmp_path: Path) -> None:
@@ -85,26 +86,20 @@ def test_ctrl_c_ends_a_long_command_with_one_line(kind: str, said: str, tmp_path
 
 @pytest.mark.slow
 @pytest.mark.skipif(os.name == "nt", reason="signals differ")
-def test_an_interrupted_sweep_stops_cleanly(tmp_path: Path) -> None:
+def test_an_interrupted_sweep_stops_cleanly(tmp_path: Path, env: dict[str, str]) -> None:
     out = tmp_path / "out"
-    running = subprocess.Popen(
-        [
-            sys.executable,
-            str(ROOT / "ceasefire.py"),
-            "sweep",
-            "reliability",
-            "--out",
-            str(out),
-            "--runs",
-            "400",
-        ],
-        stdout=subprocess.PIPE,
-        stderr=subprocess.PIPE,
-        text=True,
-    )
-    limit = time.monotonic() + 120
-    while not (out / "ledger").is_file() and time.monotonic() < limit:
-        time.sleep(0.2)
+    words = [
+        sys.executable,
+        str(ROOT / "ceasefire.py"),
+        "sweep",
+        "reliability",
+        "--out",
+        str(out),
+        "--runs",
+        "400",
+    ]
+    running = start(words, env)
+    await_that((out / "ledger").is_file, "the sweep did not begin")
     running.send_signal(signal.SIGINT)
     _, errors = running.communicate(timeout=60)
     assert running.returncode == 130

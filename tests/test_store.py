@@ -6,14 +6,13 @@ import hashlib
 import json
 import math
 import os
-import random
 import tomllib
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
 import pytest
+from toy_engines import Scenario, resolve, simulate_at_once
 
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
 from experiments.folder import (
@@ -31,48 +30,10 @@ from experiments.study import NESTED, Study, parse_study
 from experiments.sweep import compare_study, run_sweep
 
 
-@dataclass(frozen=True)
-class Framework:
-    """Has a name, as frameworks do."""
-
-    name: str
-
-
-@dataclass(frozen=True)
-class Scenario:
-    """Stands for a resolved scenario: what it was resolved from is what it is."""
-
-    framework: Framework
-    settings: tuple[tuple[str, Any], ...]
-
-    def canonical(self) -> dict[str, Any]:
-        return {"framework": self.framework.name, **dict(self.settings)}
-
-    def digest(self) -> str:
-        return hashlib.sha256(json.dumps(self.canonical(), sort_keys=True).encode()).hexdigest()
-
-
-def resolve(framework: str, scenario: str, settings: dict[str, Any], days: float | None) -> Any:
-    if not 0 <= settings.get("reliability", 0) <= 1:
-        raise BadInput("reliability", settings["reliability"], "0 to 1")
-    return Scenario(Framework(framework), tuple(settings.items()))
-
-
 def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
-    """Violence falls with reliability; whole numbers now and then; one run in forty fails."""
-    draw = random.Random(f"{seed}/{replication}")
-    level, luck = draw.gammavariate(2, 1), draw.random()
-    settings = dict(scenario.settings)
-    if luck < 0.025 and settings.get("ladder.arm") == "reviews":
-        raise ArithmeticError(f"luck ran out in {__file__}")
-    war = luck > 0.9 and scenario.framework.name != "observe-only"
-    return {
-        "violence": level * (1 - settings.get("reliability", 0) / 2),
-        "cases": int(level),
-        "odd": 0 if replication < 60 else 0.5,
-        "days_survived": 100 if war else 365.0,
-        "ending": "direct_war" if war else "survived",
-    }
+    """With an outcome that is a whole number, and one that is so only at first."""
+    row = simulate_at_once(scenario, seed, replication)
+    return row | {"cases": int(row["violence"]), "odd": 0 if replication < 60 else 0.5}
 
 
 STUDY = parse_study(
@@ -317,6 +278,7 @@ def clash(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
     return {"reliability": 1.0}
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_effect_csv_is_the_same_for_any_number_of_workers(folder: Path, tmp_path: Path) -> None:
     from commands.sweep_results import conclude
@@ -335,6 +297,7 @@ def test_effect_csv_is_the_same_for_any_number_of_workers(folder: Path, tmp_path
     assert (copies[0] / "figures" / "effect.svg").is_file()
 
 
+@pytest.mark.usefixtures("unrendered")
 def test_frameworks_are_compared_side_by_side(tmp_path: Path) -> None:
     from commands.sweep_results import conclude
 

@@ -4,30 +4,25 @@ from __future__ import annotations
 
 import errno
 import os
-import subprocess
-import sys
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from environment.errors import CeasefireError
-from environment.sources import ROOT, VARIABLE, CodeStore
+from environment.sources import VARIABLE, CodeStore
 from experiments import workers
 from experiments.folder import Lease, make_subfolders, write_atomically
 from experiments.study import _party
 from experiments.workers import processors
+from tests.command_line import python
 
 
 @pytest.mark.skipif(not hasattr(os, "sched_setaffinity"), reason="processes are bound to processors on Linux")
 def test_a_process_bound_to_one_processor_has_one_worker() -> None:
     one = str(min(os.sched_getaffinity(0)))
     asked = "import os; os.sched_setaffinity(0, {int(os.environ['ONE'])}); from experiments.sweep import _workers; "
-    done = subprocess.run(
-        [sys.executable, "-c", asked + "print(_workers(None, None))"],
-        cwd=ROOT, env=os.environ | {"ONE": one}, capture_output=True, text=True, check=True,
-    )  # fmt: skip
-    assert done.stdout == "1\n"
+    assert python("-c", asked + "print(_workers(None, None))", ONE=one).stdout == "1\n"
 
 
 @pytest.mark.parametrize(

@@ -3,8 +3,6 @@
 import codecs
 import os
 import shutil
-import subprocess
-import sys
 import time
 from pathlib import Path
 
@@ -17,9 +15,8 @@ from experiments.plan import study_toml
 from experiments.scenario import resolve
 from experiments.study import load_study, stored_study, with_stored_files
 from experiments.sweep import design_of
-from tests.command_line import ceasefire
+from tests.command_line import ceasefire, python
 
-ROOT = Path(__file__).resolve().parents[1]
 TEXT = 'name = "été"\nx = [0.5, 1]\n\n[table]\n"a.b" = true\n'
 HOLDS = {"name": "été", "x": [0.5, 1], "table": {"a.b": True}}
 STUDY = """name = "mine"
@@ -137,12 +134,7 @@ def test_a_command_refuses_a_file_past_a_limit_before_heavy_libraries_load(tmp_p
     )
     words = (["sweep"], ["run", "--scenario"], ["compare", "multi-tier"], ["frameworks", "check"])
     for each in words:
-        done = subprocess.run(
-            [sys.executable, "-c", code, *each, str(tmp_path / "mine.toml")],
-            cwd=ROOT,
-            capture_output=True,
-            text=True,
-        )
+        done = python("-c", code, *each, tmp_path / "mine.toml", check=False)
         assert done.returncode == 2 and done.stdout == "[]\n"
         assert done.stderr.startswith(f"ceasefire: {tmp_path / 'mine.toml'}: file: got 'deeper nesting'")
 

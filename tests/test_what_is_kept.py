@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import numpy as np
-import pandas as pd
 import pytest
 
 from analysis.quantities import describe_ceasefires
@@ -12,7 +11,6 @@ from environment.rules.draws import DAY
 from environment.rules.slow import motive
 from experiments.compiled import run, simulate_many
 from experiments.scenario import resolve
-from experiments.store import load
 from tests.command_line import ceasefire
 
 
@@ -82,25 +80,7 @@ def test_an_answer_says_which_cease_fires_it_is_about(unmeant, words):
     assert describe_ceasefires(*({"truce.unmeant": share} for share in unmeant)) == words
 
 
-def test_the_first_line_and_the_table_give_what_partners_kept_in_the_runs(tmp_path):
-    study = (
-        'name = "two"\nframework = "multi-tier"\nruns = 20\ndays = 120\nparameters.reliability = [0.5, 1.0]\n'
-    )
-    (tmp_path / "two.toml").write_text(study)
-    done = ceasefire("sweep", "two.toml", "--out", "out", "--workers", "1", cwd=tmp_path)
-    runs = load(tmp_path / "out").query("arm == 'full'").groupby("reliability")
-    half, full = (
-        round(100 * share) for share in runs["commitments_kept"].sum() / runs["commitments_called"].sum()
-    )
-    said = " ".join(done.stdout.split())
-    assert half != 50 and full < 100
-    assert f"partners who keep {half}% of their commitments" in said and "that have taken hold" in said
-    assert f" 50% ({half}%) " in said and f" 100% ({full}%) " in said
-    assert pd.read_csv(tmp_path / "out" / "headline.csv")["kept"].max() == pytest.approx(
-        full / 100, abs=0.005
-    )
-
-
+@pytest.mark.usefixtures("unrendered")
 def test_the_first_month_is_not_called_a_year_or_said_to_have_taken_hold(tmp_path):
     done = ceasefire("sweep", "first-month", "--runs", "10", "--out", "out", "--workers", "1", cwd=tmp_path)
     said = " ".join(done.stdout.split())

@@ -19,27 +19,11 @@ from environment.sources import ROOT
 from experiments.compiled import simulate_many
 from experiments.scenario import is_left_to_ukraine, resolve, without_partners
 from experiments.sweep import compare_study
-from tests.command_line import ceasefire
+from tests.command_line import ceasefire, printed, table_in
+
+pytestmark = pytest.mark.usefixtures("unrendered")
 
 SHORT = ("--set", "scenario.days=60", "--set", "violator=strongly", "--workers", "1")
-
-
-def printed(*words, cwd):
-    done = ceasefire(*words, cwd=cwd)
-    assert done.exit_code == 0, done.output
-    return done.stdout
-
-
-def table_of(text):
-    """The first table of an output: by the first cell of each row, its cells by heading."""
-    top, second, *rows = text.split("\n\n")[1].splitlines()
-    starts = [found.start() for found in re.finditer(r"(?:^|(?<=  ))\S", top)]
-    cells = [
-        [line[a:b].strip() for a, b in zip(starts, [*starts[1:], None], strict=True)]
-        for line in (top, second, *rows)
-    ]
-    heads = [f"{a} {b}".strip() for a, b in zip(*cells[:2], strict=True)]
-    return {row[0]: dict(zip(heads, row, strict=True)) for row in cells[2:]}
 
 
 @pytest.mark.parametrize(
@@ -116,7 +100,8 @@ def swept(tmp_path_factory):
 def test_a_sweep_answers_at_once_and_gives_the_best_guess_of_its_point_afterwards(swept):
     place, text = swept
     assert text.startswith("In the model at its default parameters, where Ukraine halts violations itself")
-    assert [*table_of(text)][:2] == ["monitors alone", "Ukraine acts"] and len(table_of(text)) == 3
+    *references, _ = table_in(text, "reliability")
+    assert references == ["monitors alone", "Ukraine acts"]
     after = " ".join(text[text.index("As a best guess") :].split())
     assert "17 fitted parameters" in after and "strongly motivated violator in all" in after
     guess = Results(place / "out").likely().set_index("quantity")
@@ -164,18 +149,8 @@ def test_damaged_runs_without_partners_are_named(swept, tmp_path):
 
 @pytest.mark.slow
 def test_two_frameworks_give_their_difference_first_and_everywhere_the_same(tmp_path):
-    text = printed(
-        "compare",
-        "multi-tier",
-        "multi-tier-europe",
-        "--runs",
-        "4",
-        "--workers",
-        "1",
-        "--out",
-        "out",
-        cwd=tmp_path,
-    )
+    words = "compare multi-tier multi-tier-europe --runs 4 --workers 1 --out out"
+    text = printed(*words.split(), cwd=tmp_path)
     rows = Results(tmp_path / "out").differences().set_index("quantity")
     best, low, high, least, most = (
         round(100 * rows.loc["holds", name])
@@ -187,7 +162,9 @@ def test_two_frameworks_give_their_difference_first_and_everywhere_the_same(tmp_
     )
     assert f"[{low}, {high}] (likely range {least} to {most})" in first
     assert len(re.findall(r"\.(?: |$)", first)) == 3
-    holds = {name: int(row["holds a year"].partition("%")[0]) for name, row in table_of(text).items()}
+    holds = {
+        name: int(row["holds a year"].partition("%")[0]) for name, row in table_in(text, "framework").items()
+    }
     assert holds["monitors alone"] < holds["Ukraine acts"] < holds["multi-tier-europe"] < holds["multi-tier"]
     pairs = printed("effects", "out", "--section", "pairs", cwd=tmp_path)
     assert pairs.index(f"{least} to {most}") < pairs.index("AMONG EACH OTHER")

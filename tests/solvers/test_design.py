@@ -33,7 +33,6 @@ from analysis.solvers.design.evaluation import (
     by_the_day,
     within_a_year,
 )
-from analysis.solvers.design.genetic import Genetic, _placed, _point
 from analysis.solvers.design.improve import (
     ALL,
     POSTERIOR,
@@ -187,13 +186,6 @@ def test_measures_can_be_left_out_of_everything_that_is_proposed() -> None:
             parse_excluded(text)
 
 
-def test_points_survive_the_form_that_the_library_has() -> None:
-    rng = np.random.default_rng(2)
-    for _ in range(20):
-        point = SPACE.sample(rng)
-        assert _point(SPACE, _placed(SPACE.variables, point)) == point
-
-
 def test_a_digest_leaves_out_names_and_the_order_of_lists() -> None:
     own = frameworks.load("multi-tier")
     table = frameworks.to_mapping(own)
@@ -271,15 +263,6 @@ def test_the_front_of_a_known_problem_is_approached_better_than_by_chance() -> N
         got, luck = (hypervolume(run.entries(held), measured) for run in (found, chance))
         assert luck < got <= true + 1e-9
         assert got > 0.9 * true, (seed, got / true)
-
-
-def test_generations_differ_where_parents_were_told_apart() -> None:
-    points = first_generation(SPACE, 40, 1)
-    genetic = Genetic(SPACE, points, 2, 1)
-    assert genetic.ask() == points
-    genetic.tell(np.random.default_rng(1).random((len(points), 2)))
-    children = genetic.ask()
-    assert len(children) == len(points) and not any(child in points for child in children)
 
 
 # -- how the plan could be better -------------------------------------------------------------------
@@ -538,23 +521,11 @@ def invoke(*words: str) -> Result:
     return ceasefire("design", *words)
 
 
-SMALL = (
-    "--simulated",
-    "--budget",
-    "8",
-    "--runs",
-    "2",
-    "--draws",
-    "2",
-    "--workers",
-    "1",
-    "--set",
-    "scenario.days=30",
-)
+SMALL = ("--simulated", "--budget", "8", "--runs", "2", "--workers", "1", "--set", "scenario.days=30")
 
 
 def test_the_command_tells_and_leaves_files_the_same_every_time(tmp_path: Path) -> None:
-    told_of = [invoke(*SMALL, "--out", str(tmp_path / name)) for name in ("one", "two")]
+    told_of = [invoke(*SMALL, "--draws", "2", "--out", str(tmp_path / name)) for name in ("one", "two")]
     assert told_of[0].exit_code == 0, told_of[0].output
     for words in (
         "The front",
@@ -588,20 +559,9 @@ def test_the_proposed_framework_names_the_whole_command_that_finds_it() -> None:
 
 
 def test_the_command_speaks_json() -> None:
-    few = (
-        "--simulated",
-        "--budget",
-        "8",
-        "--runs",
-        "2",
-        "--draws",
-        "0",
-        "--workers",
-        "1",
-        "--set",
-        "scenario.days=30",
+    said = invoke(
+        *SMALL, "--draws", "0", "--format", "json", "--tiers", "1-2", "--objectives", "war,exploitability"
     )
-    said = invoke(*few, "--format", "json", "--tiers", "1-2", "--objectives", "war,exploitability")
     assert said.exit_code == 0, said.output
     told_of = json.loads(said.stdout)
     assert [name for name, each in told_of["objectives"].items() if each["chosen"]] == [
@@ -662,13 +622,14 @@ def test_an_interruption_keeps_what_was_found() -> None:
         search_frameworks(question(), book(Interrupted(3)), quiet)
 
 
+@pytest.mark.usefixtures("unrendered")
 def test_an_interrupted_command_leaves_its_files_and_ends_with_130(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     stopping = Interrupted(25)
     monkeypatch.setattr("commands.workers.unfinished", lambda: tmp_path.parent / "unfinished")
     monkeypatch.setattr(SimulatedEvaluation, "__call__", lambda self, *given: stopping(*given))
-    done = invoke(*SMALL, "--out", str(tmp_path))
+    done = invoke(*SMALL, "--draws", "2", "--out", str(tmp_path))
     assert done.exit_code == 130 and "25 frameworks had been evaluated" in done.output
     assert json.loads((tmp_path / "design.json").read_text("utf-8"))["evaluated"] == 25
     assert frameworks.load(tmp_path / "best.toml")

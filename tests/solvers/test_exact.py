@@ -30,6 +30,7 @@ from experiments.compiled import results, run
 from experiments.compose import compose
 from experiments.reduced import reduced
 from experiments.scenario import Scenario, resolve
+from tests.command_line import printed
 
 SMALL: dict[str, Any] = {
     "opportunities.value_points": 1,
@@ -495,54 +496,27 @@ def test_answers_are_those_of_reviews() -> None:
 
 
 @pytest.mark.slow
-def test_the_command_says_value_policy_regret_and_what_it_rests_on(tmp_path: Path) -> None:
-    import subprocess
-    import sys
-
-    command = [
-        sys.executable,
-        "-m",
-        "ceasefire",
-        "solve",
-        "--framework",
-        "article-5",
-        "--runs",
-        "40",
-        "--seed",
-        "2",
-        "--tolerance",
-        "20",
-    ]
-    for key in (
-        "opportunities.value_points=1",
-        "readiness.wear=0.0",
-        "readiness.initial=1.0",
-        "cohesion.fatigue_highest=0.0",
-    ):
-        command += ["--set", key]
-    text = subprocess.run(command, capture_output=True, text=True, check=True).stdout
-    for words in (
+def test_the_command_says_value_policy_regret_and_what_it_rests_on(tmp_path):
+    words = (
+        "solve --framework article-5 --runs 40 --seed 2 --tolerance 20 --set opportunities.value_points=1 "
+        "--set readiness.wear=0.0 --set readiness.initial=1.0 --set cohesion.fatigue_highest=0.0"
+    )
+    text = printed(*words.split())
+    for part in (
         "units of utility a year",
         "Policy of the optimal violator",
         "Regret",
         "quantal",
         "reduced scenario",
     ):
-        assert words in text
-    out = tmp_path / "solved"
-    found = json.loads(
-        subprocess.run(
-            [*command, "--format", "json", "--out", str(out)], capture_output=True, text=True, check=True
-        ).stdout
-    )
-    assert {"framework", "exploitability", "low", "high", "policy", "regret"} <= set(found)
-    assert found["low"] <= found["exploitability"] <= found["high"] and set(found["regret"]) == set(
-        decision_rules()
-    )
-    files = {path.relative_to(out).as_posix() for path in out.rglob("*") if path.is_file()}
-    assert {
+        assert part in text
+    found = json.loads(printed(*words.split(), "--format", "json", "--out", str(tmp_path)))
+    assert {"framework", "policy"} <= set(found) and set(found["regret"]) == set(decision_rules())
+    assert found["low"] <= found["exploitability"] <= found["high"]
+    for name in (
         "article-5.npz",
         "article-5.json",
         "figures/article-5-policy.svg",
         "figures/exploitability.png",
-    } <= files
+    ):
+        assert (tmp_path / name).is_file()
