@@ -41,6 +41,7 @@ from analysis.estimates import Estimate
 from analysis.likely import ACTS, ADDED, ALONE, GAINED, PosteriorDraws, ordered_draws, stored_gain
 from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change, partner_tiers
 from environment import frameworks
+from experiments.compiled import simulate_many
 from experiments.design import OBSERVE_ONLY
 from experiments.identity import SEMANTICS
 from experiments.keys import VIOLATORS
@@ -494,6 +495,23 @@ def test_shipped_numbers_give_every_sentence(name: str) -> None:
     texts = with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers)
     assert len(made.answers) == 5
     assert "unknown number" not in str(texts) and "[[" not in str(texts)
+
+
+def test_a_briefing_has_the_numbers_of_its_runs():
+    measured = shipped.simulate(brief_study("observe-only", {}, 20, 1))
+    runs = simulate_many(resolve("observe-only"), 1, range(20))
+    expected = estimate(QUANTITIES[HOLDS], Arm({**runs, "replication": np.arange(20)}))
+    assert measured.get(HOLDS, "marginally", AGREED).value == pytest.approx(expected.value)
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_the_figure_of_a_briefing_names_the_reliability_that_halves_attacks(monkeypatch):
+    monkeypatch.setattr("analysis.documents.briefing.briefing_files.has_typst", lambda: False)
+    titles = []
+    monkeypatch.setattr("matplotlib.axes.Axes.set_title", lambda _, title: titles.append(title))
+    for reach in ((0.27, 0.21, 0.36), NONE):
+        briefing_files(briefing_of(reach=reach, spared={0.05: LOW, 1.0: HIGH}))
+    assert "reliability of 27% prevent half" in titles[0] and "prevent 80% of the attacks" in titles[1]
 
 
 def test_shipped_briefings_are_small() -> None:

@@ -288,6 +288,14 @@ def test_a_place_keeps_its_letters_and_is_one_in_any_capitals(
     assert found.regions == {"Orlun": CHUNK, name: 4} and found.table["place"].nunique() == 2
 
 
+def test_months_without_a_row_just_before_the_cease_fire_are_noted():
+    days = pd.date_range(end=START - timedelta(230), periods=20).append(
+        pd.date_range(START - timedelta(20), periods=50)
+    )
+    found = interpret_events(frame_columns(pd.DataFrame({"date": days.repeat(2), "type": "mortar"})), START)
+    assert any("so these days count as quiet" in note for note in found.notes)
+
+
 def test_counts_that_skip_days_are_not_taken_for_quiet_without_a_note() -> None:
     def counts(days: pd.DatetimeIndex) -> Events:
         return interpret_events(frame_columns(pd.Series(3, days)), START)

@@ -96,6 +96,14 @@ def test_a_summary_begins_with_the_ending_and_fits_on_a_screen(framework):
         assert any(line.startswith("Why: ") for line in lines)
 
 
+def test_the_expanded_attacks_of_a_history_are_those_that_the_run_counts():
+    scenario = resolve("multi-tier", settings={"violator": "strongly"})
+    counted = simulate_many(scenario, 1, range(3))["violations_5"].tolist()
+    assert (
+        [len(simulate_history(scenario, 1, k).expanded_attacks()) for k in range(3)] == counted != [0, 0, 0]
+    )
+
+
 def test_the_command_prints_the_summary_and_the_events_on_request():
     words = ["run", "--days", "20", "--seed", "3"]
     short, long = (ceasefire(*words, *more).stdout for more in ([], ["--events"]))

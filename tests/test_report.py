@@ -5,7 +5,6 @@ from __future__ import annotations
 import base64
 import csv
 import json
-import math
 import re
 import shutil
 import subprocess
@@ -23,10 +22,9 @@ from scipy import optimize, stats
 
 from analysis.documents.numbers import Selector, read_numbers
 from analysis.documents.report.content import content, framework_names
-from analysis.documents.report.page_tables import latex
 from analysis.documents.report.report_data import ReportData, report_data
 from analysis.documents.report.report_files import write_report
-from analysis.documents.report.report_tables import columns_of, csv_table, effect_tables, measured_table
+from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
 from analysis.documents.tables import Table
 from analysis.documents.trace import trace
 from analysis.figures.sweep import draw
@@ -560,23 +558,6 @@ def test_failed_runs_and_scenarios_that_cannot_be_resolved_are_said(tmp_path: Pa
     replays = {row[1].text: row[-1].text for row in runs.rows}
     assert "--framework multi-tier" in replays["median violence"]
     assert replays["most violence under observe-only"] == "-", "the study does not say how to run that arm"
-
-
-def test_any_table_of_a_folder_is_reported(copy: Path) -> None:
-    text = "outcome,parameter,total,total_low,total_high,rank\nviolence,reliability,0.5,0.4,0.6,1\nviolence,x,,,,2\n"
-    table = csv_table(report_data(open_unchecked(copy)), "sensitivity.csv", text)
-    assert table.heads == ("outcome", "parameter", "total", "rank")
-    assert [number.name for number in table.numbers] == [
-        "little.sensitivity-total.violence.reliability",
-        "little.sensitivity-rank.violence.reliability",
-        "little.sensitivity-rank.violence.x",
-    ]
-    first = table.numbers[0]
-    assert (first.value, first.low, first.high, first.interval) == (0.5, 0.4, 0.6, "[0.400, 0.600]")
-    assert math.isnan(table.numbers[1].low)
-    found = Selector.parse(first.source).find(csv.DictReader(text.splitlines()))
-    assert found == "0.5" and table.csv() == text
-    check_latex(latex(table, "little"))
 
 
 def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(

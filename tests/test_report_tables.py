@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import csv
+import math
 import re
 import shutil
 import subprocess
@@ -9,9 +11,12 @@ from dataclasses import replace
 
 import pytest
 
-from analysis.documents.numbers import macros, number, numbers_tex
+from analysis.documents.numbers import Selector, macros, number, numbers_tex
 from analysis.documents.report.page_tables import blocks, latex, two_lines
+from analysis.documents.report.report_data import report_data
+from analysis.documents.report.report_tables import csv_table
 from analysis.documents.tables import text_table
+from analysis.results_folder import open_unchecked
 from tests.conftest import IN_CI
 
 TITLE = "The 24 h / 72 h plan with a commander who may act at once"
@@ -88,3 +93,20 @@ def test_three_reports_compile_in_one_document_and_nothing_leaves_the_page(repor
     assert found["effect"] == found["little:effect"]
     later = [found[key] for key in ("Again:effect", *(f"other:effect{'s' * k}" for k in range(len(hard))))]
     assert later == [str(len(names) + k) for k in range(1, 6)], "a continued table keeps its number"
+
+
+def test_any_table_of_a_folder_is_reported(stored_sweep) -> None:
+    text = "outcome,parameter,total,total_low,total_high,rank\nviolence,reliability,0.5,0.4,0.6,1\nviolence,x,,,,2\n"
+    table = csv_table(report_data(open_unchecked(stored_sweep)), "sensitivity.csv", text)
+    assert table.heads == ("outcome", "parameter", "total", "rank")
+    assert [number.name for number in table.numbers] == [
+        "little.sensitivity-total.violence.reliability",
+        "little.sensitivity-rank.violence.reliability",
+        "little.sensitivity-rank.violence.x",
+    ]
+    first = table.numbers[0]
+    assert (first.value, first.low, first.high, first.interval) == (0.5, 0.4, 0.6, "[0.400, 0.600]")
+    assert math.isnan(table.numbers[1].low)
+    found = Selector.parse(first.source).find(csv.DictReader(text.splitlines()))
+    assert found == "0.5" and table.csv() == text
+    assert "0.500 [0.400, 0.600]" in latex(table, "little")

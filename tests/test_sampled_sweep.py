@@ -112,13 +112,16 @@ def test_results_are_byte_identical_for_any_number_of_workers_and_after_damage(t
         sweep(study_of({**words, "seed": 2}), again, resume=True)
 
 
-@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
 def test_screening_distinguishes_influential_parameters_from_noise(tmp_path: Path) -> None:
     concluded = sweep(study_of({"method": "morris", "size": 8, "keys": KEYS}), tmp_path / "m")
     table = pd.read_csv(tmp_path / "m" / "sensitivity.csv")
     fall = table[table["outcome"] == "fall"].set_index("parameter")
     assert fall.loc["reliability", "strength"] == pytest.approx(8, rel=0.1)  # 10 x 0.8
     assert fall.loc["cohesion.fatigue", "strength_low"] == 0
+    points = pd.DataFrame(read_points(tmp_path / "m"))
+    (found,) = outputs(load(tmp_path / "m"), points, concluded.study.grid(), list(KEYS), "violence")
+    assert not found.war.any(), "no run of this toy ends in a direct war"
     assert any("Screening" in line and "unadjusted for the number of" in line for line in concluded.lines)
     assert (tmp_path / "m" / "figures" / "screening.png").is_file()
 
@@ -276,7 +279,9 @@ def test_a_known_region_is_found_and_confirmed() -> None:
     assert set(found.limits) == {"a", "b"}
     assert found.limits["a"][0] == pytest.approx(0.7, abs=0.03) and found.limits["a"][1] == float("inf")
     assert found.limits["b"][1] == pytest.approx(0.4, abs=0.03) and found.limits["b"][0] == -float("inf")
-    assert found.confirmed and found.density > 0.8 and found.coverage > 0.85 and found.elsewhere < 0.03
+    assert (
+        found.confirmed and 0.8 < found.density <= 1 and 0.85 < found.coverage <= 1 and found.elsewhere < 0.03
+    )
 
 
 def steps_of(seed: int, rise: float = 0.0, size: int = 20) -> list[Reversal]:

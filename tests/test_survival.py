@@ -265,7 +265,6 @@ def test_where_nothing_ended_there_is_a_bound() -> None:
         hazard_ratios(table, ["a", "b"], cause="peace")
 
 
-@pytest.mark.slow
 def test_every_point_is_held_against_its_own_observe_only() -> None:
     random, parts = np.random.default_rng(17), []
     for point, hazard in enumerate((0.002, 0.008)):  # the parameter moves both arms, the response neither

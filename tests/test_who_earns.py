@@ -214,7 +214,6 @@ def test_a_change_of_what_was_not_set_or_of_the_horizon_or_the_violator_is_worde
     assert "last 60 days" not in text and "after 60 days" not in text
 
 
-@pytest.mark.slow
 def test_effects_repeats_the_answer_of_a_comparison_without_draws(tmp_path):
     text = printed("compare", "multi-tier", "none", "--runs", "6", *SHORT, "--out", "out", cwd=tmp_path)
     answer = text.split("\n\n")[0].split()

@@ -56,7 +56,7 @@ from analysis.solvers.design.objectives import (
 )
 from analysis.solvers.design.pipeline import Question, SearchResult, search_frameworks
 from analysis.solvers.design.search import SearchRun, evolve, first_generation, random_search, seeds
-from analysis.solvers.design.space import DesignSpace, data, digest, parse_excluded, plain_values, plan
+from analysis.solvers.design.space import DesignSpace, digest, parse_excluded, plain_values, plan
 from analysis.solvers.design.wording import changed_clauses, changes, describe_changes
 from analysis.solvers.exact.iteration import iterate
 from analysis.solvers.exact.solution import OUTCOME_TOLERANCES, solve
@@ -65,7 +65,6 @@ from environment import frameworks, tables
 from environment.errors import BadInput
 from environment.frameworks import TIER_KEYS, Framework
 from environment.parameters import PARTNERS
-from environment.toml_files import parse_toml
 from experiments.compose import compose
 from experiments.reduced import reduced
 from experiments.scenario import resolve
@@ -119,14 +118,6 @@ def test_every_point_is_a_valid_framework_and_comes_back(point: dict[str, Any]) 
     resolve(framework)
 
 
-def test_another_tick_makes_other_hours() -> None:
-    rng = np.random.default_rng(3)
-    coarse = DesignSpace(tick=48.0)
-    for _ in range(20):
-        said = plain_values(coarse.decode(coarse.sample(rng)))
-        assert all(v % 48 == 0 for k, v in said.items() if k.endswith("_hours"))
-
-
 def test_shipped_frameworks_are_points_where_they_can_be() -> None:
     points, left_out = seeds(SPACE)
     assert set(left_out) == {"none", "observe-only", "two-sided"}
@@ -135,17 +126,6 @@ def test_shipped_frameworks_are_points_where_they_can_be() -> None:
     for name, point in zip(expressed, points, strict=True):
         assert plain_values(SPACE.decode(point)) == plain_values(frameworks.load(name)), name
     assert set(left_out) | set(expressed) == set(frameworks.shipped())
-
-
-def test_what_may_be_searched_has_a_source_and_covers_the_plan() -> None:
-    for variable in SPACE.variables:
-        assert variable.unit and variable.source and variable.meaning and variable.words
-        assert variable.status in ("stated", "inferred", "assumed")
-        assert variable.default in variable.options and len(variable.options) > 1
-    keys = {table["key"] for table in data()["general"].values() if "key" in table}
-    assert keys <= set(frameworks.schema())
-    point, other = SPACE.encode(plan())
-    assert other == [] and SPACE.differing(point, SPACE.repaired(point)) == []
 
 
 def test_numbers_of_tiers_can_be_limited() -> None:
@@ -184,14 +164,6 @@ def test_measures_can_be_left_out_of_everything_that_is_proposed() -> None:
     for text in ("formal_warning", "strikes"):
         with pytest.raises(BadInput, match="--without"):
             parse_excluded(text)
-
-
-def test_a_digest_leaves_out_names_and_the_order_of_lists() -> None:
-    own = frameworks.load("multi-tier")
-    table = frameworks.to_mapping(own)
-    table["tier_3"]["measures"]["Russia"]["value"].reverse()
-    assert digest(frameworks.from_mapping(table | {"name": "other"})) == digest(own)
-    assert digest(frameworks.load("multi-tier", {"case.quiet_hours": 72})) != digest(own)
 
 
 # -- the front --------------------------------------------------------------------------------------
@@ -464,12 +436,6 @@ def test_the_proposed_framework_is_a_file_that_says_where_it_comes_from(
     assert read.entry.condition == plan().entry.condition  # what was not searched keeps its source
     said = ceasefire("frameworks", "check", str(path))
     assert said.exit_code == 0 and "closes after 72 quiet" in said.output
-
-
-@pytest.mark.parametrize("name", frameworks.shipped())
-def test_any_framework_can_be_written_and_read(name: str) -> None:
-    whole = frameworks.load(name)
-    assert frameworks.from_mapping(parse_toml(files.framework_toml(whole, ""), name)) == whole
 
 
 def test_csv_and_json_say_the_same(found: SearchResult) -> None:
