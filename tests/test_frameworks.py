@@ -1,5 +1,7 @@
 """Frameworks as data: what ships, what every clause says, what a patch changes, what is refused."""
 
+from __future__ import annotations
+
 import csv
 import random
 import re
@@ -12,6 +14,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from pydantic import ValidationError
 
+from environment import frameworks
 from environment.errors import BadInput
 from environment.framework_text import clauses, describe, differences
 from environment.frameworks import (
@@ -28,6 +31,7 @@ from environment.frameworks import (
     shipped,
     to_mapping,
 )
+from tests.command_line import ceasefire
 
 NAMES = (
     "ad-hoc",
@@ -615,3 +619,53 @@ def test_any_value_under_any_key_gives_a_framework_or_one_message(key: str, valu
 def test_the_files_are_plain_toml_whose_name_is_that_of_the_file() -> None:
     for path in (DATA / "frameworks").glob("*.toml"):
         assert tomllib.loads(path.read_text(encoding="utf-8"))["name"] == path.stem
+
+
+# -- the command -----------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("source", frameworks.shipped())
+def test_a_new_framework_file_passes_its_check_and_has_the_values_of_its_source(
+    source: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    made = ceasefire("frameworks", "new", "my-plan", "--from", source)
+    assert made.exit_code == 0, made.output
+    own = frameworks.load("my-plan.toml")
+    assert (own.name, own.title) == ("my-plan", "My plan")
+    values, wanted = (
+        {k: v.value for k, v in frameworks.leaves(f).items()} for f in (own, frameworks.load(source))
+    )
+    assert values == wanted
+    text = Path("my-plan.toml").read_text("utf-8")
+    again = ceasefire("frameworks", "new", "my-plan")
+    assert again.exit_code == 2 and "exists" in again.stderr
+    assert Path("my-plan.toml").read_text("utf-8") == text
+
+
+def test_a_new_framework_needs_a_name_of_its_own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    for name in ("article-5", "My Plan", "nowhere/plan.toml"):
+        assert ceasefire("frameworks", "new", name).exit_code == 2
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_a_framework_is_its_name_and_its_tiers_and_the_rest_has_defaults(tmp_path: Path) -> None:
+    tier = """[tier_1]
+name = "Support"
+trigger = "breach"
+opens_hours = 0
+deadline_hours = 48
+expected_hours = 36
+called = ["coalition"]
+decision = "each"
+preparation = "pre-agreed"
+required_strength = 0.3
+measures.Russia = ["formal_warning"]
+"""
+    (tmp_path / "short.toml").write_text(
+        f'name = "short"\ntitle = "T"\nsummary = "S"\nbinds = ["Russia"]\n{tier}'
+    )
+    own, plan = (frameworks.leaves(frameworks.load(name)) for name in (tmp_path / "short.toml", "multi-tier"))
+    general = [key for key in own if not key.startswith("tier_")]
+    assert {key: own[key].value for key in general} == {key: plan[key].value for key in general}

@@ -1,4 +1,4 @@
-"""What the speed of the compiled loop rests on: vector instructions, and indices that count from the start."""
+"""What the speed of the compiled loop and of compiling rests on: vectors, indices, and private names of Numba."""
 
 from __future__ import annotations
 
@@ -11,12 +11,13 @@ import pytest
 
 from agents import ladder
 from environment.compiler.kernel import compiled
-from environment.compiler.lean import take_shortcuts
+from environment.compiler.lean import spare, take_shortcuts
 from environment.events import days
 from environment.layout import blank_state
 from environment.rules.draws import poisson
 from experiments.compiled import packed
 from experiments.scenario import resolve
+from tests.command_line import python
 from tests.test_plain import run_plainly
 
 x86 = pytest.mark.skipif(platform.machine() not in ("x86_64", "AMD64"), reason="reads x86 instructions")
@@ -115,3 +116,48 @@ print(found, sorted(negative))
 @pytest.mark.slow
 def test_no_index_of_the_model_counts_from_the_end() -> None:
     assert run_plainly("-c", INDICES) == "[] ['at_once']"
+
+
+# -- compiling less --------------------------------------------------------------------------------
+
+WITHOUT = """
+from numba.core import cpu
+whole = cpu.CPUContext.get_executable
+cpu.CPUContext.get_executable = lambda self, other, names: whole(self, other, names)
+from environment.compiler.lean import spare
+assert not spare()
+cpu.CPUContext.get_executable = whole
+from agents.choice import belief_mean
+assert belief_mean(1.0, 3.0) == 0.25
+"""
+
+
+def test_this_version_of_numba_has_the_names() -> None:
+    assert spare(), (
+        "compiling takes twice as long: see what has become of the names in environment/compiler/lean.py"
+    )
+
+
+def test_another_version_of_numba_compiles_without_the_shortcuts():
+    python("-c", WITHOUT)
+
+
+ASKS = """
+import numba
+from environment.compiler.kernel import compiled
+def said(x):
+    return 2.0 * x
+@compiled
+def ask(x):
+    with numba.objmode(answer="f8"):
+        answer = said(x)
+    return answer
+@numba.njit
+def entrance(x):
+    return ask(x) + 1.0
+assert entrance(3.0) == 7.0
+"""
+
+
+def test_an_inner_function_may_ask_python_in_the_process_that_compiled_it():
+    python("-c", ASKS)

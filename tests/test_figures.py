@@ -1,7 +1,13 @@
-"""Maps of the effect over two parameters, with the closed-form threshold of reliability."""
+"""Figures: their frame, the figure of a sweep, maps over two parameters, and the spread of an outcome."""
 
 from __future__ import annotations
 
+import hashlib
+import re
+from pathlib import Path
+from xml.etree import ElementTree
+
+import matplotlib as mpl
 import numpy as np
 import pandas as pd
 import pytest
@@ -9,8 +15,10 @@ from matplotlib.colors import Normalize
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
+from analysis.effects.spread import NotableRun, draw_spread, empirical_distribution, notable_runs
 from analysis.effects.theory import map_thresholds, reliability_threshold
-from analysis.figures.frame import words_in
+from analysis.figures import sweep
+from analysis.figures.frame import house_style, rendered, words_in
 from analysis.figures.maps import (
     MOST_VALUES,
     _panel,
@@ -26,7 +34,53 @@ from analysis.results import Results
 from commands.sweep_results import Estimates
 from experiments.scenario import resolve
 from experiments.study import parse_study
-from experiments.sweep import design_of
+from experiments.sweep import compare_study, design_of
+from tests.command_line import ROOT, python
+
+# -- the frame: a user's matplotlib changes nothing ------------------------------------------------
+
+SVG = "{http://www.w3.org/2000/svg}"
+
+
+def digest() -> str:
+    values = np.array([1.0, 2.0, 3.0])
+    files = draw_spread([("the plan", values), ("observe-only", 2 * values)], [], "violence", "Seed 1.")
+    return hashlib.sha256(b"".join(files.values())).hexdigest()
+
+
+def test_the_users_settings_do_not_change_a_figure_and_stand_again_after_it() -> None:
+    usual = digest()
+    with mpl.rc_context(
+        {"text.usetex": True, "font.family": "serif", "font.size": 20, "savefig.bbox": "tight"}
+    ):
+        assert digest() == usual
+        assert mpl.rcParams["font.size"] == 20
+
+
+@pytest.mark.slow
+def test_a_backend_that_is_not_installed_and_a_matplotlibrc_do_not_count(tmp_path: Path) -> None:
+    """Jupyter sets MPLBACKEND for every command in a cell; its backend need not be installed where that runs."""
+    (tmp_path / "matplotlibrc").write_text("text.usetex: True\nfont.size: 20\n")
+    code = "import analysis; from tests.test_figures import digest; print(digest())"
+    users = {"MPLBACKEND": "no-such-backend", "MATPLOTLIBRC": str(tmp_path)}
+    there = python("-c", code, cwd=tmp_path, PYTHONPATH=str(ROOT), **users)
+    assert there.stdout.split() == [digest()]
+
+
+def test_every_file_has_a_title_and_a_description() -> None:
+    with house_style():
+        figure = Figure()
+        figure.subplots()
+        files = rendered(figure, "one", "Größe <b> & \x07 more", 'At "0.5"\nit is <1')
+    root = ElementTree.fromstring(files["one.svg"])
+    assert [child.tag for child in root[:2]] == [f"{SVG}title", f"{SVG}desc"]
+    assert [child.text for child in root[:2]] == ["Größe <b> &  more", 'At "0.5" it is <1']
+    assert words_in(files["one.svg"]) == ("Größe <b> &  more", 'At "0.5" it is <1')
+    assert "Größe".encode("latin-1") in files["one.png"]
+    assert b"/Subject" in files["one.pdf"] and b"/Title" in files["one.pdf"]
+
+
+# -- maps ------------------------------------------------------------------------------------------
 
 
 def effect_rows(keys: str, values: list[str], effects: list[float], reach: float = 0.1) -> pd.DataFrame:
@@ -177,3 +231,108 @@ def test_thresholds_are_those_of_each_settings_own_closed_form() -> None:
         reliability_threshold(resolve("multi-tier", settings={"ladder.expanded_attack.gain": 1.5}))
     )
     assert found[0] is not None and found[1] is not None and found[1] > found[0]
+
+
+# -- the figure of a sweep -------------------------------------------------------------------------
+
+
+@pytest.fixture
+def drawn(monkeypatch):
+    monkeypatch.setattr(sweep, "rendered", lambda figure, _, title, seen: (figure, title))
+    return lambda rows, **options: sweep.draw(rows, "caption", **options)
+
+
+def with_acts(keys, values, acts):
+    rows = effect_rows(keys, values, [0.8, 0.6, 0.7][: len(values)])
+    return rows.assign(ukraine_acts=acts, ukraine_acts_low=0.1, ukraine_acts_high=0.5)
+
+
+def labels(figure):
+    return [label.get_text() for label in figure.axes[0].get_yticklabels()]
+
+
+def reference(figure):
+    return [line for axes in figure.axes for line in axes.get_lines() if line.get_label() == "Ukraine acts"]
+
+
+def test_ukraine_acting_is_the_second_row_once(drawn):
+    figure, title = drawn(with_acts("framework", ["multi-tier", "ukraine-acts", "article-5"], 0.3))
+    assert labels(figure) == ["monitors alone", "Ukraine acts", "The 24 h / 72 h plan", "One collective tier"]
+    assert title.endswith("30% where Ukraine acts alone")
+
+
+def test_each_row_has_its_own_mark_where_points_differ_in_what_ukraine_achieves(drawn):
+    figure, title = drawn(with_acts("violator", ["hardly", "strongly"], [0.2, 0.4]))
+    assert labels(figure) == ["hardly", "strongly"] and "Ukraine" not in title
+    assert [*reference(figure)[0].get_xdata()] == pytest.approx([20, 40])
+
+
+def test_against_a_number_it_is_a_line_and_an_old_folder_has_none(drawn):
+    figure, _ = drawn(with_acts("delay", ["9", "5"], [0.2, 0.4]))
+    assert [*reference(figure)[0].get_ydata()] == pytest.approx([40, 20])
+    figure, title = drawn(with_acts("delay", ["9", "5"], float("nan")))
+    assert not reference(figure) and "Ukraine" not in title
+
+
+def test_a_copy_that_keeps_its_title_is_distinguished_by_its_name(drawn):
+    files = {"copy.toml": {"name": "mine", "title": "One collective tier"}}
+    study = compare_study(["copy.toml", "article-5"]).model_copy(update={"files": files})
+    figure, _ = drawn(effect_rows("framework", ["mine", "article-5"], [0.1, 0.2]), study=study)
+    assert labels(figure) == ["One collective tier (mine)", "One collective tier (article-5)"]
+
+
+# -- the spread over runs --------------------------------------------------------------------------
+
+
+def test_the_distribution_counts_those_that_are_at_most_that() -> None:
+    values = np.array([3.0, 1.0, 3.0, 2.0])
+    at, share = empirical_distribution(values)
+    assert at.tolist() == [1, 2, 3] and share.tolist() == [0.25, 0.5, 1.0]
+
+
+def frames() -> tuple[pd.DataFrame, pd.DataFrame]:
+    treated = {
+        "replication": [10, 11, 12, 13, 14],
+        "violence": [5.0, 1.0, 9.0, 2.0, 2.0],
+        "ending": ["collapse", "survived", "direct_war", "collapse", "survived"],
+        "days_survived": [50.0, 100.0, 20.0, 30.0, 100.0],
+    }
+    control = {**treated, "violence": [6.0, 8.0, 1.0, 2.0, 2.0]}
+    return pd.DataFrame(treated), pd.DataFrame(control)
+
+
+def test_remarkable_runs_are_what_they_are_called() -> None:
+    found = {each.name: each for each in notable_runs(*frames())}
+    assert found["median"].replication == 13  # the first of two with 2
+    assert found["most"].replication == 12 and found["most"].below == 1
+    assert found["spared"].replication == 11  # 8 less 1
+    assert "worsened" not in found and "war" not in found  # run 12 is there already
+    assert "collapse" not in found  # run 13 is there already
+    assert (found["control"].replication, found["control"].arm, found["control"].value) == (11, "control", 8)
+
+
+def test_nothing_is_remarkable_without_runs() -> None:
+    first, second = frames()
+    assert notable_runs(first.head(0), second.head(0)) == []
+
+
+def test_equal_arms_have_no_largest_difference() -> None:
+    first, _ = frames()
+    assert not {"spared", "worsened"} & {each.name for each in notable_runs(first, first)}
+
+
+@pytest.mark.slow
+def test_a_spread_of_nothing_but_zeros_can_be_drawn() -> None:
+    run = NotableRun("median", "median violence", 0, "treated", 0.0, 1.0)
+    assert draw_spread([("a", np.zeros(4)), ("b", np.zeros(4))], [run], "violence", "c")["spread.svg"]
+
+
+@pytest.mark.slow
+def test_the_figure_is_reproducible_and_takes_any_name() -> None:
+    first, second = frames()
+    runs = notable_runs(first, second)
+    arms = [(r"$\nonsense{$", first["violence"].to_numpy()), ("b", second["violence"].to_numpy())]
+    drawn = draw_spread(arms, runs, "violence", r"$\x$")
+    assert drawn == draw_spread(arms, runs, "violence", r"$\x$")
+    assert set(drawn) == {"spread.svg", "spread.png", "spread.pdf"}
+    assert len(re.findall(rb'id="point-', drawn["spread.svg"])) == len(runs)
