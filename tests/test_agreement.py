@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-from pathlib import Path
 
 import pytest
 
@@ -26,7 +25,6 @@ from tests.agreement import (
 from tests.command_line import printed
 from tests.configurations import Configuration, configuration, scenario_of
 from tests.faults import FAULTS
-from tests.planted import Fault
 
 COUNT, FEW = 2000, 120
 LONG = int(os.environ.get("CEASEFIRE_CONFIGURATIONS", "100000"))
@@ -39,14 +37,14 @@ def _told(found: list[agreement.Difference]) -> str:
 # -- agreement -------------------------------------------------------------------------------------
 
 
-def test_both_engines_agree_on_drawn_configurations() -> None:
+def test_both_engines_agree_on_drawn_configurations():
     report = checked(range(COUNT, COUNT + FEW), run_mesa, run_compiled, set())
     assert report.differences == [], _told(report.differences)
     assert report.crashed == [] and len(report.rejected) < 0.1 * FEW
 
 
 @pytest.mark.slow
-def test_both_engines_agree_on_drawn_configurations_in_which_everything_happens() -> None:
+def test_both_engines_agree_on_drawn_configurations_in_which_everything_happens():
     seen: set[str] = set()
     # Equal numbers make equal text, which takes longer to write than the runs themselves.
     report = checked(range(COUNT), numbers_of_mesa, numbers_of_compiled, seen)
@@ -58,7 +56,7 @@ def test_both_engines_agree_on_drawn_configurations_in_which_everything_happens(
 
 
 @pytest.mark.long
-def test_both_engines_agree_on_100000_configurations() -> None:
+def test_both_engines_agree_on_100000_configurations():
     report = checked(range(LONG), run_mesa, run_compiled, set())
     assert report.differences == [], _told(report.differences)
     assert report.crashed == []
@@ -66,7 +64,7 @@ def test_both_engines_agree_on_100000_configurations() -> None:
 
 
 @pytest.mark.slow
-def test_many_runs_at_once_have_the_outcomes_of_single_ones() -> None:
+def test_many_runs_at_once_have_the_outcomes_of_single_ones():
     from experiments import compiled as engine
 
     for number in range(0, 400, 4):
@@ -91,7 +89,7 @@ def test_the_command_line_writes_the_same_log_with_either_engine(seed, framework
 # -- the comparison itself -------------------------------------------------------------------------
 
 
-def test_a_changed_byte_is_told_by_its_line() -> None:
+def test_a_changed_byte_is_told_by_its_line():
     def other(given: Configuration) -> bytes:
         account = run_mesa(given)
         return account.replace(b'"event": "ending"', b'"event": "anding"') if given.number == 3 else account
@@ -104,24 +102,24 @@ def test_a_changed_byte_is_told_by_its_line() -> None:
     assert str(found).startswith("configuration 3, line ")
 
 
-def test_a_log_that_stops_early_differs() -> None:
+def test_a_log_that_stops_early_differs():
     whole = run_mesa(configuration(1))
     found = difference(1, whole, b"\n".join(whole.split(b"\n")[:4]))
     assert found and found.line == 5 and found.compiled == "(nothing)"
 
 
-def test_what_the_log_rounds_away_is_compared_too() -> None:
+def test_what_the_log_rounds_away_is_compared_too():
     one, other = (as_bytes(([Row(0, int(Event.OPPORTUNITY), x=x)], {})) for x in (0.1, 0.1 + 1e-9))
     assert one.split(b"\n")[0] == other.split(b"\n")[0]
     assert one != other
 
 
-def test_an_outcome_that_differs_in_its_last_bit_differs() -> None:
+def test_an_outcome_that_differs_in_its_last_bit_differs():
     one, other = (as_bytes(([], {"violence": x})) for x in (0.3, 0.1 + 0.2))
     assert difference(0, one, other) is not None
 
 
-def test_an_engine_that_raises_is_a_finding_and_not_the_end() -> None:
+def test_an_engine_that_raises_is_a_finding_and_not_the_end():
     def broken(given: Configuration) -> bytes:
         raise ZeroDivisionError("by nought")
 
@@ -145,25 +143,25 @@ REDUCED = (
 
 
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
-def test_the_function_of_a_planted_fault_has_the_old_code_once(fault: Fault) -> None:
+def test_the_function_of_a_planted_fault_has_the_old_code_once(fault):
     compile(faults.with_fault(fault), fault.place, "exec")
     assert ".rules." not in fault.place
 
 
-def test_planted_faults_are_many_and_bear_different_names() -> None:
+def test_planted_faults_are_many_and_bear_different_names():
     assert len(FAULTS) == len({fault.name for fault in FAULTS}) >= 40
     assert {fault.name for fault in FAULTS} > set(REDUCED)
 
 
 @pytest.mark.slow
-def test_planted_faults_of_every_kind_are_noticed() -> None:
+def test_planted_faults_of_every_kind_are_noticed():
     chosen = [fault for fault in FAULTS if fault.name in REDUCED]
     caught = faults.try_all(chosen, 200)
     assert [item.fault.name for item in caught if item.number is None] == []
 
 
 @pytest.mark.slow
-def test_a_fault_in_a_decision_of_an_agent_changes_the_compiled_run(tmp_path: Path) -> None:
+def test_a_fault_in_a_decision_of_an_agent_changes_the_compiled_run(tmp_path):
     """The others are planted in plain Python, since each of them would compile the model again."""
     (fault,) = [fault for fault in FAULTS if fault.name == "no expanded attack is ordered"]
     first = faults.first_to_differ(fault, faults.digests(60), limit=3600.0, cache=tmp_path)
@@ -171,6 +169,6 @@ def test_a_fault_in_a_decision_of_an_agent_changes_the_compiled_run(tmp_path: Pa
 
 
 @pytest.mark.long
-def test_every_planted_fault_is_noticed() -> None:
+def test_every_planted_fault_is_noticed():
     caught = faults.try_all(FAULTS, faults.CONFIGURATIONS)
     assert [item.fault.name for item in caught if item.number is None] == []

@@ -46,7 +46,7 @@ ASSUMPTIONS, CASES, PAIRS = ("as it is", "other", "doubtful"), ("plain", "better
 
 
 @pytest.fixture(scope="module")
-def table() -> Panel:
+def table():
     """Under observe-only 1 on average; `better` adds .2 to the effect, takes .2 away under `other`, and
     varies too much to be told under `doubtful`; `idle` changes nothing, but adds .1 under `other`."""
     draw = np.random.default_rng(7)
@@ -66,7 +66,7 @@ def table() -> Panel:
     return Panel(tuple(range(9)), tuple(map(", ".join, rows)), values, np.arange(PAIRS), **both)
 
 
-def test_a_finding_stands_is_reversed_or_cannot_be_told(table: Panel) -> None:
+def test_a_finding_stands_is_reversed_or_cannot_be_told(table):
     found = compare_alternatives(table, "violence").set_index(["assumption", "case"])
     words = {key: found.loc[key, "finding"] for key in found.index if key[1] == "better"}
     assert words == {
@@ -82,7 +82,7 @@ def test_a_finding_stands_is_reversed_or_cannot_be_told(table: Panel) -> None:
     )
 
 
-def test_the_order_of_the_rows_does_not_matter(table: Panel) -> None:
+def test_the_order_of_the_rows_does_not_matter(table):
     order = [0, 4, 2, 8, 7, 1, 3, 6, 5]
     shuffled = replace(
         table,
@@ -97,7 +97,7 @@ def test_the_order_of_the_rows_does_not_matter(table: Panel) -> None:
     )
 
 
-def test_the_sentences_say_where_a_finding_falls(table: Panel) -> None:
+def test_the_sentences_say_where_a_finding_falls(table):
     better, idle = describe_findings(compare_alternatives(table, "violence"))
     assert "stands under 0 of 2 others" in better and "reversed under other (-0.20)" in better
     assert "cannot be told under doubtful" in better
@@ -105,13 +105,13 @@ def test_the_sentences_say_where_a_finding_falls(table: Panel) -> None:
 
 
 @pytest.mark.slow
-def test_the_picture_is_the_same_every_time_and_shows_every_number(table: Panel) -> None:
+def test_the_picture_is_the_same_every_time_and_shows_every_number(table):
     found = compare_alternatives(table, "violence")
     first, second = (draw_alternatives(found, "400 pairs.") for _ in range(2))
     assert first == second and {Path(name).suffix for name in first} >= {".svg", ".png"}
 
 
-def test_the_shipped_study_resolves_and_every_assumption_changes_something() -> None:
+def test_the_shipped_study_resolves_and_every_assumption_changes_something():
     study = load_study("alternatives")
     assert named_pair(study) == ("assumption", "case") and named_pair(load_study("reliability")) is None
     points = build_design(study, resolve, without_response).points
@@ -128,7 +128,7 @@ def test_the_shipped_study_resolves_and_every_assumption_changes_something() -> 
 
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
-def test_a_fresh_folder_of_alternatives_is_whole(tmp_path: Path) -> None:
+def test_a_fresh_folder_of_alternatives_is_whole(tmp_path):
     (tmp_path / "study.toml").write_text(STUDY)
     folder = tmp_path / "out"
     swept = ceasefire("sweep", str(tmp_path / "study.toml"), "--out", str(folder))

@@ -73,9 +73,7 @@ whole = st.integers(-3, 6).map(float)
 
 @pytest.mark.parametrize("name", sorted(STRATEGIES))
 @given(st.data())
-def test_no_negotiator_offers_or_takes_what_is_closed_or_worse_than_no_agreement(
-    name: str, data: st.DataObject
-) -> None:
+def test_no_negotiator_offers_or_takes_what_is_closed_or_worse_than_no_agreement(name, data):
     size = data.draw(st.integers(2, 10))
     own, other = (np.array(data.draw(st.lists(whole, min_size=size, max_size=size))) for _ in range(2))
     free = np.array(data.draw(st.lists(st.booleans(), min_size=size, max_size=size)))
@@ -95,7 +93,7 @@ def test_no_negotiator_offers_or_takes_what_is_closed_or_worse_than_no_agreement
 
 
 @pytest.mark.parametrize("name", sorted(STRATEGIES))
-def test_every_negotiator_takes_its_best_at_once(name: str) -> None:
+def test_every_negotiator_takes_its_best_at_once(name):
     own, other = line(11)
     me = make(name, 11)
     me.hears(view(own, other), 10)
@@ -103,7 +101,7 @@ def test_every_negotiator_takes_its_best_at_once(name: str) -> None:
 
 
 @pytest.mark.parametrize(("name", "exponent"), [("boulware", 1.01), ("conceder", 0.99), ("boulware", 0.0)])
-def test_an_exponent_that_belies_the_name_is_refused(name: str, exponent: float) -> None:
+def test_an_exponent_that_belies_the_name_is_refused(name, exponent):
     with pytest.raises(ValueError, match="exponent"):
         STRATEGIES[name](exponent=exponent)
 
@@ -111,7 +109,7 @@ def test_an_exponent_that_belies_the_name_is_refused(name: str, exponent: float)
 # -- concession by the clock -----------------------------------------------------------------------
 
 
-def test_a_boulware_concedes_later_than_a_linear_and_that_later_than_a_conceder() -> None:
+def test_a_boulware_concedes_later_than_a_linear_and_that_later_than_a_conceder():
     own, other = line(1001)
     for turn in range(1, TURNS):
         now = view(own, other, turn)
@@ -121,9 +119,7 @@ def test_a_boulware_concedes_later_than_a_linear_and_that_later_than_a_conceder(
 
 @pytest.mark.parametrize("exponent", [0.2, 1.0, 5.0])
 @pytest.mark.parametrize("turn", [0, 5, 19])
-def test_the_target_is_faratin_s_and_what_is_accepted_that_of_the_next_turn(
-    exponent: float, turn: int
-) -> None:
+def test_the_target_is_faratin_s_and_what_is_accepted_that_of_the_next_turn(exponent, turn):
     own, other = line(1001)
     me, now = TimeDependent(exponent), view(2.0 * own, other, turn)
     target = 2.0 * (1.0 - (turn / TURNS) ** (1.0 / exponent))
@@ -135,14 +131,14 @@ def test_the_target_is_faratin_s_and_what_is_accepted_that_of_the_next_turn(
             assert me.accepts(now, package) == (2.0 * own[package] >= following)
 
 
-def test_of_equal_packages_the_most_welcome_is_offered_then_its_own_best_then_the_first() -> None:
+def test_of_equal_packages_the_most_welcome_is_offered_then_its_own_best_then_the_first():
     own = np.array([4.0, 3.0, 3.0, 3.5, 3.5, 1.0])
     other = np.array([0.0, 2.0, 5.0, 5.0, 5.0, 9.0])
     assert TimeDependent(1.0).propose(view(own, other, 5)) == 3  # target 3
     assert TimeDependent(1.0).propose(view(own, other, 0)) == 0
 
 
-def test_vetoes_lower_the_aim_to_the_best_that_is_left() -> None:
+def test_vetoes_lower_the_aim_to_the_best_that_is_left():
     own, other = line(11)
     free = np.arange(11) < 6
     assert TimeDependent(1.0).propose(view(own, other, 0, free=free)) == 5
@@ -151,7 +147,7 @@ def test_vetoes_lower_the_aim_to_the_best_that_is_left() -> None:
 # -- concession in kind ----------------------------------------------------------------------------
 
 
-def test_tit_for_tat_mirrors_the_last_concession_and_takes_back_what_is_taken_back() -> None:
+def test_tit_for_tat_mirrors_the_last_concession_and_takes_back_what_is_taken_back():
     own, other = line(101)
     me, made = TitForTat(), []
     for offer in (10, 20, 22, 17, 17):  # in its own gains: +.10, +.02, -.05, 0
@@ -160,7 +156,7 @@ def test_tit_for_tat_mirrors_the_last_concession_and_takes_back_what_is_taken_ba
     assert made == [100, 90, 88, 93, 93]
 
 
-def test_tit_for_tat_does_not_go_past_the_nash_solution_nor_hold_a_concession_against_it() -> None:
+def test_tit_for_tat_does_not_go_past_the_nash_solution_nor_hold_a_concession_against_it():
     own, other = line(101)
     me = TitForTat()
     for offer in (0, 49, 90):
@@ -172,7 +168,7 @@ def test_tit_for_tat_does_not_go_past_the_nash_solution_nor_hold_a_concession_ag
     assert me.propose(view(own, other)) == 60
 
 
-def test_tit_for_tat_keeps_to_its_bound_when_a_veto_moves_it() -> None:
+def test_tit_for_tat_keeps_to_its_bound_when_a_veto_moves_it():
     own, other = line(101)
     me = TitForTat()
     for offer in (0, 50):
@@ -196,7 +192,7 @@ def subgame(own: Floats, other: Floats, deltas: tuple[float, float], turns: int,
 
 
 @given(st.data(), st.integers(1, 7))
-def test_the_best_response_is_the_recursion_s(data: st.DataObject, turns: int) -> None:
+def test_the_best_response_is_the_recursion_s(data, turns):
     size = data.draw(st.integers(2, 9))
     own, other = (np.array(data.draw(st.lists(whole, min_size=size, max_size=size))) for _ in range(2))
     now, me = view(own, other, 0, turns), BestResponse()
@@ -210,12 +206,12 @@ def test_the_best_response_is_the_recursion_s(data: st.DataObject, turns: int) -
         assert me.accepts(now, offer) == bool(own[offer] >= max(0.0, least))
 
 
-def test_of_offers_that_are_worth_the_same_to_it_the_best_response_makes_the_most_generous() -> None:
+def test_of_offers_that_are_worth_the_same_to_it_the_best_response_makes_the_most_generous():
     own, other = np.array([5.0, 6.0, 6.0, 6.0, 2.0]), np.array([7.0, 1.0, 3.0, 3.0, 9.0])
     assert BestResponse().propose(view(own, other, 0, 1)) == 2
 
 
-def test_what_one_best_response_offers_another_accepts_at_once() -> None:
+def test_what_one_best_response_offers_another_accepts_at_once():
     own, other = line(1001)
     one, two = BestResponse(), BestResponse()
     for turns in (2, 7, 50):
@@ -225,7 +221,7 @@ def test_what_one_best_response_offers_another_accepts_at_once() -> None:
         assert not two.accepts(answer, offer + 1)
 
 
-def test_the_best_response_sees_what_has_changed_in_place() -> None:
+def test_the_best_response_sees_what_has_changed_in_place():
     own, other = line(101)
     me = BestResponse()
     assert me.propose(view(own, other, 0, 1)) == 100
@@ -233,7 +229,7 @@ def test_the_best_response_sees_what_has_changed_in_place() -> None:
     assert me.propose(view(own, other, 0, 1)) == 99
 
 
-def test_a_negotiation_of_many_turns_over_many_packages_takes_well_under_a_second() -> None:
+def test_a_negotiation_of_many_turns_over_many_packages_takes_well_under_a_second():
     rng = np.random.default_rng(5)
     own, other = rng.normal(0.5, 1.0, (2, 20_000))
     begun = time.process_time()
@@ -267,7 +263,7 @@ def listening(seed: int, sigma: float = 0.1) -> tuple[Bayesian, Floats, View, Fl
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_the_posterior_concentrates_on_the_true_weights(seed: int) -> None:
+def test_the_posterior_concentrates_on_the_true_weights(seed):
     me, hypotheses, _, _ = listening(seed)
     assert me.posterior.sum() == pytest.approx(1.0)
     assert me.posterior[0] > 10 / len(hypotheses)
@@ -276,13 +272,13 @@ def test_the_posterior_concentrates_on_the_true_weights(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", range(5))
-def test_what_is_learned_beats_the_prior_estimate(seed: int) -> None:
+def test_what_is_learned_beats_the_prior_estimate(seed):
     me, _, heard, true = listening(seed)
     learned = np.sqrt(np.mean((me.estimate(heard) - true) ** 2))
     assert learned < 0.5 * np.sqrt(np.mean((heard.other - true) ** 2))
 
 
-def test_a_learner_offers_the_other_more_at_the_same_price() -> None:
+def test_a_learner_offers_the_other_more_at_the_same_price():
     more = []
     for seed in range(5):
         me, _, heard, true = listening(seed)
@@ -295,7 +291,7 @@ def test_a_learner_offers_the_other_more_at_the_same_price() -> None:
     assert np.mean(more) > 0.3
 
 
-def test_before_any_offer_the_estimate_is_the_prior_mean_over_the_reservation_value() -> None:
+def test_before_any_offer_the_estimate_is_the_prior_mean_over_the_reservation_value():
     choices, _, theirs = domain(1)
     hypotheses = np.array([[0.5, 1.0, 1.0, 1.0], [1.5, 1.0, 1.0, 1.0]])
     me = Bayesian(1.0, choices, theirs, hypotheses, 0.1)
@@ -304,7 +300,7 @@ def test_before_any_offer_the_estimate_is_the_prior_mean_over_the_reservation_va
     assert me.estimate(view(prior, prior)) == pytest.approx(prior)
 
 
-def test_the_likelihood_is_the_normal_density_about_a_linear_concession() -> None:
+def test_the_likelihood_is_the_normal_density_about_a_linear_concession():
     choices, values = np.array([[0, 0], [0, 1], [1, 0], [1, 1]]), [np.array([0.0, 1.0])] * 2
     hypotheses, sigma = np.array([[3.0, 1.0], [1.0, 3.0]]), 0.3
     me = Bayesian(1.0, choices, values, hypotheses, sigma)
@@ -321,7 +317,7 @@ def test_the_likelihood_is_the_normal_density_about_a_linear_concession() -> Non
 # -- mediation -------------------------------------------------------------------------------------
 
 
-def test_the_first_text_is_best_for_who_is_worst_off_and_then_as_the_mediator_likes() -> None:
+def test_the_first_text_is_best_for_who_is_worst_off_and_then_as_the_mediator_likes():
     estimates = np.array([[4.0, 1.0], [2.0, 2.0], [3.0, 2.0], [1.0, 8.0]])  # least shares .125, .25, .25, .25
     own = np.array([0.0, 0.0, 1.0, 2.0])
     choices = np.arange(4)[:, None]
@@ -332,7 +328,7 @@ def test_the_first_text_is_best_for_who_is_worst_off_and_then_as_the_mediator_li
     assert mediator.first(np.zeros(4, np.bool_), 0.1) == -1
 
 
-def test_a_party_objects_to_the_issue_whose_change_would_help_it_most() -> None:
+def test_a_party_objects_to_the_issue_whose_change_would_help_it_most():
     choices, mine, _ = domain(2)
     weights = np.array([0.1, 3.0, 0.1, 0.1])
     gains = additive(choices, mine, weights)
@@ -343,9 +339,7 @@ def test_a_party_objects_to_the_issue_whose_change_would_help_it_most() -> None:
 @given(
     st.integers(0, 255), st.sets(st.integers(0, 255), max_size=40), st.sets(st.integers(-1, 3), max_size=3)
 )
-def test_a_revision_is_the_best_open_neighbour_that_answers_an_objection(
-    text: int, refused: set[int], issues: set[int]
-) -> None:
+def test_a_revision_is_the_best_open_neighbour_that_answers_an_objection(text, refused, issues):
     choices, mine, theirs = domain(3)
     estimates = np.column_stack([additive(choices, v, np.ones(4)) - 1.0 for v in (mine, theirs)])
     free = np.arange(256) % 5 != 0
@@ -361,7 +355,7 @@ def test_a_revision_is_the_best_open_neighbour_that_answers_an_objection(
     assert mediator.revise(text, dict(enumerate(issues)), refused) == best
 
 
-def test_a_revision_is_never_the_text_itself() -> None:
+def test_a_revision_is_never_the_text_itself():
     estimates, choices = np.array([[2.0, 2.0], [1.0, 1.0]]), np.array([[0], [1]])
     mediator = SingleText(estimates, np.zeros(2), choices)
     assert mediator.revise(0, {0: -1}, ()) == 1
@@ -369,7 +363,7 @@ def test_a_revision_is_never_the_text_itself() -> None:
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_a_single_text_ends_at_one_that_both_prefer_to_a_bad_first_text(seed: int) -> None:
+def test_a_single_text_ends_at_one_that_both_prefer_to_a_bad_first_text(seed):
     """The mediator knows the parties but roughly; each says no until a text gives it what it thinks is its due."""
     choices, mine, theirs = domain(seed)
     rng = np.random.default_rng(seed)

@@ -68,7 +68,7 @@ def ranges_of(spaces: list[Any], packages: list[tuple[int, ...]]) -> list[tuple[
 
 
 @pytest.mark.parametrize("parties", [2, 3])
-def test_nash_welfare_and_the_egalitarian_solution_are_the_library_s(parties: int) -> None:
+def test_nash_welfare_and_the_egalitarian_solution_are_the_library_s(parties):
     from negmas.preferences import ops
 
     agreed = 0
@@ -92,7 +92,7 @@ def test_nash_welfare_and_the_egalitarian_solution_are_the_library_s(parties: in
     assert agreed > len(SEEDS) // 4
 
 
-def test_kalai_smorodinsky_is_the_library_s_egalitarian_point_of_shares() -> None:
+def test_kalai_smorodinsky_is_the_library_s_egalitarian_point_of_shares():
     from negmas.preferences import ops
 
     compared = 0
@@ -110,7 +110,7 @@ def test_kalai_smorodinsky_is_the_library_s_egalitarian_point_of_shares() -> Non
     assert compared > len(SEEDS) // 2
 
 
-def test_kalai_smorodinsky_is_the_library_s_on_a_fine_line() -> None:
+def test_kalai_smorodinsky_is_the_library_s_on_a_fine_line():
     from negmas import make_issue
     from negmas.preferences import MappingUtilityFunction, ops
 

@@ -61,21 +61,21 @@ def by_hand(gains: Floats, name: str) -> int:
 
 @pytest.mark.parametrize("name", SOLUTIONS)
 @given(gains=problems())
-def test_a_solution_is_the_one_found_by_hand(name: str, gains: Floats) -> None:
+def test_a_solution_is_the_one_found_by_hand(name, gains):
     expected = by_hand(gains, name)
     assert getattr(s, name)(gains) == expected
     assert getattr(s.solve(gains), name) == expected
 
 
 @given(problems())
-def test_the_front_is_the_one_found_by_hand(gains: Floats) -> None:
+def test_the_front_is_the_one_found_by_hand(gains):
     rows = exact(gains)
     expected = [i for i, row in enumerate(rows) if not dominated(row, rows)]
     assert s.pareto_front(gains).tolist() == expected
     assert s.solve(gains).front.tolist() == expected
 
 
-def test_the_front_for_two_is_that_for_many_and_large_ones_are_quick() -> None:
+def test_the_front_for_two_is_that_for_many_and_large_ones_are_quick():
     rng = np.random.default_rng(3)
     gains = np.round(rng.normal(size=(5000, 2)), 2)
     idle = np.column_stack([gains, np.zeros(len(gains))])
@@ -84,13 +84,13 @@ def test_the_front_for_two_is_that_for_many_and_large_ones_are_quick() -> None:
     assert s.pareto_front(equal).size == 100_000  # duplicates must not cost a pass each
 
 
-def test_an_advantage_that_a_sum_rounds_away_still_dominates() -> None:
+def test_an_advantage_that_a_sum_rounds_away_still_dominates():
     gains = np.array([[0.0, 1e16, 0.0], [1.0, 1e16, 0.0]])
     assert s.pareto_front(gains).tolist() == [1]
 
 
 @given(problems())
-def test_the_zone_is_where_nobody_loses(gains: Floats) -> None:
+def test_the_zone_is_where_nobody_loses(gains):
     expected = [all(g >= 0 for g in row) for row in gains.tolist()]
     assert s.zone(gains).tolist() == expected
     assert s.acceptable(gains).tolist() == [[g >= 0 for g in row] for row in gains.tolist()]
@@ -99,25 +99,25 @@ def test_the_zone_is_where_nobody_loses(gains: Floats) -> None:
 # -- the edges -------------------------------------------------------------------------------------
 
 
-def test_gains_of_nothing_for_all_are_an_agreement() -> None:
+def test_gains_of_nothing_for_all_are_an_agreement():
     gains = np.zeros((3, 2))
     assert s.solve(gains).front.tolist() == [0, 1, 2]
     assert [getattr(s.solve(gains), name) for name in SOLUTIONS] == [0, 0, 0, 0]
     assert set(s.distances(gains, 1).values()) == {0.0}
 
 
-def test_where_no_package_is_acceptable_to_all_there_is_no_solution() -> None:
+def test_where_no_package_is_acceptable_to_all_there_is_no_solution():
     gains = np.array([[1.0, -1.0], [-1.0, 1.0]])
     assert [getattr(s.solve(gains), name) for name in SOLUTIONS] == [-1, -1, -1, -1]
     assert all(math.isnan(d) for d in s.distances(gains, 0).values())
 
 
-def test_a_party_with_nothing_to_gain_does_not_level_the_others() -> None:
+def test_a_party_with_nothing_to_gain_does_not_level_the_others():
     gains = np.array([[0.0, 1.0, 1.0], [0.0, 2.0, 2.0], [-1.0, 9.0, 9.0]])
     assert [getattr(s.solve(gains), name) for name in SOLUTIONS] == [1, 1, 1, 1]
 
 
-def test_a_split_by_hand() -> None:
+def test_a_split_by_hand():
     gains = np.array([[10.0, 0.0], [6.0, 3.0], [4.0, 4.0], [0.0, 5.0], [3.0, 3.0]])
     found = s.solve(gains)
     assert found.front.tolist() == [0, 1, 2, 3]
@@ -136,21 +136,19 @@ def test_a_split_by_hand() -> None:
 
 
 @given(problems(), st.lists(st.integers(-6, 6), min_size=4, max_size=4))
-def test_nash_and_kalai_smorodinsky_do_not_depend_on_the_scale_of_a_party(
-    gains: Floats, powers: list[int]
-) -> None:
+def test_nash_and_kalai_smorodinsky_do_not_depend_on_the_scale_of_a_party(gains, powers):
     scaled = gains * np.exp2(powers[: gains.shape[1]])
     assert s.nash(scaled) == s.nash(gains)
     assert s.kalai_smorodinsky(scaled) == s.kalai_smorodinsky(gains)
 
 
-def test_where_not_all_can_gain_at_once_units_do_not_matter_to_nash_either() -> None:
+def test_where_not_all_can_gain_at_once_units_do_not_matter_to_nash_either():
     gains = np.array([[0.0, 1.0, 0.0], [0.0, 0.0, 2.0], [3.0, 2.0, 0.0], [2.0, 0.0, 2.0]])
     for third in (0.3, 1.0, 1.7, 50.0):
         assert s.nash(gains * [1.0, 1.0, third]) == 2  # shares (1, 1) against (2/3, 1)
 
 
-def test_egalitarian_and_welfare_do_depend_on_it() -> None:
+def test_egalitarian_and_welfare_do_depend_on_it():
     gains = np.array([[4.0, 1.0], [2.0, 2.0], [1.0, 4.0]])
     assert s.egalitarian(gains) == 1
     assert s.egalitarian(gains * [1.0, 0.1]) == 2
@@ -158,7 +156,7 @@ def test_egalitarian_and_welfare_do_depend_on_it() -> None:
 
 
 @given(problems(), st.data())
-def test_nash_does_not_depend_on_packages_that_are_not_chosen(gains: Floats, data: st.DataObject) -> None:
+def test_nash_does_not_depend_on_packages_that_are_not_chosen(gains, data):
     """Where all can gain at once, for which the axiom is meant."""
     chosen = s.nash(gains)
     kept = np.array(data.draw(st.lists(st.booleans(), min_size=len(gains), max_size=len(gains))))
@@ -168,7 +166,7 @@ def test_nash_does_not_depend_on_packages_that_are_not_chosen(gains: Floats, dat
 
 
 @given(problems(parties=2), st.integers(0, 9), st.integers(0, 9))
-def test_kalai_smorodinsky_is_monotone_where_ideals_stay(gains: Floats, first: int, second: int) -> None:
+def test_kalai_smorodinsky_is_monotone_where_ideals_stay(gains, first, second):
     """One more package that moves no ideal cannot lower the least share, the discrete form of monotonicity."""
     agreed = gains[s.zone(gains)]
     if not len(agreed):
@@ -184,7 +182,7 @@ def test_kalai_smorodinsky_is_monotone_where_ideals_stay(gains: Floats, first: i
 
 
 @given(problems())
-def test_a_solution_is_acceptable_and_undominated(gains: Floats) -> None:
+def test_a_solution_is_acceptable_and_undominated(gains):
     found = s.solve(gains)
     for name in SOLUTIONS:
         chosen = getattr(found, name)
@@ -195,7 +193,7 @@ def test_a_solution_is_acceptable_and_undominated(gains: Floats) -> None:
             assert s.distances(gains, chosen)[name] == 0.0
 
 
-def test_on_a_fine_line_the_solutions_are_those_of_the_continuum() -> None:
+def test_on_a_fine_line_the_solutions_are_those_of_the_continuum():
     """u + v/2 <= 1: Nash and Kalai-Smorodinsky halve it (1/2, 1), equal gains are 2/3, the greatest sum is (0, 2)."""
     u = np.linspace(0.0, 1.0, 6001)
     gains = np.column_stack([u, 2.0 * (1.0 - u)])
@@ -207,13 +205,13 @@ def test_on_a_fine_line_the_solutions_are_those_of_the_continuum() -> None:
 
 
 @pytest.mark.parametrize("scale", [1e-300, 1e300])
-def test_extreme_units_of_utility_neither_vanish_nor_overflow(scale: float) -> None:
+def test_extreme_units_of_utility_neither_vanish_nor_overflow(scale):
     gains = np.array([[3.0, 1.0], [2.0, 2.0], [1.0, 2.5]]) * scale
     assert s.nash(gains) == 1
     assert all(0 <= d < 2 for d in s.distances(gains, 0).values())
 
 
-def test_the_distance_to_the_front_is_the_nearest_of_those_that_all_accept() -> None:
+def test_the_distance_to_the_front_is_the_nearest_of_those_that_all_accept():
     gains = np.array([[8.0, 2.0], [2.0, 8.0], [6.0, 1.0], [7.0, -1.0], [6.1, 1.2]])
     away = [s.distances(gains, i)["pareto"] for i in range(3)]
     assert away[:2] == [0.0, 0.0]

@@ -47,21 +47,21 @@ def assert_positive(found: dict[str, Any], keys: set[str]) -> None:
         assert isinstance(found[key], float | int) and math.isfinite(found[key]) and found[key] > 0, key
 
 
-def test_engines(capsys: pytest.CaptureFixture[str]) -> None:
+def test_engines(capsys):
     engines.benchmark(runs=6, mesa_runs=1, blocks=2000, rounds=1, pairs=1, days=DAYS)
     found = last_line(capsys.readouterr().out)
     assert_positive(found, ENGINES)
     assert_positive(found["observe_only"], ENGINES)
 
 
-def test_precision(capsys: pytest.CaptureFixture[str]) -> None:
+def test_precision(capsys):
     precision.benchmark(pairs=60, timed=4, count=2000, rounds=1, days=120.0)
     found = last_line(capsys.readouterr().out)
     assert_positive(found, {"runs_per_second_core", "share_of_bound", "time_ratio_effect"})
     assert "time_ratio_war" in found  # null where no run of so few ended in war
 
 
-def test_store(capsys: pytest.CaptureFixture[str]) -> None:
+def test_store(capsys):
     from benchmarks import store
 
     store.benchmark(small=2, large=8, rounds=1, sizes=(8,), workers=1, days=DAYS)
@@ -73,7 +73,7 @@ def test_store(capsys: pytest.CaptureFixture[str]) -> None:
     assert found["peak_mb"] is None or found["peak_mb"] == max(row["coordinator_mb"], row["worker_mb"]) > 0
 
 
-def test_events(capsys: pytest.CaptureFixture[str]) -> None:
+def test_events(capsys):
     events.benchmark(None, cases=4, runs=40, after=20, events=1000)
     found = last_line(capsys.readouterr().out)
     assert {"start", "back", "quiet", "places"} <= set(found["inside"])
@@ -82,7 +82,7 @@ def test_events(capsys: pytest.CaptureFixture[str]) -> None:
         assert_positive(row, {"events", "file_mb", "seconds_cpu", "mb"})
 
 
-def test_console(capsys: pytest.CaptureFixture[str]) -> None:
+def test_console(capsys):
     from benchmarks import console
 
     # Playwright's own loop belongs to a thread: the browser of other tests may still be open in this one.
@@ -93,7 +93,7 @@ def test_console(capsys: pytest.CaptureFixture[str]) -> None:
     assert_positive(found, keys)
 
 
-def test_horizon(capsys: pytest.CaptureFixture[str]) -> None:
+def test_horizon(capsys):
     horizon.benchmark(years=(0.05, 0.1), runs=4, rounds=1, blocks=2000)
     found = last_line(capsys.readouterr().out)
     assert [row["years"] for row in found["horizons"]] == [0.05, 0.1]
@@ -102,7 +102,7 @@ def test_horizon(capsys: pytest.CaptureFixture[str]) -> None:
         assert_positive(row, {"runs_per_second_core", "years_per_second", "events_per_run"})
 
 
-def test_size(capsys: pytest.CaptureFixture[str]) -> None:
+def test_size(capsys):
     """The shipped size alone, which is compiled already; others in the long test."""
     size.benchmark(states=(len(tables.states()),), sectors=(), runs=3, rounds=1, blocks=2000)
     (row,) = last_line(capsys.readouterr().out)["sizes"]
@@ -112,16 +112,14 @@ def test_size(capsys: pytest.CaptureFixture[str]) -> None:
 
 @pytest.mark.long
 @pytest.mark.parametrize(("states", "sectors"), [((12,), ()), ((111,), ()), ((), (5,)), ((), (40,))])
-def test_other_sizes(
-    states: tuple[int, ...], sectors: tuple[int, ...], capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_other_sizes(states, sectors, capsys):
     size.benchmark(states, sectors, runs=3, rounds=1, blocks=2000)
     (row,) = last_line(capsys.readouterr().out)["sizes"]
     assert_positive(row, {"runs_per_second_core", "events_per_run"})
 
 
 @pytest.mark.parametrize("count", [4, 12, 37, 74, 111])
-def test_states_are_left_out_or_copied(count: int) -> None:
+def test_states_are_left_out_or_copied(count):
     found, shipped = size.resized_states(count), tables.states()
     assert len(found) == count
     assert [s.group for s in found[-2:]] == ["usa", "ukraine"]
@@ -132,7 +130,7 @@ def test_states_are_left_out_or_copied(count: int) -> None:
 
 
 @pytest.mark.parametrize("count", [5, 7, 10, 20, 40])
-def test_sectors_are_merged_or_split(count: int) -> None:
+def test_sectors_are_merged_or_split(count):
     found, shipped = size.resized_sectors(count), tables.sectors()
     assert len(found) == count
     assert sum(s.length_km for s in found) == pytest.approx(sum(s.length_km for s in shipped))
@@ -141,14 +139,14 @@ def test_sectors_are_merged_or_split(count: int) -> None:
         assert found == shipped
 
 
-def test_peer(capsys: pytest.CaptureFixture[str]) -> None:
+def test_peer(capsys):
     peer.benchmark(runs=2, rounds=1, days=DAYS, times=2)
     found = last_line(capsys.readouterr().out)
     assert found["same_outcomes"] is True
     assert_positive(found, {"ratio_peer", "ratio_peer_hourly", "peer_runs_per_second", "runs_per_second"})
 
 
-def test_profile(capsys: pytest.CaptureFixture[str]) -> None:
+def test_profile(capsys):
     profile.benchmark(count=200, rounds=1, perf=False)
     found = last_line(capsys.readouterr().out)
     assert found["perf"] is False
@@ -158,7 +156,7 @@ def test_profile(capsys: pytest.CaptureFixture[str]) -> None:
     assert_positive(found["part_blocks"], set(found["part_blocks"]))
 
 
-def test_a_report_of_perf_is_read() -> None:
+def test_a_report_of_perf_is_read():
     text = (
         "# Overhead\n 50.00%  |python3.12  |[.] _PyEval\n"
         " 30.00%  |[JIT] tid 12  |[.] draws.philox\n 10.00%  |libm.so.6  |[.] __exp_fma\n\n"
@@ -169,7 +167,7 @@ def test_a_report_of_perf_is_read() -> None:
     assert profile.plain_name(name) == "draws.philox"
 
 
-def test_pairing(capsys: pytest.CaptureFixture[str]) -> None:
+def test_pairing(capsys):
     pairing.benchmark(runs=12, logs=1, days=DAYS)
     found = last_line(capsys.readouterr().out)
     assert {row["kind"] for row in found["comparisons"]} == set(pairing.KINDS)
@@ -181,7 +179,7 @@ def test_pairing(capsys: pytest.CaptureFixture[str]) -> None:
     assert all(one["pairs"] == 1 for one in found["divergence"])
 
 
-def test_common_numbers_are_worth_something(capsys: pytest.CaptureFixture[str]) -> None:
+def test_common_numbers_are_worth_something(capsys):
     """A year of neighbouring reliabilities, 300 pairs: outcomes go together, before and after."""
     pairing.benchmark(runs=300, logs=0, kinds=("steps",))
     found = last_line(capsys.readouterr().out)
@@ -191,7 +189,7 @@ def test_common_numbers_are_worth_something(capsys: pytest.CaptureFixture[str]) 
         assert row["both_survive"]["ratio"] > 5
 
 
-def test_endings_apart_are_counted() -> None:
+def test_endings_apart_are_counted():
     violence = {"a": [1.0, 2.0, 300.0, 4.0], "b": [1.0, 2.5, 3.0, 350.0]}
     ending = {"a": ["survived", "survived", "collapse", "survived"],
               "b": ["survived", "survived", "survived", "direct_war"]}  # fmt: skip
@@ -204,7 +202,7 @@ def test_endings_apart_are_counted() -> None:
     assert found["both_survive"]["pairs"] == 2
 
 
-def test_the_last_line_is_json_whatever_was_measured(capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_last_line_is_json_whatever_was_measured(capsys):
     given = {"a": math.inf, "b": math.nan, "c": [np.float64(1.23456789), {"d": np.int64(3)}], "e": True}
     found = common.finish(given)
     assert json.loads(capsys.readouterr().out) == found
@@ -213,7 +211,7 @@ def test_the_last_line_is_json_whatever_was_measured(capsys: pytest.CaptureFixtu
 
 
 @pytest.mark.slow
-def test_another_checkout_is_measured_in_turn(tmp_path, monkeypatch, capsys) -> None:
+def test_another_checkout_is_measured_in_turn(tmp_path, monkeypatch, capsys):
     pytest.importorskip("psutil")
     from benchmarks import against
 
@@ -231,7 +229,7 @@ def test_another_checkout_is_measured_in_turn(tmp_path, monkeypatch, capsys) -> 
         against.main(["nowhere"])
 
 
-def test_the_runs_of_two_checkouts_take_turns(capsys) -> None:
+def test_the_runs_of_two_checkouts_take_turns(capsys):
     pytest.importorskip("psutil")
     from benchmarks import against
 
@@ -240,7 +238,7 @@ def test_the_runs_of_two_checkouts_take_turns(capsys) -> None:
     assert 0 < took["least"] <= took["ratio"] <= took["most"]
 
 
-def test_studies_of_many_points_are_measured_command_by_command(monkeypatch, capsys) -> None:
+def test_studies_of_many_points_are_measured_command_by_command(monkeypatch, capsys):
     pytest.importorskip("psutil")
     from benchmarks import against, points
 

@@ -100,7 +100,7 @@ def invented_draws(error: float = 0.0) -> PosteriorDraws:
 STRONGLY = {"violator": "strongly"}
 
 
-def test_a_page_needs_no_pdf_and_says_how_sure_it_is(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_page_needs_no_pdf_and_says_how_sure_it_is(monkeypatch):
     page = page_of(Assessment(invented_draws(), ["Wait for a quiet day."]), monkeypatch)
     assert "over 101 sets of values" in page and "75% (52 to 98)" in page
     assert page.index("Ukraine acts") < page.index("At the default parameters") < page.index("90% [88")
@@ -110,7 +110,7 @@ def test_a_page_needs_no_pdf_and_says_how_sure_it_is(monkeypatch: pytest.MonkeyP
     assert "likely ranges are not known" in plain and "loopholes" not in plain
 
 
-def test_the_first_sentences_give_the_partners_the_whole_plan_and_the_price() -> None:
+def test_the_first_sentences_give_the_partners_the_whole_plan_and_the_price():
     made = briefing_of(settings=STRONGLY, assessment=Assessment(invented_draws()))
     added, whole, price, rests = made.lead
     assert "in any case, the partners' promises make 10 more of 100" in added
@@ -126,7 +126,7 @@ def test_the_first_sentences_give_the_partners_the_whole_plan_and_the_price() ->
     ]
 
 
-def test_the_words_of_a_likely_range_say_what_is_varied() -> None:
+def test_the_words_of_a_likely_range_say_what_is_varied():
     usual, strong = (
         briefing_of(settings=settings, assessment=Assessment(invented_draws())).sure
         for settings in ({}, STRONGLY)
@@ -136,15 +136,13 @@ def test_the_words_of_a_likely_range_say_what_is_varied() -> None:
     assert f"{fitted - 1} fitted" in strong and "strongly motivated violator in all" in strong
 
 
-def test_a_range_that_is_not_known_is_left_out() -> None:
+def test_a_range_that_is_not_known_is_left_out():
     made = briefing_of(settings=STRONGLY, assessment=Assessment(invented_draws(error=1.0)))
     assert made.lead[0].endswith("last a year.") and "has no range" in made.sure
     assert not re.search(r"\bnan\b|n/a", str([made.lead, made.best_table()]))
 
 
-def test_an_assessment_of_an_earlier_version_opens_without_best_guesses(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_an_assessment_of_an_earlier_version_opens_without_best_guesses(monkeypatch):
     draws = {key: {"values": [0.2, 0.5, 0.9], "error": 0.01} for key in (HOLDS, HOLDS + ALONE, GAINED)}
     page = page_of(Assessment.read(json.dumps({"draws": draws, "loopholes": ["One."]})), monkeypatch)
     assert "What it achieves: at the default parameters" in page and "One." in page
@@ -152,7 +150,7 @@ def test_an_assessment_of_an_earlier_version_opens_without_best_guesses(
 
 
 @pytest.mark.parametrize("name", frameworks.shipped())
-def test_a_shipped_briefing_has_the_best_guesses_of_compare(name: str) -> None:
+def test_a_shipped_briefing_has_the_best_guesses_of_compare(name):
     made, study = shipped.load(name), compare_study([name])
     gain = stored_gain(scenario_at(study, 0), has_own_clauses(study, [scenario_at(study, 0)]))
     assert made and gain
@@ -164,21 +162,21 @@ def test_a_shipped_briefing_has_the_best_guesses_of_compare(name: str) -> None:
     assert not made.partners or (len(numbers) >= 4 and all(each in " ".join(made.lead) for each in numbers))
 
 
-def test_where_ukraine_acts_alone_no_reliability_of_partners_is_tried() -> None:
+def test_where_ukraine_acts_alone_no_reliability_of_partners_is_tried():
     assert brief_study("ukraine-acts", {}, 50, 1).size() == 1 + 3
     assert all(
         "Ukraine defends itself as" not in each.condition for each in briefing_of("ukraine-acts").answers
     )
 
 
-def test_an_assessment_reads_back() -> None:
+def test_an_assessment_reads_back():
     made = Assessment(PosteriorDraws({HOLDS: np.array([0.5, math.nan])}, {HOLDS: 0.01}), ["One."])
     again = Assessment.read(json.dumps(made.as_json()))
     assert again.loopholes == ["One."] and again.draws is not None
     assert np.array_equal(again.draws.values[HOLDS], [0.5, math.nan], equal_nan=True)
 
 
-def test_loopholes_of_what_cannot_be_solved_are_not_known() -> None:
+def test_loopholes_of_what_cannot_be_solved_are_not_known():
     assert (
         loopholes(resolve("multi-tier", settings={"verification.attempts": 2, "monitoring.night": 0.5}))
         is None
@@ -194,16 +192,12 @@ def test_loopholes_of_what_cannot_be_solved_are_not_known() -> None:
         ((0.0, math.nan, math.nan), UNKNOWN),
     ],
 )
-def test_an_interval_decides_on_which_side_of_a_mark_a_number_lies(
-    ends: tuple[float, ...], expected: str
-) -> None:
+def test_an_interval_decides_on_which_side_of_a_mark_a_number_lies(ends, expected):
     assert side(Estimate(*ends, 0.1), 0.5) == expected
 
 
 @pytest.mark.parametrize("question", WORDS["question"], ids=lambda question: str(question["key"]))
-def test_every_answer_becomes_another_sentence_when_its_numbers_say_otherwise(
-    question: dict[str, Any],
-) -> None:
+def test_every_answer_becomes_another_sentence_when_its_numbers_say_otherwise(question):
     name, mark = question["quantity"], question["mark"]
     answers = set()
     for ends in ((2, 1.5, 2.5), (0.3, 0.2, 0.5), (1, 0.5, 2), (0, math.nan, math.nan)):
@@ -212,7 +206,7 @@ def test_every_answer_becomes_another_sentence_when_its_numbers_say_otherwise(
     assert len(answers) == 4
 
 
-def test_every_answer_has_a_number() -> None:
+def test_every_answer_has_a_number():
     for framework in ("multi-tier", "observe-only", "none", "article-5"):
         said = briefing_of(framework)
         assert len(said.answers) == 5 and said.framework.title == resolve(framework).framework.title
@@ -220,7 +214,7 @@ def test_every_answer_has_a_number() -> None:
             assert "[[" in text or "would change" in text, text
 
 
-def test_a_framework_without_tiers_says_that_nobody_responds() -> None:
+def test_a_framework_without_tiers_says_that_nobody_responds():
     said = {answer.key: answer for answer in briefing_of("observe-only").answers}
     assert said["respond"].answer.startswith("No state but Ukraine is bound to respond.")
     assert "no other state is drawn in" in said["war"].answer
@@ -228,7 +222,7 @@ def test_a_framework_without_tiers_says_that_nobody_responds() -> None:
     assert partner_tiers(resolve("observe-only").framework) == []
 
 
-def test_a_conclusion_names_the_violator_that_it_depends_on() -> None:
+def test_a_conclusion_names_the_violator_that_it_depends_on():
     def depends(**changes: Any) -> str:
         return next(answer.depends for answer in briefing_of(**changes).answers if answer.key == "war")
 
@@ -238,7 +232,7 @@ def test_a_conclusion_names_the_violator_that_it_depends_on() -> None:
     assert "above 1% a year if Russia is strongly motivated" in found
 
 
-def test_changes_named_are_the_largest_beyond_sampling_error() -> None:
+def test_changes_named_are_the_largest_beyond_sampling_error():
     def named(moved: dict[str, Any]) -> str:
         return next(answer.change for answer in briefing_of(war_changes=moved).answers if answer.key == "war")
 
@@ -250,7 +244,7 @@ def test_changes_named_are_the_largest_beyond_sampling_error() -> None:
     assert named(unsure).startswith("none of the 10 changes tried")
 
 
-def test_a_change_that_lowers_the_risk_says_what_it_costs() -> None:
+def test_a_change_that_lowers_the_risk_says_what_it_costs():
     lower = {"repeated breaches": (-0.003, -0.004, -0.002)}
     for held, expected in (
         ((-0.1, -0.2, -0.05), "holds falls by"),
@@ -276,20 +270,18 @@ HIGH, LOW, HALF = (0.8, 0.7, 0.9), (0.2, 0.1, 0.3), (0.5, 0.4, 0.6)
         (NONE, NONE, NONE, "too few expanded attacks were simulated"),
     ],
 )
-def test_a_reliability_is_named_only_where_it_is_reached(
-    reach: Any, few: Any, full: Any, expected: str
-) -> None:
+def test_a_reliability_is_named_only_where_it_is_reached(reach, few, full, expected):
     text = briefing_of(reach=reach, spared={0.05: few, 1.0: full}).lead[-1]
     assert expected in text
     assert (f".{REACH}." in text) == (reach is not NONE)
 
 
-def test_fire_is_exchanged_only_where_a_tier_is_triggered() -> None:
+def test_fire_is_exchanged_only_where_a_tier_is_triggered():
     facts = next(answer.facts for answer in briefing_of().answers if answer.key == "forces")
     assert "coordinated strikes" in facts[0] and "in answer to an expanded attack by" in facts[0]
 
 
-def test_the_threshold_of_a_breach_is_said_in_violations() -> None:
+def test_the_threshold_of_a_breach_is_said_in_violations():
     def said(**settings: float) -> str:
         answers = briefing_of(
             settings={f"framework.breach.{key}": value for key, value in settings.items()}
@@ -300,7 +292,7 @@ def test_the_threshold_of_a_breach_is_said_in_violations() -> None:
     assert "A day of an incursion or worse" in said(materiality=0.5)
 
 
-def test_the_assumption_shown_is_the_setting_in_force() -> None:
+def test_the_assumption_shown_is_the_setting_in_force():
     def condition(settings: dict[str, Any] | None) -> str:
         return next(
             answer.condition for answer in briefing_of(settings=settings).answers if answer.key == "respond"
@@ -310,7 +302,7 @@ def test_the_assumption_shown_is_the_setting_in_force() -> None:
     assert "90 times in 100 (range 22 to 75)" in condition({"reliability": 0.9})
 
 
-def test_every_blank_in_the_words_is_a_quantity_or_known() -> None:
+def test_every_blank_in_the_words_is_a_quantity_or_known():
     text = str(
         {key: words for key, words in WORDS.items() if key not in ("page", "sure")}
         | {"lead": WORDS["lead"] | {"best": ""}}
@@ -329,13 +321,13 @@ def test_every_blank_in_the_words_is_a_quantity_or_known() -> None:
     }
 
 
-def test_a_study_changes_what_its_framework_has() -> None:
+def test_a_study_changes_what_its_framework_has():
     plan, watched = (brief_study(name, {}, 50, 1) for name in ("multi-tier", "observe-only"))
     assert plan.size() == 1 + 7 + 10 and watched.size() == 1 + 3
     assert plan.named["case"][AGREED] == {}
 
 
-def test_quantities_agree_with_a_calculation_by_hand() -> None:
+def test_quantities_agree_with_a_calculation_by_hand():
     runs = runs_of(("full",), exchanges=2.0, tier_2_called=4.0, tier_2_delivered=3.0, tier_1_called=9.0)
     part = Arm(runs, 365.0, [2])
     years = (2 * 365 + 73 + 146) / 365
@@ -356,7 +348,7 @@ def test_intervals_that_hold_together_are_wider_than_one_alone():
     assert many.low < one.low < one.high < many.high
 
 
-def test_the_risk_of_direct_war_is_exactly_zero_where_no_partner_is_called() -> None:
+def test_the_risk_of_direct_war_is_exactly_zero_where_no_partner_is_called():
     runs = runs_of(("full",), exchanges=0.0).assign(war_risk=0.0)
     assert estimate(QUANTITIES["war"], Arm(runs, 365.0, [])) == Estimate(0.0, 0.0, 0.0, 0.0)
     assert estimate(QUANTITIES["war"], Arm(runs, 365.0, [2])).high > 0
@@ -383,7 +375,7 @@ def printed_annex(held: dict[str, Any], war: dict[str, Any]) -> tuple[str, dict[
     return printed["texts"][0], cells
 
 
-def test_changes_show_their_sign_and_unknown_ones_a_dash() -> None:
+def test_changes_show_their_sign_and_unknown_ones_a_dash():
     _, cells = printed_annex(
         {
             "without tier 1": (0.05, 0.02, 0.08),
@@ -419,7 +411,7 @@ def test_changes_show_their_sign_and_unknown_ones_a_dash() -> None:
         ((-0.1, -0.2, 0.1), NO_INTERVAL, "No change surely moves the chance"),
     ],
 )
-def test_the_first_sentence_of_an_annex_follows_its_numbers(held: Any, war: Any, expected: str) -> None:
+def test_the_first_sentence_of_an_annex_follows_its_numbers(held, war, expected):
     text, _ = printed_annex({"without tier 2": held}, {"without tier 2": war})
     assert expected in text
 
@@ -477,7 +469,7 @@ MOST_BYTES = 300_000
 
 
 @pytest.mark.parametrize("name", frameworks.shipped())
-def test_every_shipped_framework_has_a_briefing_of_this_model(name: str) -> None:
+def test_every_shipped_framework_has_a_briefing_of_this_model(name):
     path = shipped.FOLDER / f"{name}.json"
     assert path.is_file(), AGAIN.format(name)
     data = json.loads(path.read_text("utf-8"))
@@ -489,7 +481,7 @@ def test_every_shipped_framework_has_a_briefing_of_this_model(name: str) -> None
 
 
 @pytest.mark.parametrize("name", frameworks.shipped())
-def test_shipped_numbers_give_every_sentence(name: str) -> None:
+def test_shipped_numbers_give_every_sentence(name):
     made = shipped.load(name)
     assert made is not None
     texts = with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers)
@@ -514,19 +506,19 @@ def test_the_figure_of_a_briefing_names_the_reliability_that_halves_attacks(monk
     assert "reliability of 27% prevent half" in titles[0] and "prevent 80% of the attacks" in titles[1]
 
 
-def test_shipped_briefings_are_small() -> None:
+def test_shipped_briefings_are_small():
     files = list(shipped.FOLDER.iterdir())
     assert {path.stem for path in files} == set(frameworks.shipped())
     assert sum(path.stat().st_size for path in files) < MOST_BYTES
 
 
-def test_shipped_numbers_read_back_are_those_that_were_written() -> None:
+def test_shipped_numbers_read_back_are_those_that_were_written():
     made = shipped.load("none")
     assert made is not None
     assert shipped.text_of(made) == (shipped.FOLDER / "none.json").read_text("utf-8")
 
 
-def test_shipped_numbers_of_another_version_are_not_used(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_shipped_numbers_of_another_version_are_not_used(monkeypatch):
     monkeypatch.setattr(shipped, "SEMANTICS", SEMANTICS + 1)
     assert shipped.load("multi-tier") is None
     assert shipped.load("../data/multi-tier") is None

@@ -22,7 +22,7 @@ FRAMEWORKS = Path(__file__).parents[1] / "environment" / "data" / "frameworks"
 
 
 @pytest.fixture(autouse=True)
-def _solved(monkeypatch: pytest.MonkeyPatch) -> None:
+def _solved(monkeypatch):
     """Solving a framework takes a minute, and has tests of its own."""
     monkeypatch.setattr(
         "analysis.documents.briefing.shipped.loopholes", lambda _: ["Stay below the threshold."]
@@ -30,11 +30,11 @@ def _solved(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.fixture(scope="module")
-def place(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def place(tmp_path_factory):
     return tmp_path_factory.mktemp("briefing")
 
 
-def test_a_briefing_is_written_traced_and_reused(place: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_briefing_is_written_traced_and_reused(place, monkeypatch):
     monkeypatch.chdir(place)
     first = ceasefire("brief", "--runs", "20", "--out", "out", "--format", "json")
     assert first.exit_code == 0, first.output
@@ -72,9 +72,7 @@ def test_a_briefing_is_written_traced_and_reused(place: Path, monkeypatch: pytes
     assert "Known before." in again.stdout and ceasefire("verify", said["folder"]).exit_code == 0
 
 
-def test_a_simulation_that_stores_nothing_gives_the_same_numbers(
-    place: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_simulation_that_stores_nothing_gives_the_same_numbers(place, monkeypatch):
     monkeypatch.chdir(place)
     (said,) = json.loads(ceasefire("brief", "observe-only", "--runs", "20", "--format", "json").stdout)
     made = simulate(brief_study("observe-only", {}, 20, 1)).numbers
@@ -82,7 +80,7 @@ def test_a_simulation_that_stores_nothing_gives_the_same_numbers(
     assert simulated == {name: number | {"replay": []} for name, number in said["numbers"].items()}
 
 
-def test_another_setting_gives_another_answer(place: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_another_setting_gives_another_answer(place, monkeypatch):
     monkeypatch.chdir(place)
     kept = ceasefire("brief", "--runs", "20", "--set", "reliability=0.95").stdout
     broken = ceasefire("brief", "--runs", "20", "--set", "reliability=0.1").stdout
@@ -91,7 +89,7 @@ def test_another_setting_gives_another_answer(place: Path, monkeypatch: pytest.M
     assert "over 20 sets of values" in " ".join(kept.split())
 
 
-def test_a_framework_without_tiers_has_a_briefing(place: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_framework_without_tiers_has_a_briefing(place, monkeypatch):
     monkeypatch.chdir(place)
     done = ceasefire("brief", "observe-only", "--runs", "20")
     assert done.exit_code == 0, done.output
@@ -108,25 +106,21 @@ def test_a_framework_without_tiers_has_a_briefing(place: Path, monkeypatch: pyte
         ((".",), "`ceasefire report` reads a results folder"),
     ],
 )
-def test_bad_input_fails_with_one_sentence_before_anything_runs(
-    words: tuple[str, ...], expected: str, place: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_bad_input_fails_with_one_sentence_before_anything_runs(words, expected, place, monkeypatch):
     monkeypatch.chdir(place)
     done = ceasefire("brief", *words)
     assert done.exit_code == 2 and expected in done.output and "Simulating" not in done.output
 
 
 @pytest.mark.parametrize("name", [name for name in shipped() if partner_tiers(load(name))])
-def test_annexes_of_every_framework_can_be_simulated(name: str) -> None:
+def test_annexes_of_every_framework_can_be_simulated(name):
     studies = annex_studies(name, {"reliability": 0.6}, 100, 1)
     assert list(studies) == [*ANNEXES]
     for key in ("parts", "variants"):
         assert len(design_of(studies[key]).points) == len(studies[key].named["case"]) > 5
 
 
-def test_a_full_briefing_has_annexes_whose_numbers_trace(
-    place: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_full_briefing_has_annexes_whose_numbers_trace(place, monkeypatch):
     monkeypatch.chdir(place)
     done = ceasefire("brief", "article-5", "--full", "--runs", "20", "--out", "full", "--format", "json")
     assert done.exit_code == 0, done.output
@@ -146,7 +140,7 @@ def test_a_full_briefing_has_annexes_whose_numbers_trace(
         assert traced.exit_code == 0 and "NOT EQUAL" not in traced.output.upper(), traced.output
 
 
-def test_text_of_a_users_file_stays_text(place: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_text_of_a_users_file_stays_text(place, monkeypatch):
     monkeypatch.chdir(place)
     title = "<script>alert(1)</script> #strong[x] {holds} $x$"
     law = (FRAMEWORKS / "observe-only.toml").read_text("utf-8")

@@ -57,7 +57,7 @@ def sampled(seed: int, dimensions: int = 3) -> Sampled:
     return sample_posterior(Exact(), GOAL, SPREAD, start, sizes, seed, lambda count: None)  # type: ignore[arg-type]
 
 
-def test_the_sampler_draws_the_normal_posterior_of_a_normal_prior() -> None:
+def test_the_sampler_draws_the_normal_posterior_of_a_normal_prior():
     found = sampled(1)
     normal = stats.norm.ppf(found.draws)
     assert normal[:, :2].mean(axis=0) == pytest.approx(GOAL / (1 + SPREAD**2), abs=0.06)
@@ -69,7 +69,7 @@ def test_the_sampler_draws_the_normal_posterior_of_a_normal_prior() -> None:
     assert np.array_equal(found.draws, sampled(1).draws)
 
 
-def test_weighting_the_prior_gives_the_same_posterior_as_the_sampler() -> None:
+def test_weighting_the_prior_gives_the_same_posterior_as_the_sampler():
     points = prior_cloud(Exact(), 40_000, 3, 1)  # type: ignore[arg-type]
     weights = points.weights(GOAL, SPREAD)
     assert weights @ points.cube == pytest.approx(sampled(2).draws.mean(axis=0), abs=0.015)
@@ -89,26 +89,26 @@ def _errors(goals: Any) -> Any:
     return (1e-9 + SPREAD) * np.random.default_rng([7, 3]).standard_normal(goals.shape)
 
 
-def test_ranks_are_uniform_where_the_fit_is_right_and_not_where_it_is_too_sure() -> None:
+def test_ranks_are_uniform_where_the_fit_is_right_and_not_where_it_is_too_sure():
     assert ranked(SPREAD, 400).verdict(0.01)
     assert not ranked(2.0 * SPREAD, 400).verdict(0.01)
     assert not ranked(0.4 * SPREAD, 400).verdict(0.01)
 
 
 @pytest.mark.verification
-def test_ranks_of_many_truths_notice_an_error_that_is_a_fifth_too_small() -> None:
+def test_ranks_of_many_truths_notice_an_error_that_is_a_fifth_too_small():
     assert ranked(SPREAD, 5000).verdict(0.01)
     assert not ranked(1.2 * SPREAD, 5000).verdict(0.01)
 
 
-def test_ranks_of_the_surrogates_own_data_are_uniform() -> None:
+def test_ranks_of_the_surrogates_own_data_are_uniform():
     points = prior_cloud(Exact(), 20_000, 3, 3)  # type: ignore[arg-type]
     found = by_surrogate(points, Exact(), SPREAD, 400, 1)  # type: ignore[arg-type]
     assert found.ranks.shape == (400, 3) and found.verdict(0.01)
     assert found.effective.min() > 100
 
 
-def test_a_surrogate_learns_a_smooth_summary_and_how_noisy_it_is() -> None:
+def test_a_surrogate_learns_a_smooth_summary_and_how_noisy_it_is():
     rng = np.random.default_rng(2)
     cube = rng.random((200, 3))
     clean = np.sin(3 * cube[:, 0]) + 2 * cube[:, 1]
@@ -125,7 +125,7 @@ def test_a_surrogate_learns_a_smooth_summary_and_how_noisy_it_is() -> None:
     assert check.explained[0] > 0.97 and check.coverage[0] == pytest.approx(0.9, abs=0.05)
 
 
-def test_the_unit_cube_and_settings_are_each_others_inverse() -> None:
+def test_the_unit_cube_and_settings_are_each_others_inverse():
     cube = hypercube(7, 3)
     drawn = values(cube)
     assert places(drawn) == pytest.approx(cube)
@@ -135,7 +135,7 @@ def test_the_unit_cube_and_settings_are_each_others_inverse() -> None:
         assert all(prior.low <= row[prior.key] <= prior.high for row in drawn)
 
 
-def test_summaries_are_the_engines_and_move_with_what_is_fitted() -> None:
+def test_summaries_are_the_engines_and_move_with_what_is_fitted():
     names = [t.name for t in fitted_targets()]
     loud = dict(zip(names, summaries(({"background.records_per_event": 60.0}, 3)), strict=True))
     soft = dict(zip(names, summaries(({"background.records_per_event": 15.0}, 3)), strict=True))
@@ -161,7 +161,7 @@ def made_up(tasks: Sequence[Any]) -> Iterable[Any]:
 
 
 @pytest.fixture(scope="module")
-def fit() -> Fit:
+def fit():
     return whole()
 
 
@@ -175,7 +175,7 @@ def whole() -> Fit:
         return calibrate(Sizes(60, 30, 100), 1, made_up, lambda what, total: lambda count: None)
 
 
-def test_identified_parameters_are_found_and_the_others_listed(fit: Fit) -> None:
+def test_identified_parameters_are_found_and_the_others_listed(fit):
     spoken = len(fitted_targets())
     assert fit.contraction[:spoken].min() > 0.6 and np.abs(fit.contraction[spoken:]).max() < 0.45
     table = parameters(fit)
@@ -190,13 +190,13 @@ def test_identified_parameters_are_found_and_the_others_listed(fit: Fit) -> None
     assert [source.ranks.shape[1] for source in fit.ranks] == [len(keys())] * 2
 
 
-def test_the_same_seed_gives_the_same_files(fit: Fit) -> None:
+def test_the_same_seed_gives_the_same_files(fit):
     again = whole()
     assert report_tables(fit) == report_tables(again)
     assert report_figures(fit) == report_figures(again)
 
 
-def test_the_shipped_posterior_is_in_its_ranges_and_the_defaults_in_its_bulk() -> None:
+def test_the_shipped_posterior_is_in_its_ranges_and_the_defaults_in_its_bulk():
     drawn = draws()
     assert len(drawn) == 500 and tuple(drawn[0]) == keys()
     cube = places(drawn)
@@ -211,7 +211,7 @@ def test_the_shipped_posterior_is_in_its_ranges_and_the_defaults_in_its_bulk() -
     assert mine <= np.quantile(away, 0.9)
 
 
-def test_the_default_is_the_median_of_the_posterior() -> None:
+def test_the_default_is_the_median_of_the_posterior():
     drawn = draws()
     middle = values(posterior_median(places(drawn))[None])[0]
     for key in keys():
@@ -220,13 +220,13 @@ def test_the_default_is_the_median_of_the_posterior() -> None:
         assert 0.45 < below < 0.55, key
 
 
-def test_fitted_parameters_have_that_status() -> None:
+def test_fitted_parameters_have_that_status():
     fitted = {key for key, spec in schema().items() if spec.status == "fitted"}
     assert fitted == set(keys())
     assert all("ceasefire calibrate" in schema()[key].source for key in fitted)
 
 
-def test_calibrate_without_its_libraries_says_how_to_install_them(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_calibrate_without_its_libraries_says_how_to_install_them(monkeypatch):
     real = importlib.util.find_spec
     monkeypatch.setattr(importlib.util, "find_spec", lambda name: None if name == "emcee" else real(name))
     said = ceasefire("calibrate")
@@ -234,19 +234,16 @@ def test_calibrate_without_its_libraries_says_how_to_install_them(monkeypatch: p
 
 
 @pytest.mark.verification
-def test_ranks_are_uniform_in_data_simulated_by_the_engine() -> None:
+def test_ranks_are_uniform_in_data_simulated_by_the_engine():
     """A calibration of moderate size, simulated throughout: the surrogate and the fit hold (about ten minutes)."""
     found = calibrate(
-        Sizes(250, 60, 200),
-        5,
-        lambda tasks: map(summaries, tasks),
-        lambda what, total: lambda count: None,
+        Sizes(250, 60, 200), 5, lambda tasks: map(summaries, tasks), lambda what, total: lambda count: None
     )
     assert all(source.verdict(0.01) for source in found.ranks)
     assert found.check.coverage.min() > 0.75
 
 
-def test_a_fitted_row_lies_where_its_error_says() -> None:
+def test_a_fitted_row_lies_where_its_error_says():
     """The target's printed interval is about the 90% interval of the error that the fit uses."""
     for t in fitted_targets():
         row = targets()[t.name]

@@ -21,14 +21,14 @@ from environment.errors import BadInput
 from tests.made_numbers import CLAIMS, KINDS, made_numbers, made_paper
 
 
-def test_the_last_case_of_every_claim_is_true_of_any_numbers() -> None:
+def test_the_last_case_of_every_claim_is_true_of_any_numbers():
     for name, claim in CLAIMS.items():
         assert claim.cases[-1].when == "", name
         assert all(case.when for case in claim.cases[:-1]), name
 
 
 @pytest.mark.parametrize("kind", KINDS)
-def test_every_claim_has_a_sentence_for_any_numbers(kind: str) -> None:
+def test_every_claim_has_a_sentence_for_any_numbers(kind):
     found = made_paper(kind)
     for name, claim in found.verdicts.items():
         assert claim.verdict == HOLDS, name
@@ -43,7 +43,7 @@ HARMS = r"fewer cease-fires hold|harm|more frequent under the plan|for the worse
 
 
 @pytest.mark.parametrize(("kind", "right", "wrong"), [("helps", HELPS, HARMS), ("harms", HARMS, HELPS)])
-def test_sentences_follow_the_sign_of_the_results(kind: str, right: str, wrong: str) -> None:
+def test_sentences_follow_the_sign_of_the_results(kind, right, wrong):
     found = made_paper(kind)
     for name in ("answer", "answer-holds", "holds-title", "reliability-title", "violations-title"):
         text = found.text(name)
@@ -51,13 +51,13 @@ def test_sentences_follow_the_sign_of_the_results(kind: str, right: str, wrong: 
 
 
 @pytest.mark.parametrize("kind", ["unclear", "unknown"])
-def test_nothing_is_claimed_that_cannot_be_shown(kind: str) -> None:
+def test_nothing_is_claimed_that_cannot_be_shown(kind):
     found = made_paper(kind)
     for name in ("answer", "holds-title", "reliability-title", "violations-title", "others-title"):
         assert re.search(r"\bnot shown\b|\bshown to\b", found.text(name)), found.text(name)
 
 
-def test_a_conclusion_that_depends_on_an_assumption_names_it() -> None:
+def test_a_conclusion_that_depends_on_an_assumption_names_it():
     numbers = made_numbers("helps") | {
         "margins.proof-apart": number("margins.proof-apart", -0.2, low=-0.3, high=-0.1),
         "margins.proof-together": number("margins.proof-together", 0.2, low=0.1, high=0.3),
@@ -72,7 +72,7 @@ def test_a_conclusion_that_depends_on_an_assumption_names_it() -> None:
 # -- conditions ------------------------------------------------------------------------------------
 
 
-def test_the_first_case_with_a_true_condition_is_printed() -> None:
+def test_the_first_case_with_a_true_condition_is_printed():
     numbers = {"a.b": number("a.b", 0.5, low=0.4, high=0.6)}
     cases = [{"when": 'low("a.b") > 0.45', "say": "x"}, {"when": 'low("a.b") > 0.3', "say": "y"}]
     claim = Claim.model_validate({"about": "a", "cases": cases})
@@ -112,7 +112,7 @@ VALUES = {
         ('value("a.b") / (value("a.c") - value("a.c")) > 0', False),
     ],
 )
-def test_conditions_compare_values_and_ends_of_intervals(condition: str, true: bool) -> None:
+def test_conditions_compare_values_and_ends_of_intervals(condition, true):
     assert is_true(condition, VALUES, "test") is true
 
 
@@ -133,12 +133,12 @@ def test_conditions_compare_values_and_ends_of_intervals(condition: str, true: b
         "True",
     ],
 )
-def test_expressions_outside_the_language_are_refused(condition: str) -> None:
+def test_expressions_outside_the_language_are_refused(condition):
     with pytest.raises(BadInput):
         is_true(condition, VALUES, "test")
 
 
-def test_an_unknown_number_is_refused_in_parts_that_do_not_decide() -> None:
+def test_an_unknown_number_is_refused_in_parts_that_do_not_decide():
     with pytest.raises(BadInput, match=r"did you mean 'a\.b'"):
         is_true('value("a.b") > 0 or value("a.bb") > 0', VALUES, "test")
 
@@ -156,12 +156,12 @@ def test_an_unknown_number_is_refused_in_parts_that_do_not_decide() -> None:
         ((-0.3, -0.2), REVERSED),
     ],
 )
-def test_an_earlier_finding_stands_if_it_is_found_again(ends: tuple[float, float], found: str) -> None:
+def test_an_earlier_finding_stands_if_it_is_found_again(ends, found):
     then, now = (number("a.b", sum(each) / 2, low=each[0], high=each[1]) for each in ((0.2, 0.3), ends))
     assert verdict(then, now) == found
 
 
-def test_an_earlier_finding_depends_on_an_assumption_if_its_ends_disagree() -> None:
+def test_an_earlier_finding_depends_on_an_assumption_if_its_ends_disagree():
     names = ("margins.proof-attacks-apart", "margins.proof-attacks-together")
     numbers = {
         names[0]: number(names[0], 0.8, low=0.7, high=0.9),

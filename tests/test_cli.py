@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -40,9 +39,7 @@ BAD = [
 
 
 @pytest.mark.parametrize(("words", "said"), BAD, ids=[" ".join(w) for w, _ in BAD])
-def test_bad_input_gives_one_message_and_exit_code_2(
-    words: tuple[str, ...], said: tuple[str, ...], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_bad_input_gives_one_message_and_exit_code_2(words, said, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     done = ceasefire(*words)
     assert done.exit_code == 2
@@ -52,14 +49,14 @@ def test_bad_input_gives_one_message_and_exit_code_2(
     assert list(tmp_path.iterdir()) == []
 
 
-def test_sweep_leaves_a_folder_with_other_files_untouched(tmp_path: Path) -> None:
+def test_sweep_leaves_a_folder_with_other_files_untouched(tmp_path):
     (tmp_path / "thesis.txt").write_text("mine")
     done = ceasefire("sweep", "reliability", "--runs", "2", "--out", str(tmp_path))
     assert done.exit_code == 2 and "nothing was written" in done.stderr
     assert [p.name for p in tmp_path.iterdir()] == ["thesis.txt"]
 
 
-def test_run_writes_json_and_an_event_log(tmp_path: Path) -> None:
+def test_run_writes_json_and_an_event_log(tmp_path):
     log = tmp_path / "events.jsonl"
     done = in_a_process("run", "--scenario", "certain", "--days", "30", "--format", "json", "--log", str(log))
     assert done.returncode == 0
@@ -100,7 +97,7 @@ def test_no_help_loads_a_heavy_library():
     assert python("-c", HELP).stdout.count("Usage:") == 2 + len(main.commands)
 
 
-def test_help_lists_every_command_in_a_section_with_a_whole_sentence() -> None:
+def test_help_lists_every_command_in_a_section_with_a_whole_sentence():
     listed = ceasefire("--help").output.partition("Simulate:")[2]
     rows = [line for line in listed.splitlines() if line.startswith("  ")]
     assert {row.split()[0] for row in rows} == set(main.commands)
@@ -108,7 +105,7 @@ def test_help_lists_every_command_in_a_section_with_a_whole_sentence() -> None:
     assert [row for row in rows if not row.endswith(".") or row.endswith("..")] == []
 
 
-def test_parameters_are_listed_and_found_by_a_word() -> None:
+def test_parameters_are_listed_and_found_by_a_word():
     every, night = ceasefire("run", "--explain"), ceasefire("run", "--explain", "Night")
     assert every.exit_code == night.exit_code == 0
     assert "monitoring.night" in night.stdout and "monitoring.night" in every.stdout
@@ -120,7 +117,7 @@ def test_parameters_are_listed_and_found_by_a_word() -> None:
     assert "talks.protocol" in ceasefire("talks", "--explain", "protocol").stdout
 
 
-def test_a_tilde_is_expanded_to_the_home_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_tilde_is_expanded_to_the_home_folder(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setenv("USERPROFILE", str(tmp_path))
     assert ceasefire("frameworks", "new", "~/mine.toml").exit_code == 0
@@ -131,7 +128,7 @@ def test_a_tilde_is_expanded_to_the_home_folder(tmp_path: Path, monkeypatch: pyt
     assert parse_settings(("rules.russia=~/dove.py:Dove",)) == {"rules.russia": f"{tmp_path}/dove.py:Dove"}
 
 
-def test_characters_that_the_terminal_lacks_are_escaped(tmp_path: Path) -> None:
+def test_characters_that_the_terminal_lacks_are_escaped(tmp_path):
     text = (frameworks.DATA / "frameworks" / "article-5.toml").read_text("utf-8")
     (tmp_path / "mine.toml").write_text(
         text.replace('"article-5"', '"mine"').replace('title = "', 'title = "Łódź '), "utf-8"

@@ -11,7 +11,7 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -33,20 +33,20 @@ pytestmark = pytest.mark.skipif(os.name != "posix", reason="signals to a process
 
 
 @pytest.fixture(scope="module")
-def two(tmp_path_factory: pytest.TempPathFactory, env: dict[str, str]) -> Iterator[Cluster]:
+def two(tmp_path_factory, env):
     """A scheduler with two workers that no test harms."""
     with cluster(tmp_path_factory.mktemp("cluster"), env, workers=2) as found:
         yield found
 
 
 @pytest.fixture(scope="module")
-def whole(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
+def whole(tmp_path_factory):
     """The small sweep on processes of this machine."""
     return stored(sweep(tmp_path_factory.mktemp("whole") / "out"))
 
 
 @pytest.fixture
-def nobody() -> Iterator[str]:
+def nobody():
     """Host and port at which nobody listens, held for the test."""
     with socket.socket() as held:
         held.bind(("127.0.0.1", 0))
@@ -65,18 +65,14 @@ def nothing_left(folder: Path) -> bool:
 
 
 @pytest.mark.parametrize("engine", ["toy_engines:simulate", "toy_engines:simulate_many"])
-def test_a_cluster_leaves_the_same_bytes(
-    tmp_path: Path, two: Cluster, whole: dict[str, str], engine: str
-) -> None:
+def test_a_cluster_leaves_the_same_bytes(tmp_path, two, whole, engine):
     folder = sweep(tmp_path / "out", cluster=two.address, workers=None, simulate=engine)
     assert stored(folder) == whole
     assert inspect_folder(folder).complete and nothing_left(folder)
 
 
 @pytest.mark.parametrize("engine", ["compiled", pytest.param("mesa", marks=pytest.mark.long)])
-def test_the_command_leaves_the_same_bytes_on_one_worker_under_a_nanny_and_here(
-    tmp_path: Path, env: dict[str, str], engine: str
-) -> None:
+def test_the_command_leaves_the_same_bytes_on_one_worker_under_a_nanny_and_here(tmp_path, env, engine):
     (tmp_path / "study.toml").write_text(COMMAND_STUDY)
     words = command("sweep", str(tmp_path / "study.toml"), "--engine", engine, "--out")
     with cluster(tmp_path, env) as one:
@@ -87,9 +83,7 @@ def test_the_command_leaves_the_same_bytes_on_one_worker_under_a_nanny_and_here(
     assert stored(tmp_path / "far") == stored(tmp_path / "here")
 
 
-def test_a_cluster_resumes_after_an_edit_that_changes_no_run(
-    tmp_path: Path, two: Cluster, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_cluster_resumes_after_an_edit_that_changes_no_run(tmp_path, two, monkeypatch):
     def under(rules: str, **choices: Any) -> Path:
         monkeypatch.setattr("experiments.sweep.engine_rules_digest", lambda engine: rules)
         return sweep(tmp_path / "out", cluster=two.address, workers=None, **choices)
@@ -144,9 +138,7 @@ def under_fire(
     ("runs", "mean", "least", "most"),
     [(200, 3.0, 1, 6), pytest.param(4000, 4.0, 6, 60, marks=pytest.mark.long)],
 )
-def test_workers_killed_as_a_poisson_process_change_no_byte(
-    tmp_path: Path, env: dict[str, str], runs: int, mean: float, least: int, most: int
-) -> None:
+def test_workers_killed_as_a_poisson_process_change_no_byte(tmp_path, env, runs, mean, least, most):
     study = override(STUDY, "test", runs=runs)
     here = stored(sweep(tmp_path / "here", study=study))
     found, kills = under_fire(tmp_path, env, study, 1, mean, most)
@@ -154,9 +146,7 @@ def test_workers_killed_as_a_poisson_process_change_no_byte(
     assert kills >= least, "too few kills to say anything"
 
 
-def test_a_scheduler_that_is_killed_ends_the_sweep_which_goes_on_here(
-    tmp_path: Path, env: dict[str, str], whole: dict[str, str]
-) -> None:
+def test_a_scheduler_that_is_killed_ends_the_sweep_which_goes_on_here(tmp_path, env, whole):
     folder = tmp_path / "out"
     with cluster(tmp_path, env, workers=1) as doomed:
         killer = threading.Thread(
@@ -170,9 +160,7 @@ def test_a_scheduler_that_is_killed_ends_the_sweep_which_goes_on_here(
     assert stored(sweep(folder, resume=True)) == whole
 
 
-def test_the_command_says_how_to_go_on_and_an_interrupt_ends_it_with_130(
-    tmp_path: Path, env: dict[str, str], two: Cluster
-) -> None:
+def test_the_command_says_how_to_go_on_and_an_interrupt_ends_it_with_130(tmp_path, env, two):
     (tmp_path / "study.toml").write_text(
         COMMAND_STUDY.replace("days = 2", "days = 365").replace("= 12", "= 50000")
     )
@@ -204,8 +192,8 @@ def other_version(room: Path) -> Path:
 
 
 def test_a_worker_of_another_version_is_refused_by_name_and_a_late_one_that_is_right_does_the_work(
-    tmp_path: Path, env: dict[str, str], whole: dict[str, str], capsys: pytest.CaptureFixture[str]
-) -> None:
+    tmp_path, env, whole, capsys
+):
     copy = other_version(tmp_path)
     path = os.pathsep.join([str(copy), str(copy / "tests")])
     with cluster(tmp_path, env) as mixed:
@@ -241,9 +229,7 @@ def may_unshare() -> bool:
 
 
 @pytest.mark.skipif(not may_unshare(), reason="needs a mount namespace of its own")
-def test_a_worker_needs_no_file_of_the_sweep(
-    tmp_path: Path, env: dict[str, str], whole: dict[str, str]
-) -> None:
+def test_a_worker_needs_no_file_of_the_sweep(tmp_path, env, whole):
     hidden = tmp_path / "hidden"
     hidden.mkdir()
     script = f'mount -t tmpfs -o ro tmpfs {hidden} && exec "$@"'
@@ -264,7 +250,7 @@ def rows_of(folder: Path) -> Any:
     return load(folder, ("status", "error", "replication", "arm", "violence"))
 
 
-def test_a_poisonous_run_is_the_same_row_as_it_is_here(tmp_path: Path, two: Cluster) -> None:
+def test_a_poisonous_run_is_the_same_row_as_it_is_here(tmp_path, two):
     far = sweep(tmp_path / "far", study=FEW, simulate=poison, cluster=two.address, workers=None, bare=True)
     here = sweep(tmp_path / "here", study=FEW, simulate=poison, bare=True)
     rows = rows_of(far)
@@ -288,7 +274,7 @@ def supervised(target: Cluster, over: threading.Event, size: int = 2) -> Callabl
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="looks at who watches")
-def test_a_run_that_takes_its_whole_worker_along_costs_one_row(tmp_path: Path, env: dict[str, str]) -> None:
+def test_a_run_that_takes_its_whole_worker_along_costs_one_row(tmp_path, env):
     over = threading.Event()
     with cluster(tmp_path, env | {"DASK_DISTRIBUTED__SCHEDULER__ALLOWED_FAILURES": "1"}) as target:
         keeper = threading.Thread(target=supervised(target, over))
@@ -318,47 +304,40 @@ def test_a_run_that_takes_its_whole_worker_along_costs_one_row(tmp_path: Path, e
 @pytest.mark.parametrize(
     "address", ["here", "http://here:1", "tcp://here", "tcp://:8786", "tcp://here:0", "tcp://here:70000", ""]
 )
-def test_an_address_that_is_none_is_bad_input(tmp_path: Path, address: str) -> None:
+def test_an_address_that_is_none_is_bad_input(tmp_path, address):
     with pytest.raises(BadInput, match=r"--cluster: got .*; allowed: tcp://HOST:PORT or tls://HOST:PORT"):
         sweep(tmp_path / "out", cluster=address, workers=None)
     assert not (tmp_path / "out").exists()
 
 
-def test_workers_cannot_be_counted_beside_a_cluster(tmp_path: Path, nobody: str) -> None:
+def test_workers_cannot_be_counted_beside_a_cluster(tmp_path, nobody):
     with pytest.raises(BadInput, match="--workers: got 3"):
         sweep(tmp_path / "out", cluster=f"tcp://{nobody}", workers=3)
 
 
 def test_an_address_nobody_listens_at_ends_the_sweep_before_anything_is_written(
-    tmp_path: Path, nobody: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
+    tmp_path, nobody, monkeypatch
+):
     monkeypatch.setattr("experiments.cluster.CONNECT_SECONDS", 1.0)
     with pytest.raises(RunFailed, match=rf"no Dask scheduler could be reached at tcp://{nobody} \("):
         sweep(tmp_path / "out", cluster=f"tcp://{nobody}", workers=None)
     assert not (tmp_path / "out").exists()
 
 
-def test_without_dask_the_message_says_how_to_install_it(
-    tmp_path: Path, nobody: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_without_dask_the_message_says_how_to_install_it(tmp_path, nobody, monkeypatch):
     monkeypatch.setitem(sys.modules, "distributed", None)
-    with (
-        pytest.raises(CeasefireError, match="uv sync --extra cluster"),
-        connected(f"tcp://{nobody}"),
-    ):
+    with pytest.raises(CeasefireError, match="uv sync --extra cluster"), connected(f"tcp://{nobody}"):
         pass
 
 
-def test_tls_without_certificates_says_what_to_set(tmp_path: Path, nobody: str) -> None:
+def test_tls_without_certificates_says_what_to_set(tmp_path, nobody):
     with pytest.raises(CeasefireError, match="TLS__CA_FILE"):
         sweep(tmp_path / "out", cluster=f"tls://{nobody}", workers=None)
     assert not (tmp_path / "out").exists()
 
 
 @pytest.mark.parametrize("said", [b"", b"SSH-2.0-OpenSSH_9.6\r\n", b"HTTP/1.1 400 Bad Request\r\n\r\n"])
-def test_a_port_on_which_something_else_listens_is_told_from_a_scheduler(
-    said: bytes, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_port_on_which_something_else_listens_is_told_from_a_scheduler(said, monkeypatch):
     monkeypatch.setattr("experiments.cluster.CONNECT_SECONDS", 1.0)
     with socket.create_server(("127.0.0.1", 0)) as server:
 
@@ -370,14 +349,11 @@ def test_a_port_on_which_something_else_listens_is_told_from_a_scheduler(
 
         threading.Thread(target=answer, daemon=True).start()
         address = f"tcp://127.0.0.1:{server.getsockname()[1]}"
-        with (
-            pytest.raises(RunFailed, match="no Dask scheduler could be reached"),
-            connected(address),
-        ):
+        with pytest.raises(RunFailed, match="no Dask scheduler could be reached"), connected(address):
             pass
 
 
-def test_a_greeting_that_arrives_in_two_parts_is_read_whole() -> None:
+def test_a_greeting_that_arrives_in_two_parts_is_read_whole():
     with socket.create_server(("127.0.0.1", 0)) as server:
 
         def greet() -> None:

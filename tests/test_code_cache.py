@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -16,7 +15,7 @@ from experiments.scenario import resolve
 from tests.command_line import python
 
 
-def test_rules_loaded_after_a_numba_setting_changed_are_kept_with_the_others() -> None:
+def test_rules_loaded_after_a_numba_setting_changed_are_kept_with_the_others():
     """Numba rereads its settings then, and forgets those that a program has set."""
     python(
         "-c",
@@ -40,7 +39,7 @@ print(sum(exponential.stats.cache_hits.values()), exponential.stats.cache_path, 
 """
 
 
-def test_another_checkout_of_the_same_sources_uses_what_was_compiled(tmp_path: Path) -> None:
+def test_another_checkout_of_the_same_sources_uses_what_was_compiled(tmp_path):
     kept = {VARIABLE: str(tmp_path / "kept"), "PYTHONPATH": ""}
     hits, before, _ = python("-c", CALLED, **kept).stdout.split()
     assert hits == "0"
@@ -54,13 +53,13 @@ def test_another_checkout_of_the_same_sources_uses_what_was_compiled(tmp_path: P
     assert (hits, after) == ("1", before)
 
 
-def test_numbas_own_settings_do_not_move_compiled_code() -> None:
+def test_numbas_own_settings_do_not_move_compiled_code():
     done = python("-c", CALLED, NUMBA_CACHE_LOCATOR_CLASSES="InTreeCacheLocator", NUMBA_CACHE_DIR="elsewhere")
     _, used, folder = done.stdout.split()
     assert used.startswith(folder), done.stderr
 
 
-def test_a_folder_that_cannot_be_written_gives_a_notice_and_a_temporary_one(tmp_path: Path) -> None:
+def test_a_folder_that_cannot_be_written_gives_a_notice_and_a_temporary_one(tmp_path):
     blocked = tmp_path / "a file"
     blocked.touch()
     done = python(
@@ -81,7 +80,7 @@ def test_a_folder_that_cannot_be_written_gives_a_notice_and_a_temporary_one(tmp_
     assert done.stderr.count("cannot write compiled code") == 1 and VARIABLE in done.stderr
 
 
-def test_a_change_of_any_source_gives_another_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_change_of_any_source_gives_another_folder(tmp_path, monkeypatch):
     monkeypatch.setenv(VARIABLE, str(tmp_path))
     monkeypatch.setattr("environment.sources.ROOT", tmp_path)
     one, other = tmp_path / "one.py", tmp_path / "other.py"
@@ -114,9 +113,7 @@ print(PLAIN, "CEASEFIRE_PLAIN" in os.environ)
     ],
     ids=["model", "build", "compose", "many"],
 )
-def test_the_first_use_as_a_library_compiles_with_progress(
-    begin: Callable[[], object], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_first_use_as_a_library_compiles_with_progress(begin, monkeypatch):
     called = []
     monkeypatch.setattr(warmup, "_begun", [])
     monkeypatch.setattr(warmup, "warm", lambda: called.append("with progress"))
@@ -124,13 +121,13 @@ def test_the_first_use_as_a_library_compiles_with_progress(
     assert called
 
 
-def test_numba_switched_off_for_everything_runs_the_model_as_ordinary_python() -> None:
+def test_numba_switched_off_for_everything_runs_the_model_as_ordinary_python():
     code = f"import os; os.environ.pop('CEASEFIRE_PLAIN', None); {FIRST_RUN.strip().replace(chr(10), '; ')}"
     done = python("-c", code, NUMBA_DISABLE_JIT="1")
     assert (done.stdout.split(), done.stderr) == (["True", "False"], "")
 
 
-def test_a_first_run_is_plain_while_the_model_is_compiled(tmp_path: Path) -> None:
+def test_a_first_run_is_plain_while_the_model_is_compiled(tmp_path):
     before = {"CEASEFIRE_PLAIN": "0", VARIABLE: str(tmp_path)}
     assert python("-c", FIRST_RUN, **before).stdout.split() == ["False", "True"], "the user has decided"
     code = f"import os; del os.environ['CEASEFIRE_PLAIN']; {FIRST_RUN.strip().replace(chr(10), '; ')}"
@@ -152,7 +149,7 @@ print(*started)
 """
 
 
-def test_other_work_starts_only_while_the_model_is_compiled(tmp_path: Path) -> None:
+def test_other_work_starts_only_while_the_model_is_compiled(tmp_path):
     assert python("-c", COMPILES, **{VARIABLE: str(tmp_path)}).stdout.split() == ["meanwhile", "compiled"]
 
 
@@ -181,13 +178,13 @@ print(*seen)
 """
 
 
-def test_workers_wait_for_the_process_that_compiles(tmp_path: Path) -> None:
+def test_workers_wait_for_the_process_that_compiles(tmp_path):
     done = python("-c", WAITS, **{VARIABLE: str(tmp_path)})
     assert done.stdout.split() == ["compiled", "ready", "CeasefireError"], done.stderr
 
 
 @pytest.mark.slow
-def test_compiling_ahead_leaves_nothing_to_compile_when_python_asks_a_party() -> None:
+def test_compiling_ahead_leaves_nothing_to_compile_when_python_asks_a_party():
     python(
         "-c",
         "from experiments import warmup\n"

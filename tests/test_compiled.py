@@ -22,7 +22,7 @@ PARTY = "examples/cautious_neighbour.py:CautiousNeighbour"
 
 
 @pytest.mark.parametrize(("framework", "seed"), [*zip(FRAMEWORKS, cycle([0, 1, 2**64 - 1]))])
-def test_a_year_has_the_same_log_and_outcomes_in_both_engines(framework: str, seed: int) -> None:
+def test_a_year_has_the_same_log_and_outcomes_in_both_engines(framework, seed):
     scenario = resolve(framework)
     model = compose(scenario, seed, 3)
     outcomes = model.run()
@@ -31,7 +31,7 @@ def test_a_year_has_the_same_log_and_outcomes_in_both_engines(framework: str, se
     assert found == outcomes
 
 
-def test_many_runs_equal_single_ones_on_one_thread_and_on_several() -> None:
+def test_many_runs_equal_single_ones_on_one_thread_and_on_several():
     scenario = resolve("multi-tier", days=60)
     alone = engine.results(scenario, 5, range(10, 43))
     for threads in (2, 3, 7):
@@ -42,7 +42,7 @@ def test_many_runs_equal_single_ones_on_one_thread_and_on_several() -> None:
         assert {name: column[(0, 15, 32)[n]] for name, column in columns.items()} == outcomes
 
 
-def test_too_little_room_for_the_agenda_or_the_log_is_made_up_for(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_too_little_room_for_the_agenda_or_the_log_is_made_up_for(monkeypatch):
     scenario = resolve("multi-tier", days=90)
     rows, outcomes = engine.run(scenario, 1, 0)
     many = engine.results(scenario, 1, range(5))
@@ -53,13 +53,13 @@ def test_too_little_room_for_the_agenda_or_the_log_is_made_up_for(monkeypatch: p
     assert (engine.results(scenario, 1, range(5)) == many).all()
 
 
-def test_half_a_century_is_the_same_in_both_engines() -> None:
+def test_half_a_century_is_the_same_in_both_engines():
     scenario = resolve("observe-only", settings={"scenario.days": 18_262, "background.russia_per_day": 1.0})
     model = compose(scenario, 1, 1, keep_log=False)
     assert model.run() == engine.run(scenario, 1, 1)[1]
 
 
-def test_a_scripted_violation_ends_what_it_finds_in_its_place() -> None:
+def test_a_scripted_violation_ends_what_it_finds_in_its_place():
     """It took the place of a violation that was never ended: its collapse clock ran on."""
     settings = {"script.level": 3, "script.window_hours": 2000, "opportunities.russia_per_day": 0.2}
     found = 0
@@ -81,7 +81,7 @@ def test_a_scripted_violation_ends_what_it_finds_in_its_place() -> None:
 
 
 @pytest.mark.parametrize("command", [["run"], ["sweep", "reliability"], ["compare", "multi-tier"]])
-def test_a_party_in_plain_python_is_refused_by_name(command: list[str], tmp_path: Path) -> None:
+def test_a_party_in_plain_python_is_refused_by_name(command, tmp_path):
     out = [] if command == ["run"] else ["--out", str(tmp_path / "out")]
     words = [*command, "--engine", "compiled", "--set", f"rules.russia={ROOT / PARTY}", *out]
     result = ceasefire(*words)
@@ -94,7 +94,7 @@ def test_a_party_in_plain_python_is_refused_by_name(command: list[str], tmp_path
     assert not (tmp_path / "out").exists()
 
 
-def test_scenarios_have_records_of_one_type_so_that_the_loop_is_compiled_once() -> None:
+def test_scenarios_have_records_of_one_type_so_that_the_loop_is_compiled_once():
     settings = {"rules.russia": "types", "scenario.days": 3, "us.initial_stance": "disengaged"}
     scenarios = [*map(resolve, FRAMEWORKS), resolve("none", "minsk", settings)]
     packed = map(engine.packed, scenarios)
@@ -128,7 +128,7 @@ def asked(folder: Path, code: str) -> str:
     return python("-c", code, cwd=folder, PYTHONPATH=str(folder)).stdout.strip()
 
 
-def test_whatever_the_loop_is_made_of_changes_where_it_is_kept(tmp_path: Path) -> None:
+def test_whatever_the_loop_is_made_of_changes_where_it_is_kept(tmp_path):
     folder = copied(tmp_path)
     where = "from environment.compiler.kernel import loop_store; print(loop_store().folder)"
     seen = {asked(folder, where)}
@@ -143,7 +143,7 @@ def test_whatever_the_loop_is_made_of_changes_where_it_is_kept(tmp_path: Path) -
 
 
 @pytest.mark.long
-def test_a_changed_rule_changes_the_results_of_both_engines_alike(tmp_path: Path) -> None:
+def test_a_changed_rule_changes_the_results_of_both_engines_alike(tmp_path):
     told = (
         "from experiments.scenario import resolve\n"
         "from experiments.compose import compose\n"
@@ -163,7 +163,7 @@ def test_a_changed_rule_changes_the_results_of_both_engines_alike(tmp_path: Path
     assert before == str(sorted(engine.run(resolve("multi-tier", days=120), 1, 0)[1].items()))
 
 
-def test_results_are_plain_numbers_with_a_place_for_every_total() -> None:
+def test_results_are_plain_numbers_with_a_place_for_every_total():
     found = engine.results(resolve(days=30), 1, range(3))
     assert set(found["ending"]) <= {0, 1, 2, 3} and (found["fault"] == 0).all()
     assert np.isfinite(found["t_violence"]).all() and (found["events"] > 0).all()

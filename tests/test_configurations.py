@@ -6,7 +6,6 @@ import hashlib
 import itertools
 import json
 import shlex
-from pathlib import Path
 
 import pytest
 
@@ -17,7 +16,6 @@ from experiments.scenario import resolve, shipped
 from tests.configurations import (
     MEMBERS,
     PROFILES,
-    Configuration,
     chosen_values,
     configuration,
     replay,
@@ -32,31 +30,31 @@ FIRST = range(0, COUNT, MEMBERS)
 
 
 @pytest.fixture(scope="module")
-def drawn() -> list[Configuration]:
+def drawn():
     return [configuration(number) for number in FIRST]
 
 
-def test_a_configuration_depends_on_its_number_alone() -> None:
+def test_a_configuration_depends_on_its_number_alone():
     forth = [configuration(n) for n in range(60)]
     back = [configuration(n) for n in reversed(range(60))][::-1]
     assert forth == back
     assert len({(c.seed, c.replication, str(c.settings)) for c in forth}) == 60
 
 
-def test_the_configurations_are_those_of_always() -> None:
+def test_the_configurations_are_those_of_always():
     text = json.dumps([chosen_values(configuration(n)) for n in FIRST[:100]], sort_keys=True)
     digest = hashlib.sha256(text.encode()).hexdigest()
     assert digest == "4d422a10ac4291700162b1f887bd3160ccccfcb9cea639f4b001100937f92af3"
 
 
-def test_every_bound_default_and_choice_of_every_key_occurs(drawn: list[Configuration]) -> None:
+def test_every_bound_default_and_choice_of_every_key_occurs(drawn):
     seen = {
         (key, value) for c in drawn for key, value in chosen_values(c).items() if not isinstance(value, list)
     }
     assert [wanted for wanted in wanted_values() if wanted not in seen] == []
 
 
-def test_every_key_takes_values_inside_its_bounds(drawn: list[Configuration]) -> None:
+def test_every_key_takes_values_inside_its_bounds(drawn):
     values: dict[str, set[object]] = {}
     for given in drawn:
         for key, value in chosen_values(given).items():
@@ -68,7 +66,7 @@ def test_every_key_takes_values_inside_its_bounds(drawn: list[Configuration]) ->
     assert few == {}
 
 
-def test_every_shipped_framework_scenario_and_kind_of_setting_occurs(drawn: list[Configuration]) -> None:
+def test_every_shipped_framework_scenario_and_kind_of_setting_occurs(drawn):
     assert {c.framework for c in drawn if c.law is None} == set(frameworks.shipped()) - {"ukraine-acts"}
     assert {c.scenario for c in drawn} == set(shipped())
     assert {name for c in drawn for name in c.profiles} == set(PROFILES)
@@ -78,7 +76,7 @@ def test_every_shipped_framework_scenario_and_kind_of_setting_occurs(drawn: list
 
 
 @pytest.mark.slow
-def test_seeds_replications_and_horizons_reach_their_bounds() -> None:
+def test_seeds_replications_and_horizons_reach_their_bounds():
     given = [configuration(number) for number in range(COUNT)]
     assert {0, 2**64 - 1} <= {c.seed for c in given}
     assert {0, 2**32 - 1} <= {c.replication for c in given}
@@ -87,7 +85,7 @@ def test_seeds_replications_and_horizons_reach_their_bounds() -> None:
 
 
 @pytest.mark.slow
-def test_few_configurations_are_refused_and_those_as_bad_input(drawn: list[Configuration]) -> None:
+def test_few_configurations_are_refused_and_those_as_bad_input(drawn):
     refused = []
     for given in drawn:
         try:
@@ -97,7 +95,7 @@ def test_few_configurations_are_refused_and_those_as_bad_input(drawn: list[Confi
     assert len(refused) < 0.05 * len(drawn)
 
 
-def test_hours_of_drawn_tiers_coincide_at_times(drawn: list[Configuration]) -> None:
+def test_hours_of_drawn_tiers_coincide_at_times(drawn):
     pairs = [
         (law[f"tier_{k}.{one}"], law[f"tier_{k}.{other}"])
         for law in (c.law for c in drawn if c.law)
@@ -110,7 +108,7 @@ def test_hours_of_drawn_tiers_coincide_at_times(drawn: list[Configuration]) -> N
 
 
 @pytest.mark.parametrize("number", [0, 4, 8, 12, 16, 20, 24, 28])
-def test_a_configuration_written_out_is_the_same_scenario(number: int, tmp_path: Path) -> None:
+def test_a_configuration_written_out_is_the_same_scenario(number, tmp_path):
     words = shlex.split(replay(number, tmp_path))
     told = dict(zip(words[2::2], words[3::2], strict=True))
     again = resolve(told["--framework"], told["--scenario"], {}, float(told["--days"]))

@@ -103,7 +103,7 @@ def panel_of(treated: Any, control: Any, values: pd.DataFrame | None = None, war
 
 
 @pytest.mark.slow
-def test_intervals_hold_the_truth_as_often_as_they_say() -> None:
+def test_intervals_hold_the_truth_as_often_as_they_say():
     found = held(100, 900, 1)  # 900 trials: two binomial standard errors are 1.5 points
     assert all(0.93 <= share <= 0.985 for share in found.values()), found
 
@@ -111,7 +111,7 @@ def test_intervals_hold_the_truth_as_often_as_they_say() -> None:
 @pytest.mark.verification
 @pytest.mark.parametrize("case", CASES)
 @pytest.mark.parametrize("size", [60, 300, 1000])
-def test_intervals_hold_the_truth_as_often_as_they_say_at_size(size: int, case: str) -> None:
+def test_intervals_hold_the_truth_as_often_as_they_say_at_size(size, case):
     """93 to 97.5% in 4,000 trials, whose binomial standard error is .34 points."""
     found = held(size, 4000, 2, case)
     guess = case == "skewed" and size == 60  # one treated run ends: no interval can know how many might
@@ -123,7 +123,7 @@ def test_intervals_hold_the_truth_as_often_as_they_say_at_size(size: int, case: 
 
 
 @pytest.mark.slow
-def test_without_the_correction_intervals_of_skewed_outcomes_hold_too_seldom() -> None:
+def test_without_the_correction_intervals_of_skewed_outcomes_hold_too_seldom():
     """What the correction is for: 100 pairs, of which one treated run in twenty ends."""
     random, plain, corrected, trials = np.random.default_rng(3), 0, 0, 1500
     for _ in range(trials):
@@ -137,7 +137,7 @@ def test_without_the_correction_intervals_of_skewed_outcomes_hold_too_seldom() -
     assert plain / trials < 0.94 <= corrected / trials <= 0.98, (plain / trials, corrected / trials)
 
 
-def test_the_correction_turns_back_and_is_none_without_skewness() -> None:
+def test_the_correction_turns_back_and_is_none_without_skewness():
     t, skew = np.linspace(-3, 3, 13), np.array([2.0])
     assert inverse_hall_transform(hall_transform(t, skew, 50), skew, 50) == pytest.approx(t)
     assert inverse_hall_transform(2.0, np.zeros(1), 50) == pytest.approx([2.0])
@@ -154,14 +154,14 @@ def test_the_correction_turns_back_and_is_none_without_skewness() -> None:
     assert high > -low  # what is long to the right may well be more than it seems
 
 
-def test_pairs_that_decide_are_counted() -> None:
+def test_pairs_that_decide_are_counted():
     assert deciding_pairs(np.array([[1.0], [-1.0]] * 50)) == pytest.approx([100])
     few = np.zeros((100, 1))
     few[:4] = [[1], [-1], [1], [-1]]
     assert deciding_pairs(few) == pytest.approx([4]) and np.isnan(deciding_pairs(np.zeros((5, 1))))[0]
 
 
-def test_parts_of_the_effect_have_intervals_that_hold() -> None:
+def test_parts_of_the_effect_have_intervals_that_hold():
     random, inside, trials = np.random.default_rng(4), 0, 800
     for _ in range(trials):
         common = random.gamma(2.0, 1.0, 80)
@@ -175,7 +175,7 @@ def test_parts_of_the_effect_have_intervals_that_hold() -> None:
 
 
 @pytest.mark.slow
-def test_many_comparisons_hold_all_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_many_comparisons_hold_all_at_once(monkeypatch):
     """Familywise coverage of ten pairs of five correlated points; each alone would fail one time in three."""
     monkeypatch.setattr(
         "analysis.effects.contrasts.MOST_RESAMPLES", LEAST_RESAMPLES
@@ -192,7 +192,7 @@ def test_many_comparisons_hold_all_at_once(monkeypatch: pytest.MonkeyPatch) -> N
     assert held_at_once / trials >= 0.90 > alone / trials, (held_at_once, alone)
 
 
-def test_corrections_are_those_of_statsmodels() -> None:
+def test_corrections_are_those_of_statsmodels():
     random = np.random.default_rng(6)
     noise = random.standard_normal((200, 4))
     each = Paired(np.array([0.0, 0.2, 0.25, 0.5]), noise - noise.mean(axis=0))
@@ -206,7 +206,7 @@ def test_corrections_are_those_of_statsmodels() -> None:
     assert (whole.high - whole.low >= high - low - 1e-12).all()
 
 
-def test_arms_that_are_equal_are_no_comparison() -> None:
+def test_arms_that_are_equal_are_no_comparison():
     random = np.random.default_rng(7)
     control = random.gamma(2.0, 1.0, (50, 2))
     treated = np.column_stack([control[:, 0], 0.5 * control[:, 1] + 0.1 * random.random(50)])
@@ -216,7 +216,7 @@ def test_arms_that_are_equal_are_no_comparison() -> None:
     assert other["p_holm"] == other["p"]  # one comparison, not two
 
 
-def test_nothing_left_in_a_few_runs_is_no_certainty_that_nothing_ever_is() -> None:
+def test_nothing_left_in_a_few_runs_is_no_certainty_that_nothing_ever_is():
     random = np.random.default_rng(21)
     control = np.repeat(random.gamma(2.0, 1.0, (30, 1)), 4, axis=1)
     treated = control * np.array([0.0, 0.5, 0.6, 0.7]) * random.uniform(0.8, 1.2, (30, 4))
@@ -246,7 +246,7 @@ def grid(random: np.random.Generator, size: int, shares: Any) -> Panel:
     return panel_of(treated, np.tile(control[:, None], np.size(shares)), values)
 
 
-def test_the_test_of_one_effect_holds_its_level_and_sees_a_difference() -> None:
+def test_the_test_of_one_effect_holds_its_level_and_sees_a_difference():
     random = np.random.default_rng(8)
     level = [homogeneity_test(grid(random, 60, np.full((3, 2), 0.5)), "violence").p for _ in range(300)]
     assert 0.02 <= np.mean(np.array(level) < 0.05) <= 0.09
@@ -257,14 +257,14 @@ def test_the_test_of_one_effect_holds_its_level_and_sees_a_difference() -> None:
     assert np.mean(np.array(seen) < 0.05) > 0.8
 
 
-def test_fewer_pairs_than_points_test_nothing() -> None:
+def test_fewer_pairs_than_points_test_nothing():
     found = homogeneity_test(
         grid(np.random.default_rng(22), 8, np.linspace(0.1, 0.9, 12).reshape(6, 2)), "violence"
     )
     assert math.isnan(found.p) and found.restrictions == 0  # p was above .1 whatever the effects were
 
 
-def test_wald_is_hotellings_test() -> None:
+def test_wald_is_hotellings_test():
     data = np.random.default_rng(9).standard_normal((30, 3)) + 0.3
     mean = data.mean(axis=0)
     found = wald_test("", Paired(mean, data - mean))
@@ -273,7 +273,7 @@ def test_wald_is_hotellings_test() -> None:
     assert found.p == pytest.approx(stats.f.sf(27 / (3 * 29) * statistic, 3, 27))
 
 
-def test_slopes_and_interactions_are_those_put_in() -> None:
+def test_slopes_and_interactions_are_those_put_in():
     random = np.random.default_rng(10)
     table = grid(random, 4000, [[0.9, 0.8], [0.7, 0.6], [0.5, 0.4]])  # effect: + .4 per unit of r, + .1 / 6 h
     slopes = effect_slopes(table, "violence").set_index("parameter")
@@ -290,7 +290,7 @@ def test_slopes_and_interactions_are_those_put_in() -> None:
 # -- runs needed -----------------------------------------------------------------------------------
 
 
-def test_the_runs_said_to_be_needed_suffice() -> None:
+def test_the_runs_said_to_be_needed_suffice():
     random, width = np.random.default_rng(12), 0.1
     treated, control, *_ = cease_fires(4000, random)
     needed = runs_needed(paired_estimates(one_point(treated, control), "violence").influence[:, 0], width)
@@ -303,7 +303,7 @@ def test_the_runs_said_to_be_needed_suffice() -> None:
     assert np.mean(widths) == pytest.approx(width, rel=0.05)
 
 
-def test_the_interval_of_the_runs_needed_holds_their_number() -> None:
+def test_the_interval_of_the_runs_needed_holds_their_number():
     """Normal pairs of deviation 1 need (2 * 1.96 / W)^2."""
     random, right, inside = np.random.default_rng(13), math.ceil((2 * 1.959964 / 0.1) ** 2), 0
     for _ in range(400):
@@ -314,7 +314,7 @@ def test_the_interval_of_the_runs_needed_holds_their_number() -> None:
 
 
 @pytest.mark.slow
-def test_the_least_step_is_seen_four_times_in_five() -> None:
+def test_the_least_step_is_seen_four_times_in_five():
     random = np.random.default_rng(14)
     step = detectable_difference(random.standard_normal(100_000), 80)
     seen = [
@@ -327,7 +327,7 @@ def test_the_least_step_is_seen_four_times_in_five() -> None:
 # -- the front -------------------------------------------------------------------------------------
 
 
-def test_domination_is_that_of_its_definition() -> None:
+def test_domination_is_that_of_its_definition():
     random = np.random.default_rng(15)
     effect, risk = random.integers(0, 4, (20, 6)).astype(float), random.integers(0, 4, (20, 6)).astype(float)
     found = dominates(effect, risk)
@@ -339,7 +339,7 @@ def test_domination_is_that_of_its_definition() -> None:
                 assert found[b, i, j] == right
 
 
-def test_the_front_is_sure_where_the_points_are_far_apart_and_not_where_they_are_alike() -> None:
+def test_the_front_is_sure_where_the_points_are_far_apart_and_not_where_they_are_alike():
     random = np.random.default_rng(16)
     control = random.gamma(2.0, 1.0, 500)
     luck = random.random(500)
@@ -359,7 +359,7 @@ def test_the_front_is_sure_where_the_points_are_far_apart_and_not_where_they_are
     assert found.equals(pareto_front(table, "violence"))
 
 
-def test_a_point_without_an_effect_is_on_no_front() -> None:
+def test_a_point_without_an_effect_is_on_no_front():
     control = np.column_stack([np.zeros(40), np.ones(40)])
     found = pareto_front(panel_of(0.5 + np.zeros((40, 2)), control, war=np.zeros((40, 2))), "violence")
     assert found["on_front"].tolist() == [False, True] and found["chance"].isna().tolist() == [True, False]
@@ -385,7 +385,7 @@ def runs(size: int = 30) -> pd.DataFrame:
     return pd.DataFrame(rows).sample(frac=1, random_state=1)
 
 
-def test_a_panel_has_the_replications_that_are_complete_everywhere() -> None:
+def test_a_panel_has_the_replications_that_are_complete_everywhere():
     table = build_panel(runs(), ["reliability"], ["violence"])
     assert table.size == 29 and 5 not in table.replications and table.labels == ("0.2", "0.4")
     assert table.treated["violence"][:, 0] == pytest.approx(2 * table.treated["violence"][:, 1])
@@ -397,7 +397,7 @@ def test_a_panel_has_the_replications_that_are_complete_everywhere() -> None:
         build_panel(runs(), ["reliability"], ["violense"])
 
 
-def test_contrasts_agree_with_the_effects_table() -> None:
+def test_contrasts_agree_with_the_effects_table():
     data = runs()
     data = data[data["replication"] != 5]
     table = contrasts(build_panel(data, ["reliability"], ["violence"]), "violence")
@@ -406,7 +406,7 @@ def test_contrasts_agree_with_the_effects_table() -> None:
         assert table[new].to_numpy() == pytest.approx(old[name].to_numpy(), abs=1e-12)
 
 
-def test_no_interval_has_more_than_all_of_the_violence_prevented() -> None:
+def test_no_interval_has_more_than_all_of_the_violence_prevented():
     treated, control = np.array([[1.0], [1.0], [4.0]]), np.array([[2.0], [4.0], [6.0]])
     table = panel_of(treated, control)
     found, alone = contrasts(table, "violence").iloc[0], relative_fall(treated[:, 0], control[:, 0])
@@ -416,11 +416,11 @@ def test_no_interval_has_more_than_all_of_the_violence_prevented() -> None:
     assert contrasts(panel_of(treated - 1.5, control), "violence")["effect_high"][0] > 1  # it may be negative
 
 
-def test_the_table_of_precision_has_every_point_and_every_step() -> None:
+def test_the_table_of_precision_has_every_point_and_every_step():
     found = precision_table(grid(np.random.default_rng(18), 100, [[0.9, 0.5], [0.6, 0.4]]), "violence", 0.05)
     assert found["needed"].gt(2).all() and found["step"].isna().tolist() == [False, False, False, True]
     assert found["step"][0] == pytest.approx(0.4, abs=0.1)
 
 
-def test_the_example_of_an_estimate_that_calculates_runs() -> None:
+def test_the_example_of_an_estimate_that_calculates_runs():
     assert doctest.testmod(estimates) == (0, 3)

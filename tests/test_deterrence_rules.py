@@ -42,9 +42,7 @@ def scenario(framework: str = "multi-tier", **changes: Any) -> Scenario:
 
 @settings(max_examples=30, deadline=None)
 @given(st.lists(st.floats(0, 100), min_size=5, max_size=5), st.floats(1, 20), st.floats(0, 2))
-def test_a_graver_breach_never_costs_less_to_be_known_for(
-    costs: list[float], attention: float, coverage: float
-) -> None:
+def test_a_graver_breach_never_costs_less_to_be_known_for(costs, attention, coverage):
     levels = ("harassing_fire", "sustained_shelling", "deep_strike", "local_incursion", "expanded_attack")
     changes = {f"ladder.{level}.exposure": cost for level, cost in zip(levels, costs, strict=True)}
     known = resolve("none", settings=changes).world.known
@@ -52,7 +50,7 @@ def test_a_graver_breach_never_costs_less_to_be_known_for(
     assert paid == sorted(paid) and paid[0] == 0.0
 
 
-def test_monitors_add_credence_and_are_not_needed_for_half_of_it() -> None:
+def test_monitors_add_credence_and_are_not_needed_for_half_of_it():
     assert set(world("none").credence) == {0.5}
     assert credence(0.5, 1.0) == credence(0.5, 1.7) == 1.0
     assert credence(0.2, 0.5) == pytest.approx(0.6)
@@ -65,20 +63,20 @@ def test_monitors_add_credence_and_are_not_needed_for_half_of_it() -> None:
 # -- readiness and the worth of peace ---------------------------------------------------------------
 
 
-def test_only_fighting_on_the_ground_wears_an_army_out() -> None:
+def test_only_fighting_on_the_ground_wears_an_army_out():
     severity = world().level["severity"]
     worn = [readiness_after_day(0.6, 90.0, 0.05, wearing(level, severity[level])) for level in range(6)]
     assert worn[0] == worn[1] == worn[2] == worn[3] > worn[4] > worn[5]
 
 
-def test_peace_is_worth_more_the_longer_it_lasts() -> None:
+def test_peace_is_worth_more_the_longer_it_lasts():
     assert consolidated(0.3, 90.0, 0.0) == pytest.approx(0.3)
     assert consolidated(0.3, 90.0, 90.0) == pytest.approx(0.65)
     assert consolidated(0.3, 90.0, 1e5) == pytest.approx(1.0)
     assert consolidated(1.0, 90.0, 10.0) == 1.0
 
 
-def test_russia_attacks_less_where_peace_has_its_full_worth_from_the_first_day() -> None:
+def test_russia_attacks_less_where_peace_has_its_full_worth_from_the_first_day():
     motivated = {"ladder__expanded_attack__loss": 2.0, "scenario__days": 60.0}
     young, old = (
         np.sum(many("none", 400, payoff__peace_at_start=x, **motivated)["violations_5"]) for x in (0.0, 1.0)
@@ -89,18 +87,15 @@ def test_russia_attacks_less_where_peace_has_its_full_worth_from_the_first_day()
 # -- who promises ---------------------------------------------------------------------------------
 
 
-def test_reliability_belongs_to_the_responder_whatever_the_tier() -> None:
+def test_reliability_belongs_to_the_responder_whatever_the_tier():
     for framework in ("multi-tier", "article-5", "two-sided"):
         known = world(framework)
         for tier in known.reliability[: known.tiers.size]:
             assert (tier[UKRAINE], tier[UK], tier[USA]) == (0.95, 0.41, 0.45)
 
 
-def test_one_figure_sets_what_partners_promise_and_a_narrower_one_stands() -> None:
-    for asked in (
-        {"reliability": 0.3, "reliability.usa": 0.9},
-        {"reliability.usa": 0.9, "reliability": 0.3},
-    ):
+def test_one_figure_sets_what_partners_promise_and_a_narrower_one_stands():
+    for asked in ({"reliability": 0.3, "reliability.usa": 0.9}, {"reliability.usa": 0.9, "reliability": 0.3}):
         tier = resolve(settings=asked).world.reliability[2]
         assert (tier[UKRAINE], tier[UK], tier[USA]) == (0.95, 0.3, 0.9)
     both = resolve(settings={"reliability.tier_2": 0.7, "reliability.coalition": 0.2}).world.reliability
@@ -109,14 +104,14 @@ def test_one_figure_sets_what_partners_promise_and_a_narrower_one_stands() -> No
     assert later["reliability.tier_2"] == NO_TIER
 
 
-def test_a_tier_takes_a_probability_or_leaves_each_responder_its_own() -> None:
+def test_a_tier_takes_a_probability_or_leaves_each_responder_its_own():
     assert check("reliability.tier_2", "-1") == NO_TIER
     with pytest.raises(BadInput, match=r"from 0 to 1 .*, or -1: not set"):
         check("reliability.tier_2", -0.5)
 
 
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5"])
-def test_the_will_of_the_united_states_counts_from_the_first_day(framework: str) -> None:
+def test_the_will_of_the_united_states_counts_from_the_first_day(framework):
     odds = [
         tier_probabilities(world(framework, us__initial_stance=stance)).full[-1]
         for stance in ("disengaged", "conditional", "committed")
@@ -124,7 +119,7 @@ def test_the_will_of_the_united_states_counts_from_the_first_day(framework: str)
     assert odds[0] < 0.5 * odds[1] < odds[1] < 0.9 * odds[2]
 
 
-def test_without_the_united_states_partners_are_less_willing() -> None:
+def test_without_the_united_states_partners_are_less_willing():
     alone = {"framework__tier_2__called": ["GBR"], "response__without_us": 1.0, "cohesion__will": 0.0,
              "cohesion__exposure": 0.0, "response__preagreed_mean_hours": 0.0}  # fmt: skip
     backed, left = (
@@ -139,7 +134,7 @@ def test_without_the_united_states_partners_are_less_willing() -> None:
 # -- measures and rules of engagement ----------------------------------------------------------------
 
 
-def test_forces_behind_the_line_fire_at_an_expanded_attack_only_and_strikes_at_anything() -> None:
+def test_forces_behind_the_line_fire_at_an_expanded_attack_only_and_strikes_at_anything():
     weight = world().tiers.war_weight[RUSSIA]
     assert not weight[1, :5].any() and weight[1, 5] > 0.0  # reassurance forces
     assert weight[2, 1:].min() == weight[2, 5] == 1.0  # coordinated strikes
@@ -148,7 +143,7 @@ def test_forces_behind_the_line_fire_at_an_expanded_attack_only_and_strikes_at_a
 
 
 @pytest.mark.parametrize("field", ["denial", "punishment", "war_weight"])
-def test_one_factor_multiplies_all_measures_and_a_key_sets_one(field: str) -> None:
+def test_one_factor_multiplies_all_measures_and_a_key_sets_one(field):
     plain, more = (getattr(world(**{f"measures__{field}": x}).tiers, field) for x in (1.0, 3.0))
     assert plain.any() and np.allclose(more, 3.0 * plain)
     key = f"measures.coordinated_strikes.{field}"
@@ -167,7 +162,7 @@ def risks(**settings: Any) -> Any:
     return table, found
 
 
-def test_the_violator_weighs_the_chance_of_war_that_the_model_draws() -> None:
+def test_the_violator_weighs_the_chance_of_war_that_the_model_draws():
     table, found = risks()
     strength = tier_probabilities(found).strength[2]
     assert 0.4 < strength < 1.0
@@ -188,7 +183,7 @@ MOTIVATED = {"ladder__expanded_attack__loss": 1.2, "choice__precision_russia": 1
         ("measures__war_weight", 0.0, 3.0),
     ],
 )
-def test_whoever_risks_more_war_attacks_less(key: str, less: float, more: float) -> None:
+def test_whoever_risks_more_war_attacks_less(key, less, more):
     calm = {"war__per_exchange": 0.05} if key != "war__per_exchange" else {}
     attacks = [
         np.sum(many("multi-tier", 150, **MOTIVATED | calm, **{key: x})["violations_5"]) for x in (less, more)
@@ -205,7 +200,7 @@ def many(framework: str, runs: int, **settings: Any) -> dict[str, Any]:
     }
 
 
-def test_counts_grow_with_the_line_and_shares_do_not() -> None:
+def test_counts_grow_with_the_line_and_shares_do_not():
     short, long = (many("observe-only", 10, line__length_km=x, scenario__days=60.0) for x in (420.0, 1400.0))
     assert long["recorded_per_day"] == pytest.approx(short["recorded_per_day"] * 1400 / 420, rel=0.001)
     assert (long["violence"] == short["violence"]).all() and (
@@ -213,7 +208,7 @@ def test_counts_grow_with_the_line_and_shares_do_not() -> None:
     ).all()
 
 
-def test_a_longer_line_offers_more_openings_only_where_that_is_assumed() -> None:
+def test_a_longer_line_offers_more_openings_only_where_that_is_assumed():
     rates = [
         world(line__length_km=700.0, line__openings=x).p.opportunities_russia_per_day for x in (0.0, 0.5, 1.0)
     ]
@@ -223,7 +218,7 @@ def test_a_longer_line_offers_more_openings_only_where_that_is_assumed() -> None
 # -- what a truce and a framework do not decide ---------------------------------------------------------
 
 
-def test_the_terms_of_a_truce_hold_back_small_fire_that_is_ordered_too() -> None:
+def test_the_terms_of_a_truce_hold_back_small_fire_that_is_ordered_too():
     terms = {
         "truce__restraint_half_life_days": 1e5,
         "truce__recommitments_per_year": 0.0,
@@ -238,7 +233,7 @@ def test_the_terms_of_a_truce_hold_back_small_fire_that_is_ordered_too() -> None
     assert bound["violations_2"].sum() == 0
 
 
-def test_a_tier_that_could_be_called_only_after_the_collapse_does_not_deter_an_attack() -> None:
+def test_a_tier_that_could_be_called_only_after_the_collapse_does_not_deter_an_attack():
     nothing_else = {f"ladder__{level}__loss": 100.0 for level in
                     ("harassing_fire", "sustained_shelling", "deep_strike", "local_incursion")}  # fmt: skip
     calm = {"choice__precision_russia": 3.0, "background__russia_per_day": 0.0, "false_alarm__per_year": 0.0,

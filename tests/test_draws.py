@@ -28,11 +28,7 @@ TINY = 1e-4
 
 PUBLISHED = {
     "zero": ((0, 0), (0, 0, 0, 0), (0x6627E8D5, 0xE169C58D, 0xBC57AC4C, 0x9B00DBD8)),
-    "ones": (
-        (0xFFFFFFFF, 0xFFFFFFFF),
-        (0xFFFFFFFF,) * 4,
-        (0x408F276D, 0x41C83B0E, 0xA20BC7C6, 0x6D5451FD),
-    ),
+    "ones": ((0xFFFFFFFF, 0xFFFFFFFF), (0xFFFFFFFF,) * 4, (0x408F276D, 0x41C83B0E, 0xA20BC7C6, 0x6D5451FD)),
     "pi": (
         (0xA4093822, 0x299F31D0),
         (0x243F6A88, 0x85A308D3, 0x13198A2E, 0x03707344),
@@ -55,7 +51,7 @@ def reference_philox(key: tuple[int, int], counter: tuple[int, ...]) -> tuple[in
 
 
 @pytest.mark.parametrize("name", PUBLISHED)
-def test_philox_gives_the_published_known_answers(name: str) -> None:
+def test_philox_gives_the_published_known_answers(name):
     key, counter, answer = PUBLISHED[name]
     assert reference_philox(key, counter) == answer
     assert tuple(int(w) for w in draws.philox(*key, *counter)) == answer
@@ -66,7 +62,7 @@ word32 = st.integers(0, 2**32 - 1)
 
 @settings(deadline=None)
 @given(st.tuples(word32, word32), st.tuples(word32, word32, word32, word32))
-def test_philox_equals_plain_integer_arithmetic(key: tuple[int, int], counter: tuple[int, ...]) -> None:
+def test_philox_equals_plain_integer_arithmetic(key, counter):
     assert tuple(int(w) for w in draws.philox(*key, *counter)) == reference_philox(key, counter)
 
 
@@ -78,9 +74,7 @@ def test_philox_equals_plain_integer_arithmetic(key: tuple[int, int], counter: t
     st.integers(0, 2**16 - 1),
     st.integers(0, 2**63 - 1),
 )
-def test_an_address_is_a_counter_of_its_own(
-    seed: int, replication: int, stream: int, actor: int, index: int
-) -> None:
+def test_an_address_is_a_counter_of_its_own(seed, replication, stream, actor, index):
     key = (seed & 0xFFFFFFFF, seed >> 32)
     counter = (index & 0xFFFFFFFF, index >> 32, stream * 65536 + actor, replication)
     words = tuple(int(w) for w in draws.words(*key, replication, stream, actor, index))
@@ -92,13 +86,13 @@ def test_an_address_is_a_counter_of_its_own(
     assert 0.0 <= v < 1.0
 
 
-def test_streams_have_unique_names_and_numbers_within_their_bits() -> None:
+def test_streams_have_unique_names_and_numbers_within_their_bits():
     numbers = list(draws.STREAMS.values())
     assert len(numbers) == len(set(numbers)) >= 26
     assert all(0 < n < 2**16 for n in numbers)
 
 
-def test_actors_and_sub_indices_stay_within_their_bits() -> None:
+def test_actors_and_sub_indices_stay_within_their_bits():
     sectors, states = len(tables.sectors()), len(tables.states())
     assert sectors <= 64, "an actor is kind * 64 + sector"
     assert 3 * 64 + sectors < 2**16
@@ -108,12 +102,12 @@ def test_actors_and_sub_indices_stay_within_their_bits() -> None:
     assert 2**draws.SUB_BITS > 0x1FFFFF * 8 + 7
 
 
-def test_the_origins_of_half_a_century_fit_their_index() -> None:
+def test_the_origins_of_half_a_century_fit_their_index():
     hours = schema()["scenario.days"].max * 24
     assert (hours * 4 + 3) * 2**draws.SUB_BITS < 2**63
 
 
-def test_the_clock_minutes_of_the_longest_horizon_fit_below_the_origin() -> None:
+def test_the_clock_minutes_of_the_longest_horizon_fit_below_the_origin():
     assert schema()["scenario.days"].max * 1440 < 2**draws.SUB_BITS
 
 
@@ -122,11 +116,11 @@ def test_the_clock_minutes_of_the_longest_horizon_fit_below_the_origin() -> None
     st.tuples(st.integers(0, 2 ** (63 - draws.SUB_BITS) - 1), st.integers(0, 2**draws.SUB_BITS - 1)),
     st.tuples(st.integers(0, 2 ** (63 - draws.SUB_BITS) - 1), st.integers(0, 2**draws.SUB_BITS - 1)),
 )
-def test_two_causes_never_share_an_address(one: tuple[int, int], other: tuple[int, int]) -> None:
+def test_two_causes_never_share_an_address(one, other):
     assert (draws.address(*one) == draws.address(*other)) == (one == other)
 
 
-def test_no_two_addresses_in_use_share_their_words() -> None:
+def test_no_two_addresses_in_use_share_their_words():
     seen: dict[tuple[int, ...], set[tuple[int, ...]]] = defaultdict(set)
     for stream in draws.STREAMS.values():
         for actor in (0, 1, 9, 64, 73, 128, 1000):
@@ -137,7 +131,7 @@ def test_no_two_addresses_in_use_share_their_words() -> None:
     assert all(len(addresses) == 1 for addresses in seen.values())
 
 
-def test_both_halves_of_the_seed_matter() -> None:
+def test_both_halves_of_the_seed_matter():
     def at(seed: int) -> tuple[int, ...]:
         return tuple(int(w) for w in draws.words(seed & 0xFFFFFFFF, seed >> 32, 0, 1, 2, 3))
 
@@ -170,12 +164,12 @@ def many_poisson(mean: float, seed: int, size: int) -> np.ndarray:
 
 
 @pytest.fixture(scope="module")
-def pairs() -> np.ndarray:
+def pairs():
     return many_uniforms(20261122, 400_000)
 
 
 @pytest.mark.slow
-def test_uniforms_are_uniform_and_their_two_parts_unrelated(pairs: np.ndarray) -> None:
+def test_uniforms_are_uniform_and_their_two_parts_unrelated(pairs):
     assert pairs.min() >= 0.0
     assert pairs.max() < 1.0
     for column in (0, 1):
@@ -187,7 +181,7 @@ def test_uniforms_are_uniform_and_their_two_parts_unrelated(pairs: np.ndarray) -
 
 
 @pytest.mark.slow
-def test_exponential_draws_are_unit_exponential(pairs: np.ndarray) -> None:
+def test_exponential_draws_are_unit_exponential(pairs):
     drawn = np.array([draws.exponential(u) for u in pairs[:200_000, 0]])
     assert drawn.min() >= 0.0
     assert stats.kstest(drawn, "expon").pvalue > TINY
@@ -197,7 +191,7 @@ def test_exponential_draws_are_unit_exponential(pairs: np.ndarray) -> None:
 
 
 @pytest.mark.slow
-def test_normal_draws_are_standard_normal(pairs: np.ndarray) -> None:
+def test_normal_draws_are_standard_normal(pairs):
     drawn = np.array([draws.normal(u) for u, _ in pairs[:200_000]])
     assert np.isfinite(drawn).all()
     assert stats.kstest(drawn, "norm").pvalue > TINY
@@ -208,7 +202,7 @@ def test_normal_draws_are_standard_normal(pairs: np.ndarray) -> None:
     assert draws.normal(0.5) == 0.0
 
 
-def test_normal_draws_are_the_inverse_of_the_normal_distribution_to_fifteen_digits() -> None:
+def test_normal_draws_are_the_inverse_of_the_normal_distribution_to_fifteen_digits():
     u = np.concatenate(
         [np.linspace(0.0, 1.0, 4002)[1:-1], 10.0 ** -np.arange(3, 16), 1 - 10.0 ** -np.arange(3, 15)]
     )
@@ -230,7 +224,7 @@ def poisson_p_value(counts: np.ndarray, mean: float) -> float:
 
 
 @pytest.mark.parametrize("mean", [0.05, 0.7, 3.0, 14.0, 120.0])
-def test_poisson_draws_are_poisson(mean: float) -> None:
+def test_poisson_draws_are_poisson(mean):
     counts = many_poisson(mean, 7, 200_000)
     assert poisson_p_value(counts, mean) > TINY
     assert counts.mean() == pytest.approx(mean, abs=4.5 * math.sqrt(mean / 200_000))
@@ -238,7 +232,7 @@ def test_poisson_draws_are_poisson(mean: float) -> None:
         assert poisson_p_value(counts, 1.02 * mean) < TINY, "an error of 2% would be seen"
 
 
-def test_poisson_is_exact_inversion_of_its_cumulative_distribution() -> None:
+def test_poisson_is_exact_inversion_of_its_cumulative_distribution():
     rng = random.Random(5)
     for mean in (0.0, 0.3, 2.5, 40.0, 400.0):
         for u in (0.0, 1.0 - 2.0**-53, *(rng.random() for _ in range(200))):
@@ -262,7 +256,7 @@ def many_days(russia: float, ukraine: float, seen: float, size: int) -> np.ndarr
     return out
 
 
-def test_tabulated_sums_count_what_monitors_see_as_the_rule_does() -> None:
+def test_tabulated_sums_count_what_monitors_see_as_the_rule_does():
     rng = random.Random(11)
     for seen in (0.0, 1.0, 0.5, *(rng.random() for _ in range(40))):
         by_missed, sums = seen_sums(seen)
@@ -273,7 +267,7 @@ def test_tabulated_sums_count_what_monitors_see_as_the_rule_does() -> None:
                 assert (events - count if by_missed else count) == seen_of(events, seen, float(u))
 
 
-def test_what_monitors_see_is_binomial_and_grows_with_what_happens_and_with_coverage() -> None:
+def test_what_monitors_see_is_binomial_and_grows_with_what_happens_and_with_coverage():
     rng = random.Random(8)
     for _ in range(300):
         events, seen, u = rng.randint(0, 40), rng.random(), rng.random()
@@ -288,7 +282,7 @@ def test_what_monitors_see_is_binomial_and_grows_with_what_happens_and_with_cove
 
 
 @pytest.mark.slow
-def test_background_counts_are_four_independent_poisson_counts() -> None:
+def test_background_counts_are_four_independent_poisson_counts():
     russia, ukraine, seen = 2.6, 1.9, 0.62
     days = many_days(russia, ukraine, seen, 100_000)
     means = (russia * seen, russia * (1 - seen), ukraine * seen, ukraine * (1 - seen))
@@ -301,7 +295,7 @@ def test_background_counts_are_four_independent_poisson_counts() -> None:
     assert np.abs(related).max() < 4.5 / math.sqrt(len(days))
 
 
-def test_a_word_is_never_zero_nor_one() -> None:
+def test_a_word_is_never_zero_nor_one():
     assert 0.0 < word_uniform(0) < word_uniform(2**32 - 1) < 1.0
 
 
@@ -310,14 +304,14 @@ def test_a_word_is_never_zero_nor_one() -> None:
 
 @settings(deadline=None)
 @given(st.floats(0.0, 1e6))
-def test_a_duration_is_rounded_up_to_whole_milliseconds_once(hours: float) -> None:
+def test_a_duration_is_rounded_up_to_whole_milliseconds_once(hours):
     ms = int(draws.milliseconds(hours))
     assert ms >= 1
     assert ms == max(1, math.ceil(hours * 3_600_000.0))
     assert ms >= hours * 3_600_000.0
 
 
-def test_whole_hours_are_exact_and_nothing_takes_no_time() -> None:
+def test_whole_hours_are_exact_and_nothing_takes_no_time():
     assert int(draws.milliseconds(24.0)) == 24 * 3_600_000
     assert int(draws.milliseconds(72.0)) == 72 * 3_600_000
     assert int(draws.milliseconds(0.0)) == 1

@@ -64,7 +64,7 @@ def runs_frame(
 SWEEP = {0.0: (1.0, 1.0, 1.0), 0.5: (0.8, 0.6, 0.5), 1.0: (0.4, 0.3, 0.2)}
 
 
-def test_equal_pairs_have_an_effect_of_exactly_zero() -> None:
+def test_equal_pairs_have_an_effect_of_exactly_zero():
     outcome = np.random.default_rng(1).gamma(2, 1, 30)
     found = relative_fall(outcome, outcome.copy())
     assert (found.value, found.low, found.high) == (0.0, 0.0, 0.0)
@@ -72,14 +72,14 @@ def test_equal_pairs_have_an_effect_of_exactly_zero() -> None:
     assert (nothing.value, nothing.low, nothing.high) == (0.0, 0.0, 0.0)
 
 
-def test_the_effect_of_a_fixed_share_is_known_without_error() -> None:
+def test_the_effect_of_a_fixed_share_is_known_without_error():
     control = np.array([1.0, 2.0, 3.0, 10.0])
     found = relative_fall(0.25 * control, control)
     assert found.value == pytest.approx(0.75)
     assert found.high - found.low == pytest.approx(0, abs=1e-12)
 
 
-def test_the_interval_agrees_with_a_hand_calculation() -> None:
+def test_the_interval_agrees_with_a_hand_calculation():
     # mean(Y3) = 2, mean(Y0) = 4, effect 0.5; e = (Y3 - Y0 / 2) / 4 = (0, -.25, .25), sd .25
     found = relative_fall(np.array([1.0, 1.0, 4.0]), np.array([2.0, 4.0, 6.0]))
     reach = 4.302652730 * 0.25 / math.sqrt(3)  # t(2 df), 97.5%; above 1 the interval is cut
@@ -90,7 +90,7 @@ def test_the_interval_agrees_with_a_hand_calculation() -> None:
     assert (wide.low, wide.high) == pytest.approx((-reach, reach))
 
 
-def test_a_share_of_nothing_is_not_a_number() -> None:
+def test_a_share_of_nothing_is_not_a_number():
     assert math.isnan(relative_fall(np.array([1.0, 0.0]), np.zeros(2)).value)
     assert math.isnan(relative_fall(np.array([-1.0, 0.0]), np.array([-2.0, -3.0])).value)
     assert math.isnan(relative_fall(np.array([]), np.array([])).value)
@@ -111,17 +111,17 @@ def coverage(trials: int, size: int, seed: int) -> float:
     return inside / trials
 
 
-def test_intervals_hold_the_truth_as_often_as_they_say() -> None:
+def test_intervals_hold_the_truth_as_often_as_they_say():
     assert 0.93 <= coverage(1500, 100, 11) <= 0.97
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("size", [60, 100, 400])
-def test_intervals_hold_the_truth_as_often_as_they_say_closely(size: int) -> None:
+def test_intervals_hold_the_truth_as_often_as_they_say_closely(size):
     assert 0.94 <= coverage(20_000, size, 12) <= 0.96
 
 
-def test_the_interval_would_fail_if_pairing_were_ignored() -> None:
+def test_the_interval_would_fail_if_pairing_were_ignored():
     random = np.random.default_rng(5)
     common = random.gamma(2.0, 1.0, 200)
     control, treated = common + 0.1 * random.random(200), 0.5 * common + 0.1 * random.random(200)
@@ -130,7 +130,7 @@ def test_the_interval_would_fail_if_pairing_were_ignored() -> None:
     assert (shuffled.high - shuffled.low) > 5 * (paired.high - paired.low)
 
 
-def test_the_added_risk_agrees_with_a_hand_calculation() -> None:
+def test_the_added_risk_agrees_with_a_hand_calculation():
     # 20 pairs, war under the framework alone 3 times, under observe-only alone once, in both twice:
     # p = 4/22, q = 2/22, difference .0909091, se = sqrt((6/22 - (2/22)^2) / 22) = .1096410
     treated = np.array([True] * 3 + [False] + [True] * 2 + [False] * 14)
@@ -140,13 +140,13 @@ def test_the_added_risk_agrees_with_a_hand_calculation() -> None:
     assert (found.low, found.high) == pytest.approx((-0.1239833, 0.3058015), abs=1e-6)
 
 
-def test_no_war_at_all_still_leaves_doubt() -> None:
+def test_no_war_at_all_still_leaves_doubt():
     found = added_risk(np.zeros(50, bool), np.zeros(50, bool))
     assert found.value == 0 and found.low < 0 < found.high
     assert found.high < added_risk(np.zeros(10, bool), np.zeros(10, bool)).high
 
 
-def test_the_gain_in_survival_agrees_with_a_hand_calculation() -> None:
+def test_the_gain_in_survival_agrees_with_a_hand_calculation():
     found = mean_difference(np.array([10.0, 20.0, 30.0]), np.array([9.0, 17.0, 28.0]))
     assert found.value == pytest.approx(2.0)
     assert found.high - 2.0 == pytest.approx(4.302652730 / math.sqrt(3))
@@ -157,7 +157,7 @@ def test_days_are_gained_where_the_cease_fire_lasts_longer():
     assert days_gained(longer, shorter).value == 100 == -days_gained(shorter, longer).value
 
 
-def test_the_split_adds_up_to_the_effect() -> None:
+def test_the_split_adds_up_to_the_effect():
     table = estimate_effects(runs_frame(SWEEP), ["reliability"], ["violence"])
     total = table["general"] + table["immediate"] + table["denial"]
     assert np.allclose(total, table["effect"], atol=1e-12)
@@ -167,13 +167,13 @@ def test_the_split_adds_up_to_the_effect() -> None:
     assert middle["denial"] == pytest.approx(0.1, abs=0.05)
 
 
-def test_at_reliability_zero_everything_is_exactly_zero() -> None:
+def test_at_reliability_zero_everything_is_exactly_zero():
     row = estimate_effects(runs_frame(SWEEP), ["reliability"], ["violence"]).iloc[0]
     names = ["effect", "low", "high", "general", "immediate", "denial", "direct_war_risk"]
     assert [row[name] for name in names] == [0] * 7
 
 
-def test_only_replications_complete_in_all_arms_count() -> None:
+def test_only_replications_complete_in_all_arms_count():
     frame = runs_frame({0.5: (0.8, 0.6, 0.5)})
     frame.loc[(frame["arm"] == "reviews") & (frame["replication"] == 3), ["status", "violence"]] = (
         "failed",
@@ -188,14 +188,14 @@ def test_only_replications_complete_in_all_arms_count() -> None:
     )
 
 
-def test_the_order_of_rows_makes_no_difference() -> None:
+def test_the_order_of_rows_makes_no_difference():
     frame = runs_frame(SWEEP)
     mixed = frame.sample(frac=1, random_state=3)
     names = (["reliability"], ["violence", "days_survived"])
     assert effect_csv(estimate_effects(mixed, *names)) == effect_csv(estimate_effects(frame, *names))
 
 
-def test_effect_csv_has_the_promised_columns_with_the_primary_outcome_first() -> None:
+def test_effect_csv_has_the_promised_columns_with_the_primary_outcome_first():
     text = effect_csv(estimate_effects(runs_frame(SWEEP), ["reliability"], ["violence", "days_survived"]))
     rows = list(csv.DictReader(io.StringIO(text)))
     assert text.splitlines()[0] == (
@@ -208,13 +208,13 @@ def test_effect_csv_has_the_promised_columns_with_the_primary_outcome_first() ->
     assert rows[0]["effect"] == "0" and rows[0]["runs"] == "40"
 
 
-def test_several_parameters_are_joined() -> None:
+def test_several_parameters_are_joined():
     frame = runs_frame({0.5: (0.8, 0.6, 0.5)}).assign(hours=24)
     row = estimate_effects(frame, ["reliability", "hours"], ["violence"]).iloc[0]
     assert (row["parameter"], row["value"]) == ("reliability;hours", "0.5;24")
 
 
-def test_without_the_nested_arms_the_split_is_empty() -> None:
+def test_without_the_nested_arms_the_split_is_empty():
     frame = runs_frame({0.5: (0.8, 0.6, 0.5)})
     frame = frame[frame["arm"].isin(["observe-only", "full"])]
     row = next(
@@ -224,13 +224,13 @@ def test_without_the_nested_arms_the_split_is_empty() -> None:
     assert row["effect"] != ""
 
 
-def test_an_outcome_that_no_run_has_is_refused_with_the_nearest() -> None:
+def test_an_outcome_that_no_run_has_is_refused_with_the_nearest():
     with pytest.raises(BadInput) as caught:
         estimate_effects(runs_frame(SWEEP), ["reliability"], ["violense"])
     assert caught.value.nearest == "violence"
 
 
-def test_the_table_says_what_the_rows_say() -> None:
+def test_the_table_says_what_the_rows_say():
     table = estimate_effects(runs_frame(SWEEP), ["reliability"], ["violence"])
     text = effect_table(table, {0: (0.1, 0.2, 0.3), 1: (0.4, 0.5, 0.6), 2: (0.7, 0.8, 0.9)})
     lines = text.splitlines()
@@ -243,7 +243,7 @@ def test_the_table_says_what_the_rows_say() -> None:
 
 
 @pytest.mark.slow
-def test_figures_are_the_same_bytes_each_time() -> None:
+def test_figures_are_the_same_bytes_each_time():
     table = estimate_effects(runs_frame(SWEEP), ["reliability"], ["violence"])
     extras: dict[str, Any] = {
         "marks": [Line(0.22, "low"), Line(0.25, "near")],
@@ -257,7 +257,7 @@ def test_figures_are_the_same_bytes_each_time() -> None:
 
 
 @pytest.mark.slow
-def test_every_kind_of_design_is_drawn_or_left_out() -> None:
+def test_every_kind_of_design_is_drawn_or_left_out():
     frame = runs_frame(SWEEP)
     base = estimate_effects(frame, ["reliability"], ["violence"])
     named = base.assign(parameter="framework", value=["a", "b", "c"])

@@ -135,7 +135,7 @@ SAVED: dict[str, Callable[[], bytes | str]] = {
 
 
 @pytest.mark.parametrize("how", SAVED)
-def test_an_export_is_read_the_same_however_it_was_saved(how: str, tmp_path: Path) -> None:
+def test_an_export_is_read_the_same_however_it_was_saved(how, tmp_path):
     found = read(SAVED[how](), tmp_path)
     tally = found.tally(START, found.last)
     assert (found.source, found.read, found.violations) == ("ACLED", len(EXPORT), len(EXPORT))
@@ -147,7 +147,7 @@ def test_an_export_is_read_the_same_however_it_was_saved(how: str, tmp_path: Pat
     assert len(set(tally.place)) == 5
 
 
-def test_other_events_are_shown_apart_and_doubles_counted_once(tmp_path: Path) -> None:
+def test_other_events_are_shown_apart_and_doubles_counted_once(tmp_path):
     other = EXPORT.iloc[:3].assign(
         event_type="Protests", sub_event_type="Peaceful protest", event_id_cnty=["a", "b", "c"]
     )
@@ -172,7 +172,7 @@ def ged(first: date, last: date, violence: int = 1, precision: int = 1) -> list[
 
 
 @pytest.mark.parametrize("header", [True, False])
-def test_events_of_ucdp_count_on_days_that_are_known(header: bool, tmp_path: Path) -> None:
+def test_events_of_ucdp_count_on_days_that_are_known(header, tmp_path):
     names = {
         "id": "id", "violence": "type_of_violence", "region": "adm_1", "latitude": "latitude", "longitude": "longitude",
         "country": "country", "precision": "date_prec", "date": "date_start", "end": "date_end",
@@ -192,7 +192,7 @@ def test_events_of_ucdp_count_on_days_that_are_known(header: bool, tmp_path: Pat
     assert sorted(tally.day) == [-30, -12, -1, 0, 4]  # none that spans the beginning, none dated to a month
 
 
-def test_daily_counts_are_added_up(tmp_path: Path) -> None:
+def test_daily_counts_are_added_up(tmp_path):
     days = [START + timedelta(day) for day in range(-14, 10)]
     counts = ["1,200", "several", "", "3", *["10"] * 20]
     frame = pd.DataFrame(
@@ -212,12 +212,12 @@ DAYS = pd.date_range("2025-05-23", periods=40)
 @pytest.mark.parametrize(
     "text", ["1 200", "1\u202f200", "1\xa0200,00", "1\u2019200", "1.200", "1,200.0", "1200.000", "1,2E+03"]
 )
-def test_thousands_are_read_however_they_are_written(text: str, tmp_path: Path) -> None:
+def test_thousands_are_read_however_they_are_written(text, tmp_path):
     found = read(f"date;count\n13.05.2024;{text}\n14.05.2024;7\n", tmp_path)
     assert (found.violations, found.first, found.notes) == (1207, date(2024, 5, 13), [])
 
 
-def test_a_frame_keeps_its_fractions_gaps_and_local_days() -> None:
+def test_a_frame_keeps_its_fractions_gaps_and_local_days():
     counts = pd.Series([2.125, None, 7], DAYS[:3].tz_localize("+03:00"))
     found = interpret_events(frame_columns(counts), START)
     assert (found.violations, found.first) == (9, date(2025, 5, 23))
@@ -230,7 +230,7 @@ def test_a_frame_keeps_its_fractions_gaps_and_local_days() -> None:
         {"No": range(2, 82, 2)}, {"lat": 48.1, "lng": 37.2}, {"type": ["mortar", "grenade"] * 20},
     ],
 )  # fmt: skip
-def test_the_only_column_of_numbers_holds_the_counts(more: dict, tmp_path: Path) -> None:
+def test_the_only_column_of_numbers_holds_the_counts(more, tmp_path):
     found = read(pd.DataFrame({**more, "date": DAYS, "breaches seen": 3}).to_csv(), tmp_path)
     assert (found.violations, found.notes) == (
         120,
@@ -247,20 +247,20 @@ def test_the_only_column_of_numbers_holds_the_counts(more: dict, tmp_path: Path)
         ({"number": 3, "shots": 1}, ["did not count 'shots' (name the column of counts 'count')"]),
     ],
 )
-def test_a_second_column_of_counts_is_noted_unless_one_is_named_count(columns: dict, notes: list) -> None:
+def test_a_second_column_of_counts_is_noted_unless_one_is_named_count(columns, notes):
     found = interpret_events(frame_columns(pd.DataFrame({"date": DAYS, **columns})), START)
     assert (found.violations, found.notes) == (120, notes)
 
 
 @pytest.mark.parametrize("text", ["12 shots", "~12", "about 1 200", "12+", "10-15"])
-def test_rough_counts_in_a_column_of_any_name_are_never_taken_as_one(text: str) -> None:
+def test_rough_counts_in_a_column_of_any_name_are_never_taken_as_one(text):
     frame = pd.DataFrame({"date": DAYS[::2].repeat(2), "place": ["a", "b"] * 20, "breaches": text})
     with pytest.raises(BadInput, match=r"breaches.*rename it to 'count'"):
         interpret_events(frame_columns(frame), START)
 
 
 @pytest.mark.parametrize("more", [{"fatalities": 3}, {"type": "mortar", "calibre": 82}, {"weapon": "82 mm"}])
-def test_numbers_about_single_events_are_no_counts(more: dict) -> None:
+def test_numbers_about_single_events_are_no_counts(more):
     assert (
         interpret_events(frame_columns(pd.DataFrame({"date": DAYS.repeat(2), **more})), START).violations
         == 80
@@ -270,7 +270,7 @@ def test_numbers_about_single_events_are_no_counts(more: dict) -> None:
 @pytest.mark.parametrize(
     "day", ["0025-06-01", "01 June 0025", "1970-06-01", "2015-06-01", "2052-06-01", "9999-06-01"]
 )
-def test_a_wrong_year_is_left_out_with_a_note(day: str, tmp_path: Path) -> None:
+def test_a_wrong_year_is_left_out_with_a_note(day, tmp_path):
     text = pd.DataFrame({"date": DAYS, "count": 3}).to_csv(index=False)
     found = read(f"{text}{day},3\n", tmp_path)
     assert (found.first, found.last, found.violations) == (DAYS[0].date(), DAYS[-1].date(), 120)
@@ -280,9 +280,7 @@ def test_a_wrong_year_is_left_out_with_a_note(day: str, tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("name", "encoding"), [("Нові Млини", "cp1251"), ("Нові Млини", "utf-8"), ("São Brção", "cp1252")]
 )
-def test_a_place_keeps_its_letters_and_is_one_in_any_capitals(
-    name: str, encoding: str, tmp_path: Path
-) -> None:
+def test_a_place_keeps_its_letters_and_is_one_in_any_capitals(name, encoding, tmp_path):
     places = ["Orlun"] * CHUNK + [name.upper(), name, name, f"{name} ".replace(" ", "  ")]
     found = read(pd.DataFrame({"date": "2025-06-01", "place": places}).to_csv().encode(encoding), tmp_path)
     assert found.regions == {"Orlun": CHUNK, name: 4} and found.table["place"].nunique() == 2
@@ -296,7 +294,7 @@ def test_months_without_a_row_just_before_the_cease_fire_are_noted():
     assert any("so these days count as quiet" in note for note in found.notes)
 
 
-def test_counts_that_skip_days_are_not_taken_for_quiet_without_a_note() -> None:
+def test_counts_that_skip_days_are_not_taken_for_quiet_without_a_note():
     def counts(days: pd.DatetimeIndex) -> Events:
         return interpret_events(frame_columns(pd.Series(3, days)), START)
 
@@ -307,29 +305,29 @@ def test_counts_that_skip_days_are_not_taken_for_quiet_without_a_note() -> None:
 
 
 @pytest.mark.parametrize(("version", "encoding"), [(114, "cp1251"), (117, "cp1251"), (118, None)])
-def test_stata_files_keep_cyrillic_letters(version: int, encoding: str | None, tmp_path: Path) -> None:
+def test_stata_files_keep_cyrillic_letters(version, encoding, tmp_path):
     file, name = io.BytesIO(), "Нові Млини"
     place = name.encode(encoding).decode("latin-1") if encoding else name
     pd.DataFrame({"date": DAYS, "count": 1, "place": place}).to_stata(file, version=version)
     assert read(file.getvalue(), tmp_path).regions == {name: 40}
 
 
-def test_one_page_of_a_longer_answer_is_noted(tmp_path: Path) -> None:
+def test_one_page_of_a_longer_answer_is_noted(tmp_path):
     found = read(json.dumps({"TotalCount": 900, "Result": RECORDS[:100]}), tmp_path)
     assert found.notes == ["the file has only 100 of 900 events: fetch the other pages"]
 
 
-def test_zero_and_one_are_written_as_people_say_them() -> None:
+def test_zero_and_one_are_written_as_people_say_them():
     frame = pd.DataFrame({"date": DAYS, "subtype": "Armed clash", "count": [9] * 25 + [0] + [9] * 14})
     text = repr(compare_events(frame, START, runs=2, draws=0))
     assert "none in the 14 days before" in text and " 1 day " in text
 
 
-def test_too_few_simulated_cease_fires_give_no_verdict() -> None:
+def test_too_few_simulated_cease_fires_give_no_verdict():
     assert repr(compare_events(EXPORT, START, runs=2, draws=0)).startswith("Nothing can be compared: only")
 
 
-def test_dates_without_a_year_are_near_the_beginning(tmp_path: Path) -> None:
+def test_dates_without_a_year_are_near_the_beginning(tmp_path):
     text = "date;count\n" + "".join(f'"{day}, 21:14";5\n' for day in ("20.12", "31.12", "02.01"))
     found = read(text, tmp_path, start=date(2022, 1, 1))
     assert (found.first, found.last) == (date(2021, 12, 20), date(2022, 1, 2))
@@ -338,7 +336,7 @@ def test_dates_without_a_year_are_near_the_beginning(tmp_path: Path) -> None:
 TWO = pd.concat([EXPORT.assign(country="Ostrel", event_id_cnty=range(len(EXPORT))), EXPORT])
 
 
-def test_countries_are_chosen() -> None:
+def test_countries_are_chosen():
     with pytest.raises(BadInput, match=r"Ostrel 2.*Varnia 2.*--country"):
         interpret_events(frame_columns(TWO), START)
     found = interpret_events(frame_columns(TWO), START, ["varnia"])
@@ -378,13 +376,13 @@ FAULTY = {
 
 
 @pytest.mark.parametrize("fault", FAULTY)
-def test_unreadable_data_are_rejected_with_one_message(fault: str, tmp_path: Path) -> None:
+def test_unreadable_data_are_rejected_with_one_message(fault, tmp_path):
     content, named = FAULTY[fault]
     with pytest.raises(BadInput, match=named):
         read(content, tmp_path)
 
 
-def test_measures_of_a_known_course() -> None:
+def test_measures_of_a_known_course():
     """Ten a day before, nothing for ten days, two a day for ten, then ten again."""
     counts = np.array([10] * 14 + [0] * 10 + [2] * 10 + [10] * 20)
     day = np.flatnonzero(counts) - 14
@@ -408,7 +406,7 @@ def course(after: float, lasted: float, batch: int, rng: np.random.Generator) ->
     return SimulatedCeasefire(Tally(days, same, same, counts, 14, 28), lasted, batch)
 
 
-def test_a_quiet_cease_fire_stands_as_the_quiet_ones_did() -> None:
+def test_a_quiet_cease_fire_stands_as_the_quiet_ones_did():
     rng = np.random.default_rng(3)
     quiet = [course(0.1, 400.0 if i % 5 else 200.0, i % 10, rng) for i in range(100)]
     loud = [course(0.9, 40.0, i % 10, rng) for i in range(100)]
@@ -423,7 +421,7 @@ def test_a_quiet_cease_fire_stands_as_the_quiet_ones_did() -> None:
     assert (few.alike, few.held) == (0, []) and LEAST == 20
 
 
-def test_the_command_answers_first_and_writes_the_figure(tmp_path: Path) -> None:
+def test_the_command_answers_first_and_writes_the_figure(tmp_path):
     file, out = tmp_path / "events.csv", tmp_path / "out"
     EXPORT.to_csv(file, index=False)
     words = (
@@ -450,7 +448,7 @@ def test_the_command_answers_first_and_writes_the_figure(tmp_path: Path) -> None
     )
 
 
-def test_text_and_figure_name_the_one_measure_that_lies_outside() -> None:
+def test_text_and_figure_name_the_one_measure_that_lies_outside():
     rng = np.random.default_rng(3)
     tally = course(0.5, 0.0, 0, rng).tally
     table, stands, band = compare_tally(tally, [course(0.5, 400.0, i % 10, rng) for i in range(100)])
@@ -472,7 +470,7 @@ def test_text_and_figure_name_the_one_measure_that_lies_outside() -> None:
     assert "Outside the range: level in the first 14 days: just under 20% (model: 20% to 90%)." in figure
 
 
-def test_weekly_counts_and_late_beginnings_are_not_compared() -> None:
+def test_weekly_counts_and_late_beginnings_are_not_compared():
     weeks = pd.DataFrame({"WEEK": pd.date_range("2025-05-03", periods=9, freq="7D"), "EVENTS": 10})
     for frame, why in (
         (weeks, "weekly counts have no days"),
@@ -503,23 +501,21 @@ def test_weekly_counts_and_late_beginnings_are_not_compared() -> None:
         ),
     ],
 )
-def test_invalid_options_of_event_data_are_rejected(
-    words: list[str], named: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_invalid_options_of_event_data_are_rejected(words, named, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     EXPORT.to_csv("events.csv", index=False)
     done = ceasefire("validate", *words)
     assert done.exit_code == 2 and named in done.stderr
 
 
-def test_a_published_section_replaces_the_one_of_its_name_alone() -> None:
+def test_a_published_section_replaces_the_one_of_its_name_alone():
     page = "# Page\n\n## Truces\n\nold\n\n## More\n\nkept\n"
     assert published(page, "Truces", "new") == page.replace("old", "new")
     assert published(page, "More", "new") == page.replace("kept", "new")
     assert published(page, "Another", "new") == f"{page}\n## Another\n\nnew\n"
 
 
-def test_a_truce_has_one_verdict_before_its_measures() -> None:
+def test_a_truce_has_one_verdict_before_its_measures():
     rows = [
         {
             "truce": "a truce",

@@ -45,7 +45,7 @@ print("mine")
 
 
 @pytest.mark.slow
-def test_the_library_prints_nothing_and_warns_of_nothing_in_any_thread(tmp_path) -> None:
+def test_the_library_prints_nothing_and_warns_of_nothing_in_any_thread(tmp_path):
     (tmp_path / "tiny.toml").write_text(GRID)
     done = script(tmp_path, THREADS, "-W", "error")
     assert done.stdout == "mine\n", done.stderr
@@ -53,14 +53,14 @@ def test_the_library_prints_nothing_and_warns_of_nothing_in_any_thread(tmp_path)
 
 
 @pytest.mark.slow
-def test_processes_of_commands_start_from_a_script_without_a_main_guard(tmp_path) -> None:
+def test_processes_of_commands_start_from_a_script_without_a_main_guard(tmp_path):
     text = "from commands.workers import shared\nwith shared('script', 2) as crew: print(*crew.map(abs, [-1, -2]))"
     done = script(tmp_path, text)
     assert (done.stdout, done.stderr) == ("1 2\n", "")
 
 
 @pytest.mark.slow
-def test_a_numpy_too_new_for_numba_gives_one_sentence_with_both_ways_out(tmp_path) -> None:
+def test_a_numpy_too_new_for_numba_gives_one_sentence_with_both_ways_out(tmp_path):
     text = "import numpy, ceasefire; numpy.__version__ = '2.99.0'; ceasefire.main(['run', '--days', '2'])"
     done = script(tmp_path, text, CEASEFIRE_PLAIN="0")
     (line,) = done.stderr.splitlines()
@@ -69,18 +69,18 @@ def test_a_numpy_too_new_for_numba_gives_one_sentence_with_both_ways_out(tmp_pat
 
 
 @pytest.mark.parametrize("typed", ['["USA", "GBR"]', "['USA','GBR']", '"USA,GBR"'])
-def test_items_of_a_list_may_be_quoted(typed) -> None:
+def test_items_of_a_list_may_be_quoted(typed):
     assert frameworks.schema()["tier_2.called"].read(typed) == ["USA", "GBR"]
 
 
-def test_too_many_tiers_are_refused_once_with_the_limit() -> None:
+def test_too_many_tiers_are_refused_once_with_the_limit():
     raw = frameworks.to_mapping(frameworks.load("multi-tier"))
     with pytest.raises(BadInput, match="at most 4 tiers") as refused:
         frameworks.from_mapping(raw | {f"tier_{n}": raw["tier_3"] for n in range(4, 501)})
     assert "500" in str(refused.value) and "\n" not in str(refused.value)
 
 
-def test_a_report_into_a_full_disk_names_the_folder(tmp_path, monkeypatch) -> None:
+def test_a_report_into_a_full_disk_names_the_folder(tmp_path, monkeypatch):
     def full(*_):
         raise OSError(errno.ENOSPC, "No space left on device")
 
@@ -88,7 +88,7 @@ def test_a_report_into_a_full_disk_names_the_folder(tmp_path, monkeypatch) -> No
     assert f"No space left on device: {tmp_path / 'report'}" in ceasefire("report", str(tmp_path)).stderr
 
 
-def test_a_new_file_in_a_clone_changes_the_code_only_inside_its_folders(tmp_path, monkeypatch) -> None:
+def test_a_new_file_in_a_clone_changes_the_code_only_inside_its_folders(tmp_path, monkeypatch):
     subprocess.run(["git", "init", "-q", str(tmp_path)], check=True)
     monkeypatch.setattr(plan, "ROOT", tmp_path.resolve())
     (tmp_path / "mine.toml").touch()
@@ -107,16 +107,16 @@ def test_a_new_file_in_a_clone_changes_the_code_only_inside_its_folders(tmp_path
         ("mediator", "talks.mediator_interest"),
     ],
 )
-def test_parameters_are_found_by_everyday_words(word, key) -> None:
+def test_parameters_are_found_by_everyday_words(word, key):
     assert key in ceasefire("run", "--explain", word).stdout.split()
 
 
-def test_motives_are_gains_of_the_violator_and_not_of_tension() -> None:
+def test_motives_are_gains_of_the_violator_and_not_of_tension():
     keys = ceasefire("run", "--explain", "motive").stdout.split()
     assert "ladder.deep_strike.gain" in keys and "tension.gain" not in keys
 
 
-def test_estimates_under_their_earlier_names_take_the_confidence_third() -> None:
+def test_estimates_under_their_earlier_names_take_the_confidence_third():
     treated, control = np.random.default_rng(1).random((2, 50))
     for estimate in (estimates.relative_fall, estimates.mean_difference):
         assert estimate(treated, control).low < estimate(treated, control, 0.5).low
@@ -126,7 +126,7 @@ def test_estimates_under_their_earlier_names_take_the_confidence_third() -> None
 
 
 @pytest.mark.skipif(not hasattr(os, "sched_setaffinity"), reason="processes are bound to processors on Linux")
-def test_a_process_bound_to_one_processor_has_one_worker() -> None:
+def test_a_process_bound_to_one_processor_has_one_worker():
     one = str(min(os.sched_getaffinity(0)))
     asked = "import os; os.sched_setaffinity(0, {int(os.environ['ONE'])}); from experiments.sweep import _workers; "
     assert python("-c", asked + "print(_workers(None, None))", ONE=one).stdout == "1\n"
@@ -144,9 +144,7 @@ def test_a_process_bound_to_one_processor_has_one_worker() -> None:
         ("1:memory:/\n", {}, 64),
     ],
 )  # fmt: skip
-def test_a_container_s_limit_counts(
-    own: str, files: dict[str, str], allowed: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_container_s_limit_counts(own, files, allowed, tmp_path, monkeypatch):
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text)
@@ -171,9 +169,7 @@ def refusing(times: int, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "replace", refuse)
 
 
-def test_a_refused_rename_is_tried_again_and_given_up_after_some_seconds(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_refused_rename_is_tried_again_and_given_up_after_some_seconds(tmp_path, monkeypatch):
     make_subfolders(tmp_path)
     refusing(2, monkeypatch)
     write_atomically(tmp_path, "runs/a", b"text")
@@ -187,9 +183,7 @@ def test_a_refused_rename_is_tried_again_and_given_up_after_some_seconds(
 
 @pytest.mark.skipif(os.name != "posix", reason="locks of Linux and macOS")
 @pytest.mark.parametrize("code", [errno.ENOSYS, errno.ENOLCK, errno.EOPNOTSUPP])
-def test_a_file_system_without_locks_is_named_and_nothing_is_left(
-    code: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_file_system_without_locks_is_named_and_nothing_is_left(code, tmp_path, monkeypatch):
     def refuse(file: int, operation: int) -> None:
         raise OSError(code, os.strerror(code))
 
@@ -201,9 +195,7 @@ def test_a_file_system_without_locks_is_named_and_nothing_is_left(
     assert list((tmp_path / "out").iterdir()) == []
 
 
-def test_code_compiled_for_another_processor_is_not_taken_for_ours(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_code_compiled_for_another_processor_is_not_taken_for_ours(tmp_path, monkeypatch):
     monkeypatch.setenv(VARIABLE, str(tmp_path))
     ours = CodeStore("rules", []).place
     assert CodeStore("rules", []).place == ours
@@ -215,9 +207,7 @@ def test_code_compiled_for_another_processor_is_not_taken_for_ours(
     assert CodeStore("rules", []).place == shared
 
 
-def test_a_party_on_another_drive_of_windows_is_found(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_party_on_another_drive_of_windows_is_found(tmp_path, monkeypatch):
     def refuse(path: Path) -> str:
         raise ValueError("path is on mount 'D:', start on mount 'C:'")
 
@@ -229,12 +219,12 @@ def test_a_party_on_another_drive_of_windows_is_found(
 # -- missing extras --------------------------------------------------------------------------------
 
 
-def test_a_checkout_names_its_own_extra() -> None:
+def test_a_checkout_names_its_own_extra():
     assert extras.how_to_install("cluster") == "python3 -m uv sync --extra cluster"
     assert extras.how_to_install("app", "ceasefire app") == "python3 -m uv run --extra app ceasefire app"
 
 
-def test_an_installed_package_names_the_missing_libraries(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_installed_package_names_the_missing_libraries(monkeypatch):
     monkeypatch.setattr(extras, "PREFIX", "ceasefire.")
     said = extras.how_to_install("cluster", "ceasefire sweep")
     assert " install " in said and "dask" in said and "distributed" in said
@@ -244,9 +234,7 @@ def test_an_installed_package_names_the_missing_libraries(monkeypatch: pytest.Mo
 # -- progress --------------------------------------------------------------------------------------
 
 
-def test_progress_in_a_log_is_a_few_lines(
-    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_progress_in_a_log_is_a_few_lines(capsys, monkeypatch):
     clock = [0.0]
     monkeypatch.setattr(progress.time, "monotonic", lambda: clock[0])
     with progress.bar(1000, unit="run") as shown:

@@ -29,13 +29,13 @@ from tests.stored_sweeps import COMMAND_STUDY, stored
 
 
 @pytest.fixture(scope="module")
-def whole(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def whole(tmp_path_factory):
     """The small sweep, never interrupted."""
     return sweep(tmp_path_factory.mktemp("whole") / "out")
 
 
 @pytest.fixture
-def copy(whole: Path, tmp_path: Path) -> Path:
+def copy(whole, tmp_path):
     return Path(shutil.copytree(whole, tmp_path / "copy"))
 
 
@@ -100,9 +100,7 @@ DAMAGE: dict[str, tuple[Callable[[Path], Any], str, int]] = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("what", DAMAGE)
-def test_resume_reports_damage_and_restores_only_lost_files(
-    copy: Path, whole: Path, what: str, capfd: pytest.CaptureFixture[str]
-) -> None:
+def test_resume_reports_damage_and_restores_only_lost_files(copy, whole, what, capfd):
     damage, said, again = DAMAGE[what]
     names = [path.name for path in sorted(copy.glob("runs/*"))]
     before = {path.name: path.stat().st_mtime_ns for path in copy.glob("runs/*")}
@@ -122,7 +120,7 @@ def test_resume_reports_damage_and_restores_only_lost_files(
 
 
 @pytest.mark.slow
-def test_resume_removes_a_truncated_last_line_of_the_ledger(copy: Path, whole: Path) -> None:
+def test_resume_removes_a_truncated_last_line_of_the_ledger(copy, whole):
     tear(copy)
     faults = [(fault.file, fault.what) for fault in inspect_folder(copy).faults]
     assert faults[0] == ("ledger", "its last line is cut short")
@@ -132,7 +130,7 @@ def test_resume_removes_a_truncated_last_line_of_the_ledger(copy: Path, whole: P
     verify_command(str(copy))
 
 
-def test_resume_rejects_results_of_unknown_origin(copy: Path) -> None:
+def test_resume_rejects_results_of_unknown_origin(copy):
     flip(copy / "study.toml")
     flip(copy / "provenance.json")
     with pytest.raises(CeasefireError, match="its sweep is unknown"):
@@ -142,7 +140,7 @@ def test_resume_rejects_results_of_unknown_origin(copy: Path) -> None:
 # -- verify ----------------------------------------------------------------------------------------
 
 
-def test_verify_accepts_an_intact_folder(whole: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_verify_accepts_an_intact_folder(whole, capsys):
     verify_command(str(whole), "json")
     said = json.loads(capsys.readouterr().out)
     assert (said["verdict"], said["rows"], said["shards"], said["expected"]) == ("whole", 400, 10, 10)
@@ -150,7 +148,7 @@ def test_verify_accepts_an_intact_folder(whole: Path, capsys: pytest.CaptureFixt
 
 
 @pytest.mark.slow
-def test_verify_detects_a_changed_byte_in_any_file(whole: Path, tmp_path: Path) -> None:
+def test_verify_detects_a_changed_byte_in_any_file(whole, tmp_path):
     names = [path.relative_to(whole) for path in sorted(whole.rglob("*")) if path.is_file()]
     assert len(names) > 15
     for name in names:
@@ -162,7 +160,7 @@ def test_verify_detects_a_changed_byte_in_any_file(whole: Path, tmp_path: Path) 
             shutil.rmtree(folder)
 
 
-def test_verify_reports_missing_shards(copy: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_verify_reports_missing_shards(copy, capsys):
     lines = (copy / "ledger").read_text().splitlines(keepends=True)
     gone = {path.name for path in sorted(copy.glob("runs/*"))[:4]}
     (copy / "ledger").write_text("".join(line for line in lines if not any(name in line for name in gone)))
@@ -173,7 +171,7 @@ def test_verify_reports_missing_shards(copy: Path, capsys: pytest.CaptureFixture
     assert "incomplete: 6 of 10 shards" in capsys.readouterr().out
 
 
-def test_verify_rejects_other_folders(tmp_path: Path) -> None:
+def test_verify_rejects_other_folders(tmp_path):
     (tmp_path / "thesis.tex").write_text("text")
     for folder in (tmp_path, tmp_path / "thesis.tex", tmp_path / "nowhere"):
         with pytest.raises(BadInput):
@@ -197,9 +195,7 @@ def test_verify_rejects_other_folders(tmp_path: Path) -> None:
         ({"simulate": "other_rules:simulate"}, "rules: got 'of another day'; allowed: None"),
     ],
 )
-def test_resume_rejects_another_sweep(
-    copy: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, change: dict[str, Any], said: str
-) -> None:
+def test_resume_rejects_another_sweep(copy, tmp_path, monkeypatch, change, said):
     other = (
         "from toy_engines import constant_share as simulate\ndef engine_digest(): return 'of another day'\n"
     )
@@ -212,15 +208,13 @@ def test_resume_rejects_another_sweep(
     assert stored(copy) == before and not (copy / "lease").exists()
 
 
-def test_resume_rejects_another_semantics_version(copy: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_resume_rejects_another_semantics_version(copy, monkeypatch):
     monkeypatch.setattr("experiments.plan.SEMANTICS", SEMANTICS + 1)
     with pytest.raises(BadInput, match=f"semantics: got {SEMANTICS + 1}; allowed: {SEMANTICS}"):
         sweep(copy, resume=True)
 
 
-def test_resume_rejects_other_rules_despite_damaged_provenance(
-    copy: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_resume_rejects_other_rules_despite_damaged_provenance(copy, tmp_path, monkeypatch):
     other = "from toy_engines import simulate\ndef engine_digest(): return 'of a third day'\n"
     (tmp_path / "third_rules.py").write_text(other)
     monkeypatch.syspath_prepend(tmp_path)
@@ -236,7 +230,7 @@ def test_resume_rejects_other_rules_despite_damaged_provenance(
 
 
 @pytest.mark.parametrize("name", ["numpy", "numba", "pyarrow"])
-def test_resume_rejects_another_library_version(copy: Path, name: str) -> None:
+def test_resume_rejects_another_library_version(copy, name):
     said = json.loads((copy / "provenance.json").read_text())
     store_file(
         copy, "provenance.json", json.dumps(said | {"versions": said["versions"] | {name: "0.1"}}).encode()
@@ -245,7 +239,7 @@ def test_resume_rejects_another_library_version(copy: Path, name: str) -> None:
         sweep(copy, resume=True)
 
 
-def test_resume_rejects_another_compiled_loop(copy: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_resume_rejects_another_compiled_loop(copy, monkeypatch):
     said = json.loads((copy / "provenance.json").read_text())
     assert said["loop"] is None
     store_file(copy, "provenance.json", json.dumps(said | {"loop": "of another day"}).encode())
@@ -256,7 +250,7 @@ def test_resume_rejects_another_compiled_loop(copy: Path, monkeypatch: pytest.Mo
         sweep(copy, resume=True, simulate="toy_engines:constant_share")
 
 
-def test_resume_rejects_another_scenario_of_the_same_name(copy: Path) -> None:
+def test_resume_rejects_another_scenario_of_the_same_name(copy):
     def changed(framework: str, scenario: str, settings: dict[str, Any], days: float | None) -> Any:
         from toy_engines import resolve
 
@@ -268,7 +262,7 @@ def test_resume_rejects_another_scenario_of_the_same_name(copy: Path) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("files", [[], ["lease"], ["lease", "ledger"]])
-def test_a_folder_with_only_a_lease_starts_a_sweep(tmp_path: Path, whole: Path, files: list[str]) -> None:
+def test_a_folder_with_only_a_lease_starts_a_sweep(tmp_path, whole, files):
     for name in files:
         (tmp_path / name).touch()
     sweep(tmp_path, resume=True)
@@ -277,9 +271,7 @@ def test_a_folder_with_only_a_lease_starts_a_sweep(tmp_path: Path, whole: Path, 
 
 @pytest.mark.parametrize("what", ["a file", "a link to a file", "a link to nothing", "a folder"])
 @pytest.mark.parametrize("resume", [False, True])
-def test_files_that_only_have_the_name_of_a_lease_are_not_changed(
-    tmp_path: Path, what: str, resume: bool
-) -> None:
+def test_files_that_only_have_the_name_of_a_lease_are_not_changed(tmp_path, what, resume):
     folder, victim = tmp_path / "flat", tmp_path / "victim.txt"
     folder.mkdir()
     victim.write_text("Rent is due on the first.")
@@ -330,7 +322,7 @@ def test_ledger_lines_with_foreign_paths_are_ignored(copy, whole):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("text", ["[]", "{}", '{"scenarios": [{}]}', "[" * 100_000])
-def test_resume_restores_an_empty_provenance(copy: Path, whole: Path, text: str) -> None:
+def test_resume_restores_an_empty_provenance(copy, whole, text):
     store_file(copy, "provenance.json", text.encode())
     with pytest.raises(DamagedResults):
         verify_command(str(copy))
@@ -341,7 +333,7 @@ def test_resume_restores_an_empty_provenance(copy: Path, whole: Path, text: str)
 
 @pytest.mark.parametrize("room", [".tmp", "runs", "failures", "quarantine", "figures"])
 @pytest.mark.parametrize("what", ["a link", "a file"])
-def test_a_subfolder_that_is_a_link_or_a_file_is_rejected(copy: Path, room: str, what: str) -> None:
+def test_a_subfolder_that_is_a_link_or_a_file_is_rejected(copy, room, what):
     outside = copy.parent / "outside"
     outside.mkdir()
     (outside / "victim.txt").write_text("keep")
@@ -359,7 +351,7 @@ def test_a_subfolder_that_is_a_link_or_a_file_is_rejected(copy: Path, room: str,
 
 
 @pytest.mark.slow
-def test_what_lies_in_the_temporary_folder_is_cleared_and_no_link_followed(copy: Path, whole: Path) -> None:
+def test_what_lies_in_the_temporary_folder_is_cleared_and_no_link_followed(copy, whole):
     outside = copy.parent / "outside"
     outside.mkdir()
     (outside / "victim.txt").write_text("keep")
@@ -400,7 +392,7 @@ def damage(folder: Path, what: str, target: Any) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("case", PIECES)
-def test_any_damage_is_detected_and_repaired(whole: Path, tmp_path: Path, case: str) -> None:
+def test_any_damage_is_detected_and_repaired(whole, tmp_path, case):
     what, kind = case.split()
     for target in targets(whole, kind):
         folder = Path(shutil.copytree(whole, tmp_path / "copy"))
@@ -415,7 +407,7 @@ def test_any_damage_is_detected_and_repaired(whole: Path, tmp_path: Path, case: 
 
 
 @pytest.mark.parametrize("data", [b"", b"\0" * 4096])
-def test_resume_rejects_another_sweep_despite_a_lost_ledger(copy: Path, whole: Path, data: bytes) -> None:
+def test_resume_rejects_another_sweep_despite_a_lost_ledger(copy, whole, data):
     (copy / "ledger").write_bytes(data)
     with pytest.raises(DamagedResults):
         verify_command(str(copy))
@@ -434,13 +426,13 @@ def test_resume_rejects_another_sweep_despite_a_lost_ledger(copy: Path, whole: P
         ("runs/other.parquet", "is not in the ledger"),
     ],
 )
-def test_verify_names_files_that_do_not_belong(copy: Path, name: str, said: str) -> None:
+def test_verify_names_files_that_do_not_belong(copy, name, said):
     (copy / name).write_text("other")
     assert [(fault.file, fault.what) for fault in inspect_folder(copy).faults] == [(name, said)]
 
 
 @pytest.mark.slow
-def test_shards_outside_the_design_are_reported_and_quarantined(copy: Path, whole: Path) -> None:
+def test_shards_outside_the_design_are_reported_and_quarantined(copy, whole):
     lost, stranger = f"runs/{shard(copy, 5).name}", "runs/000099-full-00000000.parquet"
     data = shard(copy, 5).read_bytes()
     (copy / "ledger").write_bytes(b"".join(line for line in lines(copy) if lost.encode() not in line))
@@ -456,14 +448,14 @@ def test_shards_outside_the_design_are_reported_and_quarantined(copy: Path, whol
     verify_command(str(copy))
 
 
-def test_a_sweep_without_its_effects_is_not_complete(copy: Path) -> None:
+def test_a_sweep_without_its_effects_is_not_complete(copy):
     (copy / "effect.csv").unlink()
     (copy / "ledger").write_bytes(b"".join(line for line in lines(copy) if b"effect.csv" not in line))
     report = inspect_folder(copy)
     assert (report.faults, report.shards, report.complete) == ([], 10, False)
 
 
-def test_traces_that_are_being_written_are_no_fault(copy: Path) -> None:
+def test_traces_that_are_being_written_are_no_fault(copy):
     (copy / "ledger").write_bytes(b"".join(line for line in lines(copy) if b"failures/" not in line))
     assert {fault.what for fault in inspect_folder(copy).faults} == {"is not in the ledger"}
     with Lease(copy):
@@ -478,9 +470,7 @@ def small_files(size: int) -> Callable[[], None]:
 
 
 @pytest.mark.slow
-def test_files_that_may_not_grow_end_the_sweep_with_one_sentence(
-    tmp_path: Path, env: dict[str, str], whole: Path
-) -> None:
+def test_files_that_may_not_grow_end_the_sweep_with_one_sentence(tmp_path, env, whole):
     folder, sizes = tmp_path / "out", (100, 1000, 2500, 4000)
     env = env | {"PYTHONDONTWRITEBYTECODE": "1"}  # the limit would cut that short too
     for size in sizes:
@@ -495,9 +485,7 @@ def test_files_that_may_not_grow_end_the_sweep_with_one_sentence(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("size", ["24k", "60k", "80k"])
-def test_a_full_disk_ends_the_sweep_with_one_sentence_and_it_can_be_resumed(
-    tmp_path: Path, env: dict[str, str], whole: Path, size: str
-) -> None:
+def test_a_full_disk_ends_the_sweep_with_one_sentence_and_it_can_be_resumed(tmp_path, env, whole, size):
     with mounted(tmp_path / "disk", size) as remount:
         if remount is None:
             pytest.skip("may not mount: the same is tested with files that may not grow")
@@ -518,7 +506,7 @@ def command(study: Path, folder: Path, *words: str) -> list[str]:
 
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
-def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path: Path, env: dict[str, str]) -> None:
+def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path, env):
     with mounted(tmp_path / "disk", "60k") as remount:
         if remount is None:
             pytest.skip("may not mount: the same is tested with files that may not grow")
@@ -534,7 +522,7 @@ def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path: Path, env: 
         printed("verify", words[-1])
 
 
-def test_a_folder_that_cannot_be_written_is_one_sentence(tmp_path: Path, env: dict[str, str]) -> None:
+def test_a_folder_that_cannot_be_written_is_one_sentence(tmp_path, env):
     with mounted(tmp_path / "disk", "1m") as remount:
         if remount:
             remount("ro")
@@ -555,7 +543,7 @@ def precise(width: float, runs: int = 3000) -> Any:
 
 
 @pytest.mark.slow
-def test_a_sweep_by_precision_stops_when_the_intervals_are_narrow(tmp_path: Path) -> None:
+def test_a_sweep_by_precision_stops_when_the_intervals_are_narrow(tmp_path):
     study = precise(0.02)  # toys differ in the share that is left, so intervals are narrow at once
     folder = sweep(tmp_path / "out", study=study, stop=NarrowEnough(study), simulate=constant_share)
     rows = load(folder, ["arm", "point", "baseline", "replication"])
@@ -565,7 +553,7 @@ def test_a_sweep_by_precision_stops_when_the_intervals_are_narrow(tmp_path: Path
 
 
 @pytest.mark.slow
-def test_a_sweep_by_precision_ends_at_its_limit(tmp_path: Path) -> None:
+def test_a_sweep_by_precision_ends_at_its_limit(tmp_path):
     study = precise(1e-9, runs=700)
     folder = sweep(tmp_path / "out", study=study, stop=NarrowEnough(study), simulate=noisy_share)
     rows = load(folder, ["replication"])
@@ -573,7 +561,7 @@ def test_a_sweep_by_precision_ends_at_its_limit(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path: Path) -> None:
+def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
     study = precise(0.04)
     whole = sweep(tmp_path / "whole", study=study, stop=NarrowEnough(study), simulate=noisy_share)
     most = load(whole, ["replication"])["replication"].max() + 1
@@ -590,7 +578,7 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path: Path) -> N
 
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
-def test_the_command_stops_by_precision_and_says_so(tmp_path: Path) -> None:
+def test_the_command_stops_by_precision_and_says_so(tmp_path):
     # Chosen so that enough pairs decide in one row and not in the other.
     chances = ("--seed", "5", "--set", "opportunities.russia_per_day=0.06")
     limits = ("--precision", "9", "--runs", "1000")

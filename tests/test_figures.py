@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import re
-from pathlib import Path
 from xml.etree import ElementTree
 
 import matplotlib as mpl
@@ -48,7 +47,7 @@ def digest() -> str:
     return hashlib.sha256(b"".join(files.values())).hexdigest()
 
 
-def test_the_users_settings_do_not_change_a_figure_and_stand_again_after_it() -> None:
+def test_the_users_settings_do_not_change_a_figure_and_stand_again_after_it():
     usual = digest()
     with mpl.rc_context(
         {"text.usetex": True, "font.family": "serif", "font.size": 20, "savefig.bbox": "tight"}
@@ -58,7 +57,7 @@ def test_the_users_settings_do_not_change_a_figure_and_stand_again_after_it() ->
 
 
 @pytest.mark.slow
-def test_a_backend_that_is_not_installed_and_a_matplotlibrc_do_not_count(tmp_path: Path) -> None:
+def test_a_backend_that_is_not_installed_and_a_matplotlibrc_do_not_count(tmp_path):
     """Jupyter sets MPLBACKEND for every command in a cell; its backend need not be installed where that runs."""
     (tmp_path / "matplotlibrc").write_text("text.usetex: True\nfont.size: 20\n")
     code = "import analysis; from tests.test_figures import digest; print(digest())"
@@ -67,7 +66,7 @@ def test_a_backend_that_is_not_installed_and_a_matplotlibrc_do_not_count(tmp_pat
     assert there.stdout.split() == [digest()]
 
 
-def test_every_file_has_a_title_and_a_description() -> None:
+def test_every_file_has_a_title_and_a_description():
     with house_style():
         figure = Figure()
         figure.subplots()
@@ -99,7 +98,7 @@ GRID = [f"{x};{y}" for x in (0, 1, 2) for y in (5, 7, 9)]
 EFFECTS = [0.1 * number for number in range(9)]
 
 
-def test_a_map_has_each_effect_at_its_place() -> None:
+def test_a_map_has_each_effect_at_its_place():
     rows = effect_rows("reliability;delay", GRID, [k / 10 for k in range(9)])
     (only,) = maps(rows.sample(frac=1, random_state=3), {number: float(number) for number in range(9)})
     assert only.x.tolist() == [0, 1, 2] and only.y.tolist() == [5, 7, 9]
@@ -109,7 +108,7 @@ def test_a_map_has_each_effect_at_its_place() -> None:
         assert only.effect[place] == number / 10 and only.threshold[place] == number
 
 
-def test_a_third_parameter_makes_more_maps_and_a_text_none() -> None:
+def test_a_third_parameter_makes_more_maps_and_a_text_none():
     names = [f"{x};{y};{z}" for x in (0, 1) for y in (5, 7) for z in ("a", "b")]
     found = maps(effect_rows("r;delay;rule", names, [0.1] * 8))
     assert [each.title for each in found] == ["rule: a", "rule: b"]
@@ -125,7 +124,7 @@ def test_a_third_parameter_makes_more_maps_and_a_text_none() -> None:
         ([0.5, 0.5, 0.6, 0.6], "10 more", "no more"),
     ],
 )
-def test_the_title_says_what_each_parameter_does(shares: list[float], first: str, second: str) -> None:
+def test_the_title_says_what_each_parameter_does(shares, first, second):
     charts = maps(effect_rows("reliability;delay", ["0;5", "0;9", "1;5", "1;9"], shares))
     assert held_finding(charts, "a year") == (
         f"Of 100 cease-fires, raising reliability from 0% to 100% makes {first} hold a year; "
@@ -134,7 +133,7 @@ def test_the_title_says_what_each_parameter_does(shares: list[float], first: str
 
 
 @pytest.mark.slow
-def test_the_map_of_a_sweep_draws_the_cease_fires_that_hold(stored_grid) -> None:
+def test_the_map_of_a_sweep_draws_the_cease_fires_that_hold(stored_grid):
     results = Results(stored_grid)
     headline = results.headline()
     held = held_table(headline, results.study)
@@ -145,20 +144,20 @@ def test_the_map_of_a_sweep_draws_the_cease_fires_that_hold(stored_grid) -> None
 
 
 @pytest.mark.slow
-def test_a_sweep_of_two_numbers_stores_that_map(stored_grid, monkeypatch) -> None:
+def test_a_sweep_of_two_numbers_stores_that_map(stored_grid, monkeypatch):
     monkeypatch.setattr("analysis.figures.sweep.draw", lambda *_, **__: {})
     title, seen = words_in(Estimates(stored_grid).files["figures/map.svg"])
     assert title.startswith("Of 100 cease-fires") and "where Ukraine acts alone" in seen
 
 
-def test_a_gap_in_a_map_stays_a_gap() -> None:
+def test_a_gap_in_a_map_stays_a_gap():
     (only,) = maps(effect_rows("r;delay", GRID[:-1], [0.5] * 8))
     assert np.isnan(only.effect[2, 2]) and np.isnan(only.threshold[2, 2])
     assert "map.svg" in draw_maps(effect_rows("r;delay", GRID[:-1], [0.5] * 8), "caption")
 
 
 @pytest.mark.slow
-def test_cells_are_hatched_where_the_interval_includes_nothing() -> None:
+def test_cells_are_hatched_where_the_interval_includes_nothing():
     low, high = np.array([-0.1, 0.1, -0.3, 0.0]), np.array([0.1, 0.3, -0.1, 0.2])
     assert undecided(low, high).tolist() == [True, False, False, True]
     sure = draw_maps(effect_rows("r;delay", GRID, [0.5] * 9), "c")["map.svg"]
@@ -166,7 +165,7 @@ def test_cells_are_hatched_where_the_interval_includes_nothing() -> None:
     assert b"<pattern" not in sure and unsure.count(b"<pattern") == 1
 
 
-def test_no_hatching_goes_through_a_number() -> None:
+def test_no_hatching_goes_through_a_number():
     for size, strips in ((3, True), (MOST_VALUES + 1, False)):
         grid = [f"{x};{y}" for x in range(size) for y in range(size)]
         found = maps(effect_rows("r;delay", grid, [0.05, *[0.5] * (len(grid) - 1)]))[0]
@@ -177,7 +176,7 @@ def test_no_hatching_goes_through_a_number() -> None:
         assert (hatched.get_y() >= 0.2) == strips, "the number stands in the middle, at 0"
 
 
-def test_every_contour_line_has_its_value() -> None:
+def test_every_contour_line_has_its_value():
     effects = [0.1 * x + 0.04 * y for x in range(3) for y in range(3)]
     svg = draw_maps(effect_rows("r;delay", GRID, effects), "c")["map.svg"].decode()
     for level in (0.1, 0.2):
@@ -194,17 +193,17 @@ def test_every_contour_line_has_its_value() -> None:
         (-1e6, 1.0, []),
     ],
 )
-def test_contour_lines_are_few_enough_to_be_read(low: float, high: float, levels: list[float]) -> None:
+def test_contour_lines_are_few_enough_to_be_read(low, high, levels):
     assert contour_levels(low, high).tolist() == pytest.approx(levels)
 
 
 @pytest.mark.slow
-def test_a_caption_that_looks_like_mathematics_is_printed_as_it_is() -> None:
+def test_a_caption_that_looks_like_mathematics_is_printed_as_it_is():
     assert draw_maps(effect_rows("r;delay", GRID, EFFECTS), r"$\x$")["map.svg"]
 
 
 @pytest.mark.slow
-def test_the_boundary_runs_where_each_setting_has_its_threshold() -> None:
+def test_the_boundary_runs_where_each_setting_has_its_threshold():
     thresholds = {k: {0: 0.25, 1: 0.75, 2: None}[k % 3] for k in range(9)}
     (drawn,) = maps(effect_rows("reliability;gain", GRID, EFFECTS), thresholds)
     across, up = boundary(drawn)
@@ -219,7 +218,7 @@ def test_the_boundary_runs_where_each_setting_has_its_threshold() -> None:
 
 
 @pytest.mark.slow
-def test_thresholds_are_those_of_each_settings_own_closed_form() -> None:
+def test_thresholds_are_those_of_each_settings_own_closed_form():
     raw = {
         "name": "m", "title": "T", "question": "Q", "arms": ["full"],
         "parameters": {"reliability": [0.2, 0.8], "ladder.expanded_attack.gain": [1.0, 1.5]},
@@ -284,7 +283,7 @@ def test_a_copy_that_keeps_its_title_is_distinguished_by_its_name(drawn):
 # -- the spread over runs --------------------------------------------------------------------------
 
 
-def test_the_distribution_counts_those_that_are_at_most_that() -> None:
+def test_the_distribution_counts_those_that_are_at_most_that():
     values = np.array([3.0, 1.0, 3.0, 2.0])
     at, share = empirical_distribution(values)
     assert at.tolist() == [1, 2, 3] and share.tolist() == [0.25, 0.5, 1.0]
@@ -301,7 +300,7 @@ def frames() -> tuple[pd.DataFrame, pd.DataFrame]:
     return pd.DataFrame(treated), pd.DataFrame(control)
 
 
-def test_remarkable_runs_are_what_they_are_called() -> None:
+def test_remarkable_runs_are_what_they_are_called():
     found = {each.name: each for each in notable_runs(*frames())}
     assert found["median"].replication == 13  # the first of two with 2
     assert found["most"].replication == 12 and found["most"].below == 1
@@ -311,24 +310,24 @@ def test_remarkable_runs_are_what_they_are_called() -> None:
     assert (found["control"].replication, found["control"].arm, found["control"].value) == (11, "control", 8)
 
 
-def test_nothing_is_remarkable_without_runs() -> None:
+def test_nothing_is_remarkable_without_runs():
     first, second = frames()
     assert notable_runs(first.head(0), second.head(0)) == []
 
 
-def test_equal_arms_have_no_largest_difference() -> None:
+def test_equal_arms_have_no_largest_difference():
     first, _ = frames()
     assert not {"spared", "worsened"} & {each.name for each in notable_runs(first, first)}
 
 
 @pytest.mark.slow
-def test_a_spread_of_nothing_but_zeros_can_be_drawn() -> None:
+def test_a_spread_of_nothing_but_zeros_can_be_drawn():
     run = NotableRun("median", "median violence", 0, "treated", 0.0, 1.0)
     assert draw_spread([("a", np.zeros(4)), ("b", np.zeros(4))], [run], "violence", "c")["spread.svg"]
 
 
 @pytest.mark.slow
-def test_the_figure_is_reproducible_and_takes_any_name() -> None:
+def test_the_figure_is_reproducible_and_takes_any_name():
     first, second = frames()
     runs = notable_runs(first, second)
     arms = [(r"$\nonsense{$", first["violence"].to_numpy()), ("b", second["violence"].to_numpy())]

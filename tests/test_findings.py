@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
@@ -49,7 +48,7 @@ def page(*studies: str, **figures: str) -> str:
     return findings_page(paper, "ceasefire findings --runs 4 --seed 7", figures)
 
 
-def test_the_answer_comes_first_then_the_runs_behind_it() -> None:
+def test_the_answer_comes_first_then_the_runs_behind_it():
     head = page().split("\n## ")[0]
     assert head.startswith(
         "# Findings\n\n**In the model, where Ukraine halts violations itself in any case, the partners’ promises"
@@ -59,20 +58,20 @@ def test_the_answer_comes_first_then_the_runs_behind_it() -> None:
     assert "4 cease-fires for each row" in head and "seed 7" in head
 
 
-def test_every_finding_has_a_number_and_what_would_change_it() -> None:
+def test_every_finding_has_a_number_and_what_would_change_it():
     parts = page().split("\n## ")[1:-1]
     assert len(parts) == len(TEXTS["findings"]) <= 8
     for part in parts:
         assert re.search(r"\d+%|\d+ points", part) and "*What would change it.*" in part, part
 
 
-def test_findings_without_results_are_left_out() -> None:
+def test_findings_without_results_are_left_out():
     text = page("frameworks", "reliability")
     assert "deadlines are missed\n" not in text and "Ukraine prefers" not in text
     assert "\n## The plan holds cease-fires that monitors alone do not\n" in text
 
 
-def test_long_tables_are_folded() -> None:
+def test_long_tables_are_folded():
     text = page()
     assert text.count("<details>") == text.count("</details>") > 5
     shown = re.sub(r"<details>.*?</details>", "", text, flags=re.DOTALL)
@@ -80,7 +79,7 @@ def test_long_tables_are_folded() -> None:
     assert "50% [15, 85]" in text
 
 
-def test_published_numbers_come_from_this_version_of_the_model() -> None:
+def test_published_numbers_come_from_this_version_of_the_model():
     for name in ("README.md", "docs/findings.md"):
         assert f"odel version {SEMANTICS}" in (ROOT / name).read_text("utf-8"), (
             f"run `ceasefire findings` for {name}"
@@ -89,7 +88,7 @@ def test_published_numbers_come_from_this_version_of_the_model() -> None:
     assert f"model version {SEMANTICS}<".encode() in paper, "run `ceasefire findings --all`"
 
 
-def test_the_answer_replaces_the_text_between_the_marks() -> None:
+def test_the_answer_replaces_the_text_between_the_marks():
     old = f"before\n{HEADLINE_BEGINS}\nold\n{HEADLINE_ENDS}\nafter\n"
     found = with_headline(old, made_paper("helps"), "ceasefire findings")
     assert found.startswith(f"before\n{HEADLINE_BEGINS}\n**In the model, where Ukraine halts")
@@ -98,31 +97,31 @@ def test_the_answer_replaces_the_text_between_the_marks() -> None:
     assert with_headline(found, made_paper("helps"), "ceasefire findings") == found
 
 
-def test_a_readme_without_marks_is_refused_before_the_work(tmp_path: Path) -> None:
+def test_a_readme_without_marks_is_refused_before_the_work(tmp_path):
     (tmp_path / "README.md").write_text("nothing")
     done = CliRunner().invoke(ceasefire.main, ["findings", "--readme", str(tmp_path / "README.md")])
     assert done.exit_code == 2 and "headline figures" in done.output
     assert (tmp_path / "README.md").read_text() == "nothing"
 
 
-def test_missing_figures_are_left_out() -> None:
+def test_missing_figures_are_left_out():
     assert "![" not in page()
     assert "](findings/deadlines.png)" in page(deadlines="findings/deadlines.png")
 
 
-def test_a_waiting_time_is_rounded_up() -> None:
+def test_a_waiting_time_is_rounded_up():
     assert [format_duration(s) for s in (3, 41, 95, 3700, 7300)] == [
         "10 seconds", "50 seconds", "2 minutes", "62 minutes", "3 hours",
     ]  # fmt: skip
 
 
-def test_out_rejects_a_folder(tmp_path: Path) -> None:
+def test_out_rejects_a_folder(tmp_path):
     done = CliRunner().invoke(ceasefire.main, ["findings", "--out", str(tmp_path)])
     assert done.exit_code == 2 and "findings.md" in done.output
 
 
 @pytest.mark.slow
-def test_stored_runs_reproduce_the_page(tmp_path: Path) -> None:
+def test_stored_runs_reproduce_the_page(tmp_path):
     words = ["findings", "--runs", "2", "--workers", "1", "--results", str(tmp_path / "stored")]
     first = CliRunner().invoke(ceasefire.main, [*words, "--out", str(tmp_path / "page.md")])
     assert first.exit_code == 0, first.output
@@ -139,7 +138,7 @@ def test_stored_runs_reproduce_the_page(tmp_path: Path) -> None:
 STUDY = 'title = "Speed"\nquestion = "Does speed matter?"\nruns = 500\n'
 
 
-def test_a_study_of_named_points_shows_how_often_cease_fires_hold(tmp_path: Path) -> None:
+def test_a_study_of_named_points_shows_how_often_cease_fires_hold(tmp_path):
     (tmp_path / "study.toml").write_text(STUDY)
     (tmp_path / "headline.csv").write_text(
         "violator,parameter,value,holds,holds_low,holds_high,attacks,attacks_low,attacks_high\n"
@@ -150,7 +149,7 @@ def test_a_study_of_named_points_shows_how_often_cease_fires_hold(tmp_path: Path
     assert "25.0%" not in text, "monitors alone are no point of the study"
 
 
-def test_negotiations_show_who_accepts(tmp_path: Path) -> None:
+def test_negotiations_show_who_accepts(tmp_path):
     (tmp_path / "study.toml").write_text(STUDY)
     (tmp_path / "talks.csv").write_text(
         "parameter,value,agreed,agreed_low,agreed_high,agreed_with_response,accepts_ukraine_with_response,"
@@ -160,7 +159,7 @@ def test_negotiations_show_who_accepts(tmp_path: Path) -> None:
     assert "67.0% [60.0, 73.0]" in text and "| 60.0%" in text and "500 negotiations" in text
 
 
-def test_signs_count_verdicts_and_name_those_in_the_wrong_direction(tmp_path: Path) -> None:
+def test_signs_count_verdicts_and_name_those_in_the_wrong_direction(tmp_path):
     (tmp_path / "signs.csv").write_text(
         "name,outcome,expected,violator,difference,low,high,verdict\n"
         "one,violence,falls,marginally,-2,-3,-1,as expected\ntwo,violence,rises,strongly,-8,-12,-5,wrong\n"
@@ -169,7 +168,7 @@ def test_signs_count_verdicts_and_name_those_in_the_wrong_direction(tmp_path: Pa
     assert "Of 2 tests" in text and "| two " in text and "-8 [-12, -5]" in text and "| one " not in text
 
 
-def test_every_table_names_the_command_that_makes_it(tmp_path: Path) -> None:
+def test_every_table_names_the_command_that_makes_it(tmp_path):
     places = PaperResults(load_plan(), tmp_path)
     assert set(SECTIONS) > set(OTHERS) and sections(places) == []
     (tmp_path / "signs").mkdir()
@@ -187,7 +186,7 @@ def left(results: PaperResults) -> list[str]:
     return [step.command for step in remaining_steps(results, None)]
 
 
-def test_stored_results_are_not_simulated_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_stored_results_are_not_simulated_again(tmp_path, monkeypatch):
     for stored in (likely, shipped, answers, worth):
         monkeypatch.setattr(stored, "stale", list)
     results = PaperResults(load_plan(), tmp_path)
@@ -203,9 +202,7 @@ def test_stored_results_are_not_simulated_again(tmp_path: Path, monkeypatch: pyt
     ]
 
 
-def test_stale_worth_of_packages_is_renewed_before_the_studies_that_use_it(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_stale_worth_of_packages_is_renewed_before_the_studies_that_use_it(tmp_path, monkeypatch):
     for stored in (likely, shipped, answers):
         monkeypatch.setattr(stored, "stale", list)
     renewed: list[int] = []
@@ -216,7 +213,7 @@ def test_stale_worth_of_packages_is_renewed_before_the_studies_that_use_it(
     assert first.command == "python -m experiments.talks.shipped" and renewed == [3]
 
 
-def test_another_model_has_a_folder_of_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_another_model_has_a_folder_of_its_own(monkeypatch):
     before = basis(load_plan())
     assert basis(load_plan()) == before and len(before) == 8
     monkeypatch.setattr(findings, "SEMANTICS", 0)
@@ -226,9 +223,7 @@ def test_another_model_has_a_folder_of_its_own(monkeypatch: pytest.MonkeyPatch) 
     assert basis(load_plan()) != before
 
 
-def test_each_step_prints_how_long_the_rest_takes(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_each_step_prints_how_long_the_rest_takes(monkeypatch, capsys):
     done: list[str] = []
     clock = iter([0.0, 1800.0, 1800.0, 1900.0])
     monkeypatch.setattr(findings, "slowness", lambda usual: 2.0)
@@ -242,9 +237,7 @@ def test_each_step_prints_how_long_the_rest_takes(
     assert second == "2 of 2, about 31 minutes left: two", "the first took three times as long as planned"
 
 
-def test_a_step_without_results_ends_the_renewal_and_is_named(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_step_without_results_ends_the_renewal_and_is_named(tmp_path, monkeypatch):
     monkeypatch.setattr(paper, "run_part", lambda words, workers: 1)
     results = PaperResults(load_plan(), tmp_path)
     with pytest.raises(RunFailed, match=r"ceasefire sweep paper/term.toml .* ended with exit code 1"):

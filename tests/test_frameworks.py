@@ -66,13 +66,13 @@ def refused_text(old: str, new: str, known: tuple[str, ...] | None = None) -> Ba
 # ---------------------------------------------------------------------------------- what ships
 
 
-def test_the_frameworks_ship_and_load_under_their_own_names() -> None:
+def test_the_frameworks_ship_and_load_under_their_own_names():
     assert shipped() == (*NAMES, "two-sided", "ukraine-acts")
     assert [load(name).name for name in shipped()] == list(shipped())
 
 
 @pytest.mark.parametrize("name", shipped())
-def test_every_value_has_the_unit_of_the_schema_a_status_and_a_source(name: str) -> None:
+def test_every_value_has_the_unit_of_the_schema_a_status_and_a_source(name):
     found = leaves(load(name))
     assert len(found) >= 18
     for key, leaf in found.items():
@@ -82,13 +82,13 @@ def test_every_value_has_the_unit_of_the_schema_a_status_and_a_source(name: str)
 
 
 @pytest.mark.parametrize("name", shipped())
-def test_a_shipped_file_leaves_no_value_to_a_default_but_measures_of_the_unbound(name: str) -> None:
+def test_a_shipped_file_leaves_no_value_to_a_default_but_measures_of_the_unbound(name):
     found = leaves(load(name)).items()
     left = {key for key, leaf in found if leaf.source == "default of the schema"}
     assert all(key.endswith("measures.Ukraine") for key in left)
 
 
-def test_shipped_hours_are_those_of_the_plan_and_prices_lie_on_the_daily_grid() -> None:
+def test_shipped_hours_are_those_of_the_plan_and_prices_lie_on_the_daily_grid():
     hours = [
         (t.opens_hours.value, t.deadline_hours.value, t.expected_hours.value)
         for t in load("multi-tier").tiers
@@ -98,14 +98,14 @@ def test_shipped_hours_are_those_of_the_plan_and_prices_lie_on_the_daily_grid() 
         assert all(tier.expected_hours.value % 24 == 0 for tier in load(name).tiers), name
 
 
-def test_frameworks_without_bound_parties_have_no_tiers_and_only_none_is_unmonitored() -> None:
+def test_frameworks_without_bound_parties_have_no_tiers_and_only_none_is_unmonitored():
     assert load("none").tiers == load("observe-only").tiers == ()
     assert load("observe-only").binds.value == ()
     unmonitored = [name for name in shipped() if load(name).monitoring.coverage_multiplier.value == 0]
     assert unmonitored == ["none"]
 
 
-def test_variants_of_the_plan_differ_from_it_only_where_they_say() -> None:
+def test_variants_of_the_plan_differ_from_it_only_where_they_say():
     plan = load("multi-tier")
     assert differences(plan, plan) == []
     assert differences(plan, load("forward-tripwire")) == [
@@ -123,13 +123,13 @@ def test_variants_of_the_plan_differ_from_it_only_where_they_say() -> None:
     ]
 
 
-def test_states_of_the_table_satisfy_every_shipped_framework() -> None:
+def test_states_of_the_table_satisfy_every_shipped_framework():
     with (DATA / "states.csv").open(encoding="utf-8") as file:
         known = {row["iso3"] for row in csv.DictReader(file)}
     assert [load(name, known_states=known).name for name in shipped()] == list(shipped())
 
 
-def test_measures_have_ranges_around_their_values_and_only_force_is_kinetic() -> None:
+def test_measures_have_ranges_around_their_values_and_only_force_is_kinetic():
     measures = load_measures()
     assert len(measures) == 13
     for name, measure in measures.items():
@@ -152,7 +152,7 @@ def assert_sentence(text: str) -> None:
 
 
 @pytest.mark.parametrize("name", shipped())
-def test_every_clause_is_one_sentence_under_a_stable_id(name: str) -> None:
+def test_every_clause_is_one_sentence_under_a_stable_id(name):
     framework = load(name)
     said = clauses(framework)
     assert [clause.id for clause in said] == GENERAL + [f"tier_{k + 1}" for k in range(len(framework.tiers))]
@@ -208,9 +208,7 @@ SWITCHES: list[tuple[dict[str, object], str, object, str]] = [
 
 
 @pytest.mark.parametrize(("beside", "key", "value", "words"), SWITCHES)
-def test_a_switch_changes_exactly_the_clause_it_belongs_to(
-    beside: dict[str, object], key: str, value: object, words: str
-) -> None:
+def test_a_switch_changes_exactly_the_clause_it_belongs_to(beside, key, value, words):
     # entry.days and a quorum are refused without the rule they belong to, so they arrive with it
     alone = {k: v for k, v in beside.items() if k not in ("entry.days", "tier_2.quorum")}
     before = dict(clauses(load("multi-tier", alone)))
@@ -221,20 +219,20 @@ def test_a_switch_changes_exactly_the_clause_it_belongs_to(
     assert_sentence(after[changed[0]])
 
 
-def test_the_switches_above_leave_no_key_of_the_schema_out() -> None:
+def test_the_switches_above_leave_no_key_of_the_schema_out():
     tried = {re.sub(r"tier_\d", "tier", key) for beside, key, *_ in SWITCHES for key in (key, *beside)}
     every = {re.sub(r"tier_\d", "tier", key) for key in schema()}
     assert every - tried == {"binds", "tier.measures.Ukraine"}, "tested by the two-sided framework below"
 
 
-def test_binding_ukraine_changes_the_binding_clause_and_each_tier() -> None:
+def test_binding_ukraine_changes_the_binding_clause_and_each_tier():
     plan, both = dict(clauses(load("multi-tier"))), dict(clauses(load("two-sided")))
     assert [name for name in plan if plan[name] != both[name]] == ["binds", "tier_1", "tier_2", "tier_3"]
     assert both["binds"] == "Breaches by Russia and Ukraine have the consequences agreed below."
     assert "and formal warning and record of non-compliance against Ukraine" in both["tier_1"]
 
 
-def test_a_description_numbers_the_clauses_marks_every_status_and_lists_the_sources() -> None:
+def test_a_description_numbers_the_clauses_marks_every_status_and_lists_the_sources():
     framework = load("multi-tier")
     text = describe(framework)
     body, _, sources = text.partition("\nSources\n")
@@ -250,7 +248,7 @@ def test_a_description_numbers_the_clauses_marks_every_status_and_lists_the_sour
 # -------------------------------------------------------------------------- patches and shorthand
 
 
-def test_a_patch_keeps_the_unit_and_says_that_the_user_set_it() -> None:
+def test_a_patch_keeps_the_unit_and_says_that_the_user_set_it():
     leaf = load("multi-tier", {"tier_2.deadline_hours": "60"}).tiers[1].deadline_hours
     assert leaf.model_dump() == {
         "value": 60.0, "unit": "h", "status": "assumed", "source": "set by the user", "note": None,
@@ -258,14 +256,14 @@ def test_a_patch_keeps_the_unit_and_says_that_the_user_set_it() -> None:
     assert load("multi-tier").tiers[1].deadline_hours.value == 72, "the shipped framework stays as it was"
 
 
-def test_a_patch_may_bring_its_own_source() -> None:
+def test_a_patch_may_bring_its_own_source():
     sourced = {"value": 60, "unit": "h", "status": "stated", "source": "a minister"}
     assert (
         load("multi-tier", {"tier_2.deadline_hours": sourced}).tiers[1].deadline_hours.source == "a minister"
     )
 
 
-def test_a_new_decision_rule_drops_the_lead_or_quorum_of_the_old_one() -> None:
+def test_a_new_decision_rule_drops_the_lead_or_quorum_of_the_old_one():
     assert load("multi-tier", {"tier_3.decision": "each"}).tiers[2].lead is None
     assert load("article-5", {"tier_1.decision": "unanimity"}).tiers[0].quorum is None
 
@@ -281,7 +279,7 @@ def as_text(value: object) -> str:
 
 
 @pytest.mark.parametrize("name", shipped())
-def test_setting_every_value_to_itself_as_text_changes_nothing(name: str) -> None:
+def test_setting_every_value_to_itself_as_text_changes_nothing(name):
     framework = load(name)
     same = {key: as_text(leaf.value) for key, leaf in leaves(framework).items()}
     patched = load(name, same)
@@ -294,9 +292,7 @@ NUMERIC = [key for key, leaf in schema().items() if leaf.kind in (int, float) an
 
 @settings(max_examples=100, deadline=None)
 @given(st.data())
-def test_a_number_in_range_goes_through_a_patch_unchanged_and_one_outside_is_refused(
-    data: st.DataObject,
-) -> None:
+def test_a_number_in_range_goes_through_a_patch_unchanged_and_one_outside_is_refused(data):
     key = data.draw(st.sampled_from([key for key in NUMERIC if key != "entry.days"]))
     leaf: Leaf = schema()[key]
     whole = leaf.kind is int
@@ -310,12 +306,12 @@ def test_a_number_in_range_goes_through_a_patch_unchanged_and_one_outside_is_ref
         assert (fault.field, fault.received, fault.allowed) == (key, value, leaf.words())
 
 
-def test_a_framework_survives_the_way_to_plain_tables_and_back() -> None:
+def test_a_framework_survives_the_way_to_plain_tables_and_back():
     for name in shipped():
         assert from_mapping(to_mapping(load(name))) == load(name)
 
 
-def test_a_bare_value_is_an_assumption_without_a_source_and_defaults_may_be_left_out() -> None:
+def test_a_bare_value_is_an_assumption_without_a_source_and_defaults_may_be_left_out():
     bare = re.sub(r"= \{ value = (.*?), unit = .*\}$", r"= \1", TEXT, flags=re.MULTILINE)
     assert "unit" not in bare
     shorter = re.sub(r"^(materiality|quiet_hours|days) = .*\n", "", bare, flags=re.MULTILINE)
@@ -325,7 +321,7 @@ def test_a_bare_value_is_an_assumption_without_a_source_and_defaults_may_be_left
     assert framework.breach.materiality.source == "default of the schema"
 
 
-def test_a_file_of_the_users_own_loads_by_path(tmp_path: Path) -> None:
+def test_a_file_of_the_users_own_loads_by_path(tmp_path):
     file = tmp_path / "mine.toml"
     file.write_text(TEXT.replace('"multi-tier"', '"my-plan"'), encoding="utf-8")
     assert load(file).name == load(str(file)).name == "my-plan"
@@ -334,7 +330,7 @@ def test_a_file_of_the_users_own_loads_by_path(tmp_path: Path) -> None:
 # ------------------------------------------------------------------------------- what is refused
 
 
-def test_an_unknown_name_is_answered_with_the_names_there_are() -> None:
+def test_an_unknown_name_is_answered_with_the_names_there_are():
     fault = refused("multitier")
     assert (fault.field, fault.received, fault.nearest) == ("framework", "multitier", "multi-tier")
     assert all(name in fault.allowed for name in shipped())
@@ -393,9 +389,7 @@ BAD_SETTINGS = [
 
 
 @pytest.mark.parametrize(("key", "value", "allowed", "near"), BAD_SETTINGS)
-def test_a_bad_setting_is_refused_with_field_value_allowed_and_nearest(
-    key: str, value: object, allowed: str, near: str | None
-) -> None:
+def test_a_bad_setting_is_refused_with_field_value_allowed_and_nearest(key, value, allowed, near):
     fault = refused("multi-tier", {key: value}, STATES)
     assert allowed in fault.allowed
     assert fault.nearest == near
@@ -403,7 +397,7 @@ def test_a_bad_setting_is_refused_with_field_value_allowed_and_nearest(
     assert fault.where is not None and "multi-tier" in fault.where
 
 
-def test_deadlines_that_run_backwards_are_refused_with_both_values() -> None:
+def test_deadlines_that_run_backwards_are_refused_with_both_values():
     fault = refused("multi-tier", {"tier_2.deadline_hours": 130, "tier_2.expected_hours": 90})
     assert str(fault) == (
         "framework multi-tier with settings: tier_3.deadline_hours: got 120.0; allowed: at least 130 (h), "
@@ -443,9 +437,7 @@ BAD_FILES = [
 
 
 @pytest.mark.parametrize(("old", "new", "field", "allowed", "received"), BAD_FILES)
-def test_a_faulty_file_is_refused_with_its_first_fault(
-    old: str, new: str, field: str, allowed: str, received: object
-) -> None:
+def test_a_faulty_file_is_refused_with_its_first_fault(old, new, field, allowed, received):
     fault = refused_text(old, new)
     assert fault.field == field
     assert allowed in fault.allowed
@@ -453,7 +445,7 @@ def test_a_faulty_file_is_refused_with_its_first_fault(
         assert fault.received == received
 
 
-def test_further_faults_are_counted_and_an_unknown_key_offers_the_nearest() -> None:
+def test_further_faults_are_counted_and_an_unknown_key_offers_the_nearest():
     fault = refused_text("[tier_1]\nname", "[tier_1]\nnome")
     assert "mine.toml: tier_1.nome: got 'nome'; allowed: the keys name, trigger" in str(fault)
     assert str(fault).endswith("measures (and 1 more); did you mean 'name'?")
@@ -462,7 +454,7 @@ def test_further_faults_are_counted_and_an_unknown_key_offers_the_nearest() -> N
     )
 
 
-def test_whom_a_framework_binds_may_be_left_out() -> None:
+def test_whom_a_framework_binds_may_be_left_out():
     whole = (DATA / "frameworks" / "multi-tier.toml").read_text("utf-8")
     lines = [line for line in whole.splitlines() if not line.startswith("binds")]
     assert from_text("\n".join(lines)).binds.value == ("Russia",)
@@ -473,27 +465,27 @@ def test_whom_a_framework_binds_may_be_left_out() -> None:
     ("written", "code"),
     [("Germany", "DEU"), ("Schweden", "SWE"), ("UK", "GBR"), ("Turkey", "TUR"), ("ukr", "UKR"), ("Slovakia", None)],
 )  # fmt: skip
-def test_the_name_of_a_state_is_answered_with_its_code(written: str, code: str | None) -> None:
+def test_the_name_of_a_state_is_answered_with_its_code(written, code):
     assert refused("multi-tier", {"tier_2.called": written}, STATES).nearest == code
 
 
-def test_a_single_name_for_a_list_is_to_be_written_in_brackets() -> None:
+def test_a_single_name_for_a_list_is_to_be_written_in_brackets():
     fault = refused_text('called = { value = ["ukraine"]', 'called = { value = "ukraine"')
     assert fault.allowed.endswith('write it in brackets: ["ukraine"]')
 
 
-def test_a_name_with_other_letters_is_answered_with_one_that_is_valid() -> None:
+def test_a_name_with_other_letters_is_answered_with_one_that_is_valid():
     fault = refused_text('name = "multi-tier"', 'name = "Größe 2"')
     assert fault.nearest == "grosse-2" and "letters a to z" in fault.allowed
 
 
-def test_parties_are_not_bound_where_there_are_no_tiers() -> None:
+def test_parties_are_not_bound_where_there_are_no_tiers():
     fault = refused("observe-only", {"binds": "Russia"})
     assert (fault.field, fault.received) == ("binds", ["Russia"])
     assert fault.allowed == "an empty list, since there are no tiers"
 
 
-def test_a_measure_outside_its_own_range_is_refused() -> None:
+def test_a_measure_outside_its_own_range_is_refused():
     table = load_measures()["sanctions"].model_dump(exclude_none=True)
     table["punishment"]["low"] = 7.0
     with pytest.raises(ValidationError) as caught:
@@ -501,18 +493,18 @@ def test_a_measure_outside_its_own_range_is_refused() -> None:
     assert caught.value.errors()[0]["ctx"]["allowed"] == "a number from low = 7 to high = 15"
 
 
-def test_a_state_named_twice_in_a_file_is_refused() -> None:
+def test_a_state_named_twice_in_a_file_is_refused():
     fault = refused_text('value = ["coalition"]', 'value = ["GBR", "FRA", "GBR"]')
     assert (fault.field, fault.received) == ("tier_2.called", "GBR")
     assert "named twice" in fault.allowed
 
 
-def test_an_unknown_measure_in_a_file_is_refused_with_the_nearest() -> None:
+def test_an_unknown_measure_in_a_file_is_refused_with_the_nearest():
     fault = refused_text('"coordinated_strikes"', '"cordinated_strike"')
     assert (fault.field, fault.nearest) == ("tier_3.measures.Russia", "coordinated_strikes")
 
 
-def test_files_that_cannot_be_frameworks_are_refused_not_crashed_on(tmp_path: Path) -> None:
+def test_files_that_cannot_be_frameworks_are_refused_not_crashed_on(tmp_path):
     def fault_of(name: str, content: bytes) -> BadInput:
         (tmp_path / name).write_bytes(content)
         return refused(tmp_path / name)
@@ -584,7 +576,7 @@ def mutated(text: str, chance: random.Random) -> str:
     return "\n".join(lines)
 
 
-def test_mutated_files_give_a_framework_or_one_message_and_nothing_else() -> None:
+def test_mutated_files_give_a_framework_or_one_message_and_nothing_else():
     chance, good, bad = random.Random(20260203), 0, 0
     for turn in range(300):
         text = (DATA / "frameworks" / f"{shipped()[turn % len(shipped())]}.toml").read_text(encoding="utf-8")
@@ -609,14 +601,14 @@ JSON = st.recursive(
 
 @settings(max_examples=150, deadline=None)
 @given(st.sampled_from(sorted(schema())), JSON)
-def test_any_value_under_any_key_gives_a_framework_or_one_message(key: str, value: object) -> None:
+def test_any_value_under_any_key_gives_a_framework_or_one_message(key, value):
     try:
         assert isinstance(load("multi-tier", {key: value}), Framework)
     except BadInput as fault:
         assert fault.field and fault.allowed
 
 
-def test_the_files_are_plain_toml_whose_name_is_that_of_the_file() -> None:
+def test_the_files_are_plain_toml_whose_name_is_that_of_the_file():
     for path in (DATA / "frameworks").glob("*.toml"):
         assert tomllib.loads(path.read_text(encoding="utf-8"))["name"] == path.stem
 
@@ -626,8 +618,8 @@ def test_the_files_are_plain_toml_whose_name_is_that_of_the_file() -> None:
 
 @pytest.mark.parametrize("source", frameworks.shipped())
 def test_a_new_framework_file_passes_its_check_and_has_the_values_of_its_source(
-    source: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+    source, tmp_path, monkeypatch
+):
     monkeypatch.chdir(tmp_path)
     made = ceasefire("frameworks", "new", "my-plan", "--from", source)
     assert made.exit_code == 0, made.output
@@ -643,14 +635,14 @@ def test_a_new_framework_file_passes_its_check_and_has_the_values_of_its_source(
     assert Path("my-plan.toml").read_text("utf-8") == text
 
 
-def test_a_new_framework_needs_a_name_of_its_own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_new_framework_needs_a_name_of_its_own(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     for name in ("article-5", "My Plan", "nowhere/plan.toml"):
         assert ceasefire("frameworks", "new", name).exit_code == 2
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_framework_is_its_name_and_its_tiers_and_the_rest_has_defaults(tmp_path: Path) -> None:
+def test_a_framework_is_its_name_and_its_tiers_and_the_rest_has_defaults(tmp_path):
     tier = """[tier_1]
 name = "Support"
 trigger = "breach"

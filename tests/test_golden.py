@@ -96,7 +96,7 @@ def difference(golden: list[str], now: list[str]) -> str:
 
 
 @pytest.mark.parametrize("framework", shipped())
-def test_the_transcript_of_a_framework_is_as_it_was(framework: str) -> None:
+def test_the_transcript_of_a_framework_is_as_it_was(framework):
     golden = path_of(framework).read_text(encoding="utf-8").splitlines()
     found = difference(golden, transcript(framework))
     if found:
@@ -106,17 +106,17 @@ def test_the_transcript_of_a_framework_is_as_it_was(framework: str) -> None:
 @pytest.mark.parametrize(
     "numbers", [range(40), pytest.param(range(40, fingerprints.COUNT), marks=pytest.mark.slow)]
 )
-def test_drawn_configurations_run_as_they_did(numbers: range) -> None:
+def test_drawn_configurations_run_as_they_did(numbers):
     written = {n: text for n, text in fingerprints.written().items() if n in numbers}
     assert fingerprints.found(numbers) == written, "if this is meant: python -m tests.regolden"
 
 
-def test_every_shipped_framework_has_a_transcript_and_every_transcript_a_framework() -> None:
+def test_every_shipped_framework_has_a_transcript_and_every_transcript_a_framework():
     assert sorted(path.stem for path in FOLDER.glob("*.txt")) == list(shipped())
 
 
 @pytest.mark.parametrize("framework", shipped())
-def test_enough_goes_on_in_a_transcript(framework: str) -> None:
+def test_enough_goes_on_in_a_transcript(framework):
     told_in = [json.loads(line) for line in path_of(framework).read_text(encoding="utf-8").splitlines()]
     events = {event["event"] for event in told_in}
     assert events >= {
@@ -135,7 +135,7 @@ def test_enough_goes_on_in_a_transcript(framework: str) -> None:
         )
 
 
-def test_a_difference_is_named_by_its_line_and_field() -> None:
+def test_a_difference_is_named_by_its_line_and_field():
     one = ['{"t": 0, "event": "a"}', '{"t": 1.5, "event": "b"}']
     assert difference(one, one) == ""
     assert difference(one, [one[0], '{"t": 1.500001, "event": "b"}']) == ""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -39,7 +39,7 @@ def study(runs: int, levels: tuple[Any, ...] = (0.2, 0.8), **more: Any) -> Study
 
 
 @pytest.fixture(autouse=True)
-def in_this_process(monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[[int], None]]:
+def in_this_process(monkeypatch):
     """Shards are simulated one after the other here, so that runs can be counted; `stop(n)` kills after n shards."""
     left = [10**9]
 
@@ -98,33 +98,31 @@ def grows(tmp_path: Path, small: Study, large: Study) -> None:
 
 
 @pytest.mark.parametrize(("few", "many"), SIZES)
-def test_more_runs_are_added_as_if_all_had_been_run_at_once(few: int, many: int, tmp_path: Path) -> None:
+def test_more_runs_are_added_as_if_all_had_been_run_at_once(few, many, tmp_path):
     grows(tmp_path, study(few), study(many))
 
 
-def test_nested_arms_are_added_as_if_they_had_been_run_at_once(tmp_path: Path) -> None:
+def test_nested_arms_are_added_as_if_they_had_been_run_at_once(tmp_path):
     grows(tmp_path, study(10, arms=["full"]), study(10))
 
 
-def test_a_sweep_that_stopped_by_precision_can_be_given_a_number_of_runs(tmp_path: Path) -> None:
+def test_a_sweep_that_stopped_by_precision_can_be_given_a_number_of_runs(tmp_path):
     grows(tmp_path, study(10, precision=0.5), study(14))
 
 
 @pytest.mark.parametrize(("few", "many"), LEVELS)
-def test_more_points_are_added_as_if_all_had_been_run_at_once(few: Any, many: Any, tmp_path: Path) -> None:
+def test_more_points_are_added_as_if_all_had_been_run_at_once(few, many, tmp_path):
     grows(tmp_path, study(10, few), study(10, many))
 
 
-def test_runs_and_points_grow_together_and_a_new_parameter_may_join(tmp_path: Path) -> None:
+def test_runs_and_points_grow_together_and_a_new_parameter_may_join(tmp_path):
     points = [{"reliability": 0.2, "stance": "firm"}, {"reliability": 0.8, "stance": "firm"}]
     small = parse_study({"name": "s", "runs": 5, "points": points}, "test")
     more = {"reliability": [0.2, 0.5, 0.8], "stance": ["loose", "firm"]}
     grows(tmp_path, small, parse_study({"name": "s", "runs": 12, "parameters": more}, "test"))
 
 
-def test_growing_can_be_killed_after_any_shard(
-    tmp_path: Path, in_this_process: Callable[[int], None]
-) -> None:
+def test_growing_can_be_killed_after_any_shard(tmp_path, in_this_process):
     large = study(20, (0.2, 0.5, 0.8))
     whole = bytes_of(run(tmp_path / "whole", large))
     for shards in range(0, 12, 3):
@@ -138,9 +136,7 @@ def test_growing_can_be_killed_after_any_shard(
         assert bytes_of(folder) == whole
 
 
-def test_growing_can_be_killed_between_any_two_changes_of_the_folder(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_growing_can_be_killed_between_any_two_changes_of_the_folder(tmp_path, monkeypatch):
     large = study(12, (0.2, 0.5, 0.8))
     whole = bytes_of(run(tmp_path / "whole", large))
     replace, unlink = Path.replace, Path.unlink
@@ -165,9 +161,7 @@ def test_growing_can_be_killed_between_any_two_changes_of_the_folder(
         assert bytes_of(folder) == whole, last
 
 
-def test_a_damaged_run_that_was_set_aside_is_simulated_again(
-    tmp_path: Path, in_this_process: Callable[[int], None]
-) -> None:
+def test_a_damaged_run_that_was_set_aside_is_simulated_again(tmp_path, in_this_process):
     whole = bytes_of(run(tmp_path / "whole", study(12)))
     folder = run(tmp_path / "grown", study(10))
     in_this_process(0)
@@ -191,9 +185,7 @@ def test_a_damaged_run_that_was_set_aside_is_simulated_again(
     ],
     ids=["fewer runs", "another point", "other settings", "other arms"],
 )
-def test_another_sweep_is_still_refused_and_nothing_is_changed(
-    asked: Study, field: str, tmp_path: Path
-) -> None:
+def test_another_sweep_is_still_refused_and_nothing_is_changed(asked, field, tmp_path):
     folder = run(tmp_path / "there", study(10))
     before = bytes_of(folder)
     with pytest.raises(BadInput) as caught:

@@ -44,7 +44,7 @@ def runs_of(arms: tuple[str, ...] = ARMS, **changes: Any) -> pd.DataFrame:
     return pd.DataFrame(rows)
 
 
-def test_the_measures_agree_with_a_calculation_by_hand() -> None:
+def test_the_measures_agree_with_a_calculation_by_hand():
     found = measures(Arm(runs_of(("full",))))
     years = (2 * 365 + 73 + 146) / 365  # in force, all runs together
     assert found["holds"].value == 0.5
@@ -56,13 +56,13 @@ def test_the_measures_agree_with_a_calculation_by_hand() -> None:
         assert each.low <= each.value <= each.high
 
 
-def test_a_single_run_has_the_measures_of_an_ensemble_of_one() -> None:
+def test_a_single_run_has_the_measures_of_an_ensemble_of_one():
     row = runs_of(("full",)).iloc[[2]]
     many = {name: each.value for name, each in measures(Arm(row)).items()}
     assert single_run_values(row.iloc[0].to_dict(), 365.0) == pytest.approx(many)
 
 
-def test_the_interval_of_a_rate_holds_the_truth_as_often_as_it_says() -> None:
+def test_the_interval_of_a_rate_holds_the_truth_as_often_as_it_says():
     random, held = np.random.default_rng(3), 0
     for _ in range(400):
         time = random.uniform(0.2, 1.0, 200)
@@ -71,13 +71,13 @@ def test_the_interval_of_a_rate_holds_the_truth_as_often_as_it_says() -> None:
     assert 0.92 <= held / 400 <= 0.98
 
 
-def test_a_rate_from_a_single_run_is_uncertain() -> None:
+def test_a_rate_from_a_single_run_is_uncertain():
     found = rate(np.array([3.0]), np.array([1.0]))
     assert found.value == 3.0
     assert found.low < 1 < 5 < found.high
 
 
-def test_nobody_bound_to_answer_means_no_risk_of_direct_war() -> None:
+def test_nobody_bound_to_answer_means_no_risk_of_direct_war():
     quiet = runs_of(("full",), war_risk=0.0)
     never = measures(Arm(quiet, partners=()))["war"]
     assert (never.value, never.low, never.high) == (0.0, 0.0, 0.0)
@@ -85,12 +85,12 @@ def test_nobody_bound_to_answer_means_no_risk_of_direct_war() -> None:
     assert unseen.value == 0.0 and 0.05 < unseen.high < 0.1
 
 
-def test_a_framework_that_binds_nobody_has_no_risk_of_direct_war() -> None:
+def test_a_framework_that_binds_nobody_has_no_risk_of_direct_war():
     table = headline_table(runs_of(ARMS[:2], framework="none", war_risk=0.0), ["framework"])
     assert (table["war_high"] == 0).all()
 
 
-def test_every_type_of_violator_has_the_framework_beside_observe_only() -> None:
+def test_every_type_of_violator_has_the_framework_beside_observe_only():
     table = headline_table(runs_of(), ["reliability"])
     assert list(zip(table["violator"], table["arm"], strict=True)) == [
         ("marginally", "observe-only"), ("marginally", "full"), ("strongly", "observe-only"), ("strongly", "full"),
@@ -100,7 +100,7 @@ def test_every_type_of_violator_has_the_framework_beside_observe_only() -> None:
     assert "50% [15, 85]" in text
 
 
-def test_a_folder_without_some_columns_shows_what_it_has(tmp_path: Any) -> None:
+def test_a_folder_without_some_columns_shows_what_it_has(tmp_path):
     table = headline_table(runs_of(ARMS[:2]).drop(columns=["war_risk", "violations_5"]), ["reliability"])
     assert "holds" in table and "intensity" in table and "war" not in table
     assert "direct\nwar" not in headline_lines(table)
@@ -108,12 +108,12 @@ def test_a_folder_without_some_columns_shows_what_it_has(tmp_path: Any) -> None:
     pd.testing.assert_frame_equal(read_headline(tmp_path / "headline.csv"), table, check_dtype=False)
 
 
-def test_a_shorter_horizon_is_not_called_a_year() -> None:
+def test_a_shorter_horizon_is_not_called_a_year():
     runs = runs_of(ARMS[:2], days_survived=60.0, ending="survived")
     assert "60 days" in headline_lines(headline_table(runs, ["reliability"]))
 
 
-def test_a_study_runs_further_violators_after_everything_else() -> None:
+def test_a_study_runs_further_violators_after_everything_else():
     raw = {
         "name": "two",
         "title": "Two",
@@ -130,14 +130,14 @@ def test_a_study_runs_further_violators_after_everything_else() -> None:
     assert [(group.point, group.baseline) for group in added] == [(0, 0), (0, 0), (1, 0)]
 
 
-def test_a_study_that_sets_the_type_itself_runs_no_further_ones() -> None:
+def test_a_study_that_sets_the_type_itself_runs_no_further_ones():
     raw = {"name": "own", "title": "Own", "question": "?", "violators": ["strongly"]}
     given = raw | {"parameters": {"reliability": [0.2]}, "settings": {LOSS: 3.0}}
     assert parse_study(given, "test").further_violators() == ()
     assert parse_study(raw | {"parameters": {LOSS: [2.0, 4.0]}}, "test").further_violators() == ()
 
 
-def test_types_of_violator_are_called_by_three_words() -> None:
+def test_types_of_violator_are_called_by_three_words():
     assert [violator_at(loss) for loss in VIOLATORS.values()] == [*VIOLATORS]
     for scenario in ("baseline", "reduced"):
         assert describe_violator(resolve("observe-only", scenario).values) == "marginally motivated"
@@ -146,7 +146,7 @@ def test_types_of_violator_are_called_by_three_words() -> None:
     assert typed_arm("full", "hardly") == "full-hardly"
 
 
-def test_a_longer_cease_fire_is_shown_as_an_improvement_and_stored_as_before() -> None:
+def test_a_longer_cease_fire_is_shown_as_an_improvement_and_stored_as_before():
     runs = runs_frame(SWEEP, war=0.0).assign(days_survived=lambda f: 100.0 + 50 * (f["arm"] == "full"))
     table = estimate_effects(runs, ["reliability"], ["days_survived"])
     stored = effect_csv(table).splitlines()[1].split(",")
@@ -157,11 +157,11 @@ def test_a_longer_cease_fire_is_shown_as_an_improvement_and_stored_as_before() -
     assert "0.500 [0.500, 0.500]" in effect_table(table)
 
 
-def test_a_measure_that_is_not_known_is_a_dash() -> None:
+def test_a_measure_that_is_not_known_is_a_dash():
     assert format_quantity(HEADLINE[0], float("nan")) == "-"
 
 
-def test_a_share_is_not_rounded_to_all_or_nothing() -> None:
+def test_a_share_is_not_rounded_to_all_or_nothing():
     holds = HEADLINE[0]
     assert format_quantity(holds, 0.998, 0.993, 1.0) == "99.8% [99.3, 100.0]"
     assert format_quantity(holds, 1.0, 0.985, 1.0) == "100% [98, 100]"
@@ -169,7 +169,7 @@ def test_a_share_is_not_rounded_to_all_or_nothing() -> None:
 
 
 @pytest.mark.parametrize("beside", [0.0, 0.4, 1.0])
-def test_a_violator_stays_of_its_type_where_an_attack_forgoes_more(beside: float) -> None:
+def test_a_violator_stays_of_its_type_where_an_attack_forgoes_more(beside):
     """Its loss follows, so that observers alone keep as many cease-fires, unless it is set."""
     for kind in VIOLATORS:
         values = resolve("observe-only", settings={"violator": kind, BESIDE: beside}).values

@@ -39,7 +39,7 @@ def aalen_johansen(how: Any, when: Any, cause: str, at: float) -> float:
 
 
 @pytest.mark.parametrize("seed", range(4))
-def test_incidence_is_the_aalen_johansen_estimator(seed: int) -> None:
+def test_incidence_is_the_aalen_johansen_estimator(seed):
     how, when = ended(60, seed)
     found = incidence(how, when, HORIZON)
     for cause in CAUSES:
@@ -49,7 +49,7 @@ def test_incidence_is_the_aalen_johansen_estimator(seed: int) -> None:
             assert share == pytest.approx(aalen_johansen(how, when, cause, at), abs=1e-12)
 
 
-def test_shares_of_endings_add_up_to_what_has_ended() -> None:
+def test_shares_of_endings_add_up_to_what_has_ended():
     how, when = ended(500, 9)
     found = incidence(how, when, HORIZON)
     days = found["collapse"].days
@@ -59,7 +59,7 @@ def test_shares_of_endings_add_up_to_what_has_ended() -> None:
     assert whole == pytest.approx(here)
 
 
-def test_many_endings_are_kept_at_as_many_times_as_a_figure_shows() -> None:
+def test_many_endings_are_kept_at_as_many_times_as_a_figure_shows():
     days = np.linspace(0.01, 99.99, 5 * MOST_STEPS)
     found = incidence(np.full(len(days), "collapse"), days, HORIZON)
     assert len(found["collapse"].days) == MOST_STEPS
@@ -67,7 +67,7 @@ def test_many_endings_are_kept_at_as_many_times_as_a_figure_shows() -> None:
 
 
 @pytest.mark.parametrize("size", [1, 7, 100])
-def test_wilson_is_that_of_scipy(size: int) -> None:
+def test_wilson_is_that_of_scipy(size):
     share, low, high = wilson_interval(np.arange(size + 1), size)
     for count in range(size + 1):
         other = stats.binomtest(count, size).proportion_ci(0.95, method="wilson")
@@ -75,11 +75,11 @@ def test_wilson_is_that_of_scipy(size: int) -> None:
         assert (low[count], high[count]) == pytest.approx((other.low, other.high), abs=1e-12)
 
 
-def test_wilson_of_nothing_is_nothing() -> None:
+def test_wilson_of_nothing_is_nothing():
     assert all(np.isnan(each).all() for each in wilson_interval(np.zeros(3, np.int64), 0))
 
 
-def test_pointwise_intervals_hold_the_truth() -> None:
+def test_pointwise_intervals_hold_the_truth():
     """Exponential time to one ending with rate 1/60: at day 50 the share is 1 - exp(-50/60)."""
     draws, truth, held, trials = np.random.default_rng(4), 1 - math.exp(-50 / 60), 0, 400
     for _ in range(trials):
@@ -91,7 +91,7 @@ def test_pointwise_intervals_hold_the_truth() -> None:
     assert 0.92 <= held / trials <= 0.98
 
 
-def test_restricted_mean_is_the_area_under_survival() -> None:
+def test_restricted_mean_is_the_area_under_survival():
     how, when = ended(300, 2)
     found = incidence(how, when, HORIZON)
     survival = 1 - sum(found[cause].share for cause in CAUSES)
@@ -103,14 +103,14 @@ def test_restricted_mean_is_the_area_under_survival() -> None:
     assert estimate.high - estimate.low == pytest.approx(high - low, rel=0.02)  # shifted for skewness
 
 
-def test_no_ending_among_few_runs_is_no_certainty_of_none() -> None:
+def test_no_ending_among_few_runs_is_no_certainty_of_none():
     found = restricted_mean(np.full(20, HORIZON))
     assert found.value == found.high == HORIZON
     truth = HORIZON * (1 - 0.02)  # one run in fifty ends at once: twenty show none of it two times in three
     assert found.low < truth and found.low > 0.8 * HORIZON
 
 
-def test_the_table_has_every_point_of_every_curve() -> None:
+def test_the_table_has_every_point_of_every_curve():
     how, when = ended(40, 1)
     found = incidence(how, when, HORIZON)
     table = incidence_table({"a": found, "b": found})
@@ -120,7 +120,7 @@ def test_the_table_has_every_point_of_every_curve() -> None:
 
 
 @pytest.mark.slow
-def test_the_figure_is_reproducible_and_takes_any_name() -> None:
+def test_the_figure_is_reproducible_and_takes_any_name():
     how, when = ended(50, 6)
     curves = {"a": incidence(how, when, HORIZON), r"$\nonsense{$": incidence(how[:25], when[:25], HORIZON)}
     drawn = draw_incidence(curves, r"costs $\x$ $")

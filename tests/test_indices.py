@@ -50,7 +50,7 @@ def column(found: SobolIndices, name: str) -> np.ndarray[Any, Any]:
 
 
 @pytest.mark.parametrize("second", [False, True])
-def test_indices_without_noise_equal_those_of_salib(second: bool) -> None:
+def test_indices_without_noise_equal_those_of_salib(second):
     x = design.sample(PROBLEM, 256, calc_second_order=second, seed=4)
     y = ishigami(x)
     theirs = salib.analyze(PROBLEM, y, calc_second_order=second, seed=1)
@@ -69,7 +69,7 @@ def test_indices_without_noise_equal_those_of_salib(second: bool) -> None:
 
 
 @pytest.mark.slow
-def test_noise_dilutes_plain_indices_but_not_corrected_ones() -> None:
+def test_noise_dilutes_plain_indices_but_not_corrected_ones():
     """With N(0, 9) on single runs the plain first order shrinks to .190; ours holds .3139 (16 points of its error)."""
     rng = np.random.default_rng(5)
     y = noisy(ishigami(random_rows(2**15, rng)), 2, rng, shared=0.0)
@@ -84,7 +84,7 @@ def test_noise_dilutes_plain_indices_but_not_corrected_ones() -> None:
     assert column(ours, "variance")[0] == pytest.approx(VARIANCE, rel=0.03)
 
 
-def test_common_random_numbers_do_not_bias_the_indices() -> None:
+def test_common_random_numbers_do_not_bias_the_indices():
     """Errors of a row correlated by .8: the plain numerators take their covariance for signal."""
     rng = np.random.default_rng(6)
     y = noisy(ishigami(random_rows(2**14, rng)), 3, rng, shared=0.8)
@@ -107,7 +107,7 @@ def coverage(repetitions: int, rows: int, seed: int) -> np.ndarray[Any, Any]:
 
 
 @pytest.mark.slow
-def test_intervals_have_about_nominal_coverage() -> None:
+def test_intervals_have_about_nominal_coverage():
     """Reduced: 200 repetitions of 256 rows; a share of 95% is seen to within 4 points, all six together to 2."""
     found = coverage(200, 256, 7)
     assert found.min() >= 0.90
@@ -115,13 +115,13 @@ def test_intervals_have_about_nominal_coverage() -> None:
 
 
 @pytest.mark.verification
-def test_intervals_have_nominal_coverage() -> None:
+def test_intervals_have_nominal_coverage():
     """2,000 repetitions of 512 rows: each share within 93 to 97% (its own error is 0.5 points)."""
     found = coverage(2000, 512, 8)
     assert (found >= 0.93).all() and (found <= 0.97).all(), found
 
 
-def test_ranks_and_interactions_have_intervals() -> None:
+def test_ranks_and_interactions_have_intervals():
     rng = np.random.default_rng(9)
     found = sobol_indices(noisy(ishigami(random_rows(4096, rng)), 4, rng), KEYS, resamples=500)
     for name in ("rank", "rank_low", "rank_high"):
@@ -132,7 +132,7 @@ def test_ranks_and_interactions_have_intervals() -> None:
     assert found.additive.low < sum(FIRST) < found.additive.high
 
 
-def test_a_quantity_that_does_not_vary_has_no_indices() -> None:
+def test_a_quantity_that_does_not_vary_has_no_indices():
     found = sobol_indices(np.ones((40, 2)), KEYS, resamples=5)
     assert np.isnan(column(found, "first")).all() and column(found, "variance")[0] == 0
 
@@ -148,7 +148,7 @@ def output(unit: np.ndarray) -> np.ndarray:
     return 3 * unit[:, 0] + 2 * unit[:, 1] * unit[:, 2]
 
 
-def test_screening_without_noise_equals_that_of_salib() -> None:
+def test_screening_without_noise_equals_that_of_salib():
     unit, drawn = unit_points(SAMPLE), draw(SAMPLE)
     y = output(unit)
     problem = {"num_vars": 4, "names": list(SCREENED), "bounds": [[0.0, 1.0]] * 4}
@@ -161,7 +161,7 @@ def test_screening_without_noise_equals_that_of_salib() -> None:
     assert found["strength"].iloc[0] == pytest.approx(3)
 
 
-def test_screening_distinguishes_noise_from_effects() -> None:
+def test_screening_distinguishes_noise_from_effects():
     """N(0, 4) on each of 5 replications: mu* of what does nothing is near its noise floor, its strength near 0."""
     rng = np.random.default_rng(2)
     sample = SAMPLE.model_copy(update={"size": 400})

@@ -31,7 +31,7 @@ def instructions(function, *arguments) -> set[str]:
 
 @x86
 @pytest.mark.slow
-def test_a_stage_of_the_ladder_has_packed_instructions() -> None:
+def test_a_stage_of_the_ladder_has_packed_instructions():
     plan, stage = np.zeros(1, ladder.PLAN)[0], np.zeros(1, ladder.STAGE)[0]
     found = instructions(ladder.one_stage, plan, stage, 0, 0, 0, 0, 0)
     assert {"mulpd", "addpd"} <= found
@@ -40,13 +40,13 @@ def test_a_stage_of_the_ladder_has_packed_instructions() -> None:
 
 @x86
 @pytest.mark.slow
-def test_background_fire_and_the_weekly_mood_have_packed_instructions() -> None:
+def test_background_fire_and_the_weekly_mood_have_packed_instructions():
     state = blank_state(packed(resolve()))[0]
     assert {"mulpd", "addpd"} <= instructions(days.count_together, state)
     assert "divpd" in instructions(days._own_shocks, state, 0)
 
 
-def test_counts_of_background_fire_are_those_of_the_rule_or_left_to_it() -> None:
+def test_counts_of_background_fire_are_those_of_the_rule_or_left_to_it():
     together, state = numba.njit(lambda state: days.count_together(state)), blank_state(packed(resolve()))[0]
     random, size = np.random.default_rng(1), len(state["fire_mean"])
     for greatest in np.repeat([0.0, 0.1, 3.0, days.GREATEST_MEAN], 250):
@@ -63,7 +63,7 @@ def test_counts_of_background_fire_are_those_of_the_rule_or_left_to_it() -> None
         assert not together(state)
 
 
-def test_only_inner_functions_count_every_index_from_the_start() -> None:
+def test_only_inner_functions_count_every_index_from_the_start():
     assert take_shortcuts(), "see what has become of the names in environment/compiler/lean.py"
 
     @numba.njit(no_cpython_wrapper=True, no_cfunc_wrapper=True)
@@ -114,7 +114,7 @@ print(found, sorted(negative))
 
 
 @pytest.mark.slow
-def test_no_index_of_the_model_counts_from_the_end() -> None:
+def test_no_index_of_the_model_counts_from_the_end():
     assert run_plainly("-c", INDICES) == "[] ['at_once']"
 
 
@@ -132,7 +132,7 @@ assert belief_mean(1.0, 3.0) == 0.25
 """
 
 
-def test_this_version_of_numba_has_the_names() -> None:
+def test_this_version_of_numba_has_the_names():
     assert spare(), (
         "compiling takes twice as long: see what has become of the names in environment/compiler/lean.py"
     )

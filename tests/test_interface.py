@@ -1,7 +1,6 @@
 """`import ceasefire` from a notebook or a script; the examples in its docstrings are run."""
 
 import doctest
-from pathlib import Path
 
 import pytest
 
@@ -20,13 +19,13 @@ print(len(results.runs), len(results.effects()))
 
 
 @pytest.mark.parametrize("module", [ceasefire, interface, formatting])
-def test_the_examples_hold(module: object) -> None:
+def test_the_examples_hold(module):
     found = doctest.testmod(module)
     assert found.attempted > 1 and not found.failed
 
 
 @pytest.mark.slow
-def test_the_examples_of_results_hold(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_examples_of_results_hold(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     days = {"scenario.days": 60}
     opened = ceasefire.sweep("reliability", "results/reliability", days, runs=20, workers=1)
@@ -34,7 +33,7 @@ def test_the_examples_of_results_hold(tmp_path: Path, monkeypatch: pytest.Monkey
     assert found.attempted > 15 and not found.failed
 
 
-def test_a_wrong_key_is_named_with_the_nearest() -> None:
+def test_a_wrong_key_is_named_with_the_nearest():
     for function in (ceasefire.run, ceasefire.build):
         with pytest.raises(ceasefire.BadInput, match="did you mean 'reliability'"):
             function(settings={"reliabilty": 0.5})
@@ -46,26 +45,26 @@ def test_a_wrong_key_is_named_with_the_nearest() -> None:
         ceasefire.sweep("commitment")
 
 
-def test_both_engines_give_the_same_log() -> None:
+def test_both_engines_give_the_same_log():
     one, other = (ceasefire.run(days=20, engine=engine) for engine in ("compiled", "mesa"))
     assert one.log.equals(other.log) and dict(one.outcomes) == dict(other.outcomes)
     assert "the cease-fire takes effect" in one.text and "Outcome" in repr(one)
 
 
-def test_importing_loads_no_heavy_library() -> None:
+def test_importing_loads_no_heavy_library():
     code = "import sys, ceasefire; print({'numpy', 'pandas', 'numba', 'mesa', 'click'} & set(sys.modules))"
     assert python("-c", code).stdout == "set()\n"
 
 
 @pytest.mark.slow
-def test_a_script_without_a_main_guard_runs_a_study(tmp_path: Path) -> None:
+def test_a_script_without_a_main_guard_runs_a_study(tmp_path):
     script = tmp_path / "script.py"
     script.write_text(f"import sys; sys.path.insert(0, {str(ROOT)!r})" + SCRIPT)
     assert len(python(script, cwd=tmp_path).stdout.splitlines()) == 1, "the script ran once"
 
 
 @pytest.mark.slow
-def test_results_open_what_run_sweep_wrote(tmp_path: Path) -> None:
+def test_results_open_what_run_sweep_wrote(tmp_path):
     from experiments.study import load_study, override
     from experiments.sweep import run_sweep
 

@@ -29,7 +29,7 @@ SECONDS = 1.5  # about how long the small sweep runs once it has begun
 
 
 @pytest.fixture(scope="module")
-def whole(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
+def whole(tmp_path_factory):
     """The small sweep, never interrupted."""
     return stored(sweep(tmp_path_factory.mktemp("whole") / "out"))
 
@@ -68,23 +68,17 @@ def kill_and_go_on(tmp_path: Path, env: dict[str, str], whole: dict[str, str], k
     assert partly >= kills // 8, "too few kills hit a sweep half done to say anything"
 
 
-def test_killed_at_random_instants_and_gone_on_with_it_is_the_same(
-    tmp_path: Path, env: dict[str, str], whole: dict[str, str]
-) -> None:
+def test_killed_at_random_instants_and_gone_on_with_it_is_the_same(tmp_path, env, whole):
     kill_and_go_on(tmp_path, env, whole, kills=12, seed=1)
 
 
 @pytest.mark.long
-def test_killed_at_many_random_instants_and_gone_on_with_it_is_the_same(
-    tmp_path: Path, env: dict[str, str], whole: dict[str, str]
-) -> None:
+def test_killed_at_many_random_instants_and_gone_on_with_it_is_the_same(tmp_path, env, whole):
     kill_and_go_on(tmp_path, env, whole, kills=200, seed=2)
 
 
 @pytest.mark.parametrize("kills", [2, pytest.param(20, marks=pytest.mark.long)])
-def test_the_command_killed_and_resumed_leaves_the_same_bytes(
-    tmp_path: Path, env: dict[str, str], kills: int
-) -> None:
+def test_the_command_killed_and_resumed_leaves_the_same_bytes(tmp_path, env, kills):
     (tmp_path / "study.toml").write_text(COMMAND_STUDY)
 
     def words(folder: Path, *more: str) -> list[str]:
@@ -108,7 +102,7 @@ def test_the_command_killed_and_resumed_leaves_the_same_bytes(
     assert (checked.exit_code, json.loads(checked.stdout)["verdict"]) == (0, "whole")
 
 
-def test_workers_end_when_their_coordinator_is_killed_alone(tmp_path: Path, env: dict[str, str]) -> None:
+def test_workers_end_when_their_coordinator_is_killed_alone(tmp_path, env):
     process = start(small_sweep(tmp_path / "out", "bare"), env)
     await_that(lambda: shards_in(tmp_path / "out"), "nothing was stored")
     os.kill(process.pid, signal.SIGKILL)
@@ -118,7 +112,7 @@ def test_workers_end_when_their_coordinator_is_killed_alone(tmp_path: Path, env:
 
 
 @pytest.mark.slow
-def test_workers_of_a_calibration_end_when_it_is_killed_alone(env: dict[str, str]) -> None:
+def test_workers_of_a_calibration_end_when_it_is_killed_alone(env):
     process = start([sys.executable, str(ROOT / "ceasefire.py"), "calibrate", "--workers", "2"], env)
     await_that(lambda: len(group_members(process.pid)) >= 4, "no workers")  # and a tracker of resources
     os.kill(process.pid, signal.SIGKILL)
@@ -128,7 +122,7 @@ def test_workers_of_a_calibration_end_when_it_is_killed_alone(env: dict[str, str
 
 
 @pytest.mark.skipif(shutil.which("git") is None, reason="needs git")
-def test_asking_git_takes_no_lock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_asking_git_takes_no_lock(tmp_path, monkeypatch):
     def git(*words: str) -> None:
         subprocess.run(["git", "-c", "user.name=x", "-c", "user.email=x", *words], cwd=tmp_path, check=True)
 
@@ -191,9 +185,7 @@ def test_a_dead_holder_s_lease_is_taken_over(tmp_path, env):
     assert (second.returncode, answer) == (0, "held\n")
 
 
-def test_of_two_sweeps_on_one_folder_the_second_exits_3_and_names_the_first(
-    tmp_path: Path, env: dict[str, str], whole: dict[str, str]
-) -> None:
+def test_of_two_sweeps_on_one_folder_the_second_exits_3_and_names_the_first(tmp_path, env, whole):
     first = start(small_sweep(tmp_path / "out"), env)
     await_that(lambda: (tmp_path / "out" / "ledger").is_file(), "the sweep did not begin")
     for words in ((), ("resume",)):
@@ -208,7 +200,7 @@ def test_of_two_sweeps_on_one_folder_the_second_exits_3_and_names_the_first(
 # -- readers ---------------------------------------------------------------------------------------
 
 
-def test_readers_see_only_whole_shards_while_a_sweep_runs(tmp_path: Path, env: dict[str, str]) -> None:
+def test_readers_see_only_whole_shards_while_a_sweep_runs(tmp_path, env):
     folder = tmp_path / "out"
     process = start(small_sweep(folder, "bare"), env)
     await_that(lambda: list(folder.glob("runs/*.parquet")), "nothing was stored")
@@ -226,7 +218,7 @@ def test_readers_see_only_whole_shards_while_a_sweep_runs(tmp_path: Path, env: d
     assert sum(entry["rows"] for entry in read_ledger(folder).values()) == 400
 
 
-def test_other_libraries_read_the_shards(tmp_path: Path) -> None:
+def test_other_libraries_read_the_shards(tmp_path):
     import duckdb
     import pandas as pd
 

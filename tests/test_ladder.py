@@ -305,12 +305,12 @@ def assert_equals_formula(first: int, size: int) -> None:
         np.testing.assert_allclose(by_rule(case), by_formula(case), rtol=1e-9, atol=1e-9, err_msg=str(case))
 
 
-def test_the_loop_equals_the_recursion_of_the_model() -> None:
+def test_the_loop_equals_the_recursion_of_the_model():
     assert_equals_formula(0, 300)
 
 
 @pytest.mark.verification
-def test_the_loop_equals_the_recursion_of_the_model_on_thousands_of_cases() -> None:
+def test_the_loop_equals_the_recursion_of_the_model_on_thousands_of_cases():
     assert_equals_formula(1000, 4000)
 
 
@@ -341,9 +341,7 @@ def one_tier(trigger: int = BREACH, **changes: Any) -> Case:
     cost=st.floats(0, 100),
     seen=st.floats(0, 0.999),
 )
-def test_one_tier_on_a_confirmed_breach_is_worth_gain_less_expected_cost(
-    m: float, gain: float, hours: float, belief: float, cost: float, seen: float
-) -> None:
+def test_one_tier_on_a_confirmed_breach_is_worth_gain_less_expected_cost(m, gain, hours, belief, cost, seen):
     """Violate iff m g T > d b C."""
     rate = -math.log1p(-seen) / 24.0
     case = one_tier(
@@ -363,13 +361,13 @@ def test_one_tier_on_a_confirmed_breach_is_worth_gain_less_expected_cost(
     assert by_rule(early)[1] == pytest.approx(m * gain * (hours + rest) - belief * cost, abs=1e-8)
 
 
-def test_a_tier_on_hostilities_that_persist_is_avoided_by_stopping_before_it() -> None:
+def test_a_tier_on_hostilities_that_persist_is_avoided_by_stopping_before_it():
     case = one_tier(PERSIST, belief=(1.0,), cost=(1000.0,), confirmed=1)
     assert by_rule(case)[1] == pytest.approx(0.5 * 24)
     assert by_rule(case)[0] == 0.0
 
 
-def test_a_tier_on_an_expanded_attack_is_avoided_below_it() -> None:
+def test_a_tier_on_an_expanded_attack_is_avoided_below_it():
     gain, apart = (0.0, 0.0, 0.0, 0.0, 0.5, 0.7), (0.0, 0.0, 0.0, 0.0, 0.0, 1e4)
     case = one_tier(
         EXPANDED, gain=gain, exposure=apart, belief=(1.0,), cost=(1000.0,), top=5, tail=24.0, success=48.0
@@ -382,7 +380,7 @@ def test_a_tier_on_an_expanded_attack_is_avoided_below_it() -> None:
     )
 
 
-def test_a_tier_on_a_confirmed_breach_falls_due_even_after_a_stop() -> None:
+def test_a_tier_on_a_confirmed_breach_falls_due_even_after_a_stop():
     case = one_tier(BREACH, confirmed=1, belief=(0.5,), cost=(1000.0,))
     values = by_rule(case)
     assert values[0] == pytest.approx(-500.0)
@@ -421,7 +419,7 @@ def t2_value(q: tuple[float, ...], c: tuple[float, ...], w: float) -> float:
     return value
 
 
-def test_the_escalation_ladder_of_theory() -> None:
+def test_the_escalation_ladder_of_theory():
     assert by_rule(t2())[1] == pytest.approx(1.196, abs=1e-9)
     assert by_rule(t2(T2_Q[1:], T2_C[1:]))[1] == pytest.approx(1.44, abs=1e-9)
     assert by_rule(t2(T2_Q[2:], T2_C[2:]))[1] == pytest.approx(2.3, abs=1e-9)
@@ -434,18 +432,12 @@ def test_the_escalation_ladder_of_theory() -> None:
 
 
 @settings(deadline=None)
-@given(
-    q=st.tuples(*[st.floats(0, 1)] * 4),
-    c=st.tuples(*[st.floats(0, 10)] * 4),
-    w=st.floats(0, 20),
-)
-def test_the_escalation_ladder_of_theory_anywhere(
-    q: tuple[float, ...], c: tuple[float, ...], w: float
-) -> None:
+@given(q=st.tuples(*[st.floats(0, 1)] * 4), c=st.tuples(*[st.floats(0, 10)] * 4), w=st.floats(0, 20))
+def test_the_escalation_ladder_of_theory_anywhere(q, c, w):
     assert by_rule(t2(q, c, w))[1] == pytest.approx(t2_value(q, c, w), abs=1e-8)
 
 
-def test_stage_value_has_its_limit_at_hazard_zero() -> None:
+def test_stage_value_has_its_limit_at_hazard_zero():
     assert stage_hours(0.0, 24.0) == (1.0, 24.0)
     assert stage_hours(1e-14, 24.0)[1] == pytest.approx(24.0, rel=1e-11)
     assert stage_hours(0.1, 24.0) == pytest.approx((math.exp(-2.4), (1 - math.exp(-2.4)) / 0.1))
@@ -457,7 +449,7 @@ def test_stage_value_has_its_limit_at_hazard_zero() -> None:
         )
 
 
-def test_confirmation_waits_for_detection_and_then_for_verification() -> None:
+def test_confirmation_waits_for_detection_and_then_for_verification():
     assert confirmed_by(0.1, 0.0, 0.0, 24.0) == pytest.approx(1 - math.exp(-2.4))
     assert confirmed_by(0.1, 20.0, 0.0, 24.0) == pytest.approx(1 - math.exp(-0.4))
     assert confirmed_by(0.1, 30.0, 0.0, 24.0) == 0.0
@@ -473,9 +465,7 @@ def test_confirmation_waits_for_detection_and_then_for_verification() -> None:
 def paying(case: Case) -> Case:
     """The same case where every level's flow is positive, so that time is worth having."""
     return replace(
-        case,
-        loss=tuple(0.9 * case.m * g for g in case.gain),
-        final=(*case.final[:5], abs(case.final[5])),
+        case, loss=tuple(0.9 * case.m * g for g in case.gain), final=(*case.final[:5], abs(case.final[5]))
     )
 
 
@@ -487,7 +477,7 @@ share = st.floats(0, 1).map(
 
 @given(cases, share)
 @settings(max_examples=150, deadline=None)
-def test_value_rises_with_the_opportunity_and_falls_with_cost_and_loss(case: Case, part: float) -> None:
+def test_value_rises_with_the_opportunity_and_falls_with_cost_and_loss(case, part):
     base = by_rule(case)[: case.top + 1]
     tolerance = 1e-9 * (1 + np.abs(base))
     assert (by_rule(replace(case, m=case.m * (1 + part)))[: case.top + 1] >= base - tolerance).all()
@@ -499,7 +489,7 @@ def test_value_rises_with_the_opportunity_and_falls_with_cost_and_loss(case: Cas
 
 @given(cases, share)
 @settings(max_examples=150, deadline=None)
-def test_value_falls_with_belief_and_denial_where_time_is_worth_having(case: Case, part: float) -> None:
+def test_value_falls_with_belief_and_denial_where_time_is_worth_having(case, part):
     case = replace(paying(case), risk=())  # under fire, time costs
     base = by_rule(case)[: case.top + 1]
     tolerance = 1e-9 * (1 + np.abs(base))
@@ -512,7 +502,7 @@ def test_value_falls_with_belief_and_denial_where_time_is_worth_having(case: Cas
     assert (by_rule(harder)[: case.top + 1] <= base + 1e-9 * (1 + np.abs(base))).all()
 
 
-def test_value_strictly_falls_with_belief_at_the_default_kind_of_ladder() -> None:
+def test_value_strictly_falls_with_belief_at_the_default_kind_of_ladder():
     values = [by_rule(one_tier(belief=(b,)))[1] for b in np.linspace(0, 1, 11)]
     assert (np.diff(values) < 0).all()
 
@@ -630,9 +620,7 @@ def assert_threshold(found: list[tuple[float, int]], threshold: float, level: in
 
 @pytest.mark.parametrize("detection", [1.0, 0.5])
 @pytest.mark.parametrize("belief", [0.8, 0.35])
-def test_engine_violates_iff_gain_exceeds_what_is_detected_believed_and_paid(
-    tmp_path: Path, detection: float, belief: float
-) -> None:
+def test_engine_violates_iff_gain_exceeds_what_is_detected_believed_and_paid(tmp_path, detection, belief):
     """One tier, breach confirmed, case ends at h_1, no running costs, no error: m g T > d b C."""
     cost = load_measures()["sanctions"].punishment.value
     gain = detection * belief * cost / (24 * 0.9)  # so that the threshold lies among the values met
@@ -663,7 +651,7 @@ def test_engine_violates_iff_gain_exceeds_what_is_detected_believed_and_paid(
     assert_threshold(found, detection * belief * cost / (gain * 24), level=2)
 
 
-def test_engine_pays_what_the_threshold_counts(tmp_path: Path) -> None:
+def test_engine_pays_what_the_threshold_counts(tmp_path):
     """The utility booked for a violation is m g T less the cost of the tier delivered at h_1."""
     gain = 0.25
     changes = (
@@ -717,7 +705,7 @@ def ladder_of_three() -> dict[str, Any]:
     return changes | {"reliability": 1, "response.preagreed_mean_hours": mean}
 
 
-def test_engine_climbs_the_ladder_of_theory_iff_its_first_rung_is_worth_it() -> None:
+def test_engine_climbs_the_ladder_of_theory_iff_its_first_rung_is_worth_it():
     """T2 with stops only at rungs: what is answered is halted, and what reaches the top earns m W."""
     changes = (
         QUIET

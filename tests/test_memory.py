@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-from pathlib import Path
 
 import pytest
 
@@ -32,7 +31,7 @@ def leadership(run: CeasefireModel, side: int) -> Leadership:
 # -- into a run ------------------------------------------------------------------------------------
 
 
-def test_a_belief_at_the_start_is_the_prior_and_what_is_remembered() -> None:
+def test_a_belief_at_the_start_is_the_prior_and_what_is_remembered():
     scenario = resolve(
         "two-sided",
         settings=AGAINST_RUSSIA | AGAINST_UKRAINE | {"reliability": 0.6, "reliability.ukraine": 0.6},
@@ -53,7 +52,7 @@ def test_a_belief_at_the_start_is_the_prior_and_what_is_remembered() -> None:
             assert beliefs.mean(tier, 0.0) == pytest.approx((a + kept) / (a + b + kept + failed), rel=1e-12)
 
 
-def test_what_is_remembered_fades_to_the_prior() -> None:
+def test_what_is_remembered_fades_to_the_prior():
     run = compose(resolve(settings=AGAINST_RUSSIA | {"beliefs.half_life_days": 30.0}), 1, 0)
     beliefs = leadership(run, 0).beliefs
     a, b = beliefs.prior[1]
@@ -63,7 +62,7 @@ def test_what_is_remembered_fades_to_the_prior() -> None:
 
 
 @pytest.mark.parametrize("reliability", [0.0, 1.0])
-def test_a_mean_of_nought_or_one_remembers_nothing(reliability: float) -> None:
+def test_a_mean_of_nought_or_one_remembers_nothing(reliability):
     carried = {f"carried.{kind}.tier_{k}": 9.0 for kind in ("kept", "failed") for k in range(1, 5)}
     settings = carried | {
         "reliability": reliability,
@@ -77,7 +76,7 @@ def test_a_mean_of_nought_or_one_remembers_nothing(reliability: float) -> None:
         assert leadership(run, 0).belief(tier, 0.0) == reliability
 
 
-def test_failures_of_an_earlier_truce_break_deterrence_as_those_of_this_one_do() -> None:
+def test_failures_of_an_earlier_truce_break_deterrence_as_those_of_this_one_do():
     """T12 with memory in the place of lessons: n = floor(A/p* - A - B) + 1 failures, all carried."""
     a, b, critical, runs = 6, 2, 0.5, 5
     assert math.floor(a / critical - a - b) + 1 == runs
@@ -89,7 +88,7 @@ def test_failures_of_an_earlier_truce_break_deterrence_as_those_of_this_one_do()
     assert orders == [0, 0, 1]
 
 
-def test_what_is_remembered_changes_what_is_done_in_both_engines_alike() -> None:
+def test_what_is_remembered_changes_what_is_done_in_both_engines_alike():
     doubts = {f"carried.failed.tier_{k}": 500.0 for k in (1, 2, 3)}
     logs = []
     for memory in ({}, doubts):
@@ -105,14 +104,14 @@ def test_what_is_remembered_changes_what_is_done_in_both_engines_alike() -> None
 # -- out of a run ----------------------------------------------------------------------------------
 
 
-def test_fading_is_forgetting_towards_nought_to_the_last_bit() -> None:
+def test_fading_is_forgetting_towards_nought_to_the_last_bit():
     for count in (0.0, 0.3, 17.0):
         for days in (0.0, 0.1, 33.3, 5000.0):
             assert decayed(count, 180.0, days) == forget(count, 0.0, 180.0, days)
 
 
 @pytest.mark.parametrize("half_life", [5.0, 60.0])
-def test_what_is_remembered_at_the_end_has_its_closed_form(tmp_path: Path, half_life: float) -> None:
+def test_what_is_remembered_at_the_end_has_its_closed_form(tmp_path, half_life):
     memory = {"carried.kept.tier_1": 4.0, "carried.failed.tier_1": 11.0}
     given = {"beliefs.strength": 6.0, "beliefs.half_life_days": half_life} | memory
     run = compose(scripted(tmp_path, 0.5, **given), 32, 0)
@@ -133,7 +132,7 @@ def test_what_is_remembered_at_the_end_has_its_closed_form(tmp_path: Path, half_
 
 
 @pytest.mark.parametrize("framework", ["multi-tier", "two-sided", "article-5"])
-def test_it_is_the_counts_of_the_shipped_beliefs_less_their_prior(framework: str) -> None:
+def test_it_is_the_counts_of_the_shipped_beliefs_less_their_prior(framework):
     settings = SETTINGS | AGAINST_RUSSIA | AGAINST_UKRAINE | {"beliefs.half_life_days": 20.0}
     compared = learned = 0
     for replication in range(4):
@@ -159,7 +158,7 @@ def test_it_is_the_counts_of_the_shipped_beliefs_less_their_prior(framework: str
     assert compared >= 4 and learned >= 3
 
 
-def test_a_truce_that_starts_with_what_one_ended_with_believes_what_was_believed() -> None:
+def test_a_truce_that_starts_with_what_one_ended_with_believes_what_was_believed():
     first = compose(resolve("multi-tier", settings=SETTINGS), 7, 0)
     outcomes = first.run()
     carried = {
@@ -173,14 +172,14 @@ def test_a_truce_that_starts_with_what_one_ended_with_believes_what_was_believed
         assert leadership(second, 0).belief(tier, 0.0) == pytest.approx(before, rel=1e-12)
 
 
-def test_what_happened_is_remembered_where_beliefs_are_certain(tmp_path: Path) -> None:
+def test_what_happened_is_remembered_where_beliefs_are_certain(tmp_path):
     run = compose(scripted(tmp_path, 1.0, **{"beliefs.half_life_days": 1e6}), 34, 0)
     outcomes = run.run()
     assert outcomes["remembered_kept_1"] == pytest.approx(len(lessons(run)), rel=1e-3)
     assert outcomes["remembered_failed_1"] == 0.0
 
 
-def test_the_stance_at_the_end_is_the_last_one_of_the_log() -> None:
+def test_the_stance_at_the_end_is_the_last_one_of_the_log():
     seen = set()
     for initial in STANCES:
         for replication in range(4):

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import os
 import sys
-from pathlib import Path
 
 import nbformat
-import pytest
 from jupyter_client.kernelspec import KernelSpec, KernelSpecManager
 from nbclient import NotebookClient
 
@@ -25,7 +23,7 @@ class ThisPython(KernelSpecManager):
         return KernelSpec(argv=words, display_name=kernel_name, language="python")
 
 
-def test_the_worked_notebook_runs(stored_grid: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_worked_notebook_runs(stored_grid, monkeypatch):
     monkeypatch.setenv("CEASEFIRE_RESULTS", str(stored_grid))
     book = nbformat.read(NOTEBOOK, as_version=4)
     client = NotebookClient(book, timeout=240, resources={"metadata": {"path": str(NOTEBOOK.parent)}})
@@ -37,7 +35,7 @@ def test_the_worked_notebook_runs(stored_grid: Path, monkeypatch: pytest.MonkeyP
     assert sum("text/html" in out.get("data", {}) for out in shown) >= 8
 
 
-def test_the_worked_notebook_is_stored_without_outputs_and_shows_three_lines() -> None:
+def test_the_worked_notebook_is_stored_without_outputs_and_shows_three_lines():
     book = nbformat.read(NOTEBOOK, as_version=4)
     assert all(not cell.get("outputs") and not cell.get("execution_count") for cell in book.cells)
     lines = [line for line in book.cells[3]["source"].splitlines() if line]

@@ -6,7 +6,6 @@ import json
 import math
 import re
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
@@ -50,18 +49,18 @@ TWO = replace(ONE, name="reliability.direct_war_risk.0.41", value=-0.0333, low=-
         (("a", "agreed", "None / or|tier 3"), "a.agreed.none-or|tier-3", "CfAAgreedAtNoneOrOrTierThree"),
     ],
 )  # fmt: skip
-def test_names_and_their_macros(parts: tuple[object, ...], name: str, said: str) -> None:
+def test_names_and_their_macros(parts, name, said):
     assert name_of(*parts) == name
     assert NAME.fullmatch(name)
     assert macro(name) == said and said.isalpha()
 
 
-def test_a_name_must_say_something() -> None:
+def test_a_name_must_say_something():
     with pytest.raises(BadInput):
         name_of("?", "effect")
 
 
-def test_macros_that_would_be_equal_are_told_apart() -> None:
+def test_macros_that_would_be_equal_are_told_apart():
     names = ["a.effect.x-y", "a.effect.x_y", "a.effect.x+y", "a.effect.xy", "a.effect.x-yInterval".lower()]
     found = list(macros(names).values())
     assert len(set(found)) == len(found)
@@ -70,17 +69,17 @@ def test_macros_that_would_be_equal_are_told_apart() -> None:
     assert macros(["a.x-interval", "a.x"])["a.x"] != "CfAX"  # whose interval would be the first one
 
 
-def test_a_value_is_shown_as_it_is_rounded() -> None:
+def test_a_value_is_shown_as_it_is_rounded():
     assert [fixed(v, 2) for v in (0.005, -0.001, 1.0, -0.25)] == ["0.01", "0.00", "1.00", "-0.25"]
     assert fixed(math.nan, 2) == fixed(math.inf, 2) == "-"
     assert round_significant(1 / 3) == 0.3333333333 and math.copysign(1, round_significant(-0.0)) == 1
 
 
-def test_an_interval_needs_both_ends() -> None:
+def test_an_interval_needs_both_ends():
     assert ONE.interval == "" and TWO.interval == "[-0.006, 0.072]"
 
 
-def test_a_registry_is_written_and_read_back(tmp_path: Path) -> None:
+def test_a_registry_is_written_and_read_back(tmp_path):
     path = tmp_path / "numbers.json"
     path.write_text(numbers_json(registry([TWO, TWO])), "utf-8")
     assert read_numbers(path) == {TWO.name: TWO}
@@ -90,20 +89,20 @@ def test_a_registry_is_written_and_read_back(tmp_path: Path) -> None:
     assert math.isnan(read_numbers(path)[ONE.name].high)
 
 
-def test_two_numbers_of_one_name_are_refused() -> None:
+def test_two_numbers_of_one_name_are_refused():
     with pytest.raises(BadInput, match=r"reliability\.effect"):
         registry([ONE, replace(ONE, value=0.5)])
 
 
 @pytest.mark.parametrize("text", ["", "[]", "{}x", '{"a.b": 3}', '{"a.b": {"name": 3}}'])
-def test_what_is_no_registry_is_refused(text: str, tmp_path: Path) -> None:
+def test_what_is_no_registry_is_refused(text, tmp_path):
     path = tmp_path / "numbers.json"
     path.write_text(text, "utf-8")
     with pytest.raises(BadInput):
         read_numbers(path)
 
 
-def test_macros_of_a_registry_are_lines_of_latex() -> None:
+def test_macros_of_a_registry_are_lines_of_latex():
     lines = numbers_tex(registry([ONE, TWO])).splitlines()
     assert lines[0].startswith("%")
     assert lines[1] == r"\newcommand{\CfReliabilityEffectAtZeroPointFourOne}{0.73}% reliability.effect.0.41"
@@ -111,7 +110,7 @@ def test_macros_of_a_registry_are_lines_of_latex() -> None:
     assert re.fullmatch(r"\\newcommand{\\[A-Za-z]+Interval}{\[\\ensuremath{-}0\.006, 0\.072\]}", lines[3])
 
 
-def test_a_selector_finds_its_cell() -> None:
+def test_a_selector_finds_its_cell():
     said = {"framework": "multi-tier", "parameter": "us.initial_stance;reliability"}
     rows = [
         said | {"value": f"a, b;{r}", "outcome": o, "effect": e}
@@ -140,10 +139,10 @@ def test_a_selector_finds_its_cell() -> None:
         (math.nan, 2, "n/a"),
     ],
 )
-def test_numbers_are_printed_with_fixed_decimals(value: float, digits: int, text: str) -> None:
+def test_numbers_are_printed_with_fixed_decimals(value, digits, text):
     assert number_text(value + 1e-9, digits) == text
 
 
-def test_a_share_is_printed_in_per_cent() -> None:
+def test_a_share_is_printed_in_per_cent():
     texts = printed(number("a.b", 0.0331, low=-0.02, high=0.0861, digits=3))
     assert (texts["percent"], texts["percent_interval"]) == ("3.3", "[−2.0, 8.6]")

@@ -13,7 +13,7 @@ from experiments.sampling import draws
 
 
 @pytest.fixture(scope="module")
-def tasks() -> dict[str, Any]:
+def tasks():
     return case_tasks(draws()[:1], 1, 1)
 
 
@@ -33,7 +33,7 @@ def verdicts(results: dict[str, Any]) -> dict[str, str]:
     return dict(zip(table["name"], table["verdict"], strict=True))
 
 
-def test_every_case_is_run_with_its_terms_and_without_a_truce(tasks: dict[str, Any]) -> None:
+def test_every_case_is_run_with_its_terms_and_without_a_truce(tasks):
     assert len(cases()) == 8
     assert all(row["source"] and row["low"] <= row["high"] for row in cases().values())
     loose = [group[0][0] for name, group in tasks.items() if name.endswith("loose")]
@@ -41,7 +41,7 @@ def test_every_case_is_run_with_its_terms_and_without_a_truce(tasks: dict[str, A
     assert all(scenario.values[key] == value for scenario in loose for key, value in LOOSE.items())
 
 
-def test_a_model_that_relapses_as_observed_fits(tasks: dict[str, Any]) -> None:
+def test_a_model_that_relapses_as_observed_fits(tasks):
     def level(day: Any) -> Any:  # back at 80% after some 260 days
         return np.where(day < 245, 0.13, 1.1)
 
@@ -51,18 +51,18 @@ def test_a_model_that_relapses_as_observed_fits(tasks: dict[str, Any]) -> None:
     assert found["kashmir-2021"] == "outside"
 
 
-def test_a_model_that_relapses_too_soon_does_not(tasks: dict[str, Any]) -> None:
+def test_a_model_that_relapses_too_soon_does_not(tasks):
     found = verdicts(results_of(tasks, lambda day: np.where(day < 60, 0.5, 1.0)))
     assert found["kashmir-2018"] == found["nagorno-karabakh-2016-early"] == "outside"
 
 
-def test_a_truce_that_stays_quiet_is_within_reach(tasks: dict[str, Any]) -> None:
+def test_a_truce_that_stays_quiet_is_within_reach(tasks):
     found = verdicts(results_of(tasks, lambda day: np.full(len(day), 0.004)))
     assert found["kashmir-2021"] == "inside"
     assert found["kashmir-2018"] == "outside"  # it never came back
 
 
-def test_one_war_in_four_may_lie_outside() -> None:
+def test_one_war_in_four_may_lie_outside():
     wars = [name for name, row in cases().items() if row["measure"] == "lasted"]
 
     def table(missed: int) -> pd.DataFrame:

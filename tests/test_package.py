@@ -53,7 +53,7 @@ def uv(*words: str | Path) -> str:
 
 
 @pytest.fixture(scope="module")
-def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def built(tmp_path_factory):
     """A folder with an sdist, and the wheel that was made from it."""
     folder = tmp_path_factory.mktemp("dist")
     uv("build", "--quiet", "--out-dir", folder, ROOT)
@@ -61,7 +61,7 @@ def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="module")
-def installed(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+def installed(built, tmp_path_factory):
     """The programs of an environment with the wheel, beside another package called `agents`."""
     room = tmp_path_factory.mktemp("installed")
     other = room / "other"
@@ -79,7 +79,7 @@ def installed(built: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return programs
 
 
-def test_a_wheel_has_one_top_level_name(built: Path) -> None:
+def test_a_wheel_has_one_top_level_name(built):
     (wheel,) = built.glob("*.whl")
     names = zipfile.ZipFile(wheel).namelist()
     assert {name.split("/")[0].removesuffix(".dist-info").split("-")[0] for name in names} == {"ceasefire"}
@@ -89,7 +89,7 @@ def test_a_wheel_has_one_top_level_name(built: Path) -> None:
         assert files <= set(names)
 
 
-def test_it_works_beside_another_package_of_that_name(installed: Path, tmp_path: Path) -> None:
+def test_it_works_beside_another_package_of_that_name(installed, tmp_path):
     assert done([installed / "python", "-c", BOTH], tmp_path).startswith("Results ")
     (tmp_path / "dove.py").write_text(PARTY)
     words = ["run", "--days", "20", "--set", "rules.russia=dove.py:Dove", "--format", "json"]
@@ -98,13 +98,11 @@ def test_it_works_beside_another_package_of_that_name(installed: Path, tmp_path:
 
 
 @pytest.mark.parametrize("name", ["own_russia.py", "first_model.py"])
-def test_an_example_runs_as_it_is(installed: Path, tmp_path: Path, name: str) -> None:
+def test_an_example_runs_as_it_is(installed, tmp_path, name):
     assert done([installed / "python", shutil.copy(ROOT / "examples" / name, tmp_path)], tmp_path)
 
 
-def test_a_sweep_is_byte_identical_and_can_be_resumed_from_the_checkout(
-    installed: Path, tmp_path: Path
-) -> None:
+def test_a_sweep_is_byte_identical_and_can_be_resumed_from_the_checkout(installed, tmp_path):
     words = ["sweep", "reliability", "--runs", str(RUNS), "--out"]
     checkout = [sys.executable, ROOT / "ceasefire.py"]
     done([installed / "ceasefire", *words, "wheel"], tmp_path)
@@ -126,7 +124,7 @@ def test_a_sweep_is_byte_identical_and_can_be_resumed_from_the_checkout(
     assert (wheel / "report" / "report.pdf").is_file()
 
 
-def test_the_page_is_served(installed: Path, tmp_path: Path) -> None:
+def test_the_page_is_served(installed, tmp_path):
     done(
         [installed / "ceasefire", "run", "--days", "2"], tmp_path
     )  # compiles, which the server would do first
@@ -137,7 +135,7 @@ def test_the_page_is_served(installed: Path, tmp_path: Path) -> None:
         assert '"ready"' in server.ask("/api/status", *question[1:], method=question[0], body=b"{}").text
 
 
-def test_it_installs_from_a_git_address(tmp_path: Path) -> None:
+def test_it_installs_from_a_git_address(tmp_path):
     """As it was committed last."""
     address = f"git+{ROOT.as_uri()}"
     assert "multi-tier" in uv("tool", "run", "--from", address, "ceasefire", "frameworks")

@@ -9,13 +9,7 @@ import pytest
 from numpy.typing import NDArray
 from scipy import stats
 
-from benchmarks.pairing_variance import (
-    ceiling,
-    correlated,
-    pairing,
-    shares_of_variance,
-    variance_ratio,
-)
+from benchmarks.pairing_variance import ceiling, correlated, pairing, shares_of_variance, variance_ratio
 
 type Floats = NDArray[np.float64]
 
@@ -28,7 +22,7 @@ def two_normals(size: int, rho: float, spread: float = 1.0, seed: int = 1) -> tu
 
 @pytest.mark.parametrize("rho", [-0.5, 0.5, 0.99])
 @pytest.mark.parametrize("spread", [1.0, 2.0])
-def test_the_ratio_of_two_normals_is_known(rho: float, spread: float) -> None:
+def test_the_ratio_of_two_normals_is_known(rho, spread):
     """(1 + s^2) / (1 + s^2 - 2 rho s), which is 1 / (1 - rho) at equal variances."""
     true = (1 + spread**2) / (1 + spread**2 - 2 * rho * spread)
     found = pairing(*two_normals(40_000, rho, spread))
@@ -42,7 +36,7 @@ def test_the_ratio_of_two_normals_is_known(rho: float, spread: float) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("rho", [0.0, 0.8])
-def test_the_intervals_cover_the_truth(rho: float) -> None:
+def test_the_intervals_cover_the_truth(rho):
     """A 2% error in either would be seen: 2,000 intervals, standard error .5% of their coverage."""
     ratios = correlations = 0
     for seed in range(2000):
@@ -53,7 +47,7 @@ def test_the_intervals_cover_the_truth(rho: float) -> None:
     assert 0.93 <= correlations / 2000 <= 0.97
 
 
-def test_the_jackknife_is_one_pair_left_out_at_a_time() -> None:
+def test_the_jackknife_is_one_pair_left_out_at_a_time():
     a, b = two_normals(40, 0.7)
     logs = []
     for n in range(40):
@@ -66,14 +60,14 @@ def test_the_jackknife_is_one_pair_left_out_at_a_time() -> None:
     assert (found.low, found.high) == pytest.approx((found.value / reach, found.value * reach))
 
 
-def test_the_interval_of_the_correlation_is_fishers() -> None:
+def test_the_interval_of_the_correlation_is_fishers():
     a, b = two_normals(60, 0.6)
     found, other = correlated(a, b), stats.pearsonr(a, b)
     assert found.value == pytest.approx(float(other.statistic))
     assert (found.low, found.high) == pytest.approx(tuple(other.confidence_interval(0.95)))
 
 
-def test_an_outcome_that_is_yes_or_no_is_limited_by_how_often_it_differs() -> None:
+def test_an_outcome_that_is_yes_or_no_is_limited_by_how_often_it_differs():
     """Endings: var A + var B over the variance of a difference of -1, 0 or 1."""
     a = np.repeat([1.0, 1.0, 0.0, 0.0], [50, 30, 10, 910])
     b = np.repeat([1.0, 0.0, 1.0, 0.0], [50, 30, 10, 910])
@@ -84,7 +78,7 @@ def test_an_outcome_that_is_yes_or_no_is_limited_by_how_often_it_differs() -> No
 
 
 @pytest.mark.parametrize("rho", [-0.3, 0.4, 0.95])
-def test_no_coupling_beats_the_ceiling(rho: float) -> None:
+def test_no_coupling_beats_the_ceiling(rho):
     a, b = two_normals(500, rho, spread=1.5)
     best = ceiling(a, np.exp(b))
     rng = np.random.default_rng(3)
@@ -92,7 +86,7 @@ def test_no_coupling_beats_the_ceiling(rho: float) -> None:
         assert variance_ratio(a, np.exp(rng.permutation(b))).value <= best * (1 + 1e-12)
 
 
-def test_arms_that_are_equal_need_no_second_run() -> None:
+def test_arms_that_are_equal_need_no_second_run():
     a, _ = two_normals(50, 0.0)
     found = pairing(a, a + 3.0)
     assert found.ratio.value > 1e20 or math.isinf(found.ratio.value)
@@ -101,7 +95,7 @@ def test_arms_that_are_equal_need_no_second_run() -> None:
     assert same.correlation.value == pytest.approx(1.0)
 
 
-def test_what_cannot_be_had_is_nan() -> None:
+def test_what_cannot_be_had_is_nan():
     flat = np.full(10, 2.0)
     assert math.isnan(pairing(flat, flat).ratio.value)
     assert math.isnan(pairing(flat, flat).correlation.value)
@@ -114,7 +108,7 @@ def test_what_cannot_be_had_is_nan() -> None:
         pairing(flat, flat[:5])
 
 
-def test_the_shares_of_a_partition_add_up() -> None:
+def test_the_shares_of_a_partition_add_up():
     a, b = two_normals(300, 0.5)
     far = np.abs(a) > 1
     shares = shares_of_variance(a, b, {"far": far, "near": ~far})

@@ -3,7 +3,6 @@
 import csv
 import json
 import math
-from pathlib import Path
 
 import numpy as np
 import pandas as pd
@@ -38,7 +37,7 @@ from tests.command_line import ceasefire
 USES = {"fitted", "held out", "implied", "by construction"}
 
 
-def test_a_censored_median_is_that_of_the_exponential() -> None:
+def test_a_censored_median_is_that_of_the_exponential():
     rng = np.random.default_rng(3)
     waits, ends = rng.exponential(14.0, 20_000), rng.exponential(30.0, 20_000)
     truces = [(float(min(w, e)), bool(w < e)) for w, e in zip(waits, ends, strict=True)]
@@ -47,7 +46,7 @@ def test_a_censored_median_is_that_of_the_exponential() -> None:
     )
 
 
-def test_the_weibull_shape_is_found_under_censoring() -> None:
+def test_the_weibull_shape_is_found_under_censoring():
     days = 400.0 * np.random.default_rng(4).weibull(0.5, 5_000)
     rows = [
         {"ending": "survived" if d > 365 else "collapse", "days_survived": float(min(d, 365.0))} for d in days
@@ -57,7 +56,7 @@ def test_the_weibull_shape_is_found_under_censoring() -> None:
     assert median_lifetime(rows) == pytest.approx(np.median([d for d in days if d <= 365]))
 
 
-def test_a_change_is_of_days_that_both_lived_and_endings_are_per_day_at_risk() -> None:
+def test_a_change_is_of_days_that_both_lived_and_endings_are_per_day_at_risk():
     terms = [{"recorded": np.full(10, 20.0)}, {"recorded": np.full(4, 20.0)}]
     none = [{"recorded": np.full(10, 100.0)}]
     assert relative_change(terms, none, 0, 10) == pytest.approx(-0.8)
@@ -65,14 +64,14 @@ def test_a_change_is_of_days_that_both_lived_and_endings_are_per_day_at_risk() -
     assert ending_rate([ended, {"ending": "survived", "days_survived": 150.0}]) == pytest.approx(1 / 200)
 
 
-def test_early_strikes_are_counted_against_the_later_rate() -> None:
+def test_early_strikes_are_counted_against_the_later_rate():
     early = [{"strikes": [1.0, 4.0]}, {"strikes": []}]
     late = [{"strikes": [2.0, 200.0, 300.0], "days_survived": 365.0}]
     assert early_strikes(early, late) == pytest.approx((1 / 6) / (2 / 185))
     assert math.isnan(early_strikes(early, [{"strikes": [], "days_survived": 365.0}]))
 
 
-def test_the_prior_stays_within_the_ranges_of_the_evidence() -> None:
+def test_the_prior_stays_within_the_ranges_of_the_evidence():
     drawn, specs = prior(16, 1), schema()
     assert len(drawn) == 16 and len(drawn[0]) > 40
     for settings in drawn:
@@ -86,7 +85,7 @@ def test_the_prior_stays_within_the_ranges_of_the_evidence() -> None:
     assert prior(16, 1) == drawn and prior(16, 2) != drawn
 
 
-def test_every_target_has_a_use_and_a_fitted_one_an_error() -> None:
+def test_every_target_has_a_use_and_a_fitted_one_an_error():
     assert set(targets()) == set(MEASURES)
     for name, row in targets().items():
         assert row["use"] in USES and row["low"] < row["high"] and row["source"], name
@@ -95,14 +94,14 @@ def test_every_target_has_a_use_and_a_fitted_one_an_error() -> None:
             assert row["low"] <= row["value"] <= row["high"], name
 
 
-def test_no_row_that_is_fitted_has_a_response_in_it() -> None:
+def test_no_row_that_is_fitted_has_a_response_in_it():
     for name, row in targets().items():
         if row["use"] == "fitted":
             assert not {"prior multi-tier", "prior observe-only", "ground"} & set(MEASURES[name][1]), name
 
 
 @pytest.mark.slow
-def test_every_target_is_measured_and_given_an_interval() -> None:
+def test_every_target_is_measured_and_given_an_interval():
     results = {name: [record_run(task) for task in group[:6]] for name, group in tasks(6, 1).items()}
     drawn = [estimate_patterns(results), {"recorded": 1.0}]
     found = patterns_table(results, drawn, 1).set_index("name")
@@ -118,14 +117,14 @@ def test_every_target_is_measured_and_given_an_interval() -> None:
     assert at.iloc[1].tolist() == [0.41, right.value, right.low, right.high]
 
 
-def test_a_verdict_is_that_of_the_point_and_its_interval() -> None:
+def test_a_verdict_is_that_of_the_point_and_its_interval():
     assert verdict(1.5, 0.0, 3.0, 1.0, 2.0) == "inside"
     assert verdict(2.5, 1.9, 3.0, 1.0, 2.0) == "touches"
     assert verdict(2.5, 2.1, 3.0, 1.0, 2.0) == "outside"
     assert verdict(math.nan, math.nan, math.nan, 1.0, 2.0) == "unknown"
 
 
-def test_a_draw_changes_what_is_run_and_the_prior_gives_the_rest() -> None:
+def test_a_draw_changes_what_is_run_and_the_prior_gives_the_rest():
     draw = draws(1)[0]
     sets = at_draw(draw, 1, 2, 1)
     for key, value in draw.items():
@@ -140,7 +139,7 @@ def test_a_draw_changes_what_is_run_and_the_prior_gives_the_rest() -> None:
 
 
 @pytest.mark.slow
-def test_validate_writes_its_tables(tmp_path: Path) -> None:
+def test_validate_writes_its_tables(tmp_path):
     found = ceasefire("validate", "--runs", "4", "--draws", "1", "--out", str(tmp_path), "--format", "json")
     assert found.exit_code == 0, found.output
     said = json.loads(found.stdout)

@@ -29,7 +29,7 @@ def table_of(seed: int, categories: bool, points: int = 400) -> tuple[pd.DataFra
 
 @pytest.mark.parametrize("categories", [False, True])
 @pytest.mark.parametrize("seed", range(12))
-def test_every_box_of_the_trajectory_equals_that_of_the_workbench(seed: int, categories: bool) -> None:
+def test_every_box_of_the_trajectory_equals_that_of_the_workbench(seed, categories):
     prim = pytest.importorskip("ema_workbench.analysis.prim")
     x, y = table_of(seed, categories)
     theirs = prim.Prim(x.copy(), y)

@@ -60,7 +60,7 @@ def case(number: str, sentence: str) -> Callable[[Callable[[], None]], Callable[
 
 
 @pytest.mark.parametrize("check", CASES)
-def test_protocol(check: Callable[[], None]) -> None:
+def test_protocol(check):
     check()
 
 
@@ -1040,18 +1040,18 @@ def _() -> None:
     assert not run.find(Event.WAR_ANSWERED) and run.outcomes["answers"] == 0
 
 
-def test_the_numbers_run_without_gaps() -> None:
+def test_the_numbers_run_without_gaps():
     numbers = [int(str(p.id).partition(" ")[0][1:]) for p in CASES]
     assert sorted(numbers) == [*range(1, len(CASES) + 1)]
 
 
-def test_there_is_a_case_for_every_framework() -> None:
+def test_there_is_a_case_for_every_framework():
     assert set(FIRST_HOURS) == set(FRAMEWORKS)
     for framework in FRAMEWORKS:
         assert scenario_of(framework).framework.name == framework
 
 
-def test_a_play_uses_the_violations_of_the_model() -> None:
+def test_a_play_uses_the_violations_of_the_model():
     run = play(begins(3, level=4, sector=2, source=ORDERED), ceases(5, sector=2))
     (began,) = run.find(Event.VIOLATION_BEGINS)
     assert (began.time, began.level, began.sector, began.actor) == (3 * HOUR, 4, 2, RUSSIA)

@@ -43,26 +43,26 @@ def truth(target: float) -> float:
     return (target * before + noise - 0.02) / 0.4
 
 
-def test_a_crossing_is_found_on_the_line_between_two_values() -> None:
+def test_a_crossing_is_found_on_the_line_between_two_values():
     found = crossing(VALUES, np.array([[0.0, 0.1, 0.3, 0.7, 0.8, 0.9]]), 0.5)
     assert found[0] == pytest.approx(0.5)
 
 
-def test_the_target_must_hold_from_the_value_on() -> None:
+def test_the_target_must_hold_from_the_value_on():
     dips = np.array([[0.0, 0.6, 0.3, 0.7, 0.8, 0.9]])
     assert crossing(VALUES, dips, 0.5)[0] == pytest.approx(0.5)
     assert crossing(VALUES, np.array([[0.6] * 6]), 0.5)[0] == -math.inf
     assert crossing(VALUES, np.array([[0.6] * 5 + [0.4]]), 0.5)[0] == math.inf
 
 
-def test_a_large_population_gives_the_known_answer() -> None:
+def test_a_large_population_gives_the_known_answer():
     found = find_target_value(population(100_000, 1), 0.5)
     assert found.status == REACHED and found.rising
     assert found.value == pytest.approx(truth(0.5), abs=0.01)
     assert found.low < found.value < found.high and found.high - found.low < 0.03
 
 
-def test_a_falling_curve_is_reached_up_to_a_value() -> None:
+def test_a_falling_curve_is_reached_up_to_a_value():
     rising = population(20_000, 2)
     falling = ResponseCurve(
         VALUES, rising.amount[:, ::-1], rising.time, rising.amount_before, rising.time_before
@@ -72,7 +72,7 @@ def test_a_falling_curve_is_reached_up_to_a_value() -> None:
     assert found.low <= found.value <= found.high
 
 
-def test_answers_outside_the_range_are_no_numbers() -> None:
+def test_answers_outside_the_range_are_no_numbers():
     weak, strong = (population(2000, 3, falls) for falls in (0.3 * VALUES, 0.7 + 0.2 * VALUES))
     never, always = find_target_value(weak, 0.5), find_target_value(strong, 0.5)
     assert (never.status, always.status) == (NOWHERE, EVERYWHERE)
@@ -80,17 +80,17 @@ def test_answers_outside_the_range_are_no_numbers() -> None:
     assert never.best_low < 0.3 < never.best_high
 
 
-def test_few_runs_give_no_number() -> None:
+def test_few_runs_give_no_number():
     assert find_target_value(population(6, 4), 0.5).status == TOO_FEW
 
 
-def test_an_interval_that_leaves_the_range_is_open() -> None:
+def test_an_interval_that_leaves_the_range_is_open():
     found = find_target_value(population(150, 5, 0.55 * VALUES), 0.5)
     assert math.isinf(found.high) or found.status == NOWHERE
 
 
 @pytest.mark.parametrize(("size", "trials"), [(200, 100), pytest.param(300, 1500, marks=pytest.mark.slow)])
-def test_intervals_hold_the_truth_as_often_as_they_say(size: int, trials: int) -> None:
+def test_intervals_hold_the_truth_as_often_as_they_say(size, trials):
     """If they hold .95, the share among 100 is below .87 in fewer than one case in a thousand."""
     answers = [find_target_value(population(size, 100 + trial), 0.5) for trial in range(trials)]
     assert all(each.status == REACHED for each in answers)
@@ -121,7 +121,7 @@ def runs() -> pd.DataFrame:
     )
 
 
-def test_a_sweep_has_an_answer_for_each_outcome() -> None:
+def test_a_sweep_has_an_answer_for_each_outcome():
     table = reach_table(response_curves(runs(), ["reliability"], [ATTACKS, "violence"]), 0.5)
     assert list(table["outcome"]) == [ATTACKS, "violence"]
     assert (table["status"] == REACHED).all()
@@ -154,10 +154,7 @@ def sentence(**changes: Any) -> str:
         ({"high": math.inf}, "[21%, above 100%]"),
         ({"low": -math.inf}, "[below 10%, 36%]"),
         ({"status": NOWHERE}, "do not fall by half within the range tested"),
-        (
-            {"status": EVERYWHERE},
-            "fall by half or more at every reliability tested, 10% to 100%",
-        ),
+        ({"status": EVERYWHERE}, "fall by half or more at every reliability tested, 10% to 100%"),
         ({"status": TOO_FEW}, "These runs are too few to say"),
         ({"outcome": "days_survived"}, "Days survived rise by half"),
         (
@@ -172,5 +169,5 @@ def sentence(**changes: Any) -> str:
         ),
     ],
 )
-def test_the_sentence_follows_what_was_found(changes: dict[str, Any], words: str) -> None:
+def test_the_sentence_follows_what_was_found(changes, words):
     assert words in sentence(**changes)

@@ -84,14 +84,14 @@ TICKS = st.sampled_from([2, 1000, HOUR, 5 * HOUR, DAY]) | st.integers(2, DAY)
 
 @settings(deadline=None)
 @given(st.floats(0.0, 1e5), TICKS)
-def test_a_duration_is_rounded_up_once_to_whole_ticks_and_lasts_at_least_one(hours: float, tick: int) -> None:
+def test_a_duration_is_rounded_up_once_to_whole_ticks_and_lasts_at_least_one(hours, tick):
     found, exact = int(lasting(hours, tick)), int(milliseconds(hours))
     assert found % tick == 0
     assert exact <= found < exact + tick
     assert lasting(hours, 1) == exact
 
 
-def test_a_duration_of_whole_ticks_stays_as_it_is() -> None:
+def test_a_duration_of_whole_ticks_stays_as_it_is():
     assert [int(lasting(24.0 * n, DAY)) for n in (1, 2, 30)] == [DAY, 2 * DAY, 30 * DAY]
     assert int(lasting(24.0 + 1e-6, DAY)) == 2 * DAY
     assert int(lasting(0.0, DAY)) == DAY
@@ -99,7 +99,7 @@ def test_a_duration_of_whole_ticks_stays_as_it_is() -> None:
 
 @settings(deadline=None)
 @given(st.floats(0.0, 5.0), st.floats(0.01, 2.0))
-def test_whole_grains_keep_the_mean(value: float, grain: float) -> None:
+def test_whole_grains_keep_the_mean(value, grain):
     low, high = in_grains(value, grain, 1.0 - 1e-12), in_grains(value, grain, 0.0)
     for found in (low, high):
         assert math.isclose(found / grain, round(found / grain), abs_tol=1e-9)
@@ -119,11 +119,11 @@ def _jump(up: Callable[[float], bool]) -> float:
 
 @settings(deadline=None)
 @given(st.floats(0.0, 5.0), st.floats(0.0, 1.0, exclude_max=True))
-def test_without_grains_a_quantity_stays_as_it_is(value: float, u: float) -> None:
+def test_without_grains_a_quantity_stays_as_it_is(value, u):
     assert in_grains(value, 0.0, u) == value
 
 
-def test_a_whole_number_of_grains_stays_as_it_is_though_it_is_no_float() -> None:
+def test_a_whole_number_of_grains_stays_as_it_is_though_it_is_no_float():
     for count in range(40):
         for u in (0.0, 1e-12, 0.5, 1.0 - 1e-12):
             assert in_grains(0.1 * count, 0.1, u) == pytest.approx(0.1 * count, abs=1e-12)
@@ -131,7 +131,7 @@ def test_a_whole_number_of_grains_stays_as_it_is_though_it_is_no_float() -> None
 
 @settings(deadline=None)
 @given(st.floats(0.0, 1.0, exclude_max=True), st.integers(1, 99))
-def test_points_are_the_middles_of_equal_parts(u: float, points: int) -> None:
+def test_points_are_the_middles_of_equal_parts(u, points):
     found = in_points(u, points)
     part = found * points - 0.5
     assert math.isclose(part, round(part), abs_tol=1e-9) and 0 <= round(part) < points
@@ -146,7 +146,7 @@ RATES = st.floats(1e-3, 10.0)
 
 @settings(deadline=None)
 @given(st.floats(-100, 100), st.floats(0.0, 50.0), RATES, st.floats(0.0, 50.0))
-def test_an_amount_is_discounted_by_its_years(amount: float, years: float, rate: float, more: float) -> None:
+def test_an_amount_is_discounted_by_its_years(amount, years, rate, more):
     assert discounted(amount, 0.0, years) == amount
     assert discounted(amount, rate, 0.0) == amount
     later = discounted(discounted(amount, rate, years), rate, more)
@@ -155,7 +155,7 @@ def test_an_amount_is_discounted_by_its_years(amount: float, years: float, rate:
 
 @settings(deadline=None, max_examples=50)
 @given(st.floats(0.0, 5000.0), RATES, st.floats(0.0, 10.0))
-def test_a_flow_is_discounted_by_its_integral(hours: float, rate: float, began: float) -> None:
+def test_a_flow_is_discounted_by_its_integral(hours, rate, began):
     years = began + hours / YEAR  # at its end
     exact, _ = quad(lambda t: math.exp(-rate * (began + t / YEAR)), 0.0, hours, epsabs=0.0)
     assert discounted_hours(hours, rate, years) == pytest.approx(exact, rel=1e-8)
@@ -164,13 +164,13 @@ def test_a_flow_is_discounted_by_its_integral(hours: float, rate: float, began: 
 
 @settings(deadline=None)
 @given(st.floats(0.0, 5000.0), st.floats(0.0, 5000.0), RATES, st.floats(0.0, 10.0))
-def test_adjacent_flows_add_up(first: float, second: float, rate: float, began: float) -> None:
+def test_adjacent_flows_add_up(first, second, rate, began):
     middle, end = began + first / YEAR, began + (first + second) / YEAR
     parts = discounted_hours(first, rate, middle) + discounted_hours(second, rate, end)
     assert discounted_hours(first + second, rate, end) == pytest.approx(parts, rel=1e-9)
 
 
-def test_a_rate_that_vanishes_discounts_nothing() -> None:
+def test_a_rate_that_vanishes_discounts_nothing():
     assert discounted_hours(1000.0, 1e-9, 5.0) == pytest.approx(1000.0, rel=1e-7)
 
 
@@ -199,7 +199,7 @@ ENGINES = pytest.mark.parametrize("run", [mesa_log, twin_log], ids=["mesa", "com
 
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", SHIPPED)
-def test_both_engines_tell_the_reduced_scenario_alike(framework: str) -> None:
+def test_both_engines_tell_the_reduced_scenario_alike(framework):
     events: set[int] = set()
     for replication in REPLICATIONS:
         ours, theirs = (run(scenario(framework), replication) for run in (mesa_log, twin_log))
@@ -214,20 +214,20 @@ def test_both_engines_tell_the_reduced_scenario_alike(framework: str) -> None:
 
 @ENGINES
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5", "observe-only"])
-def test_all_events_fall_on_whole_days(framework: str, run: Any) -> None:
+def test_all_events_fall_on_whole_days(framework, run):
     for replication in (0, 2, 5):  # long ones; with monitors alone the last one collapses
         rows = run(scenario(framework), replication)[0]
         assert len(rows) > 500
         assert [row for row in rows if row.time % DAY] == []
 
 
-def test_with_the_tick_off_events_fall_between_days() -> None:
+def test_with_the_tick_off_events_fall_between_days():
     rows = mesa_log(scenario("multi-tier", time__tick_hours=0.0), 0)[0]
     assert any(row.time % DAY for row in rows)
 
 
 @ENGINES
-def test_a_delivery_at_the_instant_of_a_daily_review_is_reviewed_with_it(run: Any) -> None:
+def test_a_delivery_at_the_instant_of_a_daily_review_is_reviewed_with_it(run):
     together = 0
     for replication in REPLICATIONS:
         rows = run(scenario("multi-tier"), replication)[0]
@@ -239,7 +239,7 @@ def test_a_delivery_at_the_instant_of_a_daily_review_is_reviewed_with_it(run: An
 
 
 @ENGINES
-def test_russia_meets_opportunities_in_two_sectors_and_violates_in_one_at_once(run: Any) -> None:
+def test_russia_meets_opportunities_in_two_sectors_and_violates_in_one_at_once(run):
     places = set()
     for replication in REPLICATIONS:
         rows = run(scenario("observe-only"), replication)[0]
@@ -277,7 +277,7 @@ def _answers(given: Scenario, run: Any) -> list[set[float]]:
 @pytest.mark.slow
 @ENGINES
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5"])
-def test_states_in_step_decide_alike(framework: str, run: Any) -> None:
+def test_states_in_step_decide_alike(framework, run):
     found = _answers(scenario(framework), run)
     assert all(len(answers) == 1 for answers in found)
     assert {0.0, 1.0} == set().union(*found)
@@ -296,7 +296,7 @@ def _slow_states(given: Scenario) -> tuple[set[float], set[float]]:
     return readiness, fatigue
 
 
-def test_readiness_and_fatigue_stay_on_their_grains() -> None:
+def test_readiness_and_fatigue_stay_on_their_grains():
     grains = {"readiness__grain": 0.25, "cohesion__fatigue_grain": 0.25, "cohesion__fatigue_highest": 0.5}
     grains["cohesion__fatigue_per_delivery"] = 0.25  # so that deliveries reach the ceiling
     readiness, fatigue = _slow_states(scenario("multi-tier", **grains))
@@ -304,7 +304,7 @@ def test_readiness_and_fatigue_stay_on_their_grains() -> None:
     assert fatigue == {0.0, 0.25, 0.5}
 
 
-def test_without_grains_readiness_goes_by_no_step_and_nothing_tires_in_common() -> None:
+def test_without_grains_readiness_goes_by_no_step_and_nothing_tires_in_common():
     readiness, fatigue = _slow_states(
         scenario("multi-tier", readiness__grain=0.0, cohesion__fatigue_grain=0.0)
     )
@@ -338,7 +338,7 @@ def worth(amount: float, time: int) -> float:
 
 @ENGINES
 @pytest.mark.parametrize("framework", ["multi-tier", "observe-only"])
-def test_a_scripted_run_is_worth_what_its_log_says_discounted(framework: str, run: Any) -> None:
+def test_a_scripted_run_is_worth_what_its_log_says_discounted(framework, run):
     given = scenario(framework, **SCRIPTED)
     ladder, punishment, paid = given.world.level, given.world.tiers.punishment[RUSSIA], 0
     for replication in REPLICATIONS:
@@ -362,7 +362,7 @@ def test_a_scripted_run_is_worth_what_its_log_says_discounted(framework: str, ru
 
 
 @ENGINES
-def test_a_direct_war_pays_when_it_breaks_out(run: Any) -> None:
+def test_a_direct_war_pays_when_it_breaks_out(run):
     settings = SCRIPTED | {
         "war__per_exchange": 1.0,
         "response__war_fear": 0.0,
@@ -386,7 +386,7 @@ def test_a_direct_war_pays_when_it_breaks_out(run: Any) -> None:
 
 @settings(deadline=None)
 @given(st.lists(st.integers(-(2**62), 2**62), unique=True, max_size=40), st.integers(-(2**62), 2**62))
-def test_a_key_is_found_where_it_stands_or_not_at_all(numbers: list[int], other: int) -> None:
+def test_a_key_is_found_where_it_stands_or_not_at_all(numbers, other):
     keys = np.array(sorted(numbers), np.int64)
     assert [int(place_of(keys, np.int64(key))) for key in keys] == list(range(len(keys)))
     if other not in numbers:
@@ -395,12 +395,12 @@ def test_a_key_is_found_where_it_stands_or_not_at_all(numbers: list[int], other:
 
 @settings(deadline=None)
 @given(st.lists(st.floats(-10, 10), min_size=1, max_size=9), st.floats(-12, 12))
-def test_the_nearest_value_is_the_nearest(values: list[float], value: float) -> None:
+def test_the_nearest_value_is_the_nearest(values, value):
     found = int(nearest(np.array(values), value))
     assert abs(values[found] - value) == min(abs(each - value) for each in values)
 
 
-def test_small_states_have_keys_of_their_own() -> None:
+def test_small_states_have_keys_of_their_own():
     states = [(a, b, c, d) for a in range(6) for b in range(12) for c in range(12) for d in range(3)]
     keys = set()
     for parts in states:
@@ -419,7 +419,7 @@ def sector(**others: Any) -> int:
     return int(sector_key(0, *(QUIET | others).values()))
 
 
-def test_what_no_longer_matters_does_not_tell_sectors_apart() -> None:
+def test_what_no_longer_matters_does_not_tell_sectors_apart():
     assert sector(status=CONFIRMED) == sector()  # over, and no case goes on
     assert sector(active=True) == sector()
     assert sector(left=2, known=3) == sector()
@@ -440,11 +440,11 @@ def test_what_no_longer_matters_does_not_tell_sectors_apart() -> None:
         ({"status": VERIFYING, "active": True}, {"status": VERIFYING}),
     ],
 )
-def test_what_matters_tells_sectors_apart(one: dict[str, Any], other: dict[str, Any]) -> None:
+def test_what_matters_tells_sectors_apart(one, other):
     assert sector(**one) != sector(**other)
 
 
-def test_keys_of_tiers_and_cases_hold_what_matters() -> None:
+def test_keys_of_tiers_and_cases_hold_what_matters():
     assert tier_key(0, WAITING, 4, 7, False) == tier_key(0, WAITING, 5, 8, False)
     assert tier_key(0, 1, 4, 7, False) != tier_key(0, 1, 5, 7, False)
     assert tier_key(0, 2, 4, 7, False) == tier_key(0, 2, 5, 7, False)
@@ -456,7 +456,7 @@ def test_keys_of_tiers_and_cases_hold_what_matters() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", ["observe-only", "multi-tier"])
-def test_both_engines_follow_a_solved_policy_alike_and_it_knows_every_state(framework: str) -> None:
+def test_both_engines_follow_a_solved_policy_alike_and_it_knows_every_state(framework):
     given, begun = solved_scenario(framework), 0
     for replication in REPLICATIONS:
         model = compose(given, SEED, replication)
@@ -471,7 +471,7 @@ def test_both_engines_follow_a_solved_policy_alike_and_it_knows_every_state(fram
 
 
 @pytest.mark.slow
-def test_of_states_that_it_does_not_know_a_solved_violator_complies_or_stops() -> None:
+def test_of_states_that_it_does_not_know_a_solved_violator_complies_or_stops():
     policy = dict(solved_scenario("observe-only").settings)["rules.russia"]
     given = resolve("observe-only", settings={"rules.russia": policy}, days=200.0)
     model = compose(given, SEED, 0)
@@ -483,7 +483,7 @@ def test_of_states_that_it_does_not_know_a_solved_violator_complies_or_stops() -
     assert list(lines(model.log)) == list(lines(twin_log(given, 0)[0]))
 
 
-def test_a_file_that_holds_no_policy_is_told(tmp_path: Path) -> None:
+def test_a_file_that_holds_no_policy_is_told(tmp_path):
     (tmp_path / f"text{SUFFIX}").write_text("no policy")
     np.savez(tmp_path / f"other{SUFFIX}", a=np.zeros(3))
     for name in ("missing", "text", "other"):
@@ -491,6 +491,6 @@ def test_a_file_that_holds_no_policy_is_told(tmp_path: Path) -> None:
             load(str(tmp_path / f"{name}{SUFFIX}"))
 
 
-def test_only_russia_follows_a_policy() -> None:
+def test_only_russia_follows_a_policy():
     with pytest.raises(BadInput):
         resolve("observe-only", "reduced", {"rules.ukraine": "policy.npz"})

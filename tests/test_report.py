@@ -42,13 +42,13 @@ FORMS = ("svg", "png", "pdf")
 
 
 @pytest.fixture
-def folder(reported: Path) -> Path:
+def folder(reported):
     """A results folder with its report."""
     return reported
 
 
 @pytest.fixture
-def copy(folder: Path, tmp_path: Path) -> Path:
+def copy(folder, tmp_path):
     """A copy that a test may harm."""
     return Path(shutil.copytree(folder, tmp_path / "copy"))
 
@@ -56,7 +56,7 @@ def copy(folder: Path, tmp_path: Path) -> Path:
 # -- the same bytes --------------------------------------------------------------------------------
 
 
-def test_deleted_and_rebuilt_in_another_process_every_byte_is_the_same(copy: Path) -> None:
+def test_deleted_and_rebuilt_in_another_process_every_byte_is_the_same(copy):
     first = digests(copy / "report")
     shutil.rmtree(copy / "report")
     words = [sys.executable, "ceasefire.py", "report", str(copy)]
@@ -68,7 +68,7 @@ def test_deleted_and_rebuilt_in_another_process_every_byte_is_the_same(copy: Pat
     assert not any((copy / ".tmp").iterdir())
 
 
-def test_nothing_in_a_report_says_where_or_when_it_was_made(copy: Path) -> None:
+def test_nothing_in_a_report_says_where_or_when_it_was_made(copy):
     for path in (copy / "report").rglob("*"):
         if path.is_file():
             data = path.read_bytes()
@@ -76,7 +76,7 @@ def test_nothing_in_a_report_says_where_or_when_it_was_made(copy: Path) -> None:
             assert b"CreationDate" not in data and b"/ModDate" not in data, path
 
 
-def test_the_manifest_names_every_file(folder: Path) -> None:
+def test_the_manifest_names_every_file(folder):
     said = read_manifest(folder / "report")
     assert said is not None
     found = digests(folder / "report")
@@ -120,7 +120,7 @@ def reach(values: Any) -> float:
 
 
 @pytest.mark.parametrize("value", [0.0, 0.41, 1.0])
-def test_numbers_are_those_of_the_runs_by_another_calculation(folder: Path, value: float) -> None:
+def test_numbers_are_those_of_the_runs_by_another_calculation(folder, value):
     numbers = read_numbers(folder / "report" / "numbers.json")
     at = f"{value:g}"
     treated, control = columns(folder, "full", value, VIOLENCE), columns(folder, "", None, VIOLENCE)
@@ -159,16 +159,16 @@ def check_traces(folder: Path, every: int) -> None:
             assert {"full", "observe-only"} <= set(traced.scenarios)
 
 
-def test_numbers_trace_to_their_runs_and_come_out_again(folder: Path) -> None:
+def test_numbers_trace_to_their_runs_and_come_out_again(folder):
     check_traces(folder, every=5)
 
 
 @pytest.mark.long
-def test_every_number_traces_to_its_runs_and_comes_out_again(folder: Path) -> None:
+def test_every_number_traces_to_its_runs_and_comes_out_again(folder):
     check_traces(folder, every=1)
 
 
-def test_every_number_is_in_a_table_under_its_name(folder: Path) -> None:
+def test_every_number_is_in_a_table_under_its_name(folder):
     place = folder / "report"
     page = (place / "report.html").read_text("utf-8")
     for name, number in read_numbers(place / "numbers.json").items():
@@ -188,7 +188,7 @@ def test_every_number_is_in_a_table_under_its_name(folder: Path) -> None:
             assert abs(text - scale * value) <= 0.5001 * scale * 10**-number.digits, name
 
 
-def test_the_commands_that_replay_a_number_give_its_runs(folder: Path) -> None:
+def test_the_commands_that_replay_a_number_give_its_runs(folder):
     number = read_numbers(folder / "report" / "numbers.json")["little.effect.0.41"]
     assert len(number.replay) == 2
     for command, arm, value in zip(number.replay, ("", "full"), (None, 0.41), strict=True):
@@ -224,7 +224,7 @@ def check_latex(text: str) -> None:
     assert text.isascii()
 
 
-def test_tables_are_latex_that_balances(folder: Path) -> None:
+def test_tables_are_latex_that_balances(folder):
     paths = sorted((folder / "report" / "tables").glob("*.tex"))
     assert paths
     for path in paths:
@@ -242,13 +242,13 @@ def test_tables_are_latex_that_balances(folder: Path) -> None:
     assert r"50\% of it \& more\_of\_it" not in paths[0].read_text("utf-8")  # the question is not in a table
 
 
-def test_the_check_of_latex_sees_faults() -> None:
+def test_the_check_of_latex_sees_faults():
     for bad in (r"\begin{a}", "{", "}", "a_b", "50$", r"\begin{a}{\end{a}}", "#1", "a^2"):
         with pytest.raises((AssertionError, IndexError)):
             check_latex(bad)
 
 
-def test_macros_are_letters_and_each_is_its_number(folder: Path) -> None:
+def test_macros_are_letters_and_each_is_its_number(folder):
     text = (folder / "report" / "numbers.tex").read_text("utf-8")
     check_latex(text)
     defined = re.findall(r"^\\newcommand\{\\([A-Za-z]+)\}\{(.*)\}(?:% (.*))?$", text, re.MULTILINE)
@@ -261,7 +261,7 @@ def test_macros_are_letters_and_each_is_its_number(folder: Path) -> None:
         assert shown.replace(r"\ensuremath{-}", "-") == numbers[name].text
 
 
-def test_shares_have_macros_in_per_cent_that_can_be_traced(folder: Path) -> None:
+def test_shares_have_macros_in_per_cent_that_can_be_traced(folder):
     number = read_numbers(folder / "report" / "numbers.json")["little.effect.1"]
     macro, text = "CfLittleEffectAtOnePercent", f"{100 * number.value:.0f}"
     assert f"{{\\{macro}}}{{{text}}}" in (folder / "report" / "numbers.tex").read_text("utf-8")
@@ -272,7 +272,7 @@ def test_shares_have_macros_in_per_cent_that_can_be_traced(folder: Path) -> None
 # -- who earns the gain ----------------------------------------------------------------------------
 
 
-def test_the_report_begins_with_the_best_guess_of_what_partners_add(folder: Path) -> None:
+def test_the_report_begins_with_the_best_guess_of_what_partners_add(folder):
     guesses = Results(folder).likely().query("reliability == 0.41").set_index("quantity")
     numbers = read_numbers(folder / "report" / "numbers.json")
     for column, key in (("holds_added", "added"), ("gained", "gained"), ("holds", "holds")):
@@ -284,14 +284,14 @@ def test_the_report_begins_with_the_best_guess_of_what_partners_add(folder: Path
     assert "Against monitors alone the whole plan keeps" in text.lead and text.basis.startswith("Best guess")
 
 
-def test_without_stored_draws_the_answer_says_that_it_is_at_the_default_parameters(folder: Path) -> None:
+def test_without_stored_draws_the_answer_says_that_it_is_at_the_default_parameters(folder):
     stored = open_unchecked(folder)
     entries = {name: entry for name, entry in stored.entries.items() if name != "likely.json"}
     text = content(report_data(replace(stored, entries=entries)), [], [])
     assert text.lead.startswith("In the model at its default parameters, where Ukraine") and not text.basis
 
 
-def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder: Path) -> None:
+def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder):
     rows = (folder / "report" / "tables" / "gain.md").read_text("utf-8").splitlines()[2:]
     assert [row.split("|")[1].strip() for row in rows] == ["monitors alone", "Ukraine acts", "0", "0.41", "1"]
     numbers = read_numbers(folder / "report" / "numbers.json")
@@ -305,7 +305,7 @@ def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder: Path
     ("file", "name"),
     [("likely.json", "little.likely-holds.0.41"), ("ukraine-acts.parquet", "little.gain-holds_added.0.41")],
 )
-def test_trace_checks_the_further_file_that_a_number_rests_on(copy: Path, file: str, name: str) -> None:
+def test_trace_checks_the_further_file_that_a_number_rests_on(copy, file, name):
     done = ceasefire("trace", name, "--report", str(copy))
     assert done.exit_code == 0 and file in done.output and done.output.endswith(": equal\n"), done.output
     (copy / file).write_bytes((copy / file).read_bytes()[:-9])
@@ -314,7 +314,7 @@ def test_trace_checks_the_further_file_that_a_number_rests_on(copy: Path, file: 
     assert ceasefire("trace", "little.effect.0.41", "--report", str(copy)).exit_code == 0
 
 
-def test_the_title_of_a_users_framework_stands_in_text_tables_and_figures(tmp_path: Path) -> None:
+def test_the_title_of_a_users_framework_stands_in_text_tables_and_figures(tmp_path):
     file = tmp_path / "my-file.toml"
     file.write_text('name = "mine"\ntitle = "Watch; wait & see"\nsummary = "Nobody acts."\n', "utf-8")
     words = ["--runs", "4", "--set", "scenario.days=20", "--workers", "1", "--out", str(tmp_path / "out")]
@@ -354,7 +354,7 @@ class Loads(HTMLParser):
         self.loads += [values[name] or "" for name in names if name in values]
 
 
-def test_the_page_stands_alone(folder: Path) -> None:
+def test_the_page_stands_alone(folder):
     text = (folder / "report" / "report.html").read_text("utf-8")
     page = Loads()
     page.feed(text)
@@ -369,7 +369,7 @@ def test_the_page_stands_alone(folder: Path) -> None:
             assert b"<svg" in base64.b64decode(address.partition(",")[2])
 
 
-def test_the_crate_can_be_read_and_names_every_file_and_every_shard(folder: Path) -> None:
+def test_the_crate_can_be_read_and_names_every_file_and_every_shard(folder):
     from rocrate.rocrate import ROCrate
 
     place = folder / "report"
@@ -392,7 +392,7 @@ def test_the_crate_can_be_read_and_names_every_file_and_every_shard(folder: Path
     assert {each for each in references if not each.startswith("http")} <= set(by_id)
 
 
-def test_the_pdf_is_tagged_and_has_its_fonts_inside(folder: Path) -> None:
+def test_the_pdf_is_tagged_and_has_its_fonts_inside(folder):
     data = (folder / "report" / "report.pdf").read_bytes()
     assert data.startswith(b"%PDF-") and data.rstrip().endswith(b"%%EOF")
     assert b"pdfuaid" in data and b"/Lang" in data
@@ -401,9 +401,7 @@ def test_the_pdf_is_tagged_and_has_its_fonts_inside(folder: Path) -> None:
 # -- the command -----------------------------------------------------------------------------------
 
 
-def test_a_report_elsewhere_lists_its_files_and_is_not_replaced_once_it_holds_the_users(
-    folder: Path, tmp_path: Path
-) -> None:
+def test_a_report_elsewhere_lists_its_files_and_is_not_replaced_once_it_holds_the_users(folder, tmp_path):
     out = tmp_path / "elsewhere"
     done = ceasefire("report", str(folder), "--out", str(out), "--format", "json")
     assert done.exit_code == 0, done.output
@@ -417,7 +415,7 @@ def test_a_report_elsewhere_lists_its_files_and_is_not_replaced_once_it_holds_th
     assert (out / "chapter.tex").read_text("utf-8") == "mine"
 
 
-def test_verify_is_green_with_a_report_and_sees_a_change_in_it(copy: Path) -> None:
+def test_verify_is_green_with_a_report_and_sees_a_change_in_it(copy):
     assert ceasefire("verify", str(copy)).exit_code == 0
     page = copy / "report" / "report.html"
     page.write_bytes(page.read_bytes().replace(b"little", b"Little", 1))
@@ -440,7 +438,7 @@ def shard_of(copy: Path, part: str) -> Path:
     return next(path for path in sorted((copy / "runs").iterdir()) if part in path.name)
 
 
-def test_a_flipped_byte_in_a_shard_is_said(copy: Path) -> None:
+def test_a_flipped_byte_in_a_shard_is_said(copy):
     path = shard_of(copy, "full")  # of the first point, reliability 0
     data = bytearray(path.read_bytes())
     data[len(data) // 2] ^= 1
@@ -453,7 +451,7 @@ def test_a_flipped_byte_in_a_shard_is_said(copy: Path) -> None:
     assert done.exit_code == 0, "a number whose own runs are whole still comes out"
 
 
-def test_an_incomplete_folder_is_refused_unless_partial(copy: Path) -> None:
+def test_an_incomplete_folder_is_refused_unless_partial(copy):
     path = shard_of(copy, "000009")
     lines = (copy / "ledger").read_text("utf-8").splitlines(keepends=True)
     (copy / "ledger").write_text("".join(line for line in lines if path.name not in line), "utf-8")
@@ -466,7 +464,7 @@ def test_an_incomplete_folder_is_refused_unless_partial(copy: Path) -> None:
     assert read_manifest(copy / "report") != read_manifest(copy)
 
 
-def test_a_folder_that_a_sweep_is_writing_is_in_use(copy: Path) -> None:
+def test_a_folder_that_a_sweep_is_writing_is_in_use(copy):
     words = "import sys; from pathlib import Path; from experiments.folder import Lease\n"
     words += "with Lease(Path(sys.argv[1])): print('held', flush=True); sys.stdin.read()"
     holder = subprocess.Popen(
@@ -481,7 +479,7 @@ def test_a_folder_that_a_sweep_is_writing_is_in_use(copy: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["nowhere", "empty", "other"])
-def test_what_is_no_results_folder_is_refused(name: str, tmp_path: Path) -> None:
+def test_what_is_no_results_folder_is_refused(name, tmp_path):
     place = tmp_path / name
     if name != "nowhere":
         place.mkdir()
@@ -490,7 +488,7 @@ def test_what_is_no_results_folder_is_refused(name: str, tmp_path: Path) -> None
     assert ceasefire("report", str(place)).exit_code == 2
 
 
-def test_nothing_but_a_report_is_replaced(copy: Path, tmp_path: Path) -> None:
+def test_nothing_but_a_report_is_replaced(copy, tmp_path):
     mine = tmp_path / "mine"
     mine.mkdir()
     (mine / "thesis.tex").write_text("x", "utf-8")
@@ -503,9 +501,7 @@ def test_nothing_but_a_report_is_replaced(copy: Path, tmp_path: Path) -> None:
 # -- trace -----------------------------------------------------------------------------------------
 
 
-def test_a_number_is_found_by_name_by_macro_and_by_what_is_printed(
-    folder: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_number_is_found_by_name_by_macro_and_by_what_is_printed(folder, monkeypatch):
     place = str(folder)
     number = read_numbers(folder / "report" / "numbers.json")["little.effect.0.41"]
     by_name = ceasefire("trace", "little.effect.0.41", "--report", place, "--format", "json")
@@ -525,13 +521,13 @@ def test_a_number_is_found_by_name_by_macro_and_by_what_is_printed(
     assert "calculated again from the stored runs" in ceasefire("trace", "little.effect.0.41").output
 
 
-def test_a_typing_error_is_answered_with_the_nearest_name(folder: Path, tmp_path: Path) -> None:
+def test_a_typing_error_is_answered_with_the_nearest_name(folder, tmp_path):
     done = ceasefire("trace", "little.efect.0.41", "--report", str(folder))
     assert done.exit_code == 2 and "did you mean 'little.effect.0.41'?" in done.output
     assert ceasefire("trace", "little.effect.1", "--report", str(tmp_path)).exit_code == 2
 
 
-def test_a_number_that_was_changed_by_hand_is_found_out(copy: Path) -> None:
+def test_a_number_that_was_changed_by_hand_is_found_out(copy):
     path = copy / "report" / "numbers.json"
     said = json.loads(path.read_text("utf-8"))
     said["little.effect.0.41"]["value"] *= 1.02
@@ -544,7 +540,7 @@ def test_a_number_that_was_changed_by_hand_is_found_out(copy: Path) -> None:
 # -- other studies ---------------------------------------------------------------------------------
 
 
-def test_failed_runs_and_scenarios_that_cannot_be_resolved_are_said(tmp_path: Path) -> None:
+def test_failed_runs_and_scenarios_that_cannot_be_resolved_are_said(tmp_path):
     place = small_sweep.sweep(tmp_path / "small")
     built = write_report(place)
     failed = [table for table in built.content.tables if table.name == "failures"]
@@ -560,9 +556,7 @@ def test_failed_runs_and_scenarios_that_cannot_be_resolved_are_said(tmp_path: Pa
     assert replays["most violence under observe-only"] == "-", "the study does not say how to run that arm"
 
 
-def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(
-    copy: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(copy, monkeypatch):
     monkeypatch.setattr(ResultsFolder, "sampled", True)  # as if the points had been drawn
     built = write_report(copy)
     assert [table.name for table in built.content.tables] == ["effect", "design"]
@@ -576,7 +570,7 @@ def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(
     assert ceasefire("verify", str(copy)).exit_code == 0
 
 
-def test_the_report_of_another_results_folder_is_not_replaced(copy: Path, folder: Path) -> None:
+def test_the_report_of_another_results_folder_is_not_replaced(copy, folder):
     before = digests(copy)
     for out in (copy / "report", copy / "new"):
         done = ceasefire("report", str(folder), "--out", str(out))
@@ -584,7 +578,7 @@ def test_the_report_of_another_results_folder_is_not_replaced(copy: Path, folder
     assert digests(copy) == before
 
 
-def test_every_point_is_followed_for_its_own_days(folder: Path) -> None:
+def test_every_point_is_followed_for_its_own_days(folder):
     data = report_data(open_unchecked(folder))
     varied = {"days": None, "parameters": {"scenario.days": (30.0, 90.0)}}
     other = replace(data.stored, study=data.stored.study.model_copy(update=varied))
@@ -592,7 +586,7 @@ def test_every_point_is_followed_for_its_own_days(folder: Path) -> None:
     assert replace(data, stored=other).horizons == [30.0, 90.0]
 
 
-def test_frameworks_behind_a_name_are_named(folder: Path) -> None:
+def test_frameworks_behind_a_name_are_named(folder):
     plans = {"ours": {"framework": "article-5"}, "theirs": {"reliability": 0.5}}
     varied = {"parameters": {"plan": tuple(plans)}, "named": {"plan": plans}}
     assert framework_names(open_unchecked(folder).study.model_copy(update=varied)) == [
@@ -606,7 +600,7 @@ def effect_table(data: ReportData, rows: pd.DataFrame) -> Table:
     return measured_table(data, rows, columns_of("effect")[:1], name="effect", title="", caption="")
 
 
-def test_values_that_differ_in_signs_only_have_numbers_of_their_own(folder: Path) -> None:
+def test_values_that_differ_in_signs_only_have_numbers_of_their_own(folder):
     data = report_data(open_unchecked(folder))
     names = ("< 24 h", "> 24 h", "later")
     study = data.stored.study.model_copy(update={"parameters": {"delay": names}})
@@ -616,7 +610,7 @@ def test_values_that_differ_in_signs_only_have_numbers_of_their_own(folder: Path
     assert [each.name.split(".", 2)[2] for each in table.numbers] == ["24-h-1", "24-h-2", "later"]
 
 
-def test_what_is_said_of_talks_is_held_against_the_same_talks(folder: Path) -> None:
+def test_what_is_said_of_talks_is_held_against_the_same_talks(folder):
     data = report_data(open_unchecked(folder))
     data.__dict__["talks"] = data.primary  # as if they had been talks
     table = effect_tables(data)[0]
@@ -628,14 +622,14 @@ def test_what_is_said_of_talks_is_held_against_the_same_talks(folder: Path) -> N
     assert said.startswith("At table term 15|50 ") and said.count("0.50 [0.20, 0.70]") == 3
 
 
-def test_the_command_of_a_trace_can_be_pasted_into_a_shell(folder: Path) -> None:
+def test_the_command_of_a_trace_can_be_pasted_into_a_shell(folder):
     data = report_data(open_unchecked(folder))
     rows = data.primary.assign(value=["a", "b", "15|50"])
     table = effect_table(data, rows)
     assert "ceasefire trace 'little.effect.15|50'" in dict(content(data, [table], []).again).values()
 
 
-def test_shares_rest_on_the_runs_of_their_own_arm(folder: Path) -> None:
+def test_shares_rest_on_the_runs_of_their_own_arm(folder):
     data = report_data(open_unchecked(folder))
     lost = (data.runs["arm"] == "full") & (data.runs["replication"] < 10)
     (table,) = (
@@ -648,18 +642,18 @@ def test_shares_rest_on_the_runs_of_their_own_arm(folder: Path) -> None:
 @pytest.mark.parametrize(
     ("keys", "values"), [("plan", ["{}", "b", "c"]), ("r;plan", ["0.1;{}", "0.5;{}", "0.5;b"])]
 )
-def test_no_name_is_read_as_mathematics(folder: Path, keys: str, values: list[str]) -> None:
+def test_no_name_is_read_as_mathematics(folder, keys, values):
     named = [value.format(r"$\nothing$") for value in values]
     assert draw(report_data(open_unchecked(folder)).primary.assign(parameter=keys, value=named), "")
 
 
-def test_a_table_for_a_float_of_the_authors_own_brings_neither_caption_nor_label(folder: Path) -> None:
+def test_a_table_for_a_float_of_the_authors_own_brings_neither_caption_nor_label(folder):
     text = (folder / "report" / "tables" / "effect-tabular.tex").read_text("utf-8")
     assert text.splitlines()[1].startswith(r"\begin{tabular}") and text.rstrip().endswith(r"\end{tabular}")
     assert not re.search(r"caption|label|\{table\}", text)
 
 
-def test_the_licence_of_a_report_is_the_users_or_none(copy: Path) -> None:
+def test_the_licence_of_a_report_is_the_users_or_none(copy):
     def licence() -> object:
         said = json.loads((copy / "report" / "ro-crate-metadata.json").read_text("utf-8"))["@graph"]
         return next(entry for entry in said if entry["@id"] == "./").get("license")
@@ -672,9 +666,7 @@ def test_the_licence_of_a_report_is_the_users_or_none(copy: Path) -> None:
     assert "--licence CC-BY-4.0" in (copy / "report" / "report.html").read_text("utf-8")
 
 
-def test_a_name_that_stands_in_several_reports_is_asked_back_with_where(
-    copy: Path, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
+def test_a_name_that_stands_in_several_reports_is_asked_back_with_where(copy, monkeypatch, tmp_path):
     (tmp_path / "results").mkdir()
     for name in ("one", "other"):
         (tmp_path / "results" / name).symlink_to(copy)

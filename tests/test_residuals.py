@@ -52,7 +52,7 @@ def assert_means_of_zero(runs: pd.DataFrame) -> None:
         assert abs(values.sum()) <= LARGEST * np.sqrt(variance) + LARGEST**2 / 3, name
 
 
-def test_residuals_average_to_zero_where_endings_are_frequent() -> None:
+def test_residuals_average_to_zero_where_endings_are_frequent():
     runs = runs_of("article-5", 600, TEMPTED)
     assert (runs["ending"] == "direct_war").sum() > 10 and (runs["violations_5"] > 0).sum() > 300
     assert_means_of_zero(runs)
@@ -74,13 +74,13 @@ def test_residuals_average_to_zero_with_protected_hours_and_with_frequent_abroga
     assert_means_of_zero(runs)
 
 
-def test_the_chance_of_a_value_is_that_of_drawing_it() -> None:
+def test_the_chance_of_a_value_is_that_of_drawing_it():
     for z, sigma in product((-2.0, 0.0, 0.7, 3.1), (0.4, 1.3)):
         value = opportunity_value(0.8, 1.2, sigma, z)
         assert chance_of_value(value, 0.8, 1.2, sigma) == pytest.approx(special.ndtr(-z), rel=1e-9)
 
 
-def test_compensated_outcomes_follow_from_their_columns() -> None:
+def test_compensated_outcomes_follow_from_their_columns():
     runs = pd.DataFrame(
         {
             "violence": [300.0, 10.0], "violence_residual": [250.0, -5.0], "war_risk": [0.02, 0.0],
@@ -99,7 +99,7 @@ def test_compensated_outcomes_follow_from_their_columns() -> None:
     assert war_risk(earlier).values.tolist() == [1.0, 0.0] and held_chance(earlier).tolist() == [0.0, 1.0]
 
 
-def test_most_of_the_variance_of_violence_and_attacks_is_luck() -> None:
+def test_most_of_the_variance_of_violence_and_attacks_is_luck():
     runs = runs_of("observe-only", 400, {})
     for name, least in (("violence", 10.0), ("violations_5", 3.0)):
         assert runs[name].var() > least * np.var(compensated(runs, name), ddof=1), name
@@ -116,7 +116,7 @@ type Arm = dict[str, np.ndarray]
 
 
 @pytest.fixture(scope="module")
-def population() -> tuple[Arm, Arm]:
+def population():
     """Many pairs under the plan and under observe-only, from which samples are drawn."""
     scenario = resolve("multi-tier", settings={"reliability": 0.22})
     names = dict.fromkeys((*RESIDUAL_COLUMNS, *RESIDUALS, *MEASURED))
@@ -166,7 +166,7 @@ def test_intervals_hold_the_truth_as_often_as_they_say(population, trials, name,
 
 @pytest.mark.slow
 @pytest.mark.parametrize("key", ["holds", "attacks"])
-def test_intervals_allow_for_attacks_so_rare_that_most_samples_have_none(key: str) -> None:
+def test_intervals_allow_for_attacks_so_rare_that_most_samples_have_none(key):
     runs = runs_of("multi-tier", 4000, {"violator": "hardly", "reliability": 0.745})
     arm = {name: runs[name].to_numpy() for name in dict.fromkeys((*RESIDUAL_COLUMNS, *RESIDUALS, *MEASURED))}
     truth, random, inside = measures(Completed(arm))[key].value, np.random.default_rng(3), 0
@@ -179,9 +179,7 @@ def test_intervals_allow_for_attacks_so_rare_that_most_samples_have_none(key: st
 
 @pytest.mark.slow
 @pytest.mark.parametrize("width", [0.12, 0.06])
-def test_intervals_hold_the_truth_where_their_width_stopped_the_sweep(
-    population: tuple[Arm, Arm], width: float
-) -> None:
+def test_intervals_hold_the_truth_where_their_width_stopped_the_sweep(population, width):
     study = override(load_study("reliability"), "test", runs=3200, precision=width)
     estimate, random = partial(effect_on, "violence"), np.random.default_rng(7)
     truth, inside, pairs = estimate(*population).value, 0, []
@@ -200,7 +198,7 @@ def test_intervals_hold_the_truth_where_their_width_stopped_the_sweep(
 # -- small samples ---------------------------------------------------------------------------------
 
 
-def test_the_joint_test_holds_its_level_with_few_pairs_of_a_skewed_outcome() -> None:
+def test_the_joint_test_holds_its_level_with_few_pairs_of_a_skewed_outcome():
     random, found = np.random.default_rng(2), []
     for _ in range(300):
         control = np.tile(random.gamma(2.0, 1.0, (20, 1)), 6)
@@ -214,7 +212,7 @@ def test_the_joint_test_holds_its_level_with_few_pairs_of_a_skewed_outcome() -> 
     assert np.mean(np.array(found) < 0.05) <= 0.09
 
 
-def test_a_row_that_few_pairs_decide_has_no_interval() -> None:
+def test_a_row_that_few_pairs_decide_has_no_interval():
     rows = [
         {
             "framework": "f", "arm": arm, "point": point, "baseline": 0, "reliability": 0.5, "replication": k,

@@ -17,7 +17,7 @@ from click.testing import Result
 
 from analysis.documents.tables import csv_text, with_parameters
 from analysis.effects.deterrence import estimate_effects, relative_fall
-from analysis.results import FIGURES, Picture, Results
+from analysis.results import FIGURES, Results
 from environment.errors import BadInput, CeasefireError
 from experiments.compiled import simulate_many
 from experiments.folder import store_file
@@ -32,13 +32,13 @@ TABLES = (".csv", ".xlsx", ".dta")
 
 
 @pytest.fixture(scope="module")
-def folder(stored_grid: Path) -> Path:
+def folder(stored_grid):
     """A small sweep over two parameters by the compiled engine."""
     return stored_grid
 
 
 @pytest.fixture(scope="module")
-def results(folder: Path) -> Results:
+def results(folder):
     return Results(folder)
 
 
@@ -47,13 +47,13 @@ def invoke(*words: str) -> Result:
 
 
 @pytest.fixture(scope="module")
-def pictures(results: Results) -> dict[str, Picture]:
+def pictures(results):
     """Every figure, drawn once."""
     return {name: results.figure(name) for name in FIGURES}
 
 
 @pytest.fixture(scope="module")
-def told(folder: Path, tmp_path_factory: pytest.TempPathFactory) -> tuple[str, Path]:
+def told(folder, tmp_path_factory):
     """What the command says of the folder, and the tables and figures that it writes; it draws them itself."""
     out = tmp_path_factory.mktemp("told") / "a"
     done = invoke(str(folder), "--out", str(out))
@@ -61,7 +61,7 @@ def told(folder: Path, tmp_path_factory: pytest.TempPathFactory) -> tuple[str, P
     return done.output, out
 
 
-def test_frames_are_tidy_and_agree_with_the_runs(results: Results) -> None:
+def test_frames_are_tidy_and_agree_with_the_runs(results):
     assert (
         len(results.runs)
         == results.runs[["arm", "point", "baseline", "replication"]].drop_duplicates().shape[0]
@@ -86,15 +86,13 @@ def test_frames_are_tidy_and_agree_with_the_runs(results: Results) -> None:
     assert (other["outcome"] == "cases").all()
 
 
-def test_no_response_is_no_effect_in_every_frame(results: Results) -> None:
+def test_no_response_is_no_effect_in_every_frame(results):
     table = results.contrasts()
     none = table[table["first"].str.startswith("0,")]
     assert (none[["effect", "all_low", "all_high"]] == 0).all(axis=None) and none["p"].isna().all()
 
 
-def test_every_table_has_a_numeric_column_for_each_parameter(
-    results: Results, told: tuple[str, Path]
-) -> None:
+def test_every_table_has_a_numeric_column_for_each_parameter(results, told):
     keys = ["reliability", "verification.delay_hours"]
     grid = {(r, hours) for r in (0.0, 0.5) for hours in (6.0, 24.0)}
     frames = [
@@ -114,7 +112,7 @@ def test_every_table_has_a_numeric_column_for_each_parameter(
         assert "<v>0.5</v>" in book.read("xl/worksheets/sheet2.xml").decode()
 
 
-def test_old_columns_of_a_file_stay_and_new_ones_follow() -> None:
+def test_old_columns_of_a_file_stay_and_new_ones_follow():
     study = parse_study(
         GRID
         | {
@@ -132,16 +130,14 @@ def test_old_columns_of_a_file_stay_and_new_ones_follow() -> None:
     ]  # fmt: skip
 
 
-def test_it_shows_itself(results: Results) -> None:
+def test_it_shows_itself(results):
     assert "A little study" in repr(results) and "reliability" in repr(results)
     assert results._repr_html_().startswith("<table>") and "Does it read back?" in results._repr_html_()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", FIGURES)
-def test_figures_are_the_same_bytes_every_time(
-    pictures: dict[str, Picture], told: tuple[str, Path], name: str, tmp_path: Path
-) -> None:
+def test_figures_are_the_same_bytes_every_time(pictures, told, name, tmp_path):
     first = pictures[name]
     written = {path.name: path.read_bytes() for path in told[1].glob(f"{name}.*")}
     assert first.files == {file: data for file, data in written.items() if not file.endswith(TABLES)}
@@ -150,7 +146,7 @@ def test_figures_are_the_same_bytes_every_time(
         assert {path.suffix for path in first.save(tmp_path)} == {".svg", ".pdf", ".png"}
 
 
-def test_what_cannot_be_read_is_said(results: Results, tmp_path: Path) -> None:
+def test_what_cannot_be_read_is_said(results, tmp_path):
     with pytest.raises(BadInput, match="results folder"):
         Results(tmp_path)
     with pytest.raises(BadInput, match="kind"):
@@ -165,7 +161,7 @@ def copied(folder: Path, to: Path) -> Path:
     return Path(shutil.copytree(folder, to))
 
 
-def test_a_study_that_is_not_the_one_in_the_ledger_is_not_believed(folder: Path, tmp_path: Path) -> None:
+def test_a_study_that_is_not_the_one_in_the_ledger_is_not_believed(folder, tmp_path):
     forged = copied(folder, tmp_path / "forged")
     told = (forged / "study.toml").read_text("utf-8")
     (forged / "study.toml").write_text(told.replace("A little study", "A great study"), "utf-8")
@@ -176,7 +172,7 @@ def test_a_study_that_is_not_the_one_in_the_ledger_is_not_believed(folder: Path,
         Results(forged)
 
 
-def test_a_sweep_that_has_not_ended_is_refused_with_how_to_go_on(folder: Path, tmp_path: Path) -> None:
+def test_a_sweep_that_has_not_ended_is_refused_with_how_to_go_on(folder, tmp_path):
     part = copied(folder, tmp_path / "part")
     lines = (part / "ledger").read_bytes().splitlines(True)
     shard = next(line for line in reversed(lines) if b"runs/" in line)
@@ -191,9 +187,7 @@ def test_a_sweep_that_has_not_ended_is_refused_with_how_to_go_on(folder: Path, t
 @pytest.mark.parametrize(
     ("method", "instead"), [("sobol", "sensitivity.csv"), ("latin-hypercube", "regions.csv")]
 )
-def test_sampled_points_are_refused_with_what_to_read_instead(
-    tmp_path: Path, method: str, instead: str
-) -> None:
+def test_sampled_points_are_refused_with_what_to_read_instead(tmp_path, method, instead):
     sample = {"method": method, "size": 4, "keys": {"reliability": [0.0, 1.0], "war.intensity": "evidence"}}
     kept = {key: value for key, value in GRID.items() if key != "parameters"}
     study = parse_study(kept | {"sample": sample, "runs": 2, "days": 10.0}, "test")
@@ -207,7 +201,7 @@ def test_sampled_points_are_refused_with_what_to_read_instead(
 @pytest.mark.parametrize(
     "name", ["ending", "seed", "point", "baseline", "replication", "status", "reliability", "scenario"]
 )
-def test_what_is_no_outcome_is_not_taken_for_one(folder: Path, name: str) -> None:
+def test_what_is_no_outcome_is_not_taken_for_one(folder, name):
     done = invoke(str(folder), "--outcome", name)
     assert done.exit_code == 2 and "Traceback" not in done.output
     allowed = done.output.partition("allowed: ")[2].partition("; did")[0].strip().split(", ")
@@ -219,13 +213,7 @@ def test_what_is_no_outcome_is_not_taken_for_one(folder: Path, name: str) -> Non
 
 
 @pytest.mark.slow
-def test_the_command_tells_every_section(
-    folder: Path,
-    pictures: dict[str, Picture],
-    told: tuple[str, Path],
-    tmp_path: Path,
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_the_command_tells_every_section(folder, pictures, told, tmp_path, monkeypatch):
     _, first = told
     output = invoke(str(folder), "--all").output
     for title in (
@@ -248,7 +236,7 @@ def test_the_command_tells_every_section(
 
 
 @pytest.mark.slow
-def test_the_command_gives_json(folder: Path, results: Results) -> None:
+def test_the_command_gives_json(folder, results):
     done = invoke(str(folder), "--format", "json", "--contrast", "observe-only", "--outcome", "outage_hours")
     assert done.exit_code == 0, done.output
     found = json.loads(done.stdout)
@@ -257,7 +245,7 @@ def test_the_command_gives_json(folder: Path, results: Results) -> None:
     assert [row["effect"] for row in found["contrasts"]] == pytest.approx(right)
 
 
-def test_bad_input_is_one_message(folder: Path, tmp_path: Path) -> None:
+def test_bad_input_is_one_message(folder, tmp_path):
     for words in ((str(tmp_path),), (str(folder), "--outcome", "violense")):
         done = invoke(*words)
         assert done.exit_code == 2 and "Traceback" not in done.output
@@ -265,9 +253,7 @@ def test_bad_input_is_one_message(folder: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_failed_runs_are_told_and_too_many_are_one_message(
-    folder: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_failed_runs_are_told_and_too_many_are_one_message(folder, monkeypatch):
     def failing(least: int) -> None:
         def read(*words: Any, **more: Any) -> pd.DataFrame:
             runs = load(*words, **more)
@@ -287,14 +273,14 @@ def test_failed_runs_are_told_and_too_many_are_one_message(
 
 
 @pytest.mark.parametrize("where", [".", "report", "runs/new/deep"])
-def test_a_results_folder_is_not_written_into(folder: Path, where: str) -> None:
+def test_a_results_folder_is_not_written_into(folder, where):
     before = digests(folder)
     done = invoke(str(folder), "--out", str(folder / where))
     assert done.exit_code == 2 and "Traceback" not in done.output and "AGAINST" not in done.output
     assert "outside the results" in done.output and digests(folder) == before
 
 
-def test_the_results_folder_of_another_sweep_is_not_written_into(folder: Path, tmp_path: Path) -> None:
+def test_the_results_folder_of_another_sweep_is_not_written_into(folder, tmp_path):
     other = tmp_path / "other"
     shutil.copytree(folder, other)
     done = invoke(str(folder), "--out", str(other / "tables"))
@@ -302,7 +288,7 @@ def test_the_results_folder_of_another_sweep_is_not_written_into(folder: Path, t
 
 
 @pytest.mark.parametrize("command", ["effects", "calibrate", "validate"])
-def test_an_out_that_cannot_be_is_refused_before_the_work(folder: Path, tmp_path: Path, command: str) -> None:
+def test_an_out_that_cannot_be_is_refused_before_the_work(folder, tmp_path, command):
     (tmp_path / "file").write_text("mine", "utf-8")
     (tmp_path / "link").symlink_to(tmp_path / "nothing")
     for out in ("file", "file/below", "link"):
@@ -312,7 +298,7 @@ def test_an_out_that_cannot_be_is_refused_before_the_work(folder: Path, tmp_path
     assert (tmp_path / "file").read_text("utf-8") == "mine"
 
 
-def test_headings_and_cells_of_a_csv_file_are_quoted() -> None:
+def test_headings_and_cells_of_a_csv_file_are_quoted():
     frame = pd.DataFrame([[0.1 + 0.2, "b, c", math.nan]], columns=["a, or b", 'say "x"', "y"])
     text = csv_text(frame)
     assert text == '"a, or b","say ""x""",y\n0.3,"b, c",\n'
@@ -336,20 +322,20 @@ def block_coverage(pairs: int, size: int, reliability: float) -> tuple[float, in
 
 
 @pytest.mark.slow
-def test_intervals_hold_the_effect_of_the_model() -> None:
+def test_intervals_hold_the_effect_of_the_model():
     share, blocks = block_coverage(1500, 50, 0.1)
     assert share >= 0.95 - 3 * math.sqrt(0.95 * 0.05 / blocks)
 
 
 @pytest.mark.verification
 @pytest.mark.parametrize("reliability", [0.1, 0.41])
-def test_intervals_hold_the_effect_of_the_model_at_size(reliability: float) -> None:
+def test_intervals_hold_the_effect_of_the_model_at_size(reliability):
     """93 to 97% of 200 blocks of 100 pairs, with two binomial standard errors of 1.5 points on either side."""
     share, _ = block_coverage(20_000, 100, reliability)
     assert 0.90 <= share <= 1.0
 
 
-def test_restraint_of_a_point_is_found_from_its_scenario(results: Results) -> None:
+def test_restraint_of_a_point_is_found_from_its_scenario(results):
     found = results.restraint(point=1, runs=3)
     assert found.truces == 3 and (found.days < 5 or 0 < found.share.value <= 1)
     with pytest.raises(BadInput, match="point: got 99"):

@@ -27,14 +27,12 @@ LONG = 400.0
 
 @pytest.mark.parametrize(("low", "mode", "high"), [(-0.3, -0.15, -0.05), (0.0, 0.0, 1.0), (2.0, 5.0, 5.0)])
 @pytest.mark.parametrize("u", [0.0, 0.2, 0.5, 0.9, 0.999])
-def test_a_draw_from_a_range_is_the_quantile_of_the_triangular_distribution(
-    low: float, mode: float, high: float, u: float
-) -> None:
+def test_a_draw_from_a_range_is_the_quantile_of_the_triangular_distribution(low, mode, high, u):
     shape = stats.triang((mode - low) / (high - low), low, high - low)
     assert triangular(low, mode, high, u) == pytest.approx(float(shape.ppf(u)), abs=1e-9)
 
 
-def test_a_flow_is_worth_its_discounted_expectation() -> None:
+def test_a_flow_is_worth_its_discounted_expectation():
     def flow(years: float) -> float:
         return math.exp(-0.08 * years) * math.exp(-0.5 * years)
 
@@ -42,17 +40,17 @@ def test_a_flow_is_worth_its_discounted_expectation() -> None:
 
 
 @pytest.mark.parametrize(("cost", "ground"), [(1.0, 0.25), (1.25, -0.08)])
-def test_a_war_is_worth_its_flow_until_it_ends(cost: float, ground: float) -> None:
+def test_a_war_is_worth_its_flow_until_it_ends(cost, ground):
     flow = -cost + ground * 7.0 * 365.0 / 1000.0
     assert war_value(cost, ground, 7.0, 2.0, 0.08) == pytest.approx(flow * annuity(0.08, 0.5))
 
 
-def test_ground_is_lost_in_the_disputed_area_only_while_any_is_left() -> None:
+def test_ground_is_lost_in_the_disputed_area_only_while_any_is_left():
     assert ground_in_donetsk(10.0, 0.6, 100.0) == pytest.approx(6.0)
     assert ground_in_donetsk(10.0, 0.6, 2.0) == 2.0
 
 
-def test_later_years_weigh_what_is_left_of_the_peace() -> None:
+def test_later_years_weigh_what_is_left_of_the_peace():
     def left(years: float) -> float:
         return later_share(0.08, 0.2, 0.01, years)
 
@@ -60,14 +58,14 @@ def test_later_years_weigh_what_is_left_of_the_peace() -> None:
     assert later_weight(0.08, 0.2, 0.01, 13.0) == pytest.approx(integrate.quad(left, 0.0, 13.0)[0])
 
 
-def test_a_rate_is_never_zero_and_tends_to_what_was_counted() -> None:
+def test_a_rate_is_never_zero_and_tends_to_what_was_counted():
     assert rate_per_year(0.0, 256.0) == pytest.approx(0.5 / 256.0)
     assert rate_per_year(2000.0, 10_000.0) == pytest.approx(0.2, rel=1e-3)
     assert rate_per_year(0.0, 0.0) == 0.5
 
 
 @pytest.mark.parametrize("years", [0.0, 0.25, 3.0])
-def test_a_gain_that_comes_later_is_discounted_and_lost_if_the_war_is_over_by_then(years: float) -> None:
+def test_a_gain_that_comes_later_is_discounted_and_lost_if_the_war_is_over_by_then(years):
     still = float(stats.expon(scale=2.0).sf(years))
     assert waiting(0.08, years, 2.0) == pytest.approx(math.exp(-0.08 * years) * still)
     assert waiting(0.08, years, 2.0) * waiting(0.08, 1.0, 2.0) == pytest.approx(
@@ -75,7 +73,7 @@ def test_a_gain_that_comes_later_is_discounted_and_lost_if_the_war_is_over_by_th
     )
 
 
-def test_a_settlement_that_comes_later_is_worth_what_the_streams_say() -> None:
+def test_a_settlement_that_comes_later_is_worth_what_the_streams_say():
     """War at its flow until the settlement, if it has not ended before; less the war that goes on."""
     flow, settled, later = -1.3, 0.7, 1.5
     war = flow * annuity(0.08, 0.5)
@@ -84,14 +82,14 @@ def test_a_settlement_that_comes_later_is_worth_what_the_streams_say() -> None:
     assert stream - war == pytest.approx(waiting(0.08, later, 2.0) * (settled - war))
 
 
-def test_what_is_believed_of_a_tier_is_the_posterior_mean() -> None:
+def test_what_is_believed_of_a_tier_is_the_posterior_mean():
     after = stats.beta(8.0 * 0.4 + 2.0, 8.0 * 0.6 + 5.0)
     assert believed_delivery(8.0, 0.4, 2.0, 5.0) == pytest.approx(float(after.mean()))
     assert believed_delivery(8.0, 0.4, 0.0, 0.0) == pytest.approx(0.4)
     assert believed_delivery(8.0, 0.4, 0.0, 1.0) < 0.4 < believed_delivery(8.0, 0.4, 1.0, 0.0)
 
 
-def test_power_shifts_with_the_length_of_a_pause() -> None:
+def test_power_shifts_with_the_length_of_a_pause():
     assert regrouped(0.0, 180.0) == 0.0 and regrouped(180.0, 180.0) == pytest.approx(0.5)
     for days in (10.0, 400.0):
         assert regrouped(days, 180.0) == pytest.approx(
@@ -100,6 +98,6 @@ def test_power_shifts_with_the_length_of_a_pause() -> None:
     assert regrouped(1e6, 180.0) == pytest.approx(1.0)
 
 
-def test_a_breakdown_comes_as_an_exponential_time() -> None:
+def test_a_breakdown_comes_as_an_exponential_time():
     assert breakdown_chance(0.4, 0.5) == pytest.approx(float(stats.expon(scale=2.5).cdf(0.5)))
     assert breakdown_chance(0.0, 3.0) == 0.0

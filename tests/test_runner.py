@@ -138,19 +138,17 @@ ENGINES = pytest.mark.parametrize("engine", [behave, behave_together])
 
 
 @pytest.fixture(scope="module")
-def alone() -> dict[str, bytes]:
+def alone():
     return run(Scenario(), workers=1)
 
 
-def test_every_run_is_stored_once_in_order(alone: dict[str, bytes]) -> None:
+def test_every_run_is_stored_once_in_order(alone):
     assert [row["replication"] for row in flat(alone)] == list(range(18))
     assert all(row["error"] is None for row in flat(alone))
 
 
 @pytest.mark.parametrize("workers", [2, 3, 7])
-def test_bytes_depend_neither_on_workers_nor_on_order_nor_on_the_engine(
-    alone: dict[str, bytes], workers: int
-) -> None:
+def test_bytes_depend_neither_on_workers_nor_on_order_nor_on_the_engine(alone, workers):
     for order, engine in (
         (lambda tasks: tasks[::-1], behave),
         (lambda tasks: tasks[1:] + tasks[:1], behave_together),
@@ -159,9 +157,7 @@ def test_bytes_depend_neither_on_workers_nor_on_order_nor_on_the_engine(
 
 
 @ENGINES
-def test_a_task_needs_no_worker_and_no_folder_and_may_be_done_twice(
-    tmp_path: Path, alone: dict[str, bytes], engine: Any
-) -> None:
+def test_a_task_needs_no_worker_and_no_folder_and_may_be_done_twice(tmp_path, alone, engine):
     first, second = ([run_shard(task) for task in tasks_of(tmp_path, Scenario(), engine)] for _ in range(2))
     assert first == second
     assert {receipt.name: data for receipt, data in first} == alone
@@ -169,7 +165,7 @@ def test_a_task_needs_no_worker_and_no_folder_and_may_be_done_twice(
 
 
 @ENGINES
-def test_a_run_that_raises_is_a_row_with_one_line_and_a_traceback(engine: Any) -> None:
+def test_a_run_that_raises_is_a_row_with_one_line_and_a_traceback(engine):
     bad = one_bad(run(Scenario("raise"), engine))
     assert bad["error"] == "ValueError: bad <object at 0x...> in file.py"
     assert "Traceback" in bad["trace"] and "_misbehave" in bad["trace"]
@@ -186,14 +182,12 @@ def test_a_run_that_raises_is_a_row_with_one_line_and_a_traceback(engine: Any) -
 )
 @pytest.mark.parametrize("workers", [1, 2])
 @ENGINES
-def test_a_run_that_takes_its_worker_along_costs_one_row(
-    how: str, said: str, workers: int, engine: Any
-) -> None:
+def test_a_run_that_takes_its_worker_along_costs_one_row(how, said, workers, engine):
     assert said in one_bad(run(Scenario(how), engine, workers=workers))["error"]
 
 
 @ENGINES
-def test_a_run_that_hangs_costs_one_row_and_its_time(engine: Any) -> None:
+def test_a_run_that_hangs_costs_one_row_and_its_time(engine):
     began = time.monotonic()
     bad = one_bad(run(Scenario("hang"), engine, run_timeout=2.0))
     assert bad["error"] == "no result within 2 seconds"
@@ -202,19 +196,19 @@ def test_a_run_that_hangs_costs_one_row_and_its_time(engine: Any) -> None:
 
 @pytest.mark.skipif(sys.platform != "linux", reason="memory is limited where the system can")
 @ENGINES
-def test_a_run_that_eats_memory_costs_one_row(engine: Any) -> None:
+def test_a_run_that_eats_memory_costs_one_row(engine):
     bad = one_bad(run(Scenario("eat"), engine, memory=2**29))
     assert bad["error"] == f"MemoryError: the run needs more memory than {RUN_MEMORY // 2**20} MiB"
 
 
 @pytest.mark.parametrize("how", ["raise", "killed", "leave"])
-def test_a_failed_run_leaves_the_same_bytes_whoever_ran_it(how: str) -> None:
+def test_a_failed_run_leaves_the_same_bytes_whoever_ran_it(how):
     runs = [run(Scenario(how), engine, workers=n) for engine in (behave, behave_together) for n in (1, 3)]
     for other in runs[1:]:
         assert all(other[name] == runs[0][name] for name in ("s0", "s1", "s2"))
 
 
-def test_many_poisonous_runs_in_one_shard_cost_a_row_each() -> None:
+def test_many_poisonous_runs_in_one_shard_cost_a_row_each():
     rows = flat(run(Scenario(), behave_badly))
     assert [row["replication"] for row in rows if row["status"] == "failed"] == [1, 4, 7, 10, 13, 16]
     assert {row["error"] for row in rows} == {None, "the worker process ended with exit code 9"}
@@ -228,21 +222,19 @@ def behave_badly(scenario: Scenario, seed: int, replications: range) -> dict[str
 
 
 @ENGINES
-def test_a_worker_killed_from_outside_costs_nothing(
-    tmp_path: Path, alone: dict[str, bytes], engine: Any
-) -> None:
+def test_a_worker_killed_from_outside_costs_nothing(tmp_path, alone, engine):
     assert run(Scenario("killed once", str(tmp_path)), engine) == alone
     assert (tmp_path / "mark").exists()
 
 
-def test_an_outcome_that_cannot_be_stored_fails_its_run() -> None:
+def test_an_outcome_that_cannot_be_stored_fails_its_run():
     rows = flat(run(Scenario(), return_rubbish))
     assert {row["error"] for row in rows} == {
         "TypeError: outcome 'violence' is a list, not a number or a text"
     }
 
 
-def test_a_text_that_cannot_be_stored_fails_its_run() -> None:
+def test_a_text_that_cannot_be_stored_fails_its_run():
     rows = flat(run(Scenario(), return_half_a_character))
     assert [row["status"] for row in rows].count("failed") == 9
     assert "surrogates not allowed" in rows[1]["error"] and rows[3]["error"] == "ValueError: half \\ud800"
@@ -262,7 +254,7 @@ def return_half_a_character(scenario: Scenario, seed: int, replication: int) -> 
         ([None] * 6, "TypeError: outcome 'violence' is a column of object, not of numbers or texts"),
     ],
 )
-def test_a_column_that_cannot_be_stored_is_refused(column: list[Any], said: str) -> None:
+def test_a_column_that_cannot_be_stored_is_refused(column, said):
     engine = Engine(lambda scenario, seed, replications: {"violence": column}, many=True)
     with pytest.raises((TypeError, ValueError)) as caught:
         engine.run(None, 1, range(6))
@@ -273,9 +265,7 @@ def test_a_column_that_cannot_be_stored_is_refused(column: list[Any], said: str)
     ("line", "said"),
     [("raise OSError('no such library')", "no such library"), ("os._exit(7)", "exit code 7")],
 )
-def test_workers_that_cannot_start_end_the_sweep(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, line: str, said: str
-) -> None:
+def test_workers_that_cannot_start_end_the_sweep(tmp_path, monkeypatch, line, said):
     name = "absent_in_workers_" + str(abs(hash(line)))
     (tmp_path / f"{name}.py").write_text(
         textwrap.dedent(f"""
@@ -292,7 +282,7 @@ def test_workers_that_cannot_start_end_the_sweep(
 
 
 @pytest.mark.skipif(os.name != "posix", reason="signals to a process group")
-def test_an_interrupt_stops_all_workers_and_passes_on(tmp_path: Path) -> None:
+def test_an_interrupt_stops_all_workers_and_passes_on(tmp_path):
     (tmp_path / "slow.py").write_text(
         textwrap.dedent("""
         import os, pathlib, time
@@ -332,7 +322,7 @@ def test_an_interrupt_stops_all_workers_and_passes_on(tmp_path: Path) -> None:
     assert len(list(tmp_path.glob("worker-*"))) == 2
 
 
-def test_bad_input_comes_back_whole_from_another_process() -> None:
+def test_bad_input_comes_back_whole_from_another_process():
     said = BadInput("tier_2.deadline_hours", "soon", "a number", where="my.toml", nearest="tier_1")
     back = pickle.loads(pickle.dumps(said))
     assert str(back) == str(said) and vars(back) == vars(said)

@@ -48,12 +48,12 @@ class Swept:
 
 
 @pytest.fixture(scope="module")
-def swept(tmp_path_factory: pytest.TempPathFactory) -> Swept:
+def swept(tmp_path_factory):
     with pytest.MonkeyPatch.context() as patched:
         return Swept(tmp_path_factory.mktemp("same"), patched)
 
 
-def test_files_frames_and_the_report_hold_the_same_numbers(swept: Swept) -> None:
+def test_files_frames_and_the_report_hold_the_same_numbers(swept):
     effect = swept.results.effects().set_index("reliability")
     file = pd.read_csv(swept.folder / "effect.csv").set_index("reliability")
     first = pd.read_csv(swept.folder / "headline.csv")
@@ -85,7 +85,7 @@ def test_printed_tables_show_the_studys_own_violator(swept):
             assert row["violence prevented"] == percent(*effect.loc[point, ["effect", "low", "high"]])
 
 
-def test_the_threshold_is_one_number(swept: Swept) -> None:
+def test_the_threshold_is_one_number(swept):
     table = swept.results.reach(0.5)
     row = table[(table["outcome"] == "attacks") & (table["violator"] == "marginally")].iloc[0].to_dict()
     sentence = reach_sentence(row)
@@ -93,7 +93,7 @@ def test_the_threshold_is_one_number(swept: Swept) -> None:
     assert sentence in " ".join(printed("effects", str(swept.folder), "--section", "reach").split())
 
 
-def test_the_figure_shows_the_same_effects(swept: Swept) -> None:
+def test_the_figure_shows_the_same_effects(swept):
     effect = swept.results.effects().sort_values("reliability")["effect"].to_numpy(float)
     lines = [
         line
@@ -104,7 +104,7 @@ def test_the_figure_shows_the_same_effects(swept: Swept) -> None:
     assert any(np.allclose(np.asarray(line.get_ydata(), float), 100 * effect) for line in lines)
 
 
-def test_the_page_has_the_same_numbers(swept: Swept) -> None:
+def test_the_page_has_the_same_numbers(swept):
     rows = json.dumps(stored(swept.folder.parent, {"folder": swept.folder.name}))
     for point in POINTS:
         row = swept.own.loc[point]

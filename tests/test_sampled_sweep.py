@@ -61,7 +61,7 @@ def digests(folder: Path) -> dict[str, str]:
 
 
 @pytest.fixture(scope="module")
-def driven(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, Concluded]:
+def driven(tmp_path_factory):
     folder = tmp_path_factory.mktemp("sobol") / "results"
     return folder, sweep(
         study_of({"method": "sobol", "size": 32, "keys": KEYS, "second_order": True}), folder
@@ -69,9 +69,7 @@ def driven(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, Concluded]:
 
 
 @pytest.mark.slow
-def test_sobol_indices_rank_the_known_driver_first_and_are_stored(
-    driven: tuple[Path, Concluded], capsys: Any
-) -> None:
+def test_sobol_indices_rank_the_known_driver_first_and_are_stored(driven, capsys):
     folder, concluded = driven
     table = pd.read_csv(folder / "sensitivity.csv")
     effect = table[table["outcome"] == "effect"].set_index("parameter")
@@ -91,14 +89,14 @@ def test_sobol_indices_rank_the_known_driver_first_and_are_stored(
 
 
 @pytest.mark.slow
-def test_the_folder_is_complete_and_verifies(driven: tuple[Path, Concluded]) -> None:
+def test_the_folder_is_complete_and_verifies(driven):
     report = inspect_folder(driven[0])
     # Reliability and cohesion do not reach the comparison arm: points that differ in them alone share it.
     assert report.complete and not report.faults and report.rows == 32 * (8 + 2) * 6
 
 
 @pytest.mark.slow
-def test_results_are_byte_identical_for_any_number_of_workers_and_after_damage(tmp_path: Path) -> None:
+def test_results_are_byte_identical_for_any_number_of_workers_and_after_damage(tmp_path):
     words = {"method": "sobol", "size": 4, "keys": KEYS}
     folder, again = tmp_path / "one", tmp_path / "again"
     sweep(study_of(words), folder, workers=1)
@@ -113,7 +111,7 @@ def test_results_are_byte_identical_for_any_number_of_workers_and_after_damage(t
 
 
 @pytest.mark.usefixtures("unrendered")
-def test_screening_distinguishes_influential_parameters_from_noise(tmp_path: Path) -> None:
+def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
     concluded = sweep(study_of({"method": "morris", "size": 8, "keys": KEYS}), tmp_path / "m")
     table = pd.read_csv(tmp_path / "m" / "sensitivity.csv")
     fall = table[table["outcome"] == "fall"].set_index("parameter")
@@ -128,7 +126,7 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path: Pat
 
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
-def test_held_out_points_confirm_the_box_in_which_deterrence_fails(tmp_path: Path) -> None:
+def test_held_out_points_confirm_the_box_in_which_deterrence_fails(tmp_path):
     keys = {**KEYS, "reliability": [0.3, 1.0]}  # the effect is about r - 0.2
     concluded = sweep(study_of({"method": "latin-hypercube", "size": 120, "keys": keys}), tmp_path / "l")
     said = "\n".join(concluded.lines)
@@ -144,7 +142,7 @@ def test_held_out_points_confirm_the_box_in_which_deterrence_fails(tmp_path: Pat
 
 
 @pytest.fixture(scope="module")
-def attributed(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, Concluded]:
+def attributed(tmp_path_factory):
     folder = tmp_path_factory.mktemp("attributed") / "a"
     grid = {"verification.success": [0.4, 0.9]}
     study = study_of({"method": "latin-hypercube", "size": 120, "keys": KEYS}, parameters=grid)
@@ -152,7 +150,7 @@ def attributed(tmp_path_factory: pytest.TempPathFactory) -> tuple[Path, Conclude
 
 
 @pytest.mark.slow
-def test_reversals_find_where_better_attribution_raises_violence(attributed: tuple[Path, Concluded]) -> None:
+def test_reversals_find_where_better_attribution_raises_violence(attributed):
     folder, concluded = attributed
     row = pd.read_csv(folder / "reversals.csv").iloc[0]
     assert row["weakens"] and "war intensity above 2" in row["where"].replace("1.9", "2")
@@ -178,9 +176,7 @@ def calm(found: Outputs) -> Outputs:
 
 
 @pytest.mark.slow
-def test_no_reversal_is_reported_where_attribution_always_helps(
-    attributed: tuple[Path, Concluded], tmp_path: Path
-) -> None:
+def test_no_reversal_is_reported_where_attribution_always_helps(attributed, tmp_path):
     folder, concluded = attributed
     points, grid = pd.DataFrame(read_points(folder)), concluded.study.grid()
     found = outputs(load(folder), points, grid, list(KEYS), "violence")
@@ -192,7 +188,7 @@ def test_no_reversal_is_reported_where_attribution_always_helps(
     assert "Holm" in "".join(lines)
 
 
-def test_clustered_intervals_have_nominal_coverage() -> None:
+def test_clustered_intervals_have_nominal_coverage():
     """300 samples of 25 draws with 8 runs each: the truth is held 91 to 98% of the time; by runs alone far less."""
     held = plain = 0
     for number in range(300):
@@ -208,7 +204,7 @@ def test_clustered_intervals_have_nominal_coverage() -> None:
     assert plain / 300 < 0.7
 
 
-def test_the_spread_over_draws_excludes_monte_carlo_error() -> None:
+def test_the_spread_over_draws_excludes_monte_carlo_error():
     rng = np.random.default_rng(4)
     truth = rng.normal(0.5, 0.1, 4000)
     found = spread(truth[:, None] + rng.normal(0, 0.4, (4000, 10)))
@@ -221,7 +217,7 @@ def test_the_spread_over_draws_excludes_monte_carlo_error() -> None:
 
 
 @pytest.mark.parametrize("noise", [0.5, 0.75, 0.95])
-def test_a_band_that_includes_zero_is_rarely_reported_above_it(noise: float) -> None:
+def test_a_band_that_includes_zero_is_rarely_reported_above_it(noise):
     """True effects N(.5, .35) fall below 0 in 8% of draws: a band of 95% that lies above 0 is an error."""
     rng, above, tries = np.random.default_rng(round(100 * noise)), 0, 100
     error = 0.35 * math.sqrt(noise / (1 - noise)) * math.sqrt(40)
@@ -232,7 +228,7 @@ def test_a_band_that_includes_zero_is_rarely_reported_above_it(noise: float) -> 
     assert above / tries <= 0.05
 
 
-def test_a_band_far_from_zero_is_found_and_reproducible() -> None:
+def test_a_band_far_from_zero_is_found_and_reproducible():
     rng = np.random.default_rng(11)
     pseudo = rng.normal(0.5, 0.1, (50, 1)) + rng.normal(0, 0.3, (50, 40))
     found = spread(pseudo)
@@ -243,12 +239,12 @@ def test_a_band_far_from_zero_is_found_and_reproducible() -> None:
     assert found.mean.error == pytest.approx(means.std(ddof=1) / math.sqrt(50))
 
 
-def test_one_run_per_draw_gives_no_band() -> None:
+def test_one_run_per_draw_gives_no_band():
     found = spread(np.random.default_rng(1).normal(0.5, 0.1, (50, 1)))
     assert found.draws == 50 and math.isnan(found.outer_low) and math.isnan(found.noise)
 
 
-def test_pseudo_values_remove_the_bias_of_a_ratio_and_estimate_its_error() -> None:
+def test_pseudo_values_remove_the_bias_of_a_ratio_and_estimate_its_error():
     """Of 1 - T / C with E T = 5, E C = 10 and 12 pairs; the plain ratio is off by about 1/12 of 0.25."""
     rng = np.random.default_rng(5)
     control = rng.gamma(4, 2.5, (40_000, 12))
@@ -270,7 +266,7 @@ def made_up(at: dict[str, float], values: pd.DataFrame, treated: Any, control: A
     return Outputs(at, points, values, treated, control, none, none > 0)
 
 
-def test_a_known_region_is_found_and_confirmed() -> None:
+def test_a_known_region_is_found_and_confirmed():
     rng = np.random.default_rng(6)
     table = pd.DataFrame(rng.random((2000, 3)), columns=["a", "b", "c"])
     cases = ((table["a"] > 0.7) & (table["b"] < 0.4)).to_numpy() & (rng.random(2000) < 0.9)
@@ -298,7 +294,7 @@ def steps_of(seed: int, rise: float = 0.0, size: int = 20) -> list[Reversal]:
 
 
 @pytest.mark.slow
-def test_steps_without_effect_are_rarely_reported_as_reversals() -> None:
+def test_steps_without_effect_are_rarely_reported_as_reversals():
     """19 steps without a rise: one by one many families have one told from 0, corrected hardly any."""
     families = [steps_of(seed) for seed in range(30)]
     assert all(len(steps) == 19 for steps in families)
@@ -308,7 +304,7 @@ def test_steps_without_effect_are_rarely_reported_as_reversals() -> None:
     assert rising.high == 0.95 and "raises violence" in reversal_lines(rising)[0]
 
 
-def test_too_few_points_are_reported_as_not_searched() -> None:
+def test_too_few_points_are_reported_as_not_searched():
     """Eight points are too few for a box, and without any risk of war no share of it is chance."""
     rng = np.random.default_rng(10)
     values = pd.DataFrame({"war.intensity": rng.random(8)})
@@ -319,7 +315,7 @@ def test_too_few_points_are_reported_as_not_searched() -> None:
     assert "is unknown" in chance_sentence(replace(found, treated=np.zeros((8, 3)), control=np.zeros((8, 3))))
 
 
-def test_equal_effects_of_all_draws_are_reported() -> None:
+def test_equal_effects_of_all_draws_are_reported():
     """Without a response every draw has an effect of 0: no share of a variance of 0 is told."""
 
     def line(effects: np.ndarray) -> str:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import tomllib
 import warnings
-from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -47,9 +46,7 @@ def refused(sample: dict[str, Any], **more: Any) -> BadInput:
     ("method", "size", "points", "rows"),
     [("latin-hypercube", 10, 10, 10), ("sobol", 8, 40, 8), ("morris", 5, 20, 5)],
 )
-def test_points_are_many_within_their_ranges_and_the_same_again(
-    method: str, size: int, points: int, rows: int
-) -> None:
+def test_points_are_many_within_their_ranges_and_the_same_again(method, size, points, rows):
     study = study_of({"method": method, "size": size, "keys": KEYS})
     found = study.rows()
     assert len(found) == study.size() == points
@@ -63,7 +60,7 @@ def test_points_are_many_within_their_ranges_and_the_same_again(
     assert other.rows() != found
 
 
-def test_seed_0_is_a_seed() -> None:
+def test_seed_0_is_a_seed():
     """SALib would take it for none."""
     sample = Sample(method="latin-hypercube", size=5, keys={"reliability": (0.0, 1.0)}, seed=0)
     first = draw(sample).points
@@ -71,13 +68,13 @@ def test_seed_0_is_a_seed() -> None:
     assert draw(sample).points == first
 
 
-def test_a_whole_number_takes_each_of_its_values_equally_often() -> None:
+def test_a_whole_number_takes_each_of_its_values_equally_often():
     sample = Sample(method="latin-hypercube", size=700, keys={"verification.attempts": (2, 8)})
     counts = np.bincount([point["verification.attempts"] for point in draw(sample).points])
     assert counts[2:].tolist() == [100] * 7
 
 
-def test_a_sampled_study_is_stored_and_read_back_with_its_ranges_and_the_digest_of_its_points() -> None:
+def test_a_sampled_study_is_stored_and_read_back_with_its_ranges_and_the_digest_of_its_points():
     study = study_of({"method": "sobol", "size": 4, "keys": "evidence"})
     assert study.sample is not None
     assert set(study.sample.keys) == set(uncertain()) and len(study.sample.keys) > 100
@@ -90,13 +87,13 @@ def test_a_sampled_study_is_stored_and_read_back_with_its_ranges_and_the_digest_
     assert parse_study(tomllib.loads(text), "again") == stored
 
 
-def test_other_points_than_those_of_the_stored_study_are_refused() -> None:
+def test_other_points_than_those_of_the_stored_study_are_refused():
     study = study_of({"method": "sobol", "size": 4, "keys": KEYS, "digest": "0" * 64})
     with pytest.raises(BadInput, match=r"sample.digest.*points.csv"):
         design_of(study)
 
 
-def test_levels_of_the_ladder_keep_their_order() -> None:
+def test_levels_of_the_ladder_keep_their_order():
     for point in prior_draws(50, 3):
         for field in ("gain", "loss", "severity"):
             keys = [f"ladder.{level}.{field}" for level in level_names()]
@@ -104,7 +101,7 @@ def test_levels_of_the_ladder_keep_their_order() -> None:
             assert len(values) > 3 and values == sorted(values)
 
 
-def test_the_prior_has_every_uncertain_number_over_its_whole_range() -> None:
+def test_the_prior_has_every_uncertain_number_over_its_whole_range():
     points = prior_draws(200, 1)
     assert set(points[0]) == set(uncertain())
     for key in ("war.intensity", "verification.delay_hours"):
@@ -138,13 +135,11 @@ def test_the_prior_has_every_uncertain_number_over_its_whole_range() -> None:
         ),
     ],
 )
-def test_a_sample_that_cannot_be_drawn_is_refused(sample: dict[str, Any], field: str) -> None:
+def test_a_sample_that_cannot_be_drawn_is_refused(sample, field):
     assert refused(sample).field == field
 
 
-def test_a_sobol_sample_of_any_size_is_drawn_and_one_line_says_which_sizes_are_better(
-    capsys: pytest.CaptureFixture[str],
-) -> None:
+def test_a_sobol_sample_of_any_size_is_drawn_and_one_line_says_which_sizes_are_better(capsys):
     with warnings.catch_warnings():
         warnings.simplefilter("error")
         points = design_of(study_of({"method": "sobol", "size": 6, "keys": KEYS})).points
@@ -153,7 +148,7 @@ def test_a_sobol_sample_of_any_size_is_drawn_and_one_line_says_which_sizes_are_b
     assert line.startswith("ceasefire: sample.size is 6: ") and "such as 4 or 8" in line
 
 
-def test_a_sample_that_does_not_fit_its_study_is_refused() -> None:
+def test_a_sample_that_does_not_fit_its_study_is_refused():
     sample = {"method": "sobol", "size": 8, "keys": KEYS}
     assert refused(sample, precision=0.1).field == "sample"
     assert refused(sample, kind="talks").field == "sample"
@@ -162,14 +157,14 @@ def test_a_sample_that_does_not_fit_its_study_is_refused() -> None:
     assert refused(sample, parameters={"reliability.tier_2": [0.5]}).field == "sample.keys.reliability"
 
 
-def test_settings_out_of_joint_are_refused_with_the_point_that_has_them() -> None:
+def test_settings_out_of_joint_are_refused_with_the_point_that_has_them():
     keys = {"framework.tier_2.deadline_hours": [1, 100]}
     study = study_of({"method": "latin-hypercube", "size": 20, "keys": keys})
     with pytest.raises(BadInput, match=r"^sampled point \d+ of s: .*tier_2"):
         design_of(study)
 
 
-def test_every_point_is_crossed_with_the_grid_on_the_same_random_numbers() -> None:
+def test_every_point_is_crossed_with_the_grid_on_the_same_random_numbers():
     sample = {"method": "latin-hypercube", "size": 3, "keys": {"war.intensity": "evidence"}}
     study = study_of(sample, parameters={"reliability": [0.2, 0.8]})
     assert study.varied() == ("war.intensity", "reliability")
@@ -189,9 +184,7 @@ def test_every_point_is_crossed_with_the_grid_on_the_same_random_numbers() -> No
     assert len(set(names)) == len(names) == 9 and {shard.first for shard in design.shards()} == {0, 3, 6}
 
 
-def test_draws_of_the_posterior_are_crossed_with_a_grid_which_goes_before_them(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_draws_of_the_posterior_are_crossed_with_a_grid_which_goes_before_them(tmp_path, monkeypatch):
     file = tmp_path / "posterior.csv"
     file.write_text(
         "reliability.tier_2,war.intensity,truce.restraint\n0.3,1.5,0.4\n0.6,2.5,0.5\n0.4,2.0,0.6\n"
@@ -211,7 +204,7 @@ def test_draws_of_the_posterior_are_crossed_with_a_grid_which_goes_before_them(
     draw.__globals__["_drawn"].cache_clear()
 
 
-def test_the_points_are_stored_and_read_without_drawing_them(tmp_path: Path) -> None:
+def test_the_points_are_stored_and_read_without_drawing_them(tmp_path):
     study = study_of({"method": "morris", "size": 2, "keys": KEYS})
     (tmp_path / "points.csv").write_text(points_csv(study))
     placed = read_points(tmp_path)
@@ -222,7 +215,7 @@ def test_the_points_are_stored_and_read_without_drawing_them(tmp_path: Path) -> 
     assert [k for k in before if before[k] != after[k]] in ([key], [])
 
 
-def test_a_design_without_a_sample_is_what_it_was() -> None:
+def test_a_design_without_a_sample_is_what_it_was():
     study = load_study("speed")
     assert study.sample is None and "sample" not in study_toml(study)
     assert all(group.first == 0 for group in build_design(study, resolve).groups)
@@ -230,9 +223,7 @@ def test_a_design_without_a_sample_is_what_it_was() -> None:
 
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
-def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_path, monkeypatch, capsys):
     file = tmp_path / "posterior.csv"
     file.write_text("reliability.tier_2,war.intensity\n" + "".join(f"0.3,{1 + k / 10}\n" for k in range(8)))
     ordered_draws()  # best guesses keep the shipped draws

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
-from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -56,7 +55,7 @@ def verdicts(run: Any, pairs: int = 250, **changes: Any) -> list[str]:
     return judge_signs(read_signs({"one": ROW | changes}, "test"), pairs, 1, run)["verdict"].tolist()
 
 
-def test_every_prediction_can_be_run_and_says_why() -> None:
+def test_every_prediction_can_be_run_and_says_why():
     assert len(signs()) >= 66
     for sign in signs():
         assert sign.reason and sign.source, sign.name
@@ -67,31 +66,31 @@ def test_every_prediction_can_be_run_and_says_why() -> None:
             assert before.digest() != after.digest() or sign.name.startswith("longer-line"), sign.name
 
 
-def test_an_effect_in_the_expected_direction_is_distinguished_from_none() -> None:
+def test_an_effect_in_the_expected_direction_is_distinguished_from_none():
     assert verdicts(stand_in(-1.0)) == [RIGHT, RIGHT]
     assert verdicts(stand_in(0.0)) == [UNCLEAR, UNCLEAR]
 
 
-def test_a_significant_effect_in_the_wrong_direction_fails() -> None:
+def test_a_significant_effect_in_the_wrong_direction_fails():
     assert verdicts(stand_in(1.0)) == [WRONG, WRONG]
     assert verdicts(stand_in(-1.0), expected="rises") == [WRONG, WRONG]
 
 
-def test_where_theory_is_divided_nothing_fails() -> None:
+def test_where_theory_is_divided_nothing_fails():
     assert verdicts(stand_in(5.0), expected="none") == [DIVIDED, DIVIDED]
 
 
-def test_predictions_decided_by_a_few_pairs_are_not_tested() -> None:
+def test_predictions_decided_by_a_few_pairs_are_not_tested():
     assert verdicts(stand_in(50.0, often=0.004, noise=0.0)) == [NOTHING, NOTHING]
     assert verdicts(stand_in(0.0, noise=0.0)) == [NOTHING, NOTHING]
 
 
-def test_a_suspected_wrong_direction_is_run_again_on_fresh_pairs() -> None:
+def test_a_suspected_wrong_direction_is_run_again_on_fresh_pairs():
     table = judge_signs(read_signs({"one": ROW}, "test"), 100, 1, stand_in(1.0))
     assert set(table["pairs"]) == {AGAIN * 100}
 
 
-def test_chance_alone_hardly_ever_fails_a_prediction() -> None:
+def test_chance_alone_hardly_ever_fails_a_prediction():
     many = read_signs({f"row-{k}": ROW for k in range(30)}, "test")
     wrong = 0
     for trial in range(20):
@@ -105,7 +104,7 @@ def test_chance_alone_hardly_ever_fails_a_prediction() -> None:
     assert wrong <= 4  # at most one suite in twenty by its design
 
 
-def test_a_prediction_about_the_type_is_run_once() -> None:
+def test_a_prediction_about_the_type_is_run_once():
     (sign,) = read_signs({"one": ROW | {"from": {LOSS: 2.0}, "to": {LOSS: 4.0}}}, "test")
     assert sign.violators() == ("",)
     assert read_signs({"one": ROW}, "test")[0].violators() == TESTED
@@ -116,12 +115,12 @@ def test_a_prediction_about_the_type_is_run_once() -> None:
     [({"outcome": "violense"}, "violence"), ({"expected": "up"}, "rises"), ({"becuase": "x"}, "reason"),
      ({"framework": None}, "framework")],
 )  # fmt: skip
-def test_a_faulty_prediction_names_what_is_allowed(changes: dict[str, Any], words: str) -> None:
+def test_a_faulty_prediction_names_what_is_allowed(changes, words):
     with pytest.raises(BadInput, match=words):
         read_signs({"one": ROW | changes}, "mine.toml")
 
 
-def test_a_dispute_is_shown_and_changes_no_verdict() -> None:
+def test_a_dispute_is_shown_and_changes_no_verdict():
     table = judge_signs(read_signs({"one": ROW | {"disputed": "Doe 2001"}}, "test"), 100, 1, stand_in(1.0))
     assert (
         table[["expected", "verdict", "disputed"]].to_numpy().tolist() == [["falls", WRONG, "Doe 2001"]] * 2
@@ -138,7 +137,7 @@ expected = "none"
 """
 
 
-def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path: Path) -> None:
+def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path):
     plan = (FILE.parents[2] / "environment/data/frameworks/multi-tier.toml").read_text("utf-8")
     (tmp_path / "own.toml").write_text(plan.replace('name = "multi-tier"', 'name = "own"'), "utf-8")
     file = tmp_path / "my signs.toml"
@@ -148,7 +147,7 @@ def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path
     assert (row["name"], row["change"], row["pairs"]) == ("mine", "verification.delay_hours 24 to 6", 4)
 
 
-def test_without_a_file_the_shipped_list_is_judged(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_a_file_the_shipped_list_is_judged(monkeypatch):
     assert load_signs(str(FILE)) == signs()
     monkeypatch.setattr("commands.validate.signs", lambda: signs()[:1])
     done = ceasefire("validate", "--signs", "--runs", "2", "--workers", "1", "--format", "json")
@@ -163,7 +162,7 @@ def test_without_a_file_the_shipped_list_is_judged(monkeypatch: pytest.MonkeyPat
      ('"violence"', '["violence"]', "mine.outcome"), ('"none"', '"none"\ndisputed = true', "a source in quotes"),
      ("to = {", "to = 6 # {", "settings like")],
 )  # fmt: skip
-def test_a_bad_file_gets_one_message(old: str, new: str, words: str, tmp_path: Path) -> None:
+def test_a_bad_file_gets_one_message(old, new, words, tmp_path):
     (tmp_path / "mine.toml").write_text(OWN.replace(old, new), "utf-8")
     done = ceasefire("validate", "--signs", str(tmp_path / "mine.toml"))
     (line,) = done.stderr.splitlines()
@@ -175,7 +174,7 @@ def run_here(tasks: Sequence[Task]) -> Iterator[Mapping[str, Any]]:
 
 
 @pytest.mark.slow
-def test_the_strongest_predictions_hold_in_a_few_runs() -> None:
+def test_the_strongest_predictions_hold_in_a_few_runs():
     chosen = [
         s
         for s in signs()
@@ -188,6 +187,6 @@ def test_the_strongest_predictions_hold_in_a_few_runs() -> None:
 
 
 @pytest.mark.verification
-def test_no_prediction_fails_at_full_size() -> None:
+def test_no_prediction_fails_at_full_size():
     table = judge_signs(signs(), 250, 1, run_here)
     assert table[table["verdict"] == WRONG].empty

@@ -8,7 +8,6 @@ import signal
 import subprocess
 import sys
 import time
-from pathlib import Path
 
 import pytest
 
@@ -18,7 +17,7 @@ from tests.command_line import ROOT
 from tests.processes import await_that, start
 
 
-def test_interrupted_command_reuses_its_results(tmp_path: Path) -> None:
+def test_interrupted_command_reuses_its_results(tmp_path):
     crew = workers.ResumableWorkers(tmp_path / "kept", None)
     assert list(crew.map(abs, [-1, -2])) == [1, 2]
     with (tmp_path / "kept").open("ab") as file:
@@ -29,7 +28,7 @@ def test_interrupted_command_reuses_its_results(tmp_path: Path) -> None:
     assert list(again.map(abs, [-1, -2, -3])) == [1, 2, 3] and calls == [-3]
 
 
-def test_ctrl_c_before_any_result_prints_one_line(capsys: pytest.CaptureFixture[str]) -> None:
+def test_ctrl_c_before_any_result_prints_one_line(capsys):
     @guarded
     def struck() -> None:
         raise KeyboardInterrupt
@@ -40,7 +39,7 @@ def test_ctrl_c_before_any_result_prints_one_line(capsys: pytest.CaptureFixture[
     assert capsys.readouterr().err == line
 
 
-def test_ctrl_c_is_noticed_when_a_library_raises_its_own_error() -> None:
+def test_ctrl_c_is_noticed_when_a_library_raises_its_own_error():
     with pytest.raises(KeyboardInterrupt), interruption_noticed():
         try:
             signal.raise_signal(signal.SIGINT)
@@ -50,7 +49,7 @@ def test_ctrl_c_is_noticed_when_a_library_raises_its_own_error() -> None:
         raise RuntimeError("own")
 
 
-def test_ctrl_c_is_noticed_where_python_ignores_errors(capfd: pytest.CaptureFixture[str]) -> None:
+def test_ctrl_c_is_noticed_where_python_ignores_errors(capfd):
     class Callback:
         def __del__(self) -> None:
             signal.raise_signal(signal.SIGINT)
@@ -67,7 +66,7 @@ def test_ctrl_c_is_noticed_where_python_ignores_errors(capfd: pytest.CaptureFixt
 @pytest.mark.parametrize(
     ("kind", "said"), [("workers", "5 results are kept"), ("compiled", "Nothing is kept")]
 )
-def test_ctrl_c_ends_a_long_command_with_one_line(kind: str, said: str, tmp_path: Path) -> None:
+def test_ctrl_c_ends_a_long_command_with_one_line(kind, said, tmp_path):
     words = [sys.executable, str(ROOT / "tests" / "long_command.py"), str(tmp_path), kind]
     with subprocess.Popen(
         words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, process_group=0
@@ -86,7 +85,7 @@ def test_ctrl_c_ends_a_long_command_with_one_line(kind: str, said: str, tmp_path
 
 @pytest.mark.slow
 @pytest.mark.skipif(os.name == "nt", reason="signals differ")
-def test_an_interrupted_sweep_stops_cleanly(tmp_path: Path, env: dict[str, str]) -> None:
+def test_an_interrupted_sweep_stops_cleanly(tmp_path, env):
     out = tmp_path / "out"
     words = [
         sys.executable,

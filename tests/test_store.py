@@ -60,11 +60,11 @@ def contents(folder: Path) -> dict[str, bytes]:
 
 
 @pytest.fixture(scope="module")
-def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def folder(tmp_path_factory):
     return sweep(tmp_path_factory.mktemp("sweep") / "out", workers=2)
 
 
-def test_the_folder_holds_what_is_promised(folder: Path) -> None:
+def test_the_folder_holds_what_is_promised(folder):
     assert {path.name for path in folder.iterdir()} == {
         *("study.toml", "provenance.json", "ledger", "runs", ".tmp", "failures")
     }
@@ -76,16 +76,16 @@ def test_the_folder_holds_what_is_promised(folder: Path) -> None:
     assert {"versions", "git", "rules", "seed", "machine", "scenarios"} <= set(provenance)
 
 
-def test_runs_are_the_same_bytes_for_any_number_of_workers(folder: Path, tmp_path: Path) -> None:
+def test_runs_are_the_same_bytes_for_any_number_of_workers(folder, tmp_path):
     for workers in (1, 3):
         assert contents(sweep(tmp_path / str(workers), workers=workers)) == contents(folder)
 
 
-def test_another_seed_gives_other_bytes(folder: Path, tmp_path: Path) -> None:
+def test_another_seed_gives_other_bytes(folder, tmp_path):
     assert contents(sweep(tmp_path / "other", seed=4)) != contents(folder)
 
 
-def test_rows_are_one_a_run_in_the_order_of_the_design(folder: Path) -> None:
+def test_rows_are_one_a_run_in_the_order_of_the_design(folder):
     frame = load(folder)
     # stance reaches observe-only, reliability does not: two of those, three arms at four points
     assert len(frame) == (2 + 3 * 4) * 70
@@ -99,7 +99,7 @@ def test_rows_are_one_a_run_in_the_order_of_the_design(folder: Path) -> None:
     assert full["violence"].to_numpy() == pytest.approx(controls["violence"].to_numpy()[:70] * 0.75)
 
 
-def test_an_outcome_has_one_type_in_all_shards(folder: Path) -> None:
+def test_an_outcome_has_one_type_in_all_shards(folder):
     import pyarrow.parquet as pq
 
     files = list(folder.glob("runs/*"))
@@ -111,7 +111,7 @@ def test_an_outcome_has_one_type_in_all_shards(folder: Path) -> None:
     assert rows.groupby(["arm", "baseline", "point"], dropna=False)["scenario"].nunique().max() == 1
 
 
-def test_a_failed_run_is_a_row_with_its_error_and_the_command_that_replays_it(folder: Path) -> None:
+def test_a_failed_run_is_a_row_with_its_error_and_the_command_that_replays_it(folder):
     frame = load(folder)
     failed = frame[frame["status"] == "failed"]
     assert len(failed) and set(failed["arm"]) == {"reviews"}
@@ -127,14 +127,14 @@ def test_a_failed_run_is_a_row_with_its_error_and_the_command_that_replays_it(fo
     assert done["error"].isna().all() and done["command"].isna().all()
 
 
-def test_rows_hold_no_time_host_or_path(folder: Path, tmp_path: Path) -> None:
+def test_rows_hold_no_time_host_or_path(folder, tmp_path):
     frame = load(folder)
     text = frame.to_csv()
     for word in (str(folder), str(Path(__file__).parent), os.uname().nodename + ".", str(os.getpid()) + ":"):
         assert word not in text
 
 
-def test_every_file_is_in_the_ledger_with_its_digest(folder: Path) -> None:
+def test_every_file_is_in_the_ledger_with_its_digest(folder):
     entries = read_ledger(folder)
     files = {
         path.relative_to(folder).as_posix()
@@ -148,13 +148,13 @@ def test_every_file_is_in_the_ledger_with_its_digest(folder: Path) -> None:
 
 
 @pytest.fixture
-def copy(folder: Path, tmp_path: Path) -> Path:
+def copy(folder, tmp_path):
     import shutil
 
     return Path(shutil.copytree(folder, tmp_path / "copy"))
 
 
-def test_a_reader_sees_only_what_the_ledger_names(copy: Path) -> None:
+def test_a_reader_sees_only_what_the_ledger_names(copy):
     shards = sorted((copy / "runs").iterdir())
     (copy / "runs" / "999999-full-00000000.parquet").write_bytes(shards[0].read_bytes())
     before = len(load(copy))
@@ -163,7 +163,7 @@ def test_a_reader_sees_only_what_the_ledger_names(copy: Path) -> None:
     assert len(load(copy)) == before - json.loads(lines[-1])["rows"]
 
 
-def test_a_changed_shard_is_named(copy: Path) -> None:
+def test_a_changed_shard_is_named(copy):
     shard = sorted((copy / "runs").iterdir())[2]
     data = bytearray(shard.read_bytes())
     data[len(data) // 2] ^= 1
@@ -175,7 +175,7 @@ def test_a_changed_shard_is_named(copy: Path) -> None:
         load(copy)
 
 
-def test_a_changed_ledger_line_is_named(copy: Path) -> None:
+def test_a_changed_ledger_line_is_named(copy):
     lines = (copy / "ledger").read_text().splitlines()
     lines[3] = lines[3].replace('"rows": ', '"rows": 1')
     (copy / "ledger").write_text("\n".join(lines) + "\n")
@@ -183,7 +183,7 @@ def test_a_changed_ledger_line_is_named(copy: Path) -> None:
         load(copy)
 
 
-def test_a_folder_that_is_not_ours_is_not_read(tmp_path: Path) -> None:
+def test_a_folder_that_is_not_ours_is_not_read(tmp_path):
     with pytest.raises(BadInput):
         load(tmp_path)
 
@@ -192,7 +192,7 @@ def tree(folder: Path) -> list[tuple[str, bytes | None]]:
     return [(str(p), p.read_bytes() if p.is_file() else None) for p in sorted(folder.rglob("*"))]
 
 
-def test_a_foreign_folder_is_refused_and_nothing_is_written(tmp_path: Path) -> None:
+def test_a_foreign_folder_is_refused_and_nothing_is_written(tmp_path):
     foreign = tmp_path / "thesis"
     foreign.mkdir()
     (foreign / "chapter.tex").write_text("text")
@@ -206,7 +206,7 @@ def test_a_foreign_folder_is_refused_and_nothing_is_written(tmp_path: Path) -> N
     assert tree(tmp_path) == before
 
 
-def test_a_finished_folder_is_refused(folder: Path) -> None:
+def test_a_finished_folder_is_refused(folder):
     before = tree(folder)
     with pytest.raises(BadInput):
         sweep(folder)
@@ -223,13 +223,13 @@ def test_a_finished_folder_is_refused(folder: Path) -> None:
         {"study": STUDY.model_copy(update={"parameters": {"reliability": (0.5, 1.5)}})},
     ],
 )
-def test_bad_input_leaves_nothing_behind(tmp_path: Path, bad: dict[str, Any]) -> None:
+def test_bad_input_leaves_nothing_behind(tmp_path, bad):
     with pytest.raises(BadInput):
         sweep(tmp_path / "deep" / "out", **bad)
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_beginning_is_refused_unless_it_is_gone_on_with(tmp_path: Path) -> None:
+def test_a_beginning_is_refused_unless_it_is_gone_on_with(tmp_path):
     check_folder(tmp_path)
     make_subfolders(tmp_path)
     check_folder(tmp_path, resume=True)
@@ -237,7 +237,7 @@ def test_a_beginning_is_refused_unless_it_is_gone_on_with(tmp_path: Path) -> Non
         check_folder(tmp_path)
 
 
-def test_of_two_writers_at_the_same_moment_one_is_told_who_the_other_is(tmp_path: Path) -> None:
+def test_of_two_writers_at_the_same_moment_one_is_told_who_the_other_is(tmp_path):
     with Lease(tmp_path / "out"):
         for resume in (False, True):
             with pytest.raises(FolderInUse, match=f"process {os.getpid()} on "):
@@ -245,7 +245,7 @@ def test_of_two_writers_at_the_same_moment_one_is_told_who_the_other_is(tmp_path
     assert list((tmp_path / "out").iterdir()) == []
 
 
-def test_the_default_folder_is_the_first_that_is_free(tmp_path: Path) -> None:
+def test_the_default_folder_is_the_first_that_is_free(tmp_path):
     for name in ("small-seed3", "small-seed3-2", "small-seed3-3"):
         found = free_folder(STUDY, 3, tmp_path)
         assert found == tmp_path / name
@@ -253,11 +253,11 @@ def test_the_default_folder_is_the_first_that_is_free(tmp_path: Path) -> None:
         assert last_folder(STUDY, 3, tmp_path) == found
 
 
-def test_the_default_folder_to_go_on_with_is_the_first_where_there_is_none(tmp_path: Path) -> None:
+def test_the_default_folder_to_go_on_with_is_the_first_where_there_is_none(tmp_path):
     assert last_folder(STUDY, 3, tmp_path) == tmp_path / "small-seed3"
 
 
-def test_a_file_placed_again_counts_as_the_last(tmp_path: Path) -> None:
+def test_a_file_placed_again_counts_as_the_last(tmp_path):
     make_subfolders(tmp_path)
     store_file(tmp_path, "figures/effect.svg", b"one")
     store_file(tmp_path, "figures/effect.svg", b"two")
@@ -268,7 +268,7 @@ def test_a_file_placed_again_counts_as_the_last(tmp_path: Path) -> None:
     assert (tmp_path / "figures" / "effect.svg").read_bytes() == b"two"
 
 
-def test_an_outcome_named_like_a_column_is_refused(tmp_path: Path) -> None:
+def test_an_outcome_named_like_a_column_is_refused(tmp_path):
     with pytest.raises(CeasefireError, match="reliability"):
         sweep(tmp_path / "out", simulate=clash, workers=1)
 
@@ -280,7 +280,7 @@ def clash(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
 
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
-def test_effect_csv_is_the_same_for_any_number_of_workers(folder: Path, tmp_path: Path) -> None:
+def test_effect_csv_is_the_same_for_any_number_of_workers(folder, tmp_path):
     from commands.sweep_results import conclude
 
     copies = [sweep(tmp_path / str(workers), workers=workers) for workers in (1, 3)]
@@ -298,7 +298,7 @@ def test_effect_csv_is_the_same_for_any_number_of_workers(folder: Path, tmp_path
 
 
 @pytest.mark.usefixtures("unrendered")
-def test_frameworks_are_compared_side_by_side(tmp_path: Path) -> None:
+def test_frameworks_are_compared_side_by_side(tmp_path):
     from commands.sweep_results import conclude
 
     study = compare_study(["multi-tier", "article-5"], {"reliability": 0.5})
@@ -313,7 +313,7 @@ def broken(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
     raise ArithmeticError("luck never came")
 
 
-def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path: Path) -> None:
+def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
     from commands.sweep_results import NarrowEnough, conclude
 
     folder = sweep(tmp_path / "out", simulate=broken, runs=4, workers=1)
@@ -325,9 +325,7 @@ def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path: Path) -> No
     assert NarrowEnough(study)(load(folder)) == set(), "more runs would not help"
 
 
-def test_the_seed_of_a_study_file_counts_unless_another_is_given(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_seed_of_a_study_file_counts_unless_another_is_given(tmp_path, monkeypatch):
     import commands.sweep
     from ceasefire import main
 

@@ -72,13 +72,13 @@ def refused(raw: dict[str, Any]) -> BadInput:
 
 
 @pytest.mark.parametrize("name", shipped_studies())
-def test_a_shipped_study_reads_and_writes_back_to_an_equal_study(name: str) -> None:
+def test_a_shipped_study_reads_and_writes_back_to_an_equal_study(name):
     study = load_study(name)
     assert study.name == name
     assert parse_study(tomllib.loads(study_toml(study)), "again") == study
 
 
-def test_the_shipped_studies_are_the_promised_ones() -> None:
+def test_the_shipped_studies_are_the_promised_ones():
     promised = {"reliability", "speed", "verification", "cohesion", "us-backing", "frameworks"}
     assert promised <= set(shipped_studies())
     values = load_study("reliability").parameters["reliability"]
@@ -86,7 +86,7 @@ def test_the_shipped_studies_are_the_promised_ones() -> None:
     assert all(load_study(name).outcomes[0] == "violence" for name in promised)
 
 
-def test_text_that_toml_must_escape_survives_the_round_trip() -> None:
+def test_text_that_toml_must_escape_survives_the_round_trip():
     awkward = 'quote " backslash \\ newline \n tab \t bell \x07 snow \u2603'
     raw = {
         **PLAIN,
@@ -100,7 +100,7 @@ def test_text_that_toml_must_escape_survives_the_round_trip() -> None:
     assert parse_study(tomllib.loads(study_toml(study)), "again") == study
 
 
-def test_points_survive_the_round_trip() -> None:
+def test_points_survive_the_round_trip():
     raw = {**PLAIN, "points": [{"a.b": 1, "c": "x"}, {"a.b": 2, "c": "y"}]}
     del raw["parameters"]
     study = parse_study(raw, "x")
@@ -108,7 +108,7 @@ def test_points_survive_the_round_trip() -> None:
     assert parse_study(tomllib.loads(study_toml(study)), "again") == study
 
 
-def test_an_unknown_key_is_named_with_the_nearest() -> None:
+def test_an_unknown_key_is_named_with_the_nearest():
     fault = refused({**PLAIN, "rnus": 5})
     assert (fault.received, fault.nearest) == ("rnus", "runs")
     fault = refused({**PLAIN, "figure": {"x_lable": "r"}})
@@ -148,25 +148,25 @@ def test_an_unknown_key_is_named_with_the_nearest() -> None:
         ({"points": [3]}, "points.0"),
     ],
 )
-def test_a_bad_value_is_refused_with_its_field(change: dict[str, Any], field: str) -> None:
+def test_a_bad_value_is_refused_with_its_field(change, field):
     assert refused({**PLAIN, **change}).field == field
 
 
-def test_points_with_different_keys_are_refused() -> None:
+def test_points_with_different_keys_are_refused():
     raw = {**PLAIN, "points": [{"a": 1}, {"b": 1}]}
     del raw["parameters"]
     assert refused(raw).field == "points.1"
 
 
-def test_a_missing_field_is_named() -> None:
+def test_a_missing_field_is_named():
     assert refused({**PLAIN, "figure": {"marks": [{"value": 0.5}]}}).field == "figure.marks.0.label"
 
 
-def test_one_message_counts_the_other_faults() -> None:
+def test_one_message_counts_the_other_faults():
     assert "(and 2 more)" in str(refused({**PLAIN, "runs": -1, "seed": -1, "title": 3}))
 
 
-def test_an_unknown_study_is_refused_with_the_nearest() -> None:
+def test_an_unknown_study_is_refused_with_the_nearest():
     with pytest.raises(BadInput) as caught:
         load_study("reliabilty")
     assert caught.value.nearest == "reliability"
@@ -177,7 +177,7 @@ def test_an_unknown_study_is_refused_with_the_nearest() -> None:
     [b"name = ", b"\xff\xfe", b"a = " + b"[" * 5000 + b"]" * 5000, b"a = 1\na = 2"],
     ids=["cut", "encoding", "deep", "twice"],
 )
-def test_a_file_that_is_not_a_study_is_refused(tmp_path: Any, data: bytes) -> None:
+def test_a_file_that_is_not_a_study_is_refused(tmp_path, data):
     path = tmp_path / "bad.toml"
     path.write_bytes(data)
     with pytest.raises(BadInput) as caught:
@@ -185,20 +185,20 @@ def test_a_file_that_is_not_a_study_is_refused(tmp_path: Any, data: bytes) -> No
     assert "bad.toml" in str(caught.value)
 
 
-def test_a_file_is_not_read_beyond_its_largest_size(tmp_path: Any) -> None:
+def test_a_file_is_not_read_beyond_its_largest_size(tmp_path):
     path = tmp_path / "large.toml"
     path.write_text(study_toml(parse_study(PLAIN, "x")) + "#" * 1_000_000)
     with pytest.raises(BadInput, match="at most 1 MB"):
         load_study(path)
 
 
-def test_a_file_that_is_not_there_is_refused(tmp_path: Any) -> None:
+def test_a_file_that_is_not_there_is_refused(tmp_path):
     for path in (tmp_path / "none.toml", tmp_path):
         with pytest.raises(BadInput):
             load_study(path)
 
 
-def test_changes_on_the_command_line_are_checked_and_settings_are_added() -> None:
+def test_changes_on_the_command_line_are_checked_and_settings_are_added():
     study = parse_study({**PLAIN, "settings": {"a": 1, "b": 2}}, "x")
     changed = override(study, "command line", runs=7, seed=None, settings={"b": 3})
     assert (changed.runs, changed.seed, changed.settings) == (7, None, {"a": 1, "b": 3})
@@ -207,7 +207,7 @@ def test_changes_on_the_command_line_are_checked_and_settings_are_added() -> Non
     assert "command line: runs: got -7" in str(caught.value)
 
 
-def test_dotted_keys_may_be_written_without_quotes() -> None:
+def test_dotted_keys_may_be_written_without_quotes():
     nested = {"reliability": {"tier_2": [0.1, 0.2]}}
     study = parse_study({**PLAIN, "parameters": nested}, "x")
     assert study.parameters == {"reliability.tier_2": (0.1, 0.2)}
@@ -218,7 +218,7 @@ def design_of(**changes: Any) -> Any:
     return build_design(parse_study(raw, "x"), resolve, strip)
 
 
-def test_points_share_observe_only_where_the_parameter_is_the_frameworks_own() -> None:
+def test_points_share_observe_only_where_the_parameter_is_the_frameworks_own():
     design = design_of()
     arms = [group.arm for group in design.groups]
     assert arms == ["observe-only"] + ["opportunities", "reviews", "full"] * 3
@@ -227,19 +227,19 @@ def test_points_share_observe_only_where_the_parameter_is_the_frameworks_own() -
     assert design.size() == 10 * 120
 
 
-def test_nested_arms_are_run_on_request() -> None:
+def test_nested_arms_are_run_on_request():
     plain = build_design(parse_study(PLAIN, "x"), resolve, strip)
     assert [group.arm for group in plain.groups] == ["observe-only", "full", "full", "full"]
 
 
-def test_a_number_of_runs_replaces_the_precision_of_a_study() -> None:
+def test_a_number_of_runs_replaces_the_precision_of_a_study():
     study = parse_study({**PLAIN, "runs": 1000, "precision": 0.15}, "x")
     assert override(study, "x", runs=30).precision is None
     assert override(study, "x", runs=30, precision=0.2).precision == 0.2
     assert override(study, "x", seed=4).precision == 0.15
 
 
-def test_points_have_an_observe_only_of_their_own_where_the_parameter_reaches_it() -> None:
+def test_points_have_an_observe_only_of_their_own_where_the_parameter_reaches_it():
     grid = {
         "verification.delay_hours": [6, 24],
         "reliability": [0.2, 0.5],
@@ -257,32 +257,32 @@ def test_points_have_an_observe_only_of_their_own_where_the_parameter_reaches_it
     assert all("reliability" not in group.values for group in controls)
 
 
-def test_a_key_of_the_frameworks_tiers_does_not_reach_observe_only() -> None:
+def test_a_key_of_the_frameworks_tiers_does_not_reach_observe_only():
     design = design_of(parameters={"framework.tier_2.deadline_hours": [24, 48]})
     assert [point.baseline for point in design.points] == [0, 0]
     assert design.groups[0].values == {}
 
 
-def test_monitoring_is_the_same_in_both_arms_unless_the_study_says_otherwise() -> None:
+def test_monitoring_is_the_same_in_both_arms_unless_the_study_says_otherwise():
     same, shipped = design_of(), design_of(comparison="observe-only")
     assert same.groups[0].settings == {"framework.attribution.by": "commission"}
     assert shipped.groups[0].settings == {}
     assert refused({**PLAIN, "comparison": "observe-onyl"}).nearest == "observe-only"
 
 
-def test_a_key_is_dropped_by_whole_words_only() -> None:
+def test_a_key_is_dropped_by_whole_words_only():
     design = design_of(parameters={"reliability_of_sensors": [1, 2]})
     assert [point.baseline for point in design.points] == [0, 1]
 
 
-def test_frameworks_side_by_side_share_one_observe_only() -> None:
+def test_frameworks_side_by_side_share_one_observe_only():
     raw = {"frameworks": ["none", "multi-tier"], "parameters": {}}
     design = design_of(**raw)
     assert [g.framework for g in design.groups] == ["observe-only"] + ["none"] * 3 + ["multi-tier"] * 3
     assert [point.values for point in design.points] == [{"framework": "none"}, {"framework": "multi-tier"}]
 
 
-def test_shards_follow_from_the_design_and_cover_every_run_once() -> None:
+def test_shards_follow_from_the_design_and_cover_every_run_once():
     shards = list(design_of(runs=4500).shards())
     names = [shard.name for shard in shards]
     assert names == sorted(names) and len(set(names)) == len(names)
@@ -291,7 +291,7 @@ def test_shards_follow_from_the_design_and_cover_every_run_once() -> None:
     assert [shard.count for shard in shards[:3]] == [2000, 2000, 500]
 
 
-def test_rounds_of_a_sweep_that_stops_by_precision_grow_and_give_every_group_as_many_runs() -> None:
+def test_rounds_of_a_sweep_that_stops_by_precision_grow_and_give_every_group_as_many_runs():
     rounds = [list(shards) for shards in design_of(runs=9000, precision=0.1).rounds()]
     ends = [max(s.first + s.count for s in shards) for shards in rounds]
     assert ends == [200, 300, 400, 600, 800, 1200, 1600, 2400, 3200, 4800, 6400, 9000]
@@ -304,7 +304,7 @@ def test_rounds_of_a_sweep_that_stops_by_precision_grow_and_give_every_group_as_
     assert runs == [(group, replication) for group in range(10) for replication in range(9000)]
 
 
-def test_rounds_do_not_depend_on_the_number_of_runs() -> None:
+def test_rounds_do_not_depend_on_the_number_of_runs():
     few, many = (
         list(round_bounds(parse_study({**PLAIN, "runs": n, "precision": 0.1}, "x"))) for n in (700, 5000)
     )
@@ -312,7 +312,7 @@ def test_rounds_do_not_depend_on_the_number_of_runs() -> None:
     assert few[:-1] == many[: len(few) - 1]
 
 
-def test_the_replay_command_names_everything_that_decides_a_run() -> None:
+def test_the_replay_command_names_everything_that_decides_a_run():
     study: Study = parse_study(
         {**PLAIN, "arms": NESTED, "settings": {"rules.russia": "a b", "x": True}, "days": 30}, "x"
     )
@@ -337,7 +337,7 @@ NAMED = {
 }  # fmt: skip
 
 
-def test_a_named_value_stands_for_its_settings_and_its_framework() -> None:
+def test_a_named_value_stands_for_its_settings_and_its_framework():
     study = parse_study(NAMED, "test")
     assert study.varied() == ("reliability", "assumption") and len(study.rows()) == 6
     design = build_design(study, real_resolve, without_response)
@@ -363,7 +363,7 @@ def test_a_named_value_stands_for_its_settings_and_its_framework() -> None:
         ({"named": {"assumption": 3}}, "named.assumption"),
     ],
 )
-def test_named_values_that_do_not_fit_are_refused(change: dict[str, Any], said: str) -> None:
+def test_named_values_that_do_not_fit_are_refused(change, said):
     with pytest.raises(BadInput, match=re.escape(said)):
         parse_study({**NAMED, **change}, "test")
 
@@ -404,14 +404,12 @@ def test_named_values_that_do_not_fit_are_refused(change: dict[str, Any], said: 
         ),
     ],
 )  # fmt: skip
-def test_named_values_and_samples_that_contradict_each_other_are_refused(
-    change: dict[str, Any], said: str
-) -> None:
+def test_named_values_and_samples_that_contradict_each_other_are_refused(change, said):
     with pytest.raises(BadInput, match=re.escape(said)):
         parse_study({**NAMED, **change}, "test")
 
 
-def test_the_replay_has_every_digit_of_the_days() -> None:
+def test_the_replay_has_every_digit_of_the_days():
     study = parse_study({**NAMED, "days": 30.123456789}, "test")
     group = build_design(study, real_resolve, without_response).groups[0]
     assert "--days 30.123456789 " in replay(study, group, 1)
@@ -424,7 +422,7 @@ TOGETHER = {
 }
 
 
-def test_parameters_move_in_step_and_can_be_crossed_with_others() -> None:
+def test_parameters_move_in_step_and_can_be_crossed_with_others():
     study = parse_study(TOGETHER | {"parameters": {"verification.delay_hours": [6, 24]}}, "test")
     assert study.varied() == ("verification.delay_hours", "partners") and study.size() == 6
     settings = [study.settings_at(row)[1] for row in study.rows()]
@@ -446,7 +444,7 @@ def test_parameters_move_in_step_and_can_be_crossed_with_others() -> None:
         ({"war.intensity": [1, 2]}, "together.partners: got 'war.intensity'"),
     ],
 )
-def test_parameters_that_cannot_move_in_step_are_refused(change: dict[str, Any], said: str) -> None:
+def test_parameters_that_cannot_move_in_step_are_refused(change, said):
     lists = {"reliability.coalition": [0.1, 0.2], "reliability.usa": [0.2, 0.3]} | change
     raw = {"together": {"partners": lists}, "settings": {"war.intensity": 1.0}}
     with pytest.raises(BadInput, match=re.escape(said)):

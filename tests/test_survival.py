@@ -53,7 +53,7 @@ def share(cause: str, day: float) -> float:
 # -- cumulative incidence and survival -------------------------------------------------------------
 
 
-def test_with_nothing_censored_it_is_the_share_that_is_counted() -> None:
+def test_with_nothing_censored_it_is_the_share_that_is_counted():
     how, days = competing(200, np.random.default_rng(1))
     found, plain = censored_incidence(how, days, HORIZON), incidence(how, days, HORIZON)
     for cause in CAUSES:
@@ -62,7 +62,7 @@ def test_with_nothing_censored_it_is_the_share_that_is_counted() -> None:
         ).all()
 
 
-def test_the_estimator_with_censoring_goes_over_into_the_one_without() -> None:
+def test_the_estimator_with_censoring_goes_over_into_the_one_without():
     """One run lost from sight a moment before the horizon takes the library's way; all else is the same."""
     how, days = competing(200, np.random.default_rng(2))
     days = days.copy()
@@ -75,7 +75,7 @@ def test_the_estimator_with_censoring_goes_over_into_the_one_without() -> None:
             assert ours == pytest.approx(theirs, abs=1e-9)
 
 
-def test_incidence_with_censoring_is_that_of_its_definition() -> None:
+def test_incidence_with_censoring_is_that_of_its_definition():
     how, days = competing(80, np.random.default_rng(3), 1 / 200)
     found = censored_incidence(how, days, HORIZON)
     for cause in CAUSES:
@@ -99,19 +99,19 @@ def coverage(size: int, trials: int, seed: int) -> dict[str, float]:
     return {name: count / trials for name, count in held.items()}
 
 
-def test_intervals_of_shares_hold_the_closed_form() -> None:
+def test_intervals_of_shares_hold_the_closed_form():
     found = coverage(120, 300, 4)  # two binomial standard errors are 2.5 points
     assert all(0.915 <= each <= 0.985 for each in found.values()), found
 
 
 @pytest.mark.verification
-def test_intervals_of_shares_hold_the_closed_form_at_size() -> None:
+def test_intervals_of_shares_hold_the_closed_form_at_size():
     found = coverage(300, 3000, 5)
     assert all(0.935 <= each <= 0.965 for each in found.values()), found
 
 
 @pytest.mark.parametrize("size", [40_000])
-def test_shares_are_the_closed_form_to_two_per_cent(size: int) -> None:
+def test_shares_are_the_closed_form_to_two_per_cent(size):
     how, days = competing(size, np.random.default_rng(6), 1 / 500)
     found = censored_incidence(how, days, HORIZON)
     for cause in CAUSES:
@@ -121,7 +121,7 @@ def test_shares_are_the_closed_form_to_two_per_cent(size: int) -> None:
     )
 
 
-def test_half_are_gone_when_the_closed_form_says() -> None:
+def test_half_are_gone_when_the_closed_form_says():
     random, inside = np.random.default_rng(7), 0
     for _ in range(200):
         how, days = competing(150, random, 1 / 800)
@@ -132,7 +132,7 @@ def test_half_are_gone_when_the_closed_form_says() -> None:
     assert half_alive(np.array(["collapse", "survived", "survived"]), np.array([3.0, 9, 9])).value == math.inf
 
 
-def test_arms_without_an_ending_are_alive() -> None:
+def test_arms_without_an_ending_are_alive():
     how, days = np.array(["survived"] * 5), np.array([10.0, 365, 365, 365, 365])
     found = censored_incidence(how, days, HORIZON)
     assert all((each.share == 0).all() and each.high[-1] > 0 for each in found.values())
@@ -179,17 +179,17 @@ def held_ratios(size: int, ratio: float, shared: float, trials: int, seed: int) 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shared", [0.0, 0.9])
-def test_hazard_ratios_hold_the_truth_whether_or_not_arms_share_their_luck(shared: float) -> None:
+def test_hazard_ratios_hold_the_truth_whether_or_not_arms_share_their_luck(shared):
     assert 0.89 <= held_ratios(80, 0.5, shared, 80, 8) <= 0.995  # two binomial standard errors are 5 points
 
 
 @pytest.mark.verification
 @pytest.mark.parametrize("shared", [0.0, 0.5, 0.9])
-def test_hazard_ratios_hold_the_truth_at_size(shared: float) -> None:
+def test_hazard_ratios_hold_the_truth_at_size(shared):
     assert 0.93 <= held_ratios(200, 0.5, shared, 1200, 9) <= 0.97
 
 
-def test_clustered_errors_are_those_of_the_library() -> None:
+def test_clustered_errors_are_those_of_the_library():
     random = np.random.default_rng(20)
     table = pd.concat([arms(90, 0.5, random, 0.7), arms(90, 0.8, random).query("arm == 'b'").assign(arm="c")])
     table["days_survived"] = np.ceil(table["days_survived"] / 5) * 5  # with ties
@@ -201,7 +201,7 @@ def test_clustered_errors_are_those_of_the_library() -> None:
     assert ours * math.sqrt(89 / 90) == pytest.approx(robust.bse, rel=1e-6)
 
 
-def test_pairing_narrows_the_interval_and_strata_would_ask_for_something_else() -> None:
+def test_pairing_narrows_the_interval_and_strata_would_ask_for_something_else():
     random = np.random.default_rng(10)
     apart, together = (hazard_ratios(arms(600, 0.5, random, s), ["a", "b"]).iloc[0] for s in (0.0, 0.98))
     width = [math.log(each["high"] / each["low"]) for each in (apart, together)]
@@ -214,7 +214,7 @@ def test_pairing_narrows_the_interval_and_strata_would_ask_for_something_else() 
 
 
 @pytest.mark.slow
-def test_a_cause_specific_ratio_and_one_of_shares_differ_as_they_must() -> None:
+def test_a_cause_specific_ratio_and_one_of_shares_differ_as_they_must():
     """War has the same rate in both arms, collapse three times less in b: the share of wars rises."""
     random, size, parts = np.random.default_rng(21), 2000, []
     for name, collapse in (("a", 0.006), ("b", 0.002)):
@@ -235,7 +235,7 @@ def test_a_cause_specific_ratio_and_one_of_shares_differ_as_they_must() -> None:
 
 
 @pytest.mark.slow
-def test_a_ratio_that_changes_over_time_is_found_out() -> None:
+def test_a_ratio_that_changes_over_time_is_found_out():
     random, size = np.random.default_rng(12), 800
     table = arms(size, 1.0, random)
     late = random.exponential(1 / 0.004, size) / 4
@@ -248,7 +248,7 @@ def test_a_ratio_that_changes_over_time_is_found_out() -> None:
     assert np.mean(level) <= 0.15
 
 
-def test_where_nothing_ended_there_is_a_bound() -> None:
+def test_where_nothing_ended_there_is_a_bound():
     table = arms(100, 0.5, np.random.default_rng(13))
     none = table.assign(
         ending=np.where(table["arm"] == "b", "survived", table["ending"]),
@@ -265,7 +265,7 @@ def test_where_nothing_ended_there_is_a_bound() -> None:
         hazard_ratios(table, ["a", "b"], cause="peace")
 
 
-def test_every_point_is_held_against_its_own_observe_only() -> None:
+def test_every_point_is_held_against_its_own_observe_only():
     random, parts = np.random.default_rng(17), []
     for point, hazard in enumerate((0.002, 0.008)):  # the parameter moves both arms, the response neither
         for arm in ("observe-only", "full"):
@@ -286,7 +286,7 @@ def test_every_point_is_held_against_its_own_observe_only() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shape", [0.5, 1.0, 1.7])
-def test_the_shape_of_a_weibull_is_found_and_its_interval_holds_it(shape: float) -> None:
+def test_the_shape_of_a_weibull_is_found_and_its_interval_holds_it(shape):
     random, inside, trials = np.random.default_rng(14), 0, 60
     for _ in range(trials):
         days = 300 * random.weibull(shape, 200)
@@ -299,7 +299,7 @@ def test_the_shape_of_a_weibull_is_found_and_its_interval_holds_it(shape: float)
 
 @pytest.mark.parametrize(("shape", "size"), [(0.3, 12), (1.0, 60), (1.7, 200), (8.0, 5)])
 @pytest.mark.parametrize("horizon", [HORIZON, math.inf])
-def test_the_fit_is_that_of_the_library_to_the_last_bit(shape: float, size: int, horizon: float) -> None:
+def test_the_fit_is_that_of_the_library_to_the_last_bit(shape, size, horizon):
     days = 300 * np.random.default_rng(16).weibull(shape, size)
     ended, alive = days[days < horizon], np.full(np.count_nonzero(days >= horizon), horizon)
     data = stats.CensoredData(uncensored=ended, right=alive)
@@ -307,7 +307,7 @@ def test_the_fit_is_that_of_the_library_to_the_last_bit(shape: float, size: int,
     assert fit_weibull(ended, alive) == (found[0], found[2])
 
 
-def test_a_long_sample_gives_the_shape_to_two_per_cent() -> None:
+def test_a_long_sample_gives_the_shape_to_two_per_cent():
     days = 300 * np.random.default_rng(15).weibull(0.5, 20_000)
     found = weibull_shape(np.where(days < HORIZON, "collapse", "survived"), np.minimum(days, HORIZON))
     assert found.value == pytest.approx(0.5, rel=0.02)
@@ -329,7 +329,7 @@ def truces(half_life: float, number: int, random: np.random.Generator, shared: f
 
 
 @pytest.mark.slow
-def test_the_half_life_put_in_is_found_and_its_interval_holds_it() -> None:
+def test_the_half_life_put_in_is_found_and_its_interval_holds_it():
     random, inside, trials = np.random.default_rng(16), 0, 8
     for _ in range(trials):
         found = estimate_restraint(truces(8.0, 40, random))
@@ -352,7 +352,7 @@ def settings(half_life: float, share: float) -> dict[str, Any]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("half_life", [10.0, 25.0])
-def test_the_half_life_of_the_model_comes_back_out_of_its_logs(half_life: float) -> None:
+def test_the_half_life_of_the_model_comes_back_out_of_its_logs(half_life):
     with_it = resolve("observe-only", settings=settings(half_life, 0.9))
     without = resolve("observe-only", settings=settings(half_life, 0.0))
     counts, others = (
@@ -371,7 +371,7 @@ def row(event: Event, day: float, x: float = 0.0) -> Row:
     return Row(**(blank | {"event": event, "time": int(day * DAY), "x": x}))
 
 
-def test_counts_are_taken_up_to_the_next_truce() -> None:
+def test_counts_are_taken_up_to_the_next_truce():
     log = [row(Event.BACKGROUND, day, 100 + day) for day in (1, 2, 3)]
     log += [row(Event.RECOMMITMENT, 3.5)] + [row(Event.BACKGROUND, day, day) for day in (4, 5, 6)]
     log += [

@@ -10,7 +10,6 @@ import shutil
 import subprocess
 import zipfile
 from dataclasses import replace
-from pathlib import Path
 
 import numpy as np
 import pandas as pd
@@ -36,7 +35,7 @@ FRAME = pd.DataFrame(
 )
 
 
-def test_a_table_opens_in_spreadsheets_and_statistics_packages_and_text_stays_text() -> None:
+def test_a_table_opens_in_spreadsheets_and_statistics_packages_and_text_stays_text():
     found = exported(FRAME)
     assert found == exported(FRAME)
     rows = pd.read_csv(io.BytesIO(found[".csv"]), dtype=str, keep_default_na=False)
@@ -53,7 +52,7 @@ def test_a_table_opens_in_spreadsheets_and_statistics_packages_and_text_stays_te
     assert len(set(stata.columns)) == 6 and max(map(len, stata.columns)) <= 32
 
 
-def test_a_stored_table_gets_copies_for_excel_and_stata(tmp_path: Path) -> None:
+def test_a_stored_table_gets_copies_for_excel_and_stata(tmp_path):
     (tmp_path / "one.csv").write_text("framework,effect,low\nnone,0.5,\n=1+1,1,0.25\n", "utf-8")
     write_copies([tmp_path / "one.csv"])
     stata = pd.read_stata(tmp_path / "one.dta")
@@ -62,12 +61,12 @@ def test_a_stored_table_gets_copies_for_excel_and_stata(tmp_path: Path) -> None:
         assert "<t>=1+1</t>" in book.read("xl/sharedStrings.xml").decode()
 
 
-def test_options_and_quotes_of_a_command_can_be_copied_from_a_table_of_latex() -> None:
+def test_options_and_quotes_of_a_command_can_be_copied_from_a_table_of_latex():
     assert latex_text("run --set 'a b=1'") == r"run -{}-set \textquotesingle{}a b=1\textquotesingle{}"
     assert latex_text("Wilson's [-0.5, 1]") == r"Wilson's [\ensuremath{-}0.5, 1]"
 
 
-def test_no_letter_of_a_cell_is_a_mark_of_markdown() -> None:
+def test_no_letter_of_a_cell_is_a_mark_of_markdown():
     hostile = ("a|b", "*x* _y_ `z`", "--set 'a=1' ...", "$1$ <b> [95%] @key #1 ^2 ~3", "two\nlines\\")
     _, rules, row = markdown_table(["head"] * 5, [hostile], "lrlrl").splitlines()
     cells = [cell.strip() for cell in re.split(r"(?<!\\)\|", row)[1:-1]]
@@ -155,7 +154,7 @@ def test_three_reports_compile_in_one_document_and_nothing_leaves_the_page(repor
     assert later == [str(len(names) + k) for k in range(1, 6)], "a continued table keeps its number"
 
 
-def test_any_table_of_a_folder_is_reported(stored_sweep) -> None:
+def test_any_table_of_a_folder_is_reported(stored_sweep):
     text = "outcome,parameter,total,total_low,total_high,rank\nviolence,reliability,0.5,0.4,0.6,1\nviolence,x,,,,2\n"
     table = csv_table(report_data(open_unchecked(stored_sweep)), "sensitivity.csv", text)
     assert table.heads == ("outcome", "parameter", "total", "rank")

@@ -45,7 +45,7 @@ def given_up(talks, side):
     return [(each.issue, each.wanted, round(each.cost, 6)) for each in concessions(TABLE, talks, side)]
 
 
-def test_an_agreement_is_answered_in_three_sentences() -> None:
+def test_an_agreement_is_answered_in_three_sentences():
     course = Course(meetings=[meeting(DEAL)], truces=[truce("survived", 400.0)])
     assert answer_sentences(TABLE, course) == [
         "In this simulated negotiation Russia and Ukraine agree after 7 rounds on withdrawal from the rest of Donetsk "
@@ -61,7 +61,7 @@ def test_an_agreement_is_answered_in_three_sentences() -> None:
     ]
 
 
-def test_concessions_are_ranked_by_cost_and_omit_what_follows_from_the_guarantee() -> None:
+def test_concessions_are_ranked_by_cost_and_omit_what_follows_from_the_guarantee():
     assert given_up(meeting(DEAL), RUSSIA) == [
         ("guarantee", "observe-only", 0.6),
         ("line", "withdrawal", 0.2),
@@ -74,13 +74,13 @@ def test_concessions_are_ranked_by_cost_and_omit_what_follows_from_the_guarantee
     assert given_up(meeting({"line": "current"}), UKRAINE) == [("guarantee", "multi-tier", 1.4)]
 
 
-def test_a_vetoed_package_is_no_first_choice() -> None:
+def test_a_vetoed_package_is_no_first_choice():
     talks = meeting(DEAL)
     talks.left = ~TABLE.has({"deployment": ("rear",)})
     assert [issue for issue, *_ in given_up(talks, UKRAINE)] == ["line", "sanctions"]
 
 
-def test_a_side_that_concedes_nothing_gets_its_first_choice() -> None:
+def test_a_side_that_concedes_nothing_gets_its_first_choice():
     course = Course(meetings=[meeting({"line": "withdrawal", "sanctions": "lifted"})], exhausted=True)
     first, second, _ = answer_sentences(TABLE, course)
     assert first.endswith(
@@ -89,13 +89,13 @@ def test_a_side_that_concedes_nothing_gets_its_first_choice() -> None:
     assert second.endswith("; Russia gets its first choice.")
 
 
-def test_the_plan_is_compared_on_the_same_terms_so_without_western_forces() -> None:
+def test_the_plan_is_compared_on_the_same_terms_so_without_western_forces():
     plan, monitors = same_terms(TABLE)
     assert not (plan & TABLE.has({"deployment": ("rear",)})).any()
     assert (plan.sum(), monitors.sum()) == (18, 9)
 
 
-def test_an_agreement_in_later_talks_is_the_answer() -> None:
+def test_an_agreement_in_later_talks_is_the_answer():
     course = Course(
         meetings=[meeting(), meeting(DEAL, rounds=3), meeting(DEAL)],
         truces=[truce("collapse", 1.2), truce("survived", 9.0)],
@@ -114,7 +114,7 @@ def test_an_agreement_in_later_talks_is_the_answer() -> None:
         (-0.05, False, "but the deadline passed before the parties had conceded far enough."),
     ],
 )
-def test_failed_talks_give_the_reason_and_no_terms(base: float, vetoed: bool, reason: str) -> None:
+def test_failed_talks_give_the_reason_and_no_terms(base, vetoed, reason):
     course = Course(meetings=[meeting(base=base)])
     course.meetings[0].open[:] = not vetoed
     first, second, _ = answer_sentences(TABLE, course)
@@ -131,13 +131,13 @@ def test_failed_talks_give_the_reason_and_no_terms(base: float, vetoed: bool, re
         ("observe-only|article-5", "With a response to violations instead of none, Ukraine prefers"),
     ],
 )
-def test_without_plan_and_monitors_on_the_table_no_effect_of_the_plan_is_claimed(guarantees, start) -> None:
+def test_without_plan_and_monitors_on_the_table_no_effect_of_the_plan_is_claimed(guarantees, start):
     table = space("line guarantee", (("guarantee", guarantees),))
     found = answer_json(table, Course(meetings=[meeting(table=table)]))
     assert found["answer"][2].startswith(start) and found["acceptance_on_same_terms"] is None
 
 
-def test_the_command_prints_the_answer_before_the_rounds() -> None:
+def test_the_command_prints_the_answer_before_the_rounds():
     lines = talks("--seed", "1").stdout.splitlines()
     found = json.loads(talks("--seed", "1", "--format", "json").stdout)
     assert lines[:3] == found["answer"] and f"agree after {found['rounds']} round" in lines[0]
@@ -149,7 +149,7 @@ def test_the_command_prints_the_answer_before_the_rounds() -> None:
     assert row.split()[-4:-1] == [f"{shares[who]:.1%}" for who in ("Russia", "Ukraine", "both")]
 
 
-def test_the_last_lines_give_the_ending_of_each_attempt() -> None:
+def test_the_last_lines_give_the_ending_of_each_attempt():
     lines = talks("--seed", "1", "--set", "talks.breakdown_per_year=50").stdout
     attempts = lines.count("the talks end after")
     assert attempts > 1 and f"\nTalks {attempts}. " in lines

@@ -59,7 +59,7 @@ def talks(*words: str, cwd: Path = ROOT) -> Result:
 # -- one negotiation -------------------------------------------------------------------------------
 
 
-def test_a_negotiation_is_told_with_its_zone_and_its_solutions() -> None:
+def test_a_negotiation_is_told_with_its_zone_and_its_solutions():
     done = talks("--seed", "1")
     assert done.exit_code == 0, done.stderr
     said = done.stdout
@@ -82,7 +82,7 @@ def test_a_negotiation_is_told_with_its_zone_and_its_solutions() -> None:
     assert ("Truce 1: from day" in said) == ("the parties agree in round" in said)
 
 
-def test_the_issues_on_the_table_are_counted_and_not_those_that_follow_them() -> None:
+def test_the_issues_on_the_table_are_counted_and_not_those_that_follow_them():
     from analysis.talks.negotiation import open_issues
 
     for on_the_table, count in (("guarantee", 1), ("guarantee term term", 2), ("all", 10)):
@@ -90,7 +90,7 @@ def test_the_issues_on_the_table_are_counted_and_not_those_that_follow_them() ->
 
 
 @pytest.mark.parametrize("ending", range(len(TALKS_ENDINGS)), ids=TALKS_ENDINGS)
-def test_every_way_in_which_talks_end_has_a_reason_in_words(ending: int) -> None:
+def test_every_way_in_which_talks_end_has_a_reason_in_words(ending):
     from analysis.talks.negotiation import agreement_reason
 
     mask, gains = np.ones(2, np.bool_), np.ones((2, 4))
@@ -102,7 +102,7 @@ def test_every_way_in_which_talks_end_has_a_reason_in_words(ending: int) -> None
 
 
 @pytest.mark.slow
-def test_json_says_what_was_agreed_and_both_engines_write_the_same_log(tmp_path: Path) -> None:
+def test_json_says_what_was_agreed_and_both_engines_write_the_same_log(tmp_path):
     answers, logs = {}, {}
     for engine in ("compiled", "mesa"):
         log = tmp_path / f"{engine}.jsonl"
@@ -135,14 +135,14 @@ def table_codes() -> list[int]:
     return [int(code) for code in space("line guarantee", narrowed).codes]
 
 
-def test_without_guarantees_there_is_nothing_with_a_response_to_agree() -> None:
+def test_without_guarantees_there_is_nothing_with_a_response_to_agree():
     done = talks("--seed", "1", "--format", "json", "--without-guarantees")
     said = json.loads(done.stdout)
     assert said["zone"]["with_response"]["size"] == 0 and said["zone"]["packages"] == 2
     assert said["package"] is None or said["package"]["guarantee"] == "observe-only"
 
 
-def test_a_key_of_the_talks_is_explained() -> None:
+def test_a_key_of_the_talks_is_explained():
     done = ceasefire("talks", "--explain", "talks.protocol")
     assert done.exit_code == 0 and "talks.protocol = mediated" in done.stdout
     assert "alternating" in done.stdout and "source:" in done.stdout
@@ -167,9 +167,7 @@ BAD = [
 
 
 @pytest.mark.parametrize(("words", "said"), BAD, ids=[" ".join(w) for w, _ in BAD])
-def test_bad_input_gives_one_message_and_exit_code_2(
-    words: tuple[str, ...], said: tuple[str, ...], tmp_path: Path
-) -> None:
+def test_bad_input_gives_one_message_and_exit_code_2(words, said, tmp_path):
     done = ceasefire("talks", *words, cwd=tmp_path)
     assert done.exit_code == 2 and done.stdout == "" and "Traceback" not in done.stderr
     for part in said:
@@ -218,7 +216,7 @@ def tiny(folder: Path, *changes: tuple[str, str]) -> Path:
 
 
 @pytest.fixture(scope="module")
-def swept(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def swept(tmp_path_factory):
     """The results folder of the tiny study, one worker."""
     place = tmp_path_factory.mktemp("talks")
     done = ceasefire("sweep", str(tiny(place)), "--out", str(place / "one"), "--workers", "1", cwd=place)
@@ -235,7 +233,7 @@ def files(folder: Path) -> dict[str, bytes]:
 
 
 @pytest.mark.slow
-def test_a_study_of_the_talks_leaves_tables_and_figures_that_are_whole(swept: Path) -> None:
+def test_a_study_of_the_talks_leaves_tables_and_figures_that_are_whole(swept):
     found = files(swept)
     assert {"talks.csv", "effect.csv", "study.toml", "figures/zone.png", "figures/zone.svg"} <= set(found)
     table = pd.read_csv(swept / "talks.csv", dtype={"value": str})
@@ -255,15 +253,13 @@ def test_a_study_of_the_talks_leaves_tables_and_figures_that_are_whole(swept: Pa
 
 
 @pytest.mark.slow
-def test_the_folder_s_study_reads_back_as_it_was(swept: Path) -> None:
+def test_the_folder_s_study_reads_back_as_it_was(swept):
     study = load_study(swept / "study.toml")
     assert study.kind == "talks" and study.varied() == ("table.term",) and study.seed == 5
 
 
 @pytest.mark.slow
-def test_bytes_do_not_depend_on_workers_and_a_shard_that_is_lost_is_made_again(
-    swept: Path, tmp_path: Path
-) -> None:
+def test_bytes_do_not_depend_on_workers_and_a_shard_that_is_lost_is_made_again(swept, tmp_path):
     study, out = tiny(tmp_path), tmp_path / "two"
     words = ("sweep", str(study), "--out", str(out), "--workers", "2")
     done = in_a_process(*words, cwd=tmp_path)
@@ -278,7 +274,7 @@ def test_bytes_do_not_depend_on_workers_and_a_shard_that_is_lost_is_made_again(
 
 @pytest.mark.long
 @pytest.mark.skipif(os.name == "nt", reason="signals differ")
-def test_bytes_depend_neither_on_workers_nor_on_interruption(swept: Path, tmp_path: Path) -> None:
+def test_bytes_depend_neither_on_workers_nor_on_interruption(swept, tmp_path):
     study = tiny(tmp_path)
     two = ceasefire("sweep", str(study), "--out", str(tmp_path / "two"), "--workers", "2", cwd=tmp_path)
     assert two.exit_code == 0, two.stderr
@@ -314,7 +310,7 @@ def test_bytes_depend_neither_on_workers_nor_on_interruption(swept: Path, tmp_pa
 
 
 @pytest.mark.slow
-def test_the_command_of_a_stored_row_tells_the_same_course(swept: Path) -> None:
+def test_the_command_of_a_stored_row_tells_the_same_course(swept):
     runs = load(swept)
     design = build_design(load_study(swept / "study.toml"), resolve_talks)  # type: ignore[arg-type]
     checked = 0
@@ -347,9 +343,7 @@ def test_the_command_of_a_stored_row_tells_the_same_course(swept: Path) -> None:
         (('"talks.truces" = 2', '"talks.truces" = 0'), (), ("talks.truces", "1 to 20")),
     ],
 )
-def test_a_study_that_cannot_be_run_is_refused(
-    change: tuple[str, str], words: tuple[str, ...], said: tuple[str, ...], tmp_path: Path
-) -> None:
+def test_a_study_that_cannot_be_run_is_refused(change, words, said, tmp_path):
     study = tiny(tmp_path, change)
     done = ceasefire("sweep", str(study), "--out", str(tmp_path / "out"), *words, cwd=tmp_path)
     assert done.exit_code == 2 and "Traceback" not in done.stderr and done.stdout == ""
@@ -359,7 +353,7 @@ def test_a_study_that_cannot_be_run_is_refused(
 
 
 @pytest.mark.parametrize("name", ["commitment", "term", "conditionality", "two-sided"])
-def test_the_shipped_studies_of_the_talks_can_be_resolved(name: str) -> None:
+def test_the_shipped_studies_of_the_talks_can_be_resolved(name):
     study = load_study(name)
     assert study.kind == "talks" and set(study.outcomes) <= set(OUTCOMES) and study.arms == ("full",)
     design = build_design(study, resolve_talks)  # type: ignore[arg-type]

@@ -81,7 +81,7 @@ CASES = cases(60)
 
 
 @pytest.mark.parametrize("case", CASES, ids=[str(k) for k in range(len(CASES))])
-def test_the_boundary_of_what_is_accepted_is_that_of_the_theory(case: tuple[float, ...]) -> None:
+def test_the_boundary_of_what_is_accepted_is_that_of_the_theory(case):
     accepts = acceptable(gains_of(*case))
     least, most = least_accepted(*case), most_conceded(*case)
     declining, rising = accepts[:, 0], accepts[:, 1]
@@ -96,14 +96,14 @@ def test_the_boundary_of_what_is_accepted_is_that_of_the_theory(case: tuple[floa
         assert SHARES[rising][-1] == pytest.approx(most, abs=1.0 / STEPS)
 
 
-def test_the_cases_reach_both_sides_of_every_boundary() -> None:
+def test_the_cases_reach_both_sides_of_every_boundary():
     bounds = [(least_accepted(*case), most_conceded(*case)) for case in CASES]
     assert any(least > 1 for least, _ in bounds) and any(0 < least < 1 for least, _ in bounds)
     assert any(most == 1 for _, most in bounds) and any(most < 1 for _, most in bounds)
 
 
 @pytest.mark.slow
-def test_a_promise_that_is_kept_more_often_makes_the_declining_side_accept_more() -> None:
+def test_a_promise_that_is_kept_more_often_makes_the_declining_side_accept_more():
     """The sign of the commitment problem, share by share; without a shift of power, promises do not matter."""
     for p, shift, destroyed, discount, _ in CASES:
         before = np.zeros(STEPS + 1, np.bool_)
@@ -121,7 +121,7 @@ def test_a_promise_that_is_kept_more_often_makes_the_declining_side_accept_more(
 
 
 @pytest.mark.parametrize("case", CASES[:20], ids=[str(k) for k in range(20)])
-def test_there_is_a_zone_from_the_enforcement_that_the_theory_asks_for(case: tuple[float, ...]) -> None:
+def test_there_is_a_zone_from_the_enforcement_that_the_theory_asks_for(case):
     p, shift, destroyed, discount, _ = case
     needed = enforcement_needed(p, shift, destroyed, discount)
     assert (needed > 0.0) == (shift > shift_threshold(p, destroyed, discount))
@@ -236,7 +236,7 @@ HAZARDS = (0.05, 0.2, 0.6, 1.5)
 
 @pytest.mark.slow
 @pytest.mark.parametrize("hazard", HAZARDS)
-def test_what_peace_is_worth_is_that_of_the_theory(hazard: float) -> None:
+def test_what_peace_is_worth_is_that_of_the_theory(hazard):
     """Within four Monte-Carlo errors of 1,500 cease-fires, and half a per cent of what the return of war costs."""
     setting = degenerate(hazard)
     gains, error = engine_gains(setting)
@@ -254,7 +254,7 @@ def test_what_peace_is_worth_is_that_of_the_theory(hazard: float) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("hazard", [0.2, 1.5])
-def test_a_stake_that_lasts_as_long_as_the_peace_is_worth_what_the_theory_says(hazard: float) -> None:
+def test_a_stake_that_lasts_as_long_as_the_peace_is_worth_what_the_theory_says(hazard):
     """The stake of what is agreed in any case: rho / (rho + h) of it is left, for each as it discounts."""
     stakes = {f"stakes__guarantee__observe-only__{name}": 0.8 for name in ("russia", "ukraine")}
     setting = degenerate(hazard, weight__ukraine__discount=0.3, **stakes)
@@ -269,7 +269,7 @@ def test_a_stake_that_lasts_as_long_as_the_peace_is_worth_what_the_theory_says(h
 
 @pytest.mark.slow
 @pytest.mark.parametrize("hazard", HAZARDS)
-def test_each_line_is_worth_what_it_does_to_the_war_that_returns(hazard: float) -> None:
+def test_each_line_is_worth_what_it_does_to_the_war_that_returns(hazard):
     """Apart from the land: a belt given up makes the war that returns worse, by as much as the theory says."""
     setting = degenerate(hazard, forecast__donetsk_km2=0.0)
     gains, error = engine_gains(setting)
@@ -284,7 +284,7 @@ def test_each_line_is_worth_what_it_does_to_the_war_that_returns(hazard: float) 
 
 
 @pytest.mark.slow
-def test_the_least_share_that_ukraine_accepts_is_that_of_the_theory() -> None:
+def test_the_least_share_that_ukraine_accepts_is_that_of_the_theory():
     """The worse a promise is kept, the more must Ukraine keep now: commitment, through the engine.
 
     Until pauses are so short that little power shifts in them: what it must keep then falls again.
@@ -306,7 +306,7 @@ def test_the_least_share_that_ukraine_accepts_is_that_of_the_theory() -> None:
 
 
 @pytest.mark.slow
-def test_the_zone_shuts_where_the_theory_says() -> None:
+def test_the_zone_shuts_where_the_theory_says():
     """Ukraine accepts the loss of the whole area at the lowest hazard, and nothing at the highest; Russia all of it."""
     accepted = []
     for hazard in HAZARDS:
@@ -359,9 +359,7 @@ def divided(
         (90.0, (1.5, 0.8), 40),
     ],
 )
-def test_two_who_play_their_best_divide_as_rubinstein_says(
-    gap: float, rates: tuple[float, float], rounds: int, replication: int
-) -> None:
+def test_two_who_play_their_best_divide_as_rubinstein_says(gap, rates, rounds, replication):
     """The first offer is accepted at once, and it is 1/(1 + delta) where both discount alike."""
     model, deltas = divided(gap, rates, rounds, replication)
     first = model.progress.speaker
@@ -380,12 +378,12 @@ def test_two_who_play_their_best_divide_as_rubinstein_says(
         assert shares[first] == pytest.approx(1.0 / (1.0 + own), abs=slack) and shares[first] > 0.5 - slack
 
 
-def test_either_side_may_speak_first() -> None:
+def test_either_side_may_speak_first():
     assert {divided(20.0, (1.0, 1.0), 10, r)[0].progress.speaker for r in range(12)} == {0, 1}
 
 
 @pytest.mark.parametrize("rounds", [1, 2, 3, 4, 7])
-def test_a_game_of_a_few_rounds_is_divided_as_stahl_says(rounds: int) -> None:
+def test_a_game_of_a_few_rounds_is_divided_as_stahl_says(rounds):
     """With a deadline that is near, who has the last word counts; the clock and the rounds agree about it."""
     model, (own, other) = divided(100.0, (1.2, 1.2), rounds)
     first = model.progress.speaker
@@ -395,7 +393,7 @@ def test_a_game_of_a_few_rounds_is_divided_as_stahl_says(rounds: int) -> None:
     assert share == pytest.approx(stahl_share(own, other, rounds), abs=(rounds + 1) / GRID)
 
 
-def test_talks_that_may_break_down_are_those_of_less_patient_parties() -> None:
+def test_talks_that_may_break_down_are_those_of_less_patient_parties():
     """Breakdown at a rate is discounting at that rate more, where what is lost is the agreement (R46)."""
     share = np.arange(GRID + 1) / GRID
     gains = np.column_stack([share, 1.0 - share])
@@ -408,7 +406,7 @@ def test_talks_that_may_break_down_are_those_of_less_patient_parties() -> None:
     assert risky.run() == pytest.approx(hasty.run(), abs=1) and risky.progress.rounds == 1
 
 
-def test_who_waits_in_a_war_that_may_end_by_itself_is_less_patient() -> None:
+def test_who_waits_in_a_war_that_may_end_by_itself_is_less_patient():
     """The end of the war is discounting at its rate more, since there is then nothing left to gain (R44)."""
     share = np.arange(GRID + 1) / GRID
     gains = np.column_stack([share, 1.0 - share])

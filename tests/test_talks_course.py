@@ -167,7 +167,7 @@ def both(setting: Setting, seed: int, replication: int) -> Course:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
-def test_both_engines_tell_the_same_course_byte_for_byte(seed: int) -> None:
+def test_both_engines_tell_the_same_course_byte_for_byte(seed):
     """Also without a log; and the books of each are audited."""
     setting = setting_of(random_settings(seed), "observe-only" if seed == 5 else "multi-tier")
     for replication in range(2):
@@ -179,14 +179,14 @@ def test_both_engines_tell_the_same_course_byte_for_byte(seed: int) -> None:
 
 @pytest.mark.long
 @pytest.mark.parametrize("seed", range(100, 130))
-def test_both_engines_tell_the_same_course_byte_for_byte_long(seed: int) -> None:
+def test_both_engines_tell_the_same_course_byte_for_byte_long(seed):
     for replication in range(4):
         both(setting_of(random_settings(seed)), seed, replication)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("settings", [BRITTLE, DISTRUST, DANGER], ids=["brittle", "distrust", "danger"])
-def test_both_engines_agree_where_truces_break(settings: dict[str, Any]) -> None:
+def test_both_engines_agree_where_truces_break(settings):
     for replication in range(4):
         both(setting_of(settings), 3, replication)
 
@@ -200,7 +200,7 @@ def _search(settings: dict[str, Any], wanted: Any, most: int = 80) -> Course:
     raise AssertionError(f"none of {most} courses is of this kind")
 
 
-def test_a_course_may_end_in_a_direct_war() -> None:
+def test_a_course_may_end_in_a_direct_war():
     found = _search(DANGER, lambda c: c.truces and c.truces[-1].outcomes["ending"] == "direct_war")
     assert len(found.meetings) == len(found.truces) and not found.trusts
     outcomes = course_outcomes(setting_of(DANGER), worth_of(setting_of(DANGER)), found)
@@ -219,7 +219,7 @@ def resolve_war(settings: dict[str, Any]) -> float:
 
 
 @pytest.mark.slow
-def test_a_party_that_trusts_no_more_breaks_off() -> None:
+def test_a_party_that_trusts_no_more_breaks_off():
     """Ukraine, to whom terms with a cost for good are worth it while promises are believed."""
     settings = DISTRUST | {
         "table.line": "current", "talks.uncertainty": "none", "forecast.shift": 0.0, "worth.runs": 128,
@@ -244,7 +244,7 @@ def test_a_party_that_trusts_no_more_breaks_off() -> None:
 
 
 @pytest.mark.slow
-def test_a_course_may_have_several_truces_and_no_more_than_it_is_allowed() -> None:
+def test_a_course_may_have_several_truces_and_no_more_than_it_is_allowed():
     found = _search(BRITTLE, lambda c: len(c.truces) >= 3)
     begins = [row.time for row in found.rows if row.event == Event.TALKS_BEGIN]
     assert begins == sorted(begins) and len(begins) == len(found.meetings) >= 3
@@ -281,7 +281,7 @@ REMEMBERING = DISTRUST | {
 
 
 @pytest.mark.slow
-def test_what_was_seen_of_the_promises_is_carried_and_fades_until_the_next_truce() -> None:
+def test_what_was_seen_of_the_promises_is_carried_and_fades_until_the_next_truce():
     """Through the pause and through the talks: to the day on which the next cease-fire takes effect."""
     checked = longer = 0
     for replication in range(200):
@@ -305,7 +305,7 @@ def test_what_was_seen_of_the_promises_is_carried_and_fades_until_the_next_truce
     assert checked >= 5 and longer >= 2
 
 
-def test_trust_follows_from_what_is_remembered_when_they_ask_themselves_whether_to_return() -> None:
+def test_trust_follows_from_what_is_remembered_when_they_ask_themselves_whether_to_return():
     """Also after talks that failed, when more has faded; it is the factor under which promises are as believed."""
     from experiments.talks.worth import promised_mean
 
@@ -348,7 +348,7 @@ def seen(**outcomes: Any) -> dict[str, Any]:
     return {"stance_at_end": 1, **outcomes}
 
 
-def test_a_memory_fades_to_the_instant_at_which_it_is_needed_and_not_twice() -> None:
+def test_a_memory_fades_to_the_instant_at_which_it_is_needed_and_not_twice():
     memory, scenario = Memory(), law(guarantee="article-5", term="15")
     half = float(scenario.values["beliefs.half_life_days"])
     assert memory.settings() == {} and memory.believed() == 0.0 and memory.code == -1
@@ -363,7 +363,7 @@ def test_a_memory_fades_to_the_instant_at_which_it_is_needed_and_not_twice() -> 
     assert memory.settings()["carried.failed.tier_1"] == pytest.approx(2.0) and memory.code == 7
 
 
-def test_tiers_that_a_truce_did_not_have_fade_and_one_without_tiers_wipes_nothing() -> None:
+def test_tiers_that_a_truce_did_not_have_fade_and_one_without_tiers_wipes_nothing():
     memory, plan = Memory(), law(guarantee="multi-tier", term="15")
     one, bare = law(guarantee="article-5", term="15"), law(guarantee="observe-only", term="0")
     half = round(float(plan.values["beliefs.half_life_days"]) * DAY)
@@ -393,7 +393,7 @@ def test_tiers_that_a_truce_did_not_have_fade_and_one_without_tiers_wipes_nothin
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("line", "left"), [("zone", 0.5), ("withdrawal", 0.0)])
-def test_land_is_ceded_once(line: str, left: float) -> None:
+def test_land_is_ceded_once(line, left):
     """What is left of it when they meet again is less by what went, and by what the war took since."""
     settings = BRITTLE | {"table.line": line, "red_line.no-cession": 0.0, "stakes.line.withdrawal.ukraine": 3.0,
                           "stakes.line.zone.ukraine": 3.0}  # fmt: skip
@@ -421,7 +421,7 @@ def test_land_is_ceded_once(line: str, left: float) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("army", ["800", "600"])
-def test_a_truce_leaves_a_shift_of_power_that_grows_with_its_length(army: str) -> None:
+def test_a_truce_leaves_a_shift_of_power_that_grows_with_its_length(army):
     """Each adds to what earlier ones left, so that several leave what one as long as all of them would."""
     settings = BRITTLE | {
         "talks.on_the_table": "guarantee army", "table.army": army, "forecast.shift": 0.1,
@@ -445,7 +445,7 @@ STUBBORN: dict[str, Any] = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("strategies", [{}, STUBBORN], ids=["agree", "stubborn"])
-def test_the_war_ends_by_itself_after_as_long_as_is_drawn(strategies: dict[str, Any]) -> None:
+def test_the_war_ends_by_itself_after_as_long_as_is_drawn(strategies):
     """Between talks, in the pause after a truce, or while they talk."""
     settings = BRITTLE | {"forecast.years": 2.0, "talks.deadline_days": 200.0} | strategies
     ended = lasted = in_talks = 0
@@ -474,7 +474,7 @@ def test_the_war_ends_by_itself_after_as_long_as_is_drawn(strategies: dict[str, 
 
 
 @pytest.mark.slow
-def test_who_failed_to_agree_meets_again_after_a_pause_and_no_more_often_than_allowed() -> None:
+def test_who_failed_to_agree_meets_again_after_a_pause_and_no_more_often_than_allowed():
     settings = SHORT | {
         "talks.russia": "boulware", "talks.ukraine": "boulware", "talks.boulware": 0.01,
         "talks.protocol": "mediated", "talks.pressure": 0.0, "talks.meetings": 3, "talks.deadline_days": 30.0,
@@ -502,7 +502,7 @@ def test_who_failed_to_agree_meets_again_after_a_pause_and_no_more_often_than_al
 
 
 @pytest.mark.slow
-def test_the_first_truce_is_the_run_of_its_scenario_alone() -> None:
+def test_the_first_truce_is_the_run_of_its_scenario_alone():
     setting, done = setting_of(BRITTLE), 0
     for replication in range(6):
         found = told(BRITTLE, 9, replication)
@@ -522,7 +522,7 @@ def test_the_first_truce_is_the_run_of_its_scenario_alone() -> None:
     assert done >= 3
 
 
-def test_a_settlement_that_comes_first_takes_effect_later() -> None:
+def test_a_settlement_that_comes_first_takes_effect_later():
     settings = SHORT | {
         "talks.on_the_table": "sequence",
         "table.sequence": "comprehensive",
@@ -544,7 +544,7 @@ def test_a_settlement_that_comes_first_takes_effect_later() -> None:
 
 
 @pytest.mark.slow
-def test_courses_at_different_points_of_a_design_share_their_draws() -> None:
+def test_courses_at_different_points_of_a_design_share_their_draws():
     for replication in range(4):
         points = [
             told(BRITTLE | change, 6, replication)
@@ -558,7 +558,7 @@ def test_courses_at_different_points_of_a_design_share_their_draws() -> None:
     assert told(BRITTLE, 6, 0).values != told(BRITTLE, 6, 1).values != told(BRITTLE, 7, 1).values
 
 
-def test_without_uncertainty_all_courses_have_the_likeliest_values() -> None:
+def test_without_uncertainty_all_courses_have_the_likeliest_values():
     setting = resolve_talks(settings=BRITTLE | {"talks.uncertainty": "none"})
     for replication in range(3):
         assert course(setting, 1, replication, "compiled").values == setting.values
@@ -616,7 +616,7 @@ def audit(found: Course, outcomes: dict[str, Outcome]) -> None:
 
 
 @pytest.mark.slow
-def test_without_guarantees_the_talks_are_those_over_what_is_left_and_nothing_else() -> None:
+def test_without_guarantees_the_talks_are_those_over_what_is_left_and_nothing_else():
     """A package that cannot be agreed steers nobody: neither what the mediator tables nor what anybody insists on."""
     table = GIVES_WAY | {
         "talks.on_the_table": "line guarantee army sanctions",

@@ -91,7 +91,7 @@ def calendar(clock: dict[str, Any]) -> list[float]:
 
 @pytest.mark.parametrize("clock", CLOCKS)
 @pytest.mark.parametrize("start", [0, 100 * DAY + 5 * HOUR])
-def test_sessions_and_rounds_are_held_when_they_are_due(clock: dict[str, Any], start: int) -> None:
+def test_sessions_and_rounds_are_held_when_they_are_due(clock, start):
     settings = silent(**{f"talks__{key}": value for key, value in clock.items()})
     model = table_of(PIE, settings, Counting, start=start)
     assert model.run() == -1 and model.outcome == DEADLINE
@@ -108,7 +108,7 @@ def test_sessions_and_rounds_are_held_when_they_are_due(clock: dict[str, Any], s
 
 
 @pytest.mark.parametrize("clock", CLOCKS)
-def test_who_speaks_knows_how_many_rounds_are_left(clock: dict[str, Any]) -> None:
+def test_who_speaks_knows_how_many_rounds_are_left(clock):
     """Also where the deadline cuts a session short: somebody must know that this text is the last."""
     settings = silent(**{f"talks__{key}": value for key, value in clock.items()})
     model = table_of(PIE, settings, Counting)
@@ -125,7 +125,7 @@ def test_who_speaks_knows_how_many_rounds_are_left(clock: dict[str, Any]) -> Non
 
 
 @pytest.mark.parametrize("replication", range(6))
-def test_talks_break_down_at_the_instant_that_is_drawn(replication: int) -> None:
+def test_talks_break_down_at_the_instant_that_is_drawn(replication):
     settings = silent(talks__breakdown_per_year=4.0)
     model = table_of(PIE, settings, replication=replication, number=2, start=3 * DAY)
     need, _ = model.draw(draws.BREAKDOWN, 2, 0)
@@ -137,7 +137,7 @@ def test_talks_break_down_at_the_instant_that_is_drawn(replication: int) -> None
         assert model.outcome == DEADLINE and model.now == model.deadline
 
 
-def test_talks_break_down_and_do_not() -> None:
+def test_talks_break_down_and_do_not():
     ended = set()
     for replication in range(12):
         model = table_of(PIE, silent(talks__breakdown_per_year=4.0), replication=replication)
@@ -146,7 +146,7 @@ def test_talks_break_down_and_do_not() -> None:
     assert ended == {BREAKDOWN, DEADLINE}
 
 
-def test_time_that_is_looked_at_ends_before_the_deadline() -> None:
+def test_time_that_is_looked_at_ends_before_the_deadline():
     model = table_of(PIE, silent(), start=50 * DAY, horizon=80 * DAY)
     model.run()
     assert model.outcome == HORIZON and model.now == 80 * DAY
@@ -156,7 +156,7 @@ def test_time_that_is_looked_at_ends_before_the_deadline() -> None:
 
 
 @pytest.mark.parametrize(("horizon", "deadline"), [(90.0, 180.0), (80.0, 180.0), (90.0, 30.0)])
-def test_talks_end_with_the_war(horizon: float, deadline: float) -> None:
+def test_talks_end_with_the_war(horizon, deadline):
     """At the very instant, also where that is the deadline, or the end of the time looked at."""
     model = table_of(
         PIE,
@@ -172,14 +172,14 @@ def test_talks_end_with_the_war(horizon: float, deadline: float) -> None:
     assert "the war has ended of exhaustion" in next(iter(story(rows_of(model, Event.TALKS_END))))
 
 
-def test_a_deadline_before_the_war_s_own_end_is_a_deadline() -> None:
+def test_a_deadline_before_the_war_s_own_end_is_a_deadline():
     model = table_of(PIE, silent(talks__deadline_days=20.0), start=50 * DAY, exhaustion=80 * DAY)
     model.run()
     assert model.outcome == DEADLINE and model.now == 70 * DAY
 
 
 @pytest.mark.parametrize("side", [0, 1])
-def test_who_sees_nothing_better_than_the_war_walks_out(side: int) -> None:
+def test_who_sees_nothing_better_than_the_war_walks_out(side):
     gains = PIE.copy()
     gains[:, side] = -0.01
     model = table_of(gains)
@@ -188,7 +188,7 @@ def test_who_sees_nothing_better_than_the_war_walks_out(side: int) -> None:
     assert model.outcome == WALKOUT and end.actor == side and model.now == 0 and end.y == 0
 
 
-def test_who_sees_nothing_but_what_is_vetoed_walks_out() -> None:
+def test_who_sees_nothing_but_what_is_vetoed_walks_out():
     gains = np.column_stack([np.where(X > 0.5, X, -1.0), np.full(SIZE, 0.1)])
     model = table_of(gains, vetoed=np.flatnonzero(X > 0.5).tolist())
     model.run()
@@ -198,7 +198,7 @@ def test_who_sees_nothing_but_what_is_vetoed_walks_out() -> None:
     )  # no texts, but nobody leaves
 
 
-def test_the_war_goes_on_while_they_talk_and_is_booked_once() -> None:
+def test_the_war_goes_on_while_they_talk_and_is_booked_once():
     front = Front(0.0, 5500.0)
     model = table_of(
         PIE, silent(talks__deadline_days=40.0, talks__session_days=9.0), front=front, start=2 * DAY
@@ -219,7 +219,7 @@ def test_the_war_goes_on_while_they_talk_and_is_booked_once() -> None:
 # -- the log ---------------------------------------------------------------------------------------
 
 
-def test_the_log_tells_the_talks_in_order_and_in_words() -> None:
+def test_the_log_tells_the_talks_in_order_and_in_words():
     model = table_of(
         PIE, {"talks.protocol": "alternating"} | STUBBORN | {"talks.deadline_days": 40.0}, vetoed=[3]
     )
@@ -243,7 +243,7 @@ def test_the_log_tells_the_talks_in_order_and_in_words() -> None:
     assert venues == ["Abu Dhabi", "Geneva", "Istanbul"]
 
 
-def test_nothing_is_logged_where_no_log_is_kept_and_nothing_changes() -> None:
+def test_nothing_is_logged_where_no_log_is_kept_and_nothing_changes():
     kept, bare = (table_of(PIE, {"talks.protocol": "alternating"}, keep_log=keep) for keep in (True, False))
     assert kept.run() == bare.run() and kept.now == bare.now and not bare.log and kept.log
 
@@ -252,7 +252,7 @@ def test_nothing_is_logged_where_no_log_is_kept_and_nothing_changes() -> None:
 
 
 @pytest.mark.parametrize("strategy", ["boulware", "linear", "conceder", "tit-for-tat", "best-response"])
-def test_offers_alternate_and_are_better_than_war_for_who_makes_them_and_open(strategy: str) -> None:
+def test_offers_alternate_and_are_better_than_war_for_who_makes_them_and_open(strategy):
     rng = np.random.default_rng(4)
     gains = rng.normal(0.0, 1.0, (SIZE, 2))
     gains[0] = 0.05
@@ -277,7 +277,7 @@ def test_offers_alternate_and_are_better_than_war_for_who_makes_them_and_open(st
     assert (answers[-1].y == 1.0) == (model.outcome == AGREED)
 
 
-def test_a_boulware_concedes_later_than_a_conceder_in_days() -> None:
+def test_a_boulware_concedes_later_than_a_conceder_in_days():
     days = {}
     for name in ("boulware", "linear", "conceder"):
         settings = {
@@ -300,7 +300,7 @@ def answers_of(model: TalksModel) -> list[tuple[int, int, bool, int]]:
     return [(row.actor, int(row.x), bool(row.y), int(row.z)) for row in rows_of(model, Event.ANSWER)]
 
 
-def test_a_text_is_tabled_both_answer_and_say_what_they_mind() -> None:
+def test_a_text_is_tabled_both_answer_and_say_what_they_mind():
     """Three issues with options worth something; the mediator's texts are given, so all that follows is by hand."""
     space = space_of("army reconstruction sanctions")
     worth = np.array(
@@ -338,7 +338,7 @@ def test_a_text_is_tabled_both_answer_and_say_what_they_mind() -> None:
         ]
 
 
-def test_a_text_that_both_accept_is_agreed() -> None:
+def test_a_text_that_both_accept_is_agreed():
     gains = np.full((SIZE, 2), 0.2)
     gains[7] = 1.0
     model = table_of(gains, mediator=lambda m: Asked(SIZE, [7]))
@@ -349,9 +349,7 @@ def test_a_text_that_both_accept_is_agreed() -> None:
     ("side", "pressure", "agreed"),
     [(1, 0.0, False), (1, 0.09, False), (1, 0.11, True), (0, 0.39, False), (0, 0.41, True)],
 )
-def test_the_mediator_s_last_text_is_refused_at_a_cost_which_is_less_for_russia(
-    side: int, pressure: float, agreed: bool
-) -> None:
+def test_the_mediator_s_last_text_is_refused_at_a_cost_which_is_less_for_russia(side, pressure, agreed):
     gains = np.full((SIZE, 2), 1.0)
     gains[7, side] = -0.1
     settings = {"talks.pressure": pressure, "talks.deadline_days": 30.0}
@@ -360,7 +358,7 @@ def test_the_mediator_s_last_text_is_refused_at_a_cost_which_is_less_for_russia(
     assert model.progress.rounds == 12  # three sessions of four
 
 
-def test_pressure_is_felt_where_the_deadline_cuts_the_last_session_short() -> None:
+def test_pressure_is_felt_where_the_deadline_cuts_the_last_session_short():
     gains = np.full((SIZE, 2), 1.0)
     gains[7] = (0.5, -0.1)
     settings = {"talks.pressure": 0.2, "talks.deadline_days": 28.5}
@@ -368,7 +366,7 @@ def test_pressure_is_felt_where_the_deadline_cuts_the_last_session_short() -> No
     assert model.run() == 7 and model.progress.rounds == 10  # rounds at 0 and 8 h of the third session
 
 
-def test_without_a_text_nothing_is_asked_of_the_parties() -> None:
+def test_without_a_text_nothing_is_asked_of_the_parties():
     model = table_of(PIE, silent())
     model.run()
     assert not rows_of(model, Event.ANSWER) and not rows_of(model, Event.TEXT_TABLED)
@@ -395,7 +393,7 @@ def hypotheses(count: int, seed: int = 5) -> list[np.ndarray]:
     return [rng.normal(0.0, 1.0, (SIZE, 2)) for _ in range(count)]
 
 
-def test_the_mediator_finds_out_what_a_party_wants() -> None:
+def test_the_mediator_finds_out_what_a_party_wants():
     """A party answers by one of fifty hypotheses for two dozen texts: the posterior comes to lie on it."""
     tables = hypotheses(50)
     (gains, _) = Prior([Drawn(t) for t in tables]).gains(5500.0)  # type: ignore[misc, list-item]
@@ -413,7 +411,7 @@ def test_the_mediator_finds_out_what_a_party_wants() -> None:
     assert guess.posterior.sum() == pytest.approx(1.0)
 
 
-def test_bayes_rule_of_one_answer_is_written_out() -> None:
+def test_bayes_rule_of_one_answer_is_written_out():
     gains = np.array([[0.9, 0.1], [1.0, 1.0]], np.float32)
     guess = Guess(2, exponent=1.0, surprise=0.2)
     guess.informed(gains)
@@ -428,7 +426,7 @@ def test_bayes_rule_of_one_answer_is_written_out() -> None:
     )
 
 
-def test_its_chances_rise_on_what_a_party_accepts() -> None:
+def test_its_chances_rise_on_what_a_party_accepts():
     tables = hypotheses(60)
     true = tables[3][:, 0]
     guess = Guess(60, exponent=0.5, surprise=0.05)
@@ -445,7 +443,7 @@ def test_its_chances_rise_on_what_a_party_accepts() -> None:
     assert ((before >= 0) & (before <= 1 + 1e-6)).all() and ((after >= 0) & (after <= 1 + 1e-6)).all()
 
 
-def test_a_mediator_that_learns_comes_to_an_agreement() -> None:
+def test_a_mediator_that_learns_comes_to_an_agreement():
     """Its prior is of the right kind; who is at the table is none of its hypotheses, and it brings them together."""
     rng = np.random.default_rng(12)
     agreed = rounds = 0
@@ -475,7 +473,7 @@ SMALL = space_of("line army sanctions")
 
 @pytest.mark.parametrize("protocol", ["mediated", "alternating"])
 @pytest.mark.parametrize("strategy", sorted(STRATEGIES))
-def test_every_way_of_bargaining_comes_to_an_end(protocol: str, strategy: str) -> None:
+def test_every_way_of_bargaining_comes_to_an_end(protocol, strategy):
     """Against every other, and itself: a package that both can bear, or none."""
     rng = np.random.default_rng(7)
     for seed, other in enumerate(sorted(STRATEGIES), 1):
@@ -513,11 +511,11 @@ def learnt(drawn: dict[str, Any], likeliest: dict[str, Any]) -> list[float]:
     return [float(factor) for mind in minds for factor in mind.negotiator.factors]
 
 
-def test_who_learns_starts_from_the_likeliest_stakes_of_the_other_and_not_from_those_drawn() -> None:
+def test_who_learns_starts_from_the_likeliest_stakes_of_the_other_and_not_from_those_drawn():
     secret = {f"stakes.{issue}.russia": v for issue, v in (("army.600", 2.0), ("sanctions.lifted", -3.0))}
     secret |= {f"stakes.{issue}.ukraine": v for issue, v in (("army.600", -3.0), ("sanctions.phased", 2.0))}
     assert learnt(secret, {}) == learnt({}, {}) != learnt({}, secret)
 
 
-def test_the_helper_s_packages_are_distinct() -> None:
+def test_the_helper_s_packages_are_distinct():
     assert len(np.unique(line_space(SIZE).codes)) == SIZE and isinstance(line_space(3), Space)

@@ -40,7 +40,7 @@ type Words = tuple[str, ...]
 
 
 @pytest.mark.parametrize(("issue", "option"), OPTIONS, ids=IDS)
-def test_an_option_says_where_it_comes_from_and_names_what_exists(issue: str, option: Option) -> None:
+def test_an_option_says_where_it_comes_from_and_names_what_exists(issue, option):
     assert option.status in STATUSES and option.source and option.label
     for party, (low, mode, high) in option.worth.items():
         assert party in PARTIES and low <= mode <= high
@@ -60,7 +60,7 @@ def test_an_option_says_where_it_comes_from_and_names_what_exists(issue: str, op
 
 
 @pytest.mark.parametrize("line", red_lines(), ids=lambda line: line.name)
-def test_a_red_line_belongs_to_a_party_and_can_be_crossed(line: Any) -> None:
+def test_a_red_line_belongs_to_a_party_and_can_be_crossed(line):
     assert line.party in PARTIES and line.status in STATUSES and line.source and line.said
     low, mode, high = line.cost
     assert 0.0 <= low <= mode <= high
@@ -76,21 +76,21 @@ def test_a_red_line_belongs_to_a_party_and_can_be_crossed(line: Any) -> None:
     assert crossed.any() and not crossed.all()
 
 
-def test_the_first_option_of_an_issue_is_the_yardstick_of_the_others() -> None:
+def test_the_first_option_of_an_issue_is_the_yardstick_of_the_others():
     """Nothing is worth anything by itself in the package of first options, and that package goes together."""
     assert all(not issue.options[0].worth and not issue.options[0].scale for issue in issues())
     assert code_of({}) == 0 and 0 in space().codes
 
 
 @pytest.mark.parametrize("key", list(parameters.schema()))
-def test_a_parameter_of_the_talks_lies_in_its_range_and_names_its_source(key: str) -> None:
+def test_a_parameter_of_the_talks_lies_in_its_range_and_names_its_source(key):
     spec = parameters.schema()[key]
     assert spec.status in STATUSES and spec.source and spec.meaning and spec.unit
     if spec.low is not None and spec.high is not None and not isinstance(spec.value, str):
         assert spec.min <= spec.low <= float(spec.value) <= spec.high <= spec.max
 
 
-def test_every_party_has_a_stake_of_every_option_and_a_cost_of_its_red_lines() -> None:
+def test_every_party_has_a_stake_of_every_option_and_a_cost_of_its_red_lines():
     stakes = {key for key in parameters.schema() if key.startswith("stakes.")}
     assert len(stakes) == len(OPTIONS) * len(PARTIES)
     option = next(o for name, o in OPTIONS if (name, o.name) == ("sanctions", "lifted"))
@@ -123,12 +123,12 @@ def words_of(packages: Space) -> list[Words]:
     ]
 
 
-def test_the_whole_space_is_what_goes_together_and_nothing_else() -> None:
+def test_the_whole_space_is_what_goes_together_and_nothing_else():
     assert words_of(space()) == COHERENT
     assert 40_000 < len(COHERENT) < np.prod([len(issue.options) for issue in issues()])
 
 
-def test_codes_are_numbers_of_packages_and_come_back() -> None:
+def test_codes_are_numbers_of_packages_and_come_back():
     codes = space().codes
     assert len(np.unique(codes)) == len(codes) and (np.diff(codes) > 0).all()
     whole = int(np.prod([len(issue.options) for issue in issues()]))
@@ -180,19 +180,19 @@ TABLES: list[tuple[str, dict[str, str]]] = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("on_the_table", "narrowed"), TABLES)
-def test_a_narrowed_table_holds_what_the_words_say(on_the_table: str, narrowed: dict[str, str]) -> None:
+def test_a_narrowed_table_holds_what_the_words_say(on_the_table, narrowed):
     found = words_of(space(on_the_table, tuple(narrowed.items())))
     assert found == expected(on_the_table, narrowed) and found
 
 
-def test_a_closed_issue_is_settled_by_its_first_option_that_goes_with_the_rest() -> None:
+def test_a_closed_issue_is_settled_by_its_first_option_that_goes_with_the_rest():
     by_guarantee = {package["guarantee"]: package for package in map(package_words, space("guarantee").codes)}
     assert by_guarantee["observe-only"]["term"] == "0" and by_guarantee["multi-tier"]["term"] == "5"
     assert all(p["deployment"] == "none" and p["line"] == "current" for p in by_guarantee.values())
     assert len(by_guarantee) == space("guarantee").size == 6
 
 
-def test_two_sided_alone_leaves_monitors_only_one_sided() -> None:
+def test_two_sided_alone_leaves_monitors_only_one_sided():
     """What is left of an issue does not take packages off the table that it makes no sense in."""
     narrow = space("guarantee binding", (("binding", "two-sided"),))
     found = {(w["guarantee"], w["binding"]) for w in map(package_words, narrow.codes)}
@@ -225,7 +225,7 @@ def test_two_sided_alone_leaves_monitors_only_one_sided() -> None:
         ({"worth.years": 6.0}, ("worth.years", "at most 5")),
     ],
 )
-def test_a_bad_table_is_refused_with_what_is_allowed(settings: dict[str, Any], said: tuple[str, ...]) -> None:
+def test_a_bad_table_is_refused_with_what_is_allowed(settings, said):
     with pytest.raises(BadInput) as caught:
         resolve_talks(settings=settings)
     for part in said:
@@ -254,14 +254,14 @@ def scenario_of(**words: str) -> Scenario:
         ("multi-tier-europe", {"guarantee": "multi-tier-europe"}),
     ],
 )
-def test_a_package_is_the_shipped_framework_but_for_its_term(framework: str, change: dict[str, str]) -> None:
+def test_a_package_is_the_shipped_framework_but_for_its_term(framework, change):
     found = ceasefire(SETTING, code_of(PLAN | change))
     assert found.digest() == resolve(framework, settings={"entry.term_days": 5479.0}).digest()
     assert found.digest() != resolve(framework).digest()
 
 
 @pytest.mark.parametrize("framework", ["observe-only", "none"])
-def test_without_a_guarantee_a_package_is_the_shipped_framework(framework: str) -> None:
+def test_without_a_guarantee_a_package_is_the_shipped_framework(framework):
     assert scenario_of(guarantee=framework).digest() == resolve(framework).digest()
 
 
@@ -275,7 +275,7 @@ CHANGES = [(n, o) for n, o in OPTIONS if n not in APART and (n, o.name) != ("ter
 
 
 @pytest.mark.parametrize(("issue", "option"), CHANGES, ids=[f"{n}.{o.name}" for n, o in CHANGES])
-def test_an_option_changes_what_its_data_say_and_nothing_else(issue: str, option: Option) -> None:
+def test_an_option_changes_what_its_data_say_and_nothing_else(issue, option):
     before, after = flat(scenario_of(**PLAN)), flat(scenario_of(**(PLAN | {issue: option.name})))
     changed = {key for key in before.keys() | after.keys() if before.get(key) != after.get(key)}
     said = {key for key, value in option.set.items() if before[key] != value} | set(option.scale)
@@ -286,7 +286,7 @@ def test_an_option_changes_what_its_data_say_and_nothing_else(issue: str, option
         assert after[key] == pytest.approx(min(spec.max, max(spec.min, before[key] * factor)), rel=1e-15)
 
 
-def test_no_forces_means_no_force_on_land_in_any_tier() -> None:
+def test_no_forces_means_no_force_on_land_in_any_tier():
     rear, none = (scenario_of(**(PLAN | {"deployment": where})) for where in ("rear", "none"))
     here, there = flat(rear), flat(none)
     changed = {key for key in here if here[key] != there[key]}
@@ -297,7 +297,7 @@ def test_no_forces_means_no_force_on_land_in_any_tier() -> None:
     assert "reassurance_force_land" not in measures and "military_support" in measures
 
 
-def test_binding_both_sides_adds_consequences_for_ukraine_alone() -> None:
+def test_binding_both_sides_adds_consequences_for_ukraine_alone():
     for guarantee in ("ad-hoc", "multi-tier", "multi-tier-europe", "article-5"):
         words = {"guarantee": guarantee, "term": "30"}
         here, there = flat(scenario_of(**words)), flat(scenario_of(**words, binding="two-sided"))
@@ -309,7 +309,7 @@ def test_binding_both_sides_adds_consequences_for_ukraine_alone() -> None:
         assert set(WARNING) <= set(tiers[0].measures.Ukraine.value)
 
 
-def test_scales_multiply_and_settings_of_the_study_come_first() -> None:
+def test_scales_multiply_and_settings_of_the_study_come_first():
     both = scenario_of(line="withdrawal", army="600")
     base = float(resolve().values["halting.by_ukraine"])
     assert both.values["halting.by_ukraine"] == pytest.approx(base * 0.85 * 0.86)
@@ -322,7 +322,7 @@ def test_scales_multiply_and_settings_of_the_study_come_first() -> None:
     assert ceasefire(setting, code_of({"army": "uncapped"})).values["halting.by_ukraine"] == highest
 
 
-def test_every_package_can_be_resolved() -> None:
+def test_every_package_can_be_resolved():
     rng = np.random.default_rng(3)
     drawn = rng.choice(space().codes, 150, replace=False).tolist()
     digests = {ceasefire(SETTING, code).digest() for code in drawn}

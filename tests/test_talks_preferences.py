@@ -92,7 +92,7 @@ def gains(
 # -- by hand ---------------------------------------------------------------------------------------
 
 
-def test_r41_the_war_is_worth_its_flow_until_it_ends() -> None:
+def test_r41_the_war_is_worth_its_flow_until_it_ends():
     """Against the integral of the discounted flow, the war ending at a constant rate."""
     v = values({})
     rho, years = 0.08, float(v["forecast.years"])
@@ -178,9 +178,7 @@ FEATURE_SETS = [
 @pytest.mark.parametrize(
     "settings", [{}, {"weight.ukraine.discount": 0.3, "forecast.shift": 0.5, "red_line.no-cession": 2.0}]
 )
-def test_gains_are_what_pen_and_paper_give(
-    features: dict[str, float], settings: dict[str, Any], shift: float
-) -> None:
+def test_gains_are_what_pen_and_paper_give(features, settings, shift):
     """Also where power has shifted already: by less than the terms would shift it further, and by more."""
     found = gains(settings, worth_of(4, **features), shift=shift)
     v = values(settings)
@@ -189,7 +187,7 @@ def test_gains_are_what_pen_and_paper_give(
             assert found[place, party] == pytest.approx(by_hand(party, words, features, v, shift), abs=1e-12)
 
 
-def test_every_party_has_the_worth_as_it_discounts_it_itself() -> None:
+def test_every_party_has_the_worth_as_it_discounts_it_itself():
     worth = np.random.default_rng(1).uniform(0, 1, (4, len(PACKAGES), len(FEATURES)))
     found = gains({}, worth)
     for party in range(len(PARTIES)):
@@ -199,7 +197,7 @@ def test_every_party_has_the_worth_as_it_discounts_it_itself() -> None:
             assert found[place, party] == pytest.approx(expected, abs=1e-12)
 
 
-def test_issues_add_up() -> None:
+def test_issues_add_up():
     """Changing one stake moves the gains of the packages that have it by that, while peace lasts, and no others."""
     space = space_of("line guarantee term army sanctions")
     worth = np.random.default_rng(2).uniform(0, 0.5, (4, space.size, len(FEATURES)))
@@ -219,14 +217,14 @@ def test_issues_add_up() -> None:
         assert not np.delete(difference, party, axis=1).any()
 
 
-def test_two_issues_changed_at_once_change_as_much_as_one_after_the_other() -> None:
+def test_two_issues_changed_at_once_change_as_much_as_one_after_the_other():
     packages = [{}, {"army": "600"}, {"sanctions": "lifted"}, {"army": "600", "sanctions": "lifted"}]
     found = gains({}, worth_of(4, peace=0.6), packages)
     assert (found[3] - found[0]).any()
     assert found[3] - found[0] == pytest.approx(found[1] + found[2] - 2.0 * found[0])
 
 
-def test_the_disputed_area_counts_by_what_is_left_of_it() -> None:
+def test_the_disputed_area_counts_by_what_is_left_of_it():
     weight = {p: float(values({})[f"weight.{PARTIES[p].lower()}.ground"]) for p in (RUSSIA, UKRAINE)}
     more, less = (gains({}, worth_of(4), km2=km2) for km2 in (5000.0, 3000.0))
     assert (more - less)[0] == pytest.approx(0.0)
@@ -236,7 +234,7 @@ def test_the_disputed_area_counts_by_what_is_left_of_it() -> None:
 # -- red lines -------------------------------------------------------------------------------------
 
 
-def test_by_default_russia_alone_refuses_what_it_says_it_will_not_accept() -> None:
+def test_by_default_russia_alone_refuses_what_it_says_it_will_not_accept():
     whole = space_of()
     found = Preferences(whole, shipped({}), worth_of(whole.size)).gains(KM2)
     own = {"deployment": ("none",), "sequence": ("comprehensive",), "line": ("zone", "withdrawal")}
@@ -244,14 +242,14 @@ def test_by_default_russia_alone_refuses_what_it_says_it_will_not_accept() -> No
     assert (np.delete(found, RUSSIA, axis=1) > REFUSED).all()
 
 
-def test_russia_refuses_nothing_that_every_package_holds_or_that_the_war_has_settled() -> None:
+def test_russia_refuses_nothing_that_every_package_holds_or_that_the_war_has_settled():
     first = space_of("line guarantee")  # all have the cease-fire first
     known = Preferences(first, shipped({}), worth_of(first.size))
     assert np.array_equal(known.gains(KM2)[:, RUSSIA] == REFUSED, first.has({"line": ("current",)}))
     assert (known.gains(0.0) > REFUSED).all()
 
 
-def test_what_russia_takes_to_be_its_due_is_no_gain_to_it_until_the_war_has_brought_it() -> None:
+def test_what_russia_takes_to_be_its_due_is_no_gain_to_it_until_the_war_has_brought_it():
     modest, demanding = ({"weight.russia.aims": share} for share in (0.0, 1.0))
     less = gains(modest, worth_of(4)) - gains(demanding, worth_of(4))
     assert less[0, RUSSIA] == pytest.approx(values({})["weight.russia.ground"] * KM2 / 1000.0)
@@ -259,7 +257,7 @@ def test_what_russia_takes_to_be_its_due_is_no_gain_to_it_until_the_war_has_brou
     assert np.array_equal(gains(modest, worth_of(4), km2=0.0), gains(demanding, worth_of(4), km2=0.0))
 
 
-def test_a_red_line_is_a_cost_or_a_refusal() -> None:
+def test_a_red_line_is_a_cost_or_a_refusal():
     cost, absolute = gains({}, worth_of(4)), gains({"talks.red_lines": "absolute"}, worth_of(4))
     free = gains({f"red_line.{line.name}": 0.0 for line in red_lines()}, worth_of(4))
     crossed = {(1, UKRAINE), (2, RUSSIA), (2, US), (3, UKRAINE)}
@@ -281,7 +279,7 @@ def test_a_red_line_is_a_cost_or_a_refusal() -> None:
 # -- the war, and time -----------------------------------------------------------------------------
 
 
-def test_a_shift_of_power_makes_the_war_that_returns_worse_and_no_other() -> None:
+def test_a_shift_of_power_makes_the_war_that_returns_worse_and_no_other():
     calm = [
         gains({"forecast.shift": shift}, worth_of(4, violence=0.3, direct_war=0.1)) for shift in (0.0, 0.5)
     ]
@@ -300,7 +298,7 @@ def test_a_shift_of_power_makes_the_war_that_returns_worse_and_no_other() -> Non
         assert (before - after)[place, UKRAINE] == pytest.approx(expected)
 
 
-def test_r47_a_shift_that_is_there_already_makes_the_war_worse_and_is_not_counted_twice() -> None:
+def test_r47_a_shift_that_is_there_already_makes_the_war_worse_and_is_not_counted_twice():
     """War goes on at the shift that is there: peace gains by it, and what returns is no worse for as much."""
     brings = worth_of(4, **{"return": 0.6, "shifted": 0.4})
     before, after = (gains({"forecast.shift": 0.25}, brings, shift=shift) for shift in (0.0, 0.5))
@@ -314,7 +312,7 @@ def test_r47_a_shift_that_is_there_already_makes_the_war_worse_and_is_not_counte
     assert held == pytest.approx([0.0, 0.0, 0.03, 0.055])
 
 
-def test_r44_what_comes_later_is_worth_less_by_discounting_and_by_the_war_s_own_end() -> None:
+def test_r44_what_comes_later_is_worth_less_by_discounting_and_by_the_war_s_own_end():
     packages = [{}, {"sequence": "comprehensive"}]
     for rho, years in ((0.02, 2.0), (0.4, 5.0)):
         settings = {
@@ -330,7 +328,7 @@ def test_r44_what_comes_later_is_worth_less_by_discounting_and_by_the_war_s_own_
         assert known.waiting(UKRAINE, 0.7) == pytest.approx(math.exp(-(0.08 + 1.0 / years) * 0.7))
 
 
-def test_r43_years_of_peace_are_those_of_the_integral() -> None:
+def test_r43_years_of_peace_are_those_of_the_integral():
     for rho, back, war, span in ((0.08, 0.5, 0.02, 3.0), (0.3, 0.0, 0.001, 48.0), (0.02, 2.0, 0.5, 0.0)):
         rate = rho + back + war
         value, _ = integrate.quad(lambda t, r=rate: math.exp(-r * t), 0.0, span)
@@ -339,12 +337,12 @@ def test_r43_years_of_peace_are_those_of_the_integral() -> None:
     assert rules.rate_per_year(0.0, 50.0) == 0.01 and rules.rate_per_year(9.5, 20.0) == 0.5
 
 
-def test_r46_talks_break_down_at_a_constant_rate() -> None:
+def test_r46_talks_break_down_at_a_constant_rate():
     assert rules.breakdown_chance(0.4, 0.0) == 0.0
     assert rules.breakdown_chance(0.4, 2.0) == pytest.approx(stats.expon.cdf(0.8))
 
 
-def test_r42_the_front_moves_week_by_week_and_takes_donetsk_while_it_is_there() -> None:
+def test_r42_the_front_moves_week_by_week_and_takes_donetsk_while_it_is_there():
     assert rules.ground_in_donetsk(10.0, 0.6, 100.0) == 6.0 and rules.ground_in_donetsk(10.0, 0.6, 2.0) == 2.0
 
     def draw(stream: int, actor: int, index: int) -> tuple[float, float]:
@@ -373,14 +371,14 @@ def drawn_with(seed: int, replication: int, settings: dict[str, Any] | None = No
     return drawn(values(given), frozenset(given), lambda *at: uniforms(seed, 0, replication, *at))
 
 
-def test_r40_a_triangular_draw_is_that_of_scipy() -> None:
+def test_r40_a_triangular_draw_is_that_of_scipy():
     u = np.linspace(0.0, 0.999999, 101)
     for low, mode, high in ((0.0, 0.5, 2.0), (-0.3, -0.3, -0.1), (1.0, 4.0, 4.0), (-2.0, 0.0, 0.1)):
         theory = stats.triang((mode - low) / (high - low), loc=low, scale=high - low)
         assert [rules.triangular(low, mode, high, x) for x in u] == pytest.approx(theory.ppf(u), abs=1e-9)
 
 
-def test_r40_drawn_values_lie_in_their_ranges_and_follow_their_distribution() -> None:
+def test_r40_drawn_values_lie_in_their_ranges_and_follow_their_distribution():
     """A mean is held to four standard errors, a distribution to p > 1e-4 (fixed seed)."""
     found = [drawn_with(11, replication) for replication in range(400)]
     for key, spec in schema().items():
@@ -399,7 +397,7 @@ def test_r40_drawn_values_lie_in_their_ranges_and_follow_their_distribution() ->
     assert drawn_forecast == {f"forecast.{name}" for name in ("years", "tempo", "shift", "optimism")}
 
 
-def test_a_draw_is_indexed_by_its_key_so_that_a_new_parameter_moves_none() -> None:
+def test_a_draw_is_indexed_by_its_key_so_that_a_new_parameter_moves_none():
     asked: list[tuple[int, int, int]] = []
 
     def draw(*at: int) -> tuple[float, float]:
@@ -412,14 +410,14 @@ def test_a_draw_is_indexed_by_its_key_so_that_a_new_parameter_moves_none() -> No
     assert len(set(asked)) == len(keys)
 
 
-def test_draws_of_different_parameters_have_nothing_to_do_with_each_other() -> None:
+def test_draws_of_different_parameters_have_nothing_to_do_with_each_other():
     keys = [key for key in schema() if is_drawn(key)]
     table = np.array([[row[key] for key in keys] for row in (drawn_with(11, r) for r in range(400))])
     correlation = np.corrcoef(table.T) - np.eye(len(keys))
     assert np.abs(correlation).max() < 5.0 / math.sqrt(400)
 
 
-def test_what_somebody_set_is_not_drawn_and_moves_no_other_draw() -> None:
+def test_what_somebody_set_is_not_drawn_and_moves_no_other_draw():
     free, fixed = drawn_with(3, 4), drawn_with(3, 4, {"forecast.years": 1.5, "red_line.no-cession": 0.9})
     changed = {key for key in free if free[key] != fixed[key]}
     assert changed == {"forecast.years", "red_line.no-cession"}
@@ -436,7 +434,7 @@ def names(mask: np.ndarray, issue: str) -> set[str]:
     return {issues()[number].options[k].name for k in np.unique(VETOED.choices[mask, number])}
 
 
-def test_europe_withholds_its_forces_and_nothing_else() -> None:
+def test_europe_withholds_its_forces_and_nothing_else():
     worse, better = np.full(VETOED.size, -0.01), np.zeros(VETOED.size)
     assert admitted_by_europe(VETOED, better).all()
     left = admitted_by_europe(VETOED, worse)
@@ -444,7 +442,7 @@ def test_europe_withholds_its_forces_and_nothing_else() -> None:
     assert left.sum() == VETOED.has({"guarantee": ("observe-only", "none")}).sum()
 
 
-def test_the_united_states_withholds_its_part_and_may_tie_it_to_donbas() -> None:
+def test_the_united_states_withholds_its_part_and_may_tie_it_to_donbas():
     worse, better = np.full(VETOED.size, -0.01), np.zeros(VETOED.size)
     assert admitted_by_us(VETOED, better, "none").all()
     left = admitted_by_us(VETOED, worse, "none")
@@ -456,12 +454,12 @@ def test_the_united_states_withholds_its_part_and_may_tie_it_to_donbas() -> None
     assert not (admitted_by_us(VETOED, worse, "donbas") & ~left).any()
 
 
-def test_the_features_are_in_the_order_of_their_names() -> None:
+def test_the_features_are_in_the_order_of_their_names():
     order = (VIOLENCE, GROUND, RETURN, DIRECT_WAR, EFFORT, SHIFTED, PEACE, GUARDED)
     assert [FEATURES[k] for k in order] == list(FEATURES)
 
 
-def test_what_is_kept_whatever_becomes_of_the_peace_is_said_of_each_issue() -> None:
+def test_what_is_kept_whatever_becomes_of_the_peace_is_said_of_each_issue():
     lasts = {issue.name: issue.lasts for issue in issues()}
     assert {name for name, how in lasts.items() if how == "for good"} == {"line", "sequence"}
     guarded = {name for name, how in lasts.items() if how == "guarantee"}

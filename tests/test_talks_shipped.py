@@ -35,7 +35,7 @@ def stored(**settings) -> Worth:
 
 
 @pytest.fixture(scope="module")
-def tiny_bytes(tmp_path_factory: pytest.TempPathFactory) -> bytes:
+def tiny_bytes(tmp_path_factory):
     with pytest.MonkeyPatch.context() as patch:
         file = use_tiny(patch, tmp_path_factory.mktemp("worth"))
         shipped.renew(1)
@@ -51,20 +51,20 @@ def use_tiny(patch: pytest.MonkeyPatch, folder: Path) -> Path:
 
 
 @pytest.fixture
-def tiny(tiny_bytes: bytes, tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+def tiny(tiny_bytes, tmp_path, monkeypatch):
     """A file of two packages in place of the shipped one."""
     use_tiny(monkeypatch, tmp_path).write_bytes(tiny_bytes)
     yield shipped.FILE
     forget()
 
 
-def test_the_shipped_file_is_current_and_small() -> None:
+def test_the_shipped_file_is_current_and_small():
     assert not shipped.stale(), "renew it: python -m experiments.talks.shipped"
     assert shipped.FILE.stat().st_size < 200_000
 
 
 @pytest.mark.slow
-def test_a_first_negotiation_simulates_no_worth(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_first_negotiation_simulates_no_worth(monkeypatch):
     monkeypatch.setattr(engine, "simulated", lambda *how: refuse)
     monkeypatch.setattr(engine, "_WORTHS", {})
     done = ceasefire("talks", "--seed", "1")
@@ -72,7 +72,7 @@ def test_a_first_negotiation_simulates_no_worth(monkeypatch: pytest.MonkeyPatch)
 
 
 @pytest.mark.slow
-def test_shipped_summaries_equal_those_of_all_their_runs() -> None:
+def test_shipped_summaries_equal_those_of_all_their_runs():
     setting = resolve_talks()
     seed, runs = setting.values["worth.seed"], setting.values["worth.runs"]
     fresh = Worth(setting, lambda scenario: simulate_runs(scenario, seed, range(runs)))
@@ -82,7 +82,7 @@ def test_shipped_summaries_equal_those_of_all_their_runs() -> None:
         assert found == pytest.approx(shipped._row(fresh.summary(*entry)), rel=1e-9)
 
 
-def test_stored_tables_equal_simulated_ones_exactly(tiny: Path) -> None:
+def test_stored_tables_equal_simulated_ones_exactly(tiny):
     known = stored()
     fresh = Worth(known.setting, simulated(known.setting.values["worth.seed"], 8, 1))
     for trust in (1.0, 0.7, 1.2):
@@ -103,20 +103,18 @@ def test_stored_tables_equal_simulated_ones_exactly(tiny: Path) -> None:
     ],
     ids=str,
 )
-def test_other_cease_fires_are_simulated(setting, tiny: Path) -> None:
+def test_other_cease_fires_are_simulated(setting, tiny):
     with pytest.raises(Simulates):
         stored(**setting).table()
 
 
-def test_other_bargaining_uses_the_stored_worth(tiny: Path) -> None:
+def test_other_bargaining_uses_the_stored_worth(tiny):
     other = stored(**{"talks.protocol": "alternating", "weight.russia.aims": 0})
     assert np.array_equal(other.table(), stored().table())
 
 
 @pytest.mark.parametrize("change", ["semantics", "rule", "engine", "cut", "flipped", "missing"])
-def test_a_file_of_another_model_or_a_damaged_one_is_stale_and_unused(
-    change: str, tiny: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_file_of_another_model_or_a_damaged_one_is_stale_and_unused(change, tiny, monkeypatch):
     data, text, results = tiny.read_bytes(), shipped.source_text, compiled.results
     match change:
         case "semantics":
@@ -137,13 +135,13 @@ def test_a_file_of_another_model_or_a_damaged_one_is_stale_and_unused(
         stored().table()
 
 
-def test_a_changed_default_makes_the_file_stale(tiny: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_changed_default_makes_the_file_stale(tiny, monkeypatch):
     assert not shipped.stale()
     monkeypatch.setattr(shipped, "resolve_talks", lambda: resolve_talks(settings=TINY | {"reliability": 0.9}))
     assert shipped.stale()
 
 
-def test_comments_and_docstrings_are_no_part_of_a_rule() -> None:
+def test_comments_and_docstrings_are_no_part_of_a_rule():
     code = shipped.code_of_source
     plain = code(b"def f(x):\n    if x:\n        x += 1\n    return x\n")
     assert plain == code(

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from pathlib import Path
 
 import numpy as np
 import pytest
@@ -27,7 +26,7 @@ FILES = {"space.svg", "space.png", "space.pdf"}
 
 
 @pytest.fixture(scope="module", params=["mediated", "alternating"])
-def told(request: pytest.FixtureRequest) -> Told:
+def told(request):
     settings = dict(pair.split("=", 1) for pair in SMALL) | {"talks.protocol": request.param}
     setting = resolve_talks(settings=settings)
     worth = prepare(setting)
@@ -35,7 +34,7 @@ def told(request: pytest.FixtureRequest) -> Told:
 
 
 @pytest.mark.slow
-def test_the_front_is_that_of_the_open_packages(told: Told) -> None:
+def test_the_front_is_that_of_the_open_packages(told):
     seen, meeting = talks_space(told[0], told[2]), told[2].meetings[0]
     gains = meeting.gains[:, PRINCIPALS]
     places = np.flatnonzero(meeting.open)
@@ -46,7 +45,7 @@ def test_the_front_is_that_of_the_open_packages(told: Told) -> None:
 
 
 @pytest.mark.slow
-def test_the_zone_is_the_one_that_is_measured(told: Told) -> None:
+def test_the_zone_is_the_one_that_is_measured(told):
     setting, worth, found = told
     seen = talks_space(setting, found)
     outcomes = zone_outcomes(found.meetings[0], worth.responds)
@@ -56,7 +55,7 @@ def test_the_zone_is_the_one_that_is_measured(told: Told) -> None:
 
 
 @pytest.mark.slow
-def test_the_offers_are_those_of_the_first_talks_in_the_log(told: Told) -> None:
+def test_the_offers_are_those_of_the_first_talks_in_the_log(told):
     setting, _, found = told
     seen = talks_space(setting, found)
     begun = [k for k, row in enumerate(found.rows) if row.event == Event.TALKS_BEGIN]
@@ -69,14 +68,14 @@ def test_the_offers_are_those_of_the_first_talks_in_the_log(told: Told) -> None:
 
 
 @pytest.mark.slow
-def test_the_same_talks_give_the_same_bytes(told: Told) -> None:
+def test_the_same_talks_give_the_same_bytes(told):
     seen = talks_space(told[0], told[2])
     drawn = draw_talks_space(seen, "what to know")
     assert drawn == draw_talks_space(seen, "what to know") and set(drawn) == FILES
 
 
 @pytest.mark.slow
-def test_thousands_of_packages_make_no_large_file(told: Told) -> None:
+def test_thousands_of_packages_make_no_large_file(told):
     seen, angle = talks_space(told[0], told[2]), np.linspace(0.0, 6.28, 30_000)
     gains = np.stack([np.cos(angle), np.sin(angle * 7.0)], axis=1)
     many = replace(seen, gains=gains, open=gains[:, 0] < 0.9, zone=zone(gains) & (gains[:, 0] < 0.9))
@@ -86,7 +85,7 @@ def test_thousands_of_packages_make_no_large_file(told: Told) -> None:
 
 
 @pytest.mark.slow
-def test_the_command_writes_the_figure_and_refuses_a_file(tmp_path: Path) -> None:
+def test_the_command_writes_the_figure_and_refuses_a_file(tmp_path):
     settings = [word for pair in SMALL for word in ("--set", pair)]
     done = ceasefire("talks", *settings, "--out", str(tmp_path / "drawn"))
     assert done.exit_code == 0 and {path.name for path in (tmp_path / "drawn").iterdir()} == FILES
@@ -95,7 +94,7 @@ def test_the_command_writes_the_figure_and_refuses_a_file(tmp_path: Path) -> Non
     assert refused.exit_code == 2 and "--out" in refused.stderr
 
 
-def test_what_is_refused_is_off_the_scale_and_nothing_open_is_no_fault() -> None:
+def test_what_is_refused_is_off_the_scale_and_nothing_open_is_no_fault():
     gains, nothing = np.array([[0.5, 0.5], [REFUSED, 1.0], [0.2, -0.1]]), np.zeros(3, np.bool_)
     offers = (Offer(1, 1, "Ukraine"), Offer(2, 0, "Russia"))
     seen = TalksSpace(gains, nothing, nothing, np.empty(0, np.int64), offers, -1, np.full(2, np.nan), {})
@@ -104,7 +103,7 @@ def test_what_is_refused_is_off_the_scale_and_nothing_open_is_no_fault() -> None
     assert "offered by Russia" in svg and "offered by Ukraine" not in svg
 
 
-def test_talks_without_anything_open_have_no_solutions() -> None:
+def test_talks_without_anything_open_have_no_solutions():
     setting = resolve_talks(settings=dict(pair.split("=", 1) for pair in SMALL))
     size = setting.space.size
     gains, nothing = np.full((size, 4), -1.0), np.zeros(size, np.bool_)
@@ -115,7 +114,7 @@ def test_talks_without_anything_open_have_no_solutions() -> None:
 
 
 @pytest.mark.slow
-def test_the_error_of_the_zone_is_small(told: Told) -> None:
+def test_the_error_of_the_zone_is_small(told):
     """Of four packages one may lie on the edge of the zone, so the mean over several courses counts."""
     setting, worth, _ = told
     errors = [zone_error(setting, worth, course(setting, 1, k, "compiled").values) for k in range(8)]

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator
 from itertools import pairwise
-from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -101,7 +99,7 @@ def setting_of(**settings: Any) -> Setting:
 
 
 @pytest.mark.slow
-def test_r43_what_a_cease_fire_brings_is_the_integral_of_its_process() -> None:
+def test_r43_what_a_cease_fire_brings_is_the_integral_of_its_process():
     """Thirty batches of 3,000 runs; held to four standard errors and half a per cent.
 
     The half per cent is what is known of the method: flows are discounted to the middle of a run (0.1%), and half an
@@ -125,7 +123,7 @@ def test_r43_what_a_cease_fire_brings_is_the_integral_of_its_process() -> None:
     print(f"Monte-Carlo error of thirty batches, share of the value: {relative.max():.3%}")
 
 
-def test_a_guarantee_that_lapses_sooner_brings_more_of_what_is_bare() -> None:
+def test_a_guarantee_that_lapses_sooner_brings_more_of_what_is_bare():
     """The chance that the war returns falls with the term, and the order does not depend on the draws."""
     setting = setting_of()
     table = Worth(setting, hook(np.random.default_rng(1), 4_000)).table()
@@ -133,7 +131,7 @@ def test_a_guarantee_that_lapses_sooner_brings_more_of_what_is_bare() -> None:
     assert returns["0"] > returns["5"] > returns["15"] > returns["30"] >= returns["50"]
 
 
-def test_the_last_year_decides_what_comes_later() -> None:
+def test_the_last_year_decides_what_comes_later():
     """A cease-fire that is shaky for a year and then holds is worth what comes later at the later rate."""
     lived = np.concatenate([np.full(600, 0.5), np.full(400, YEARS)])
     ending = np.concatenate([np.ones(600), np.zeros(400)])
@@ -169,7 +167,7 @@ class Reliable:
         return np.array([np.full(8, YEARS), np.zeros(8), violence, 0 * violence, 0 * violence, 0 * violence])
 
 
-def test_between_steps_of_trust_the_worth_is_interpolated() -> None:
+def test_between_steps_of_trust_the_worth_is_interpolated():
     worth = Worth(setting_of(reliability=0.8, worth__trust_step=0.25), Reliable())
     low, high, full = worth.table(0.5), worth.table(0.75), worth.table(1.0)
     assert worth.table(0.6) == pytest.approx(0.6 * low + 0.4 * high)
@@ -184,7 +182,7 @@ def test_between_steps_of_trust_the_worth_is_interpolated() -> None:
     assert np.array_equal(bare[0], bare[2]) and np.allclose(bare[1], bare[2])
 
 
-def test_trust_is_in_the_partners_and_not_in_oneself() -> None:
+def test_trust_is_in_the_partners_and_not_in_oneself():
     worth = Worth(setting_of(reliability=0.8), Reliable())
     for guarantee in ("multi-tier", "article-5"):
         found = worth.scenario(code_of({"guarantee": guarantee, "term": "15"}), 0.5).values
@@ -196,7 +194,7 @@ def test_trust_is_in_the_partners_and_not_in_oneself() -> None:
 PLAN = code_of({"guarantee": "multi-tier", "term": "15"})
 
 
-def test_trust_is_the_factor_under_which_promises_are_what_is_believed() -> None:
+def test_trust_is_the_factor_under_which_promises_are_what_is_believed():
     """At the values that are tried it is found again, between them nearly; and what was promised is trust 1."""
     worth = Worth(setting_of(reliability=0.5), Reliable())
 
@@ -214,7 +212,7 @@ def test_trust_is_the_factor_under_which_promises_are_what_is_believed() -> None
     assert found == sorted(found) and found[-1] <= 2.0
 
 
-def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised() -> None:
+def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised():
     sure = Worth(setting_of(reliability=1.0), Reliable())
     assert promised_mean(sure.scenario(PLAN, 1.0)) == pytest.approx(1.0)
     assert sure.trust_of(PLAN, 1.0) == 1.0 > sure.trust_of(PLAN, 0.9)
@@ -223,7 +221,7 @@ def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised() -> Non
 
 
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
-def test_a_stance_of_the_united_states_that_was_known_is_no_matter_of_trust(stance: str) -> None:
+def test_a_stance_of_the_united_states_that_was_known_is_no_matter_of_trust(stance):
     """What was promised in a truce that began with it is believed with trust 1 where nothing was seen."""
     worth = Worth(setting_of(), Reliable())
     promised = promised_mean(worth.scenario(PLAN, 1.0, {"us.initial_stance": stance}))
@@ -231,7 +229,7 @@ def test_a_stance_of_the_united_states_that_was_known_is_no_matter_of_trust(stan
     assert (promised != promised_mean(worth.scenario(PLAN))) == (stance != "conditional")
 
 
-def test_the_mediator_s_hypotheses_are_replications_that_no_sweep_reaches() -> None:
+def test_the_mediator_s_hypotheses_are_replications_that_no_sweep_reaches():
     setting = setting_of(talks__hypotheses=3, worth__seed=7, forecast__years=1.5)
     worth = Worth(setting, Reliable())
     prior = worth.prior(1.0, 0.2)
@@ -246,7 +244,7 @@ def test_the_mediator_s_hypotheses_are_replications_that_no_sweep_reaches() -> N
     assert (prior.gains(5000.0)[1] != calm).any()
 
 
-def test_no_term_is_simulated_twice_and_monitors_only_serve_all() -> None:
+def test_no_term_is_simulated_twice_and_monitors_only_serve_all():
     simulate = Reliable()
     worth = Worth(setting_of(talks__on_the_table="guarantee term deployment army"), simulate)
     worth.table()
@@ -258,7 +256,7 @@ def test_no_term_is_simulated_twice_and_monitors_only_serve_all() -> None:
     assert len(simulate.asked) == 8
 
 
-def test_without_guarantees_nothing_with_a_response_may_be_agreed() -> None:
+def test_without_guarantees_nothing_with_a_response_may_be_agreed():
     on = Worth(setting_of(), Reliable())
     off = Worth(resolve_talks("observe-only", settings={"talks.on_the_table": TERMS["on"]}), Reliable())
     assert on.responds.any() and not off.responds.any()
@@ -306,7 +304,7 @@ def direct(worth: Worth, words: dict[str, str]) -> Floats:
 
 
 @pytest.fixture
-def own_cache(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
+def own_cache(tmp_path, monkeypatch):
     """A folder of one's own for what is simulated."""
     monkeypatch.setattr(kept, "folder", lambda: tmp_path / "worth")
     monkeypatch.setattr(kept, "_MEMORY", {})
@@ -314,7 +312,7 @@ def own_cache(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]
 
 
 @pytest.mark.slow
-def test_a_package_that_differs_in_one_issue_is_what_its_simulation_says(own_cache: Path) -> None:
+def test_a_package_that_differs_in_one_issue_is_what_its_simulation_says(own_cache):
     setting, simulate = real(
         "guarantee term army sanctions", 24, guarantee="observe-only|multi-tier", term="5|15"
     )
@@ -392,14 +390,14 @@ ADDITIVE = 0.25
 
 
 @pytest.mark.slow
-def test_changes_add_up_nearly_in_a_package_that_differs_in_several_issues() -> None:
+def test_changes_add_up_nearly_in_a_package_that_differs_in_several_issues():
     errors = additive_errors(RUNS, SEVERAL[:2])
     print("additive error, war-years (Russia, Ukraine):", np.round(errors, 3).tolist())
     assert np.abs(errors).max() < ADDITIVE and np.sqrt((errors**2).mean()) < 0.1
 
 
 @pytest.mark.long
-def test_changes_add_up_nearly_long() -> None:
+def test_changes_add_up_nearly_long():
     errors = additive_errors(512, SEVERAL)
     print("additive error, war-years (Russia, Ukraine):", np.round(errors, 3).tolist())
     assert np.abs(errors).max() < ADDITIVE and np.sqrt((errors**2).mean()) < 0.1
@@ -409,7 +407,7 @@ def test_changes_add_up_nearly_long() -> None:
 
 
 @pytest.fixture
-def counted(own_cache: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
+def counted(own_cache, monkeypatch):
     """Which cease-fires the engine was asked for; it answers at once, with something of the scenario's."""
     asked: list[str] = []
 
@@ -432,7 +430,7 @@ def scenario_with(reliability: float) -> Scenario:
     return Worth(setting_of(reliability=reliability), Reliable()).scenario(MONITORS)
 
 
-def test_what_was_simulated_is_read_from_disk_the_second_time(counted: list[str], own_cache: Path) -> None:
+def test_what_was_simulated_is_read_from_disk_the_second_time(counted, own_cache):
     first = simulated(1, 6, 1)(scenario_with(0.5))
     assert first.shape == (len(COLUMNS), 6) and len(counted) == 1
     assert first[2] == pytest.approx((np.arange(6) + 1.5) * 3 / 365)
@@ -443,9 +441,7 @@ def test_what_was_simulated_is_read_from_disk_the_second_time(counted: list[str]
     assert not list(own_cache.rglob("*.tmp")) and np.array_equal(np.load(file), first)
 
 
-def test_what_is_kept_is_kept_by_scenario_seed_and_number_of_runs(
-    counted: list[str], own_cache: Path
-) -> None:
+def test_what_is_kept_is_kept_by_scenario_seed_and_number_of_runs(counted, own_cache):
     for scenario, seed, runs in ((0.5, 1, 6), (0.6, 1, 6), (0.5, 2, 6), (0.5, 1, 7), (0.5, 1, 6)):
         found = simulated(seed, runs, 1)(scenario_with(scenario))
         assert found[1, 0] == pytest.approx(2 * (scenario + seed)) and found.shape[1] == runs
@@ -471,7 +467,7 @@ DAMAGES = {
 
 
 @pytest.mark.parametrize("damage", list(DAMAGES))
-def test_a_damaged_file_is_simulated_again(damage: str, counted: list[str], own_cache: Path) -> None:
+def test_a_damaged_file_is_simulated_again(damage, counted, own_cache):
     first = simulated(1, 6, 1)(scenario_with(0.5))
     (file,) = own_cache.rglob("*.npy")
     whole = file.read_bytes()
@@ -482,9 +478,7 @@ def test_a_damaged_file_is_simulated_again(damage: str, counted: list[str], own_
     assert len(counted) == 2 and file.read_bytes() == whole
 
 
-def test_a_folder_that_cannot_be_written_costs_time_and_nothing_else(
-    counted: list[str], own_cache: Path
-) -> None:
+def test_a_folder_that_cannot_be_written_costs_time_and_nothing_else(counted, own_cache):
     own_cache.parent.mkdir(exist_ok=True)
     own_cache.write_text("a file where the folder would be")
     first = simulated(1, 6, 1)(scenario_with(0.5))
@@ -492,7 +486,7 @@ def test_a_folder_that_cannot_be_written_costs_time_and_nothing_else(
     assert np.array_equal(simulated(1, 6, 1)(scenario_with(0.5)), first) and len(counted) == 2
 
 
-def test_a_whole_table_takes_some_130_cease_fires() -> None:
+def test_a_whole_table_takes_some_130_cease_fires():
     simulate = Reliable()
     worth = Worth(resolve_talks(), simulate)
     assert worth.table().shape == (4, space().size, len(FEATURES))

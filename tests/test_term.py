@@ -22,12 +22,12 @@ OPENED, DELIVERED, ARRIVED = Event.TIER_OPENED, Event.TIER_DELIVERED, Event.RESP
 MISSED, CANCELLED = Event.DEADLINE_MISSED, Event.DEADLINE_CANCELLED
 
 
-def test_r36_a_term_has_run_out_when_its_days_have_passed() -> None:
+def test_r36_a_term_has_run_out_when_its_days_have_passed():
     assert [lapsed(days, 5.0) for days in (0.0, 4.999, 5.0, 6.0)] == [False, False, True, True]
     assert lapsed(0.0, 0.0)
 
 
-def test_a_tier_that_would_open_after_the_lapse_does_not() -> None:
+def test_a_tier_that_would_open_after_the_lapse_does_not():
     unlimited, short = play(begins(0)), play(begins(0), entry__term_days=2)
     assert unlimited.times(OPENED) == hours(0, 24, 72) and not unlimited.find(LAPSES)
     assert short.times(OPENED) == hours(0, 24)
@@ -36,15 +36,13 @@ def test_a_tier_that_would_open_after_the_lapse_does_not() -> None:
 
 
 @pytest.mark.parametrize(("term", "day", "opens"), [(3, 3, False), (3.001, 4, True), (2.999, 3, False)])
-def test_it_lapses_at_the_daily_review_before_a_tier_of_the_same_hour(
-    term: float, day: int, opens: bool
-) -> None:
+def test_it_lapses_at_the_daily_review_before_a_tier_of_the_same_hour(term, day, opens):
     run = play(begins(0), entry__term_days=term)
     assert run.times(LAPSES) == hours(24 * day)
     assert (hours(72)[0] in run.times(OPENED)) == opens
 
 
-def test_the_term_counts_once_from_the_entry_into_force() -> None:
+def test_the_term_counts_once_from_the_entry_into_force():
     signed = {"framework__entry__condition": "signature", "entry__signature_day": 2}
     run = play(entry__term_days=3, **signed)
     assert run.times(ENTERS) == hours(48) and run.times(LAPSES) == hours(120)
@@ -54,13 +52,13 @@ def test_the_term_counts_once_from_the_entry_into_force() -> None:
 
 
 @pytest.mark.parametrize("condition", ["cease-fire", "signature"])
-def test_a_framework_with_a_term_of_zero_days_never_enters_into_force(condition: str) -> None:
+def test_a_framework_with_a_term_of_zero_days_never_enters_into_force(condition):
     run = play(begins(0), entry__term_days=0, framework__entry__condition=condition)
     assert not run.find(ENTERS) and not run.find(LAPSES) and not run.find(OPENED)
     assert run.find(Event.CASE_OPENED) and not run.model.state.lapsed
 
 
-def test_responses_called_before_the_lapse_arrive_without_a_deadline() -> None:
+def test_responses_called_before_the_lapse_arrive_without_a_deadline():
     """A pending deadline is cancelled: it is neither met nor missed, and no party updates its beliefs."""
     slow = {"response__preagreed_minimum_hours": 40}
     unlimited, short = play(begins(0), **slow), play(begins(0), entry__term_days=2, **slow)
@@ -73,7 +71,7 @@ def test_responses_called_before_the_lapse_arrive_without_a_deadline() -> None:
     assert not short.find(CANCELLED, tier=1) and float(short.outcomes["remembered_kept_1"]) > 0.0
 
 
-def test_after_the_lapse_the_framework_is_not_in_force_and_nothing_is_deployed() -> None:
+def test_after_the_lapse_the_framework_is_not_in_force_and_nothing_is_deployed():
     seen: list[tuple[bool, float]] = []
 
     def look(run: CeasefireModel) -> None:
@@ -84,7 +82,7 @@ def test_after_the_lapse_the_framework_is_not_in_force_and_nothing_is_deployed()
     assert seen == [(True, 1.0), (False, 0.0)]
 
 
-def test_the_force_on_the_line_halts_nobody_after_the_lapse() -> None:
+def test_the_force_on_the_line_halts_nobody_after_the_lapse():
     rates: list[float] = []
 
     def look(run: CeasefireModel) -> None:
@@ -112,7 +110,7 @@ def run_of(settings: dict[str, Any], replication: int, framework: str = "multi-t
 
 
 @pytest.mark.parametrize("framework", ["multi-tier", "forward-tripwire", "article-5"])
-def test_a_term_of_zero_days_equals_observe_only_draw_for_draw(framework: str) -> None:
+def test_a_term_of_zero_days_equals_observe_only_draw_for_draw(framework):
     scenario = resolve(framework, settings=SETTINGS | {"entry.term_days": 0})
     for replication in range(5):
         rows, outcomes = engine.run(scenario, 7, replication)
@@ -123,7 +121,7 @@ def test_a_term_of_zero_days_equals_observe_only_draw_for_draw(framework: str) -
         assert not any(outcomes[name] for name in of_tiers)
 
 
-def test_a_term_of_zero_days_after_a_late_entry_is_neither_feared_nor_waited_for() -> None:
+def test_a_term_of_zero_days_after_a_late_entry_is_neither_feared_nor_waited_for():
     late = {"entry.term_days": 0, "framework.entry.condition": "signature", "entry.signature_day": 30}
     scenario = resolve("multi-tier", settings=late)
     seen = Situation(24.0, 3, 0, 4.0, 0.0, 0.0, False, (0, 0, 0, 0), 0.0, False, 1.0, 1.0, 0.5, left=29.0)
@@ -137,7 +135,7 @@ BLIND = {"payoff.peace_ends": 0.0}
 """A violator who does not look ahead to the end of the guarantee."""
 
 
-def test_a_term_beyond_the_horizon_changes_nothing_for_whoever_does_not_look_ahead() -> None:
+def test_a_term_beyond_the_horizon_changes_nothing_for_whoever_does_not_look_ahead():
     assert (
         run_of(BLIND, 0)
         == run_of(BLIND | {"entry.term_days": 45}, 0)
@@ -145,7 +143,7 @@ def test_a_term_beyond_the_horizon_changes_nothing_for_whoever_does_not_look_ahe
     )
 
 
-def test_nor_does_a_term_before_it_runs_out() -> None:
+def test_nor_does_a_term_before_it_runs_out():
     lapses = 0
     for replication in range(5):
         unlimited, short = run_of(BLIND, replication), run_of(BLIND | {"entry.term_days": 20}, replication)

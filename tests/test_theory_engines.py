@@ -62,7 +62,7 @@ def check_planted(oracle: Oracle, size: int, sees: float) -> None:
         assert found.value / oracle.theory - 1 == pytest.approx(sign * sees, abs=BAND * found.error + 1e-3)
 
 
-def test_the_registry_names_each_closed_form_once_and_says_it() -> None:
+def test_the_registry_names_each_closed_form_once_and_says_it():
     assert len({oracle.name for oracle in ORACLES}) == len(ORACLES) >= 30
     for oracle in ORACLES:
         assert oracle.says.endswith("."), oracle.name
@@ -72,24 +72,24 @@ def test_the_registry_names_each_closed_form_once_and_says_it() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("oracle", ORACLES, ids=names)
-def test_a_closed_form_holds_in_the_engine_and_an_error_in_it_is_seen(oracle: Oracle) -> None:
+def test_a_closed_form_holds_in_the_engine_and_an_error_in_it_is_seen(oracle):
     check(oracle, oracle.quick, oracle.sees)
 
 
 @pytest.mark.parametrize("oracle", EXACT, ids=names)
-def test_two_percent_in_the_settings_move_a_threshold_out_of_its_place(oracle: Oracle) -> None:
+def test_two_percent_in_the_settings_move_a_threshold_out_of_its_place(oracle):
     check_planted(oracle, oracle.quick, ERROR)
 
 
 @pytest.mark.verification
 @pytest.mark.parametrize("oracle", COUNTED, ids=names)
-def test_a_closed_form_holds_at_full_size_and_two_percent_of_error_are_seen(oracle: Oracle) -> None:
+def test_a_closed_form_holds_at_full_size_and_two_percent_of_error_are_seen(oracle):
     check(oracle, oracle.full, ERROR)
 
 
 @pytest.mark.verification
 @pytest.mark.parametrize("oracle", [o for o in COUNTED if o.planted], ids=names)
-def test_two_percent_in_the_settings_are_seen_at_full_size(oracle: Oracle) -> None:
+def test_two_percent_in_the_settings_are_seen_at_full_size(oracle):
     check_planted(oracle, oracle.full, ERROR)
 
 
@@ -97,7 +97,7 @@ def test_two_percent_in_the_settings_are_seen_at_full_size(oracle: Oracle) -> No
 
 
 @pytest.mark.parametrize("oracle", ORACLES, ids=names)
-def test_both_engines_tell_the_same_story_of_a_degenerate_world(oracle: Oracle) -> None:
+def test_both_engines_tell_the_same_story_of_a_degenerate_world(oracle):
     for world in oracle.worlds:
         days = float(world.settings.get("scenario.days", 365))
         for replication in (0, 1):
@@ -111,7 +111,7 @@ def test_both_engines_tell_the_same_story_of_a_degenerate_world(oracle: Oracle) 
 
 
 @pytest.mark.parametrize("oracle", [o for o in EXACT if len(o.worlds) == 2], ids=names)
-def test_the_mesa_engine_turns_within_two_percent_of_a_threshold(oracle: Oracle) -> None:
+def test_the_mesa_engine_turns_within_two_percent_of_a_threshold(oracle):
     choices = []
     for world in oracle.worlds:
         model = compose(world.scenario(), SEED, 0)
@@ -123,7 +123,7 @@ def test_the_mesa_engine_turns_within_two_percent_of_a_threshold(oracle: Oracle)
 # -- signs -----------------------------------------------------------------------------------------
 
 
-def test_better_detection_of_what_passes_unanswered_raises_violence() -> None:
+def test_better_detection_of_what_passes_unanswered_raises_violence():
     """Baliga, Bueno de Mesquita and Wolitzky 2020: he turns to what is graver, which was always answered."""
     world = two_deniable(0.5)
     blind, keen = (
@@ -133,7 +133,7 @@ def test_better_detection_of_what_passes_unanswered_raises_violence() -> None:
     assert keen.mean() > 1.5 * blind.mean()
 
 
-def test_better_detection_of_what_is_graver_lowers_violence() -> None:
+def test_better_detection_of_what_is_graver_lowers_violence():
     """The other sign: where the graver level is the one better seen, he turns to the slighter one."""
     world = seen_unalike(0.5, 0.8).but({"ladder.harassing_fire.detectability": 0.2})
     blind, keen = (
@@ -143,7 +143,7 @@ def test_better_detection_of_what_is_graver_lowers_violence() -> None:
     assert keen.mean() < 0.75 * blind.mean()
 
 
-def test_fewer_false_alarms_bring_fewer_false_responses() -> None:
+def test_fewer_false_alarms_bring_fewer_false_responses():
     many_alarms, few = (
         many(reported(SUCCESS, VAGUE, rate, 0.0), 20)["false_responses"] for rate in (ALARMS, ALARMS / 5)
     )
@@ -151,7 +151,7 @@ def test_fewer_false_alarms_bring_fewer_false_responses() -> None:
     assert few.sum() / many_alarms.sum() == pytest.approx(0.2, rel=0.1)
 
 
-def test_salami_stays_below_the_tier_for_good() -> None:
+def test_salami_stays_below_the_tier_for_good():
     """T9: held back once, he holds back at every review, and a tier on expanded attacks is never called."""
     held, free = (
         many(two_levels(0.6).but({"reliability.tier_1": b, "scenario.days": 60}), 200) for b in (0.62, 0.1)
@@ -162,7 +162,7 @@ def test_salami_stays_below_the_tier_for_good() -> None:
     assert free["tier_1_called"].sum() > 0
 
 
-def test_who_is_sure_of_the_answer_is_not_worse_off_for_having_violated() -> None:
+def test_who_is_sure_of_the_answer_is_not_worse_off_for_having_violated():
     """The ladder of R19 lets him stop just before a tier on hostilities that persist; the engine must let him too."""
     gains = ladder("gain", 0, 0.01, 0, 0, 0)
     rung = tier(1, "persist", 24, SANCTIONS, deadline_hours=48)
@@ -173,7 +173,7 @@ def test_who_is_sure_of_the_answer_is_not_worse_off_for_having_violated() -> Non
     assert columns["tier_1_called"].sum() == 0
 
 
-def test_the_log_of_a_race_has_what_the_closed_form_counts() -> None:
+def test_the_log_of_a_race_has_what_the_closed_form_counts():
     """T17 by the log: war breaks out at the very moment of delivery, later than 72 h, while the attack is on."""
     world = next(o for o in RACES if o.name == "T17-72h").worlds[0]
     wars = 0

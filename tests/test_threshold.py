@@ -30,7 +30,7 @@ PLAIN = {
 
 
 @pytest.mark.parametrize("per_exchange", [0.0, 0.036])
-def test_the_last_rung_is_mgt_less_p_c_where_nothing_halts(per_exchange: float) -> None:
+def test_the_last_rung_is_mgt_less_p_c_where_nothing_halts(per_exchange):
     """After the last tier is called (72 h) come reviews at 96 and 120 h and the tail: 24 + 24 + 48 h of m - 2 each."""
     scenario = resolve("multi-tier", settings=PLAIN | {"reliability": 0.5, "war.per_exchange": per_exchange})
     russia = compose(scenario, keep_log=False).parties.leaderships[RUSSIA]
@@ -56,7 +56,7 @@ def test_the_last_rung_is_mgt_less_p_c_where_nothing_halts(per_exchange: float) 
 
 
 @pytest.mark.slow
-def test_the_share_rises_from_nought_and_is_one_half_at_the_threshold() -> None:
+def test_the_share_rises_from_nought_and_is_one_half_at_the_threshold():
     scenario = resolve("multi-tier")
     assert share_deterred(scenario, 0.0) == 0.0
     shares = [share_deterred(scenario, r / 10) for r in range(11)]
@@ -68,12 +68,12 @@ def test_the_share_rises_from_nought_and_is_one_half_at_the_threshold() -> None:
 
 
 @pytest.mark.parametrize("guess", [0.0, 0.18, 0.9])
-def test_a_guess_does_not_move_the_threshold(guess: float) -> None:
+def test_a_guess_does_not_move_the_threshold(guess):
     scenario = resolve()
     assert reliability_threshold(scenario, guess) == pytest.approx(reliability_threshold(scenario), abs=2e-7)
 
 
-def test_the_critical_value_is_where_carrying_on_turns_positive() -> None:
+def test_the_critical_value_is_where_carrying_on_turns_positive():
     scenario = resolve("multi-tier", settings={"reliability": 0.6, "rules.russia": "rational"})
     russia = compose(scenario, keep_log=False).parties.leaderships[RUSSIA]
     for sector, critical in enumerate(critical_values(scenario)):
@@ -81,7 +81,7 @@ def test_the_critical_value_is_where_carrying_on_turns_positive() -> None:
         assert below < 0.0 < above
 
 
-def test_the_rate_of_tempting_opportunities_is_the_log_normal_tail() -> None:
+def test_the_rate_of_tempting_opportunities_is_the_log_normal_tail():
     world = resolve(settings={"opportunities.value_sigma": 0.0}).world
     scale = [s * f for s, f in zip(world.salience, world.force[RUSSIA], strict=True)]
     everything = tempting_rate(world, [0.0] * world.sectors)
@@ -90,7 +90,7 @@ def test_the_rate_of_tempting_opportunities_is_the_log_normal_tail() -> None:
     assert tempting_rate(world, [math.inf] * world.sectors) == 0.0
 
 
-def test_where_there_is_no_tier_there_is_no_threshold() -> None:
+def test_where_there_is_no_tier_there_is_no_threshold():
     scenario = resolve("observe-only")
     assert reliability_threshold(scenario) is None
     assert "no tier" in threshold_sentence(scenario, None)

@@ -58,12 +58,12 @@ SAVED = {
 
 
 @pytest.mark.parametrize("saved", SAVED.values(), ids=SAVED)
-def test_a_file_reads_the_same_however_an_editor_saved_it(saved: bytes, tmp_path: Path) -> None:
+def test_a_file_reads_the_same_however_an_editor_saved_it(saved, tmp_path):
     (tmp_path / "mine.toml").write_bytes(saved)
     assert read_toml(tmp_path / "mine.toml") == HOLDS
 
 
-def test_frameworks_scenarios_and_studies_share_the_reader(tmp_path: Path) -> None:
+def test_frameworks_scenarios_and_studies_share_the_reader(tmp_path):
     law = (frameworks.DATA / "frameworks" / "article-5.toml").read_text("utf-8")
     files = {"plan": law.replace('"article-5"', '"mine"'), "study": STUDY, "scenario": SCENARIO}
     for name, text in files.items():
@@ -78,7 +78,7 @@ def test_frameworks_scenarios_and_studies_share_the_reader(tmp_path: Path) -> No
     assert first.name == second.name == "dry-summer" and first.digest() == second.digest()
 
 
-def test_another_encoding_is_named_with_its_line_and_the_remedy(tmp_path: Path) -> None:
+def test_another_encoding_is_named_with_its_line_and_the_remedy(tmp_path):
     path = tmp_path / "mine.toml"
     for saved, found in (
         ('a = 1\nname = "été"\n'.encode("cp1252"), "line 2: byte 0xE9"),
@@ -106,7 +106,7 @@ def test_another_encoding_is_named_with_its_line_and_the_remedy(tmp_path: Path) 
         ("```toml", "leave out the ```"),
     ],
 )
-def test_a_usual_slip_is_answered_with_its_remedy(line: str, remedy: str) -> None:
+def test_a_usual_slip_is_answered_with_its_remedy(line, remedy):
     message = refused(f"a = 1\n{line}\nb = 2\n")
     assert remedy in message and "line 2" in message and "\n" not in message
 
@@ -124,7 +124,7 @@ LIMITS = {
 
 
 @pytest.mark.parametrize(("text", "allowed"), LIMITS.values(), ids=LIMITS)
-def test_a_file_past_a_limit_is_refused_at_once(text: str, allowed: str, tmp_path: Path) -> None:
+def test_a_file_past_a_limit_is_refused_at_once(text, allowed, tmp_path):
     (tmp_path / "mine.toml").write_text(text)
     begun = time.process_time()
     with pytest.raises(BadInput) as caught:
@@ -133,7 +133,7 @@ def test_a_file_past_a_limit_is_refused_at_once(text: str, allowed: str, tmp_pat
     assert allowed in caught.value.allowed and len(str(caught.value)) < 800
 
 
-def test_a_command_refuses_a_file_past_a_limit_before_heavy_libraries_load(tmp_path: Path) -> None:
+def test_a_command_refuses_a_file_past_a_limit_before_heavy_libraries_load(tmp_path):
     (tmp_path / "mine.toml").write_text("a = " + "[" * 60)
     code = (
         "import sys; from ceasefire import main\n"
@@ -147,11 +147,11 @@ def test_a_command_refuses_a_file_past_a_limit_before_heavy_libraries_load(tmp_p
         assert done.stderr.startswith(f"ceasefire: {tmp_path / 'mine.toml'}: file: got 'deeper nesting'")
 
 
-def test_a_number_past_the_limit_is_named_by_its_key() -> None:
+def test_a_number_past_the_limit_is_named_by_its_key():
     assert refused("a = 1\nruns = " + "9" * 5000).startswith("mine.toml: runs: got '999")
 
 
-def test_a_number_past_the_limit_in_a_study_is_refused_with_what_its_field_may_be(tmp_path: Path) -> None:
+def test_a_number_past_the_limit_in_a_study_is_refused_with_what_its_field_may_be(tmp_path):
     (tmp_path / "mine.toml").write_text("parameters.reliability = [0.2]\nruns = " + "9" * 5000)
     done = ceasefire("sweep", str(tmp_path / "mine.toml"))
     assert done.exit_code == 2 and "runs: got '999" in done.stderr
@@ -166,16 +166,14 @@ def test_a_number_past_the_limit_in_a_study_is_refused_with_what_its_field_may_b
         ('name = "My study"\nparameters.reliability = [0.2]', "name: got 'My study'; allowed: lower-case letters"),
     ],
 )  # fmt: skip
-def test_a_text_of_a_study_is_refused_with_what_that_text_may_be(
-    text: str, fault: str, tmp_path: Path
-) -> None:
+def test_a_text_of_a_study_is_refused_with_what_that_text_may_be(text, fault, tmp_path):
     (tmp_path / "mine.toml").write_text(text)
     with pytest.raises(BadInput) as caught:
         load_study(tmp_path / "mine.toml")
     assert fault in str(caught.value)
 
 
-def test_the_limits_lie_above_what_a_large_study_needs() -> None:
+def test_the_limits_lie_above_what_a_large_study_needs():
     numbers = ", ".join(f"{k / 100_000:.5f}" for k in range(100_000))
     assert (
         len(parse_toml(f"[parameters]\nreliability = [{numbers}]\n", "x")["parameters"]["reliability"])
@@ -187,7 +185,7 @@ def test_the_limits_lie_above_what_a_large_study_needs() -> None:
     assert set(parse_toml(marks, "x")) == {"a", "b", "c"}
 
 
-def test_check_lists_every_fault_in_a_line_of_its_own(tmp_path: Path) -> None:
+def test_check_lists_every_fault_in_a_line_of_its_own(tmp_path):
     law = (frameworks.DATA / "frameworks" / "multi-tier.toml").read_text("utf-8")
     slips = {'name = "multi-tier"': 'name = "mine"', "value = 0.7": "value = 7", "[us]": "[us]\nwho = 1"}
     crossed = {
@@ -208,7 +206,7 @@ def test_check_lists_every_fault_in_a_line_of_its_own(tmp_path: Path) -> None:
         assert f"(and {count - 1} more)" in ceasefire("run", "--framework", str(path)).stderr
 
 
-def test_a_sweep_lists_every_fault_of_its_study(tmp_path: Path) -> None:
+def test_a_sweep_lists_every_fault_of_its_study(tmp_path):
     done = ceasefire("sweep", written(tmp_path, "runs = 2", "runs = 0\nseed = -1"))
     assert done.exit_code == 2 and len(done.stderr.splitlines()) == 3
 
@@ -226,11 +224,7 @@ def written(folder: Path, old: str = "", new: str = "") -> str:
         ("runs = 2", "runs = 2.5", ("runs: got 2.5", "a whole number from 1 to 10,000,000")),
         ("days = 3.0", 'days = "3 days"', ("days: got '3 days'", "did you mean '3'")),
         ("[0.22, 0.5]", "0.22", ("parameters.reliability: got 0.22", "a list in square brackets")),
-        (
-            "response.doubt",
-            "reponse.doubt",
-            ("settings.reponse.doubt", "did you mean 'response.doubt'"),
-        ),
+        ("response.doubt", "reponse.doubt", ("settings.reponse.doubt", "did you mean 'response.doubt'")),
         ("[0.22, 0.5]", '["22%", "50%"]', ("parameters.reliability", "got '22%'", "did you mean '0.22'")),
         ("[0.22, 0.5]", '["0,22", "0,5"]', ("parameters.reliability", "got '0,22'", "did you mean '0.22'")),
         ("days = 3.0", "days = 3.0\nscenario = 'minks'", ("scenario: got 'minks'", "did you mean 'minsk'")),
@@ -241,9 +235,7 @@ def written(folder: Path, old: str = "", new: str = "") -> str:
         ),
     ],
 )
-def test_a_fault_of_a_study_is_blamed_on_its_file_and_key(
-    old: str, new: str, said: tuple[str, ...], tmp_path: Path
-) -> None:
+def test_a_fault_of_a_study_is_blamed_on_its_file_and_key(old, new, said, tmp_path):
     path = written(tmp_path, old, new)
     done = ceasefire("sweep", path, "--out", str(tmp_path / "out"))
     assert done.exit_code == 2 and done.stdout == ""
@@ -252,15 +244,13 @@ def test_a_fault_of_a_study_is_blamed_on_its_file_and_key(
     assert "--set" not in done.stderr and [file.name for file in tmp_path.iterdir()] == ["study.toml"]
 
 
-def test_a_setting_that_was_typed_is_blamed_on_set(tmp_path: Path) -> None:
+def test_a_setting_that_was_typed_is_blamed_on_set(tmp_path):
     done = ceasefire("sweep", written(tmp_path), "--set", "reponse.doubt=0.2")
     assert done.exit_code == 2
     assert done.stderr.startswith("ceasefire: --set: reponse.doubt: got '0.2'")
 
 
-def test_a_list_with_decimal_commas_runs_and_both_readings_are_named(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_list_with_decimal_commas_runs_and_both_readings_are_named(tmp_path, capsys):
     path = written(tmp_path, "reliability = [0.22, 0.5]", '"verification.delay_hours" = [7,5, 24]')
     assert load_study(path).parameters == {"verification.delay_hours": (7, 5, 24)}
     said = "verification.delay_hours = [7,5, 24] is read as 7, 5 and 24; for 7.5 and 24 write a decimal point"
@@ -268,9 +258,7 @@ def test_a_list_with_decimal_commas_runs_and_both_readings_are_named(
 
 
 @pytest.mark.parametrize("given", ["[0,25, 0,5]", "[\n  0,25,\n  0,5,\n]", "[0,25; 0,5]"])
-def test_decimal_commas_that_make_a_study_impossible_are_named_as_the_cause(
-    given: str, tmp_path: Path
-) -> None:
+def test_decimal_commas_that_make_a_study_impossible_are_named_as_the_cause(given, tmp_path):
     done = ceasefire("sweep", written(tmp_path, "[0.22, 0.5]", given))
     assert done.exit_code == 2 and done.stderr.count("\n") == 1
     assert "a decimal point" in done.stderr and "[0.25, 0.5]" in done.stderr
@@ -279,11 +267,11 @@ def test_decimal_commas_that_make_a_study_impossible_are_named_as_the_cause(
 @pytest.mark.parametrize(
     "given", ["[1,2,3]", "[0,1]", "[1, 2,3,4]", "[0.1,0.2, 0.3]", "['7,5, 24']", "[1] # [7,5, 24]"]
 )
-def test_lists_without_decimal_commas_are_left_alone(given: str) -> None:
+def test_lists_without_decimal_commas_are_left_alone(given):
     assert decimal_commas(f"a = {given}") == []
 
 
-def test_numbers_in_quotes_are_numbers(tmp_path: Path) -> None:
+def test_numbers_in_quotes_are_numbers(tmp_path):
     assert load_study(written(tmp_path, "[0.22, 0.5]", '["0.22", "5e-1"]')) == load_study(written(tmp_path))
 
 
@@ -317,7 +305,7 @@ measures.Russia = ["formal_warning"]
         ("on_line = true", 'on_line = "Yes"'),
     ],
 )
-def test_a_framework_takes_numbers_and_yes_as_spreadsheets_write_them(old: str, new: str) -> None:
+def test_a_framework_takes_numbers_and_yes_as_spreadsheets_write_them(old, new):
     assert old in PLAN
     meant, written_so = (
         frameworks.from_mapping(parse_toml(text, "x"), "x") for text in (PLAN, PLAN.replace(old, new))
@@ -337,7 +325,7 @@ def test_a_framework_takes_numbers_and_yes_as_spreadsheets_write_them(old: str, 
         ('name = "mine"', "name = 2026-02-03", "name: got 2026-02-03; allowed: text in quotes"),
     ],
 )
-def test_what_has_no_single_reading_is_refused_with_what_was_meant(old: str, new: str, said: str) -> None:
+def test_what_has_no_single_reading_is_refused_with_what_was_meant(old, new, said):
     assert old in PLAN
     with pytest.raises(BadInput) as caught:
         frameworks.from_mapping(parse_toml(PLAN.replace(old, new), "x"), "x")
@@ -345,19 +333,19 @@ def test_what_has_no_single_reading_is_refused_with_what_was_meant(old: str, new
 
 
 @pytest.mark.parametrize("runs", ['"2"', "2.0", "2e0", "0x2", '" 2.0 "'])
-def test_a_whole_number_may_be_written_in_any_way(runs: str, tmp_path: Path) -> None:
+def test_a_whole_number_may_be_written_in_any_way(runs, tmp_path):
     changed = load_study(written(tmp_path, "runs = 2", f'runs = {runs}\nseed = "{2**64 - 1}"'))
     assert (changed.runs, changed.seed) == (2, 2**64 - 1)
 
 
-def test_a_study_needs_no_more_than_its_design(tmp_path: Path) -> None:
+def test_a_study_needs_no_more_than_its_design(tmp_path):
     (tmp_path / "Été 2026 (2).toml").write_text("parameters.reliability = [0.2, 0.5]\n")
     study = load_study(tmp_path / "Été 2026 (2).toml")
     assert study.name == study.title == "t-2026-2"
     assert study.question == "How does the deterrence effect depend on reliability?"
 
 
-def test_the_name_of_a_scenario_is_a_text(tmp_path: Path) -> None:
+def test_the_name_of_a_scenario_is_a_text(tmp_path):
     path = tmp_path / "mine.toml"
     path.write_text(SCENARIO.replace('"dry-summer"', "2026-02-03"), "utf-8")
     done = ceasefire("run", "--scenario", str(path))
@@ -368,7 +356,7 @@ def test_the_name_of_a_scenario_is_a_text(tmp_path: Path) -> None:
     )
 
 
-def test_an_empty_scenario_is_refused_and_a_name_in_capitals_is_recognised(tmp_path: Path) -> None:
+def test_an_empty_scenario_is_refused_and_a_name_in_capitals_is_recognised(tmp_path):
     (tmp_path / "mine.toml").write_text("\n")
     assert (
         "mine.toml: file: got 'nothing'" in ceasefire("run", "--scenario", str(tmp_path / "mine.toml")).stderr
@@ -377,7 +365,7 @@ def test_an_empty_scenario_is_refused_and_a_name_in_capitals_is_recognised(tmp_p
         assert "did you mean 'minsk'" in ceasefire("run", "--scenario", name).stderr
 
 
-def test_a_key_of_the_framework_without_its_prefix_is_recognised() -> None:
+def test_a_key_of_the_framework_without_its_prefix_is_recognised():
     done = ceasefire("run", "--set", "tier_1.deadline_hours=24")
     assert done.exit_code == 2 and "did you mean 'framework.tier_1.deadline_hours'" in done.stderr
 
@@ -390,13 +378,13 @@ def test_a_key_of_the_framework_without_its_prefix_is_recognised() -> None:
         ("violator=Strongly", "violator", "strongly"),
     ],
 )
-def test_a_setting_is_refused_by_the_key_that_was_typed(typed: str, key: str, guess: str) -> None:
+def test_a_setting_is_refused_by_the_key_that_was_typed(typed, key, guess):
     done = ceasefire("run", "--set", typed)
     assert done.exit_code == 2
     assert f"--set: {key}: got " in done.stderr and f"did you mean {guess!r}?" in done.stderr
 
 
-def test_files_that_a_study_names_are_found_beside_it_and_kept_with_it(tmp_path: Path) -> None:
+def test_files_that_a_study_names_are_found_beside_it_and_kept_with_it(tmp_path):
     folder = tmp_path / "claims"
     folder.mkdir()
     law = (frameworks.DATA / "frameworks" / "article-5.toml").read_text("utf-8")
@@ -421,7 +409,7 @@ def test_files_that_a_study_names_are_found_beside_it_and_kept_with_it(tmp_path:
     assert with_stored_files(moved, tmp_path / "results") == plain
 
 
-def test_a_folder_of_results_opens_no_file_that_its_study_names(tmp_path: Path) -> None:
+def test_a_folder_of_results_opens_no_file_that_its_study_names(tmp_path):
     (tmp_path / "secret.toml").write_text("password = 1")
     written(tmp_path, "[settings]", 'framework = "secret.toml"\n[settings]')
     assert stored_study(tmp_path).files == {}
@@ -454,7 +442,7 @@ def mutated(text: str, chance: random.Random) -> str:
     return "\n".join(lines)
 
 
-def test_mutated_studies_and_scenarios_give_a_value_or_one_message(tmp_path: Path) -> None:
+def test_mutated_studies_and_scenarios_give_a_value_or_one_message(tmp_path):
     chance, good, bad = random.Random(20260203), 0, 0
     studies, scenarios = (sorted(folder.glob("*.toml")) for folder in (STUDIES, SHIPPED))
     path = tmp_path / "mine.toml"
@@ -478,13 +466,13 @@ def test_mutated_studies_and_scenarios_give_a_value_or_one_message(tmp_path: Pat
 
 @SHORT
 @given(NESTED)
-def test_a_value_that_is_written_reads_back(value: object) -> None:
+def test_a_value_that_is_written_reads_back(value):
     assert tomllib.loads(f"a = {toml_value(value)}")["a"] == value
 
 
 @SHORT
 @given(st.text(max_size=30))
-def test_any_text_is_toml_or_one_message(text: str) -> None:
+def test_any_text_is_toml_or_one_message(text):
     try:
         parse_toml(text, "x")
     except BadInput as fault:
@@ -493,18 +481,18 @@ def test_any_text_is_toml_or_one_message(text: str) -> None:
 
 @SHORT
 @given(st.floats(0, 1), st.sampled_from(["{:.3f}", "{:e}", " {:g} "]))
-def test_a_number_in_quotes_is_that_number(value: float, form: str) -> None:
+def test_a_number_in_quotes_is_that_number(value, form):
     text = form.format(value)
     assert unquote_number("reliability", text) == float(text)
     assert unquote_number("us.initial_stance", text) == text
 
 
-def test_a_number_with_another_unit_is_no_guess() -> None:
+def test_a_number_with_another_unit_is_no_guess():
     found = {text: meant(text, "h") for text in ("24 h", "24 hours", "2 days", "70%")}
     assert found == {"24 h": "24", "24 hours": "24", "2 days": None, "70%": "0.7"}
 
 
-def test_what_was_meant_is_guessed_only_where_one_reading_is_possible() -> None:
+def test_what_was_meant_is_guessed_only_where_one_reading_is_possible():
     found = {text: meant(text) for text in ("22%", "22,5 %", "0,22", "24 h", "1,234", "high", "", "1.2.3")}
     assert found == {
         "22%": "0.22", "22,5 %": "0.225", "0,22": "0.22", "24 h": "24", "1,234": None, "high": None, "": None,

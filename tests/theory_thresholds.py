@@ -12,13 +12,7 @@ HOUR, DAY_HOURS = 3_600_000, 24.0
 M = worth_of(BUSY)
 """Value of the opportunity whose decision is looked at."""
 CALCULATING: dict[str, Any] = (
-    STILL
-    | IN_PLACE
-    | {
-        "rules.russia": "rational",
-        "opportunities.russia_per_day": 0.2,
-        "scenario.days": 90,
-    }
+    STILL | IN_PLACE | {"rules.russia": "rational", "opportunities.russia_per_day": 0.2, "scenario.days": 90}
 )
 """A rational violator who plans a day and meets opportunities of one known value in each sector."""
 

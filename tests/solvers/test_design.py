@@ -13,7 +13,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import replace
 from multiprocessing import get_context
-from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -93,7 +92,7 @@ POINTS = st.fixed_dictionaries({v.name: st.sampled_from(v.options) for v in SPAC
 
 @hypothesis_settings(max_examples=60, deadline=None)
 @given(POINTS)
-def test_every_point_is_a_valid_framework_and_comes_back(point: dict[str, Any]) -> None:
+def test_every_point_is_a_valid_framework_and_comes_back(point):
     framework = SPACE.decode(point)
     again = frameworks.from_mapping(frameworks.to_mapping(framework), known_states=STATES)
     assert plain_values(again) == plain_values(framework)
@@ -118,7 +117,7 @@ def test_every_point_is_a_valid_framework_and_comes_back(point: dict[str, Any]) 
     resolve(framework)
 
 
-def test_shipped_frameworks_are_points_where_they_can_be() -> None:
+def test_shipped_frameworks_are_points_where_they_can_be():
     points, left_out = seeds(SPACE)
     assert set(left_out) == {"none", "observe-only", "two-sided"}
     assert "measures.Ukraine" in left_out["two-sided"] and "no tiers" in left_out["none"]
@@ -128,7 +127,7 @@ def test_shipped_frameworks_are_points_where_they_can_be() -> None:
     assert set(left_out) | set(expressed) == set(frameworks.shipped())
 
 
-def test_numbers_of_tiers_can_be_limited() -> None:
+def test_numbers_of_tiers_can_be_limited():
     rng = np.random.default_rng(1)
     two = DesignSpace((2,))
     assert all(len(two.decode(two.sample(rng)).tiers) == 2 for _ in range(10))
@@ -139,16 +138,14 @@ def test_numbers_of_tiers_can_be_limited() -> None:
 
 
 @pytest.mark.parametrize("counts", [(1,), (2,), (2, 4), (4,)])
-def test_shipped_frameworks_of_another_number_of_tiers_are_left_out_of_a_limited_space(
-    counts: tuple[int, ...],
-) -> None:
+def test_shipped_frameworks_of_another_number_of_tiers_are_left_out_of_a_limited_space(counts):
     narrow = DesignSpace(counts)
     points, left_out = seeds(narrow)
     assert all(len(narrow.decode(point).tiers) in counts for point in points)
     assert len(points) + len(left_out) == len(frameworks.shipped())
 
 
-def test_measures_can_be_left_out_of_everything_that_is_proposed() -> None:
+def test_measures_can_be_left_out_of_everything_that_is_proposed():
     without = parse_excluded("direct_intervention, coordinated_strikes")
     assert without == ("coordinated_strikes", "direct_intervention") and parse_excluded(None) == ()
     narrow, rng = DesignSpace(without=without), np.random.default_rng(1)
@@ -169,7 +166,7 @@ def test_measures_can_be_left_out_of_everything_that_is_proposed() -> None:
 # -- the front --------------------------------------------------------------------------------------
 
 
-def test_the_front_is_that_of_every_pair_looked_at() -> None:
+def test_the_front_is_that_of_every_pair_looked_at():
     rng = np.random.default_rng(4)
     for size in (1, 2, 30):
         table = rng.integers(0, 4, (size, 3)).astype(float)  # few values, so that rows tie
@@ -177,7 +174,7 @@ def test_the_front_is_that_of_every_pair_looked_at() -> None:
         assert nondominated(table).tolist() == slow
 
 
-def test_the_hypervolume_of_steps_is_their_area() -> None:
+def test_the_hypervolume_of_steps_is_their_area():
     measured = ObjectiveRange(("exploitability", "war"), np.zeros(2), np.array([10.0, 1.0]))
     rng = np.random.default_rng(0)
     held = book(lambda f: next(values))
@@ -200,7 +197,7 @@ def both(
     return held, found, chance
 
 
-def test_the_budget_is_kept_and_nothing_is_evaluated_twice() -> None:
+def test_the_budget_is_kept_and_nothing_is_evaluated_twice():
     asked: list[str] = []
 
     def counted(framework: Framework) -> Objectives:
@@ -214,18 +211,18 @@ def test_the_budget_is_kept_and_nothing_is_evaluated_twice() -> None:
     assert found.digests[:first] == chance.digests[:first]  # both begin with the same frameworks
 
 
-def test_a_budget_below_a_generation_is_kept_too() -> None:
+def test_a_budget_below_a_generation_is_kept_too():
     _, found, chance = both(plain, 3, 1)
     assert len(found.digests) == len(chance.digests) == 3
 
 
-def test_the_same_seed_finds_the_same_and_another_seed_others() -> None:
+def test_the_same_seed_finds_the_same_and_another_seed_others():
     for seed in (0, 2**64 - 1):
         assert both(plain, 60, seed)[1].digests == both(plain, 60, seed)[1].digests
     assert both(plain, 60, 5)[1].digests != both(plain, 60, 6)[1].digests
 
 
-def test_the_front_of_a_known_problem_is_approached_better_than_by_chance() -> None:
+def test_the_front_of_a_known_problem_is_approached_better_than_by_chance():
     """At least 90% of the volume that the true front of seven points has; random search has less, at every seed."""
     names = ("exploitability", "violence")
     measured = ObjectiveRange(names, np.zeros(2), np.array([2.0, 2.0]))
@@ -245,11 +242,11 @@ def question(**changed: Any) -> Question:
 
 
 @pytest.fixture(scope="module")
-def found() -> SearchResult:
+def found():
     return search_frameworks(question(), book(planted), quiet)
 
 
-def test_the_sentence_names_the_clause_that_was_planted(found: SearchResult) -> None:
+def test_the_sentence_names_the_clause_that_was_planted(found):
     said = sentence(found)
     assert said.startswith(
         "1 change would make multi-tier better in exploitability, and leave violence, risk of direct war and cost "
@@ -263,7 +260,7 @@ def test_the_sentence_names_the_clause_that_was_planted(found: SearchResult) -> 
     assert found.best[1] == "the lowest exploitability of those that beat the plan"
 
 
-def test_where_nothing_beats_the_plan_the_sentence_says_so() -> None:
+def test_where_nothing_beats_the_plan_the_sentence_says_so():
     def best_is_plan(framework: Framework, settings: Mapping[str, Any] = NOTHING) -> Objectives:
         worse = float(plain_values(framework) != plain_values(plan()))
         return Objectives(1 + worse, 1 + worse, 0.1, 1 + worse)
@@ -276,7 +273,7 @@ def test_where_nothing_beats_the_plan_the_sentence_says_so() -> None:
     assert [each.entry.framework.name for each in alone.positions if each.on_front] == ["multi-tier"]
 
 
-def test_single_changes_are_single_and_cover_what_matters(found: SearchResult) -> None:
+def test_single_changes_are_single_and_cover_what_matters(found):
     point, _ = SPACE.encode(plan())
     tried = alternatives(SPACE, point)
     moved = {name.rpartition(".")[2] if name[:4] == "tier" else name for name, _ in tried}
@@ -289,7 +286,7 @@ def test_single_changes_are_single_and_cover_what_matters(found: SearchResult) -
     assert better == ["quiet time that closes a case: 72 h rather than 48 h"]
 
 
-def test_changes_that_are_not_needed_are_taken_back() -> None:
+def test_changes_that_are_not_needed_are_taken_back():
     def only_quiet(framework: Framework) -> Objectives:
         return Objectives(abs(framework.case.quiet_hours.value - WANTED), 1.0, 0.1, 1.0)
 
@@ -314,7 +311,7 @@ def test_changes_that_are_not_needed_are_taken_back() -> None:
     assert shortened(SPACE, point, own, first, held, measured, most=0) == first
 
 
-def test_the_sentence_does_not_speak_for_frameworks_that_cannot_be_proposed() -> None:
+def test_the_sentence_does_not_speak_for_frameworks_that_cannot_be_proposed():
     """observe-only beats the plan here, but it has no tiers; and the plan is beaten in its own table."""
 
     def watching_is_best(framework: Framework, settings: Mapping[str, Any] = NOTHING) -> Objectives:
@@ -328,7 +325,7 @@ def test_the_sentence_does_not_speak_for_frameworks_that_cannot_be_proposed() ->
     assert "those left out that the search could not propose, none is at least as good" in sentence(alone)
 
 
-def test_the_proposed_framework_is_named_by_the_words_of_its_objective() -> None:
+def test_the_proposed_framework_is_named_by_the_words_of_its_objective():
     def harmless(framework: Framework, settings: Mapping[str, Any] = NOTHING) -> Objectives:
         return replace(planted(framework), war=0.1 + 0.1 * (framework.case.quiet_hours.value != WANTED))
 
@@ -336,7 +333,7 @@ def test_the_proposed_framework_is_named_by_the_words_of_its_objective() -> None
     assert named.best[1] == "the lowest risk of direct war of those that beat the plan"
 
 
-def test_changes_are_said_in_words() -> None:
+def test_changes_are_said_in_words():
     point, _ = SPACE.encode(plan())
 
     def words(**changed: Any) -> str:
@@ -361,7 +358,7 @@ def test_changes_are_said_in_words() -> None:
     )
 
 
-def test_a_search_that_chance_beats_says_so(found: SearchResult) -> None:
+def test_a_search_that_chance_beats_says_so(found):
     assert "dominates more than random" in beaten(found) or "NOT" in beaten(found)
     swapped = SearchResult(found.question, found.book, found.space, found.random, found.search)
     said = (beaten(found), beaten(swapped))
@@ -387,7 +384,7 @@ def by_draw(framework: Framework, settings: Mapping[str, Any] = NOTHING) -> Obje
 MIDDLE = float(np.median([draw[KEY] for draw in parameter_draws(25, 1, {})[RANGES]]))
 
 
-def test_the_sentence_says_in_how_many_draws_it_holds() -> None:
+def test_the_sentence_says_in_how_many_draws_it_holds():
     held = search_frameworks(question(draws=3), book(planted), quiet)
     assert (
         "under 3 of 3 draws from the ranges of the evidence and 3 of 3 draws of the posterior."
@@ -396,7 +393,7 @@ def test_the_sentence_says_in_how_many_draws_it_holds() -> None:
     assert "3.00" not in as_text(held, "") and "1.00 [0.44, 1.00]" in as_text(held, "By a stand-in.")
 
 
-def test_shares_over_draws_are_counted_with_their_intervals() -> None:
+def test_shares_over_draws_are_counted_with_their_intervals():
     draws = parameter_draws(25, 1, {})
     assert len(draws[RANGES]) == len(draws[POSTERIOR]) == 25 and draws == parameter_draws(25, 1, {})
     got = shares_of_draws(frameworks.load("ad-hoc"), plan(), draws, book(by_draw), NAMES)
@@ -413,7 +410,7 @@ def test_shares_over_draws_are_counted_with_their_intervals() -> None:
     )
 
 
-def test_what_the_user_set_is_not_drawn() -> None:
+def test_what_the_user_set_is_not_drawn():
     draws = parameter_draws(3, 1, {KEY: "2", "reliability": "0.5"})
     for every in draws.values():
         assert all(not {KEY, *PARTNERS} & draw.keys() for draw in every)
@@ -424,9 +421,7 @@ def test_what_the_user_set_is_not_drawn() -> None:
 # -- files, figure ----------------------------------------------------------------------------------
 
 
-def test_the_proposed_framework_is_a_file_that_says_where_it_comes_from(
-    found: SearchResult, tmp_path: Path
-) -> None:
+def test_the_proposed_framework_is_a_file_that_says_where_it_comes_from(found, tmp_path):
     path = tmp_path / "best.toml"
     path.write_text(files.framework_toml(found.proposed, "A comment.\nOf two lines."), encoding="utf-8")
     read = frameworks.load(path, known_states=STATES)
@@ -438,7 +433,7 @@ def test_the_proposed_framework_is_a_file_that_says_where_it_comes_from(
     assert said.exit_code == 0 and "closes after 72 quiet" in said.output
 
 
-def test_csv_and_json_say_the_same(found: SearchResult) -> None:
+def test_csv_and_json_say_the_same(found):
     rows = list(csv.DictReader(io.StringIO(files.front_csv(found))))
     summary = files.summary(found, "by a stand-in")
     assert len(rows) == summary["evaluated"] == len(found.everyone)
@@ -459,7 +454,7 @@ def test_csv_and_json_say_the_same(found: SearchResult) -> None:
     assert min(changed, key=lambda row: float(row["exploitability"]))["clause"] == "case"
 
 
-def test_the_figure_is_the_same_every_time_in_three_forms(found: SearchResult) -> None:
+def test_the_figure_is_the_same_every_time_in_three_forms(found):
     drawings = figure.draw(found, "Evaluated by a stand-in.")
     assert set(drawings) == {"front.svg", "front.png", "front.pdf"}
     assert drawings == figure.draw(found, "Evaluated by a stand-in.")
@@ -467,7 +462,7 @@ def test_the_figure_is_the_same_every_time_in_three_forms(found: SearchResult) -
     assert all(f'id="name-{name}"' in drawn_as for name in (*frameworks.shipped(), "proposed"))
 
 
-def test_names_beside_marks_do_not_cover_each_other() -> None:
+def test_names_beside_marks_do_not_cover_each_other():
     drawing = Figure(figsize=(7, 5))
     axes = drawing.subplots()
     axes.set_xlim(0, 1)
@@ -490,7 +485,7 @@ def invoke(*words: str) -> Result:
 SMALL = ("--simulated", "--budget", "8", "--runs", "2", "--workers", "1", "--set", "scenario.days=30")
 
 
-def test_the_command_tells_and_leaves_files_the_same_every_time(tmp_path: Path) -> None:
+def test_the_command_tells_and_leaves_files_the_same_every_time(tmp_path):
     told_of = [invoke(*SMALL, "--draws", "2", "--out", str(tmp_path / name)) for name in ("one", "two")]
     assert told_of[0].exit_code == 0, told_of[0].output
     for words in (
@@ -513,7 +508,7 @@ def test_the_command_tells_and_leaves_files_the_same_every_time(tmp_path: Path) 
     assert tomllib.loads((tmp_path / "one" / "best.toml").read_text("utf-8"))["name"].startswith("found-")
 
 
-def test_the_proposed_framework_names_the_whole_command_that_finds_it() -> None:
+def test_the_proposed_framework_names_the_whole_command_that_finds_it():
     assert again(question(), ExactEvaluation().options()) == "ceasefire design --budget 40 --seed 1"
     asked = question(
         names=("war", "cost"), counts=(1, 3), without=("sanctions",), fixed={"rules.russia": "a b.py:C"}
@@ -524,7 +519,7 @@ def test_the_proposed_framework_names_the_whole_command_that_finds_it() -> None:
     )
 
 
-def test_the_command_speaks_json() -> None:
+def test_the_command_speaks_json():
     said = invoke(
         *SMALL, "--draws", "0", "--format", "json", "--tiers", "1-2", "--objectives", "war,exploitability"
     )
@@ -539,7 +534,7 @@ def test_the_command_speaks_json() -> None:
     assert told_of["robustness"] == {} and told_of["best"]["chosen_as"]
 
 
-def test_what_cannot_be_used_is_refused_with_what_can() -> None:
+def test_what_cannot_be_used_is_refused_with_what_can():
     for words, said in (
         (("--objectives", "violense,war"), "did you mean 'violence'"),
         (("--objectives", "war"), "at least 2"),
@@ -552,7 +547,7 @@ def test_what_cannot_be_used_is_refused_with_what_can() -> None:
     assert parse_objectives(None) == NAMES and parse_objectives("cost, war") == ("war", "cost")
 
 
-def test_without_its_library_design_says_how_to_get_it(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_its_library_design_says_how_to_get_it(monkeypatch):
     real = importlib.util.find_spec
     monkeypatch.setattr(importlib.util, "find_spec", lambda name: None if name == "pymoo" else real(name))
     said = invoke()
@@ -572,7 +567,7 @@ class Interrupted:
         return plain(framework)
 
 
-def test_an_interruption_keeps_what_was_found() -> None:
+def test_an_interruption_keeps_what_was_found():
     shipped = len(frameworks.shipped())
     early = search_frameworks(question(budget=60), book(Interrupted(shipped + 30)), quiet)
     assert early.interrupted == "search" and len(early.everyone) == shipped + 30
@@ -589,9 +584,7 @@ def test_an_interruption_keeps_what_was_found() -> None:
 
 
 @pytest.mark.usefixtures("unrendered")
-def test_an_interrupted_command_leaves_its_files_and_ends_with_130(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_an_interrupted_command_leaves_its_files_and_ends_with_130(tmp_path, monkeypatch):
     stopping = Interrupted(25)
     monkeypatch.setattr("commands.workers.unfinished", lambda: tmp_path.parent / "unfinished")
     monkeypatch.setattr(SimulatedEvaluation, "__call__", lambda self, *given: stopping(*given))
@@ -608,7 +601,7 @@ def over(pool: ProcessPoolExecutor) -> Any:
     return mapped
 
 
-def test_two_processes_find_what_one_finds() -> None:
+def test_two_processes_find_what_one_finds():
     with ProcessPoolExecutor(2, mp_context=get_context("spawn")) as pool:
         many = search_frameworks(question(draws=2), Evaluations(plain, over(pool)), quiet)
     one = search_frameworks(question(draws=2), book(plain), quiet)
@@ -619,7 +612,7 @@ def test_two_processes_find_what_one_finds() -> None:
 # -- the exact evaluation ---------------------------------------------------------------------------
 
 
-def test_the_exact_objectives_are_those_of_the_solution() -> None:
+def test_the_exact_objectives_are_those_of_the_solution():
     one = frameworks.load("article-5")
     found, again = ExactEvaluation()(one), ExactEvaluation()(one)
     small = reduced(one, COARSE)
@@ -631,7 +624,7 @@ def test_the_exact_objectives_are_those_of_the_solution() -> None:
     assert found.violence > 0.0 and 0.0 <= found.war <= 1.0
 
 
-def test_the_exact_evaluation_takes_draws_of_parameters_by_the_day() -> None:
+def test_the_exact_evaluation_takes_draws_of_parameters_by_the_day():
     drawn = {
         "endings.collapse_hours": 131.0,
         "verification.delay_hours": 30.0,
@@ -645,7 +638,7 @@ def test_the_exact_evaluation_takes_draws_of_parameters_by_the_day() -> None:
     )
 
 
-def test_the_exact_evaluation_says_how_well_its_objectives_are_known() -> None:
+def test_the_exact_evaluation_says_how_well_its_objectives_are_known():
     one = frameworks.load("ad-hoc")
     small = reduced(one, COARSE)
     solution = solve(small.world, compose(small, keep_log=False).parties.responders, coarse=True, alone=True)
@@ -655,7 +648,7 @@ def test_the_exact_evaluation_says_how_well_its_objectives_are_known() -> None:
     assert abs(found.war - within_a_year(finer.value, solution.rate)) < 1.05 * width
 
 
-def test_the_risk_of_war_is_that_of_a_year_whatever_the_discount() -> None:
+def test_the_risk_of_war_is_that_of_a_year_whatever_the_discount():
     """At a constant hazard h the chance before a time drawn at rate d is h / (h + d); within a year 1 - exp(-h)."""
     for hazard, rate in itertools.product((0.0, 0.03, 2.0), (0.25, 1.0, 4.0)):
         said = within_a_year(hazard / (hazard + rate), rate)
@@ -664,7 +657,7 @@ def test_the_risk_of_war_is_that_of_a_year_whatever_the_discount() -> None:
     assert low == pytest.approx(high, rel=0.2), "the discount changes the policy, not the unit"
 
 
-def test_a_party_that_cannot_be_compiled_is_refused_before_the_search() -> None:
+def test_a_party_that_cannot_be_compiled_is_refused_before_the_search():
     own = "rules.russia=examples/cautious_neighbour.py:CautiousNeighbour"
     done = invoke("--simulated", "--budget", "2", "--draws", "0", "--workers", "2", "--set", own)
     assert done.exit_code == 2 and "cannot compile a party" in done.output
@@ -678,14 +671,12 @@ def test_a_party_that_cannot_be_compiled_is_refused_before_the_search() -> None:
         ("verification.delay_hours=30", "at most 24 h"),
     ],
 )
-def test_a_parameter_that_the_exact_evaluation_would_pass_over_is_refused_before_the_search(
-    setting: str, said: str
-) -> None:
+def test_a_parameter_that_the_exact_evaluation_would_pass_over_is_refused_before_the_search(setting, said):
     done = invoke("--budget", "2", "--draws", "0", "--workers", "2", "--set", setting)
     assert done.exit_code == 2 and said in done.output and setting.partition("=")[0] in done.output
 
 
-def test_every_draw_is_one_that_the_exact_evaluation_can_hold() -> None:
+def test_every_draw_is_one_that_the_exact_evaluation_can_hold():
     for draws in parameter_draws(4, 1, {}).values():
         for draw in draws:
             assert ExactEvaluation()(frameworks.load("article-5"), draw).exploitability > 0.0
@@ -694,7 +685,7 @@ def test_every_draw_is_one_that_the_exact_evaluation_can_hold() -> None:
 # -- the simulated evaluation -----------------------------------------------------------------------
 
 
-def test_the_simulated_objectives_are_means_of_cease_fires_a_year() -> None:
+def test_the_simulated_objectives_are_means_of_cease_fires_a_year():
     nobody = SimulatedEvaluation(8, 1)(frameworks.load("observe-only"))
     assert nobody.war == 0.0 and nobody.cost == 0.0 and nobody.violence > 0.0
     own = SimulatedEvaluation(8, 1)

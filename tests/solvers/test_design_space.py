@@ -15,7 +15,7 @@ from environment.toml_files import parse_toml
 SPACE = DesignSpace()
 
 
-def test_another_tick_makes_other_hours() -> None:
+def test_another_tick_makes_other_hours():
     rng = np.random.default_rng(3)
     coarse = DesignSpace(tick=48.0)
     for _ in range(20):
@@ -23,7 +23,7 @@ def test_another_tick_makes_other_hours() -> None:
         assert all(v % 48 == 0 for k, v in said.items() if k.endswith("_hours"))
 
 
-def test_what_may_be_searched_has_a_source_and_covers_the_plan() -> None:
+def test_what_may_be_searched_has_a_source_and_covers_the_plan():
     for variable in SPACE.variables:
         assert variable.unit and variable.source and variable.meaning and variable.words
         assert variable.status in ("stated", "inferred", "assumed")
@@ -34,7 +34,7 @@ def test_what_may_be_searched_has_a_source_and_covers_the_plan() -> None:
     assert other == [] and SPACE.differing(point, SPACE.repaired(point)) == []
 
 
-def test_a_digest_leaves_out_names_and_the_order_of_lists() -> None:
+def test_a_digest_leaves_out_names_and_the_order_of_lists():
     own = frameworks.load("multi-tier")
     table = frameworks.to_mapping(own)
     table["tier_3"]["measures"]["Russia"]["value"].reverse()
@@ -43,7 +43,7 @@ def test_a_digest_leaves_out_names_and_the_order_of_lists() -> None:
 
 
 @pytest.mark.parametrize("name", frameworks.shipped())
-def test_any_framework_can_be_written_and_read(name: str) -> None:
+def test_any_framework_can_be_written_and_read(name):
     whole = frameworks.load(name)
     assert frameworks.from_mapping(parse_toml(files.framework_toml(whole, ""), name)) == whole
 

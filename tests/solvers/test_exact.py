@@ -58,21 +58,17 @@ def in_engines(scenario: Scenario, policy: Path, **changes: Any) -> Scenario:
 
 
 @pytest.fixture(scope="module")
-def observed() -> tuple[Scenario, Solution]:
+def observed():
     return solved("observe-only")
 
 
 @pytest.fixture(scope="module")
-def plan() -> tuple[Scenario, Solution]:
+def plan():
     return solved("multi-tier", {**SMALL, "opportunities.value_points": 2})
 
 
 @pytest.fixture(scope="module")
-def policies(
-    tmp_path_factory: pytest.TempPathFactory,
-    observed: tuple[Scenario, Solution],
-    plan: tuple[Scenario, Solution],
-) -> dict[str, Path]:
+def policies(tmp_path_factory, observed, plan):
     folder = tmp_path_factory.mktemp("policies")
     found = {}
     for name, (_, solution) in (("observe-only", observed), ("multi-tier", plan)):
@@ -87,7 +83,7 @@ def policies(
 
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", shipped())
-def test_chances_of_every_tick_and_review_add_up(framework: str) -> None:
+def test_chances_of_every_tick_and_review_add_up(framework):
     scenario = reduced(framework, SMALL)
     joint = build(scenario.world, compose(scenario, keep_log=False).parties.responders, alone=True)
     for side in joint.sides:
@@ -104,7 +100,7 @@ def test_chances_of_every_tick_and_review_add_up(framework: str) -> None:
                     assert odds == pytest.approx(1.0, abs=1e-12)
 
 
-def test_states_of_one_key_have_the_same_future() -> None:
+def test_states_of_one_key_have_the_same_future():
     unit = Unit(reduced("multi-tier", SMALL).world, (3,))
     space = explore(unit)
     assert len(space.state_of) == len(space.states) == len({unit.key(state) for state in space.states})
@@ -113,9 +109,7 @@ def test_states_of_one_key_have_the_same_future() -> None:
 
 
 @pytest.mark.slow
-def test_every_state_is_met_by_a_run_of_the_engine_or_is_rare(
-    plan: tuple[Scenario, Solution], policies: dict[str, Path]
-) -> None:
+def test_every_state_is_met_by_a_run_of_the_engine_or_is_rare(plan, policies):
     """The solved violator never meets a state that the solver does not know."""
     scenario, _ = plan
     for replication in range(6):
@@ -126,7 +120,7 @@ def test_every_state_is_met_by_a_run_of_the_engine_or_is_rare(
 
 
 @pytest.mark.slow
-def test_states_and_transitions_can_be_read() -> None:
+def test_states_and_transitions_can_be_read():
     scenario = reduced("multi-tier", SMALL)
     side = build(scenario.world, compose(scenario, keep_log=False).parties.responders, alone=True).sides[0]
     states = pd.read_csv(io.StringIO(states_csv(side)))
@@ -144,7 +138,7 @@ def test_states_and_transitions_can_be_read() -> None:
     assert {"stop", "go on", "climb"} <= set(moves["answer"].dropna())
 
 
-def test_slow_states_move_as_probabilities_and_keep_their_means() -> None:
+def test_slow_states_move_as_probabilities_and_keep_their_means():
     world = reduced("multi-tier", {"readiness.grain": 0.25, "cohesion.fatigue_grain": 0.25}).world
     slow = slow_states(world, 4)
     assert slow.day_chance.sum(axis=2) == pytest.approx(1.0)
@@ -236,7 +230,7 @@ def brute_force(joint: Joint, ticks: int) -> float:
 
 
 @pytest.mark.slow
-def test_the_kernels_are_value_iteration_as_it_is_written_down() -> None:
+def test_the_kernels_are_value_iteration_as_it_is_written_down():
     scenario = reduced("article-5", SMALL | {"payoff.discount_per_year": 10.0})
     joint = build(scenario.world, compose(scenario, keep_log=False).parties.responders, alone=True)
     found = iterate(joint, 0.01)
@@ -246,7 +240,7 @@ def test_the_kernels_are_value_iteration_as_it_is_written_down() -> None:
 
 
 @pytest.mark.slow
-def test_the_bound_holds_and_narrows(observed: tuple[Scenario, Solution]) -> None:
+def test_the_bound_holds_and_narrows(observed):
     _, solution = observed
     tight = iterate(solution.joint, 0.01)
     for tolerance in (20.0, 2.0):
@@ -257,14 +251,14 @@ def test_the_bound_holds_and_narrows(observed: tuple[Scenario, Solution]) -> Non
 
 
 @pytest.mark.slow
-def test_the_best_policy_followed_is_worth_what_it_was_solved_for(plan: tuple[Scenario, Solution]) -> None:
+def test_the_best_policy_followed_is_worth_what_it_was_solved_for(plan):
     _, solution = plan
     again = iterate(solution.joint, 0.5, solution.result.policy)
     assert again.low <= solution.result.high and again.high >= solution.result.low
 
 
 @pytest.mark.slow
-def test_any_other_policy_is_worth_no_more(plan: tuple[Scenario, Solution]) -> None:
+def test_any_other_policy_is_worth_no_more(plan):
     _, solution = plan
     joint = solution.joint
     random = np.random.default_rng(7)
@@ -281,7 +275,7 @@ def test_any_other_policy_is_worth_no_more(plan: tuple[Scenario, Solution]) -> N
 
 
 @pytest.mark.slow
-def test_with_nothing_to_gain_the_best_is_to_comply() -> None:
+def test_with_nothing_to_gain_the_best_is_to_comply():
     settings = SMALL | {f"ladder.{level}.gain": 0.0 for level in (
         "harassing_fire", "sustained_shelling", "deep_strike", "local_incursion", "expanded_attack"
     )} | {"payoff.collapse": 0.0}  # fmt: skip
@@ -291,7 +285,7 @@ def test_with_nothing_to_gain_the_best_is_to_comply() -> None:
 
 
 @pytest.mark.slow
-def test_a_violation_that_nothing_stops_is_worth_its_flow_for_ever() -> None:
+def test_a_violation_that_nothing_stops_is_worth_its_flow_for_ever():
     """A level without exposure is held for ever, or for a day at a time until a better opportunity comes."""
     levels = ("sustained_shelling", "deep_strike", "local_incursion", "expanded_attack")
     settings = SMALL | {"halting.by_ukraine": 0.0, "ladder.harassing_fire.exposure": 0.0}
@@ -311,7 +305,7 @@ def test_a_violation_that_nothing_stops_is_worth_its_flow_for_ever() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("reliability", [0.0, 1.0])
-def test_promises_that_nobody_keeps_are_observe_only_and_kept_ones_leave_less(reliability: float) -> None:
+def test_promises_that_nobody_keeps_are_observe_only_and_kept_ones_leave_less(reliability):
     everybody = {"reliability": reliability, "reliability.ukraine": reliability}
     _, kept = solved("multi-tier", SMALL | everybody, alone=True)
     _, bare = solved("observe-only", SMALL, alone=True)
@@ -322,7 +316,7 @@ def test_promises_that_nobody_keeps_are_observe_only_and_kept_ones_leave_less(re
 
 
 @pytest.mark.slow
-def test_a_planted_loophole_is_named_and_closing_it_leaves_less() -> None:
+def test_a_planted_loophole_is_named_and_closing_it_leaves_less():
     """Quiet hours shorter than the violator's rest: the clock starts anew each time."""
     base = SMALL | {
         "opportunities.russia_per_day": 0.12,
@@ -343,9 +337,7 @@ def test_a_planted_loophole_is_named_and_closing_it_leaves_less() -> None:
 
 
 @pytest.mark.slow
-def test_both_engines_run_the_policy_alike(
-    plan: tuple[Scenario, Solution], policies: dict[str, Path]
-) -> None:
+def test_both_engines_run_the_policy_alike(plan, policies):
     scenario, _ = plan
     for replication in range(3):
         own = in_engines(scenario, policies["multi-tier"], **{"scenario.days": 200.0})
@@ -360,13 +352,8 @@ def test_both_engines_run_the_policy_alike(
 @pytest.mark.parametrize(("runs", "compared"), [(300, 100), pytest.param(700, 350, marks=pytest.mark.long)])
 @pytest.mark.parametrize("framework", ["observe-only", "multi-tier"])
 def test_simulated_the_policy_earns_its_value_and_no_shipped_rule_beats_it(
-    framework: str,
-    runs: int,
-    compared: int,
-    observed: tuple[Scenario, Solution],
-    plan: tuple[Scenario, Solution],
-    policies: dict[str, Path],
-) -> None:
+    framework, runs, compared, observed, plan, policies
+):
     scenario, solution = observed if framework == "observe-only" else plan
     cut = solution.result.high * math.exp(-solution.rate * float(scenario.values["scenario.days"]) / 365.0)
     earned = results(in_engines(scenario, policies[framework]), 11, range(runs))["t_utility"][:, 0]
@@ -385,7 +372,7 @@ def test_simulated_the_policy_earns_its_value_and_no_shipped_rule_beats_it(
 
 @pytest.mark.verification
 @pytest.mark.parametrize("framework", shipped())
-def test_simulated_the_policy_of_every_framework_earns_its_value(framework: str, tmp_path: Path) -> None:
+def test_simulated_the_policy_of_every_framework_earns_its_value(framework, tmp_path):
     scenario, solution = solved(framework)
     path = tmp_path / "policy.npz"
     save(as_arrays(solution.joint, solution.result.policy), path)
@@ -401,7 +388,7 @@ def test_simulated_the_policy_of_every_framework_earns_its_value(framework: str,
     assert NORMAL_999 * error < 0.02 * max(solution.result.value, 1.0)
 
 
-def test_a_policy_that_is_no_file_or_no_policy_is_refused(tmp_path: Path) -> None:
+def test_a_policy_that_is_no_file_or_no_policy_is_refused(tmp_path):
     nothing = tmp_path / "nothing.npz"
     nothing.write_bytes(b"not a policy")
     for path in (nothing, tmp_path / "missing.npz"):
@@ -412,7 +399,7 @@ def test_a_policy_that_is_no_file_or_no_policy_is_refused(tmp_path: Path) -> Non
 # -- the reduced scenario --------------------------------------------------------------------------
 
 
-def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery() -> None:
+def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery():
     from agents.reliability import tier_probabilities
 
     full = resolve("multi-tier", settings={"reliability.tier_2": 0.22}).world
@@ -423,7 +410,7 @@ def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery() -> None:
 
 
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
-def test_the_reduced_scenario_has_the_full_ones_odds_under_every_stance(stance: str) -> None:
+def test_the_reduced_scenario_has_the_full_ones_odds_under_every_stance(stance):
     """Reliability is that of the reference state; those who act as one need their own where the US departs from it."""
     from agents.reliability import tier_probabilities
 
@@ -452,20 +439,20 @@ def test_the_reduced_scenario_has_the_full_ones_odds_under_every_stance(stance: 
         ({"framework.entry.condition": "peace-deal", "framework.entry.days": 5.0}, "in force"),
     ],
 )
-def test_what_the_reduced_scenario_cannot_hold_is_refused(settings: dict[str, Any], words: str) -> None:
+def test_what_the_reduced_scenario_cannot_hold_is_refused(settings, words):
     with pytest.raises(BadInput, match=words):
         reduced("multi-tier", settings)
 
 
 @pytest.mark.slow
-def test_the_core_is_close_to_the_whole() -> None:
+def test_the_core_is_close_to_the_whole():
     _, whole = solved("multi-tier", SMALL)
     _, core = solved("multi-tier", SMALL, alone=True)
     assert core.exploitability == pytest.approx(whole.exploitability, rel=0.01)
     assert core.joint.size * 10 < whole.joint.size
 
 
-def test_many_tiers_delivered_at_once_are_all_counted() -> None:
+def test_many_tiers_delivered_at_once_are_all_counted():
     tiers = {f"framework.tier_{k}.{key}": value for k in (2, 3) for key, value in (
         ("trigger", "breach"), ("opens_hours", 0.0)
     )}  # fmt: skip
@@ -476,7 +463,7 @@ def test_many_tiers_delivered_at_once_are_all_counted() -> None:
 
 
 @pytest.mark.slow
-def test_components_are_counted_apart() -> None:
+def test_components_are_counted_apart():
     """Where forces fire on shelling already, the best violator runs some risk of war; else he keeps below it."""
     _, solution = solved("multi-tier", SMALL | {"measures.reassurance_force_land.engages": 2}, alone=True)
     worth = [
@@ -486,7 +473,7 @@ def test_components_are_counted_apart() -> None:
     assert worth[1].value < 1.0
 
 
-def test_answers_are_those_of_reviews() -> None:
+def test_answers_are_those_of_reviews():
     """Policies and kernels number the answers as the engines do."""
     assert (STOP, PERSIST, ESCALATE) == (0, 1, 2)
     space = explore(Unit(reduced("observe-only", SMALL).world, (3,)))

@@ -88,12 +88,12 @@ def forgets() -> Node:
         (lambda: move(0, "m", {"a": move(1, "m", {"a": LEAF}), "b": LEAF}), "information set m"),
     ],
 )
-def test_a_tree_that_means_nothing_is_refused_with_a_word(build: object, words: str) -> None:
+def test_a_tree_that_means_nothing_is_refused_with_a_word(build, words):
     with pytest.raises(BadInput, match=words):
         Game("Wrong", ("A", "B"), build())  # type: ignore[operator]
 
 
-def test_a_strategy_that_is_none_is_refused_with_a_word() -> None:
+def test_a_strategy_that_is_none_is_refused_with_a_word():
     flat = flatten(trees.signorino(0, 1, -1, -1, 0))
     good = {"A": {"status quo": 0.5, "attack": 0.5}, "B": {"capitulate": 1.0, "war": 0.0}}
     assert flat.named(flat.behaviour(good)) == good
@@ -107,7 +107,7 @@ def test_a_strategy_that_is_none_is_refused_with_a_word() -> None:
             flat.behaviour(wrong)
 
 
-def test_solvers_refuse_what_they_cannot_solve() -> None:
+def test_solvers_refuse_what_they_cannot_solve():
     kuhn = trees.kuhn()
     with pytest.raises(BadInput, match="perfect information"):
         subgame_perfect(kuhn)
@@ -132,7 +132,7 @@ def test_solvers_refuse_what_they_cannot_solve() -> None:
 
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize("n", [2, 3])
-def test_a_best_answer_is_the_best_of_all_plans(seed: int, n: int) -> None:
+def test_a_best_answer_is_the_best_of_all_plans(seed, n):
     flat = random_game(seed, n)
     rng = np.random.default_rng(seed)
     behaviour = flat.uniform()
@@ -150,7 +150,7 @@ def test_a_best_answer_is_the_best_of_all_plans(seed: int, n: int) -> None:
 
 
 @pytest.mark.parametrize("seed", range(4))
-def test_an_action_is_worth_what_a_change_to_it_brings(seed: int) -> None:
+def test_an_action_is_worth_what_a_change_to_it_brings(seed):
     """At the root, with nature's draw hidden, the value of an action is the expected payoff with it made sure."""
     flat = random_game(seed)
     behaviour = flat.uniform()
@@ -160,7 +160,7 @@ def test_an_action_is_worth_what_a_change_to_it_brings(seed: int) -> None:
         assert action_values(flat, behaviour)[first.first + i] == pytest.approx(sure, abs=1e-12)
 
 
-def test_exploitability_is_nothing_at_an_equilibrium_and_what_a_best_answer_wins_elsewhere() -> None:
+def test_exploitability_is_nothing_at_an_equilibrium_and_what_a_best_answer_wins_elsewhere():
     flat = flatten(trees.kuhn())
     solved = zero_sum(flat).behaviour
     assert abs(nash_conv(flat, solved)) < 1e-12
@@ -172,7 +172,7 @@ def test_exploitability_is_nothing_at_an_equilibrium_and_what_a_best_answer_wins
 # -- backward induction ------------------------------------------------------------------------------
 
 
-def test_ties_go_to_the_first_action_or_to_whom_they_are_said_to_favour_and_are_named() -> None:
+def test_ties_go_to_the_first_action_or_to_whom_they_are_said_to_favour_and_are_named():
     tree = move(0, "root", {"x": end(1, 0), "y": end(1, 5), "z": end(0, 9)})
     assert subgame_perfect(tree) == ((1.0, 0.0), {"root": "x"}, ("root",))
     assert subgame_perfect(tree, favour=1).choices == {"root": "y"}
@@ -180,7 +180,7 @@ def test_ties_go_to_the_first_action_or_to_whom_they_are_said_to_favour_and_are_
     assert subgame_perfect(move(0, "root", {"x": end(1, 0), "y": end(0, 5)})).tied == ()
 
 
-def test_all_equilibria_include_those_that_a_tie_further_down_makes() -> None:
+def test_all_equilibria_include_those_that_a_tie_further_down_makes():
     """The ultimatum with whole shares: the responder may or may not take nothing."""
     offers = {f"{k}": move(1, f"offer {k}", {"accept": end(2 - k, k), "refuse": end(0, 0)}) for k in range(3)}
     assert all_payoffs(move(0, "offer", offers)) == ((1.0, 1.0), (2.0, 0.0))
@@ -188,13 +188,13 @@ def test_all_equilibria_include_those_that_a_tie_further_down_makes() -> None:
         all_payoffs(move(0, "offer", offers), limit=1)
 
 
-def test_nature_is_averaged_and_certain_draws_leave_no_node() -> None:
+def test_nature_is_averaged_and_certain_draws_leave_no_node():
     tree = nature("coin", {"heads": (Fraction(1, 4), end(4)), "tails": (Fraction(3, 4), end(0))})
     assert subgame_perfect(tree).payoffs == (1.0,)
     assert nature("sure", {"yes": (1.0, LEAF), "no": (0.0, end(9, 9))}) is LEAF
 
 
-def test_parts_that_are_shared_keep_a_long_game_small() -> None:
+def test_parts_that_are_shared_keep_a_long_game_small():
     node: Node = end(0.0)
     for t in range(5000):
         node = move(0, f"{t}", {"on": node, "on as well": node, "stop": end(-1.0)})
@@ -205,7 +205,7 @@ def test_parts_that_are_shared_keep_a_long_game_small() -> None:
 
 
 @pytest.mark.parametrize("seed", range(8))
-def test_every_equilibrium_found_is_one_and_their_number_is_odd(seed: int) -> None:
+def test_every_equilibrium_found_is_one_and_their_number_is_odd(seed):
     rng = np.random.default_rng(seed)
     a, b = rng.normal(size=(2, 4, 3 + seed % 3))
     found = equilibria(a, b)
@@ -216,7 +216,7 @@ def test_every_equilibrium_found_is_one_and_their_number_is_odd(seed: int) -> No
         assert (e.row @ b).max() == pytest.approx(e.payoffs[1], abs=1e-9)
 
 
-def test_known_numbers_of_equilibria() -> None:
+def test_known_numbers_of_equilibria():
     assert len(equilibria(np.eye(3), np.eye(3)).equilibria) == 7, (
         "coordination on three: one for each support"
     )
@@ -228,9 +228,7 @@ def test_known_numbers_of_equilibria() -> None:
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_commitment_by_linear_programmes_is_commitment_in_the_tree_and_beats_every_equilibrium(
-    seed: int,
-) -> None:
+def test_commitment_by_linear_programmes_is_commitment_in_the_tree_and_beats_every_equilibrium(seed):
     rng = np.random.default_rng(seed)
     a, b = rng.normal(size=(2, 3, 4))
     lines = stackelberg(a, b)
@@ -241,7 +239,7 @@ def test_commitment_by_linear_programmes_is_commitment_in_the_tree_and_beats_eve
     assert answered(flat, tree.behaviour, 0).payoffs[0] == pytest.approx(lines.payoffs[0], abs=1e-7)
 
 
-def test_bagwell_s_leader_commits_to_s_and_gains_more_by_mixing() -> None:
+def test_bagwell_s_leader_commits_to_s_and_gains_more_by_mixing():
     seen = subgame_perfect(bimatrix_tree(LEADER, FOLLOWER, seen=True))
     assert seen.payoffs == (5.0, 2.0)
     mixed = stackelberg(LEADER, FOLLOWER)
@@ -249,7 +247,7 @@ def test_bagwell_s_leader_commits_to_s_and_gains_more_by_mixing() -> None:
 
 
 @pytest.mark.parametrize("seed", range(4))
-def test_the_best_announced_strategy_of_a_tree_is_at_least_any_other(seed: int) -> None:
+def test_the_best_announced_strategy_of_a_tree_is_at_least_any_other(seed):
     """In trees with chance and several information sets, against random announced strategies and its equilibria."""
     flat = random_game(seed)
     best = best_announced(flat, 0).payoffs[0]
@@ -264,7 +262,7 @@ def test_the_best_announced_strategy_of_a_tree_is_at_least_any_other(seed: int) 
         assert answered(flat, behaviour, 0).payoffs[0] <= best + 1e-7
 
 
-def test_a_plan_seen_through_noise_is_the_same_game_as_a_tree_and_as_a_table() -> None:
+def test_a_plan_seen_through_noise_is_the_same_game_as_a_tree_and_as_a_table():
     seen = observed(LEADER, FOLLOWER, 0.07)
     form = normal_form(flatten(observed_tree(LEADER, FOLLOWER, 0.07)))
     assert form.a == pytest.approx(seen.leader) and form.b == pytest.approx(seen.follower)
@@ -274,7 +272,7 @@ def test_a_plan_seen_through_noise_is_the_same_game_as_a_tree_and_as_a_table() -
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_the_sequence_form_and_the_normal_form_have_one_value(seed: int) -> None:
+def test_the_sequence_form_and_the_normal_form_have_one_value(seed):
     flat = random_game(seed, zero=True)
     solved = zero_sum(flat)
     form = normal_form(flat)
@@ -288,7 +286,7 @@ def test_the_sequence_form_and_the_normal_form_have_one_value(seed: int) -> None
 
 
 @pytest.mark.parametrize("seed", range(3))
-def test_logit_is_blind_chance_at_0_satisfies_its_equations_and_approaches_an_equilibrium(seed: int) -> None:
+def test_logit_is_blind_chance_at_0_satisfies_its_equations_and_approaches_an_equilibrium(seed):
     flat = random_game(seed)
     assert logit_equilibrium(flat, 0.0).behaviour == pytest.approx(flat.uniform())
     assert logit_equilibrium(flat, 1e-6).behaviour == pytest.approx(flat.uniform(), abs=1e-5)
@@ -300,7 +298,7 @@ def test_logit_is_blind_chance_at_0_satisfies_its_equations_and_approaches_an_eq
     assert gaps[2] < gaps[1] < gaps[0] and gaps[2] < 0.02
 
 
-def test_logit_equations_hold_action_by_action() -> None:
+def test_logit_equations_hold_action_by_action():
     """Written out once more: odds of two actions are exp(lambda x difference of their values)."""
     flat = flatten(trees.kuhn())
     found = logit_equilibrium(flat, 3.0).behaviour
@@ -310,7 +308,7 @@ def test_logit_equations_hold_action_by_action() -> None:
         assert odds == pytest.approx(3.0 * (worth[each.span][1:] - worth[each.first]), abs=1e-8)
 
 
-def test_logit_leads_to_the_risk_dominant_equilibrium() -> None:
+def test_logit_leads_to_the_risk_dominant_equilibrium():
     """Coordination with two strict equilibria: the branch from blind chance selects one (McKelvey and Palfrey)."""
     a = np.array([[3.0, 0.0], [0.0, 1.0]])
     flat = flatten(bimatrix_tree(a, a))
@@ -318,7 +316,7 @@ def test_logit_leads_to_the_risk_dominant_equilibrium() -> None:
     assert found.behaviour[flat.sets[0].span] == pytest.approx([1.0, 0.0], abs=1e-6)
 
 
-def test_a_lambda_beyond_what_numbers_hold_is_refused_with_the_largest_that_was_reached() -> None:
+def test_a_lambda_beyond_what_numbers_hold_is_refused_with_the_largest_that_was_reached():
     with pytest.raises(BadInput, match="could not be followed further"):
         logit_equilibrium(flatten(trees.chain_store(3, 0.1, 0.5)), 1e5)
     nearest = logit_limit(flatten(trees.chain_store(3, 0.1, 0.5)), 1e5)
@@ -328,7 +326,7 @@ def test_a_lambda_beyond_what_numbers_hold_is_refused_with_the_largest_that_was_
 # -- automata -----------------------------------------------------------------------------------------
 
 
-def test_grim_trigger_is_worth_the_geometric_sum() -> None:
+def test_grim_trigger_is_worth_the_geometric_sum():
     machine = grim_trigger(5, 3, 1, 0.6, 0.1)
     worth = values(machine, 0.8)
     assert worth[1] == pytest.approx([1 / 0.2] * 2)
@@ -339,7 +337,7 @@ def test_grim_trigger_is_worth_the_geometric_sum() -> None:
 # -- the exported text ------------------------------------------------------------------------------------
 
 
-def test_numbers_are_written_as_exact_ratios_and_probabilities_sum_to_one() -> None:
+def test_numbers_are_written_as_exact_ratios_and_probabilities_sum_to_one():
     assert (exact(0.1), exact(1e-7), exact(3), exact(Fraction(1, 3))) == (
         Fraction(1, 10),
         Fraction(1, 10_000_000),
@@ -355,7 +353,7 @@ def test_numbers_are_written_as_exact_ratios_and_probabilities_sum_to_one() -> N
     assert len(odds) == 3 and sum(odds) == 1
 
 
-def test_the_text_has_every_node_once_in_prefix_order_and_numbers_sets_by_player() -> None:
+def test_the_text_has_every_node_once_in_prefix_order_and_numbers_sets_by_player():
     flat = flatten(trees.kuhn())
     rows = efg(flat.game).splitlines()[3:]
     assert [rows[0][0], rows[1][0]] == ["c", "p"]

@@ -85,7 +85,7 @@ def nested(flat: Flat, behaviour: Floats) -> list[list[list[float]]]:
 
 
 @pytest.mark.parametrize("name", GAMES)
-def test_any_profile_is_worth_the_same_and_has_the_same_largest_regret(name: str, tmp_path: Path) -> None:
+def test_any_profile_is_worth_the_same_and_has_the_same_largest_regret(name, tmp_path):
     flat = flatten(GAMES[name]())
     game = theirs(flat.game, tmp_path)
     rng = np.random.default_rng(1)
@@ -113,7 +113,7 @@ def test_any_profile_is_worth_the_same_and_has_the_same_largest_regret(name: str
         *(("cease-fire", x) for x in (0.05, 0.5)),
     ],
 )
-def test_logit_equilibria_are_the_same_action_by_action(name: str, precision: float, tmp_path: Path) -> None:
+def test_logit_equilibria_are_the_same_action_by_action(name, precision, tmp_path):
     import pygambit
 
     flat = flatten(GAMES[name]())
@@ -123,7 +123,7 @@ def test_logit_equilibria_are_the_same_action_by_action(name: str, precision: fl
 
 
 @pytest.mark.parametrize("n", [(2, 1), (4, 1), (4, 2), (5, 2)])
-def test_values_of_recursive_inspection_are_the_same_exactly(n: tuple[int, int], tmp_path: Path) -> None:
+def test_values_of_recursive_inspection_are_the_same_exactly(n, tmp_path):
     import pygambit
 
     game = trees.dresher(*n, 1.0, 1.0)
@@ -131,7 +131,7 @@ def test_values_of_recursive_inspection_are_the_same_exactly(n: tuple[int, int],
     assert zero_sum(flatten(game)).value == pytest.approx(float(exact), abs=1e-12)
 
 
-def test_kuhn_s_poker_is_worth_minus_one_eighteenth_to_both_solvers(tmp_path: Path) -> None:
+def test_kuhn_s_poker_is_worth_minus_one_eighteenth_to_both_solvers(tmp_path):
     import pygambit
 
     solved = pygambit.nash.lp_solve(theirs(trees.kuhn(), tmp_path), rational=True).equilibrium
@@ -139,7 +139,7 @@ def test_kuhn_s_poker_is_worth_minus_one_eighteenth_to_both_solvers(tmp_path: Pa
     assert zero_sum(flatten(trees.kuhn())).value == pytest.approx(-1 / 18, abs=1e-12)
 
 
-def test_leduc_hold_em_is_solved_in_the_eyes_of_both(tmp_path: Path) -> None:
+def test_leduc_hold_em_is_solved_in_the_eyes_of_both(tmp_path):
     """No regret and the published value. (Gambit's own linear programme in floating point does not solve this one.)"""
     flat = flatten(trees.leduc())
     ours = zero_sum(flat)
@@ -150,7 +150,7 @@ def test_leduc_hold_em_is_solved_in_the_eyes_of_both(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["inspection", "bagwell", "crisis"])
-def test_all_equilibria_give_the_same_payoffs(name: str, tmp_path: Path) -> None:
+def test_all_equilibria_give_the_same_payoffs(name, tmp_path):
     """Gambit enumerates exactly, on the reduced normal form of the file."""
     import pygambit
 
@@ -164,9 +164,7 @@ def test_all_equilibria_give_the_same_payoffs(name: str, tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize("levels", [(5,), (4, 5)])
-def test_nobody_regrets_anything_anywhere_in_the_solved_cease_fire_game(
-    levels: tuple[int, ...], tmp_path: Path
-) -> None:
+def test_nobody_regrets_anything_anywhere_in_the_solved_cease_fire_game(levels, tmp_path):
     """Gambit's agent regret looks at every information set, so 0 at all of them is subgame perfection."""
     flat = flatten(ceasefire(0.0, levels))
     solved = subgame_perfect(flat.game)
@@ -187,7 +185,7 @@ def test_nobody_regrets_anything_anywhere_in_the_solved_cease_fire_game(
     assert any(regret(one) > 1e-3 for one in untied), "a choice that is not the best is seen"
 
 
-def test_the_sequential_equilibrium_in_doubt_leaves_next_to_no_regret(tmp_path: Path) -> None:
+def test_the_sequential_equilibrium_in_doubt_leaves_next_to_no_regret(tmp_path):
     flat = flatten(ceasefire(0.45))
     found = logit_equilibrium(flat, 5.0).behaviour
     profile = theirs(flat.game, tmp_path).mixed_behavior_profile(nested(flat, found), rational=False)

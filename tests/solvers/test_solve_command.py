@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -25,7 +24,7 @@ def invoke(*words: str) -> Result:
 
 
 @pytest.mark.slow
-def test_solve_writes_the_policy_without_simulating(tmp_path: Path) -> None:
+def test_solve_writes_the_policy_without_simulating(tmp_path):
     done = invoke("--framework", "article-5", "--game", "--out", str(tmp_path))
     assert done.exit_code == 0, done.output
     assert len(load(str(tmp_path / "article-5.npz")).values) == 2
@@ -33,7 +32,7 @@ def test_solve_writes_the_policy_without_simulating(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
-def test_interrupted_solve_keeps_finished_frameworks(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_interrupted_solve_keeps_finished_frameworks(tmp_path, monkeypatch):
     real = solve._solved
 
     def stopped(full: Any, *others: Any) -> Any:
@@ -51,13 +50,13 @@ def test_interrupted_solve_keeps_finished_frameworks(tmp_path: Path, monkeypatch
 
 
 @pytest.mark.slow
-def test_solve_rejects_settings_in_which_no_violation_pays() -> None:
+def test_solve_rejects_settings_in_which_no_violation_pays():
     done = invoke("--framework", "article-5", "--set", "opportunities.russia_per_day=0")
     assert done.exit_code == 2 and "--set" in done.output
     assert "none does, even under observe-only" in done.output
 
 
-def test_what_cannot_be_solved_is_refused_before_anything_is(tmp_path: Path) -> None:
+def test_what_cannot_be_solved_is_refused_before_anything_is(tmp_path):
     text = (DATA / "frameworks" / "article-5.toml").read_text("utf-8").replace('"article-5"', '"mine"', 1)
     files = [tmp_path / "one.toml", tmp_path / "two.toml"]
     for file in files:

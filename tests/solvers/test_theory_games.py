@@ -43,17 +43,17 @@ def gap(case: ClosedForm, point: Point, **moved: float) -> float:
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("case", "point"), POINTS)
-def test_a_solver_finds_the_closed_form(case: ClosedForm, point: Point) -> None:
+def test_a_solver_finds_the_closed_form(case, point):
     assert gap(case, point) <= case.tolerance, case.sentence
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("case", "point", "name"), MOVED)
-def test_an_input_off_by_two_in_a_hundred_is_seen(case: ClosedForm, point: Point, name: str) -> None:
+def test_an_input_off_by_two_in_a_hundred_is_seen(case, point, name):
     assert gap(case, point, **{name: point[name] * (1.0 + ERROR)}) > case.tolerance, case.sentence
 
 
-def test_the_registry_has_its_closed_forms_each_with_points_and_tested_inputs() -> None:
+def test_the_registry_has_its_closed_forms_each_with_points_and_tested_inputs():
     assert len({case.id for case in CASES}) == len(CASES) == 26
     single = {"K1", "L1"}  # two poker games that have one published value each
     for case in CASES:
@@ -70,7 +70,7 @@ NUMBERS = {
 
 
 @pytest.mark.parametrize("key", NUMBERS)
-def test_the_published_numbers_are_those_of_the_closed_forms(key: str) -> None:
+def test_the_published_numbers_are_those_of_the_closed_forms(key):
     """So that a formula that was written down wrongly does not go unnoticed."""
     case = next(c for c in CASES if c.id == key)
     place, numbers = NUMBERS[key]
@@ -80,25 +80,23 @@ def test_the_published_numbers_are_those_of_the_closed_forms(key: str) -> None:
 # -- what the closed forms say in words -----------------------------------------------------------------
 
 
-def test_worse_monitoring_asks_for_more_patience() -> None:
+def test_worse_monitoring_asks_for_more_patience():
     stage = {"temptation": 5.0, "reward": 3.0, "punishment": 1.0}
     needed = [patience(**stage, d=d, a=a)[0] for d, a in ((1.0, 0.0), (0.5, 0.0), (0.6, 0.1))]
     assert needed == pytest.approx([0.5, 2 / 3, 0.7142857], abs=1e-6)
 
 
-def test_a_commitment_that_is_not_seen_at_all_is_worth_nothing() -> None:
+def test_a_commitment_that_is_not_seen_at_all_is_worth_nothing():
     blind = equilibria_observed(LEADER, FOLLOWER, 0.5)
     assert {round(e.payoffs[0], 9) for e in blind} == {4.0}, "the outcome without commitment"
 
 
-def test_a_commitment_that_is_seen_dimly_keeps_nearly_all_of_its_worth_in_one_equilibrium_and_none_in_another() -> (
-    None
-):
+def test_a_commitment_that_is_seen_dimly_keeps_nearly_all_of_its_worth_in_one_equilibrium_and_none_in_another():
     worth = sorted(e.payoffs[0] for e in equilibria_observed(LEADER, FOLLOWER, 0.01))
     assert worth[0] == pytest.approx(4.0) and worth[-1] == pytest.approx(4.98979591836)
 
 
-def test_without_noise_the_follower_s_best_answers_are_those_to_the_plan_itself() -> None:
+def test_without_noise_the_follower_s_best_answers_are_those_to_the_plan_itself():
     seen = observed(LEADER, FOLLOWER, 0.0)
     for column, answer in enumerate(seen.answers):
         assert [seen.leader[i, column] for i in (0, 1)] == [LEADER[i, answer[i]] for i in (0, 1)]
@@ -113,7 +111,7 @@ HARD = {"0": 0.7, "1": 0.15, "2": 0.15}
 """Odds of the signals if nobody attacks, if the first does, and if the second does, who is hard to attribute."""
 
 
-def test_fewer_false_alarms_strengthen_deterrence() -> None:
+def test_fewer_false_alarms_strengthen_deterrence():
     """Baliga, Bueno de Mesquita and Wolitzky 2020: the fewer, the fewer attacks."""
     rates = []
     for alarm in (0.15, 0.1, 0.05, 0.02):
@@ -122,20 +120,20 @@ def test_fewer_false_alarms_strengthen_deterrence() -> None:
     assert all(later < earlier - 1e-3 for earlier, later in itertools.pairwise(rates)), rates
 
 
-def test_detecting_more_attacks_that_are_hard_to_attribute_can_weaken_deterrence() -> None:
+def test_detecting_more_attacks_that_are_hard_to_attribute_can_weaken_deterrence():
     """What is newly detected is taken for the other's: the belief in what points at the first is diluted."""
     before = attack_rate(CHANCES, {"0": QUIET, "1": CLEAR, "2": HARD}, SHARP)
     after = attack_rate(CHANCES, {"0": QUIET, "1": CLEAR, "2": {"0": 0.3, "1": 0.55, "2": 0.15}}, SHARP)
     assert after > before + 1e-3, (before, after)
 
 
-def test_detecting_more_attacks_and_attributing_them_rightly_strengthens_it() -> None:
+def test_detecting_more_attacks_and_attributing_them_rightly_strengthens_it():
     before = attack_rate(CHANCES, {"0": QUIET, "1": CLEAR, "2": HARD}, SHARP)
     after = attack_rate(CHANCES, {"0": QUIET, "1": CLEAR, "2": {"0": 0.3, "1": 0.15, "2": 0.55}}, SHARP)
     assert after < before - 1e-3, (before, after)
 
 
-def test_the_attack_rates_are_those_of_an_equilibrium() -> None:
+def test_the_attack_rates_are_those_of_an_equilibrium():
     odds = {"0": QUIET, "1": CLEAR, "2": HARD}
     flat = flatten(trees.attribution((0.1, 0.5, 0.9), (0.1, 0.5, 0.9), CHANCES, odds))
     found = logit_equilibrium(flat, 200.0)
