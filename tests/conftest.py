@@ -89,6 +89,11 @@ def pytest_collection_finish() -> None:
     gc.set_threshold(20_000, 20, 20)
 
 
+def pytest_sessionfinish() -> None:
+    """DuckDB would report frozen objects as leaks."""
+    gc.unfreeze()
+
+
 @pytest.fixture(scope="session", autouse=True)
 def _workers_start_ready() -> None:
     """Compile the model once, and have the server that forks a sweep's workers load what any test's engine needs.
