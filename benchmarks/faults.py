@@ -313,7 +313,7 @@ def main() -> None:
     parser.add_argument("--reach", type=Path, help="what benchmarks.reach recorded on this checkout")
     parser.add_argument("--only", type=int, nargs="+", metavar="NUMBER", help="these faults, counted from 1")
     parser.add_argument(
-        "--seconds", type=float, default=20.0, help="processor time of the tests for one fault"
+        "--seconds", type=float, default=30.0, help="processor time of the tests for one fault"
     )
     parser.add_argument("--remember", action="store_true", help="store which test noticed each fault")
     parser.add_argument("--draw", type=int, metavar="SEED", help="replace the drawn faults, and run nothing")
