@@ -34,7 +34,7 @@ GRACE = 1.2
 def _check_files(options: Mapping[str, Any]) -> None:
     """Read the TOML files among the options, so that one past a limit is rejected before heavy libraries load."""
     from environment.toml_files import is_toml, read_toml
-    from experiments.study import read_study_toml
+    from experiments.study_toml import read_study_toml
 
     for name in FILES & options.keys():
         for value in options[name] if isinstance(options[name], tuple) else (options[name],):

@@ -9,7 +9,6 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
 from pathlib import Path
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
@@ -18,15 +17,14 @@ from pydantic import ValidationError
 from pydantic_core import ErrorDetails
 
 from environment import frameworks
-from environment.errors import BadInput, nearest, notice
-from environment.formatting import as_kind, as_name, listed, meant
+from environment.errors import BadInput, nearest
+from environment.formatting import as_kind, as_name, meant
 from environment.package_names import former_names
 from environment.sourced import NOTHING
-from environment.toml_files import decimal_commas, is_toml, read_text, read_toml, user_path
+from environment.toml_files import is_toml, read_toml, user_path
 from experiments.keys import unquote_number
 from experiments.sampling import Sample, read_sample
 from experiments.study_model import (
-    ALLOWED,
     DEFAULT_SEED,
     FRAMEWORK_SETTINGS,
     LITERALS,
@@ -40,6 +38,7 @@ from experiments.study_model import (
     Violator,
     check_study,
 )
+from experiments.study_toml import ALLOWED, commas_noticed, read_study_toml
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
@@ -288,42 +287,6 @@ def _names(fault: ErrorDetails) -> list[str]:
 
 
 # -- The file itself ---------------------------------------------------------------------------
-
-
-def read_study_toml(path: Path, where: str) -> dict[str, Any]:
-    """The tables of a study's file.
-
-    Errors
-    ------
-    BadInput
-        For a file that cannot be read. A number too long to read is refused with what its field may be.
-    """
-    try:
-        return read_toml(path, where)
-    except BadInput as fault:
-        if fault.field not in ALLOWED:
-            raise
-        raise BadInput(fault.field, fault.received, ALLOWED[fault.field], where=fault.where) from None
-
-
-@contextmanager
-def commas_noticed(path: Path, where: str) -> Iterator[None]:
-    """While a study is checked, explain how lists with decimal commas are read, or why they are rejected."""
-    lists = decimal_commas(read_text(path, where))
-    try:
-        yield
-    except BadInput as fault:
-        for each in lists:
-            key = each.key.removeprefix("parameters.").removeprefix("sample.keys.")
-            if key and key in fault.field:
-                allowed = f"numbers with a decimal point: write [{', '.join(each.meant)}]"
-                raise BadInput(each.key, each.written, allowed, where=where) from None
-        raise
-    for each in lists:
-        notice(
-            f"{where}: {each.key or 'a list'} = {each.written} is read as {listed(each.read)}; "
-            f"for {listed(each.meant)} write a decimal point: [{', '.join(each.meant)}]"
-        )
 
 
 # -- The files that a study names: looked up beside it, and stored whole with it ---------------

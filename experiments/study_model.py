@@ -16,19 +16,8 @@ from environment.formatting import NAME
 from environment.parameters import expanded
 from experiments.keys import BESIDE, LOSS, VIOLATORS
 from experiments.sampling import Sample, draw, within
+from experiments.study_toml import MOST_RUNS
 
-MOST_RUNS = 10_000_000
-
-ALLOWED = {
-    "name": f"a text in quotes: {NAME}, at most 64",
-    "title": "a text in quotes, up to 4,000 characters",
-    "question": "a text in quotes, up to 4,000 characters",
-    "days": "a number above 0 and up to 36,525 (d)",
-    "runs": f"a whole number from 1 to {MOST_RUNS:,}",
-    "seed": "a whole number from 0 to 2**64 - 1",
-    "precision": "a number above 0 and up to 10",
-}
-"""Descriptions of the allowed values of a study's fields."""
 DEFAULT_SEED = 1
 LARGEST_SEED = 2**64 - 1
 NESTED = ("opportunities", "reviews", "full")
