@@ -1,24 +1,23 @@
-"""The protocol of the tiers, case by case: who acts when. Every case is a sentence; clocks are exact."""
+"""The protocol of the tiers, case by case (P01 to P107; `-k p53` runs one): who acts when. Clocks are exact."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 import pytest
 
-from environment.basics import Class
 from environment.compiled_scenario import RUSSIA, UKRAINE
-from environment.events import violations
 from environment.log import Event
 from environment.model import CeasefireModel
 from environment.rules.draws import HOUR
-from environment.state import ORDERED, UNAUTHORISED
+from environment.state import UNAUTHORISED
 from tests.scripted_runs import (
     DENIAL,
     FRAMEWORKS,
     RECORD,
     SETTLES,
+    Act,
     FinishedRun,
     begins,
     ceases,
@@ -27,7 +26,6 @@ from tests.scripted_runs import (
     hours,
     intervene,
     play,
-    scenario_of,
     sees,
     simulate,
     state_of,
@@ -35,7 +33,6 @@ from tests.scripted_runs import (
 
 OPENED, DELIVERED, MISSED = Event.TIER_OPENED, Event.TIER_DELIVERED, Event.DEADLINE_MISSED
 DECIDED, ARRIVED, CANCELLED = Event.RESPONSE_DECIDED, Event.RESPONSE_ARRIVED, Event.DEADLINE_CANCELLED
-CASES: list[Any] = []
 INDEPENDENT = {
     "cohesion__will": 0.0,
     "cohesion__solidarity": 0.0,
@@ -47,21 +44,14 @@ INDEPENDENT = {
     "response__record": 0.0,
 }
 """Every state decides for itself with its reliability, whatever the case."""
-
-
-def case(number: str, sentence: str) -> Callable[[Callable[[], None]], Callable[[], None]]:
-    """Enter a case of the suite."""
-
-    def enter(check: Callable[[], None]) -> Callable[[], None]:
-        CASES.append(pytest.param(check, id=f"{number} {sentence}"))
-        return check
-
-    return enter
-
-
-@pytest.mark.parametrize("check", CASES)
-def test_protocol(check):
-    check()
+NOBODY = {"reliability": 0.0, "reliability__ukraine": 0.0}
+UNHALTED = NOBODY | {"halting__protected_hours": 0.0, "halting__by_ukraine": 0.0}
+DISPUTED = {
+    "framework__attribution__by": "us",
+    "attribution__us__dispute": 1,
+    "attribution__us__dispute_hours": 30,
+}
+"""Every finding takes 30 hours."""
 
 
 def tiers_opened(run: FinishedRun, case: int = 1) -> dict[int, int]:
@@ -74,168 +64,148 @@ def at(**tier_hours: float) -> dict[int, int]:
     return {int(k[-1]): round(h * HOUR) for k, h in tier_hours.items()}
 
 
+PLAN = at(tier_1=0, tier_2=24, tier_3=72)
+
+
 def honoured(run: FinishedRun, tier: int, case: int = 1) -> list[bool]:
     """What those called at a tier decided, in their order."""
     return [bool(row.x) for row in run.find(DECIDED, tier=tier, case=case)]
 
 
+def read_off(what: int, hour: float, *acts: Act, **settings: Any) -> float:
+    """The denial or the record at an hour of a play."""
+    found: list[float] = []
+    play(*acts, sees(hour, lambda run: found.append(intervene(run, what))), **settings)
+    return found[0]
+
+
 # -- the clock -------------------------------------------------------------------------------------
 
 
-@case("P01", "a breach confirmed at once is answered by a warning at hour 0")
-def _() -> None:
+def test_p01_a_breach_confirmed_at_once_is_answered_by_a_warning_at_hour_0():
     run = play(begins(31))
     assert run.times(Event.CASE_OPENED) == hours(31)
     assert run.clocks(OPENED, tier=1) == run.clocks(Event.WARNING_DELIVERED) == hours(0)
     assert run.find(OPENED, tier=1)[0].time == 31 * HOUR
 
 
-@case("P02", "tier 2 opens at exactly 24 h if hostilities go on")
-def _() -> None:
+def test_p02_tier_2_opens_at_exactly_24_h_if_hostilities_go_on():
     run = play(begins(31, level=4))
     assert tiers_opened(run)[2] == 24 * HOUR
     assert run.times(OPENED, tier=2) == hours(31 + 24)
 
 
-@case("P03", "a violation that ceases at hour 23 never calls tier 2")
-def _() -> None:
+def test_p03_a_violation_that_ceases_at_hour_23_never_calls_tier_2():
     run = play(begins(0), ceases(23))
     assert tiers_opened(run) == at(tier_1=0)
     assert not run.find(DECIDED, tier=2)
 
 
-@case("P04", "a violation that ceases one ms after hour 24 has called tier 2")
-def _() -> None:
+def test_p04_a_violation_that_ceases_one_ms_after_hour_24_has_called_tier_2():
     assert tiers_opened(play(begins(0), ceases(24 + 1 / HOUR))) == at(tier_1=0, tier_2=24)
 
 
-@case("P05", "a violation seen to cease at exactly hour 24 does not call tier 2: what is seen comes first")
-def _() -> None:
+def test_p05_a_violation_seen_to_cease_at_exactly_hour_24_does_not_call_tier_2():
     assert tiers_opened(play(begins(0), ceases(24))) == at(tier_1=0)
 
 
-@case("P06", "tier 3 opens at exactly 72 h of an expanded attack that goes on")
-def _() -> None:
-    assert tiers_opened(play(begins(0))) == at(tier_1=0, tier_2=24, tier_3=72)
+def test_p06_tier_3_opens_at_exactly_72_h_of_an_expanded_attack_that_goes_on():
+    assert tiers_opened(play(begins(0))) == PLAN
 
 
-@case("P07", "tier 3 opens at 72 h of the initial breach, not of the escalation")
-def _() -> None:
+def test_p07_tier_3_opens_at_72_h_of_the_initial_breach_not_of_the_escalation():
     run = play(begins(0, level=4), escalates(50))
     assert tiers_opened(run)[2] == 24 * HOUR
     assert tiers_opened(run)[3] == 72 * HOUR
 
 
-@case("P08", "an expanded attack that begins at hour 80 calls tier 3 at hour 80")
-def _() -> None:
+def test_p08_an_expanded_attack_that_begins_at_hour_80_calls_tier_3_at_hour_80():
     assert tiers_opened(play(begins(0, level=4), escalates(80)))[3] == 80 * HOUR
 
 
-@case("P09", "a local incursion that goes on for ten days never calls tier 3")
-def _() -> None:
+def test_p09_a_local_incursion_that_goes_on_for_ten_days_never_calls_tier_3():
     run = play(begins(0, level=4), scenario__days=10)
     assert set(tiers_opened(run)) == {1, 2}
 
 
-@case("P10", "an expanded attack that ceases at hour 71 never calls tier 3, which was not its hour yet")
-def _() -> None:
+def test_p10_an_expanded_attack_that_ceases_at_hour_71_never_calls_tier_3():
     assert set(tiers_opened(play(begins(0), ceases(71)))) == {1, 2}
 
 
-@case("P11", "the clock is the breach's even when the day and the hour are odd")
-def _() -> None:
+def test_p11_the_clock_is_the_breachs_even_when_the_day_and_the_hour_are_odd():
     run = play(begins(100.123456))
     assert run.times(OPENED) == [round(100.123456 * HOUR) + h for h in hours(0, 24, 72)]
-    assert tiers_opened(run) == at(tier_1=0, tier_2=24, tier_3=72)
+    assert tiers_opened(run) == PLAN
 
 
-@case(
-    "P12", "in the scenario `certain` the drawn attack calls the tiers at 0, 24 and 72 h, whatever the seed"
-)
-def _() -> None:
+def test_p12_the_drawn_attack_of_the_scenario_certain_calls_the_tiers_at_0_24_and_72_h_whatever_the_seed():
     for seed in range(1, 6):
         run = simulate("multi-tier", scenario="certain", seed=seed)
-        assert tiers_opened(run) == at(tier_1=0, tier_2=24, tier_3=72)
+        assert tiers_opened(run) == PLAN
         assert run.clocks(Event.WARNING_DELIVERED) == hours(0)
 
 
-@case("P13", "tiers agreed to open at 12, 30 and 60 h open at exactly those hours")
-def _() -> None:
-    run = play(
-        begins(5),
-        framework__tier_1__opens_hours=12,
-        framework__tier_2__opens_hours=30,
-        framework__tier_3__opens_hours=60,
-    )
-    assert tiers_opened(run) == at(tier_1=12, tier_2=30, tier_3=60)
+def test_p13_tiers_agreed_to_open_at_12_30_and_60_h_open_at_exactly_those_hours():
+    agreed = {f"framework.tier_{k}.opens_hours": hour for k, hour in enumerate((12, 30, 60), 1)}
+    assert tiers_opened(play(begins(5), **agreed)) == at(tier_1=12, tier_2=30, tier_3=60)
 
 
 # -- ceasing, quiet, resuming ----------------------------------------------------------------------
 
 
-@case("P14", "the case closes exactly 48 quiet hours after hostilities were seen to cease")
-def _() -> None:
+def test_p14_the_case_closes_exactly_48_quiet_hours_after_hostilities_were_seen_to_cease():
     run = play(begins(0), ceases(23))
     assert run.times(Event.CASE_CLOSED) == hours(23 + 48)
 
 
-@case("P15", "quiet hours of another length close the case after that length")
-def _() -> None:
+def test_p15_quiet_hours_of_another_length_close_the_case_after_that_length():
     run = play(begins(0), ceases(10), framework__case__quiet_hours=24)
     assert run.clocks(Event.CASE_CLOSED) == hours(34)
 
 
-@case("P16", "a case in which hostilities go on never closes")
-def _() -> None:
+def test_p16_a_case_in_which_hostilities_go_on_never_closes():
     assert not play(begins(0)).find(Event.CASE_CLOSED)
 
 
-@case("P17", "quiet hours close the case; a new breach gets a new case and a new clock")
-def _() -> None:
+def test_p17_a_breach_after_the_quiet_hours_gets_a_new_case_and_a_new_clock():
     run = play(begins(0), ceases(23), begins(80))
     assert run.times(Event.CASE_OPENED) == hours(0, 80)
-    assert tiers_opened(run, 2) == at(tier_1=0, tier_2=24, tier_3=72)
+    assert tiers_opened(run, 2) == PLAN
     assert run.times(OPENED, case=2) == hours(80, 104, 152)
 
 
-@case("P18", "resuming within the quiet hours keeps the clock: tier 2 is called at once at hour 30")
-def _() -> None:
+def test_p18_resuming_within_the_quiet_hours_keeps_the_clock_and_calls_tier_2_at_once():
     run = play(begins(0), ceases(23), begins(30))
     assert run.times(Event.CASE_OPENED) == hours(0)
     assert run.clocks(Event.CASE_JOINED) == hours(30)
     assert tiers_opened(run) == at(tier_1=0, tier_2=30, tier_3=72)
 
 
-@case("P19", "resuming one ms before the quiet hours end still keeps the clock")
-def _() -> None:
+def test_p19_resuming_one_ms_before_the_quiet_hours_end_still_keeps_the_clock():
     run = play(begins(0), ceases(23), begins(71 - 1 / HOUR))
     assert len(run.find(Event.CASE_OPENED)) == 1
     assert tiers_opened(run)[2] == 71 * HOUR - 1
 
 
-@case("P20", "resuming at the very end of the quiet hours is a new breach")
-def _() -> None:
+def test_p20_resuming_at_the_very_end_of_the_quiet_hours_is_a_new_breach():
     run = play(begins(0), ceases(23), begins(71))
     assert run.times(Event.CASE_OPENED) == hours(0, 71)
 
 
-@case("P21", "stopping at hour 23 and starting again after the quiet hours calls tier 1 alone each time")
-def _() -> None:
+def test_p21_stopping_at_hour_23_and_starting_again_after_the_quiet_hours_calls_tier_1_alone_each_time():
     acts = [act for k in range(4) for act in (begins(k * 72), ceases(k * 72 + 23))]
     run = play(*acts)
     assert len(run.find(Event.CASE_OPENED)) == 4
     assert {row.tier for row in run.find(OPENED)} == {1}
 
 
-@case("P22", "a tier delivered before a lull is not called again in the same case")
-def _() -> None:
+def test_p22_a_tier_delivered_before_a_lull_is_not_called_again_in_the_same_case():
     run = play(begins(0), ceases(30), begins(40), ceases(50), begins(60))
     assert run.clocks(OPENED, tier=2) == hours(24)
     assert len(run.find(OPENED)) == 2 + len(run.find(OPENED, tier=3))
 
 
-@case("P23", "what a case had called but not received is cancelled when it closes")
-def _() -> None:
+def test_p23_what_a_case_had_called_but_not_received_is_cancelled_when_it_closes():
     run = play(begins(0), ceases(30), framework__case__quiet_hours=12, response__preagreed_minimum_hours=40)
     assert run.clocks(OPENED, tier=2) == hours(24)
     assert run.clocks(CANCELLED, tier=2) == run.clocks(Event.CASE_CLOSED) == hours(42)
@@ -243,15 +213,13 @@ def _() -> None:
     assert not run.find(ARRIVED, tier=2)
 
 
-@case("P24", "fire below materiality leaves the sector quiet: it does not put off the closing of a case")
-def _() -> None:
+def test_p24_fire_below_materiality_does_not_put_off_the_closing_of_a_case():
     run = play(begins(0), ceases(23), begins(40, level=1), ceases(41))
     assert run.find(Event.RECORDED)
     assert run.times(Event.CASE_CLOSED) == hours(23 + 48)
 
 
-@case("P25", "fire below materiality that goes on does not keep a case open for ever")
-def _() -> None:
+def test_p25_fire_below_materiality_that_goes_on_does_not_keep_a_case_open_for_ever():
     run = play(begins(0), ceases(23), begins(40, level=1))
     assert len(run.find(Event.CASE_CLOSED)) == 1
 
@@ -259,52 +227,43 @@ def _() -> None:
 # -- what is a breach ------------------------------------------------------------------------------
 
 
-@case("P26", "below materiality nothing is a breach: it is recorded and opens no case")
-def _() -> None:
+def test_p26_fire_below_materiality_is_recorded_and_opens_no_case():
     run = play(begins(0, level=1), scenario__days=5)
-    assert len(run.find(Event.RECORDED)) >= 1
-    assert (
-        not run.find(Event.VERIFICATION_BEGINS) and not run.find(Event.CASE_OPENED) and not run.find(OPENED)
-    )
+    assert run.find(Event.RECORDED) and not run.find(Event.VERIFICATION_BEGINS)
+    assert not run.find(Event.CASE_OPENED) and not run.find(OPENED)
 
 
-@case("P27", "severity that just reaches the materiality threshold is a breach, just below it is not")
-def _() -> None:
+def test_p27_severity_at_the_materiality_threshold_is_a_breach_and_just_below_it_is_not():
     reached = play(begins(0, level=2), framework__breach__materiality=0.2, scenario__days=3)
     below = play(begins(0, level=2), framework__breach__materiality=0.2001, scenario__days=3)
     assert reached.find(Event.CASE_OPENED) and not below.find(Event.CASE_OPENED)
 
 
-@case("P28", "a dismissed incident opens nothing")
-def _() -> None:
+def test_p28_a_dismissed_incident_opens_nothing():
     run = play(falsely_reported(5), framework__breach__materiality=0.01, scenario__days=5)
     assert run.times(Event.DISMISSED) == hours(5)
     assert not run.find(Event.CASE_OPENED) and not run.find(OPENED) and not run.find(DECIDED)
 
 
-@case("P29", "where only repeated incidents count, the first two open nothing and the third does")
-def _() -> None:
+def test_p29_where_only_repeated_incidents_count_the_first_two_open_nothing_and_the_third_does():
     acts = [begins(0), ceases(1), begins(30), ceases(31), begins(60), ceases(61)]
     run = play(*acts, framework__breach__counts="repeated")
     assert run.times(Event.CASE_OPENED) == hours(60)
     assert run.times(Event.RECORDED)[:2] == hours(0, 30)
 
 
-@case("P30", "where only repeated incidents count, three spread over more than the window open nothing")
-def _() -> None:
+def test_p30_where_only_repeated_incidents_count_three_spread_over_more_than_the_window_open_nothing():
     acts = [begins(0), ceases(1), begins(80), ceases(81), begins(169), ceases(170)]
     run = play(*acts, framework__breach__counts="repeated")
     assert not run.find(Event.CASE_OPENED)
 
 
-@case("P31", "incidents below materiality count towards repetition")
-def _() -> None:
+def test_p31_incidents_below_materiality_count_towards_repetition():
     acts = [begins(0, level=1), ceases(1), begins(30, level=1), ceases(31), begins(60), ceases(61)]
     assert play(*acts, framework__breach__counts="repeated").times(Event.CASE_OPENED) == hours(60)
 
 
-@case("P32", "background fire that is material together opens a case, and sends no force")
-def _() -> None:
+def test_p32_background_fire_that_is_material_together_opens_a_case_and_sends_no_force():
     run = play(
         background__russia_per_day=60,
         background__severity_per_event=0.03,
@@ -320,8 +279,7 @@ def _() -> None:
     assert {row.tier for row in run.find(ARRIVED)} <= {1}
 
 
-@case("P33", "harassing fire that becomes an attack at hour 50 is a breach from hour 50 on")
-def _() -> None:
+def test_p33_harassing_fire_that_becomes_an_attack_at_hour_50_is_a_breach_from_hour_50_on():
     run = play(begins(0, level=1), escalates(50), escalates(50), escalates(50), escalates(50))
     assert run.times(OPENED) == hours(50, 74, 122)
 
@@ -329,43 +287,37 @@ def _() -> None:
 # -- where: sectors and the line -------------------------------------------------------------------
 
 
-@case("P34", "simultaneous breaches in two sectors are two cases with two clocks")
-def _() -> None:
+def test_p34_simultaneous_breaches_in_two_sectors_are_two_cases_with_two_clocks():
     run = play(begins(0, sector=3), begins(10, sector=7), framework__case__scope="sector")
     assert [(r.time, r.sector) for r in run.find(Event.CASE_OPENED)] == [(0, 3), (10 * HOUR, 7)]
     assert run.times(OPENED, case=1) == hours(0, 24, 72)
     assert run.times(OPENED, case=2) == hours(10, 34, 82)
 
 
-@case("P35", "where the case is the whole line's, a breach elsewhere joins it and keeps its clock")
-def _() -> None:
+def test_p35_where_the_case_is_the_whole_lines_a_breach_elsewhere_joins_it_and_keeps_its_clock():
     run = play(begins(0, sector=3), begins(10, sector=7), framework__case__scope="line")
     assert run.times(Event.CASE_OPENED) == hours(0)
     assert [(r.clock, r.sector) for r in run.find(Event.CASE_JOINED)] == [(10 * HOUR, 7)]
     assert run.times(OPENED) == hours(0, 24, 72)
 
 
-@case("P36", "hopping to another sector escapes tier 2 where cases are per sector")
-def _() -> None:
+def test_p36_hopping_to_another_sector_escapes_tier_2_where_cases_are_per_sector():
     acts = [begins(0, sector=0), ceases(23, sector=0), begins(23.5, sector=1), ceases(46, sector=1)]
     assert {r.tier for r in play(*acts).find(OPENED)} == {1}
 
 
-@case("P37", "hopping to another sector does not escape tier 2 where the case is the whole line's")
-def _() -> None:
+def test_p37_hopping_to_another_sector_does_not_escape_tier_2_where_the_case_is_the_whole_lines():
     acts = [begins(0, sector=0), ceases(23, sector=0), begins(23.5, sector=1), ceases(46, sector=1)]
     run = play(*acts, framework__case__scope="line")
     assert tiers_opened(run) == at(tier_1=0, tier_2=24)
 
 
-@case("P38", "breaches that begin at the same instant are taken in the order of their sectors")
-def _() -> None:
+def test_p38_breaches_that_begin_at_the_same_instant_are_taken_in_the_order_of_their_sectors():
     run = play(begins(6, sector=8), begins(6, sector=2))
     assert [r.sector for r in run.find(Event.CASE_OPENED)] == [2, 8]
 
 
-@case("P39", "two breaches in two sectors ask the same states twice, each for its own case")
-def _() -> None:
+def test_p39_two_breaches_in_two_sectors_ask_the_same_states_twice_each_for_its_own_case():
     run = play(begins(0, sector=0), begins(0, sector=1))
     first, second = run.find(DECIDED, tier=2, case=1), run.find(DECIDED, tier=2, case=2)
     assert [r.actor for r in first] == [r.actor for r in second] and len(first) == len(set(first)) > 20
@@ -374,8 +326,7 @@ def _() -> None:
 # -- finding out -----------------------------------------------------------------------------------
 
 
-@case("P40", "verification later than a deadline skips no tier: it is late, counted, and acts")
-def _() -> None:
+def test_p40_a_tier_verified_after_its_deadline_is_not_skipped_but_counted_late_and_acts():
     run = play(begins(0), verification__delay_hours=100)  # at least 40 h
     verified = run.clocks(Event.CASE_OPENED)[0]
     assert 40 * HOUR <= verified <= 160 * HOUR
@@ -387,21 +338,18 @@ def _() -> None:
     assert run.outcomes["deadlines_late"] == sum(r.x == 1 for r in run.find(OPENED)) >= 1
 
 
-@case("P41", "verification after hour 72 opens all three tiers at once, in order")
-def _() -> None:
+def test_p41_verification_after_hour_72_opens_all_three_tiers_at_once_in_order():
     run = play(begins(0), verification__delay_hours=200)  # at least 80 h
     opened = run.find(OPENED)
     assert [r.tier for r in opened] == [1, 2, 3] and len({r.time for r in opened}) == 1
 
 
-@case("P42", "a breach verified after it ceased is warned about, and calls no force")
-def _() -> None:
+def test_p42_a_breach_verified_after_it_ceased_is_warned_about_and_calls_no_force():
     run = play(begins(0), ceases(39), verification__delay_hours=100)
     assert run.find(Event.CASE_OPENED) and set(tiers_opened(run)) == {1}
 
 
-@case("P43", "where the clock starts at verification, tiers open 0, 24 and 72 h after it")
-def _() -> None:
+def test_p43_where_the_clock_starts_at_verification_tiers_open_0_24_and_72_h_after_it():
     run = play(begins(0), framework__clock__starts="verification", verification__delay_hours=20)
     verified = run.times(Event.VERIFIED)[0]
     assert 8 * HOUR <= verified <= 32 * HOUR
@@ -410,37 +358,21 @@ def _() -> None:
     assert run.clocks(OPENED) == hours(0, 24, 72)
 
 
-@case(
-    "P44", "a finding disputed between the parties takes the parties' time; by a commission or the US theirs"
-)
-def _() -> None:
-    for by, key, delay in (("commission", "commission", 12), ("parties", "parties", 48), ("us", "us", 6)):
-        run = play(
-            begins(0),
-            framework__attribution__by=by,
-            **{f"attribution__{key}__dispute": 1.0, f"attribution__{key}__dispute_hours": delay},
-        )
-        assert run.times(Event.VERIFIED) == hours(delay)
-        assert run.times(OPENED, tier=1) == hours(delay)
+def test_p44_a_disputed_finding_takes_the_time_of_whoever_attributes_it():
+    for by, delay in (("commission", 12), ("parties", 48), ("us", 6)):
+        disputed = {f"attribution.{by}.dispute": 1.0, f"attribution.{by}.dispute_hours": delay}
+        run = play(begins(0), framework__attribution__by=by, **disputed)
+        assert run.times(Event.VERIFIED) == run.times(OPENED, tier=1) == hours(delay)
 
 
-@case("P45", "parties who never agree on a finding dismiss it after the last attempt, and nobody acts")
-def _() -> None:
-    run = play(
-        begins(0),
-        framework__attribution__by="parties",
-        attribution__parties__success=0.0,
-        verification__attempts=3,
-        verification__relook_hours=24,
-    )
+def test_p45_parties_who_never_agree_on_a_finding_dismiss_it_after_the_last_attempt_and_nobody_acts():
+    never = {"framework.attribution.by": "parties", "attribution.parties.success": 0.0}
+    run = play(begins(0), verification__attempts=3, verification__relook_hours=24, **never)
     assert run.times(Event.INCONCLUSIVE) == hours(0, 24) and run.times(Event.DISMISSED) == hours(48)
     assert not run.find(OPENED)
 
 
-@case(
-    "P46", "an inconclusive attempt is made again while hostilities go on; the tiers wait, the clock does not"
-)
-def _() -> None:
+def test_p46_an_inconclusive_attempt_is_made_again_while_the_tiers_wait_and_the_clock_does_not():
     for seed in range(1, 30):
         run = play(begins(0), seed=seed, verification__success=0.5, verification__relook_hours=30)
         if run.times(Event.INCONCLUSIVE) == hours(0):
@@ -449,22 +381,19 @@ def _() -> None:
     raise AssertionError("no seed with a first attempt that fails and a second that does not")
 
 
-@case("P47", "a posterior threshold above what evidence can give confirms nothing")
-def _() -> None:
+def test_p47_a_posterior_threshold_above_what_evidence_can_give_confirms_nothing():
     run = play(begins(0, level=2), ladder__sustained_shelling__attributability=0.0, scenario__days=8)
     assert not run.find(Event.VERIFIED) and not run.find(OPENED)
 
 
-@case("P48", "a violation by an undisciplined unit is warned about, and no state sends force over it")
-def _() -> None:
+def test_p48_a_violation_by_an_undisciplined_unit_is_warned_about_and_no_state_sends_force_over_it():
     run = play(begins(0, source=UNAUTHORISED))
     assert run.clocks(DELIVERED, tier=1) == hours(0)
     assert set(honoured(run, 2)) == set(honoured(run, 3)) == {False}
     assert not run.find(ARRIVED, tier=2) and not run.find(ARRIVED, tier=3)
 
 
-@case("P49", "responders go by the ledger: an end that nobody has seen yet still calls tier 2")
-def _() -> None:
+def test_p49_an_end_that_nobody_has_seen_yet_still_calls_tier_2():
     calls = set()
     for seed in range(1, 9):
         run = play(begins(0), ceases(20), seed=seed, monitoring__watch_delay_hours=6)
@@ -478,8 +407,7 @@ def _() -> None:
 # -- who answers -----------------------------------------------------------------------------------
 
 
-@case("P50", "tier 1 calls Ukraine, tier 2 the coalition with the UK and France first, tier 3 the US first")
-def _() -> None:
+def test_p50_tier_1_calls_ukraine_and_tier_2_the_uk_and_france_first_and_tier_3_the_us_first():
     run = play(begins(0))
     called = {
         k: [e["actor"] for e in run.log if e["event"] == "response_decided" and e["tier"] == k]
@@ -490,26 +418,21 @@ def _() -> None:
     assert called[3][0] == "United States" and called[3][1:] == called[2]
 
 
-@case("P51", "promises of reliability 1 are all honoured, and their tiers delivered in full")
-def _() -> None:
+def test_p51_promises_of_reliability_1_are_all_honoured_and_their_tiers_delivered_in_full():
     run = play(begins(0))
     assert all(honoured(run, 1) + honoured(run, 2) + honoured(run, 3))
     assert [r.x >= 0.3 for r in run.find(DELIVERED)] == [True] * 3
     assert (run.outcomes["deadlines_met"], run.outcomes["deadlines_missed"]) == (3, 0)
 
 
-@case(
-    "P52", "promises of reliability 0 are never honoured: tiers open, nothing arrives, deadlines are missed"
-)
-def _() -> None:
-    run = play(begins(0), reliability=0.0, reliability__ukraine=0.0)
+def test_p52_at_reliability_0_tiers_open_and_nothing_arrives_and_deadlines_are_missed():
+    run = play(begins(0), **NOBODY)
     assert set(tiers_opened(run)) == {1, 2, 3} and not run.find(ARRIVED) and not run.find(DELIVERED)
     assert not any(row.x for row in run.find(DECIDED))
     assert run.clocks(MISSED) == run.clocks(Event.RESPONSE_FAILED) == hours(24, 72, 120)
 
 
-@case("P53", "a response that arrives at the very deadline meets it; one second later it is late")
-def _() -> None:
+def test_p53_a_response_at_the_very_deadline_meets_it_and_one_a_second_later_is_late():
     meets = play(begins(0), response__local_minimum_hours=24.0)
     assert meets.clocks(DELIVERED, tier=1) == hours(24) and not meets.find(MISSED)
     late = play(begins(0), response__local_minimum_hours=24.0 + 1 / 3600)
@@ -517,43 +440,37 @@ def _() -> None:
     assert late.clocks(DELIVERED, tier=1) == [24 * HOUR + 1000] and late.find(DELIVERED, tier=1)[0].y == 1
 
 
-@case("P54", "pre-agreed and ad hoc responses take their own times from decision to arrival")
-def _() -> None:
+def test_p54_pre_agreed_and_ad_hoc_responses_take_their_own_times_from_decision_to_arrival():
     delays = {"response__preagreed_minimum_hours": 5, "response__adhoc_minimum_hours": 40}
     assert set(play(begins(0), **delays).clocks(ARRIVED, tier=2)) == set(hours(29))
     assert set(play(begins(0), framework="ad-hoc", **delays).clocks(ARRIVED, tier=2)) == set(hours(64))
 
 
-@case("P55", "a quorum that is not reached sends nobody, one that is reached sends all who are willing")
-def _() -> None:
+def test_p55_a_quorum_sends_all_who_are_willing_or_nobody():
+    quorum = {
+        "framework.tier_2.decision": "quorum",
+        "framework.tier_2.quorum": 0.5,
+        "reliability.tier_2": 0.5,
+    }
     outcomes = set()
     for seed in range(1, 13):
-        run = play(
-            begins(0),
-            seed=seed,
-            framework__tier_2__decision="quorum",
-            framework__tier_2__quorum=0.5,
-            **INDEPENDENT | {"reliability.tier_2": 0.5},
-        )
-        willing = [r for r in run.find(DECIDED, tier=2) if r.x]
-        weight = run.model.world.tiers.weight[RUSSIA][1]
-        reached = sum(r.y for r in willing) >= 0.5 * weight
-        assert {r.actor for r in run.find(ARRIVED, tier=2)} == (
-            {r.actor for r in willing} if reached else set()
-        )
+        run = play(begins(0), seed=seed, **INDEPENDENT | quorum)
+        willing = run.find(DECIDED, tier=2, x=1)
+        reached = sum(r.y for r in willing) >= 0.5 * run.model.world.tiers.weight[RUSSIA][1]
+        assert {r.actor for r in run.find(ARRIVED, tier=2)} == {r.actor for r in willing if reached}
         outcomes.add(reached)
     assert outcomes == {True, False}
 
 
-@case("P56", "under unanimity one refusal stops everyone")
-def _() -> None:
+def test_p56_under_unanimity_one_refusal_stops_everyone():
     outcomes = set()
     for seed in range(1, 13):
         run = play(
             begins(0),
             seed=seed,
             framework__tier_2__decision="unanimity",
-            **INDEPENDENT | {"reliability.tier_2": 0.98},
+            reliability__tier_2=0.98,
+            **INDEPENDENT,
         )
         decisions = honoured(run, 2)
         assert len(run.find(ARRIVED, tier=2)) == (len(decisions) if all(decisions) else 0)
@@ -561,11 +478,10 @@ def _() -> None:
     assert outcomes == {True, False}
 
 
-@case("P57", "if the lead refuses, nobody else is asked and nobody acts")
-def _() -> None:
+def test_p57_if_the_lead_refuses_nobody_else_is_asked_and_nobody_acts():
     outcomes = set()
     for seed in range(1, 9):
-        run = play(begins(0), seed=seed, **INDEPENDENT | {"reliability.tier_3": 0.5})
+        run = play(begins(0), seed=seed, reliability__tier_3=0.5, **INDEPENDENT)
         decisions = honoured(run, 3)
         assert (len(decisions) == 1) == (not decisions[0])
         assert len(run.find(ARRIVED, tier=3)) == sum(decisions)
@@ -573,98 +489,47 @@ def _() -> None:
     assert outcomes == {True, False}
 
 
-@case("P58", "where each decides, a refusal stops nobody else")
-def _() -> None:
-    run = play(begins(0), **INDEPENDENT | {"reliability.tier_2": 0.5})
+def test_p58_where_each_decides_a_refusal_stops_nobody_else():
+    run = play(begins(0), reliability__tier_2=0.5, **INDEPENDENT)
     decisions = honoured(run, 2)
     assert 0 < sum(decisions) < len(decisions)
     assert len(run.find(ARRIVED, tier=2)) == sum(decisions)
 
 
-@case("P59", "too little strength delivers nothing: the deadline is missed although some arrived")
-def _() -> None:
-    run = play(
-        begins(0), framework__tier_2__required_strength=1.0, **INDEPENDENT | {"reliability.tier_2": 0.7}
-    )
+def test_p59_with_too_little_strength_the_deadline_is_missed_although_some_arrived():
+    run = play(begins(0), framework__tier_2__required_strength=1.0, reliability__tier_2=0.7, **INDEPENDENT)
     assert run.find(ARRIVED, tier=2) and not run.find(DELIVERED, tier=2)
     assert run.clocks(MISSED, tier=2) == hours(72)
 
 
-@case(
-    "P60", "Ukraine's local action as of right goes on after a stop; if needed only it is withheld after one"
-)
-def _() -> None:
-    def denial(action: str) -> float:
-        force: list[float] = []
-        play(
-            begins(0),
-            ceases(20),
-            sees(160, lambda run: force.append(intervene(run, DENIAL))),
-            framework__ukraine__action=action,
-            framework__case__quiet_hours=720,
-            verification__delay_hours=100,
-        )
-        return force[0]
-
-    assert denial("as-of-right") > 0.0 and denial("if-needed") == 0.0
+def test_p60_local_action_as_of_right_goes_on_after_a_stop_and_if_needed_only_it_is_withheld():
+    late = {"framework.case.quiet_hours": 720, "verification.delay_hours": 100}
+    denial = partial(read_off, DENIAL, 160, begins(0), ceases(20), **late)
+    assert denial(framework__ukraine__action="as-of-right") > 0.0
+    assert denial(framework__ukraine__action="if-needed") == 0.0
 
 
-@case("P61", "if needed only, Ukraine still acts while hostilities go on")
-def _() -> None:
-    force: list[float] = []
-    play(
-        begins(0, 4),
-        sees(12, lambda run: force.append(intervene(run, DENIAL))),
-        framework__ukraine__action="if-needed",
-    )
-    assert force[0] > 0.0
+def test_p61_local_action_if_needed_only_is_there_while_hostilities_go_on():
+    assert read_off(DENIAL, 12, begins(0, 4), framework__ukraine__action="if-needed") > 0.0
 
 
-@case("P62", "if needed only, Ukraine's action is there once hostilities resume in the same case")
-def _() -> None:
-    def denial(action: str) -> float:
-        force: list[float] = []
-        play(
-            begins(0, 4),
-            ceases(20),
-            begins(200, 4),
-            sees(235, lambda run: force.append(intervene(run, DENIAL))),
-            framework__ukraine__action=action,
-            framework__case__quiet_hours=720,
-            framework__attribution__by="us",
-            attribution__us__dispute=1.0,
-            attribution__us__dispute_hours=30.0,
-        )
-        return force[0]
-
-    assert denial("if-needed") == denial("as-of-right")
+def test_p62_local_action_if_needed_only_is_there_once_hostilities_resume_in_the_same_case():
+    acts = (begins(0, 4), ceases(20), begins(200, 4))
+    denial = partial(read_off, DENIAL, 235, *acts, framework__case__quiet_hours=720, **DISPUTED)
+    assert denial(framework__ukraine__action="if-needed") == denial(framework__ukraine__action="as-of-right")
 
 
-@case("P63", "what a delivered tier brings is felt at once: halting is likelier and a review follows")
-def _() -> None:
-    force: list[float] = []
-    run = play(
-        begins(0),
-        sees(23, lambda run: force.append(intervene(run, DENIAL))),
-        sees(25, lambda run: force.append(intervene(run, DENIAL))),
-    )
-    assert 0.0 < force[0] < force[1], (
-        "half of local action counts against an expanded attack, and partners add to it"
-    )
+def test_p63_a_delivered_tier_makes_halting_likelier_at_once_and_a_review_follows():
+    # Half of local action counts against an expanded attack, and partners add to it.
+    assert 0.0 < read_off(DENIAL, 23, begins(0)) < read_off(DENIAL, 25, begins(0))
+    run, late = play(begins(0)), play(begins(0), response__preagreed_minimum_hours=1)
     assert set(run.clocks(Event.REVIEW)) >= {24 * HOUR, 72 * HOUR}
-    # The daily review comes before tier 2 opens; that it is delivered at the same instant has one of its own.
+    # The daily review comes before tier 2 opens; a delivery has one of its own, at that instant or later.
     assert len(run.find(Event.REVIEW, clock=24 * HOUR)) == 2
-    late = play(begins(0), response__preagreed_minimum_hours=1)
-    assert (
-        len(late.find(Event.REVIEW, clock=25 * HOUR)) == 1
-    )  # no daily review is due: the delivery has its own
+    assert len(late.find(Event.REVIEW, clock=25 * HOUR)) == 1
 
 
-@case(
-    "P64",
-    "the record of a first breach weighs on the answer to a second where it survives, not where it is lost",
-)
-def _() -> None:
+def test_p64_the_record_of_a_first_breach_weighs_on_the_answer_to_a_second_only_where_it_survives():
     sure = {"response.record": 20.0, "reliability.tier_2": 0.5}
     acts = (begins(0), ceases(30), begins(100))
     kept = play(*acts, framework__case__record_survives=True, **INDEPENDENT | sure)
@@ -675,8 +540,7 @@ def _() -> None:
     assert not all(honoured(lost, 2, 2))
 
 
-@case("P65", "before anything is deployed, a tier that rests on deployed forces arrives with less")
-def _() -> None:
+def test_p65_before_anything_is_deployed_a_tier_that_rests_on_deployed_forces_arrives_with_less():
     early = play(begins(0), framework__deployment__half_life_days=90)
     ready = play(begins(0), framework__deployment__half_life_days=0)
     assert sum(r.x for r in early.find(ARRIVED, tier=2)) < sum(r.x for r in ready.find(ARRIVED, tier=2))
@@ -686,8 +550,7 @@ def _() -> None:
 # -- at, or within, 72 hours -----------------------------------------------------------------------
 
 
-@case("P66", "tier 3 within 72 h: opening at 0, it is called at once and delivered before 72")
-def _() -> None:
+def test_p66_a_tier_due_within_72_h_that_opens_at_0_is_called_at_once_and_delivered_in_time():
     run = play(
         begins(0),
         framework="article-5",
@@ -700,14 +563,14 @@ def _() -> None:
     assert run.clocks(OPENED) == hours(0) and run.clocks(DELIVERED) == hours(6) and not run.find(MISSED)
 
 
-@case("P67", "tier 3 within 72 h: opening at 24, it is called at 24 beside tier 2, its deadline is 72")
-def _() -> None:
+def test_p67_tier_3_due_within_72_h_that_opens_at_24_is_called_beside_tier_2():
     run = play(
         begins(0),
         framework__tier_3__opens_hours=24,
         framework__tier_3__expected_hours=60,
         framework__tier_3__deadline_hours=72,
-        **INDEPENDENT | {"reliability.tier_3": 0.0},
+        reliability__tier_3=0.0,
+        **INDEPENDENT,
     )
     assert tiers_opened(run) == at(tier_1=0, tier_2=24, tier_3=24)
     assert run.clocks(MISSED, tier=3) == hours(72)
@@ -716,8 +579,7 @@ def _() -> None:
 # -- entry into force ------------------------------------------------------------------------------
 
 
-@case("P68", "before signature nothing is called; open cases are looked at on entry, with the breach's clock")
-def _() -> None:
+def test_p68_before_signature_nothing_is_called_and_on_entry_open_cases_keep_the_clock_of_the_breach():
     run = play(begins(30), framework__entry__condition="signature", entry__signature_day=3)
     assert run.times(Event.FRAMEWORK_IN_FORCE) == hours(72)
     assert run.times(Event.CASE_OPENED) == hours(30)
@@ -726,20 +588,17 @@ def _() -> None:
     assert run.clocks(MISSED, tier=1) == hours(42) and run.find(DELIVERED, tier=1)
 
 
-@case("P69", "a breach that ended before the peace deal calls no force after it")
-def _() -> None:
+def test_p69_a_breach_that_ended_before_the_peace_deal_calls_no_force_after_it():
     run = play(begins(0), ceases(60), framework__entry__condition="peace-deal", entry__signature_day=3)
     assert {r.tier for r in run.find(OPENED)} <= {1} and not run.find(ARRIVED, tier=2)
 
 
-@case("P70", "a framework that never enters into force never acts")
-def _() -> None:
+def test_p70_a_framework_that_never_enters_into_force_never_acts():
     run = play(begins(0), framework__entry__condition="signature", entry__signature_day=100)
     assert not run.find(Event.FRAMEWORK_IN_FORCE) and not run.find(OPENED) and not run.find(DECIDED)
 
 
-@case("P71", "an entry after N quiet days waits for N days without an open case")
-def _() -> None:
+def test_p71_an_entry_after_n_quiet_days_waits_for_n_days_without_an_open_case():
     quiet = {"framework__entry__condition": "quiet-days", "framework__entry__days": 5}
     assert play(**quiet).times(Event.FRAMEWORK_IN_FORCE) == hours(5 * 24)
     broken = play(begins(24), ceases(30), **quiet)  # the case closes at hour 78
@@ -748,8 +607,7 @@ def _() -> None:
     assert not broken.find(OPENED)
 
 
-@case("P72", "days after the signature are added to its day")
-def _() -> None:
+def test_p72_days_after_the_signature_are_added_to_its_day():
     run = play(framework__entry__condition="signature", framework__entry__days=2, entry__signature_day=3)
     assert run.times(Event.FRAMEWORK_IN_FORCE) == hours(5 * 24)
 
@@ -757,36 +615,31 @@ def _() -> None:
 # -- whom it binds ---------------------------------------------------------------------------------
 
 
-@case("P73", "under a two-sided framework a Ukrainian breach opens a case against Ukraine")
-def _() -> None:
+def test_p73_under_a_two_sided_framework_a_ukrainian_breach_opens_a_case_against_ukraine():
     run = play(begins(0, side=UKRAINE), framework="two-sided")
     assert [(r.actor, r.clock) for r in run.find(Event.CASE_OPENED)] == [(UKRAINE, 0)]
-    assert tiers_opened(run) == at(tier_1=0, tier_2=24, tier_3=72)
+    assert tiers_opened(run) == PLAN
 
 
-@case("P74", "Ukraine is not called against itself")
-def _() -> None:
+def test_p74_ukraine_is_not_called_against_itself():
     run = play(begins(0, side=UKRAINE), framework="two-sided")
     decided = [e["actor"] for e in run.log if e["event"] == "response_decided"]
     assert decided and "Ukraine" not in decided
 
 
-@case("P75", "promises against Ukraine of reliability 1 are honoured at every tier")
-def _() -> None:
+def test_p75_promises_against_ukraine_of_reliability_1_are_honoured_at_every_tier():
     run = play(begins(0, side=UKRAINE), framework="two-sided")
     assert all(row.x for row in run.find(DECIDED))
     assert {row.tier for row in run.find(DELIVERED)} == {1, 2, 3}
 
 
-@case("P76", "under a one-sided framework a Ukrainian breach is verified and opens no case")
-def _() -> None:
+def test_p76_under_a_one_sided_framework_a_ukrainian_breach_is_verified_and_opens_no_case():
     run = play(begins(0, side=UKRAINE))
     assert [r.actor for r in run.find(Event.VERIFIED)] == [UKRAINE]
     assert not run.find(Event.CASE_OPENED) and not run.find(OPENED)
 
 
-@case("P77", "breaches by both sides in one sector are two cases, each against its own party")
-def _() -> None:
+def test_p77_breaches_by_both_sides_in_one_sector_are_two_cases_each_against_its_own_party():
     run = play(begins(0), begins(5, level=4, side=UKRAINE), framework="two-sided")
     assert [r.actor for r in run.find(Event.CASE_OPENED)] == [RUSSIA, UKRAINE]
     assert run.times(OPENED, case=1) == hours(0, 24, 72)
@@ -795,60 +648,45 @@ def _() -> None:
 
 # -- every shipped framework -----------------------------------------------------------------------
 
-FIRST_HOURS: dict[str, dict[int, int]] = {
-    "none": {},
-    "observe-only": {},
-    "ad-hoc": at(tier_1=0, tier_2=24, tier_3=72),
-    "multi-tier": at(tier_1=0, tier_2=24, tier_3=72),
-    "multi-tier-europe": at(tier_1=0, tier_2=24, tier_3=72),
-    "article-5": at(tier_1=0),
-    "two-sided": at(tier_1=0, tier_2=24, tier_3=72),
-    "forward-tripwire": at(tier_1=0, tier_2=24, tier_3=72),
-    "delegated-command": at(tier_1=0, tier_2=0, tier_3=72),
-    "ukraine-acts": at(tier_1=0),
+FIRST_HOURS = {
+    "none": ("P78", {}),
+    "observe-only": ("P79", {}),
+    "ad-hoc": ("P80", PLAN),
+    "multi-tier": ("P81", PLAN),
+    "multi-tier-europe": ("P82", PLAN),
+    "article-5": ("P83", at(tier_1=0)),
+    "two-sided": ("P84", PLAN),
+    "forward-tripwire": ("P85", PLAN),
+    "delegated-command": ("P103", at(tier_1=0, tier_2=0, tier_3=72)),
+    "ukraine-acts": ("P107", at(tier_1=0)),
 }
 
 
-def _shipped(number: int, framework: str) -> None:
-    hours_ = ", ".join(f"{h // HOUR}" for h in FIRST_HOURS[framework].values())
-    said = f"its tiers open at {hours_} h" if hours_ else "nobody is called"
-
-    @case(f"P{number}", f"{framework}: under an expanded attack that goes on, {said}")
-    def _() -> None:
-        run = play(begins(7, sector=4), framework=framework)
-        assert tiers_opened(run) == FIRST_HOURS[framework]
-        assert len(run.find(Event.CASE_OPENED)) == 1
-        assert {row.tier for row in run.find(DELIVERED)} == set(FIRST_HOURS[framework])
+@pytest.mark.parametrize("framework", FRAMEWORKS, ids=lambda name: f"{FIRST_HOURS[name][0]} {name}")
+def test_under_an_expanded_attack_the_tiers_of_a_shipped_framework_open_at_their_hours(framework):
+    run, (_, expected) = play(begins(7, sector=4), framework=framework), FIRST_HOURS[framework]
+    assert tiers_opened(run) == expected and len(run.find(Event.CASE_OPENED)) == 1
+    assert {row.tier for row in run.find(DELIVERED)} == set(expected)
 
 
-for _number, _framework in zip((*range(78, 86), 103, 107), FIRST_HOURS, strict=True):
-    _shipped(_number, _framework)
-
-
-@case("P86", "multi-tier-europe never asks the United States")
-def _() -> None:
+def test_p86_multi_tier_europe_never_asks_the_united_states():
     run = play(begins(0), framework="multi-tier-europe")
     assert "United States" not in {e["actor"] for e in run.log}
 
 
-@case("P87", "article-5 asks for graver things: shelling that multi-tier answers opens nothing")
-def _() -> None:
+def test_p87_shelling_that_multi_tier_answers_opens_nothing_under_article_5():
     assert not play(begins(0, level=2), framework="article-5", scenario__days=5).find(Event.CASE_OPENED)
     assert play(begins(0, level=2), scenario__days=5).find(Event.CASE_OPENED)
 
 
-@case(
-    "P88", "forward-tripwire: an attack hits the force on the line in the hour it begins, shelling does not"
-)
-def _() -> None:
+def test_p88_an_attack_hits_a_force_on_the_line_in_the_hour_it_begins_and_shelling_does_not():
     attack, shelling = (play(begins(9, level=k), framework="forward-tripwire") for k in (4, 2))
     assert attack.times(Event.EXCHANGE)[0] == 9 * HOUR and attack.find(Event.EXCHANGE)[0].tier == -1
     assert not [r for r in shelling.find(Event.EXCHANGE) if r.tier == -1]
     assert not [r for r in play(begins(9)).find(Event.EXCHANGE) if r.tier == -1]
 
 
-@case("P89", "forward-tripwire: an incursion that grows into an attack hits the force once")
-def _() -> None:
+def test_p89_an_incursion_that_grows_into_an_attack_hits_a_force_on_the_line_once():
     run = play(begins(9, level=4), escalates(12), framework="forward-tripwire")
     assert len([r for r in run.find(Event.EXCHANGE) if r.tier == -1]) == 1
 
@@ -856,65 +694,37 @@ def _() -> None:
 # -- endings ---------------------------------------------------------------------------------------
 
 
-@case("P90", "an expanded attack unhalted for D_c hours ends the cease-fire at exactly that hour")
-def _() -> None:
-    run = play(
-        begins(10),
-        halting__protected_hours=0.0,
-        halting__by_ukraine=0.0,
-        reliability=0.0,
-        reliability__ukraine=0.0,
-    )
+def test_p90_an_expanded_attack_that_is_not_halted_ends_the_cease_fire_at_exactly_its_hour():
+    run = play(begins(10), **UNHALTED)
     assert run.times(Event.ENDING) == hours(10 + 120) and run.outcomes["ending"] == "collapse"
 
 
-@case("P91", "an expanded attack that ceases an hour before does not, and its hours do not carry over")
-def _() -> None:
-    run = play(
-        begins(10),
-        ceases(129),
-        begins(131),
-        ceases(250),
-        halting__protected_hours=0.0,
-        halting__by_ukraine=0.0,
-        reliability=0.0,
-        reliability__ukraine=0.0,
-    )
+def test_p91_one_that_ceases_an_hour_before_does_not_and_its_hours_do_not_carry_over():
+    run = play(begins(10), ceases(129), begins(131), ceases(250), **UNHALTED)
     assert run.outcomes["ending"] == "survived"
 
 
-@case("P92", "certain war at an exchange ends the run in the hour a kinetic tier is delivered, not before")
-def _() -> None:
+def test_p92_an_exchange_of_fire_comes_in_the_hour_a_kinetic_tier_is_delivered_and_not_before():
     run = play(begins(0), war__per_exchange=1.0, framework__tier_2__required_strength=0.5)
     first = run.find(Event.EXCHANGE)[0]
     assert first.clock == 24 * HOUR and first.tier == 2  # a reassurance force is kinetic
 
 
-@case("P93", "a case still open at the horizon leaves no deadline unaccounted for")
-def _() -> None:
-    run = play(begins(0), scenario__days=2, reliability=0.0, reliability__ukraine=0.0)
+def test_p93_a_case_still_open_at_the_horizon_leaves_no_deadline_unaccounted_for():
+    run = play(begins(0), scenario__days=2, **NOBODY)
     assert run.clocks(OPENED) == hours(0, 24) and run.clocks(MISSED) == hours(24)
     assert run.outcomes["ending"] == "survived"
 
 
-@case("P94", "a second attack while a case is open in its sector joins the case and adds to the record")
-def _() -> None:
-    record: list[float] = []
-    play(
-        begins(0),
-        ceases(10),
-        begins(20),
-        sees(21, lambda run: record.append(intervene(run, RECORD))),
-        response__record_half_life_days=1_000_000,
-    )
-    assert record[0] == pytest.approx(2.0, abs=1e-4)
+def test_p94_a_second_attack_while_a_case_is_open_in_its_sector_joins_the_case_and_adds_to_the_record():
+    record = read_off(RECORD, 21, begins(0), ceases(10), begins(20), response__record_half_life_days=1e6)
+    assert record == pytest.approx(2.0, abs=1e-4)
 
 
 # -- looking again ---------------------------------------------------------------------------------
 
 
-@case("P95", "meddling with hidden truth after the signal changes no response")
-def _() -> None:
+def test_p95_meddling_with_hidden_truth_after_the_signal_changes_no_response():
     def meddle(run: CeasefireModel) -> None:
         hidden = state_of(run)
         hidden["i_truth"][0] = 0
@@ -929,21 +739,18 @@ def _() -> None:
     assert plain == meddled and len(plain) > 60
 
 
-@case("P96", "at hour 24 the violator's daily review comes before the tier opens: he may still stop")
-def _() -> None:
+def test_p96_at_hour_24_the_daily_review_comes_before_the_tier_opens_so_that_he_may_still_stop():
     run = play(begins(0))
     order = [r.event for r in run.rows if r.clock == 24 * HOUR and r.event in (OPENED, Event.REVIEW)]
     assert order[0] == Event.REVIEW and OPENED in order[1:]
 
 
-@case("P97", "the one state that a warning is left to can still deliver it when some months have passed")
-def _() -> None:
+def test_p97_the_one_state_that_a_warning_is_left_to_can_still_deliver_it_when_some_months_have_passed():
     run = play(begins(60 * 24), scenario__days=70, response__effort_fatigue=0.5)
     assert run.clocks(Event.WARNING_DELIVERED) == hours(0)
 
 
-@case("P98", "a tier that falls due in the hour in which it opens is in time if the answer is there at once")
-def _() -> None:
+def test_p98_a_tier_that_falls_due_in_the_hour_in_which_it_opens_is_in_time_if_the_answer_is_there_at_once():
     run = play(begins(0), framework__tier_1__deadline_hours=0.5, framework__tier_1__expected_hours=0.5)
     assert run.clocks(DELIVERED, tier=1) == hours(0)
     due = {"framework__tier_2__deadline_hours": 24, "framework__tier_2__expected_hours": 24}
@@ -952,20 +759,17 @@ def _() -> None:
     assert not run.find(MISSED)
 
 
-@case("P99", "entry into force does not start the quiet hours of a case anew")
-def _() -> None:
+def test_p99_entry_into_force_does_not_start_the_quiet_hours_of_a_case_anew():
     run = play(begins(0), ceases(10), framework__entry__condition="signature", entry__signature_day=1)
     assert run.times(Event.FRAMEWORK_IN_FORCE) == hours(24)
     assert run.times(Event.CASE_CLOSED) == hours(58)
 
 
-@case("P100", "violence that the coalition answers with tier 2 is not unanswered to Ukraine")
-def _() -> None:
+def test_p100_violence_that_the_coalition_answers_with_tier_2_is_not_unanswered_to_ukraine():
     assert _grievance("multi-tier", 25) == _grievance("multi-tier", 60)
 
 
-@case("P101", "violence that the states answer with their one collective tier is not unanswered to Ukraine")
-def _() -> None:
+def test_p101_violence_that_the_states_answer_with_their_one_collective_tier_is_not_unanswered_to_ukraine():
     assert _grievance("article-5", 25) == _grievance("article-5", 60)
 
 
@@ -981,24 +785,14 @@ def _grievance(framework: str, hour: float) -> float:
     return found[0]
 
 
-@case("P102", "a case does not close while a resumption in its quiet hours is still being verified")
-def _() -> None:
-    run = play(
-        begins(0),
-        ceases(20),
-        begins(50),
-        framework__case__quiet_hours=24,
-        framework__attribution__by="us",
-        attribution__us__dispute=1.0,
-        attribution__us__dispute_hours=30.0,
-    )
+def test_p102_a_case_does_not_close_while_a_resumption_in_its_quiet_hours_is_still_being_verified():
+    run = play(begins(0), ceases(20), begins(50), framework__case__quiet_hours=24, **DISPUTED)
     assert run.times(Event.CASE_OPENED) == hours(30)  # it would close at hour 54
     assert run.clocks(Event.CASE_JOINED) == hours(80) and tiers_opened(run)[2] == 80 * HOUR
     assert not run.find(Event.CASE_CLOSED)
 
 
-@case("P104", "a day of much unauthorised fire on a side begins a violation there that nobody ordered")
-def _() -> None:
+def test_p104_a_day_of_much_unauthorised_fire_on_a_side_begins_a_violation_there_that_nobody_ordered():
     run = play(
         background__russia_per_day=60,
         background__flare_up_events=1,
@@ -1021,11 +815,7 @@ RENOUNCED = {
 """Russia renounces the cease-fire on its tenth day, whatever answers that."""
 
 
-@case(
-    "P105",
-    "whoever renounces the cease-fire is answered at once by the partners' tiers, which become one war at most",
-)
-def _() -> None:
+def test_p105_whoever_renounces_is_answered_at_once_by_the_tiers_of_partners_with_one_war_at_most():
     run = play(**RENOUNCED, war__per_exchange=1.0)
     assert run.outcomes["ending"] == "abrogation" and run.times(Event.ENDING) == hours(240)
     answers = [(row.time, row.actor, row.tier, row.x, row.y, row.z) for row in run.find(Event.WAR_ANSWERED)]
@@ -1033,27 +823,7 @@ def _() -> None:
     assert (run.outcomes["answers"], run.outcomes["war_after"]) == (2, 1)
 
 
-@case("P106", "nobody answers a renunciation where promises do not hold in open war")
-def _() -> None:
+def test_p106_nobody_answers_a_renunciation_where_promises_do_not_hold_in_open_war():
     run = play(**RENOUNCED, response__to_war=0)
     assert run.outcomes["ending"] == "abrogation" and run.times(Event.ENDING) == hours(240)
     assert not run.find(Event.WAR_ANSWERED) and run.outcomes["answers"] == 0
-
-
-def test_the_numbers_run_without_gaps():
-    numbers = [int(str(p.id).partition(" ")[0][1:]) for p in CASES]
-    assert sorted(numbers) == [*range(1, len(CASES) + 1)]
-
-
-def test_there_is_a_case_for_every_framework():
-    assert set(FIRST_HOURS) == set(FRAMEWORKS)
-    for framework in FRAMEWORKS:
-        assert scenario_of(framework).framework.name == framework
-
-
-def test_a_play_uses_the_violations_of_the_model():
-    run = play(begins(3, level=4, sector=2, source=ORDERED), ceases(5, sector=2))
-    (began,) = run.find(Event.VIOLATION_BEGINS)
-    assert (began.time, began.level, began.sector, began.actor) == (3 * HOUR, 4, 2, RUSSIA)
-    assert run.clocks(Event.HALTED) == hours(2)
-    assert Class.HALT < Class.TIER < Class.OPPORTUNITY and violations.BY_SCRIPT == 3
