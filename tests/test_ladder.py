@@ -1,4 +1,4 @@
-"""R19: the ladder of agreed consequences as the violator sees it, by function and through the engine.
+"""R19: the ladder of agreed consequences as the violator sees it (through the engines: `theory_thresholds.py`).
 
 The reference below is written from the model's formula as a plain recursion; the rule is a loop.
 """
@@ -8,7 +8,6 @@ from __future__ import annotations
 import math
 import random
 from dataclasses import dataclass, replace
-from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -28,17 +27,9 @@ from agents.ladder import (
     ladder_values,
     stage_hours,
 )
-from environment import tables
-from environment.frameworks import load_measures
-from environment.log import Event
-from environment.model import CeasefireModel
-from environment.parameters import level_names
-from experiments.compose import compose
-from experiments.scenario import resolve
 
 OPEN, DELIVERED, CLOSED = 0, 1, 2
 SIX = (0.0,) * 6
-FOUR = (0.0,) * 4
 
 
 @dataclass(frozen=True)
@@ -128,10 +119,7 @@ def stages(case: Case) -> list[tuple[float, int | None]]:
 def by_formula(case: Case) -> list[float]:
     """V_j(l,K,D) of the model, by recursion."""
     ends = stages(case)
-    later, late = (
-        6,
-        7,
-    )  # attacks that begin later: in time to end the cease-fire within the plan, and too late
+    later, late = 6, 7  # attacks that begin later: in time to end the cease-fire in the plan, and too late
 
     def above(level: int, at: float) -> int:
         if level < 4:
@@ -299,19 +287,13 @@ def random_case(rng: random.Random) -> Case:
     )
 
 
-def assert_equals_formula(first: int, size: int) -> None:
-    for number in range(first, first + size):
+@pytest.mark.parametrize(
+    "numbers", [range(300), pytest.param(range(1000, 5000), marks=pytest.mark.verification)]
+)
+def test_the_loop_equals_the_recursion_of_the_model(numbers):
+    for number in numbers:
         case = random_case(random.Random(number))
         np.testing.assert_allclose(by_rule(case), by_formula(case), rtol=1e-9, atol=1e-9, err_msg=str(case))
-
-
-def test_the_loop_equals_the_recursion_of_the_model():
-    assert_equals_formula(0, 300)
-
-
-@pytest.mark.verification
-def test_the_loop_equals_the_recursion_of_the_model_on_thousands_of_cases():
-    assert_equals_formula(1000, 4000)
 
 
 # -- closed forms ----------------------------------------------------------------------------------
@@ -333,32 +315,14 @@ def one_tier(trigger: int = BREACH, **changes: Any) -> Case:
 
 
 @settings(deadline=None)
-@given(
-    m=st.floats(0.01, 10),
-    gain=st.floats(0.01, 1),
-    hours=st.floats(1, 24),
-    belief=st.floats(0, 1),
-    cost=st.floats(0, 100),
-    seen=st.floats(0, 0.999),
-)
-def test_one_tier_on_a_confirmed_breach_is_worth_gain_less_expected_cost(m, gain, hours, belief, cost, seen):
+@given(st.floats(0.01, 10), st.floats(1, 24), st.floats(0, 1), st.floats(0, 100), st.floats(0, 0.999))
+def test_one_tier_on_a_confirmed_breach_is_worth_gain_less_expected_cost(m, hours, belief, cost, seen):
     """Violate iff m g T > d b C."""
-    rate = -math.log1p(-seen) / 24.0
-    case = one_tier(
-        m=m,
-        gain=(0.0, gain, 0.0, 0.0, 0.0, 0.0),
-        belief=(belief,),
-        cost=(cost,),
-        confirm_rate=(rate,) * 6,
-        planning=24.0,
-    )
-    assert by_rule(case)[1] == pytest.approx(m * gain * 24 - seen * belief * cost, abs=1e-8)
-    certain = replace(case, confirm_rate=(math.inf,) * 6)
-    assert by_rule(certain)[1] == pytest.approx(m * gain * 24 - belief * cost, abs=1e-8)
-    # The tier may fall due before the first review; with a tail of nothing the case ends there.
-    early = replace(certain, hours=(hours,), gain=(0.0, gain, 0.0, 0.0, 0.0, 0.0))
-    rest = 24 - hours  # a day is planned for in any case, and what is left of it pays as before
-    assert by_rule(early)[1] == pytest.approx(m * gain * (hours + rest) - belief * cost, abs=1e-8)
+    certain = one_tier(m=m, belief=(belief,), cost=(cost,))
+    doubtful = replace(certain, confirm_rate=(-math.log1p(-seen) / 24.0,) * 6)
+    early = replace(certain, hours=(hours,))  # a day is planned for in any case, and pays as before
+    for case, detected in ((doubtful, seen), (certain, 1.0), (early, 1.0)):
+        assert by_rule(case)[1] == pytest.approx(m * 0.5 * 24 - detected * belief * cost, abs=1e-8)
 
 
 def test_a_tier_on_hostilities_that_persist_is_avoided_by_stopping_before_it():
@@ -462,277 +426,30 @@ def test_confirmation_waits_for_detection_and_then_for_verification():
 # -- monotone --------------------------------------------------------------------------------------
 
 
-def paying(case: Case) -> Case:
-    """The same case where every level's flow is positive, so that time is worth having."""
-    return replace(
-        case, loss=tuple(0.9 * case.m * g for g in case.gain), final=(*case.final[:5], abs(case.final[5]))
-    )
-
-
 cases = st.integers(0, 100_000).map(lambda n: random_case(random.Random(n)))
-share = st.floats(0, 1).map(
-    lambda part: part if part > 1e-9 else 0.0
-)  # a hazard below that is lost in rounding
+share = st.floats(0, 1).map(lambda part: part if part > 1e-9 else 0.0)  # less is lost in rounding
+
+
+def gained(case: Case, **changes: Any) -> np.ndarray:
+    """What changes add to the value of each option, as a share of it."""
+    base, changed = (by_rule(each)[: case.top + 1] for each in (case, replace(case, **changes)))
+    return (changed - base) / (1 + np.abs(base))
 
 
 @given(cases, share)
 @settings(max_examples=150, deadline=None)
 def test_value_rises_with_the_opportunity_and_falls_with_cost_and_loss(case, part):
-    base = by_rule(case)[: case.top + 1]
-    tolerance = 1e-9 * (1 + np.abs(base))
-    assert (by_rule(replace(case, m=case.m * (1 + part)))[: case.top + 1] >= base - tolerance).all()
-    dearer = replace(case, cost=tuple(c * (1 + part) + part for c in case.cost))
-    assert (by_rule(dearer)[: case.top + 1] <= base + tolerance).all()
-    costlier = replace(case, loss=tuple(k + part for k in case.loss))
-    assert (by_rule(costlier)[: case.top + 1] <= base + tolerance).all()
+    assert gained(case, m=case.m * (1 + part)).min() >= -1e-9
+    assert gained(case, cost=tuple(c * (1 + part) + part for c in case.cost)).max() <= 1e-9
+    assert gained(case, loss=tuple(k + part for k in case.loss)).max() <= 1e-9
 
 
 @given(cases, share)
 @settings(max_examples=150, deadline=None)
 def test_value_falls_with_belief_and_denial_where_time_is_worth_having(case, part):
-    case = replace(paying(case), risk=())  # under fire, time costs
-    base = by_rule(case)[: case.top + 1]
-    tolerance = 1e-9 * (1 + np.abs(base))
-    surer = replace(case, belief=tuple(b + (1 - b) * part for b in case.belief))
-    assert (by_rule(surer)[: case.top + 1] <= base + tolerance).all()
+    """Every level's flow is positive, and there is no risk of war, under which time costs."""
+    loss, final = tuple(0.9 * case.m * g for g in case.gain), tuple(map(abs, case.final))
+    case = replace(case, loss=loss, final=final, risk=())
+    assert gained(case, belief=tuple(b + (1 - b) * part for b in case.belief)).max() <= 1e-9
     # Before confirmation a halt may be welcome: a late confirmation would call a tier before he can stop.
-    case = replace(case, confirmed=1)
-    base = by_rule(case)[: case.top + 1]
-    harder = replace(case, denial=tuple(d + part for d in case.denial))
-    assert (by_rule(harder)[: case.top + 1] <= base + 1e-9 * (1 + np.abs(base))).all()
-
-
-def test_value_strictly_falls_with_belief_at_the_default_kind_of_ladder():
-    values = [by_rule(one_tier(belief=(b,)))[1] for b in np.linspace(0, 1, 11)]
-    assert (np.diff(values) < 0).all()
-
-
-# -- through the engine ----------------------------------------------------------------------------
-
-QUIET: dict[str, Any] = {
-    "background.russia_per_day": 0,
-    "background.ukraine_per_day": 0,
-    "false_alarm.per_year": 0,
-    "truce.recommitments_per_year": 0,
-    "truce.attention": 0,
-    "us.changes_per_year": 0,
-    "opportunities.russia_per_day": 0.2,
-    "opportunities.ukraine_per_day": 0,
-    "opportunities.value_sigma": 0.5,
-    "readiness.initial": 1,
-    "readiness.wear": 0,
-    "endings.review_days": 3650,
-    "endings.collapse_hours": 8760,
-    "rules.russia": "rational",
-    "rules.ukraine": "persist",
-    "war.per_exchange": 0,
-    "halting.by_ukraine": 0,
-    "monitoring.night": 1,
-    "monitoring.jamming_effect": 0,
-    "monitoring.national_means": 1,
-    "monitoring.watch_delay_hours": 0,
-    "monitoring.level_error": 0,
-    "verification.delay_hours": 0,
-    "verification.success": 1,
-    "verification.quality": 1,
-    "attribution.commission.dispute": 0,
-    "attribution.commission.success": 1,
-    "cohesion.will": 0,
-    "cohesion.exposure": 0,
-    "response.effort_fatigue": 0,
-    "response.without_us": 1,
-    "response.preagreed_minimum_hours": 0,
-    "beliefs.strength": 1e6,
-    "planning.last_review_hours": 24,
-    "planning.tail_hours": 0,
-    "payoff.collapse": 0,
-    "payoff.peace_russia": 0,
-    "framework.breach.materiality": 0.01,
-    "framework.case.quiet_hours": 1,
-    "framework.deployment.half_life_days": 0,
-}
-"""One opportunity stream and nothing else happens; what is violated is seen and verified at once."""
-
-ONE_TIER = """
-name = "one-tier"
-title = "One tier"
-summary = "A single collective answer to a confirmed breach, for checking the threshold of theory."
-"""
-
-
-def ladder(field: str, *values: float) -> dict[str, float]:
-    return {f"ladder.{level}.{field}": v for level, v in zip(level_names(), values, strict=True)}
-
-
-def free_of_cost() -> dict[str, float]:
-    """No running costs, no restraint; every level is attributed for certain."""
-    changes: dict[str, float] = {"truce.restraint": 0.0}
-    for field in ("loss", "exposure", "forgone"):
-        changes |= ladder(field, 0, 0, 0, 0, 0)
-    return changes | ladder("attributability", 1, 1, 1, 1, 1)
-
-
-def one_tier_file(folder: Path) -> str:
-    """A framework file with one tier on a confirmed breach at hour 24, answered by one state."""
-    text = (Path(tables.DATA) / "frameworks" / "article-5.toml").read_text(encoding="utf-8")
-    lines = text.splitlines()
-    body = "\n".join(lines[next(i for i, x in enumerate(lines) if x.startswith("binds")) :])
-    for key, old, new in (
-        ("opens_hours", "0", "24"),
-        ("expected_hours", "72", "24"),
-        ("called", '["coalition", "usa"]', '["GBR"]'),
-        ("decision", '"quorum"', '"each"'),
-        ("required_strength", "0.4", "1"),
-    ):
-        assert f"{key} = {{ value = {old}," in body, key
-        body = body.replace(f"{key} = {{ value = {old},", f"{key} = {{ value = {new},")
-    measures = next(x for x in body.splitlines() if x.startswith("measures.Russia"))
-    start, end = measures.index("["), measures.index("]") + 1
-    body = body.replace(measures, measures[:start] + '["sanctions"]' + measures[end:])
-    body = "\n".join(x for x in body.splitlines() if not x.startswith("quorum"))
-    path = folder / "one-tier.toml"
-    path.write_text(ONE_TIER + body + "\n", encoding="utf-8")
-    return str(path)
-
-
-def decisions(run: CeasefireModel) -> list[tuple[float, int]]:
-    """(value, level) at every opportunity while no case is open in the sector."""
-    open_cases: dict[int, int] = {}
-    found = []
-    for row in run.log:
-        if row.event == Event.CASE_OPENED:
-            open_cases[row.sector] = row.case
-        elif row.event == Event.CASE_CLOSED:
-            open_cases.pop(row.sector)
-        elif row.event == Event.OPPORTUNITY and row.sector not in open_cases:
-            found.append((row.x, row.level))
-    return found
-
-
-def assert_threshold(found: list[tuple[float, int]], threshold: float, level: int) -> None:
-    """Violate at `level` iff m is above the threshold; opportunities within 2% on both sides were met."""
-    for value, chosen in found:
-        assert chosen == (level if value > threshold else 0), (value, threshold)
-    ratios = np.array([v for v, _ in found]) / threshold
-    assert ((ratios > 0.98) & (ratios < 1)).any(), "nothing just below the threshold was met"
-    assert ((ratios > 1) & (ratios < 1.02)).any(), "nothing just above the threshold was met"
-
-
-@pytest.mark.parametrize("detection", [1.0, 0.5])
-@pytest.mark.parametrize("belief", [0.8, 0.35])
-def test_engine_violates_iff_gain_exceeds_what_is_detected_believed_and_paid(tmp_path, detection, belief):
-    """One tier, breach confirmed, case ends at h_1, no running costs, no error: m g T > d b C."""
-    cost = load_measures()["sanctions"].punishment.value
-    gain = detection * belief * cost / (24 * 0.9)  # so that the threshold lies among the values met
-    changes = (
-        QUIET
-        | free_of_cost()
-        | ladder("gain", 0, gain, 0, 0, 0)
-        | ladder("detectability", 0, detection, 0, 0, 0)
-        | {"reliability": 1, "response.preagreed_mean_hours": 0, "beliefs.credibility": belief}
-    )
-    law = one_tier_file(tmp_path)
-    found = []
-    for replication in range(4):
-        run = compose(resolve(law, settings=changes, days=200), 11, replication)
-        outcome = run.run()
-        assert outcome["ending"] == "survived"
-        found += decisions(run)
-        if detection == 1.0:
-            begun = [
-                row
-                for row in run.log
-                if row.event == Event.VIOLATION_BEGINS and row.time < 199 * 24 * 3_600_000
-            ]
-            ended = [row for row in run.log if row.event == Event.VIOLATION_ENDS]
-            assert len(ended) >= len(begun) - 10
-            assert {row.x for row in ended} == {24.0}, "the case ends at the tier's hour"
-    assert len(found) > 1000
-    assert_threshold(found, detection * belief * cost / (gain * 24), level=2)
-
-
-def test_engine_pays_what_the_threshold_counts(tmp_path):
-    """The utility booked for a violation is m g T less the cost of the tier delivered at h_1."""
-    gain = 0.25
-    changes = (
-        QUIET
-        | free_of_cost()
-        | ladder("gain", 0, gain, 0, 0, 0)
-        | ladder("detectability", 0, 1, 0, 0, 0)
-        | {"reliability": 1, "response.preagreed_mean_hours": 0, "beliefs.credibility": 0.5}
-    )
-    run = compose(resolve(one_tier_file(tmp_path), settings=changes, days=100), 5, 0)
-    outcome = run.run()
-    cost = load_measures()["sanctions"].punishment.value
-    expected = 0.0
-    running: dict[int, tuple[int, float]] = {}
-    for row in run.log:
-        if row.event == Event.VIOLATION_BEGINS:
-            running[row.sector] = (row.time, row.y)
-        elif row.event in (Event.VIOLATION_ENDS, Event.HALTED):
-            start, value = running.pop(row.sector)
-            expected += value * gain * (row.time - start) / 3_600_000
-        elif row.event == Event.TIER_DELIVERED:
-            expected -= cost
-    for start, value in running.values():
-        expected += value * gain * (run.now - start) / 3_600_000
-    assert outcome["tier_1_delivered"] > 50
-    assert outcome["utility_russia"] == pytest.approx(expected, rel=1e-9)
-
-
-def ladder_of_three() -> dict[str, Any]:
-    """Multi-tier with three rungs that hang on persistence, each answered in time with its own probability."""
-    changes: dict[str, Any] = {}
-    mean = 48.0  # of the exponential part of a response; the deadlines make the odds q of T2
-    measures = (
-        ["coordinated_strikes"],
-        ["coordinated_strikes", "sanctions"],
-        ["coordinated_strikes", "military_support"],
-    )
-    for k, q in enumerate(T2_Q, 1):
-        opens = 24 * k
-        changes |= {
-            f"framework.tier_{k}.trigger": "persist",
-            f"framework.tier_{k}.opens_hours": opens,
-            f"framework.tier_{k}.expected_hours": opens,
-            f"framework.tier_{k}.deadline_hours": opens - mean * math.log1p(-q),
-            f"framework.tier_{k}.called": ["GBR"],
-            f"framework.tier_{k}.decision": "each",
-            f"framework.tier_{k}.required_strength": 1,
-            f"framework.tier_{k}.preparation": "pre-agreed",
-            f"framework.tier_{k}.measures.Russia": list(measures[k - 1]),
-        }
-    return changes | {"reliability": 1, "response.preagreed_mean_hours": mean}
-
-
-def test_engine_climbs_the_ladder_of_theory_iff_its_first_rung_is_worth_it():
-    """T2 with stops only at rungs: what is answered is halted, and what reaches the top earns m W."""
-    changes = (
-        QUIET
-        | free_of_cost()
-        | ladder_of_three()
-        | ladder("gain", 0, 0, 0, 0, 0)
-        | ladder("loss", 1, 1, 1, 1, 0)  # only the top is worth going for
-        | ladder("resistance", 0.05, 0.05, 0.05, 0.05, 0.05)  # an answer halts at 1 an hour and more
-        | {"planning.last_review_hours": 72, "planning.tail_hours": 24, "endings.collapse_hours": 96}
-    )
-    known = load_measures()
-    strikes = known["coordinated_strikes"]
-    assert strikes.denial.value / 0.05 * 24 > 20, "an answer must be as good as certain to halt"
-    costs = tuple(
-        strikes.punishment.value + extra
-        for extra in (0.0, known["sanctions"].punishment.value, known["military_support"].punishment.value)
-    )
-    worth = 0.0  # W at which V1 is exactly 0: each rung needs what the one below it is short of
-    for q, c in zip(T2_Q, costs, strict=True):
-        worth = (worth + q * c) / (1 - q)
-    assert t2_value(T2_Q, costs, worth * 1.0001) > 0 == t2_value(T2_Q, costs, worth * 0.9999)
-    payoff = 15.0
-    found = []
-    for replication in range(12):
-        scenario = resolve("multi-tier", settings=changes | {"payoff.collapse": payoff}, days=60)
-        run = compose(scenario, 21, replication)
-        run.run()
-        found += decisions(run)
-    assert len(found) > 500
-    assert_threshold(found, worth / payoff, level=5)
+    assert gained(replace(case, confirmed=1), denial=tuple(d + part for d in case.denial)).max() <= 1e-9

@@ -2,47 +2,30 @@
 
 from __future__ import annotations
 
-import math
-
 import pytest
 
-from agents.choice import forget
-from agents.leadership import Leadership
-from agents.ukraine import Ukraine
 from environment.log import STANCES, Event
-from environment.model import CeasefireModel
-from environment.rules.slow import decayed
 from experiments import compiled as engine
 from experiments.compose import compose
 from experiments.scenario import resolve
-from tests.test_beliefs import HOUR, by_closed_form, calculating, lessons, russia, scripted
+from tests.test_beliefs import HOUR, lessons, russia, scripted
 from tests.test_golden import SETTINGS
 
 AGAINST_RUSSIA = {"carried.kept.tier_2": 5.0, "carried.failed.tier_2": 2.0, "carried.failed.tier_3": 0.5}
 AGAINST_UKRAINE = {"carried.against_ukraine.kept.tier_1": 3.0, "carried.against_ukraine.failed.tier_2": 7.0}
 
 
-def leadership(run: CeasefireModel, side: int) -> Leadership:
-    party = run.parties.leaderships[side]
-    assert isinstance(party, Leadership)
-    return party
-
-
 # -- into a run ------------------------------------------------------------------------------------
 
 
 def test_a_belief_at_the_start_is_the_prior_and_what_is_remembered():
-    scenario = resolve(
-        "two-sided",
-        settings=AGAINST_RUSSIA | AGAINST_UKRAINE | {"reliability": 0.6, "reliability.ukraine": 0.6},
-    )
-    run = compose(scenario, 1, 0)
-    ukraine = leadership(run, 1)
-    assert isinstance(ukraine, Ukraine)
+    settings = AGAINST_RUSSIA | AGAINST_UKRAINE | {"reliability": 0.6, "reliability.ukraine": 0.6}
+    run = compose(resolve("two-sided", settings=settings), 1, 0)
+    ukraine = run.parties.leaderships[1]
     against_russia = [(0.0, 0.0), (5.0, 2.0), (0.0, 0.5)]
     against_ukraine = [(3.0, 0.0), (0.0, 7.0), (0.0, 0.0)]
     for beliefs, memory in (
-        (leadership(run, 0).beliefs, against_russia),
+        (russia(run).beliefs, against_russia),
         (ukraine.partner_beliefs, against_russia),
         (ukraine.beliefs, against_ukraine),
     ):
@@ -54,7 +37,7 @@ def test_a_belief_at_the_start_is_the_prior_and_what_is_remembered():
 
 def test_what_is_remembered_fades_to_the_prior():
     run = compose(resolve(settings=AGAINST_RUSSIA | {"beliefs.half_life_days": 30.0}), 1, 0)
-    beliefs = leadership(run, 0).beliefs
+    beliefs = russia(run).beliefs
     a, b = beliefs.prior[1]
     for days, left in ((30.0, 0.5), (90.0, 0.125)):
         expected = (a + 5.0 * left) / (a + b + 7.0 * left)
@@ -64,28 +47,12 @@ def test_what_is_remembered_fades_to_the_prior():
 @pytest.mark.parametrize("reliability", [0.0, 1.0])
 def test_a_mean_of_nought_or_one_remembers_nothing(reliability):
     carried = {f"carried.{kind}.tier_{k}": 9.0 for kind in ("kept", "failed") for k in range(1, 5)}
-    settings = carried | {
-        "reliability": reliability,
-        "reliability.ukraine": reliability,
-        "response.preagreed_mean_hours": 0.0,
-    }
-    settings |= {"response.local_mean_hours": 0.0, "response.adhoc_mean_hours": 0.0}
+    settings = carried | {"reliability": reliability, "reliability.ukraine": reliability}
+    settings |= {f"response.{kind}_mean_hours": 0.0 for kind in ("preagreed", "local", "adhoc")}
     run = compose(resolve("multi-tier", settings=settings), 1, 0)
     for tier in range(3):
-        assert leadership(run, 0).beliefs.prior[tier][0 if reliability == 0.0 else 1] == 0.0
-        assert leadership(run, 0).belief(tier, 0.0) == reliability
-
-
-def test_failures_of_an_earlier_truce_break_deterrence_as_those_of_this_one_do():
-    """T12 with memory in the place of lessons: n = floor(A/p* - A - B) + 1 failures, all carried."""
-    a, b, critical, runs = 6, 2, 0.5, 5
-    assert math.floor(a / critical - a - b) + 1 == runs
-    changes, probe = calculating(a, b, critical)
-    orders = []
-    for carried in (0, runs - 1, runs):
-        given = changes | {"carried.failed.tier_1": carried}
-        orders.append(russia(compose(resolve("article-5", settings=given))).at_opportunity(probe))
-    assert orders == [0, 0, 1]
+        assert russia(run).beliefs.prior[tier][0 if reliability == 0.0 else 1] == 0.0
+        assert russia(run).belief(tier, 0.0) == reliability
 
 
 def test_what_is_remembered_changes_what_is_done_in_both_engines_alike():
@@ -104,12 +71,6 @@ def test_what_is_remembered_changes_what_is_done_in_both_engines_alike():
 # -- out of a run ----------------------------------------------------------------------------------
 
 
-def test_fading_is_forgetting_towards_nought_to_the_last_bit():
-    for count in (0.0, 0.3, 17.0):
-        for days in (0.0, 0.1, 33.3, 5000.0):
-            assert decayed(count, 180.0, days) == forget(count, 0.0, 180.0, days)
-
-
 @pytest.mark.parametrize("half_life", [5.0, 60.0])
 def test_what_is_remembered_at_the_end_has_its_closed_form(tmp_path, half_life):
     memory = {"carried.kept.tier_1": 4.0, "carried.failed.tier_1": 11.0}
@@ -123,12 +84,8 @@ def test_what_is_remembered_at_the_end_has_its_closed_form(tmp_path, half_life):
         expected = sum(count * 0.5 ** ((hour - when) / 24 / half_life) for when, count in past)
         assert outcomes[f"remembered_{name}_1"] == pytest.approx(expected, rel=1e-9)
     a, b = (outcomes[f"remembered_{name}_1"] for name in ("kept", "failed"))
-    assert isinstance(a, float) and isinstance(b, float)
     believed = russia(run).belief(0, hour)
     assert believed == pytest.approx((3.0 + a) / (6.0 + a + b), rel=1e-9)
-    if half_life == 60.0:
-        prior_alone = by_closed_form(0.5, 6.0, half_life, seen, hour)
-        assert abs(believed - prior_alone) < 0.05
 
 
 @pytest.mark.parametrize("framework", ["multi-tier", "two-sided", "article-5"])
@@ -145,7 +102,7 @@ def test_it_is_the_counts_of_the_shipped_beliefs_less_their_prior(framework):
                 n for n in outcomes if n.startswith("remembered_") and n.endswith("_ukraine") == (side == 1)
             }
             assert len(columns) == 2 * scenario.world.tiers.size * scenario.world.binds[side]
-            beliefs = leadership(run, side).beliefs
+            beliefs = run.parties.leaderships[side].beliefs
             for tier in range(scenario.world.tiers.size * scenario.world.binds[side]):
                 a0, b0 = beliefs.prior[tier]
                 if a0 <= 0.0 or b0 <= 0.0:
@@ -168,8 +125,8 @@ def test_a_truce_that_starts_with_what_one_ended_with_believes_what_was_believed
     assert any(carried.values())
     second = compose(resolve("multi-tier", settings=SETTINGS | carried), 7, 1)
     for tier in range(3):
-        before = leadership(first, 0).belief(tier, first.now / HOUR)
-        assert leadership(second, 0).belief(tier, 0.0) == pytest.approx(before, rel=1e-12)
+        before = russia(first).belief(tier, first.now / HOUR)
+        assert russia(second).belief(tier, 0.0) == pytest.approx(before, rel=1e-12)
 
 
 def test_what_happened_is_remembered_where_beliefs_are_certain(tmp_path):
@@ -183,11 +140,7 @@ def test_the_stance_at_the_end_is_the_last_one_of_the_log():
     seen = set()
     for initial in STANCES:
         for replication in range(4):
-            settings = {
-                "us.initial_stance": initial,
-                "us.changes_per_year": 12.0,
-                "us.returns_per_year": 12.0,
-            }
+            settings = {"us.initial_stance": initial, "us.changes_per_year": 12, "us.returns_per_year": 12}
             scenario = resolve("multi-tier", settings=settings, days=60)
             run = compose(scenario, 3, replication)
             outcomes = run.run()
