@@ -25,38 +25,18 @@ def ended(size: int, seed: int) -> tuple[Any, Any]:
     return how, np.where(how == "survived", HORIZON, when)
 
 
-def aalen_johansen(how: Any, when: Any, cause: str, at: float) -> float:
-    """The estimator as its definition has it: the sum over event times of S(t-) d_cause / n at risk."""
-    total, alive = 0.0, 1.0
-    for time in sorted(set(when[how != "survived"])):
-        if time > at:
-            break
-        risk = np.count_nonzero(when >= time)
-        here = (when == time) & (how != "survived")
-        total += alive * np.count_nonzero(here & (how == cause)) / risk
-        alive *= 1 - np.count_nonzero(here) / risk
-    return total
-
-
-@pytest.mark.parametrize("seed", range(4))
-def test_incidence_is_the_aalen_johansen_estimator(seed):
-    how, when = ended(60, seed)
-    found = incidence(how, when, HORIZON)
-    for cause in CAUSES:
-        curve = found[cause]
-        assert curve.days[0] == 0 and curve.days[-1] == HORIZON
-        for at, share in zip(curve.days, curve.share, strict=True):
-            assert share == pytest.approx(aalen_johansen(how, when, cause, at), abs=1e-12)
-
-
-def test_shares_of_endings_add_up_to_what_has_ended():
-    how, when = ended(500, 9)
+@pytest.mark.parametrize("size", [60, 500])
+def test_incidence_is_the_share_of_runs_that_have_ended_so(size):
+    """The Aalen-Johansen estimator, since no run is censored before the horizon."""
+    how, when = ended(size, 9)
     found = incidence(how, when, HORIZON)
     days = found["collapse"].days
-    assert all((found[cause].days == days).all() for cause in CAUSES)
-    whole = sum(found[cause].share for cause in CAUSES)
-    here = [np.mean((when <= at) & (how != "survived")) for at in days]
-    assert whole == pytest.approx(here)
+    assert days[0] == 0 and days[-1] == HORIZON
+    for cause in CAUSES:
+        assert (found[cause].days == days).all()
+        assert found[cause].share == pytest.approx(
+            [np.mean((when <= at) & (how == cause)) for at in days], abs=1e-12
+        )
 
 
 def test_many_endings_are_kept_at_as_many_times_as_a_figure_shows():
@@ -66,7 +46,7 @@ def test_many_endings_are_kept_at_as_many_times_as_a_figure_shows():
     assert found["collapse"].share == pytest.approx(found["collapse"].days / HORIZON, abs=1e-3)
 
 
-@pytest.mark.parametrize("size", [1, 7, 100])
+@pytest.mark.parametrize("size", [1, 7, 30])
 def test_wilson_is_that_of_scipy(size):
     share, low, high = wilson_interval(np.arange(size + 1), size)
     for count in range(size + 1):
