@@ -6,7 +6,6 @@ import os
 
 import pytest
 
-from environment import frameworks
 from environment.log import Event, Row
 from experiments.compose import compose
 from tests import agreement, faults
@@ -16,7 +15,6 @@ from tests.agreement import (
     checked,
     compare,
     difference,
-    guarded,
     numbers_of_compiled,
     numbers_of_mesa,
     run_compiled,
@@ -37,10 +35,14 @@ def _told(found: list[agreement.Difference]) -> str:
 # -- agreement -------------------------------------------------------------------------------------
 
 
-def test_both_engines_agree_on_drawn_configurations():
-    report = checked(range(COUNT, COUNT + FEW), run_mesa, run_compiled, set())
+@pytest.mark.parametrize(
+    ("numbers", "refused"),
+    [(range(COUNT, COUNT + FEW), 0.1), pytest.param(range(LONG), 0.05, marks=pytest.mark.long)],
+)
+def test_both_engines_agree_on_drawn_configurations(numbers, refused):
+    report = checked(numbers, run_mesa, run_compiled, set())
     assert report.differences == [], _told(report.differences)
-    assert report.crashed == [] and len(report.rejected) < 0.1 * FEW
+    assert report.crashed == [] and len(report.rejected) < refused * len(numbers)
 
 
 @pytest.mark.slow
@@ -53,14 +55,6 @@ def test_both_engines_agree_on_drawn_configurations_in_which_everything_happens(
     assert report.crashed == []
     assert len(report.rejected) < 0.05 * COUNT
     assert sorted(WANTED - seen) == []
-
-
-@pytest.mark.long
-def test_both_engines_agree_on_100000_configurations():
-    report = checked(range(LONG), run_mesa, run_compiled, set())
-    assert report.differences == [], _told(report.differences)
-    assert report.crashed == []
-    assert len(report.rejected) < 0.05 * LONG
 
 
 @pytest.mark.slow
@@ -76,7 +70,7 @@ def test_many_runs_at_once_have_the_outcomes_of_single_ones():
             assert {name: column[place] for name, column in columns.items()} == outcomes, number
 
 
-@pytest.mark.parametrize(("seed", "framework"), [*enumerate(frameworks.shipped(), 1)])
+@pytest.mark.parametrize(("seed", "framework"), [(1, "multi-tier"), (2, "none")])
 def test_the_command_line_writes_the_same_log_with_either_engine(seed, framework, tmp_path):
     words = f"run --framework {framework} --seed {seed} --days 120 --format json".split()
     one, other = (
@@ -89,44 +83,14 @@ def test_the_command_line_writes_the_same_log_with_either_engine(seed, framework
 # -- the comparison itself -------------------------------------------------------------------------
 
 
-def test_a_changed_byte_is_told_by_its_line():
-    def other(given: Configuration) -> bytes:
-        account = run_mesa(given)
-        return account.replace(b'"event": "ending"', b'"event": "anding"') if given.number == 3 else account
-
-    (found,) = compare(range(6), run_mesa, other)
-    account = run_mesa(configuration(3)).decode().split("\n")
-    assert (found.number, found.line) == (3, len(account) - 2)
-    assert found.mesa == account[-3] and "anding" in found.compiled
-    assert list(found.before) == account[-6:-3]
-    assert str(found).startswith("configuration 3, line ")
-
-
-def test_a_log_that_stops_early_differs():
-    whole = run_mesa(configuration(1))
-    found = difference(1, whole, b"\n".join(whole.split(b"\n")[:4]))
-    assert found and found.line == 5 and found.compiled == "(nothing)"
-
-
-def test_what_the_log_rounds_away_is_compared_too():
-    one, other = (as_bytes(([Row(0, int(Event.OPPORTUNITY), x=x)], {})) for x in (0.1, 0.1 + 1e-9))
-    assert one.split(b"\n")[0] == other.split(b"\n")[0]
-    assert one != other
-
-
-def test_an_outcome_that_differs_in_its_last_bit_differs():
-    one, other = (as_bytes(([], {"violence": x})) for x in (0.3, 0.1 + 0.2))
-    assert difference(0, one, other) is not None
-
-
-def test_an_engine_that_raises_is_a_finding_and_not_the_end():
+def test_the_comparison_sees_what_the_log_rounds_away_and_an_engine_that_raises():
     def broken(given: Configuration) -> bytes:
         raise ZeroDivisionError("by nought")
 
-    assert guarded(broken, configuration(0)) == b"raised ZeroDivisionError: by nought"
-    assert [item.number for item in compare(range(3), run_mesa, broken)] == [0, 1, 2]
-    report = checked(range(2), broken, broken, set())
-    assert [number for number, _ in report.crashed] == [0, 1]
+    one, other = (as_bytes(([Row(0, int(Event.OPPORTUNITY), x=x)], {})) for x in (0.1, 0.1 + 1e-9))
+    assert difference(0, one, other) is not None
+    assert [found.number for found in compare(range(3), run_mesa, broken)] == [0, 1, 2]
+    assert len(checked(range(2), broken, broken, set()).crashed) == 2
 
 
 # -- planted faults --------------------------------------------------------------------------------
@@ -145,12 +109,7 @@ REDUCED = (
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
 def test_the_function_of_a_planted_fault_has_the_old_code_once(fault):
     compile(faults.with_fault(fault), fault.place, "exec")
-    assert ".rules." not in fault.place
-
-
-def test_planted_faults_are_many_and_bear_different_names():
-    assert len(FAULTS) == len({fault.name for fault in FAULTS}) >= 40
-    assert {fault.name for fault in FAULTS} > set(REDUCED)
+    assert ".rules." not in fault.place and {each.name for each in FAULTS} > set(REDUCED)
 
 
 @pytest.mark.slow

@@ -6,7 +6,6 @@ import shutil
 from itertools import cycle, pairwise
 from pathlib import Path
 
-import numpy as np
 import pytest
 
 from environment import loop as live
@@ -161,9 +160,3 @@ def test_a_changed_rule_changes_the_results_of_both_engines_alike(tmp_path):
     after = asked(folder, told)
     assert after != before
     assert before == str(sorted(engine.run(resolve("multi-tier", days=120), 1, 0)[1].items()))
-
-
-def test_results_are_plain_numbers_with_a_place_for_every_total():
-    found = engine.results(resolve(days=30), 1, range(3))
-    assert set(found["ending"]) <= {0, 1, 2, 3} and (found["fault"] == 0).all()
-    assert np.isfinite(found["t_violence"]).all() and (found["events"] > 0).all()

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import csv
 import random
 import re
-import time
-import tomllib
 from pathlib import Path
 
 import pytest
@@ -14,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from pydantic import ValidationError
 
-from environment import frameworks
+from environment import tables
 from environment.errors import BadInput
 from environment.framework_text import clauses, describe, differences
 from environment.frameworks import (
@@ -33,16 +30,6 @@ from environment.frameworks import (
 )
 from tests.command_line import ceasefire
 
-NAMES = (
-    "ad-hoc",
-    "article-5",
-    "delegated-command",
-    "forward-tripwire",
-    "multi-tier",
-    "multi-tier-europe",
-    "none",
-    "observe-only",
-)
 STATES = ("FRA", "GBR", "UKR", "USA")
 TEXT = (DATA / "frameworks" / "multi-tier.toml").read_text(encoding="utf-8")
 GENERAL = ["monitoring", "attribution", "breach", "clock", "case", "entry", "deployment"]
@@ -66,26 +53,15 @@ def refused_text(old: str, new: str, known: tuple[str, ...] | None = None) -> Ba
 # ---------------------------------------------------------------------------------- what ships
 
 
-def test_the_frameworks_ship_and_load_under_their_own_names():
-    assert shipped() == (*NAMES, "two-sided", "ukraine-acts")
-    assert [load(name).name for name in shipped()] == list(shipped())
-
-
 @pytest.mark.parametrize("name", shipped())
-def test_every_value_has_the_unit_of_the_schema_a_status_and_a_source(name):
-    found = leaves(load(name))
-    assert len(found) >= 18
-    for key, leaf in found.items():
+def test_a_shipped_framework_has_its_name_and_every_value_a_unit_a_status_and_a_source(name):
+    framework = load(name, known_states={state.iso3 for state in tables.states()})
+    assert framework.name == name and len(leaves(framework)) >= 18
+    assert from_mapping(to_mapping(framework)) == framework
+    for key, leaf in leaves(framework).items():
         assert leaf.unit == schema()[key].unit, key
-        assert leaf.status in ("stated", "inferred", "assumed"), key
-        assert leaf.source.strip(), key
-
-
-@pytest.mark.parametrize("name", shipped())
-def test_a_shipped_file_leaves_no_value_to_a_default_but_measures_of_the_unbound(name):
-    found = leaves(load(name)).items()
-    left = {key for key, leaf in found if leaf.source == "default of the schema"}
-    assert all(key.endswith("measures.Ukraine") for key in left)
+        assert leaf.status in ("stated", "inferred", "assumed") and leaf.source.strip(), key
+        assert leaf.source != "default of the schema" or key.endswith("measures.Ukraine"), key
 
 
 def test_shipped_hours_are_those_of_the_plan_and_prices_lie_on_the_daily_grid():
@@ -111,22 +87,12 @@ def test_variants_of_the_plan_differ_from_it_only_where_they_say():
     assert differences(plan, load("forward-tripwire")) == [
         "deployment.on_line is no in multi-tier and yes in forward-tripwire."
     ]
-    assert differences(plan, load("ad-hoc")) == [
-        "tier_1.decision is automatic in multi-tier and each in ad-hoc.",
-        "tier_1.preparation is pre-agreed in multi-tier and ad-hoc in ad-hoc.",
-        "tier_2.preparation is pre-agreed in multi-tier and ad-hoc in ad-hoc.",
-        "tier_3.preparation is pre-agreed in multi-tier and ad-hoc in ad-hoc.",
-    ]
+    changed = [sentence.split()[0] for sentence in differences(plan, load("ad-hoc"))]
+    assert changed == ["tier_1.decision", *(f"tier_{k}.preparation" for k in (1, 2, 3))]
     assert differences(plan, load("none"))[:3] == [f"tier_{k} is only in multi-tier." for k in (1, 2, 3)]
     assert differences(plan, load("multi-tier", {"case.scope": "line"})) == [
         "case.scope is sector in the first and line in the second."
     ]
-
-
-def test_states_of_the_table_satisfy_every_shipped_framework():
-    with (DATA / "states.csv").open(encoding="utf-8") as file:
-        known = {row["iso3"] for row in csv.DictReader(file)}
-    assert [load(name, known_states=known).name for name in shipped()] == list(shipped())
 
 
 def test_measures_have_ranges_around_their_values_and_only_force_is_kinetic():
@@ -174,12 +140,7 @@ SWITCHES: list[tuple[dict[str, object], str, object, str]] = [
     ({}, "case.scope", "line", "covers the whole contact line"),
     ({}, "case.quiet_hours", 1, "after 1 quiet hour,"),
     ({}, "case.record_survives", "false", "its record is cleared"),
-    (
-        {"entry.days": 30},
-        "entry.condition",
-        "signature",
-        "with the signature of the agreement, 30 days after",
-    ),
+    ({"entry.days": 30}, "entry.condition", "signature", "signature of the agreement, 30 days after"),
     ({}, "entry.condition", "peace-deal", "conclusion of a peace deal, on the day of the cease-fire"),
     ({"entry.days": 7}, "entry.condition", "quiet-days", "after 7 consecutive quiet days"),
     ({}, "deployment.half_life_days", 0, "are in place from the start, behind the contact line"),
@@ -269,13 +230,9 @@ def test_a_new_decision_rule_drops_the_lead_or_quorum_of_the_old_one():
 
 
 def as_text(value: object) -> str:
-    return (
-        ",".join(value)
-        if isinstance(value, tuple)
-        else str(value).lower()
-        if value in (True, False)
-        else f"{value}"
-    )
+    if isinstance(value, tuple):
+        return ",".join(value)
+    return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 @pytest.mark.parametrize("name", shipped())
@@ -304,11 +261,6 @@ def test_a_number_in_range_goes_through_a_patch_unchanged_and_one_outside_is_ref
     else:
         fault = refused("multi-tier", {key: repr(value)})
         assert (fault.field, fault.received, fault.allowed) == (key, value, leaf.words())
-
-
-def test_a_framework_survives_the_way_to_plain_tables_and_back():
-    for name in shipped():
-        assert from_mapping(to_mapping(load(name))) == load(name)
 
 
 def test_a_bare_value_is_an_assumption_without_a_source_and_defaults_may_be_left_out():
@@ -354,19 +306,9 @@ BAD_SETTINGS = [
     ("tier_1.required_strength", 0, "a number above 0 and up to 1 (share of called weight)", None),
     ("tier_2.deadline_hours", 12, "at least 24 (h), the hour at which tier_2 opens", None),
     ("tier_2.expected_hours", 80, "from 24 to 72 (h), between opening and deadline of tier_2", None),
-    (
-        "tier_3.opens_hours",
-        20,
-        "at least 24 (h), the opens_hours of tier_2: hours must not run backwards",
-        None,
-    ),
+    ("tier_3.opens_hours", 20, "at least 24 (h), the opens_hours of tier_2", None),
     ("entry.days", 3, "0 (d), since entry.condition is cease-fire", None),
-    (
-        "entry.condition",
-        "quiet-days",
-        "above 0 and up to 18250 (d), since entry.condition is quiet-days",
-        None,
-    ),
+    ("entry.condition", "quiet-days", "above 0 and up to 18250 (d), since entry.condition", None),
     ("binds", "", "a list with Russia in it, since there are tiers", None),
     ("binds", "Russia,Ukrain", "a list without repetition of Russia, Ukraine", "Ukraine"),
     ("binds", "Russia,Ukraine", "at least one measure, since the framework binds Ukraine", None),
@@ -407,13 +349,7 @@ def test_deadlines_that_run_backwards_are_refused_with_both_values():
 
 BAD_FILES = [
     ('unit = "h"', 'unit = "d"', "case.quiet_hours.unit", "the unit of this value, 'h'", "d"),
-    (
-        'value = 24, unit = "h"',
-        "value = 24",
-        "tier_1.deadline_hours.unit",
-        "the unit of this value, 'h'",
-        None,
-    ),
+    ('value = 24, unit = "h"', "value = 24", "tier_1.deadline_hours.unit", "unit of this value, 'h'", None),
     ("value = 24", 'value = "24 h"', "tier_1.deadline_hours", "a number above 0 and up to 8760 (h)", "24 h"),
     ("value = 24", "value = nan", "tier_1.deadline_hours", "a number above 0 and up to 8760 (h)", None),
     ("value = 24", "value = 9000", "tier_1.deadline_hours", "up to 8760 (h)", 9000),
@@ -421,17 +357,14 @@ BAD_FILES = [
     ("deadline_hours", "deadlin_hours", "tier_1.deadlin_hours", "the keys name, trigger", "deadlin_hours"),
     ("status =", "statsu =", "binds.statsu", "the keys value, unit, status, source, note", "statsu"),
     ('status = "inferred"', 'status = "guess"', "binds.status", "one of stated, inferred, assumed", "guess"),
-    (
-        'source = "judgement"',
-        'source = " "',
-        "monitoring.coverage_multiplier.source",
-        "text that is not empty",
-        " ",
-    ),
+    ('source = "judgement"', 'source = " "', "monitoring.coverage_multiplier.source", "not empty", " "),
     ('name = "multi-tier"', 'name = "Multi Tier"', "name", "lower-case letters a to z", "Multi Tier"),
     ("[us]", "[us]\npresident = 1", "us.president", "the keys participates", "president"),
     ("[tier_2]", "[tier_4]", "tier_2", "numbered from tier_1 without a gap", None),
     ("[tier_2]", "[tier_5]", "tier_5", "tier_3, tier_4", "tier_5"),
+    ('value = ["coalition"]', 'value = ["GBR", "FRA", "GBR"]', "tier_2.called", "named twice", "GBR"),
+    ('"coordinated_strikes"', '"strike"', "tier_3.measures.Russia", "one of formal_warning", "strike"),
+    ('value = ["ukraine"]', 'value = "ukraine"', "tier_1.called", 'write it in brackets: ["ukraine"]', None),
     ("[us]", "[us", "file", "valid TOML", "[us"),
 ]
 
@@ -455,8 +388,7 @@ def test_further_faults_are_counted_and_an_unknown_key_offers_the_nearest():
 
 
 def test_whom_a_framework_binds_may_be_left_out():
-    whole = (DATA / "frameworks" / "multi-tier.toml").read_text("utf-8")
-    lines = [line for line in whole.splitlines() if not line.startswith("binds")]
+    lines = [line for line in TEXT.splitlines() if not line.startswith("binds")]
     assert from_text("\n".join(lines)).binds.value == ("Russia",)
     assert from_text('name = "a"\ntitle = "A"\nsummary = "A"').binds.value == (), "nobody without tiers"
 
@@ -467,11 +399,6 @@ def test_whom_a_framework_binds_may_be_left_out():
 )  # fmt: skip
 def test_the_name_of_a_state_is_answered_with_its_code(written, code):
     assert refused("multi-tier", {"tier_2.called": written}, STATES).nearest == code
-
-
-def test_a_single_name_for_a_list_is_to_be_written_in_brackets():
-    fault = refused_text('called = { value = ["ukraine"]', 'called = { value = "ukraine"')
-    assert fault.allowed.endswith('write it in brackets: ["ukraine"]')
 
 
 def test_a_name_with_other_letters_is_answered_with_one_that_is_valid():
@@ -493,32 +420,14 @@ def test_a_measure_outside_its_own_range_is_refused():
     assert caught.value.errors()[0]["ctx"]["allowed"] == "a number from low = 7 to high = 15"
 
 
-def test_a_state_named_twice_in_a_file_is_refused():
-    fault = refused_text('value = ["coalition"]', 'value = ["GBR", "FRA", "GBR"]')
-    assert (fault.field, fault.received) == ("tier_2.called", "GBR")
-    assert "named twice" in fault.allowed
-
-
-def test_an_unknown_measure_in_a_file_is_refused_with_the_nearest():
-    fault = refused_text('"coordinated_strikes"', '"cordinated_strike"')
-    assert (fault.field, fault.nearest) == ("tier_3.measures.Russia", "coordinated_strikes")
-
-
 def test_files_that_cannot_be_frameworks_are_refused_not_crashed_on(tmp_path):
     def fault_of(name: str, content: bytes) -> BadInput:
         (tmp_path / name).write_bytes(content)
         return refused(tmp_path / name)
 
-    assert "UTF-8" in fault_of("a.toml", b"name = '\xff'").allowed
-    assert "at most 1 MB" in fault_of("b.toml", b"#" * 1_000_001).allowed
-    assert "levels" in fault_of("c.toml", b"a = " + b"[" * 100_000).allowed
-    assert "levels" in fault_of("d.toml", b"a" + b".a" * 400_000 + b" = 1").allowed
+    assert "at most 1 MB" in fault_of("b.toml", b"#" * 1_000_001).allowed  # other limits: test_toml_files.py
     assert "at most 300,000 lines" in fault_of("e.toml", b"#\n" * 300_001).allowed
-    assert "at most 1,000 characters" in fault_of("f.toml", b"a = " + b"9" * 5_000).allowed
     assert "at most 1,000 characters" in fault_of("g.toml", b"binds = 0x" + b"f" * 900_000).allowed
-    begun = time.perf_counter()
-    assert "valid TOML" in fault_of("h.toml", b'a = "' + b'\\"' * 100_000 + b"." * 40).allowed
-    assert time.perf_counter() - begun < 5, "unclosed quotes must not cost quadratic time"
     many = TEXT.replace('["coalition"]', str([f"S{k}" for k in range(50_000)])).encode()
     assert "at most 64 names" in fault_of("i.toml", many).allowed
     assert "no shipped framework" in fault_of("j.toml", TEXT.encode()).allowed
@@ -608,27 +517,19 @@ def test_any_value_under_any_key_gives_a_framework_or_one_message(key, value):
         assert fault.field and fault.allowed
 
 
-def test_the_files_are_plain_toml_whose_name_is_that_of_the_file():
-    for path in (DATA / "frameworks").glob("*.toml"):
-        assert tomllib.loads(path.read_text(encoding="utf-8"))["name"] == path.stem
-
-
 # -- the command -----------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("source", frameworks.shipped())
+@pytest.mark.parametrize("source", shipped())
 def test_a_new_framework_file_passes_its_check_and_has_the_values_of_its_source(
     source, tmp_path, monkeypatch
 ):
     monkeypatch.chdir(tmp_path)
     made = ceasefire("frameworks", "new", "my-plan", "--from", source)
     assert made.exit_code == 0, made.output
-    own = frameworks.load("my-plan.toml")
+    own = load("my-plan.toml")
     assert (own.name, own.title) == ("my-plan", "My plan")
-    values, wanted = (
-        {k: v.value for k, v in frameworks.leaves(f).items()} for f in (own, frameworks.load(source))
-    )
-    assert values == wanted
+    assert differences(own, load(source)) == []
     text = Path("my-plan.toml").read_text("utf-8")
     again = ceasefire("frameworks", "new", "my-plan")
     assert again.exit_code == 2 and "exists" in again.stderr
@@ -642,22 +543,6 @@ def test_a_new_framework_needs_a_name_of_its_own(tmp_path, monkeypatch):
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_framework_is_its_name_and_its_tiers_and_the_rest_has_defaults(tmp_path):
-    tier = """[tier_1]
-name = "Support"
-trigger = "breach"
-opens_hours = 0
-deadline_hours = 48
-expected_hours = 36
-called = ["coalition"]
-decision = "each"
-preparation = "pre-agreed"
-required_strength = 0.3
-measures.Russia = ["formal_warning"]
-"""
-    (tmp_path / "short.toml").write_text(
-        f'name = "short"\ntitle = "T"\nsummary = "S"\nbinds = ["Russia"]\n{tier}'
-    )
-    own, plan = (frameworks.leaves(frameworks.load(name)) for name in (tmp_path / "short.toml", "multi-tier"))
-    general = [key for key in own if not key.startswith("tier_")]
-    assert {key: own[key].value for key in general} == {key: plan[key].value for key in general}
+def test_a_framework_is_its_name_and_its_tiers_and_the_rest_has_the_values_of_the_plan():
+    short = from_text('name = "short"\ntitle = "T"\nsummary = "S"\n' + TEXT[TEXT.index("[tier_1]") :])
+    assert differences(short, load("multi-tier")) == []

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import copy
 import json
-import os
 import pickle
 import re
 import subprocess
@@ -26,6 +25,7 @@ from environment.package_names import FOLDERS
 from environment.parties import Parties, Situation
 from experiments.compose import Composition
 from experiments.scenario import resolve
+from tests.command_line import python
 
 DAYS = 40
 EXAMPLES = sorted(path.name for path in (ROOT / "examples").glob("*.py"))
@@ -58,14 +58,9 @@ def test_a_model_without_arguments_is_the_default_scenario() -> None:
 
 
 def test_keys_of_the_scenario_are_arguments() -> None:
-    model = CeasefireModel("article-5", "certain", 7, reliability=np.float64(0.25), days=np.int64(9),
-                           **{"verification.delay_hours": 6, "framework.case.scope": "line"})  # fmt: skip
-    same = resolve(
-        "article-5",
-        "certain",
-        {"reliability": 0.25, "verification.delay_hours": 6, "framework.case.scope": "line"},
-        days=9,
-    )
+    keys = {"verification.delay_hours": 6, "framework.case.scope": "line"}
+    model = CeasefireModel("article-5", "certain", 7, reliability=np.float64(0.25), days=np.int64(9), **keys)
+    same = resolve("article-5", "certain", {"reliability": 0.25, **keys}, days=9)
     assert model.world.p == same.world.p and model.world.line_scope and same.world.line_scope
     assert model.live.seed == 7
 
@@ -165,16 +160,9 @@ def test_a_run_goes_on_in_another_process(tmp_path: Path) -> None:
     model.run_for(300)
     (tmp_path / "model").write_bytes(pickle.dumps(model))
     code = "import pickle, ceasefire; m = pickle.load(open('model', 'rb')); print(m.run()['violence'])"
-    environment = {**os.environ, "PYTHONPATH": str(ROOT)}
-    done = subprocess.run(
-        [sys.executable, "-c", code],
-        cwd=tmp_path,
-        env=environment,
-        capture_output=True,
-        text=True,
-        check=False,
+    assert python("-c", code, cwd=tmp_path, PYTHONPATH=str(ROOT)).stdout.strip() == str(
+        model.run()["violence"]
     )
-    assert done.stdout.strip() == str(model.run()["violence"]), done.stderr
 
 
 # -- agents and data ---------------------------------------------------------------------------------
@@ -276,11 +264,7 @@ print(json.dumps([len(every), last, len(own)]))
 
 @pytest.mark.slow  # in a process of its own, since batch_run changes how the whole process starts others
 def test_batch_run_gives_every_row() -> None:
-    done = subprocess.run(
-        [sys.executable, "-c", BATCH], cwd=ROOT, capture_output=True, text=True, check=False
-    )
-    assert done.returncode == 0, done.stderr
-    every, last, own = json.loads(done.stdout)
+    every, last, own = json.loads(python("-c", BATCH).stdout)
     assert every == 2 * 2 * (3 + 1)
     for row in last:
         settings = {"reliability": row["reliability"], "verification.delay_hours": 6}

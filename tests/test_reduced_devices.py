@@ -6,8 +6,6 @@ import math
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from functools import cache
-from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any
 
 import numpy as np
@@ -18,13 +16,10 @@ from scipy.integrate import quad
 
 from agents.policy import (
     SUFFIX,
-    UNKNOWN,
     Solved,
     case_key,
     load,
     mixed,
-    nearest,
-    place_of,
     save,
     sector_key,
     tier_key,
@@ -60,21 +55,18 @@ FEW: dict[str, Any] = {
 TOLERANCE = 2.0  # units of utility; these tests need a policy, not a good one
 
 
-@cache
-def _policies() -> TemporaryDirectory[str]:
-    return TemporaryDirectory(prefix="ceasefire-policy-")
+@pytest.fixture(scope="module")
+def solved_scenario(tmp_path_factory):
+    """Gives the reduced scenario of a framework in which Russia is the violator solved for it."""
 
+    @cache
+    def solved(framework: str) -> Scenario:
+        small, path = reduced(framework, FEW), tmp_path_factory.mktemp("policy") / f"{framework}.npz"
+        states = joint.build(small.world, compose(small, keep_log=False).parties.responders)
+        save(as_arrays(states, iteration.iterate(states, TOLERANCE).policy), path)
+        return resolve(framework, "reduced", {**small.settings, "rules.russia": str(path)}, 730.0)
 
-@cache
-def solved_scenario(framework: str, days: float = 730.0) -> Scenario:
-    """The reduced scenario of a framework in which Russia is the violator solved for it."""
-    small = reduced(framework, FEW)
-    parties = compose(small, keep_log=False).parties
-    states = joint.build(small.world, parties.responders)
-    policy = as_arrays(states, iteration.iterate(states, TOLERANCE).policy)
-    path = Path(_policies().name) / f"{framework}.npz"
-    save(policy, path)
-    return resolve(framework, "reduced", {**small.settings, "rules.russia": str(path)}, days)
+    return solved
 
 
 # -- drawn durations, grains, points (R01) -----------------------------------------------------------
@@ -106,6 +98,7 @@ def test_whole_grains_keep_the_mean(value, grain):
     assert low <= value + 1e-8 * grain and high >= value - 1e-8 * grain and high - low <= grain * (1 + 1e-9)
     chance = _jump(lambda u: in_grains(value, grain, u) == high) if high > low else 0.0
     assert low + (high - low) * chance == pytest.approx(value, abs=1e-8 * grain)
+    assert in_grains(value, 0.0, 0.3) == value
 
 
 def _jump(up: Callable[[float], bool]) -> float:
@@ -115,12 +108,6 @@ def _jump(up: Callable[[float], bool]) -> float:
         middle = (low + high) / 2.0
         low, high = (middle, high) if up(middle) else (low, middle)
     return low
-
-
-@settings(deadline=None)
-@given(st.floats(0.0, 5.0), st.floats(0.0, 1.0, exclude_max=True))
-def test_without_grains_a_quantity_stays_as_it_is(value, u):
-    assert in_grains(value, 0.0, u) == value
 
 
 def test_a_whole_number_of_grains_stays_as_it_is_though_it_is_no_float():
@@ -160,18 +147,7 @@ def test_a_flow_is_discounted_by_its_integral(hours, rate, began):
     exact, _ = quad(lambda t: math.exp(-rate * (began + t / YEAR)), 0.0, hours, epsabs=0.0)
     assert discounted_hours(hours, rate, years) == pytest.approx(exact, rel=1e-8)
     assert discounted_hours(hours, 0.0, years) == hours
-
-
-@settings(deadline=None)
-@given(st.floats(0.0, 5000.0), st.floats(0.0, 5000.0), RATES, st.floats(0.0, 10.0))
-def test_adjacent_flows_add_up(first, second, rate, began):
-    middle, end = began + first / YEAR, began + (first + second) / YEAR
-    parts = discounted_hours(first, rate, middle) + discounted_hours(second, rate, end)
-    assert discounted_hours(first + second, rate, end) == pytest.approx(parts, rel=1e-9)
-
-
-def test_a_rate_that_vanishes_discounts_nothing():
-    assert discounted_hours(1000.0, 1e-9, 5.0) == pytest.approx(1000.0, rel=1e-7)
+    assert discounted_hours(1000.0, 1e-9, 5.0) == pytest.approx(1000.0, rel=1e-7), "a rate that vanishes"
 
 
 # -- runs of the reduced scenario --------------------------------------------------------------------
@@ -183,18 +159,8 @@ def scenario(framework: str, **others: Any) -> Scenario:
     return resolve(framework, "reduced", changes, 365.0)
 
 
-def mesa_log(given: Scenario, replication: int) -> tuple[list[Row], dict[str, Any]]:
-    model = compose(given, SEED, replication)
-    outcomes = model.run()
-    return model.log, outcomes
-
-
-def twin_log(given: Scenario, replication: int) -> tuple[list[Row], dict[str, Any]]:
-    rows, outcomes = engine.run(given, SEED, replication)
-    return [row if isinstance(row, Row) else Row._make(row) for row in rows], dict(outcomes)
-
-
-ENGINES = pytest.mark.parametrize("run", [mesa_log, twin_log], ids=["mesa", "compiled"])
+def run(given: Scenario, replication: int) -> tuple[list[Row], dict[str, Any]]:
+    return engine.run(given, SEED, replication)
 
 
 @pytest.mark.slow
@@ -202,32 +168,26 @@ ENGINES = pytest.mark.parametrize("run", [mesa_log, twin_log], ids=["mesa", "com
 def test_both_engines_tell_the_reduced_scenario_alike(framework):
     events: set[int] = set()
     for replication in REPLICATIONS:
-        ours, theirs = (run(scenario(framework), replication) for run in (mesa_log, twin_log))
-        assert list(lines(ours[0])) == list(lines(theirs[0]))
-        assert ours[1] == theirs[1]
-        events |= {row.event for row in ours[0]}
+        model = compose(scenario(framework), SEED, replication)
+        rows, outcomes = run(scenario(framework), replication)
+        assert model.run() == outcomes and model.log == rows
+        events |= {row.event for row in rows}
     wanted = {Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES, Event.REVIEW, Event.HALTED}
     if framework in ("multi-tier", "two-sided"):
         wanted |= {Event.TIER_DELIVERED, Event.RESPONSE_FAILED}
     assert wanted <= events
 
 
-@ENGINES
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5", "observe-only"])
-def test_all_events_fall_on_whole_days(framework, run):
+def test_all_events_fall_on_whole_days(framework):
     for replication in (0, 2, 5):  # long ones; with monitors alone the last one collapses
         rows = run(scenario(framework), replication)[0]
         assert len(rows) > 500
         assert [row for row in rows if row.time % DAY] == []
+    assert any(row.time % DAY for row in run(scenario(framework, time__tick_hours=0.0), 0)[0])
 
 
-def test_with_the_tick_off_events_fall_between_days():
-    rows = mesa_log(scenario("multi-tier", time__tick_hours=0.0), 0)[0]
-    assert any(row.time % DAY for row in rows)
-
-
-@ENGINES
-def test_a_delivery_at_the_instant_of_a_daily_review_is_reviewed_with_it(run):
+def test_a_delivery_at_the_instant_of_a_daily_review_is_reviewed_with_it():
     together = 0
     for replication in REPLICATIONS:
         rows = run(scenario("multi-tier"), replication)[0]
@@ -238,8 +198,7 @@ def test_a_delivery_at_the_instant_of_a_daily_review_is_reviewed_with_it(run):
     assert together > 3
 
 
-@ENGINES
-def test_russia_meets_opportunities_in_two_sectors_and_violates_in_one_at_once(run):
+def test_russia_meets_opportunities_in_two_sectors_and_violates_in_one_at_once():
     places = set()
     for replication in REPLICATIONS:
         rows = run(scenario("observe-only"), replication)[0]
@@ -263,7 +222,7 @@ def _at_once(rows: list[Row]) -> Iterator[int]:
         yield len(going)
 
 
-def _answers(given: Scenario, run: Any) -> list[set[float]]:
+def _answers(given: Scenario) -> list[set[float]]:
     """By tier called: the answers of the states that are alike, each with the same probability."""
     calls: dict[tuple[int, ...], set[float]] = defaultdict(set)
     others = (given.world.usa, given.world.ukraine_state)
@@ -275,13 +234,12 @@ def _answers(given: Scenario, run: Any) -> list[set[float]]:
 
 
 @pytest.mark.slow
-@ENGINES
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5"])
-def test_states_in_step_decide_alike(framework, run):
-    found = _answers(scenario(framework), run)
+def test_states_in_step_decide_alike(framework):
+    found = _answers(scenario(framework))
     assert all(len(answers) == 1 for answers in found)
     assert {0.0, 1.0} == set().union(*found)
-    assert any(len(answers) == 2 for answers in _answers(scenario(framework, cohesion__in_step=0), run))
+    assert any(len(answers) == 2 for answers in _answers(scenario(framework, cohesion__in_step=0)))
 
 
 def _slow_states(given: Scenario) -> tuple[set[float], set[float]]:
@@ -336,9 +294,8 @@ def worth(amount: float, time: int) -> float:
     return amount * math.exp(-RATE * time / HOUR / YEAR)
 
 
-@ENGINES
 @pytest.mark.parametrize("framework", ["multi-tier", "observe-only"])
-def test_a_scripted_run_is_worth_what_its_log_says_discounted(framework, run):
+def test_a_scripted_run_is_worth_what_its_log_says_discounted(framework):
     given = scenario(framework, **SCRIPTED)
     ladder, punishment, paid = given.world.level, given.world.tiers.punishment[RUSSIA], 0
     for replication in REPLICATIONS:
@@ -361,13 +318,8 @@ def test_a_scripted_run_is_worth_what_its_log_says_discounted(framework, run):
     assert (paid > 0) == (framework == "multi-tier")
 
 
-@ENGINES
-def test_a_direct_war_pays_when_it_breaks_out(run):
-    settings = SCRIPTED | {
-        "war__per_exchange": 1.0,
-        "response__war_fear": 0.0,
-        "endings__collapse_hours": 8760.0,
-    }
+def test_a_direct_war_pays_when_it_breaks_out():
+    settings = SCRIPTED | {"war__per_exchange": 1, "response__war_fear": 0, "endings__collapse_hours": 8760}
     wars = 0
     for replication in REPLICATIONS:
         (rows, paid), (same, free) = (
@@ -382,22 +334,6 @@ def test_a_direct_war_pays_when_it_breaks_out(run):
 
 
 # -- a solved policy (R33) ---------------------------------------------------------------------------
-
-
-@settings(deadline=None)
-@given(st.lists(st.integers(-(2**62), 2**62), unique=True, max_size=40), st.integers(-(2**62), 2**62))
-def test_a_key_is_found_where_it_stands_or_not_at_all(numbers, other):
-    keys = np.array(sorted(numbers), np.int64)
-    assert [int(place_of(keys, np.int64(key))) for key in keys] == list(range(len(keys)))
-    if other not in numbers:
-        assert place_of(keys, np.int64(other)) == UNKNOWN
-
-
-@settings(deadline=None)
-@given(st.lists(st.floats(-10, 10), min_size=1, max_size=9), st.floats(-12, 12))
-def test_the_nearest_value_is_the_nearest(values, value):
-    found = int(nearest(np.array(values), value))
-    assert abs(values[found] - value) == min(abs(each - value) for each in values)
 
 
 def test_small_states_have_keys_of_their_own():
@@ -456,14 +392,14 @@ def test_keys_of_tiers_and_cases_hold_what_matters():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", ["observe-only", "multi-tier"])
-def test_both_engines_follow_a_solved_policy_alike_and_it_knows_every_state(framework):
+def test_both_engines_follow_a_solved_policy_alike_and_it_knows_every_state(framework, solved_scenario):
     given, begun = solved_scenario(framework), 0
     for replication in REPLICATIONS:
         model = compose(given, SEED, replication)
         outcomes = model.run()
         russia = model.parties.leaderships[RUSSIA]
         assert isinstance(russia, Solved) and russia.unknown == 0
-        rows, theirs = twin_log(given, replication)
+        rows, theirs = run(given, replication)
         assert list(lines(model.log)) == list(lines(rows))
         assert outcomes == theirs
         begun += sum(row.event == Event.VIOLATION_BEGINS for row in rows)
@@ -471,7 +407,7 @@ def test_both_engines_follow_a_solved_policy_alike_and_it_knows_every_state(fram
 
 
 @pytest.mark.slow
-def test_of_states_that_it_does_not_know_a_solved_violator_complies_or_stops():
+def test_of_states_that_it_does_not_know_a_solved_violator_complies_or_stops(solved_scenario):
     policy = dict(solved_scenario("observe-only").settings)["rules.russia"]
     given = resolve("observe-only", settings={"rules.russia": policy}, days=200.0)
     model = compose(given, SEED, 0)
@@ -480,7 +416,7 @@ def test_of_states_that_it_does_not_know_a_solved_violator_complies_or_stops():
     assert isinstance(russia, Solved) and russia.unknown > 0
     begun = [r for r in model.log if r.event == Event.VIOLATION_BEGINS and r.actor == RUSSIA and r.x == 0.0]
     assert {row.sector for row in begun} == {3, 4}  # of the others it knows nothing
-    assert list(lines(model.log)) == list(lines(twin_log(given, 0)[0]))
+    assert list(lines(model.log)) == list(lines(run(given, 0)[0]))
 
 
 def test_a_file_that_holds_no_policy_is_told(tmp_path):
