@@ -230,5 +230,5 @@ def observe(events: Events, start: date, end: date | None = None) -> Observed:
         raise BadInput("events", f"{early} violations in the first {FIRST_DAYS} days", allowed)
     day = (events.table["day"] - pd.Timestamp(start)).dt.days
     named = events.table[(day >= FIRST_DAYS) & (day < look) & (events.table["accused"] >= 0)]
-    accused = (named["accused"] == RUSSIA).repeat(named["number"]).tolist()
+    accused = np.repeat(named["accused"].to_numpy() == RUSSIA, named["number"].to_numpy()).tolist()
     return Observed(start, look, max(size for size in SIZES if size <= early), changes(tally, accused), days)
