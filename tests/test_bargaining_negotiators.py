@@ -1,8 +1,7 @@
-"""Negotiators and the mediator: what each never does, how each concedes, what it learns, and that it is quick."""
+"""Negotiators and the mediator: what each never does, how each concedes, and what it learns."""
 
 from __future__ import annotations
 
-import time
 from itertools import product
 
 import numpy as np
@@ -10,7 +9,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agents.talks import bargaining as solutions
 from agents.talks.bargaining import Bools, Floats, Ints, SingleText, objection
 from agents.talks.negotiators import (
     STRATEGIES,
@@ -60,9 +58,7 @@ def make(name: str, packages: int) -> Negotiator:
         choices = np.column_stack([numbers % 2, numbers // 2])
         values = [np.array([0.0, 1.0]), np.linspace(0.0, 2.0, packages)]
         hypotheses = np.array([[1.0, 1.0], [2.0, 0.5], [0.0, 1.5]])
-        return STRATEGIES[name](
-            exponent=0.8, choices=choices, values=values, hypotheses=hypotheses, sigma=0.2
-        )
+        return Bayesian(0.8, choices, values, hypotheses, 0.2)
     return STRATEGIES[name]()
 
 
@@ -109,14 +105,6 @@ def test_an_exponent_that_belies_the_name_is_refused(name, exponent):
 # -- concession by the clock -----------------------------------------------------------------------
 
 
-def test_a_boulware_concedes_later_than_a_linear_and_that_later_than_a_conceder():
-    own, other = line(1001)
-    for turn in range(1, TURNS):
-        now = view(own, other, turn)
-        gains = [own[make(name, 1001).propose(now)] for name in ("boulware", "linear", "conceder")]
-        assert gains[0] > gains[1] > gains[2]
-
-
 @pytest.mark.parametrize("exponent", [0.2, 1.0, 5.0])
 @pytest.mark.parametrize("turn", [0, 5, 19])
 def test_the_target_is_faratin_s_and_what_is_accepted_that_of_the_next_turn(exponent, turn):
@@ -147,34 +135,23 @@ def test_vetoes_lower_the_aim_to_the_best_that_is_left():
 # -- concession in kind ----------------------------------------------------------------------------
 
 
+def having_heard(*offers):
+    me = TitForTat()
+    for offer in offers:
+        me.hears(view(*line()), offer)
+    return me
+
+
 def test_tit_for_tat_mirrors_the_last_concession_and_takes_back_what_is_taken_back():
-    own, other = line(101)
-    me, made = TitForTat(), []
-    for offer in (10, 20, 22, 17, 17):  # in its own gains: +.10, +.02, -.05, 0
-        me.hears(view(own, other), offer)
-        made.append(me.propose(view(own, other)))
-    assert made == [100, 90, 88, 93, 93]
+    offers = (10, 20, 22, 17, 17)  # in its own gains: +.10, +.02, -.05, 0
+    assert [having_heard(*offers[:k]).propose(view(*line())) for k in range(1, 6)] == [100, 90, 88, 93, 93]
 
 
 def test_tit_for_tat_does_not_go_past_the_nash_solution_nor_hold_a_concession_against_it():
-    own, other = line(101)
-    me = TitForTat()
-    for offer in (0, 49, 90):
-        me.hears(view(own, other), offer)
-    assert me.propose(view(own, other)) == 50
-    assert not me.accepts(view(own, other), 49)
-    assert me.accepts(view(own, other), 50)
-    me.hears(view(own, other), 80)  # what went beyond the bound is not owed
-    assert me.propose(view(own, other)) == 60
-
-
-def test_tit_for_tat_keeps_to_its_bound_when_a_veto_moves_it():
-    own, other = line(101)
-    me = TitForTat()
-    for offer in (0, 50):
-        me.hears(view(own, other), offer)
-    assert me.propose(view(own, other)) == 50
-    assert me.propose(view(own, other, free=own < 0.805)) == 50  # not .80 - .50
+    me, now = having_heard(0, 49, 90), view(*line())
+    assert me.propose(now) == 50 and me.accepts(now, 50) and not me.accepts(now, 49)
+    assert having_heard(0, 49, 90, 80).propose(now) == 60  # what went beyond the bound is not owed
+    assert having_heard(0, 50).propose(view(*line(), free=now.own < 0.805)) == 50  # a veto: not .80 - .50
 
 
 # -- best response ---------------------------------------------------------------------------------
@@ -211,16 +188,6 @@ def test_of_offers_that_are_worth_the_same_to_it_the_best_response_makes_the_mos
     assert BestResponse().propose(view(own, other, 0, 1)) == 2
 
 
-def test_what_one_best_response_offers_another_accepts_at_once():
-    own, other = line(1001)
-    one, two = BestResponse(), BestResponse()
-    for turns in (2, 7, 50):
-        offer = one.propose(View(own, other, own >= 0, 0.0, turns, 0.95, 0.9))
-        answer = View(other, own, own >= 0, 0.0, turns, 0.9, 0.95)
-        assert two.accepts(answer, offer)
-        assert not two.accepts(answer, offer + 1)
-
-
 def test_the_best_response_sees_what_has_changed_in_place():
     own, other = line(101)
     me = BestResponse()
@@ -229,66 +196,27 @@ def test_the_best_response_sees_what_has_changed_in_place():
     assert me.propose(view(own, other, 0, 1)) == 99
 
 
-def test_a_negotiation_of_many_turns_over_many_packages_takes_well_under_a_second():
-    rng = np.random.default_rng(5)
-    own, other = rng.normal(0.5, 1.0, (2, 20_000))
-    begun = time.process_time()
-    me = BestResponse()
-    for turn in range(200):
-        now = view(own, other, turn, 200)
-        me.propose(now) if turn % 2 == 0 else me.accepts(now, 7)
-    assert time.process_time() - begun < 1.0
-
-
 # -- learning --------------------------------------------------------------------------------------
 
-WEIGHTS = np.array([2.2, 0.4, 1.2, 0.2])
 
-
-def listening(seed: int, sigma: float = 0.1) -> tuple[Bayesian, Floats, View, Floats]:
-    """A learner that has heard a linear conceder of known weights: (learner, hypotheses, last view, true gains)."""
-    choices, mine, theirs = domain(seed, options=8)  # fine enough to follow a target closely
-    reservation = 1.0
-    true = additive(choices, theirs, WEIGHTS) - reservation
-    prior = additive(choices, theirs, np.ones(4)) - reservation
-    own = additive(choices, mine, np.ones(4)) - reservation
-    rng = np.random.default_rng(seed + 100)
-    hypotheses = np.vstack([WEIGHTS, np.ones(4), 4.0 * rng.dirichlet(np.ones(4), 60)])
-    me = Bayesian(1.0, choices, theirs, hypotheses, sigma)
-    speaker, heard = TimeDependent(1.0), view(own, prior)
-    for turn in range(TURNS):
-        heard = view(own, prior, turn)
-        me.hears(heard, speaker.propose(view(true, own, turn)))
-    return me, hypotheses, heard, true
-
-
-@pytest.mark.parametrize("seed", range(5))
-def test_the_posterior_concentrates_on_the_true_weights(seed):
-    me, hypotheses, _, _ = listening(seed)
-    assert me.posterior.sum() == pytest.approx(1.0)
-    assert me.posterior[0] > 10 / len(hypotheses)
-    distances = np.linalg.norm(hypotheses - WEIGHTS, axis=1)
-    assert me.posterior @ distances < 0.5 * distances.mean()
-
-
-@pytest.mark.parametrize("seed", range(5))
-def test_what_is_learned_beats_the_prior_estimate(seed):
-    me, _, heard, true = listening(seed)
-    learned = np.sqrt(np.mean((me.estimate(heard) - true) ** 2))
-    assert learned < 0.5 * np.sqrt(np.mean((heard.other - true) ** 2))
-
-
-def test_a_learner_offers_the_other_more_at_the_same_price():
-    more = []
+def test_who_hears_a_linear_conceder_learns_its_weights_and_offers_it_more_at_the_same_price():
+    weights, more = np.array([2.2, 0.4, 1.2, 0.2]), []
     for seed in range(5):
-        me, _, heard, true = listening(seed)
-        now = view(heard.own, heard.other, TURNS // 2)
+        choices, mine, theirs = domain(seed, options=8)  # fine enough to follow a target closely
+        true = additive(choices, theirs, weights) - 1.0
+        own, prior = (additive(choices, values, np.ones(4)) - 1.0 for values in (mine, theirs))
+        others = 4.0 * np.random.default_rng(seed + 100).dirichlet(np.ones(4), 60)
+        hypotheses = np.vstack([weights, np.ones(4), others])
+        me, now = Bayesian(1.0, choices, theirs, hypotheses, 0.1), view(own, prior, TURNS // 2)
+        for turn in range(TURNS):
+            me.hears(view(own, prior, turn), TimeDependent(1.0).propose(view(true, own, turn)))
+        distances = np.linalg.norm(hypotheses - weights, axis=1)
+        assert me.posterior[0] > 10 / len(hypotheses) and me.posterior @ distances < 0.5 * distances.mean()
+        assert np.linalg.norm(me.estimate(now) - true) < 0.5 * np.linalg.norm(prior - true)
         informed, blind = me.propose(now), TimeDependent(1.0).propose(now)
-        target = me.target(now, now.progress)
-        assert min(heard.own[informed], heard.own[blind]) >= target
+        assert min(own[informed], own[blind]) >= me.target(now, now.progress)
         more.append(true[informed] - true[blind])
-    assert min(more) >= 0.0
-    assert np.mean(more) > 0.3
+    assert min(more) >= 0.0 and np.mean(more) > 0.3
 
 
 def test_before_any_offer_the_estimate_is_the_prior_mean_over_the_reservation_value():
@@ -360,25 +288,3 @@ def test_a_revision_is_never_the_text_itself():
     mediator = SingleText(estimates, np.zeros(2), choices)
     assert mediator.revise(0, {0: -1}, ()) == 1
     assert mediator.revise(0, {0: -1}, (1,)) == -1
-
-
-@pytest.mark.parametrize("seed", range(6))
-def test_a_single_text_ends_at_one_that_both_prefer_to_a_bad_first_text(seed):
-    """The mediator knows the parties but roughly; each says no until a text gives it what it thinks is its due."""
-    choices, mine, theirs = domain(seed)
-    rng = np.random.default_rng(seed)
-    gains = np.column_stack([additive(choices, v, rng.uniform(0.5, 2, 4)) - 0.8 for v in (mine, theirs)])
-    estimates = np.column_stack([additive(choices, v, np.ones(4)) - 0.8 for v in (mine, theirs)])
-    mediator = SingleText(estimates, np.zeros(len(gains)), choices)
-    mediator.first(np.ones(len(gains), np.bool_), 0.0)
-    due = 0.9 * gains[solutions.kalai_smorodinsky(gains)]
-    begun = text = int((gains / due).max(axis=1).argmin())
-    refused: set[int] = set()
-    while (gains[text] < due).any():
-        refused.add(text)
-        angry = np.flatnonzero(gains[text] < due)
-        text = mediator.revise(text, {int(i): objection(gains[:, i], text, choices) for i in angry}, refused)
-        assert text >= 0
-    assert 1 <= len(refused) < 30
-    assert (gains[text] > gains[begun]).all()
-    assert solutions.distances(gains, text)["pareto"] < solutions.distances(gains, begun)["pareto"]

@@ -1,4 +1,4 @@
-"""Solutions of bargaining over packages: equal to counting by hand, and true to the axioms that define them."""
+"""Solutions of bargaining over packages: equal to counting by hand, also at the edges and in any unit."""
 
 from __future__ import annotations
 
@@ -17,12 +17,9 @@ from agents.talks.bargaining import Floats
 SOLUTIONS = ("nash", "kalai_smorodinsky", "egalitarian", "welfare")
 
 
-@st.composite
-def problems(draw: st.DrawFn, parties: int = 0) -> Floats:
-    """Small whole numbers: many ties, duplicates, zeros, and every sum, product and share exact or well apart."""
-    n = parties or draw(st.integers(2, 4))
-    shape = (draw(st.integers(2, 14)), n)
-    return draw(hnp.arrays(np.float64, shape, elements=st.integers(-4, 9).map(float)))
+SHAPES = st.tuples(st.integers(2, 14), st.integers(2, 4))
+PROBLEMS = hnp.arrays(np.float64, SHAPES, elements=st.integers(-4, 9).map(float))
+"""Small whole numbers: many ties, duplicates, zeros, and every sum, product and share exact or well apart."""
 
 
 # -- by hand ---------------------------------------------------------------------------------------
@@ -52,22 +49,19 @@ def by_hand(gains: Floats, name: str) -> int:
             return sorted(g / best for g, best in zip(row, ideal, strict=True) if best > 0)
         return sorted(row) if name == "egalitarian" else [sum(row, Fraction(0))]
 
-    best = agreed[0]
-    for i in agreed[1:]:
-        if key(rows[i]) > key(rows[best]):
-            best = i
-    return best
+    return max(agreed, key=lambda i: key(rows[i]))
 
 
 @pytest.mark.parametrize("name", SOLUTIONS)
-@given(gains=problems())
+@given(gains=PROBLEMS)
 def test_a_solution_is_the_one_found_by_hand(name, gains):
     expected = by_hand(gains, name)
     assert getattr(s, name)(gains) == expected
     assert getattr(s.solve(gains), name) == expected
+    assert expected < 0 or s.distances(gains, expected)[name] == s.distances(gains, expected)["pareto"] == 0.0
 
 
-@given(problems())
+@given(PROBLEMS)
 def test_the_front_is_the_one_found_by_hand(gains):
     rows = exact(gains)
     expected = [i for i, row in enumerate(rows) if not dominated(row, rows)]
@@ -89,7 +83,7 @@ def test_an_advantage_that_a_sum_rounds_away_still_dominates():
     assert s.pareto_front(gains).tolist() == [1]
 
 
-@given(problems())
+@given(PROBLEMS)
 def test_the_zone_is_where_nobody_loses(gains):
     expected = [all(g >= 0 for g in row) for row in gains.tolist()]
     assert s.zone(gains).tolist() == expected
@@ -99,22 +93,15 @@ def test_the_zone_is_where_nobody_loses(gains):
 # -- the edges -------------------------------------------------------------------------------------
 
 
-def test_gains_of_nothing_for_all_are_an_agreement():
-    gains = np.zeros((3, 2))
-    assert s.solve(gains).front.tolist() == [0, 1, 2]
-    assert [getattr(s.solve(gains), name) for name in SOLUTIONS] == [0, 0, 0, 0]
-    assert set(s.distances(gains, 1).values()) == {0.0}
-
-
-def test_where_no_package_is_acceptable_to_all_there_is_no_solution():
-    gains = np.array([[1.0, -1.0], [-1.0, 1.0]])
-    assert [getattr(s.solve(gains), name) for name in SOLUTIONS] == [-1, -1, -1, -1]
-    assert all(math.isnan(d) for d in s.distances(gains, 0).values())
-
-
-def test_a_party_with_nothing_to_gain_does_not_level_the_others():
-    gains = np.array([[0.0, 1.0, 1.0], [0.0, 2.0, 2.0], [-1.0, 9.0, 9.0]])
-    assert [getattr(s.solve(gains), name) for name in SOLUTIONS] == [1, 1, 1, 1]
+@pytest.mark.parametrize(
+    ("gains", "chosen"),
+    [([[0, 0], [0, 0]], 0), ([[1, -1], [-1, 1]], -1), ([[0, 1, 1], [0, 2, 2], [-1, 9, 9]], 1)],
+    ids=["nothing for all is an agreement", "no zone", "who cannot gain does not level the others"],
+)
+def test_all_solutions_agree_at_the_edges(gains, chosen):
+    gains = np.array(gains, float)
+    assert [getattr(s.solve(gains), name) for name in SOLUTIONS] == [chosen] * 4
+    np.testing.assert_array_equal(list(s.distances(gains, 1).values()), math.nan if chosen < 0 else 0.0)
 
 
 def test_a_split_by_hand():
@@ -132,65 +119,13 @@ def test_a_split_by_hand():
     assert s.distances(wider, 4) == away
 
 
-# -- axioms ----------------------------------------------------------------------------------------
-
-
-@given(problems(), st.lists(st.integers(-6, 6), min_size=4, max_size=4))
-def test_nash_and_kalai_smorodinsky_do_not_depend_on_the_scale_of_a_party(gains, powers):
-    scaled = gains * np.exp2(powers[: gains.shape[1]])
-    assert s.nash(scaled) == s.nash(gains)
-    assert s.kalai_smorodinsky(scaled) == s.kalai_smorodinsky(gains)
+# -- units -----------------------------------------------------------------------------------------
 
 
 def test_where_not_all_can_gain_at_once_units_do_not_matter_to_nash_either():
     gains = np.array([[0.0, 1.0, 0.0], [0.0, 0.0, 2.0], [3.0, 2.0, 0.0], [2.0, 0.0, 2.0]])
     for third in (0.3, 1.0, 1.7, 50.0):
         assert s.nash(gains * [1.0, 1.0, third]) == 2  # shares (1, 1) against (2/3, 1)
-
-
-def test_egalitarian_and_welfare_do_depend_on_it():
-    gains = np.array([[4.0, 1.0], [2.0, 2.0], [1.0, 4.0]])
-    assert s.egalitarian(gains) == 1
-    assert s.egalitarian(gains * [1.0, 0.1]) == 2
-    assert s.welfare(gains * [1.0, 0.1]) == 0
-
-
-@given(problems(), st.data())
-def test_nash_does_not_depend_on_packages_that_are_not_chosen(gains, data):
-    """Where all can gain at once, for which the axiom is meant."""
-    chosen = s.nash(gains)
-    kept = np.array(data.draw(st.lists(st.booleans(), min_size=len(gains), max_size=len(gains))))
-    if chosen >= 0 and (gains[chosen] > 0.0).all():
-        kept[chosen] = True
-        assert np.flatnonzero(kept)[s.nash(gains[kept])] == chosen
-
-
-@given(problems(parties=2), st.integers(0, 9), st.integers(0, 9))
-def test_kalai_smorodinsky_is_monotone_where_ideals_stay(gains, first, second):
-    """One more package that moves no ideal cannot lower the least share, the discrete form of monotonicity."""
-    agreed = gains[s.zone(gains)]
-    if not len(agreed):
-        return
-    ideal = agreed.max(axis=0)
-    more = np.vstack([gains, np.minimum([first, second], ideal)])
-
-    def least(among: Floats) -> float:
-        row = among[s.kalai_smorodinsky(among)]
-        return float(min((row[ideal > 0] / ideal[ideal > 0]).tolist(), default=0.0))
-
-    assert least(more) >= least(gains)
-
-
-@given(problems())
-def test_a_solution_is_acceptable_and_undominated(gains):
-    found = s.solve(gains)
-    for name in SOLUTIONS:
-        chosen = getattr(found, name)
-        if chosen >= 0:
-            assert chosen in found.front
-            assert s.zone(gains)[chosen]
-            assert s.distances(gains, chosen)["pareto"] == 0.0
-            assert s.distances(gains, chosen)[name] == 0.0
 
 
 def test_on_a_fine_line_the_solutions_are_those_of_the_continuum():

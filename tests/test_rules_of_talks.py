@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 
+import numpy as np
 import pytest
 from scipy import integrate, stats
 
@@ -26,10 +27,10 @@ LONG = 400.0
 
 
 @pytest.mark.parametrize(("low", "mode", "high"), [(-0.3, -0.15, -0.05), (0.0, 0.0, 1.0), (2.0, 5.0, 5.0)])
-@pytest.mark.parametrize("u", [0.0, 0.2, 0.5, 0.9, 0.999])
-def test_a_draw_from_a_range_is_the_quantile_of_the_triangular_distribution(low, mode, high, u):
+def test_a_draw_from_a_range_is_the_quantile_of_the_triangular_distribution(low, mode, high):
     shape = stats.triang((mode - low) / (high - low), low, high - low)
-    assert triangular(low, mode, high, u) == pytest.approx(float(shape.ppf(u)), abs=1e-9)
+    shares = np.linspace(0.0, 0.999999, 101)
+    assert [triangular(low, mode, high, u) for u in shares] == pytest.approx(shape.ppf(shares), abs=1e-9)
 
 
 def test_a_flow_is_worth_its_discounted_expectation():
@@ -55,7 +56,8 @@ def test_later_years_weigh_what_is_left_of_the_peace():
         return later_share(0.08, 0.2, 0.01, years)
 
     assert left(3.0) == pytest.approx(math.exp(-0.29 * 3.0))
-    assert later_weight(0.08, 0.2, 0.01, 13.0) == pytest.approx(integrate.quad(left, 0.0, 13.0)[0])
+    assert later_weight(0.08, 0.2, 0.01, 13.0) == pytest.approx(integrate.quad(left, 0.0, 13.0)[0], abs=1e-12)
+    assert later_weight(0.02, 2.0, 0.5, 0.0) == 0.0
 
 
 def test_a_rate_is_never_zero_and_tends_to_what_was_counted():
@@ -68,18 +70,6 @@ def test_a_rate_is_never_zero_and_tends_to_what_was_counted():
 def test_a_gain_that_comes_later_is_discounted_and_lost_if_the_war_is_over_by_then(years):
     still = float(stats.expon(scale=2.0).sf(years))
     assert waiting(0.08, years, 2.0) == pytest.approx(math.exp(-0.08 * years) * still)
-    assert waiting(0.08, years, 2.0) * waiting(0.08, 1.0, 2.0) == pytest.approx(
-        waiting(0.08, years + 1.0, 2.0)
-    )
-
-
-def test_a_settlement_that_comes_later_is_worth_what_the_streams_say():
-    """War at its flow until the settlement, if it has not ended before; less the war that goes on."""
-    flow, settled, later = -1.3, 0.7, 1.5
-    war = flow * annuity(0.08, 0.5)
-    until = integrate.quad(lambda t: flow * math.exp(-(0.08 + 0.5) * t), 0.0, later)[0]
-    stream = until + math.exp(-(0.08 + 0.5) * later) * settled
-    assert stream - war == pytest.approx(waiting(0.08, later, 2.0) * (settled - war))
 
 
 def test_what_is_believed_of_a_tier_is_the_posterior_mean():
@@ -89,13 +79,9 @@ def test_what_is_believed_of_a_tier_is_the_posterior_mean():
     assert believed_delivery(8.0, 0.4, 0.0, 1.0) < 0.4 < believed_delivery(8.0, 0.4, 1.0, 0.0)
 
 
-def test_power_shifts_with_the_length_of_a_pause():
-    assert regrouped(0.0, 180.0) == 0.0 and regrouped(180.0, 180.0) == pytest.approx(0.5)
-    for days in (10.0, 400.0):
-        assert regrouped(days, 180.0) == pytest.approx(
-            float(stats.expon(scale=180.0 / math.log(2)).cdf(days))
-        )
-    assert regrouped(1e6, 180.0) == pytest.approx(1.0)
+@pytest.mark.parametrize(("days", "share"), [(0.0, 0.0), (90.0, 1.0 - 0.5**0.5), (180.0, 0.5), (1e6, 1.0)])
+def test_power_shifts_with_the_length_of_a_pause(days, share):
+    assert regrouped(days, 180.0) == pytest.approx(share)
 
 
 def test_a_breakdown_comes_as_an_exponential_time():

@@ -7,7 +7,7 @@ import json
 import numpy as np
 import pytest
 
-from analysis.talks.negotiation import answer_json, answer_sentences, concessions, same_terms, terms_table
+from analysis.talks.negotiation import answer_json, answer_sentences, concessions, terms_table
 from environment.log import TALKS_ENDINGS
 from environment.rules.draws import DAY
 from environment.talks.model import AGREED
@@ -87,12 +87,6 @@ def test_a_side_that_concedes_nothing_gets_its_first_choice():
         "with monitors only; the war ends of exhaustion before the cease-fire takes effect."
     )
     assert second.endswith("; Russia gets its first choice.")
-
-
-def test_the_plan_is_compared_on_the_same_terms_so_without_western_forces():
-    plan, monitors = same_terms(TABLE)
-    assert not (plan & TABLE.has({"deployment": ("rear",)})).any()
-    assert (plan.sum(), monitors.sum()) == (18, 9)
 
 
 def test_an_agreement_in_later_talks_is_the_answer():

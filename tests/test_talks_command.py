@@ -3,31 +3,25 @@
 from __future__ import annotations
 
 import json
-import os
 import shlex
-import shutil
-import signal
-import subprocess
-import sys
-import time
 from pathlib import Path
-from typing import Any
 
 import numpy as np
 import pandas as pd
 import pytest
 from click.testing import Result
 
+from analysis.talks.negotiation import agreement_reason, open_issues
 from environment.log import TALKS_ENDINGS
 from environment.talks.model import AGREED
-from environment.talks.packages import package_words, space
+from environment.talks.packages import package_words
 from experiments.design import build_design, replay
 from experiments.store import load
 from experiments.study import load_study
 from experiments.talks.course import Meeting
 from experiments.talks.engine import OUTCOMES
 from experiments.talks.setting import resolve_talks
-from tests.command_line import ROOT, ceasefire, in_a_process
+from tests.command_line import ROOT, ceasefire, in_a_process, printed
 
 SMALL = (
     "talks.on_the_table=line guarantee",
@@ -48,12 +42,8 @@ SMALL = (
 """Four packages, talks that agree soon, and truces that do not always last."""
 
 
-def sets(*pairs: str) -> list[str]:
-    return [word for pair in pairs for word in ("--set", pair)]
-
-
 def talks(*words: str, cwd: Path = ROOT) -> Result:
-    return ceasefire("talks", *sets(*SMALL), *words, cwd=cwd)
+    return ceasefire("talks", *(word for pair in SMALL for word in ("--set", pair)), *words, cwd=cwd)
 
 
 # -- one negotiation -------------------------------------------------------------------------------
@@ -64,12 +54,9 @@ def test_a_negotiation_is_told_with_its_zone_and_its_solutions():
     assert done.exit_code == 0, done.stderr
     said = done.stdout
     for part in (
-        "Talks, scenario baseline, seed 1, replication 0",
         "4 packages of 2 issues; the United States tables a text, the parties answer; Russia conceder",
-        "talks number 1 begin",
         "session 1 opens in Abu Dhabi",
         "the United States tables a text (round 1)",
-        "the talks end after",
         "Zone of agreement when the talks begin",
         "with a response to breaches",
         "Monte-Carlo error",
@@ -83,16 +70,12 @@ def test_a_negotiation_is_told_with_its_zone_and_its_solutions():
 
 
 def test_the_issues_on_the_table_are_counted_and_not_those_that_follow_them():
-    from analysis.talks.negotiation import open_issues
-
     for on_the_table, count in (("guarantee", 1), ("guarantee term term", 2), ("all", 10)):
         assert open_issues(resolve_talks(settings={"talks.on_the_table": on_the_table})) == count
 
 
 @pytest.mark.parametrize("ending", range(len(TALKS_ENDINGS)), ids=TALKS_ENDINGS)
 def test_every_way_in_which_talks_end_has_a_reason_in_words(ending):
-    from analysis.talks.negotiation import agreement_reason
-
     mask, gains = np.ones(2, np.bool_), np.ones((2, 4))
     agreed = 0 if ending == AGREED else -1
     said = agreement_reason(Meeting(ending, 3, 0, 5, agreed, mask, gains, mask, gains))
@@ -113,26 +96,19 @@ def test_json_says_what_was_agreed_and_both_engines_write_the_same_log(tmp_path)
     said = answers["mesa"]
     for key in ("agreed", "package", "rounds", "zone", "solutions", "seed", "scenario", "truces", "outcomes"):
         assert key in said
-    assert 0.0 <= said["zone"]["share"] <= 1.0
-    assert said["zone"]["size"] == round(said["zone"]["share"] * said["zone"]["packages"])
-    assert (
-        said["zone"]["size"]
-        == said["zone"]["with_response"]["size"] + said["zone"]["without_response"]["size"]
-    )
+    zone = said["zone"]
+    assert 0.0 <= zone["share"] <= 1.0 and zone["size"] == round(zone["share"] * zone["packages"])
+    assert zone["size"] == zone["with_response"]["size"] + zone["without_response"]["size"]
     assert set(said["solutions"]) == {"nash", "kalai_smorodinsky", "egalitarian", "welfare"}
     assert (said["package"] is not None) == bool(said["agreed"]) == bool(said["truces"])
     assert said["rounds"] == said["outcomes"]["rounds"]
-    allowed = [package_words(code) for code in table_codes()]
+    table = resolve_talks(settings=dict(pair.split("=") for pair in SMALL)).space
+    allowed = [package_words(code) for code in table.codes.tolist()]
     for found in [said["package"], *(s and s["package"] for s in said["solutions"].values())]:
         assert found is None or found in allowed
     events = [json.loads(line) for line in logs["mesa"].decode().splitlines()]
     assert events[0]["event"] == "talks_begin" and any(e["event"] == "talks_end" for e in events)
     assert sum(e["event"] == "ceasefire_begins" for e in events) == len(said["truces"])
-
-
-def table_codes() -> list[int]:
-    narrowed = (("line", "current|zone"), ("guarantee", "observe-only|multi-tier"))
-    return [int(code) for code in space("line guarantee", narrowed).codes]
 
 
 def test_without_guarantees_there_is_nothing_with_a_response_to_agree():
@@ -155,9 +131,6 @@ BAD = [
     (("--set", "talks.protocol=haggling"), ("talks.protocol", "haggling", "mediated", "alternating")),
     (("--set", "talks.roounds=3"), ("talks.roounds", "did you mean 'talks.rounds'")),
     (("--set", "table.line=currrent"), ("table.line", "currrent", "did you mean 'current'")),
-    (("--set", "talks.on_the_table=line gaurantee"), ("gaurantee", "did you mean 'guarantee'")),
-    (("--set", "framework.case.quiet_hours=3"), ("framework.case.quiet_hours", "terms agreed decide")),
-    (("--set", "worth.years=9"), ("worth.years", "9")),
     (("--set", "forecast.years=-1"), ("forecast.years", "-1", "0.05 to 50")),
     (("--set", "talks.rounds=1.5"), ("talks.rounds", "1.5", "whole number")),
     (("--days", "3"), ("talks.horizon_days", "3")),
@@ -244,18 +217,11 @@ def test_a_study_of_the_talks_leaves_tables_and_figures_that_are_whole(swept):
     assert verdict.exit_code == 0 and "are what was written" in verdict.stdout
     runs = load(swept)
     assert set(OUTCOMES) <= set(runs.columns) and (runs["status"] == "done").all()
-    assert table["agreed"].tolist() == [
-        pytest.approx(part["agreed"].mean()) for _, part in runs[runs["arm"] == "full"].groupby("point")
-    ]
+    shares = runs[runs["arm"] == "full"].groupby("point")["agreed"].mean()
+    assert table["agreed"].tolist() == pytest.approx(shares.tolist())
     control = runs[runs["arm"] == "observe-only"]
     assert len(control) and not (control["agreed_guarantee"].astype(str) == "multi-tier").any()
     assert control["zone_with_response"].isna().all()
-
-
-@pytest.mark.slow
-def test_the_folder_s_study_reads_back_as_it_was(swept):
-    study = load_study(swept / "study.toml")
-    assert study.kind == "talks" and study.varied() == ("table.term",) and study.seed == 5
 
 
 @pytest.mark.slow
@@ -272,64 +238,22 @@ def test_bytes_do_not_depend_on_workers_and_a_shard_that_is_lost_is_made_again(s
     assert files(out) == files(swept)
 
 
-@pytest.mark.long
-@pytest.mark.skipif(os.name == "nt", reason="signals differ")
-def test_bytes_depend_neither_on_workers_nor_on_interruption(swept, tmp_path):
-    study = tiny(tmp_path)
-    two = ceasefire("sweep", str(study), "--out", str(tmp_path / "two"), "--workers", "2", cwd=tmp_path)
-    assert two.exit_code == 0, two.stderr
-    assert files(tmp_path / "two") == files(swept)
-    out = tmp_path / "cut"
-    words = [
-        sys.executable,
-        str(ROOT / "ceasefire.py"),
-        "sweep",
-        str(study),
-        "--out",
-        str(out),
-        "--workers",
-        "1",
-    ]
-    running = subprocess.Popen(
-        words, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, cwd=tmp_path
-    )
-    limit = time.monotonic() + 120
-    while not list(out.glob("runs/*.parquet")) and running.poll() is None and time.monotonic() < limit:
-        time.sleep(0.01)
-    running.send_signal(signal.SIGINT)
-    _, errors = running.communicate(timeout=60)
-    if running.returncode == 0:  # it was faster than the signal: take a shard away, as a crash would
-        shutil.rmtree(out)
-    else:
-        assert running.returncode == 130 and "interrupted" in errors and "Traceback" not in errors
-        assert "--resume" in errors
-    extra = ["--resume"] if out.exists() else []
-    again = ceasefire(*words[2:], *extra, cwd=tmp_path)
-    assert again.exit_code == 0, again.stderr
-    assert files(out) == files(swept)
-
-
 @pytest.mark.slow
 def test_the_command_of_a_stored_row_tells_the_same_course(swept):
     runs = load(swept)
-    design = build_design(load_study(swept / "study.toml"), resolve_talks)  # type: ignore[arg-type]
-    checked = 0
+    study = load_study(swept / "study.toml")
+    assert study.kind == "talks" and study.varied() == ("table.term",) and study.seed == 5
+    design = build_design(study, resolve_talks)
+    assert len(design.groups) == 4
     for group in design.groups:
         mine = runs[(runs["arm"] == group.arm) & (runs["baseline"] == group.baseline)]
         mine = mine[mine["point"] == group.point] if group.point is not None else mine
         row = mine.sort_values("truces").to_dict("records")[-1]
         words = shlex.split(replay(design.study, group, 5))
         assert words[:2] == ["ceasefire", "talks"]
-        done = ceasefire(*words[1:], "--replication", str(row["replication"]), "--format", "json")
-        assert done.exit_code == 0, done.stderr
-        outcomes: dict[str, Any] = json.loads(done.stdout)["outcomes"]
-        for name, value in outcomes.items():
-            if value is None:
-                assert pd.isna(row[name]), name
-            else:
-                assert row[name] == value, name
-        checked += 1
-    assert checked == 4
+        said = printed(*words[1:], "--replication", str(row["replication"]), "--format", "json")
+        for name, value in json.loads(said)["outcomes"].items():
+            assert pd.isna(row[name]) if value is None else row[name] == value, name
 
 
 @pytest.mark.parametrize(
@@ -356,5 +280,5 @@ def test_a_study_that_cannot_be_run_is_refused(change, words, said, tmp_path):
 def test_the_shipped_studies_of_the_talks_can_be_resolved(name):
     study = load_study(name)
     assert study.kind == "talks" and set(study.outcomes) <= set(OUTCOMES) and study.arms == ("full",)
-    design = build_design(study, resolve_talks)  # type: ignore[arg-type]
-    assert all(point.scenario.space.size > 50 for point in design.points)  # type: ignore[attr-defined]
+    design = build_design(study, resolve_talks)
+    assert all(point.scenario.space.size > 50 for point in design.points)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import itertools
 from typing import Any
 
 import numpy as np
@@ -15,13 +14,11 @@ from environment.parameters import schema as ceasefire_schema
 from environment.talks import packages as parameters
 from environment.talks.packages import (
     PARTIES,
-    Option,
     Space,
     code_of,
     issues,
     options_of,
     package_words,
-    radices,
     red_lines,
     space,
 )
@@ -32,8 +29,6 @@ STATUSES = {"stated", "inferred", "assumed"}
 NAMES = [issue.name for issue in issues()]
 OPTIONS = [(issue.name, option) for issue in issues() for option in issue.options]
 IDS = [f"{name}.{option.name}" for name, option in OPTIONS]
-
-type Words = tuple[str, ...]
 
 
 # -- the data --------------------------------------------------------------------------------------
@@ -54,9 +49,7 @@ def test_an_option_says_where_it_comes_from_and_names_what_exists(issue, option)
         assert other != issue and other in NAMES
         assert set(allowed) <= {o.name for o in issues()[NAMES.index(other)].options} and allowed
     shipped = {path.stem for path in (DATA / "frameworks").glob("*.toml")}
-    assert (option.framework in shipped) == (issue == "guarantee") and bool(option.framework) == (
-        issue == "guarantee"
-    )
+    assert option.framework in shipped if issue == "guarantee" else not option.framework
 
 
 @pytest.mark.parametrize("line", red_lines(), ids=lambda line: line.name)
@@ -82,12 +75,11 @@ def test_the_first_option_of_an_issue_is_the_yardstick_of_the_others():
     assert code_of({}) == 0 and 0 in space().codes
 
 
-@pytest.mark.parametrize("key", list(parameters.schema()))
-def test_a_parameter_of_the_talks_lies_in_its_range_and_names_its_source(key):
-    spec = parameters.schema()[key]
-    assert spec.status in STATUSES and spec.source and spec.meaning and spec.unit
-    if spec.low is not None and spec.high is not None and not isinstance(spec.value, str):
-        assert spec.min <= spec.low <= float(spec.value) <= spec.high <= spec.max
+def test_every_parameter_of_the_talks_lies_in_its_range_and_names_its_source():
+    for key, spec in parameters.schema().items():
+        assert spec.status in STATUSES and spec.source and spec.meaning and spec.unit, key
+        if spec.low is not None and spec.high is not None and not isinstance(spec.value, str):
+            assert spec.min <= spec.low <= float(spec.value) <= spec.high <= spec.max, key
 
 
 def test_every_party_has_a_stake_of_every_option_and_a_cost_of_its_red_lines():
@@ -102,116 +94,51 @@ def test_every_party_has_a_stake_of_every_option_and_a_cost_of_its_red_lines():
 # -- spaces ----------------------------------------------------------------------------------------
 
 
-def brute_force() -> list[Words]:
-    """All packages in which options go together, one by one."""
-    found = []
-    for chosen in itertools.product(*(issue.options for issue in issues())):
-        words = {name: option.name for name, option in zip(NAMES, chosen, strict=True)}
-        if all(words[other] in allowed for option in chosen for other, allowed in option.needs.items()):
-            found.append(tuple(words.values()))
-    return found
-
-
-COHERENT = brute_force()
-PLACES = {issue.name: {o.name: k for k, o in enumerate(issue.options)} for issue in issues()}
-
-
-def words_of(packages: Space) -> list[Words]:
-    return [
-        tuple(issue.options[k].name for issue, k in zip(issues(), row, strict=True))
-        for row in packages.choices.tolist()
-    ]
-
-
 def test_the_whole_space_is_what_goes_together_and_nothing_else():
-    assert words_of(space()) == COHERENT
-    assert 40_000 < len(COHERENT) < np.prod([len(issue.options) for issue in issues()])
+    every = Space(np.indices([len(issue.options) for issue in issues()], np.int8).reshape(len(NAMES), -1).T)
+    clashes = [every.has({name: (o.name,)}) & ~every.has(o.needs) for name, o in OPTIONS if o.needs]
+    assert np.array_equal(space().choices, every.choices[~np.any(clashes, axis=0)])
+    assert 40_000 < space().size < every.size
 
 
 def test_codes_are_numbers_of_packages_and_come_back():
     codes = space().codes
-    assert len(np.unique(codes)) == len(codes) and (np.diff(codes) > 0).all()
-    whole = int(np.prod([len(issue.options) for issue in issues()]))
-    assert radices()[-1] == 1 and codes.max() < whole
+    assert (np.diff(codes) > 0).all()
     for place in np.linspace(0, space().size - 1, 300).astype(int).tolist():
-        words = package_words(int(codes[place]))
-        assert tuple(words.values()) == COHERENT[place]
-        assert code_of(words) == codes[place] and space().place(int(codes[place])) == place
-        assert tuple(o.name for o in options_of(int(codes[place]))) == COHERENT[place]
+        code, chosen = int(codes[place]), zip(issues(), space().choices[place], strict=True)
+        words = {issue.name: issue.options[k].name for issue, k in chosen}
+        assert package_words(code) == words and [o.name for o in options_of(code)] == list(words.values())
+        assert code_of(words) == code and space().place(code) == place
 
 
-def expected(on_the_table: str, narrowed: dict[str, str]) -> list[Words]:
-    """What the documentation says of a narrowed table, package by package."""
-
-    def fits(words: Words, option: Option) -> bool:
-        return all(words[NAMES.index(other)] in allowed for other, allowed in option.needs.items())
-
-    def stays(words: Words) -> bool:
-        for number, issue in enumerate(issues()):
-            wanted = narrowed.get(issue.name, "all")
-            left = [o for o in issue.options if wanted == "all" or o.name in wanted.split("|")]
-            fitting = [o.name for o in left if fits(words, o)]
-            fallback = next(o.name for o in issue.options if fits(words, o))
-            if words[number] not in (fitting or [fallback]):
-                return False
-        return True
-
-    shown = NAMES if on_the_table == "all" else on_the_table.split()
-    found: dict[Words, Words] = {}
-    for words in COHERENT:  # in order: the first of each kind has the earliest options
-        if stays(words):
-            found.setdefault(tuple(words[NAMES.index(name)] for name in shown), words)
-    return sorted(found.values(), key=lambda w: [PLACES[n][o] for n, o in zip(NAMES, w, strict=True)])
+def tabled(on_the_table, shown, **narrowed):
+    """The packages of a table, by their options of the issues shown."""
+    packages = map(package_words, space(on_the_table, tuple(narrowed.items())).codes)
+    return sorted(" ".join(package[issue] for issue in shown.split()) for package in packages)
 
 
-TABLES: list[tuple[str, dict[str, str]]] = [
-    ("guarantee", {}),
-    ("guarantee term", {}),
-    ("guarantee term deployment", {"term": "50|15"}),
-    ("guarantee binding", {"binding": "two-sided"}),
-    ("line guarantee monitoring", {"monitoring": "joint", "guarantee": "none|article-5"}),
-    ("army sanctions sequence", {"army": "uncapped|800", "line": "withdrawal"}),
-    (
-        "all",
-        {"guarantee": "observe-only|multi-tier", "army": "600", "reconstruction": "fund", "line": "zone"},
-    ),
-]
+RESPONDING = ["ad-hoc", "article-5", "multi-tier", "multi-tier-europe"]
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("on_the_table", "narrowed"), TABLES)
-def test_a_narrowed_table_holds_what_the_words_say(on_the_table, narrowed):
-    found = words_of(space(on_the_table, tuple(narrowed.items())))
-    assert found == expected(on_the_table, narrowed) and found
+def test_a_closed_issue_is_settled_by_its_first_option_that_is_left_and_goes_with_the_rest():
+    settled = [f"{name} 5 none current" for name in RESPONDING]
+    settled += ["none 0 none current", "observe-only 0 none current"]
+    assert tabled("guarantee", "guarantee term deployment line") == settled
+    found = tabled("army", "army line", army="uncapped|800", line="withdrawal|zone")
+    assert found == ["800 zone", "uncapped zone"]
 
 
-def test_a_closed_issue_is_settled_by_its_first_option_that_goes_with_the_rest():
-    by_guarantee = {package["guarantee"]: package for package in map(package_words, space("guarantee").codes)}
-    assert by_guarantee["observe-only"]["term"] == "0" and by_guarantee["multi-tier"]["term"] == "5"
-    assert all(p["deployment"] == "none" and p["line"] == "current" for p in by_guarantee.values())
-    assert len(by_guarantee) == space("guarantee").size == 6
-
-
-def test_two_sided_alone_leaves_monitors_only_one_sided():
-    """What is left of an issue does not take packages off the table that it makes no sense in."""
-    narrow = space("guarantee binding", (("binding", "two-sided"),))
-    found = {(w["guarantee"], w["binding"]) for w in map(package_words, narrow.codes)}
-    assert {g for g, b in found if b == "one-sided"} == {"observe-only", "none"}
-    assert {g for g, b in found if b == "two-sided"} == {
-        "ad-hoc",
-        "multi-tier",
-        "multi-tier-europe",
-        "article-5",
-    }
+def test_narrowing_an_issue_takes_no_package_off_the_table_in_which_it_makes_no_sense():
+    bound = [f"{name} two-sided" for name in RESPONDING] + ["none one-sided", "observe-only one-sided"]
+    assert tabled("guarantee binding", "guarantee binding", binding="two-sided") == bound
+    found = tabled("guarantee term", "guarantee term", guarantee="none|article-5", term="50|15")
+    assert found == ["article-5 15", "article-5 50", "none 0"]
 
 
 @pytest.mark.parametrize(
     ("settings", "said"),
     [
-        (
-            {"talks.on_the_table": "line garantee"},
-            ("talks.on_the_table", "garantee", "did you mean 'guarantee'"),
-        ),
+        ({"talks.on_the_table": "line garantee"}, ("on_the_table", "garantee", "did you mean 'guarantee'")),
         ({"table.line": "curent|zone"}, ("table.line", "curent", "did you mean 'current'", "withdrawal")),
         ({"table.binding": "|"}, ("table.binding", "one-sided", "two-sided")),
         ({"table.binding": ""}, ("table.binding", "one-sided", "two-sided")),

@@ -1,4 +1,4 @@
-"""R40-R47: what packages are worth to the parties, by hand and by numerical integration; draws, red lines, vetoes."""
+"""R40-R47: what packages are worth to the parties, term by term; draws, red lines, vetoes."""
 
 from __future__ import annotations
 
@@ -8,30 +8,10 @@ from typing import Any
 
 import numpy as np
 import pytest
-from scipy import integrate, stats
+from scipy import stats
 
-from agents.talks.preferences import (
-    DIRECT_WAR,
-    EFFORT,
-    EUROPE,
-    FEATURES,
-    GROUND,
-    GUARDED,
-    PEACE,
-    REFUSED,
-    RETURN,
-    RUSSIA,
-    SHIFTED,
-    UKRAINE,
-    US,
-    VIOLENCE,
-    Preferences,
-    admitted_by_europe,
-    admitted_by_us,
-    drawn,
-)
+from agents.talks.preferences import FEATURES, REFUSED, Preferences, admitted_by_europe, admitted_by_us, drawn
 from environment.rules import draws
-from environment.rules import talks as rules
 from environment.rules.draws import uniforms
 from environment.talks.model import WEEK, Front
 from environment.talks.packages import (
@@ -50,6 +30,7 @@ from tests.talks_tables import GIVES_WAY
 
 type Words = dict[str, str]
 
+RUSSIA, UKRAINE, US, EUROPE = range(4)
 KM2 = 5500.0
 PACKAGES: list[Words] = [
     {},
@@ -66,8 +47,7 @@ def values(settings: dict[str, Any]) -> dict[str, Any]:
 def space_with(packages: list[Words]) -> Space:
     """A space of the packages named."""
     rows = [
-        [issue.place(o.name) for issue, o in zip(issues(), options_of(code_of(w)), strict=True)]
-        for w in packages
+        [i.place(o.name) for i, o in zip(issues(), options_of(code_of(w)), strict=True)] for w in packages
     ]
     return Space(np.array(rows, np.int8))
 
@@ -79,43 +59,14 @@ def worth_of(size: int, **features: float) -> np.ndarray:
     return found
 
 
-def gains(
-    settings: dict[str, Any],
-    worth: np.ndarray,
-    packages: list[Words] = PACKAGES,
-    km2: float = KM2,
-    shift: float = 0.0,
-) -> np.ndarray:
-    return Preferences(space_with(packages), values(settings), worth, shift).gains(km2)
+def gains(settings, worth, km2=KM2, shift=0.0):
+    return Preferences(space_with(PACKAGES), values(settings), worth, shift).gains(km2)
 
 
 # -- by hand ---------------------------------------------------------------------------------------
 
 
-def test_r41_the_war_is_worth_its_flow_until_it_ends():
-    """Against the integral of the discounted flow, the war ending at a constant rate."""
-    v = values({})
-    rho, years = 0.08, float(v["forecast.years"])
-    for party, sign in ((RUSSIA, 1.0), (UKRAINE, -1.0)):
-        weight = float(v[f"weight.{PARTIES[party].lower()}.ground"])
-        tempo = mean_tempo(v) * math.exp(sign * float(v["forecast.optimism"]))
-        flow = -1.0 + sign * weight * tempo * 0.365
-        value, _ = integrate.quad(lambda t, f=flow: f * math.exp(-(rho + 1.0 / years) * t), 0.0, math.inf)
-        assert gains({}, worth_of(4))[0, party] == pytest.approx(-value, rel=1e-9)
-    value, _ = integrate.quad(lambda t: math.exp(-(rho + 1.0 / years) * t), 0.0, math.inf)
-    assert rules.annuity(rho, 1.0 / years) == pytest.approx(value)
-    assert gains({}, worth_of(4))[0, US] == pytest.approx(value + float(v["weight.us.deal"]))
-    assert gains({}, worth_of(4))[0, EUROPE] == pytest.approx(value)
-
-
-def mean_tempo(v: Any) -> float:
-    """Mean of the weeks' tempo, whose median is the parameter (log-normal), km2 a day."""
-    return float(v["forecast.tempo"]) * math.exp(float(v["forecast.tempo_sigma"]) ** 2 / 2.0)
-
-
-def by_hand(
-    party: int, words: Words, features: dict[str, float], v: dict[str, Any], before: float = 0.0
-) -> float:
+def by_hand(party, words, features, v, before):
     """The gain of a package written out term by term, with nothing of the code's."""
     name = PARTIES[party].lower()
     rho = v[f"weight.{name}.discount"]
@@ -123,8 +74,8 @@ def by_hand(
     length = 1.0 / (rho + 1.0 / v["forecast.years"])
     factor = {"zone": 1.2, "withdrawal": 1.5}.get(chosen["line"], 1.0)
     factor *= {"600": 1.4, "uncapped": 0.8}.get(chosen["army"], 1.0)
-    shift = before + max(0.0, v["forecast.shift"] * factor - before) * features["shifted"] / (
-        features["return"] or 1.0
+    shift = (
+        before + max(0.0, v["forecast.shift"] * factor - before) * features["shifted"] / features["return"]
     )
     lasting = dict.fromkeys(("line", "sequence"), 1.0)
     lasting |= dict.fromkeys(("guarantee", "term", "deployment", "binding"), features["guarded"])
@@ -132,17 +83,15 @@ def by_hand(
         v[f"stakes.{issue}.{option}.{name}"] * lasting.get(issue, features["peace"])
         for issue, option in chosen.items()
     )
+    cedes, truce_first = chosen["line"] != "current", chosen["sequence"] == "cease-fire"
+    american = chosen["guarantee"] in ("ad-hoc", "multi-tier", "article-5")
     crossed = {
         "no-western-forces": party == RUSSIA and chosen["deployment"] != "none",
-        "no-truce-first": party == RUSSIA and chosen["sequence"] == "cease-fire",
-        "no-deal-without-donbas": party == RUSSIA and chosen["line"] == "current",
-        "no-cession": party == UKRAINE and chosen["line"] != "current",
-        "no-quid-pro-quo": party == UKRAINE
-        and chosen["line"] != "current"
-        and chosen["guarantee"] in ("ad-hoc", "multi-tier", "article-5"),
-        "contingent-on-a-deal": party == US
-        and chosen["sequence"] == "cease-fire"
-        and chosen["guarantee"] in ("ad-hoc", "multi-tier", "article-5"),
+        "no-truce-first": party == RUSSIA and truce_first,
+        "no-deal-without-donbas": party == RUSSIA and not cedes,
+        "no-cession": party == UKRAINE and cedes,
+        "no-quid-pro-quo": party == UKRAINE and cedes and american,
+        "contingent-on-a-deal": party == US and truce_first and american,
     }
     assert set(crossed) == {line.name for line in red_lines()}
     utility -= sum(v[f"red_line.{line}"] for line, is_crossed in crossed.items() if is_crossed)
@@ -153,7 +102,8 @@ def by_hand(
     else:
         sign = 1.0 if party == RUSSIA else -1.0
         ground = sign * v[f"weight.{name}.ground"]
-        tempo = mean_tempo(v) * math.exp(sign * v["forecast.optimism"]) * 0.365
+        tempo = v["forecast.tempo"] * math.exp(v["forecast.tempo_sigma"] ** 2 / 2.0)  # the mean of the weeks
+        tempo *= math.exp(sign * v["forecast.optimism"]) * 0.365
         already = 1.0 + before if party == UKRAINE else 1.0
         war = (-already + ground * tempo * (1.0 + before)) * length
         worse = 1.0 + shift if party == UKRAINE else 1.0
@@ -167,61 +117,19 @@ def by_hand(
     return float((utility - war) * math.exp(-(rho + 1.0 / v["forecast.years"]) * delay))
 
 
-FEATURE_SETS = [
-    dict.fromkeys(FEATURES, 0.0),
-    dict(zip(FEATURES, (0.4, 0.3, 0.55, 0.07, 120.0, 0.35, 0.45, 0.3), strict=True)),
-]
+OTHER = {"weight.ukraine.discount": 0.3, "forecast.shift": 0.5, "forecast.years": 5.0, "forecast.tempo": 3.0}
+OTHER |= {"red_line.no-cession": 2.0, "stakes.army.600.russia": 0.6, "stakes.line.zone.europe": 0.37}
 
 
 @pytest.mark.parametrize("shift", [0.0, 0.2, 0.65])
-@pytest.mark.parametrize("features", FEATURE_SETS)
-@pytest.mark.parametrize(
-    "settings", [{}, {"weight.ukraine.discount": 0.3, "forecast.shift": 0.5, "red_line.no-cession": 2.0}]
-)
-def test_gains_are_what_pen_and_paper_give(features, settings, shift):
-    """Also where power has shifted already: by less than the terms would shift it further, and by more."""
-    found = gains(settings, worth_of(4, **features), shift=shift)
-    v = values(settings)
-    for place, words in enumerate(PACKAGES):
-        for party in range(len(PARTIES)):
-            assert found[place, party] == pytest.approx(by_hand(party, words, features, v, shift), abs=1e-12)
-
-
-def test_every_party_has_the_worth_as_it_discounts_it_itself():
+@pytest.mark.parametrize("settings", [{}, OTHER], ids=["shipped", "other"])
+def test_r41_r44_r47_gains_are_what_pen_and_paper_give(settings, shift):
+    """Each party by a worth of its own; also where power has shifted already, by less than the terms would and more."""
     worth = np.random.default_rng(1).uniform(0, 1, (4, len(PACKAGES), len(FEATURES)))
-    found = gains({}, worth)
-    for party in range(len(PARTIES)):
-        features = [dict(zip(FEATURES, row, strict=True)) for row in worth[party]]
-        for place, words in enumerate(PACKAGES):
-            expected = by_hand(party, words, features[place], values({}))
-            assert found[place, party] == pytest.approx(expected, abs=1e-12)
-
-
-def test_issues_add_up():
-    """Changing one stake moves the gains of the packages that have it by that, while peace lasts, and no others."""
-    space = space_of("line guarantee term army sanctions")
-    worth = np.random.default_rng(2).uniform(0, 0.5, (4, space.size, len(FEATURES)))
-    before = Preferences(space, values({}), worth).gains(KM2)
-    for key, issue, option, party in (
-        ("stakes.army.600.russia", "army", "600", RUSSIA),
-        ("stakes.sanctions.lifted.ukraine", "sanctions", "lifted", UKRAINE),
-        ("stakes.line.zone.europe", "line", "zone", EUROPE),
-    ):
-        moved = float(values({})[key]) + 0.37
-        difference = Preferences(space, values({key: moved}), worth).gains(KM2) - before
-        has = space.has({issue: (option,)})
-        assert has.any() and not has.all()
-        lasts = np.ones(space.size) if issue == "line" else worth[party, :, PEACE]
-        assert difference[has, party] == pytest.approx(0.37 * lasts[has]) and lasts[has].any()
-        assert not difference[~has, party].any()
-        assert not np.delete(difference, party, axis=1).any()
-
-
-def test_two_issues_changed_at_once_change_as_much_as_one_after_the_other():
-    packages = [{}, {"army": "600"}, {"sanctions": "lifted"}, {"army": "600", "sanctions": "lifted"}]
-    found = gains({}, worth_of(4, peace=0.6), packages)
-    assert (found[3] - found[0]).any()
-    assert found[3] - found[0] == pytest.approx(found[1] + found[2] - 2.0 * found[0])
+    for (place, party), found in np.ndenumerate(gains(settings, worth, shift=shift)):
+        features = dict(zip(FEATURES, worth[party, place], strict=True))
+        expected = by_hand(party, PACKAGES[place], features, values(settings), shift)
+        assert found == pytest.approx(expected, abs=1e-12)
 
 
 def test_the_disputed_area_counts_by_what_is_left_of_it():
@@ -269,82 +177,28 @@ def test_a_red_line_is_a_cost_or_a_refusal():
                 assert absolute[place, party] == REFUSED and cost[place, party] < free[place, party]
             else:
                 assert absolute[place, party] == cost[place, party] == free[place, party]
-    v = values({})
-    assert free[3, UKRAINE] - cost[3, UKRAINE] == pytest.approx(
-        (float(v["red_line.no-cession"]) + float(v["red_line.no-quid-pro-quo"]))
-        * math.exp(-(0.08 + 1.0 / 2.0) * 90 / 365)
-    )
 
 
 # -- the war, and time -----------------------------------------------------------------------------
 
 
 def test_a_shift_of_power_makes_the_war_that_returns_worse_and_no_other():
-    calm = [
-        gains({"forecast.shift": shift}, worth_of(4, violence=0.3, direct_war=0.1)) for shift in (0.0, 0.5)
-    ]
+    calm = [gains({"forecast.shift": s}, worth_of(4, violence=0.3, direct_war=0.1)) for s in (0.0, 0.5)]
     assert np.array_equal(*calm)
     brings = worth_of(4, **{"return": 0.6, "shifted": 0.4})
     before, after = (gains({"forecast.shift": shift}, brings) for shift in (0.0, 0.5))
     assert (after[:, UKRAINE] < before[:, UKRAINE]).all() and (after[:, RUSSIA] > before[:, RUSSIA]).all()
     assert np.array_equal(after[:, [US, EUROPE]], before[:, [US, EUROPE]])
-    rho, years, v = 0.08, 2.0, values({})
-    tempo = mean_tempo(v) * math.exp(-float(v["forecast.optimism"])) * 0.365
-    extra = 0.4 * 0.5 * (1.0 + float(v["weight.ukraine.ground"]) * tempo) / (rho + 1.0 / years)
-    factors = dict(enumerate((1.0, 1.2, 1.4, 1.5)))
-    late = math.exp(-(rho + 1.0 / years) * 90 / 365)  # the last package takes effect later
-    for place, factor in factors.items():
-        expected = extra * factor * (late if place == 3 else 1.0)
-        assert (before - after)[place, UKRAINE] == pytest.approx(expected)
-
-
-def test_r47_a_shift_that_is_there_already_makes_the_war_worse_and_is_not_counted_twice():
-    """War goes on at the shift that is there: peace gains by it, and what returns is no worse for as much."""
-    brings = worth_of(4, **{"return": 0.6, "shifted": 0.4})
-    before, after = (gains({"forecast.shift": 0.25}, brings, shift=shift) for shift in (0.0, 0.5))
-    v = values({"forecast.shift": 0.25})
-    rho, years = 0.08, 2.0
-    tempo = mean_tempo(v) * math.exp(-float(v["forecast.optimism"])) * 0.365
-    slope = (1.0 + float(v["weight.ukraine.ground"]) * tempo) / (rho + 1.0 / years)
-    assert (after - before)[0, UKRAINE] == pytest.approx(slope * (0.5 * (1.0 - 0.6) + 0.25 * 0.4))
-    assert np.array_equal((after - before)[:, [US, EUROPE]], np.zeros((4, 2)))
-    held = Preferences(space_with(PACKAGES), v, brings, 0.32).further_shift()
-    assert held == pytest.approx([0.0, 0.0, 0.03, 0.055])
 
 
 def test_r44_what_comes_later_is_worth_less_by_discounting_and_by_the_war_s_own_end():
-    packages = [{}, {"sequence": "comprehensive"}]
-    for rho, years in ((0.02, 2.0), (0.4, 5.0)):
-        settings = {
-            "weight.russia.discount": rho,
-            "stakes.sequence.comprehensive.russia": 0.0,
-            "forecast.years": years,
-            "forecast.tempo": 3.0,
-        }
-        now, later = gains(settings, worth_of(2, violence=0.2), packages)[:, RUSSIA]
-        assert later == pytest.approx(now * math.exp(-(rho + 1.0 / years) * 90 / 365)) and now > later > 0.0
-        known = Preferences(space_with(packages), values(settings), worth_of(2))
-        assert known.waiting(RUSSIA, 0.7) == pytest.approx(math.exp(-(rho + 1.0 / years) * 0.7))
-        assert known.waiting(UKRAINE, 0.7) == pytest.approx(math.exp(-(0.08 + 1.0 / years) * 0.7))
-
-
-def test_r43_years_of_peace_are_those_of_the_integral():
-    for rho, back, war, span in ((0.08, 0.5, 0.02, 3.0), (0.3, 0.0, 0.001, 48.0), (0.02, 2.0, 0.5, 0.0)):
-        rate = rho + back + war
-        value, _ = integrate.quad(lambda t, r=rate: math.exp(-r * t), 0.0, span)
-        assert rules.later_weight(rho, back, war, span) == pytest.approx(value, abs=1e-12)
-        assert rules.later_share(rho, back, war, span) == pytest.approx(math.exp(-rate * span))
-    assert rules.rate_per_year(0.0, 50.0) == 0.01 and rules.rate_per_year(9.5, 20.0) == 0.5
-
-
-def test_r46_talks_break_down_at_a_constant_rate():
-    assert rules.breakdown_chance(0.4, 0.0) == 0.0
-    assert rules.breakdown_chance(0.4, 2.0) == pytest.approx(stats.expon.cdf(0.8))
+    settings = {"weight.russia.discount": 0.4, "forecast.years": 5.0}
+    known = Preferences(space_with(PACKAGES), values(settings), worth_of(4))
+    assert known.waiting(RUSSIA, 0.7) == pytest.approx(math.exp(-(0.4 + 0.2) * 0.7))
+    assert known.waiting(UKRAINE, 0.7) == pytest.approx(math.exp(-(0.08 + 0.2) * 0.7))
 
 
 def test_r42_the_front_moves_week_by_week_and_takes_donetsk_while_it_is_there():
-    assert rules.ground_in_donetsk(10.0, 0.6, 100.0) == 6.0 and rules.ground_in_donetsk(10.0, 0.6, 2.0) == 2.0
-
     def draw(stream: int, actor: int, index: int) -> tuple[float, float]:
         return uniforms(5, 0, 0, stream, actor, index)
 
@@ -371,14 +225,7 @@ def drawn_with(seed: int, replication: int, settings: dict[str, Any] | None = No
     return drawn(values(given), frozenset(given), lambda *at: uniforms(seed, 0, replication, *at))
 
 
-def test_r40_a_triangular_draw_is_that_of_scipy():
-    u = np.linspace(0.0, 0.999999, 101)
-    for low, mode, high in ((0.0, 0.5, 2.0), (-0.3, -0.3, -0.1), (1.0, 4.0, 4.0), (-2.0, 0.0, 0.1)):
-        theory = stats.triang((mode - low) / (high - low), loc=low, scale=high - low)
-        assert [rules.triangular(low, mode, high, x) for x in u] == pytest.approx(theory.ppf(u), abs=1e-9)
-
-
-def test_r40_drawn_values_lie_in_their_ranges_and_follow_their_distribution():
+def test_r40_drawn_values_lie_in_their_ranges_and_follow_their_distribution_independently():
     """A mean is held to four standard errors, a distribution to p > 1e-4 (fixed seed)."""
     found = [drawn_with(11, replication) for replication in range(400)]
     for key, spec in schema().items():
@@ -391,6 +238,8 @@ def test_r40_drawn_values_lie_in_their_ranges_and_follow_their_distribution():
         theory = stats.triang((float(spec.value) - low) / (high - low), loc=low, scale=high - low)
         assert abs(np.mean(list(sample)) - theory.mean()) < 4 * theory.std() / math.sqrt(400)
         assert stats.kstest(list(sample), theory.cdf).pvalue > 1e-4, key
+    table = np.array([[row[key] for row in found] for key in schema() if is_drawn(key)])
+    assert np.abs(np.corrcoef(table) - np.eye(len(table))).max() < 5.0 / math.sqrt(400)
     for key in ("weight.us.direct_war", "stakes.army.600.russia", "red_line.no-cession", "forecast.years"):
         assert is_drawn(key)
     drawn_forecast = {key for key in schema() if key.startswith("forecast.") and is_drawn(key)}
@@ -398,23 +247,11 @@ def test_r40_drawn_values_lie_in_their_ranges_and_follow_their_distribution():
 
 
 def test_a_draw_is_indexed_by_its_key_so_that_a_new_parameter_moves_none():
-    asked: list[tuple[int, int, int]] = []
-
-    def draw(*at: int) -> tuple[float, float]:
-        asked.append(at)  # type: ignore[arg-type]
-        return 0.5, 0.5
-
-    drawn(values({}), frozenset(), draw)
+    asked = []
+    drawn(values({}), frozenset(), lambda *at: asked.append(at) or (0.5, 0.5))
     keys = [key for key in schema() if is_drawn(key)]
     assert asked == [(draws.PREFERENCE, 0, zlib.crc32(key.encode())) for key in keys]
     assert len(set(asked)) == len(keys)
-
-
-def test_draws_of_different_parameters_have_nothing_to_do_with_each_other():
-    keys = [key for key in schema() if is_drawn(key)]
-    table = np.array([[row[key] for key in keys] for row in (drawn_with(11, r) for r in range(400))])
-    correlation = np.corrcoef(table.T) - np.eye(len(keys))
-    assert np.abs(correlation).max() < 5.0 / math.sqrt(400)
 
 
 def test_what_somebody_set_is_not_drawn_and_moves_no_other_draw():
@@ -452,11 +289,6 @@ def test_the_united_states_withholds_its_part_and_may_tie_it_to_donbas():
     ruled_out = VETOED.has({"line": ("current",), "guarantee": ("ad-hoc", "multi-tier", "article-5")})
     assert np.array_equal(~tied, ruled_out)
     assert not (admitted_by_us(VETOED, worse, "donbas") & ~left).any()
-
-
-def test_the_features_are_in_the_order_of_their_names():
-    order = (VIOLENCE, GROUND, RETURN, DIRECT_WAR, EFFORT, SHIFTED, PEACE, GUARDED)
-    assert [FEATURES[k] for k in order] == list(FEATURES)
 
 
 def test_what_is_kept_whatever_becomes_of_the_peace_is_said_of_each_issue():

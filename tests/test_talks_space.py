@@ -16,12 +16,9 @@ from environment.talks.model import AGREED, DEADLINE
 from environment.talks.packages import PRINCIPALS
 from experiments.talks.course import Course, Meeting
 from experiments.talks.engine import course, prepare, zone_outcomes
-from experiments.talks.setting import Setting, resolve_talks
-from experiments.talks.worth import Worth
-from tests.command_line import ceasefire
-from tests.test_talks_command import SMALL
+from experiments.talks.setting import resolve_talks
+from tests.test_talks_command import SMALL, talks
 
-type Told = tuple[Setting, Worth, Course]
 FILES = {"space.svg", "space.png", "space.pdf"}
 
 
@@ -68,29 +65,22 @@ def test_the_offers_are_those_of_the_first_talks_in_the_log(told):
 
 
 @pytest.mark.slow
-def test_the_same_talks_give_the_same_bytes(told):
-    seen = talks_space(told[0], told[2])
-    drawn = draw_talks_space(seen, "what to know")
-    assert drawn == draw_talks_space(seen, "what to know") and set(drawn) == FILES
-
-
-@pytest.mark.slow
-def test_thousands_of_packages_make_no_large_file(told):
+@pytest.mark.parametrize("told", ["mediated"], indirect=True)
+def test_the_same_talks_give_the_same_bytes_and_thousands_of_packages_no_large_file(told):
     seen, angle = talks_space(told[0], told[2]), np.linspace(0.0, 6.28, 30_000)
     gains = np.stack([np.cos(angle), np.sin(angle * 7.0)], axis=1)
     many = replace(seen, gains=gains, open=gains[:, 0] < 0.9, zone=zone(gains) & (gains[:, 0] < 0.9))
-    assert len(draw_talks_space(many, "")["space.svg"]) < 1_000_000, (
-        "one by one they would take many times as much"
-    )
+    drawn = draw_talks_space(many, "what to know")
+    assert drawn == draw_talks_space(many, "what to know") and set(drawn) == FILES
+    assert len(drawn["space.svg"]) < 1_000_000
 
 
 @pytest.mark.slow
 def test_the_command_writes_the_figure_and_refuses_a_file(tmp_path):
-    settings = [word for pair in SMALL for word in ("--set", pair)]
-    done = ceasefire("talks", *settings, "--out", str(tmp_path / "drawn"))
+    done = talks("--out", str(tmp_path / "drawn"))
     assert done.exit_code == 0 and {path.name for path in (tmp_path / "drawn").iterdir()} == FILES
     (tmp_path / "file").touch()
-    refused = ceasefire("talks", *settings, "--out", str(tmp_path / "file"))
+    refused = talks("--out", str(tmp_path / "file"))
     assert refused.exit_code == 2 and "--out" in refused.stderr
 
 

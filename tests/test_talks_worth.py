@@ -13,7 +13,7 @@ from scipy import integrate
 
 from agents.talks.preferences import FEATURES, RETURN, Preferences, drawn
 from environment.rules.draws import uniforms
-from environment.talks.packages import code_of, issue_of, issues, package_words, space
+from environment.talks.packages import Space, code_of, issue_of, package_words, space
 from experiments import compiled as engine
 from experiments.scenario import Scenario
 from experiments.talks import worth as kept
@@ -30,15 +30,7 @@ RHO, YEARS, HALF = 0.08, 2.0, 180.0 / 365.0
 
 
 class Known:
-    """Cease-fires that end at constant rates, with flows: what an integral can tell.
-
-    Parameters
-    ----------
-    back, war : float
-        Return of the war, direct war, per year.
-    violence, ground, effort : float
-        A year.
-    """
+    """Cease-fires that end at constant yearly rates (return of the war, direct war), with yearly flows."""
 
     def __init__(self, back: float, war: float, violence: float, ground: float, effort: float) -> None:
         self.back, self.war = back, war
@@ -88,14 +80,10 @@ def hook(rng: np.random.Generator, size: int) -> Any:
     return simulate
 
 
-TERMS = {"on": "guarantee term", "guarantee": "observe-only|multi-tier"}
-
-
 def setting_of(**settings: Any) -> Setting:
     given = {key.replace("__", "."): value for key, value in settings.items()}
-    return resolve_talks(
-        settings={"talks.on_the_table": TERMS["on"], "table.guarantee": TERMS["guarantee"]} | given
-    )
+    table = {"talks.on_the_table": "guarantee term", "table.guarantee": "observe-only|multi-tier"}
+    return resolve_talks(settings=table | given)
 
 
 @pytest.mark.slow
@@ -119,8 +107,6 @@ def test_r43_what_a_cease_fire_brings_is_the_integral_of_its_process():
             miss = np.abs(mean[party, place] - expected)
             assert (miss <= 4.0 * error[party, place] + 0.005 * expected).all(), (term, rho, miss, expected)
     assert seen == {option.years or None for option in issue_of("term").options} and len(seen) >= 5
-    relative = error[0, 0, :4] / mean[0, 0, :4]
-    print(f"Monte-Carlo error of thirty batches, share of the value: {relative.max():.3%}")
 
 
 def test_a_guarantee_that_lapses_sooner_brings_more_of_what_is_bare():
@@ -173,9 +159,8 @@ def test_between_steps_of_trust_the_worth_is_interpolated():
     assert worth.table(0.6) == pytest.approx(0.6 * low + 0.4 * high)
     assert worth.table(0.9) == pytest.approx(0.4 * high + 0.6 * full)
     assert not np.allclose(low, high) and worth.table() is full
-    violence = [
-        worth.table(t)[0, worth.responds, 0].mean() for t in (0.0, 0.3, 0.5, 0.99, 1.0, 1.1, 1.25, 1.6)
-    ]
+    trusts = (0.0, 0.3, 0.5, 0.99, 1.0, 1.1, 1.25, 1.6)
+    violence = [worth.table(trust)[0, worth.responds, 0].mean() for trust in trusts]
     assert all(a >= b - 1e-12 for a, b in pairwise(violence))
     assert violence[-1] == pytest.approx(violence[-2])  # no promise is kept more often than always
     bare = [worth.table(t)[:, ~worth.responds] for t in (0.0, 0.6, 1.0)]
@@ -249,53 +234,32 @@ def test_no_term_is_simulated_twice_and_monitors_only_serve_all():
     worth = Worth(setting_of(talks__on_the_table="guarantee term deployment army"), simulate)
     worth.table()
     digests = [scenario.digest() for scenario in simulate.asked]
-    assert (
-        len(set(digests)) == len(digests) == 8
-    )  # bare: 3 armies; plan: 3 places of the force, 2 more armies
+    assert len(set(digests)) == len(digests) == 8  # bare: 3 armies; plan: 3 places, 2 more armies
     worth.table()
     assert len(simulate.asked) == 8
 
 
 def test_without_guarantees_nothing_with_a_response_may_be_agreed():
     on = Worth(setting_of(), Reliable())
-    off = Worth(resolve_talks("observe-only", settings={"talks.on_the_table": TERMS["on"]}), Reliable())
+    off = Worth(resolve_talks("observe-only", settings={"talks.on_the_table": "guarantee term"}), Reliable())
     assert on.responds.any() and not off.responds.any()
     assert off.setting.space.size == 2  # monitors only, and nothing at all
 
 
 # -- put together ----------------------------------------------------------------------------------
 
-ALONE = {
-    "army": ("600", "uncapped"),
-    "sanctions": ("phased", "lifted"),
-    "monitoring": ("us-sensors", "joint"),
-    "reconstruction": ("fund",),
-    "sequence": ("comprehensive",),
-    "line": ("withdrawal",),
-}
-RUNS = 256
-"""So many that luck is small beside what adding up may miss."""
 
-
-def real(on_the_table: str = "all", runs: int = RUNS, **tables: str) -> tuple[Setting, Any]:
-    settings: dict[str, Any] = {"talks.on_the_table": on_the_table, "worth.runs": runs}
-    settings["payoff.peace_ends"] = (
-        0.0  # terms share their simulated years, so nobody sees one coming to its end
-    )
+def real(on_the_table, runs, **tables):
+    """The worth of a table by the engine; terms share their simulated years, so nobody sees one coming to its end."""
+    settings = {"talks.on_the_table": on_the_table, "worth.runs": runs, "payoff.peace_ends": 0.0}
     setting = resolve_talks(settings=settings | {f"table.{key}": value for key, value in tables.items()})
-    return setting, simulated(int(setting.values["worth.seed"]), runs, 2)
-
-
-def lapsed(words: dict[str, str]) -> int:
-    """What is left of a package once its guarantee has lapsed."""
-    return code_of(
-        words | {"guarantee": "observe-only", "term": "0", "deployment": "none", "binding": "one-sided"}
-    )
+    return Worth(setting, simulated(setting.values["worth.seed"], runs, 2))
 
 
 def direct(worth: Worth, words: dict[str, str]) -> Floats:
     """What a package brings, its own cease-fire being simulated."""
-    code, after = code_of(words), lapsed(words)
+    lapsed = {"guarantee": "observe-only", "term": "0", "deployment": "none", "binding": "one-sided"}
+    code, after = code_of(words), code_of(words | lapsed)
     found = {c: worth.simulate(worth.scenario(c)) for c in (code, after)}
     responds = words["guarantee"] not in ("observe-only", "none")
     times = Times(RHO, worth.years, HALF)
@@ -313,94 +277,46 @@ def own_cache(tmp_path, monkeypatch):
 
 @pytest.mark.slow
 def test_a_package_that_differs_in_one_issue_is_what_its_simulation_says(own_cache):
-    setting, simulate = real(
-        "guarantee term army sanctions", 24, guarantee="observe-only|multi-tier", term="5|15"
-    )
-    worth = Worth(setting, simulate)
-    table = worth.table()
-    checked = 0
-    for place, code in enumerate(setting.space.codes.tolist()):
-        words = package_words(code)
-        if sum(words[name] != first for name, first in (("army", "800"), ("sanctions", "kept"))) > 1:
-            continue
-        assert table[0, place] == pytest.approx(direct(worth, words), abs=1e-12)
-        checked += 1
-    assert checked == 15
+    worth = real("guarantee term army sanctions", 24, guarantee="observe-only|multi-tier", term="5|15")
+    table = worth.setting.space
+    places = np.flatnonzero(table.has({"army": ("800",)}) | table.has({"sanctions": ("kept",)}))
+    assert len(places) == 15
+    for place in places:
+        expected = direct(worth, package_words(int(table.codes[place])))
+        assert worth.table()[0, place] == pytest.approx(expected, abs=1e-12)
 
 
-SEVERAL: list[dict[str, str]] = [
-    {"guarantee": "multi-tier", "term": "15", "deployment": "rear", "army": "600", "sanctions": "phased"},
-    {"guarantee": "multi-tier", "term": "50", "army": "uncapped", "reconstruction": "fund", "line": "zone"},
-    {
-        "guarantee": "article-5",
-        "term": "15",
-        "deployment": "rear",
-        "line": "withdrawal",
-        "sequence": "comprehensive",
-    },
-    {
-        "guarantee": "multi-tier",
-        "term": "30",
-        "deployment": "forward",
-        "army": "600",
-        "monitoring": "us-sensors",
-    },
-    {
-        "guarantee": "multi-tier",
-        "term": "15",
-        "binding": "two-sided",
-        "sanctions": "lifted",
-        "reconstruction": "assets",
-    },
-    {
-        "guarantee": "observe-only",
-        "term": "0",
-        "army": "600",
-        "sanctions": "phased",
-        "sequence": "comprehensive",
-    },
+SEVERAL = [
+    "guarantee=multi-tier term=15 deployment=rear army=600 sanctions=phased",
+    "guarantee=multi-tier term=50 army=uncapped reconstruction=fund line=zone",
+    "guarantee=article-5 term=15 deployment=rear line=withdrawal sequence=comprehensive",
+    "guarantee=multi-tier term=30 deployment=forward army=600 monitoring=us-sensors",
+    "guarantee=multi-tier term=15 binding=two-sided sanctions=lifted reconstruction=assets",
+    "guarantee=observe-only term=0 army=600 sanctions=phased sequence=comprehensive",
 ]
 
 
-def additive_errors(runs: int, packages: list[dict[str, str]]) -> Floats:
-    """(n, 2): by how much adding up changes moves the gains of Russia and Ukraine, war-years."""
+@pytest.mark.parametrize(
+    ("runs", "count"),
+    [pytest.param(256, 2, marks=pytest.mark.slow), pytest.param(512, 6, marks=pytest.mark.long)],
+)
+def test_changes_add_up_nearly_in_a_package_that_differs_in_several_issues(runs, count):
+    """The gains of both sides miss by less than 0.25 war-years; red lines and stakes are of this size and larger."""
     errors = []
-    for words in packages:
-        used = {name: f"{first.name}|{words[name]}" for name, first in FIRST.items() if name in words}
-        setting, simulate = real(" ".join(FIRST), runs, **used)
-        worth = Worth(setting, simulate)
-        whole = package_words(code_of(words))
-        alone = Preferences(
-            _only(setting, whole), setting.values, worth.table()[:, [setting.space.place(code_of(words))]]
+    for package in SEVERAL[:count]:
+        words = dict(pair.split("=") for pair in package.split())
+        worth = real(
+            "all", runs, **{name: f"{issue_of(name).options[0].name}|{words[name]}" for name in words}
         )
-        straight = np.repeat(direct(worth, whole)[None, None, :], 4, axis=0)
-        other = Preferences(_only(setting, whole), setting.values, straight)
-        errors.append((alone.gains(5500.0) - other.gains(5500.0))[0, :2])
-    return np.array(errors)
-
-
-def _only(setting: Setting, words: dict[str, str]) -> Any:
-    place = setting.space.place(code_of(words))
-    return type(setting.space)(setting.space.choices[[place]])
-
-
-FIRST = {issue.name: issue.options[0] for issue in issues()}
-ADDITIVE = 0.25
-"""War-years: the bound of what adding up may miss; red lines and stakes are of this size and larger."""
-
-
-@pytest.mark.slow
-def test_changes_add_up_nearly_in_a_package_that_differs_in_several_issues():
-    errors = additive_errors(RUNS, SEVERAL[:2])
-    print("additive error, war-years (Russia, Ukraine):", np.round(errors, 3).tolist())
-    assert np.abs(errors).max() < ADDITIVE and np.sqrt((errors**2).mean()) < 0.1
-
-
-@pytest.mark.long
-def test_changes_add_up_nearly_long():
-    errors = additive_errors(512, SEVERAL)
-    print("additive error, war-years (Russia, Ukraine):", np.round(errors, 3).tolist())
-    assert np.abs(errors).max() < ADDITIVE and np.sqrt((errors**2).mean()) < 0.1
+        place = [worth.setting.space.place(code_of(words))]
+        only, straight = (
+            Space(worth.setting.space.choices[place]),
+            direct(worth, package_words(code_of(words))),
+        )
+        tables = worth.table()[:, place], np.tile(straight, (4, 1, 1))
+        added, whole = (Preferences(only, worth.setting.values, t).gains(5500.0)[0, :2] for t in tables)
+        errors.append(added - whole)
+    assert np.abs(errors).max() < 0.25 and np.sqrt(np.square(errors).mean()) < 0.1
 
 
 # -- on disk ---------------------------------------------------------------------------------------
@@ -421,29 +337,24 @@ def counted(own_cache, monkeypatch):
     return asked
 
 
-def forget() -> None:
-    """As another process would begin."""
+def fetched(reliability=0.5, seed=1, runs=6):
+    """The runs of a cease-fire, as a process that has just begun gets them."""
     kept._MEMORY.clear()
-
-
-def scenario_with(reliability: float) -> Scenario:
-    return Worth(setting_of(reliability=reliability), Reliable()).scenario(MONITORS)
+    return simulated(seed, runs, 1)(Worth(setting_of(reliability=reliability), Reliable()).scenario(MONITORS))
 
 
 def test_what_was_simulated_is_read_from_disk_the_second_time(counted, own_cache):
-    first = simulated(1, 6, 1)(scenario_with(0.5))
+    first = fetched()
     assert first.shape == (len(COLUMNS), 6) and len(counted) == 1
     assert first[2] == pytest.approx((np.arange(6) + 1.5) * 3 / 365)
-    forget()
-    again = simulated(1, 6, 1)(scenario_with(0.5))
-    assert np.array_equal(first, again) and len(counted) == 1
+    assert np.array_equal(first, fetched()) and len(counted) == 1
     (file,) = own_cache.rglob("*.npy")
     assert not list(own_cache.rglob("*.tmp")) and np.array_equal(np.load(file), first)
 
 
 def test_what_is_kept_is_kept_by_scenario_seed_and_number_of_runs(counted, own_cache):
     for scenario, seed, runs in ((0.5, 1, 6), (0.6, 1, 6), (0.5, 2, 6), (0.5, 1, 7), (0.5, 1, 6)):
-        found = simulated(seed, runs, 1)(scenario_with(scenario))
+        found = fetched(scenario, seed, runs)
         assert found[1, 0] == pytest.approx(2 * (scenario + seed)) and found.shape[1] == runs
     assert len(counted) == 4 == len(list(own_cache.rglob("*.npy")))
 
@@ -468,22 +379,20 @@ DAMAGES = {
 
 @pytest.mark.parametrize("damage", list(DAMAGES))
 def test_a_damaged_file_is_simulated_again(damage, counted, own_cache):
-    first = simulated(1, 6, 1)(scenario_with(0.5))
+    first = fetched()
     (file,) = own_cache.rglob("*.npy")
     whole = file.read_bytes()
     file.write_bytes(DAMAGES[damage](whole))
     assert file.read_bytes() != whole
-    forget()
-    assert np.array_equal(simulated(1, 6, 1)(scenario_with(0.5)), first)
+    assert np.array_equal(fetched(), first)
     assert len(counted) == 2 and file.read_bytes() == whole
 
 
 def test_a_folder_that_cannot_be_written_costs_time_and_nothing_else(counted, own_cache):
     own_cache.parent.mkdir(exist_ok=True)
     own_cache.write_text("a file where the folder would be")
-    first = simulated(1, 6, 1)(scenario_with(0.5))
-    forget()
-    assert np.array_equal(simulated(1, 6, 1)(scenario_with(0.5)), first) and len(counted) == 2
+    first = fetched()
+    assert np.array_equal(fetched(), first) and len(counted) == 2
 
 
 def test_a_whole_table_takes_some_130_cease_fires():
