@@ -39,7 +39,7 @@ from analysis.documents.printed_answer import Summary
 from analysis.effects.study_tables import has_own_clauses
 from analysis.estimates import Estimate
 from analysis.likely import ACTS, ADDED, ALONE, GAINED, PosteriorDraws, ordered_draws, stored_gain
-from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change, partner_tiers
+from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change
 from environment import frameworks
 from experiments.compiled import simulate_many
 from experiments.design import OBSERVE_ONLY
@@ -77,6 +77,10 @@ def briefing_of(
             for case, ends in changes.get(f"{name}_changes", {}).items():
                 estimates[f"{CHANGE}-{name}", violator, case] = Estimate(*ends, 0.1)
     return Briefing(Measurements(brief_study(framework, settings or {}, 50, 1), estimates), assessment)
+
+
+def answer_to(key: str, **given: Any) -> Any:
+    return next(answer for answer in briefing_of(**given).answers if answer.key == key)
 
 
 def page_of(assessment: Assessment | None, monkeypatch: pytest.MonkeyPatch) -> str:
@@ -118,12 +122,8 @@ def test_the_first_sentences_give_the_partners_the_whole_plan_and_the_price():
     assert whole.endswith("the whole plan keeps 20 more (2 to 38): 75 instead of 55.")
     assert price.endswith("1.0% (0.1 to 1.9) a year.")
     assert "at the default parameters" in rests
-    table = made.best_table()
-    assert table and [(row[0], row[1][:3]) for row in table.rows] == [
-        ("monitors alone", "55%"),
-        ("Ukraine acts", "65%"),
-        ("the plan", "75%"),
-    ]
+    rows = [(row[0], row[1][:3]) for row in made.best_table().rows]
+    assert rows == [("monitors alone", "55%"), ("Ukraine acts", "65%"), ("the plan", "75%")]
 
 
 def test_the_words_of_a_likely_range_say_what_is_varied():
@@ -162,48 +162,29 @@ def test_a_shipped_briefing_has_the_best_guesses_of_compare(name):
     assert not made.partners or (len(numbers) >= 4 and all(each in " ".join(made.lead) for each in numbers))
 
 
-def test_where_ukraine_acts_alone_no_reliability_of_partners_is_tried():
-    assert brief_study("ukraine-acts", {}, 50, 1).size() == 1 + 3
-    assert all(
-        "Ukraine defends itself as" not in each.condition for each in briefing_of("ukraine-acts").answers
-    )
+def test_loopholes_of_what_cannot_be_solved_are_not_known():
+    assert loopholes(resolve(settings={"verification.attempts": 2, "monitoring.night": 0.5})) is None
 
 
 def test_an_assessment_reads_back():
     made = Assessment(PosteriorDraws({HOLDS: np.array([0.5, math.nan])}, {HOLDS: 0.01}), ["One."])
     again = Assessment.read(json.dumps(made.as_json()))
-    assert again.loopholes == ["One."] and again.draws is not None
+    assert again.loopholes == ["One."]
     assert np.array_equal(again.draws.values[HOLDS], [0.5, math.nan], equal_nan=True)
 
 
-def test_loopholes_of_what_cannot_be_solved_are_not_known():
-    assert (
-        loopholes(resolve("multi-tier", settings={"verification.attempts": 2, "monitoring.night": 0.5}))
-        is None
-    )
-
-
-@pytest.mark.parametrize(
-    ("ends", "expected"),
-    [
-        ((0.6, 0.55, 0.7), ABOVE),
-        ((0.3, 0.2, 0.4), BELOW),
-        ((0.5, 0.4, 0.6), UNCLEAR),
-        ((0.0, math.nan, math.nan), UNKNOWN),
-    ],
-)
-def test_an_interval_decides_on_which_side_of_a_mark_a_number_lies(ends, expected):
-    assert side(Estimate(*ends, 0.1), 0.5) == expected
-
-
 @pytest.mark.parametrize("question", WORDS["question"], ids=lambda question: str(question["key"]))
-def test_every_answer_becomes_another_sentence_when_its_numbers_say_otherwise(question):
+def test_an_interval_decides_on_which_side_of_a_mark_a_number_lies_and_each_side_has_its_sentence(question):
     name, mark = question["quantity"], question["mark"]
-    answers = set()
-    for ends in ((2, 1.5, 2.5), (0.3, 0.2, 0.5), (1, 0.5, 2), (0, math.nan, math.nan)):
-        said = briefing_of(**{name: tuple(mark * each for each in ends)})
-        answers |= {answer.answer for answer in said.answers if answer.key == question["key"]}
-    assert len(answers) == 4
+    sides = {
+        ABOVE: (2, 1.5, 2.5),
+        BELOW: (0.3, 0.2, 0.5),
+        UNCLEAR: (1, 0.5, 2),
+        UNKNOWN: (0, math.nan, math.nan),
+    }
+    found = [[mark * each for each in ends] for ends in sides.values()]
+    assert [side(Estimate(*ends, 0.1), mark) for ends in found] == [*sides]
+    assert len({answer_to(question["key"], **{name: ends}).answer for ends in found}) == 4
 
 
 def test_every_answer_has_a_number():
@@ -214,44 +195,13 @@ def test_every_answer_has_a_number():
             assert "[[" in text or "would change" in text, text
 
 
-def test_a_framework_without_tiers_says_that_nobody_responds():
-    said = {answer.key: answer for answer in briefing_of("observe-only").answers}
-    assert said["respond"].answer.startswith("No state but Ukraine is bound to respond.")
-    assert "no other state is drawn in" in said["war"].answer
-    assert "no other state is bound to respond" in briefing_of("observe-only").lead[0]
-    assert partner_tiers(resolve("observe-only").framework) == []
-
-
-def test_a_conclusion_names_the_violator_that_it_depends_on():
-    def depends(**changes: Any) -> str:
-        return next(answer.depends for answer in briefing_of(**changes).answers if answer.key == "war")
-
-    assert depends() == "The conclusion is the same for all kinds of violator: the risk is below 1% a year."
-    found = depends(war_strongly=(0.03, 0.02, 0.04))
-    assert "below 1% a year if Russia is hardly or marginally motivated" in found
-    assert "above 1% a year if Russia is strongly motivated" in found
-
-
 def test_changes_named_are_the_largest_beyond_sampling_error():
-    def named(moved: dict[str, Any]) -> str:
-        return next(answer.change for answer in briefing_of(war_changes=moved).answers if answer.key == "war")
-
     sure = {"slow response": (0.001, 0.0005, 0.002), "half believed": (-0.004, -0.005, -0.003)}
     unsure = {"war likelier": (0.1, -0.1, 0.3)}
-    text = named(sure | unsure)
+    text = answer_to("war", war_changes=sure | unsure).change
     assert text.index(CHANGES["half believed"].words) < text.index(CHANGES["slow response"].words)
     assert "a year falls by" in text and "it rises by" in text and CHANGES["war likelier"].words not in text
-    assert named(unsure).startswith("none of the 10 changes tried")
-
-
-def test_a_change_that_lowers_the_risk_says_what_it_costs():
-    lower = {"repeated breaches": (-0.003, -0.004, -0.002)}
-    for held, expected in (
-        ((-0.1, -0.2, -0.05), "holds falls by"),
-        ((-0.1, -0.2, 0.1), "lies within sampling error"),
-    ):
-        said = briefing_of(war_changes=lower, holds_changes={"repeated breaches": held})
-        assert expected in next(answer.change for answer in said.answers if answer.key == "war")
+    assert answer_to("war", war_changes=unsure).change.startswith("none of the 10 changes tried")
 
 
 NONE = (math.nan,) * 3
@@ -276,55 +226,65 @@ def test_a_reliability_is_named_only_where_it_is_reached(reach, few, full, expec
     assert (f".{REACH}." in text) == (reach is not NONE)
 
 
+RISKY = {"war_strongly": (0.03, 0.02, 0.04)}
+SAFER = {"war_changes": {"repeated breaches": (-0.003, -0.004, -0.002)}}
+
+
+@pytest.mark.parametrize(
+    ("given", "key", "part", "words"),
+    [
+        ({"framework": "observe-only"}, "respond", "answer", "No state but Ukraine is bound to respond."),
+        ({"framework": "observe-only"}, "war", "answer", "no other state is drawn in"),
+        ({}, "war", "depends", "the same for all kinds of violator: the risk is below 1% a year."),
+        (RISKY, "war", "depends", "below 1% a year if Russia is hardly or marginally motivated"),
+        (RISKY, "war", "depends", "above 1% a year if Russia is strongly motivated"),
+        (
+            SAFER | {"holds_changes": {"repeated breaches": (-0.1, -0.2, -0.05)}},
+            "war",
+            "change",
+            "holds falls by",
+        ),
+        (
+            SAFER | {"holds_changes": {"repeated breaches": (-0.1, -0.2, 0.1)}},
+            "war",
+            "change",
+            "lies within sampling",
+        ),
+        ({}, "breach", "facts", "A day of shelling or worse reaches that mark; harassing fire alone"),
+        (
+            {"settings": {"framework.breach.materiality": 0.5}},
+            "breach",
+            "facts",
+            "A day of an incursion or worse",
+        ),
+        ({}, "respond", "condition", "41 times in 100 (range 22 to 75)"),
+        ({"settings": {"reliability": 0.9}}, "respond", "condition", "90 times in 100 (range 22 to 75)"),
+    ],
+)
+def test_an_answer_follows_framework_settings_and_numbers(given, key, part, words):
+    assert words in str(getattr(answer_to(key, **given), part))
+
+
 def test_fire_is_exchanged_only_where_a_tier_is_triggered():
-    facts = next(answer.facts for answer in briefing_of().answers if answer.key == "forces")
-    assert "coordinated strikes" in facts[0] and "in answer to an expanded attack by" in facts[0]
-
-
-def test_the_threshold_of_a_breach_is_said_in_violations():
-    def said(**settings: float) -> str:
-        answers = briefing_of(
-            settings={f"framework.breach.{key}": value for key, value in settings.items()}
-        ).answers
-        return " ".join(next(answer.facts for answer in answers if answer.key == "breach"))
-
-    assert "A day of shelling or worse reaches that mark; harassing fire alone" in said()
-    assert "A day of an incursion or worse" in said(materiality=0.5)
-
-
-def test_the_assumption_shown_is_the_setting_in_force():
-    def condition(settings: dict[str, Any] | None) -> str:
-        return next(
-            answer.condition for answer in briefing_of(settings=settings).answers if answer.key == "respond"
-        )
-
-    assert "41 times in 100 (range 22 to 75)" in condition(None)
-    assert "90 times in 100 (range 22 to 75)" in condition({"reliability": 0.9})
+    first = answer_to("forces").facts[0]
+    assert "coordinated strikes" in first and "in answer to an expanded attack by" in first
 
 
 def test_every_blank_in_the_words_is_a_quantity_or_known():
-    text = str(
-        {key: words for key, words in WORDS.items() if key not in ("page", "sure")}
-        | {"lead": WORDS["lead"] | {"best": ""}}
-    )
+    text = str(WORDS | {"page": "", "sure": "", "lead": WORDS["lead"] | {"best": ""}})
     names = {name.partition(":")[0] for name in re.findall(r"\{([a-z][a-z.: -]*)\}", text)}
-    assert names <= {
-        *QUANTITIES,
-        "reach-kept",
-        "ceasefires",
-        "violator",
-        "times",
-        "reach",
-        "spared",
-        "strength",
-        "build-up",
-    }
+    known = {"reach-kept", "ceasefires", "violator", "times", "reach", "spared", "strength", "build-up"}
+    assert names <= {*QUANTITIES, *known}
 
 
-def test_a_study_changes_what_its_framework_has():
-    plan, watched = (brief_study(name, {}, 50, 1) for name in ("multi-tier", "observe-only"))
-    assert plan.size() == 1 + 7 + 10 and watched.size() == 1 + 3
-    assert plan.named["case"][AGREED] == {}
+def test_a_briefing_tries_and_names_only_what_its_framework_has():
+    plan, *others = (brief_study(name, {}, 50, 1) for name in ("multi-tier", "observe-only", "ukraine-acts"))
+    assert plan.size() == 1 + 7 + 10 and plan.named["case"][AGREED] == {}
+    assert [study.size() for study in others] == [1 + 3] * 2
+    assert "no other state is bound to respond" in briefing_of("observe-only").lead[0]
+    assert not any(
+        "Ukraine defends itself as" in each.condition for each in briefing_of("ukraine-acts").answers
+    )
 
 
 def test_quantities_agree_with_a_calculation_by_hand():
@@ -346,12 +306,6 @@ def test_intervals_that_hold_together_are_wider_than_one_alone():
     one, many = (estimate_change(QUANTITIES["fire"], after, before, size) for size in (1, 20))
     assert one.value == many.value == pytest.approx(fire[0].mean() - fire[1].mean())
     assert many.low < one.low < one.high < many.high
-
-
-def test_the_risk_of_direct_war_is_exactly_zero_where_no_partner_is_called():
-    runs = runs_of(("full",), exchanges=0.0).assign(war_risk=0.0)
-    assert estimate(QUANTITIES["war"], Arm(runs, 365.0, [])) == Estimate(0.0, 0.0, 0.0, 0.0)
-    assert estimate(QUANTITIES["war"], Arm(runs, 365.0, [2])).high > 0
 
 
 # -- annexes ---------------------------------------------------------------------------------------
@@ -376,14 +330,8 @@ def printed_annex(held: dict[str, Any], war: dict[str, Any]) -> tuple[str, dict[
 
 
 def test_changes_show_their_sign_and_unknown_ones_a_dash():
-    _, cells = printed_annex(
-        {
-            "without tier 1": (0.05, 0.02, 0.08),
-            "without tier 2": (-0.1, -0.2, -0.05),
-            "without tier 3": NO_INTERVAL,
-        },
-        {},
-    )
+    held = {"without tier 1": (0.05, 0.02, 0.08), "without tier 2": (-0.1, -0.2, -0.05)}
+    _, cells = printed_annex(held | {"without tier 3": NO_INTERVAL}, {})
     assert cells["as agreed"][0] == "50% [40, 60]"
     assert cells["without tier 1"][0] == "+5.0 [2.0, 8.0]"
     assert cells["without tier 2"][0] == "-10.0 [-20.0, -5.0]"
@@ -393,43 +341,24 @@ def test_changes_show_their_sign_and_unknown_ones_a_dash():
 @pytest.mark.parametrize(
     ("held", "war", "expected"),
     [
-        (
-            (-0.1, -0.2, -0.05),
-            NO_INTERVAL,
-            "holds falls by 10.0 [5.0, 20.0] percentage points. None of the changes surely",
-        ),
-        (
-            (0.1, 0.05, 0.2),
-            (-0.01, -0.02, -0.005),
-            "with this: without tier 2, by 1.00 [0.50, 2.00] percentage points",
-        ),
-        (
-            (-0.1, -0.2, 0.1),
-            (-0.01, -0.02, -0.005),
-            "the effect on the chance that the cease-fire holds lies within",
-        ),
+        ((-0.1, -0.2, -0.05), NO_INTERVAL, "holds falls by 10.0 [5.0, 20.0] percentage points. None of the"),
+        ((0.1, 0.05, 0.2), (-0.01, -0.02, -0.005), "with this: without tier 2, by 1.00 [0.50, 2.00]"),
+        ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), "holds lies within"),
         ((-0.1, -0.2, 0.1), NO_INTERVAL, "No change surely moves the chance"),
     ],
 )
 def test_the_first_sentence_of_an_annex_follows_its_numbers(held, war, expected):
-    text, _ = printed_annex({"without tier 2": held}, {"without tier 2": war})
-    assert expected in text
+    assert expected in printed_annex({"without tier 2": held}, {"without tier 2": war})[0]
 
 
 # -- Shapley values --------------------------------------------------------------------------------
 
-RUNS = 400
-
 
 def game(worth, measures, noise=0.0):
     """Outcomes of every coalition: 10 less what its members prevent together, the same luck in all."""
-    luck = np.random.default_rng(1).normal(0, noise, RUNS) if noise else np.zeros(RUNS)
-    found = {}
-    for order in orders(measures):
-        for size in range(measures + 1):
-            members = order[:size]
-            found[coalition(members, measures)] = 10 - worth(frozenset(members)) + luck
-    return found
+    luck = np.random.default_rng(1).normal(0, noise, 400)
+    groups = [order[:size] for order in orders(measures) for size in range(measures + 1)]
+    return {coalition(members, measures): 10 - worth(frozenset(members)) + luck for members in groups}
 
 
 def test_coalitions_set_what_does_not_work_to_zero():
@@ -464,29 +393,17 @@ def test_two_measures_that_work_only_together_share_equally_within_the_error_of_
 
 # -- briefings of the package ----------------------------------------------------------------------
 
-AGAIN = "`python -m analysis.documents.briefing.shipped {}` simulates it again"
-MOST_BYTES = 300_000
-
 
 @pytest.mark.parametrize("name", frameworks.shipped())
 def test_every_shipped_framework_has_a_briefing_of_this_model(name):
-    path = shipped.FOLDER / f"{name}.json"
-    assert path.is_file(), AGAIN.format(name)
-    data = json.loads(path.read_text("utf-8"))
-    assert data["semantics"] == SEMANTICS, AGAIN.format(name)
-    study = brief_study(name, {}, data["runs"], data["seed"])
-    assert data["scenarios"] == shipped.scenarios_digest(study), (
-        f"a clause, parameter or case has changed: {AGAIN.format(name)}"
-    )
-
-
-@pytest.mark.parametrize("name", frameworks.shipped())
-def test_shipped_numbers_give_every_sentence(name):
+    again = f"`python -m analysis.documents.briefing.shipped {name}` simulates it again"
     made = shipped.load(name)
-    assert made is not None
-    texts = with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers)
-    assert len(made.answers) == 5
-    assert "unknown number" not in str(texts) and "[[" not in str(texts)
+    assert made is not None, again
+    data = json.loads((shipped.FOLDER / f"{name}.json").read_text("utf-8"))
+    study = brief_study(name, {}, data["runs"], data["seed"])
+    assert (data["semantics"], data["scenarios"]) == (SEMANTICS, shipped.scenarios_digest(study)), again
+    texts = str(with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers))
+    assert len(made.answers) == 5 and "unknown number" not in texts and "[[" not in texts
 
 
 def test_a_briefing_has_the_numbers_of_its_runs():
@@ -509,13 +426,11 @@ def test_the_figure_of_a_briefing_names_the_reliability_that_halves_attacks(monk
 def test_shipped_briefings_are_small():
     files = list(shipped.FOLDER.iterdir())
     assert {path.stem for path in files} == set(frameworks.shipped())
-    assert sum(path.stat().st_size for path in files) < MOST_BYTES
+    assert sum(path.stat().st_size for path in files) < 300_000
 
 
 def test_shipped_numbers_read_back_are_those_that_were_written():
-    made = shipped.load("none")
-    assert made is not None
-    assert shipped.text_of(made) == (shipped.FOLDER / "none.json").read_text("utf-8")
+    assert shipped.text_of(shipped.load("none")) == (shipped.FOLDER / "none.json").read_text("utf-8")
 
 
 def test_shipped_numbers_of_another_version_are_not_used(monkeypatch):

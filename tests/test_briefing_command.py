@@ -89,13 +89,6 @@ def test_another_setting_gives_another_answer(place, monkeypatch):
     assert "over 20 sets of values" in " ".join(kept.split())
 
 
-def test_a_framework_without_tiers_has_a_briefing(place, monkeypatch):
-    monkeypatch.chdir(place)
-    done = ceasefire("brief", "observe-only", "--runs", "20")
-    assert done.exit_code == 0, done.output
-    assert "No state but Ukraine is bound to respond." in done.stdout
-
-
 @pytest.mark.parametrize(
     ("words", "expected"),
     [

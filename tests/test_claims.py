@@ -21,17 +21,12 @@ from environment.errors import BadInput
 from tests.made_numbers import CLAIMS, KINDS, made_numbers, made_paper
 
 
-def test_the_last_case_of_every_claim_is_true_of_any_numbers():
-    for name, claim in CLAIMS.items():
-        assert claim.cases[-1].when == "", name
-        assert all(case.when for case in claim.cases[:-1]), name
-
-
 @pytest.mark.parametrize("kind", KINDS)
 def test_every_claim_has_a_sentence_for_any_numbers(kind):
     found = made_paper(kind)
     for name, claim in found.verdicts.items():
         assert claim.verdict == HOLDS, name
+        assert [case.when for case in CLAIMS[name].cases].index("") == len(CLAIMS[name].cases) - 1, name
         text = sentence(claim, found.numbers)
         assert text and not re.search(r"[#@\\{}]|None|nan", text), text
         assert kind == "unknown" or "n/a" not in text, text
@@ -64,9 +59,8 @@ def test_a_conclusion_that_depends_on_an_assumption_names_it():
     }
     claim = judge(CLAIMS, numbers)["deadlines-change"]
     text = sentence(claim, numbers)
-    assert (
-        "turns on an assumption" in text and "−20 points [−30, −10]" in text and "+20 points [10, 30]" in text
-    )
+    assert "turns on an assumption" in text
+    assert "−20 points [−30, −10]" in text and "+20 points [10, 30]" in text
 
 
 # -- conditions ------------------------------------------------------------------------------------

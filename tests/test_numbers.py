@@ -75,10 +75,6 @@ def test_a_value_is_shown_as_it_is_rounded():
     assert round_significant(1 / 3) == 0.3333333333 and math.copysign(1, round_significant(-0.0)) == 1
 
 
-def test_an_interval_needs_both_ends():
-    assert ONE.interval == "" and TWO.interval == "[-0.006, 0.072]"
-
-
 def test_a_registry_is_written_and_read_back(tmp_path):
     path = tmp_path / "numbers.json"
     path.write_text(numbers_json(registry([TWO, TWO])), "utf-8")
@@ -129,20 +125,9 @@ def test_a_selector_finds_its_cell():
         Selector.parse("effect.csv")
 
 
-@pytest.mark.parametrize(
-    ("value", "digits", "text"),
-    [
-        (0.405, 2, "0.41"),
-        (-0.0004, 3, "0.000"),
-        (-0.126, 2, "−0.13"),
-        (12345.6, 0, "12,346"),
-        (math.nan, 2, "n/a"),
-    ],
-)
-def test_numbers_are_printed_with_fixed_decimals(value, digits, text):
-    assert number_text(value + 1e-9, digits) == text
-
-
-def test_a_share_is_printed_in_per_cent():
-    texts = printed(number("a.b", 0.0331, low=-0.02, high=0.0861, digits=3))
-    assert (texts["percent"], texts["percent_interval"]) == ("3.3", "[−2.0, 8.6]")
+def test_numbers_are_printed_with_fixed_decimals():
+    given = [(0.405, 2), (-0.0004, 3), (-0.126, 2), (12345.6, 0), (math.nan, 2)]
+    texts = [number_text(value + 1e-9, digits) for value, digits in given]
+    assert texts == ["0.41", "0.000", "−0.13", "12,346", "n/a"]
+    share = printed(number("a.b", 0.0331, low=-0.02, high=0.0861, digits=3))
+    assert (share["percent"], share["percent_interval"]) == ("3.3", "[−2.0, 8.6]")

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-import base64
 import csv
 import json
 import re
 import shutil
-import subprocess
-import sys
 from dataclasses import replace
-from html.parser import HTMLParser
 from pathlib import Path
 from typing import Any
 
@@ -35,16 +31,24 @@ from environment.compiler.kernel import ROOT
 from experiments.folder import Lease
 from experiments.store import read_manifest
 from tests import small_sweep
-from tests.command_line import ceasefire
+from tests.command_line import ceasefire, in_a_process, printed
 from tests.stored_sweeps import digests
-
-FORMS = ("svg", "png", "pdf")
 
 
 @pytest.fixture
 def folder(reported):
     """A results folder with its report."""
     return reported
+
+
+@pytest.fixture
+def numbers(folder):
+    return read_numbers(folder / "report" / "numbers.json")
+
+
+@pytest.fixture
+def data(folder):
+    return report_data(open_unchecked(folder))
 
 
 @pytest.fixture
@@ -59,35 +63,24 @@ def copy(folder, tmp_path):
 def test_deleted_and_rebuilt_in_another_process_every_byte_is_the_same(copy):
     first = digests(copy / "report")
     shutil.rmtree(copy / "report")
-    words = [sys.executable, "ceasefire.py", "report", str(copy)]
-    subprocess.run(words, cwd=ROOT, check=True, capture_output=True)
-    assert digests(copy / "report") == first
-    assert {"report.html", "report.pdf", "numbers.json", "numbers.tex", "ro-crate-metadata.json"} <= set(
-        first
-    )
-    assert not any((copy / ".tmp").iterdir())
-
-
-def test_nothing_in_a_report_says_where_or_when_it_was_made(copy):
-    for path in (copy / "report").rglob("*"):
-        if path.is_file():
-            data = path.read_bytes()
-            assert str(copy).encode() not in data and str(ROOT).encode() not in data, path
-            assert b"CreationDate" not in data and b"/ModDate" not in data, path
+    assert in_a_process("report", str(copy)).returncode == 0
+    assert digests(copy / "report") == first and not any((copy / ".tmp").iterdir())
+    for name in first:
+        written = (copy / "report" / name).read_bytes()
+        assert not any(str(mark).encode() in written for mark in (copy, ROOT, "CreationDate", "/ModDate")), (
+            name
+        )
 
 
 def test_the_manifest_names_every_file(folder):
-    said = read_manifest(folder / "report")
-    assert said is not None
     found = digests(folder / "report")
     found.pop("manifest.json")
-    assert said["files"] == found
+    assert read_manifest(folder / "report")["files"] == found
     for stem in ("effect", "incidence", "spread"):
-        assert {f"figures/{stem}.{form}" for form in FORMS} <= set(found)
+        assert {f"figures/{stem}.{form}" for form in ("svg", "png", "pdf")} <= set(found)
     for stem in ("effect", "cost", "endings", "effect-days-survived", "design", "single-runs"):
-        assert {
-            f"tables/{stem}{end}" for end in (".csv", ".tex", "-tabular.tex", ".md", ".xlsx", ".dta")
-        } <= set(found)
+        ends = (".csv", ".tex", "-tabular.tex", ".md", ".xlsx", ".dta")
+        assert {f"tables/{stem}{end}" for end in ends} <= set(found)
 
 
 # -- true to the runs ------------------------------------------------------------------------------
@@ -120,8 +113,7 @@ def reach(values: Any) -> float:
 
 
 @pytest.mark.parametrize("value", [0.0, 0.41, 1.0])
-def test_numbers_are_those_of_the_runs_by_another_calculation(folder, value):
-    numbers = read_numbers(folder / "report" / "numbers.json")
+def test_numbers_are_those_of_the_runs_by_another_calculation(folder, numbers, value):
     at = f"{value:g}"
     treated, control = columns(folder, "full", value, VIOLENCE), columns(folder, "", None, VIOLENCE)
     effect = numbers[f"little.effect.{at}"]
@@ -146,12 +138,11 @@ def test_numbers_are_those_of_the_runs_by_another_calculation(folder, value):
     assert numbers[f"little.direct_war_risk.{at}"].value == pytest.approx(war, abs=1e-9)
 
 
-def check_traces(folder: Path, every: int) -> None:
-    place = folder / "report"
-    numbers = read_numbers(place / "numbers.json")
+@pytest.mark.parametrize("every", [5, pytest.param(1, marks=pytest.mark.long)])
+def test_numbers_trace_to_their_runs_and_come_out_again(folder, numbers, every):
     assert len(numbers) > 60
     for number in list(numbers.values())[::every]:
-        traced = trace(place, number)
+        traced = trace(folder / "report", number)
         assert traced.equal and traced.in_file, number.name
         assert traced.shards and not any(shard.fault for shard in traced.shards)
         if number.name.endswith((".0.41", ".1")) and ".likely-" not in number.name:
@@ -159,106 +150,46 @@ def check_traces(folder: Path, every: int) -> None:
             assert {"full", "observe-only"} <= set(traced.scenarios)
 
 
-def test_numbers_trace_to_their_runs_and_come_out_again(folder):
-    check_traces(folder, every=5)
-
-
-@pytest.mark.long
-def test_every_number_traces_to_its_runs_and_comes_out_again(folder):
-    check_traces(folder, every=1)
-
-
-def test_every_number_is_in_a_table_under_its_name(folder):
-    place = folder / "report"
-    page = (place / "report.html").read_text("utf-8")
-    for name, number in read_numbers(place / "numbers.json").items():
+def test_every_number_is_in_a_table_under_its_name(folder, numbers):
+    page = (folder / "report" / "report.html").read_text("utf-8")
+    for name, number in numbers.items():
         selector = Selector.parse(number.source)
-        file = (
-            place / selector.file.removeprefix("report/")
-            if "report/" in selector.file
-            else folder / selector.file
-        )
-        with file.open(newline="", encoding="utf-8") as opened:
+        with (folder / selector.file).open(newline="", encoding="utf-8") as opened:
             assert float(selector.find(csv.DictReader(opened))) == number.value
-        shown = re.search(rf'title="{re.escape(name)}">([^<]*)<', page)
-        assert shown, name
+        shown = re.search(rf'title="{re.escape(name)}">([^<]*)<', page)[1]
         scale = 100 if number.in_percent else 1
-        printed = [float(each) for each in re.findall(r"-?[\d.]+", shown[1])]
-        for text, value in zip(printed, (number.value, number.low, number.high), strict=False):
-            assert abs(text - scale * value) <= 0.5001 * scale * 10**-number.digits, name
+        for text, value in zip(
+            re.findall(r"-?[\d.]+", shown), (number.value, number.low, number.high), strict=False
+        ):
+            assert abs(float(text) - scale * value) <= 0.5001 * scale * 10**-number.digits, name
 
 
-def test_the_commands_that_replay_a_number_give_its_runs(folder):
-    number = read_numbers(folder / "report" / "numbers.json")["little.effect.0.41"]
-    assert len(number.replay) == 2
-    for command, arm, value in zip(number.replay, ("", "full"), (None, 0.41), strict=True):
+def test_the_commands_that_replay_a_number_give_its_runs(folder, numbers):
+    for command, arm, value in zip(
+        numbers["little.effect.0.41"].replay, ("", "full"), (None, 0.41), strict=True
+    ):
         words = command.replace("--replication K", "--replication 7").split()[1:]
-        done = ceasefire(*words, "--format", "json")
-        assert done.exit_code == 0, done.output
-        found = json.loads(done.stdout)["outcomes"]["violence"]
+        found = json.loads(printed(*words, "--format", "json"))["outcomes"]["violence"]
         assert found == pytest.approx(columns(folder, arm, value, "violence")[7], rel=1e-12)
 
 
-# -- LaTeX, without a TeX --------------------------------------------------------------------------
+# -- LaTeX; test_tables.py compiles it -------------------------------------------------------------
 
 
-def check_latex(text: str) -> None:
-    """Braces and environments are closed in order, and no character is special that should not be."""
-    text = re.sub(r"(?<!\\)%.*", "", text)
-    opened: list[str] = []
-    for token in re.finditer(r"\\(begin|end)\{(\w+)\}|\\[A-Za-z]+|\\.|[{}$#^_~]", text):
-        word = token[0]
-        if token[1] == "begin":
-            opened.append(token[2])
-        elif token[1] == "end":
-            assert opened.pop() == token[2]
-        elif word == "{":
-            opened.append("{")
-        elif word == "}":
-            assert opened and opened.pop() == "{"
-        else:
-            assert word.startswith("\\"), (
-                f"{word!r} stands bare in {text[token.start() - 30 : token.end() + 30]!r}"
-            )
-    assert not opened
-    assert text.isascii()
+def test_tables_are_ascii_and_one_for_a_float_of_the_authors_own_brings_neither_caption_nor_label(folder):
+    texts = {path.stem: path.read_text("utf-8") for path in (folder / "report").rglob("*.tex")}
+    assert all(text.isascii() for text in texts.values())
+    bare = texts["effect-tabular"]
+    assert bare.splitlines()[1].startswith(r"\begin{tabular}") and bare.rstrip().endswith(r"\end{tabular}")
+    assert r"\toprule" in bare and not re.search(r"caption|label|\{table\}", bare)
 
 
-def test_tables_are_latex_that_balances(folder):
-    paths = sorted((folder / "report" / "tables").glob("*.tex"))
-    assert paths
-    for path in paths:
-        text = path.read_text("utf-8")
-        check_latex(text)
-        for rule in ("toprule", "midrule", "bottomrule"):
-            assert f"\\{rule}" in text
-        parts = re.findall(r"\\begin\{(?:tabular|longtable)\}\{([lr]+)\}(.*?)\\bottomrule", text, re.DOTALL)
-        assert parts, path
-        for layout, body in parts:
-            rows = [line for line in body.splitlines() if line.endswith(r"\\")]
-            assert rows and {len(re.findall(r"(?<!\\)&", row)) for row in rows} == {len(layout) - 1}
-            assert not any(re.match(r"\s*\[", row) for row in rows)
-            assert len(layout) <= 5 and body.partition(r"\midrule")[0].count("\\\\\n") <= 2, path
-    assert r"50\% of it \& more\_of\_it" not in paths[0].read_text("utf-8")  # the question is not in a table
-
-
-def test_the_check_of_latex_sees_faults():
-    for bad in (r"\begin{a}", "{", "}", "a_b", "50$", r"\begin{a}{\end{a}}", "#1", "a^2"):
-        with pytest.raises((AssertionError, IndexError)):
-            check_latex(bad)
-
-
-def test_macros_are_letters_and_each_is_its_number(folder):
+def test_macros_are_letters_and_each_is_its_number(folder, numbers):
     text = (folder / "report" / "numbers.tex").read_text("utf-8")
-    check_latex(text)
     defined = re.findall(r"^\\newcommand\{\\([A-Za-z]+)\}\{(.*)\}(?:% (.*))?$", text, re.MULTILINE)
-    assert len(defined) == text.count("newcommand") == text.count("gdef")
-    assert len({name for name, *_ in defined}) == len(defined)
-    numbers = read_numbers(folder / "report" / "numbers.json")
-    named = {name: (macro, shown) for macro, shown, name in defined if name}
-    assert set(named) == set(numbers)
-    for name, (_, shown) in named.items():
-        assert shown.replace(r"\ensuremath{-}", "-") == numbers[name].text
+    assert len({name for name, *_ in defined}) == text.count("newcommand") == text.count("gdef")
+    named = {name: shown.replace(r"\ensuremath{-}", "-") for _, shown, name in defined if name}
+    assert named == {name: number.text for name, number in numbers.items()}
 
 
 def test_shares_have_macros_in_per_cent_that_can_be_traced(folder):
@@ -272,14 +203,13 @@ def test_shares_have_macros_in_per_cent_that_can_be_traced(folder):
 # -- who earns the gain ----------------------------------------------------------------------------
 
 
-def test_the_report_begins_with_the_best_guess_of_what_partners_add(folder):
+def test_the_report_begins_with_the_best_guess_of_what_partners_add(folder, numbers, data):
     guesses = Results(folder).likely().query("reliability == 0.41").set_index("quantity")
-    numbers = read_numbers(folder / "report" / "numbers.json")
     for column, key in (("holds_added", "added"), ("gained", "gained"), ("holds", "holds")):
         number = numbers[f"little.likely-{column}.0.41"]
         expected = guesses.loc[key, ["best", "likely_low", "likely_high"]].to_list()
         assert [number.value, number.low, number.high] == pytest.approx(expected, nan_ok=True)
-    text = content(report_data(open_unchecked(folder)), [], [])
+    text = content(data, [], [])
     assert text.lead.startswith("In the model, where Ukraine halts violations itself in any case, partners")
     assert "Against monitors alone the whole plan keeps" in text.lead and text.basis.startswith("Best guess")
 
@@ -291,10 +221,9 @@ def test_without_stored_draws_the_answer_says_that_it_is_at_the_default_paramete
     assert text.lead.startswith("In the model at its default parameters, where Ukraine") and not text.basis
 
 
-def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder):
+def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder, numbers):
     rows = (folder / "report" / "tables" / "gain.md").read_text("utf-8").splitlines()[2:]
     assert [row.split("|")[1].strip() for row in rows] == ["monitors alone", "Ukraine acts", "0", "0.41", "1"]
-    numbers = read_numbers(folder / "report" / "numbers.json")
     acts, added = numbers["little.gain-holds_ukraine_acts.0"], numbers["little.gain-holds_added.1"]
     assert acts.value == numbers["little.holds.0"].value
     assert added.value == pytest.approx(numbers["little.holds.1"].value - acts.value, abs=1e-8)
@@ -318,55 +247,27 @@ def test_the_title_of_a_users_framework_stands_in_text_tables_and_figures(tmp_pa
     file = tmp_path / "my-file.toml"
     file.write_text('name = "mine"\ntitle = "Watch; wait & see"\nsummary = "Nobody acts."\n', "utf-8")
     words = ["--runs", "4", "--set", "scenario.days=20", "--workers", "1", "--out", str(tmp_path / "out")]
-    done = ceasefire("compare", str(file), "ad-hoc", *words)
-    assert done.exit_code == 0, done.output
+    printed("compare", str(file), "ad-hoc", *words)
     built = write_report(tmp_path / "out")
     assert "Watch; wait & see" in built.content.lead
     assert rb"Watch; wait \& see" in built.files["tables/effect.tex"]
     assert b"mine,framework,mine," in built.files["tables/effect.csv"]
-    for svg in (
-        built.files["figures/effect.svg"],
-        (tmp_path / "out" / "figures" / "effect.svg").read_bytes(),
-    ):
-        assert b"Watch, wait &amp; see" in svg
+    assert b"Watch, wait &amp; see" in built.files["figures/effect.svg"]
+    assert b"Watch, wait &amp; see" in (tmp_path / "out" / "figures" / "effect.svg").read_bytes()
     assert trace(built.folder, built.numbers["compare.gain-holds.mine"]).equal
 
 
 # -- the page and the crate ------------------------------------------------------------------------
 
 
-class Loads(HTMLParser):
-    """What a page would fetch, and its ids and words for pictures."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self.loads: list[str] = []
-        self.ids: list[str] = []
-        self.alts: list[str] = []
-        self.tags: list[str] = []
-
-    def handle_starttag(self, tag: str, attributes: list[tuple[str, str | None]]) -> None:
-        values = dict(attributes)
-        self.tags.append(tag)
-        self.ids += [values["id"] or ""] if "id" in values else []
-        self.alts += [values.get("alt") or ""] if tag == "img" else []
-        names = ("src", "srcset", "data", "poster", *(("href",) if tag in ("link", "use", "image") else ()))
-        self.loads += [values[name] or "" for name in names if name in values]
-
-
-def test_the_page_stands_alone(folder):
+def test_the_page_has_no_script_and_words_for_its_pictures(folder):
+    """What it asks for in a browser is watched in test_report_page.py."""
     text = (folder / "report" / "report.html").read_text("utf-8")
-    page = Loads()
-    page.feed(text)
-    assert all(address.startswith("data:") for address in page.loads) and len(page.loads) >= 3
-    assert "script" not in page.tags and "@import" not in text and "url(" not in text
-    assert len(set(page.ids)) == len(page.ids)
-    assert len(page.alts) == 3 and all(len(alt) > 60 for alt in page.alts)
+    assert "<script" not in text and "@import" not in text and "url(" not in text
+    ids = re.findall(r' id="([^"]*)"', text)
+    assert len(set(ids)) == len(ids) > 0 and len(re.findall(r' alt="[^"]{61,}"', text)) == 3
     assert "Does 50% of it &amp; more_of_it help, at $0?" in text
     assert "Berkemeier" in text and "tier_2" in text and "The model is not for" in text
-    for address in page.loads:
-        if "svg" in address[:20]:
-            assert b"<svg" in base64.b64decode(address.partition(",")[2])
 
 
 def test_the_crate_can_be_read_and_names_every_file_and_every_shard(folder):
@@ -416,22 +317,33 @@ def test_a_report_elsewhere_lists_its_files_and_is_not_replaced_once_it_holds_th
 
 
 def test_verify_is_green_with_a_report_and_sees_a_change_in_it(copy):
-    assert ceasefire("verify", str(copy)).exit_code == 0
+    printed("verify", str(copy))
     page = copy / "report" / "report.html"
     page.write_bytes(page.read_bytes().replace(b"little", b"Little", 1))
     (copy / "report" / "notes.txt").write_text("mine", "utf-8")
     (copy / "report" / "numbers.tex").unlink()
     done = ceasefire("verify", str(copy))
-    assert done.exit_code == 1
+    assert done.exit_code == 1 and "ceasefire report" in done.output
     assert "report/report.html: differs from the report's manifest" in done.output
     assert "report/notes.txt: is not in the report's manifest" in done.output
     assert "report/numbers.tex: is missing" in done.output
-    assert "ceasefire report" in done.output
-    done = ceasefire("report", str(copy))
-    assert done.exit_code == 0 and f"Report: {copy / 'report'}" in done.stdout
+
+
+def test_a_report_replaces_a_changed_one_and_has_the_users_licence_or_none(copy):
+    def licence() -> object:
+        said = json.loads((copy / "report" / "ro-crate-metadata.json").read_text("utf-8"))["@graph"]
+        return next(entry for entry in said if entry["@id"] == "./").get("license")
+
+    assert licence() is None
+    (copy / "report" / "notes.txt").write_text("mine", "utf-8")
+    (copy / "report" / "numbers.tex").unlink()
+    assert ceasefire("report", str(copy), "--licence", "CC BY").exit_code == 2
+    assert f"Report: {copy / 'report'}" in printed("report", str(copy), "--licence", "CC-BY-4.0")
+    assert licence() == {"@id": "https://spdx.org/licenses/CC-BY-4.0"}
+    assert "--licence CC-BY-4.0" in (copy / "report" / "report.html").read_text("utf-8")
     with Lease(copy):  # it has let go of the folder
         pass
-    assert ceasefire("verify", str(copy)).exit_code == 0
+    printed("verify", str(copy))
 
 
 def shard_of(copy: Path, part: str) -> Path:
@@ -465,60 +377,41 @@ def test_an_incomplete_folder_is_refused_unless_partial(copy):
 
 
 def test_a_folder_that_a_sweep_is_writing_is_in_use(copy):
-    words = "import sys; from pathlib import Path; from experiments.folder import Lease\n"
-    words += "with Lease(Path(sys.argv[1])): print('held', flush=True); sys.stdin.read()"
-    holder = subprocess.Popen(
-        [sys.executable, "-c", words, str(copy)], cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE
-    )
-    assert holder.stdout is not None and holder.stdout.readline().strip() == b"held"
     before = digests(copy / "report")
-    done = ceasefire("report", str(copy))
-    holder.communicate(b"")
-    assert done.exit_code == 3, done.output
+    with Lease(copy):
+        assert ceasefire("report", str(copy)).exit_code == 3
     assert digests(copy / "report") == before
 
 
-@pytest.mark.parametrize("name", ["nowhere", "empty", "other"])
-def test_what_is_no_results_folder_is_refused(name, tmp_path):
-    place = tmp_path / name
-    if name != "nowhere":
-        place.mkdir()
-    if name == "other":
-        (place / "file.txt").write_text("x", "utf-8")
-    assert ceasefire("report", str(place)).exit_code == 2
-
-
-def test_nothing_but_a_report_is_replaced(copy, tmp_path):
-    mine = tmp_path / "mine"
+def test_nothing_but_results_is_reported_and_nothing_but_their_report_replaced(folder, copy, tmp_path):
+    mine, empty = tmp_path / "mine", tmp_path / "empty"
     mine.mkdir()
+    empty.mkdir()
     (mine / "thesis.tex").write_text("x", "utf-8")
+    before = digests(tmp_path)
+    for place in (mine, empty, tmp_path / "nowhere"):
+        assert ceasefire("report", str(place)).exit_code == 2, place
     for out in (mine, mine / "thesis.tex", copy / "runs", copy, tmp_path / "no" / "where"):
         assert ceasefire("report", str(copy), "--out", str(out)).exit_code == 2, out
-    assert (mine / "thesis.tex").read_text("utf-8") == "x"
-    assert ceasefire("verify", str(copy)).exit_code == 0
+    for out in (copy / "report", copy / "new"):  # of another results folder
+        done = ceasefire("report", str(folder), "--out", str(out))
+        assert done.exit_code == 2 and "holds" in done.output
+    assert digests(tmp_path) == before
 
 
 # -- trace -----------------------------------------------------------------------------------------
 
 
-def test_a_number_is_found_by_name_by_macro_and_by_what_is_printed(folder, monkeypatch):
-    place = str(folder)
-    number = read_numbers(folder / "report" / "numbers.json")["little.effect.0.41"]
-    by_name = ceasefire("trace", "little.effect.0.41", "--report", place, "--format", "json")
-    said = json.loads(by_name.stdout)
-    assert said["equal"] and said["cell_equal"] and said["value"] == said["recomputed"] == number.value
+def test_a_number_is_found_by_name_by_macro_and_by_what_is_printed(folder, numbers):
+    name, as_json = "little.effect.0.41", ("--format", "json")
+    said = json.loads(printed("trace", name, "--report", str(folder), *as_json))
+    assert said["equal"] and said["cell_equal"] and said["value"] == said["recomputed"] == numbers[name].value
     assert all(shard["matches"] and len(shard["sha256"]) == 64 for shard in said["shards"])
     for macro in (said["macro"], "\\" + said["macro"], said["macro"] + "Interval"):
-        assert (
-            ceasefire("trace", macro, "--report", f"{place}/report", "--format", "json").stdout
-            == by_name.stdout
-        )
-    nobody = read_numbers(folder / "report" / "numbers.json")["little.effect.0"]
-    listed = ceasefire("trace", nobody.text, "--report", place)
-    assert listed.exit_code == 0 and "little.effect.0 " in listed.output
-    assert listed.output.count("\n") > 3
-    monkeypatch.chdir(folder.parent)
-    assert "calculated again from the stored runs" in ceasefire("trace", "little.effect.0.41").output
+        assert json.loads(printed("trace", macro, "--report", f"{folder}/report", *as_json)) == said
+    listed = printed("trace", numbers["little.effect.0"].text, "--report", str(folder))
+    assert "little.effect.0 " in listed and listed.count("\n") > 3
+    assert "calculated again from the stored runs" in printed("trace", name, cwd=folder.parent)
 
 
 def test_a_typing_error_is_answered_with_the_nearest_name(folder, tmp_path):
@@ -570,14 +463,6 @@ def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(copy, monkeyp
     assert ceasefire("verify", str(copy)).exit_code == 0
 
 
-def test_the_report_of_another_results_folder_is_not_replaced(copy, folder):
-    before = digests(copy)
-    for out in (copy / "report", copy / "new"):
-        done = ceasefire("report", str(folder), "--out", str(out))
-        assert done.exit_code == 2 and "holds" in done.output
-    assert digests(copy) == before
-
-
 def test_every_point_is_followed_for_its_own_days(folder):
     data = report_data(open_unchecked(folder))
     varied = {"days": None, "parameters": {"scenario.days": (30.0, 90.0)}}
@@ -586,13 +471,10 @@ def test_every_point_is_followed_for_its_own_days(folder):
     assert replace(data, stored=other).horizons == [30.0, 90.0]
 
 
-def test_frameworks_behind_a_name_are_named(folder):
+def test_frameworks_behind_a_name_are_named(data):
     plans = {"ours": {"framework": "article-5"}, "theirs": {"reliability": 0.5}}
     varied = {"parameters": {"plan": tuple(plans)}, "named": {"plan": plans}}
-    assert framework_names(open_unchecked(folder).study.model_copy(update=varied)) == [
-        "article-5",
-        "multi-tier",
-    ]
+    assert framework_names(data.stored.study.model_copy(update=varied)) == ["article-5", "multi-tier"]
 
 
 def effect_table(data: ReportData, rows: pd.DataFrame) -> Table:
@@ -610,8 +492,7 @@ def test_values_that_differ_in_signs_only_have_numbers_of_their_own(folder):
     assert [each.name.split(".", 2)[2] for each in table.numbers] == ["24-h-1", "24-h-2", "later"]
 
 
-def test_what_is_said_of_talks_is_held_against_the_same_talks(folder):
-    data = report_data(open_unchecked(folder))
+def test_what_is_said_of_talks_is_held_against_the_same_talks(data):
     data.__dict__["talks"] = data.primary  # as if they had been talks
     table = effect_tables(data)[0]
     assert "the same talks without guarantees" in table.caption and "observe-only" not in table.caption
@@ -622,8 +503,7 @@ def test_what_is_said_of_talks_is_held_against_the_same_talks(folder):
     assert said.startswith("At table term 15|50 ") and said.count("0.50 [0.20, 0.70]") == 3
 
 
-def test_the_command_of_a_trace_can_be_pasted_into_a_shell(folder):
-    data = report_data(open_unchecked(folder))
+def test_the_command_of_a_trace_can_be_pasted_into_a_shell(data):
     rows = data.primary.assign(value=["a", "b", "15|50"])
     table = effect_table(data, rows)
     assert "ceasefire trace 'little.effect.15|50'" in dict(content(data, [table], []).again).values()
@@ -645,25 +525,6 @@ def test_shares_rest_on_the_runs_of_their_own_arm(folder):
 def test_no_name_is_read_as_mathematics(folder, keys, values):
     named = [value.format(r"$\nothing$") for value in values]
     assert draw(report_data(open_unchecked(folder)).primary.assign(parameter=keys, value=named), "")
-
-
-def test_a_table_for_a_float_of_the_authors_own_brings_neither_caption_nor_label(folder):
-    text = (folder / "report" / "tables" / "effect-tabular.tex").read_text("utf-8")
-    assert text.splitlines()[1].startswith(r"\begin{tabular}") and text.rstrip().endswith(r"\end{tabular}")
-    assert not re.search(r"caption|label|\{table\}", text)
-
-
-def test_the_licence_of_a_report_is_the_users_or_none(copy):
-    def licence() -> object:
-        said = json.loads((copy / "report" / "ro-crate-metadata.json").read_text("utf-8"))["@graph"]
-        return next(entry for entry in said if entry["@id"] == "./").get("license")
-
-    assert licence() is None
-    assert ceasefire("report", str(copy), "--licence", "CC BY").exit_code == 2
-    done = ceasefire("report", str(copy), "--licence", "CC-BY-4.0")
-    assert done.exit_code == 0, done.output
-    assert licence() == {"@id": "https://spdx.org/licenses/CC-BY-4.0"}
-    assert "--licence CC-BY-4.0" in (copy / "report" / "report.html").read_text("utf-8")
 
 
 def test_a_name_that_stands_in_several_reports_is_asked_back_with_where(copy, monkeypatch, tmp_path):

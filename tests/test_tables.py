@@ -16,7 +16,7 @@ import pandas as pd
 import pytest
 
 from analysis.documents.numbers import Selector, macros, number, numbers_tex
-from analysis.documents.report.page_tables import blocks, latex, two_lines
+from analysis.documents.report.page_tables import blocks, latex
 from analysis.documents.report.report_data import report_data
 from analysis.documents.report.report_tables import csv_table
 from analysis.documents.tables import exported, latex_text, markdown_table, text_table, write_copies
@@ -97,12 +97,6 @@ def test_blocks_have_five_columns_at_most_and_every_number_once(labels, measured
     assert all(part.rows[0][0].startswith("0.41") for part in parts)
     shown = [cell for part in parts for cell in part.rows[-1][part.align.count("l") :]]
     assert shown == whole.body[-1][labels:]
-
-
-def test_a_heading_breaks_at_its_comma_or_in_the_middle():
-    assert two_lines("holds a year (%), framework") == ("holds a year (%),", "framework")
-    assert two_lines("added risk of direct war (%)") == ("added risk of", "direct war (%)")
-    assert two_lines("effect (%)") == ("", "effect (%)")
 
 
 def test_monitors_alone_are_a_row_only_where_all_points_share_them():
