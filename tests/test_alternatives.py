@@ -23,7 +23,7 @@ from analysis.figures.maps import draw_alternatives
 from experiments.design import build_design
 from experiments.scenario import resolve, without_response
 from experiments.study import load_study
-from tests.command_line import ceasefire
+from tests.command_line import printed
 
 STUDY = """
 name = "two"
@@ -68,18 +68,12 @@ def table():
 
 def test_a_finding_stands_is_reversed_or_cannot_be_told(table):
     found = compare_alternatives(table, "violence").set_index(["assumption", "case"])
-    words = {key: found.loc[key, "finding"] for key in found.index if key[1] == "better"}
-    assert words == {
-        ("as it is", "better"): STANDS,
-        ("other", "better"): REVERSED,
-        ("doubtful", "better"): OPEN,
-    }
+    assert [found.loc[(each, "better"), "finding"] for each in ASSUMPTIONS] == [STANDS, REVERSED, OPEN]
     assert (found.loc[(slice(None), ["plain", "idle"]), "finding"] == NOTHING).all()
     assert found.loc[("as it is", "better"), "change"] == pytest.approx(0.2, abs=1e-9)
     assert found.loc[("other", "better"), "moved"] == pytest.approx(-0.4, abs=1e-9)
-    assert found.loc[("other", "better"), "p_holm"] < 0.01 and np.isnan(
-        found.loc[("other", "plain"), "p_holm"]
-    )
+    assert found.loc[("other", "better"), "p_holm"] < 0.01
+    assert np.isnan(found.loc[("other", "plain"), "p_holm"])
 
 
 def test_the_order_of_the_rows_does_not_matter(table):
@@ -105,9 +99,10 @@ def test_the_sentences_say_where_a_finding_falls(table):
 
 
 @pytest.mark.slow
-def test_the_picture_is_the_same_every_time_and_shows_every_number(table):
-    found = compare_alternatives(table, "violence")
-    first, second = (draw_alternatives(found, "400 pairs.") for _ in range(2))
+def test_the_picture_is_the_same_every_time(table):
+    first, second = (
+        draw_alternatives(compare_alternatives(table, "violence"), "400 pairs.") for _ in range(2)
+    )
     assert first == second and {Path(name).suffix for name in first} >= {".svg", ".png"}
 
 
@@ -115,15 +110,9 @@ def test_the_shipped_study_resolves_and_every_assumption_changes_something():
     study = load_study("alternatives")
     assert named_pair(study) == ("assumption", "case") and named_pair(load_study("reliability")) is None
     points = build_design(study, resolve, without_response).points
-    plain = {
-        p.values["case"]: p.scenario.digest() for p in points if p.values["assumption"] == "as calibrated"
-    }
-    same = [
-        p.values
-        for p in points
-        if p.values["assumption"] != "as calibrated" and p.scenario.digest() == plain[p.values["case"]]
-    ]
-    assert same == []
+    found = {(p.values["assumption"], p.values["case"]): p.scenario.digest() for p in points}
+    same = {name for (name, case), digest in found.items() if digest == found["as calibrated", case]}
+    assert same == {"as calibrated"}
 
 
 @pytest.mark.usefixtures("unrendered")
@@ -131,11 +120,9 @@ def test_the_shipped_study_resolves_and_every_assumption_changes_something():
 def test_a_fresh_folder_of_alternatives_is_whole(tmp_path):
     (tmp_path / "study.toml").write_text(STUDY)
     folder = tmp_path / "out"
-    swept = ceasefire("sweep", str(tmp_path / "study.toml"), "--out", str(folder))
-    assert swept.exit_code == 0, swept.output
-    assert "against 'plain'" in swept.output and "violator by reason" in swept.output
-    checked = ceasefire("verify", str(folder))
-    assert checked.exit_code == 0, checked.output
+    text = printed("sweep", str(tmp_path / "study.toml"), "--out", str(folder))
+    assert "against 'plain'" in text and "violator by reason" in text
+    printed("verify", str(folder))
     rows = pd.read_csv(folder / "alternatives.csv")
     effects = pd.read_csv(folder / "effect.csv").query("outcome == 'violence'")
     assert np.allclose(rows["effect"], effects["effect"])

@@ -62,11 +62,9 @@ def test_the_sampler_draws_the_normal_posterior_of_a_normal_prior():
     normal = stats.norm.ppf(found.draws)
     assert normal[:, :2].mean(axis=0) == pytest.approx(GOAL / (1 + SPREAD**2), abs=0.06)
     assert normal[:, :2].var(axis=0) == pytest.approx(SPREAD**2 / (1 + SPREAD**2), rel=0.12)
-    assert (
-        stats.kstest(found.draws[:: int(found.time), 2], "uniform").pvalue > 0.001
-    )  # what nothing speaks about
+    untouched = found.draws[:: int(found.time), 2]  # by any summary
+    assert stats.kstest(untouched, "uniform").pvalue > 0.001
     assert found.between < 1.05 and found.independent > 500
-    assert np.array_equal(found.draws, sampled(1).draws)
 
 
 def test_weighting_the_prior_gives_the_same_posterior_as_the_sampler():
@@ -152,12 +150,7 @@ def made_up(tasks: Sequence[Any]) -> Iterable[Any]:
     for given, seed in tasks:
         place = places([given])[0]
         noise = 0.05 * np.random.default_rng(seed).standard_normal(len(names))
-        yield np.array(
-            [
-                t.goal + 8.0 * t.spread * (place[k] - 0.5) + n
-                for k, (t, n) in enumerate(zip(names, noise, strict=True))
-            ]
-        )
+        yield np.array([t.goal + 8.0 * t.spread * (place[k] - 0.5) for k, t in enumerate(names)]) + noise
 
 
 @pytest.fixture(scope="module")

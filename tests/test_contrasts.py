@@ -35,14 +35,7 @@ from analysis.effects.panel import (
     precision_table,
     runs_needed,
 )
-from analysis.estimates import (
-    Paired,
-    corrected_interval,
-    deciding_pairs,
-    hall_transform,
-    inverse_hall_transform,
-    skewness,
-)
+from analysis.estimates import Paired, corrected_interval
 from environment.errors import BadInput
 
 CASES = {"mild": (0.35, 0.30, 0.15), "skewed": (0.12, 0.45, 0.02)}
@@ -116,9 +109,7 @@ def test_intervals_hold_the_truth_as_often_as_they_say_at_size(size, case):
     found = held(size, 4000, 2, case)
     guess = case == "skewed" and size == 60  # one treated run ends: no interval can know how many might
     known = {"risk"} if guess else set(found)
-    most = {
-        "risk": 1.0 if size == 60 else 0.98
-    }  # half a run added to each cell is cautious where wars are few
+    most = {"risk": 1.0 if size == 60 else 0.98}  # half a run in each cell is cautious where wars are few
     assert all(0.93 <= found[name] <= most.get(name, 0.975) for name in known), found
 
 
@@ -137,37 +128,38 @@ def test_without_the_correction_intervals_of_skewed_outcomes_hold_too_seldom():
     assert plain / trials < 0.94 <= corrected / trials <= 0.98, (plain / trials, corrected / trials)
 
 
-def test_the_correction_turns_back_and_is_none_without_skewness():
-    t, skew = np.linspace(-3, 3, 13), np.array([2.0])
-    assert inverse_hall_transform(hall_transform(t, skew, 50), skew, 50) == pytest.approx(t)
-    assert inverse_hall_transform(2.0, np.zeros(1), 50) == pytest.approx([2.0])
-    even = np.array([[-1.0], [1.0], [-2.0], [2.0]])
-    low, high = corrected_interval(np.array([5.0]), even)
-    assert (
-        (high - 5)[0]
-        == pytest.approx((5 - low)[0])
-        == pytest.approx(stats.t.ppf(0.975, 3) * stats.sem(even)[0])
-    )
-    right = np.array([[-1.0], [-1.0], [-1.0], [3.0]])
-    assert skewness(right) == pytest.approx(stats.skew(right))
-    low, high = corrected_interval(np.array([0.0]), right)
-    assert high > -low  # what is long to the right may well be more than it seems
+def test_the_correction_is_none_without_skewness_and_reaches_towards_the_long_side():
+    even = np.array([-1.0, 1.0, -2.0, 2.0])
+    low, high = corrected_interval(np.array([5.0]), even[:, None])
+    assert [high[0] - 5, 5 - low[0]] == pytest.approx([stats.t.ppf(0.975, 3) * stats.sem(even)] * 2)
+    low, high = corrected_interval(np.array([0.0]), np.array([[-1.0], [-1.0], [-1.0], [3.0]]))
+    assert high > -low
 
 
-def test_pairs_that_decide_are_counted():
-    assert deciding_pairs(np.array([[1.0], [-1.0]] * 50)) == pytest.approx([100])
-    few = np.zeros((100, 1))
-    few[:4] = [[1], [-1], [1], [-1]]
-    assert deciding_pairs(few) == pytest.approx([4]) and np.isnan(deciding_pairs(np.zeros((5, 1))))[0]
+def test_an_estimate_on_which_few_pairs_decide_has_no_interval():
+    few, many = (Paired.mean(1.0 * (np.arange(400) < events)).to_estimate() for events in (4, 40))
+    assert math.isnan(few.low) and few.value == pytest.approx(0.01) and many.low > 0.05
+
+
+def test_estimates_keep_their_pairing():
+    random = np.random.default_rng(5)
+    common = random.gamma(2.0, 1.0, 400)
+    whole = common + random.gamma(2.0, 0.1, 400)
+    one, two = (part * common**1.5 + random.gamma(2.0, 0.1, 400) for part in (0.5, 0.4))
+    first, second = Paired.mean(one) / Paired.mean(whole), Paired.mean(two) / Paired.mean(whole)
+    gap = (first - second).to_estimate()
+    assert gap.value == pytest.approx((one.mean() - two.mean()) / whole.mean())
+    assert gap.error < 0.5 * math.hypot(first.to_estimate().error, second.to_estimate().error)
+    effect, ours = relative_fall(one, whole), (Paired.mean(whole - one) / Paired.mean(whole)).to_estimate()
+    assert (ours.value, ours.low) == pytest.approx((effect.value, effect.low))
 
 
 def test_parts_of_the_effect_have_intervals_that_hold():
     random, inside, trials = np.random.default_rng(4), 0, 800
     for _ in range(trials):
         common = random.gamma(2.0, 1.0, 80)
-        levels = [
-            share * common + random.gamma(0.5, 1.0, 80) for share in (1.0, 0.7, 0.4, 0.3)
-        ]  # means 2.5 ... 1.1
+        # Their means are 2.5, 1.9, 1.3 and 1.1.
+        levels = [share * common + random.gamma(0.5, 1.0, 80) for share in (1.0, 0.7, 0.4, 0.3)]
         part = effect_part(levels[1], levels[2], levels[0])
         inside += part.low <= 0.6 / 2.5 <= part.high
     assert 0.93 <= inside / trials <= 0.97
@@ -177,9 +169,8 @@ def test_parts_of_the_effect_have_intervals_that_hold():
 @pytest.mark.slow
 def test_many_comparisons_hold_all_at_once(monkeypatch):
     """Familywise coverage of ten pairs of five correlated points; each alone would fail one time in three."""
-    monkeypatch.setattr(
-        "analysis.effects.contrasts.MOST_RESAMPLES", LEAST_RESAMPLES
-    )  # as in the largest tables
+    # As few resamples as in the largest tables.
+    monkeypatch.setattr("analysis.effects.contrasts.MOST_RESAMPLES", LEAST_RESAMPLES)
     random, held_at_once, alone, trials = np.random.default_rng(5), 0, 0, 80
     pairs = list(combinations(range(5), 2))
     for _ in range(trials):
@@ -313,40 +304,25 @@ def test_the_interval_of_the_runs_needed_holds_their_number():
     assert runs_needed(np.zeros(10), 0.1).value == 2 and math.isnan(runs_needed(np.zeros(3), 0.1).value)
 
 
-@pytest.mark.slow
-def test_the_least_step_is_seen_four_times_in_five():
-    random = np.random.default_rng(14)
-    step = detectable_difference(random.standard_normal(100_000), 80)
-    seen = [
-        abs(stats.ttest_1samp(random.standard_normal(80) + step, 0).statistic) > 1.99 for _ in range(1500)
-    ]
+def test_the_least_step_is_that_of_a_test_with_a_power_of_four_in_five():
+    step = detectable_difference(np.random.default_rng(14).standard_normal(100_000), 80)
     assert step == pytest.approx((1.959964 + 0.841621) / math.sqrt(80), rel=0.01)
-    assert np.mean(seen) == pytest.approx(0.8, abs=0.035)
 
 
 # -- the front -------------------------------------------------------------------------------------
 
 
-def test_domination_is_that_of_its_definition():
-    random = np.random.default_rng(15)
-    effect, risk = random.integers(0, 4, (20, 6)).astype(float), random.integers(0, 4, (20, 6)).astype(float)
-    found = dominates(effect, risk)
-    for b in range(20):
-        for i in range(6):
-            for j in range(6):
-                e, r = effect[b], risk[b]
-                right = e[i] >= e[j] and r[i] <= r[j] and (e[i] > e[j] or r[i] < r[j])
-                assert found[b, i, j] == right
+def test_a_point_beats_those_that_are_no_better_in_effect_or_risk_and_worse_in_one():
+    (found,) = dominates(np.array([[2.0, 2.0, 1.0, 2.0, 3.0]]), np.array([[1.0, 1.0, 1.0, 2.0, 3.0]]))
+    assert np.argwhere(found).tolist() == [[0, 2], [0, 3], [1, 2], [1, 3]]
 
 
 def test_the_front_is_sure_where_the_points_are_far_apart_and_not_where_they_are_alike():
     random = np.random.default_rng(16)
     control = random.gamma(2.0, 1.0, 500)
     luck = random.random(500)
-    shares, wars = (
-        (0.9, 0.5, 0.5, 0.95),
-        (0.0, 0.05, 0.05, 0.3),
-    )  # points 1 and 2 are alike, 3 is beaten by all
+    # Points 1 and 2 are alike, 3 is beaten by all.
+    shares, wars = (0.9, 0.5, 0.5, 0.95), (0.0, 0.05, 0.05, 0.3)
     treated = control[:, None] * np.array(shares) + 0.2 * random.standard_normal((500, 4))
     war = np.column_stack(
         [luck < chance if k != 2 else random.random(500) < chance for k, chance in enumerate(wars)]

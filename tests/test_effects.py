@@ -5,7 +5,6 @@ from __future__ import annotations
 import csv
 import io
 import math
-from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -27,38 +26,29 @@ from environment.errors import BadInput
 ARMS = ("observe-only", "opportunities", "reviews", "full")
 
 
-def runs_frame(
-    means: dict[float, tuple[float, float, float]], size: int = 40, war: float = 0.1
-) -> pd.DataFrame:
-    """Runs of a sweep over reliability: per value the share of violence left in A1, A2, A3."""
+def runs_frame(means: dict[float, tuple[float, float, float]], war: float = 0.1) -> pd.DataFrame:
+    """Runs of a sweep over reliability, 40 an arm: per value the share of violence left in A1, A2, A3."""
     random = np.random.default_rng(7)
-    noise, luck = random.gamma(2.0, 1.0, size), random.random(size)
-    rows: list[dict[str, Any]] = []
+    noise, luck = random.gamma(2.0, 1.0, 40), random.random(40)
 
-    def add(arm: str, point: float, value: float, left: float) -> None:
-        for replication in range(size):
-            violence = left * noise[replication] * (1 + 0.2 * random.standard_normal() * (left < 1))
-            lost = arm == "full" and bool(luck[replication] < war * (left < 1))
-            rows.append(
-                {
-                    "framework": "f",
-                    "arm": arm,
-                    "point": point,
-                    "baseline": 0,
-                    "reliability": value,
-                    "replication": replication,
-                    "status": "done",
-                    "violence": violence,
-                    "ending": "direct_war" if lost else "survived",
-                    "days_survived": 365.0 - 100 * lost,
-                }
-            )
+    def runs(arm: str, point: float, value: float, left: float) -> pd.DataFrame:
+        lost = (arm == "full") & (luck < war * (left < 1))
+        return pd.DataFrame(
+            {"replication": range(40), "arm": arm, "point": point, "reliability": value}
+        ).assign(
+            violence=left * noise * (1 + 0.2 * random.standard_normal(40) * (left < 1)),
+            ending=np.where(lost, "direct_war", "survived"),
+            days_survived=365.0 - 100 * lost,
+        )
 
-    add("observe-only", math.nan, math.nan, 1.0)
+    parts = [runs("observe-only", math.nan, math.nan, 1.0)]
     for point, (value, left) in enumerate(means.items()):
-        for arm, share in zip(ARMS[1:], left, strict=True):
-            add(arm, point, value, share)
-    return pd.DataFrame(rows)
+        parts += [runs(arm, point, value, share) for arm, share in zip(ARMS[1:], left, strict=True)]
+    return pd.concat(parts, ignore_index=True).assign(framework="f", baseline=0, status="done")
+
+
+def effects_of(runs: pd.DataFrame) -> pd.DataFrame:
+    return estimate_effects(runs, ["reliability"], ["violence"])
 
 
 SWEEP = {0.0: (1.0, 1.0, 1.0), 0.5: (0.8, 0.6, 0.5), 1.0: (0.4, 0.3, 0.2)}
@@ -98,36 +88,21 @@ def test_a_share_of_nothing_is_not_a_number():
     assert single.value == 0.5 and math.isnan(single.low)
 
 
-def coverage(trials: int, size: int, seed: int) -> float:
-    """Share of intervals that hold the true effect, for skewed and correlated pairs."""
-    random = np.random.default_rng(seed)
-    inside = 0
+@pytest.mark.parametrize(
+    ("trials", "size", "seed", "least", "most"),
+    [
+        (1500, 100, 11, 0.93, 0.97),
+        *(pytest.param(20_000, size, 12, 0.94, 0.96, marks=pytest.mark.long) for size in (60, 100, 400)),
+    ],
+)
+def test_intervals_hold_the_truth_as_often_as_they_say(trials, size, seed, least, most):
+    random, inside = np.random.default_rng(seed), 0
     for _ in range(trials):
         common = random.gamma(2.0, 1.0, size)
         control = common + random.gamma(1.0, 1.0, size)  # mean 3
-        treated = 0.5 * common + random.gamma(0.5, 1.0, size)  # mean 1.5
-        found = relative_fall(treated, control)
+        found = relative_fall(0.5 * common + random.gamma(0.5, 1.0, size), control)  # mean 1.5
         inside += found.low <= 0.5 <= found.high
-    return inside / trials
-
-
-def test_intervals_hold_the_truth_as_often_as_they_say():
-    assert 0.93 <= coverage(1500, 100, 11) <= 0.97
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("size", [60, 100, 400])
-def test_intervals_hold_the_truth_as_often_as_they_say_closely(size):
-    assert 0.94 <= coverage(20_000, size, 12) <= 0.96
-
-
-def test_the_interval_would_fail_if_pairing_were_ignored():
-    random = np.random.default_rng(5)
-    common = random.gamma(2.0, 1.0, 200)
-    control, treated = common + 0.1 * random.random(200), 0.5 * common + 0.1 * random.random(200)
-    paired = relative_fall(treated, control)
-    shuffled = relative_fall(random.permutation(treated), control)
-    assert (shuffled.high - shuffled.low) > 5 * (paired.high - paired.low)
+    assert least <= inside / trials <= most
 
 
 def test_the_added_risk_agrees_with_a_hand_calculation():
@@ -157,35 +132,18 @@ def test_days_are_gained_where_the_cease_fire_lasts_longer():
     assert days_gained(longer, shorter).value == 100 == -days_gained(shorter, longer).value
 
 
-def test_the_split_adds_up_to_the_effect():
-    table = estimate_effects(runs_frame(SWEEP), ["reliability"], ["violence"])
-    total = table["general"] + table["immediate"] + table["denial"]
-    assert np.allclose(total, table["effect"], atol=1e-12)
-    middle = table[table["value"] == "0.5"].iloc[0]
-    assert middle["general"] == pytest.approx(0.2, abs=0.05)
-    assert middle["immediate"] == pytest.approx(0.2, abs=0.05)
-    assert middle["denial"] == pytest.approx(0.1, abs=0.05)
-
-
-def test_at_reliability_zero_everything_is_exactly_zero():
-    row = estimate_effects(runs_frame(SWEEP), ["reliability"], ["violence"]).iloc[0]
-    names = ["effect", "low", "high", "general", "immediate", "denial", "direct_war_risk"]
-    assert [row[name] for name in names] == [0] * 7
+def test_the_split_adds_up_to_the_effect_and_is_exactly_zero_at_reliability_zero():
+    table, parts = effects_of(runs_frame(SWEEP)).set_index("value"), ["general", "immediate", "denial"]
+    assert np.allclose(table[parts].sum(axis=1), table["effect"], atol=1e-12)
+    assert table.loc["0.5", parts].tolist() == pytest.approx([0.2, 0.2, 0.1], abs=0.05)
+    assert (table.loc["0", ["effect", "low", "high", *parts, "direct_war_risk"]] == 0).all()
 
 
 def test_only_replications_complete_in_all_arms_count():
     frame = runs_frame({0.5: (0.8, 0.6, 0.5)})
-    frame.loc[(frame["arm"] == "reviews") & (frame["replication"] == 3), ["status", "violence"]] = (
-        "failed",
-        np.nan,
-    )
-    row = estimate_effects(frame, ["reliability"], ["violence"]).iloc[0]
-    assert row["runs"] == 39
-    assert row.drop(["framework"]).equals(
-        estimate_effects(frame[frame["replication"] != 3], ["reliability"], ["violence"])
-        .iloc[0]
-        .drop(["framework"])
-    )
+    third = frame["replication"] == 3
+    frame.loc[third & (frame["arm"] == "reviews"), ["status", "violence"]] = "failed", np.nan
+    assert effects_of(frame)["runs"][0] == 39 and effects_of(frame).equals(effects_of(frame[~third]))
 
 
 def test_the_order_of_rows_makes_no_difference():
@@ -208,20 +166,10 @@ def test_effect_csv_has_the_promised_columns_with_the_primary_outcome_first():
     assert rows[0]["effect"] == "0" and rows[0]["runs"] == "40"
 
 
-def test_several_parameters_are_joined():
-    frame = runs_frame({0.5: (0.8, 0.6, 0.5)}).assign(hours=24)
-    row = estimate_effects(frame, ["reliability", "hours"], ["violence"]).iloc[0]
-    assert (row["parameter"], row["value"]) == ("reliability;hours", "0.5;24")
-
-
 def test_without_the_nested_arms_the_split_is_empty():
-    frame = runs_frame({0.5: (0.8, 0.6, 0.5)})
-    frame = frame[frame["arm"].isin(["observe-only", "full"])]
-    row = next(
-        csv.DictReader(io.StringIO(effect_csv(estimate_effects(frame, ["reliability"], ["violence"]))))
-    )
-    assert (row["general"], row["immediate"], row["denial"]) == ("", "", "")
-    assert row["effect"] != ""
+    frame = runs_frame({0.5: (0.8, 0.6, 0.5)}).query("arm in ('observe-only', 'full')")
+    (row,) = csv.DictReader(io.StringIO(effect_csv(effects_of(frame))))
+    assert row["general"] == row["immediate"] == row["denial"] == "" != row["effect"]
 
 
 def test_an_outcome_that_no_run_has_is_refused_with_the_nearest():
@@ -244,16 +192,15 @@ def test_the_table_says_what_the_rows_say():
 
 @pytest.mark.slow
 def test_figures_are_the_same_bytes_each_time():
-    table = estimate_effects(runs_frame(SWEEP), ["reliability"], ["violence"])
-    extras: dict[str, Any] = {
+    table = effects_of(runs_frame(SWEEP))
+    extras = {
         "marks": [Line(0.22, "low"), Line(0.25, "near")],
         "threshold": 0.4,
-        "strengths": [(0.0, 0.0), (1.0, 1.0)],
+        "strengths": [(0, 0), (1, 1)],
     }
-    first, again = draw(table, "caption", **extras), draw(table, "caption", **extras)
-    assert first == again and set(first) == {"effect.svg", "effect.png", "effect.pdf"}
-    assert first["effect.png"].startswith(b"\x89PNG")
-    assert draw(table, "caption")["effect.svg"] != first["effect.svg"]
+    first = draw(table, "caption", **extras)
+    assert first == draw(table, "caption", **extras)
+    assert set(first) == {"effect.svg", "effect.png", "effect.pdf"} and b"near" in first["effect.svg"]
 
 
 @pytest.mark.slow

@@ -48,6 +48,7 @@ def invented(rate: float = 3.0) -> Tally:
 
 TALLY = invented()
 EXPORT = acled(TALLY)
+DATED = EXPORT.assign(event_date=pd.to_datetime(EXPORT["event_date"]))
 
 
 def read(content: bytes | str, folder: Path, name: str = "events.csv", start: date = START) -> Events:
@@ -57,9 +58,11 @@ def read(content: bytes | str, folder: Path, name: str = "events.csv", start: da
 
 
 def redated(form: str) -> str:
-    return EXPORT.assign(event_date=pd.to_datetime(EXPORT["event_date"]).dt.strftime(form)).to_csv(
-        index=False
-    )
+    return DATED.to_csv(index=False, date_format=form)
+
+
+def given(frame: pd.DataFrame | pd.Series, *countries: list[str]) -> Events:
+    return interpret_events(frame_columns(frame), START, *countries)
 
 
 def zipped(text: str) -> bytes:
@@ -73,33 +76,24 @@ def zipped(text: str) -> bytes:
 def workbook() -> bytes:
     """As the files of a region come: names in capitals, cells with dates, a title above, another sheet first."""
     file = io.BytesIO()
-    frame = EXPORT.assign(event_date=pd.to_datetime(EXPORT["event_date"])).rename(columns=str.upper)
+    frame = DATED.rename(columns=str.upper)
     with pd.ExcelWriter(file, engine="xlsxwriter") as writer:
         pd.DataFrame({"about": ["a title"]}).to_excel(writer, sheet_name="About", index=False)
         frame.to_excel(writer, sheet_name="Events", index=False, startrow=2)
     return file.getvalue()
 
 
-def before_2023() -> str:
-    """The columns until March 2023."""
-    return (
-        EXPORT.assign(data_id=range(len(EXPORT)), iso3="VRN")
-        .drop(columns=["tags", "disorder_type"])
-        .to_csv(index=False)
-    )
-
-
 def stata(version: int) -> bytes:
     file = io.BytesIO()
-    frame = EXPORT.assign(event_date=pd.to_datetime(EXPORT["event_date"]))
-    frame.to_stata(file, convert_dates={"event_date": "td"}, version=version)
+    DATED.to_stata(file, convert_dates={"event_date": "td"}, version=version)
     return file.getvalue()
 
 
+UNTIL_2023 = EXPORT.assign(data_id=range(len(EXPORT)), iso3="VRN").drop(columns=["tags", "disorder_type"])
 RECORDS = EXPORT.fillna(0).astype(str).to_dict("records")
 SAVED: dict[str, Callable[[], bytes | str]] = {
     "as downloaded": lambda: EXPORT.to_csv(index=False),
-    "columns until 2023": before_2023,
+    "columns until 2023": lambda: UNTIL_2023.to_csv(index=False),
     "packed by gzip": lambda: gzip.compress(EXPORT.to_csv(index=False).encode()),
     "packed by zip": lambda: zipped(EXPORT.to_csv(index=False)),
     "Excel": workbook,
@@ -232,10 +226,8 @@ def test_a_frame_keeps_its_fractions_gaps_and_local_days():
 )  # fmt: skip
 def test_the_only_column_of_numbers_holds_the_counts(more, tmp_path):
     found = read(pd.DataFrame({**more, "date": DAYS, "breaches seen": 3}).to_csv(), tmp_path)
-    assert (found.violations, found.notes) == (
-        120,
-        ["took the column 'breaches seen' as the number of violations"],
-    )
+    assert found.violations == 120
+    assert found.notes == ["took the column 'breaches seen' as the number of violations"]
 
 
 @pytest.mark.parametrize(
@@ -261,10 +253,7 @@ def test_rough_counts_in_a_column_of_any_name_are_never_taken_as_one(text):
 
 @pytest.mark.parametrize("more", [{"fatalities": 3}, {"type": "mortar", "calibre": 82}, {"weapon": "82 mm"}])
 def test_numbers_about_single_events_are_no_counts(more):
-    assert (
-        interpret_events(frame_columns(pd.DataFrame({"date": DAYS.repeat(2), **more})), START).violations
-        == 80
-    )
+    assert given(pd.DataFrame({"date": DAYS.repeat(2), **more})).violations == 80
 
 
 @pytest.mark.parametrize(
@@ -295,13 +284,10 @@ def test_months_without_a_row_just_before_the_cease_fire_are_noted():
 
 
 def test_counts_that_skip_days_are_not_taken_for_quiet_without_a_note():
-    def counts(days: pd.DatetimeIndex) -> Events:
-        return interpret_events(frame_columns(pd.Series(3, days)), START)
-
-    assert counts(DAYS[::7]).weekly
-    assert counts(DAYS.delete([5, 12])).notes == ["no row for 2 days, taken as no violation"]
+    assert given(pd.Series(3, DAYS[::7])).weekly
+    assert given(pd.Series(3, DAYS.delete([5, 12]))).notes == ["no row for 2 days, taken as no violation"]
     with pytest.raises(BadInput, match="counts by the month"):
-        counts(pd.date_range("2025-01-01", periods=9, freq="MS"))
+        given(pd.Series(3, pd.date_range("2025-01-01", periods=9, freq="MS")))
 
 
 @pytest.mark.parametrize(("version", "encoding"), [(114, "cp1251"), (117, "cp1251"), (118, None)])
@@ -323,10 +309,6 @@ def test_zero_and_one_are_written_as_people_say_them():
     assert "none in the 14 days before" in text and " 1 day " in text
 
 
-def test_too_few_simulated_cease_fires_give_no_verdict():
-    assert repr(compare_events(EXPORT, START, runs=2, draws=0)).startswith("Nothing can be compared: only")
-
-
 def test_dates_without_a_year_are_near_the_beginning(tmp_path):
     text = "date;count\n" + "".join(f'"{day}, 21:14";5\n' for day in ("20.12", "31.12", "02.01"))
     found = read(text, tmp_path, start=date(2022, 1, 1))
@@ -338,15 +320,11 @@ TWO = pd.concat([EXPORT.assign(country="Ostrel", event_id_cnty=range(len(EXPORT)
 
 def test_countries_are_chosen():
     with pytest.raises(BadInput, match=r"Ostrel 2.*Varnia 2.*--country"):
-        interpret_events(frame_columns(TWO), START)
-    found = interpret_events(frame_columns(TWO), START, ["varnia"])
-    assert (found.country, found.violations, found.notes) == (
-        "Varnia",
-        len(EXPORT),
-        ["left out 1 other country"],
-    )
-    home = TWO.replace({"country": {"Varnia": "Ukraine"}})
-    assert interpret_events(frame_columns(home), START).country == "Ukraine"
+        given(TWO)
+    found = given(TWO, ["varnia"])
+    assert (found.country, found.violations) == ("Varnia", len(EXPORT))
+    assert found.notes == ["left out 1 other country"]
+    assert given(TWO.replace({"country": {"Varnia": "Ukraine"}})).country == "Ukraine"
 
 
 FAULTY = {
@@ -454,33 +432,25 @@ def test_text_and_figure_name_the_one_measure_that_lies_outside():
     table, stands, band = compare_tally(tally, [course(0.5, 400.0, i % 10, rng) for i in range(100)])
     table.loc[table["verdict"] == OUTSIDE, "verdict"] = INSIDE
     table.loc[table["name"] == "start", ["observed", "low", "high", "verdict"]] = [0.199, 0.201, 0.9, OUTSIDE]
-    model = {
-        "framework": "observe-only",
-        "scenario": "baseline",
-        "settings": {},
-        "runs": 100,
-        "draws": 0,
-        "seed": 1,
-    }
-    events = interpret_events(frame_columns(EXPORT), START)
-    found = Comparison(events, START, START + timedelta(27), tally, table, stands, band, model)
+    model = {"framework": "observe-only", "scenario": "baseline", "settings": {}}
+    model |= {"runs": 100, "draws": 0, "seed": 1}
+    found = Comparison(given(EXPORT), START, START + timedelta(27), tally, table, stands, band, model)
     verdict = "This cease-fire lies outside the model's range, with less violence at first."
     figure = html.unescape(found.figure()["course.svg"].decode())
     assert repr(found).startswith(verdict) and f"<desc>{verdict}" in figure
     assert "Outside the range: level in the first 14 days: just under 20% (model: 20% to 90%)." in figure
 
 
-def test_weekly_counts_and_late_beginnings_are_not_compared():
+def test_weekly_counts_late_beginnings_and_too_few_runs_give_no_verdict():
     weeks = pd.DataFrame({"WEEK": pd.date_range("2025-05-03", periods=9, freq="7D"), "EVENTS": 10})
-    for frame, why in (
-        (weeks, "weekly counts have no days"),
-        (
-            pd.Series([0] * 20 + [5] * 30, pd.date_range("2025-05-13", periods=50)),
-            "no violation in the 20 days",
-        ),
-        (EXPORT[EXPORT["event_date"].str.contains("June")], "7 days"),
+    late = pd.Series([0] * 20 + [5] * 30, pd.date_range("2025-05-13", periods=50))
+    for frame, start, why in (
+        (weeks, START, "weekly counts have no days"),
+        (late, "2025-06-02", "no violation in the 20 days"),
+        (EXPORT[EXPORT["event_date"].str.contains("June")], "2025-06-02", "7 days"),
+        (EXPORT, START, ": only"),
     ):
-        found = compare_events(frame, "2025-06-02" if frame is not weeks else START)
+        found = compare_events(frame, start, runs=2, draws=0)
         assert repr(found).startswith("Nothing can be compared") and why in repr(found).splitlines()[0]
         assert set(found.table["verdict"]) == {NO}
 
@@ -488,23 +458,19 @@ def test_weekly_counts_and_late_beginnings_are_not_compared():
 @pytest.mark.parametrize(
     ("words", "named"),
     [
-        (["--from", "2025-06-12"], "--events"),
-        (["--events", "events.csv"], "--from"),
-        (["--events", "events.csv", "--from", "June"], "2021-07-05"),
-        (["--events", "nowhere.csv", "--from", "2025-06-12"], "nowhere.csv"),
-        (["--events", "events.csv", "--from", "2021-06-12"], "2025-05-23"),
-        (["--events", "events.csv", "--from", "2025-06-12", "--to", "2025-06-01"], "last day"),
-        (["--events", "events.csv", "--from", "2025-06-12", "--framework", "multi-teir"], "multi-tier"),
-        (
-            ["--events", "events.csv", "--from", "2025-06-12", "--framework", "none", "--workers", "1"],
-            "monitors",
-        ),
+        ("--from 2025-06-12", "--events"),
+        ("--events events.csv", "--from"),
+        ("--events events.csv --from June", "2021-07-05"),
+        ("--events nowhere.csv --from 2025-06-12", "nowhere.csv"),
+        ("--events events.csv --from 2021-06-12", "2025-05-23"),
+        ("--events events.csv --from 2025-06-12 --to 2025-06-01", "last day"),
+        ("--events events.csv --from 2025-06-12 --framework multi-teir", "multi-tier"),
+        ("--events events.csv --from 2025-06-12 --framework none --workers 1", "monitors"),
     ],
 )
-def test_invalid_options_of_event_data_are_rejected(words, named, tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    EXPORT.to_csv("events.csv", index=False)
-    done = ceasefire("validate", *words)
+def test_invalid_options_of_event_data_are_rejected(words, named, tmp_path):
+    EXPORT.to_csv(tmp_path / "events.csv", index=False)
+    done = ceasefire("validate", *words.split(), cwd=tmp_path)
     assert done.exit_code == 2 and named in done.stderr
 
 
@@ -516,17 +482,13 @@ def test_a_published_section_replaces_the_one_of_its_name_alone():
 
 
 def test_a_truce_has_one_verdict_before_its_measures():
-    rows = [
-        {
-            "truce": "a truce",
-            "measure": "longest quiet",
-            "observed": "9 days",
-            "model": span,
-            "verdict": verdict,
-            "finding": "It lies outside",
-        }
-        for span, verdict in (("5 to 28 days", INSIDE), ("1 to 2 days", "outside"), ("", f"{NO}: too few"))
-    ]
-    text = compared(rows)
-    assert text.count("It lies outside") == 1 and text.count("| a truce") == 1 + len(rows)
+    same = {
+        "truce": "a truce",
+        "measure": "longest quiet",
+        "observed": "9 days",
+        "finding": "It lies outside",
+    }
+    spans = {"5 to 28 days": INSIDE, "1 to 2 days": OUTSIDE, "": f"{NO}: too few"}
+    text = compared([same | {"model": span, "verdict": verdict} for span, verdict in spans.items()])
+    assert text.count("It lies outside") == 1 and text.count("| a truce") == 1 + len(spans)
     assert text.index("It lies outside") < text.index("longest quiet") and "1 of 2" not in text

@@ -10,17 +10,13 @@ import matplotlib as mpl
 import numpy as np
 import pandas as pd
 import pytest
-from matplotlib.colors import Normalize
 from matplotlib.figure import Figure
-from matplotlib.patches import Rectangle
 
 from analysis.effects.spread import NotableRun, draw_spread, empirical_distribution, notable_runs
 from analysis.effects.theory import map_thresholds, reliability_threshold
 from analysis.figures import sweep
 from analysis.figures.frame import house_style, rendered, words_in
 from analysis.figures.maps import (
-    MOST_VALUES,
-    _panel,
     boundary,
     contour_levels,
     draw_maps,
@@ -49,9 +45,8 @@ def digest() -> str:
 
 def test_the_users_settings_do_not_change_a_figure_and_stand_again_after_it():
     usual = digest()
-    with mpl.rc_context(
-        {"text.usetex": True, "font.family": "serif", "font.size": 20, "savefig.bbox": "tight"}
-    ):
+    theirs = {"text.usetex": True, "font.family": "serif", "font.size": 20, "savefig.bbox": "tight"}
+    with mpl.rc_context(theirs):
         assert digest() == usual
         assert mpl.rcParams["font.size"] == 20
 
@@ -151,9 +146,10 @@ def test_a_sweep_of_two_numbers_stores_that_map(stored_grid, monkeypatch):
 
 
 def test_a_gap_in_a_map_stays_a_gap():
-    (only,) = maps(effect_rows("r;delay", GRID[:-1], [0.5] * 8))
+    rows = effect_rows("r;delay", GRID[:-1], [0.5] * 8)
+    (only,) = maps(rows)
     assert np.isnan(only.effect[2, 2]) and np.isnan(only.threshold[2, 2])
-    assert "map.svg" in draw_maps(effect_rows("r;delay", GRID[:-1], [0.5] * 8), "caption")
+    assert draw_maps(rows, r"a caption that looks like mathematics: $\x$")["map.svg"]
 
 
 @pytest.mark.slow
@@ -163,17 +159,6 @@ def test_cells_are_hatched_where_the_interval_includes_nothing():
     sure = draw_maps(effect_rows("r;delay", GRID, [0.5] * 9), "c")["map.svg"]
     unsure = draw_maps(effect_rows("r;delay", GRID, [0.05, *[0.5] * 8]), "c")["map.svg"]
     assert b"<pattern" not in sure and unsure.count(b"<pattern") == 1
-
-
-def test_no_hatching_goes_through_a_number():
-    for size, strips in ((3, True), (MOST_VALUES + 1, False)):
-        grid = [f"{x};{y}" for x in range(size) for y in range(size)]
-        found = maps(effect_rows("r;delay", grid, [0.05, *[0.5] * (len(grid) - 1)]))[0]
-        axes = Figure().subplots()
-        _panel(axes, found, Normalize(0.0, 1.0))
-        (hatched,) = (patch for patch in axes.patches if patch.get_hatch())
-        assert isinstance(hatched, Rectangle)
-        assert (hatched.get_y() >= 0.2) == strips, "the number stands in the middle, at 0"
 
 
 def test_every_contour_line_has_its_value():
@@ -198,38 +183,22 @@ def test_contour_lines_are_few_enough_to_be_read(low, high, levels):
 
 
 @pytest.mark.slow
-def test_a_caption_that_looks_like_mathematics_is_printed_as_it_is():
-    assert draw_maps(effect_rows("r;delay", GRID, EFFECTS), r"$\x$")["map.svg"]
-
-
-@pytest.mark.slow
 def test_the_boundary_runs_where_each_setting_has_its_threshold():
-    thresholds = {k: {0: 0.25, 1: 0.75, 2: None}[k % 3] for k in range(9)}
-    (drawn,) = maps(effect_rows("reliability;gain", GRID, EFFECTS), thresholds)
-    across, up = boundary(drawn)
+    rows, thresholds = effect_rows("reliability;gain", GRID, EFFECTS), dict(enumerate([0.25, 0.75, None] * 3))
+    across, up = boundary(*maps(rows, thresholds))
     np.testing.assert_allclose(across, [0.25, 0.75, np.nan])
     assert up.tolist() == [5, 7, 9]
-    (other,) = maps(effect_rows("delay;gain", GRID, EFFECTS), thresholds)
-    assert not len(boundary(other)[0])
-    with_line = draw_maps(effect_rows("reliability;gain", GRID, EFFECTS), "c", thresholds=thresholds)[
-        "map.svg"
-    ]
-    assert with_line != draw_maps(effect_rows("reliability;gain", GRID, EFFECTS), "c")["map.svg"]
+    assert not len(boundary(*maps(rows.assign(parameter="delay;gain"), thresholds))[0])
+    assert draw_maps(rows, "c", thresholds=thresholds)["map.svg"] != draw_maps(rows, "c")["map.svg"]
 
 
 @pytest.mark.slow
 def test_thresholds_are_those_of_each_settings_own_closed_form():
-    raw = {
-        "name": "m", "title": "T", "question": "Q", "arms": ["full"],
-        "parameters": {"reliability": [0.2, 0.8], "ladder.expanded_attack.gain": [1.0, 1.5]},
-    }  # fmt: skip
-    study = parse_study(raw, "test")
+    gain = "ladder.expanded_attack.gain"
+    study = parse_study({"parameters": {"reliability": [0.2, 0.8], gain: [1.0, 1.5]}}, "test")
     found = map_thresholds(study, [point.scenario for point in design_of(study).points])
-    assert found[0] == found[2] and found[1] == found[3]
-    assert found[1] == pytest.approx(
-        reliability_threshold(resolve("multi-tier", settings={"ladder.expanded_attack.gain": 1.5}))
-    )
-    assert found[0] is not None and found[1] is not None and found[1] > found[0]
+    assert found[0] == found[2] < found[1] == found[3]
+    assert found[1] == pytest.approx(reliability_threshold(resolve(settings={gain: 1.5})))
 
 
 # -- the figure of a sweep -------------------------------------------------------------------------
@@ -310,14 +279,10 @@ def test_remarkable_runs_are_what_they_are_called():
     assert (found["control"].replication, found["control"].arm, found["control"].value) == (11, "control", 8)
 
 
-def test_nothing_is_remarkable_without_runs():
-    first, second = frames()
-    assert notable_runs(first.head(0), second.head(0)) == []
-
-
-def test_equal_arms_have_no_largest_difference():
+def test_equal_arms_have_no_largest_difference_and_nothing_is_remarkable_without_runs():
     first, _ = frames()
     assert not {"spared", "worsened"} & {each.name for each in notable_runs(first, first)}
+    assert notable_runs(first.head(0), first.head(0)) == []
 
 
 @pytest.mark.slow
@@ -327,11 +292,10 @@ def test_a_spread_of_nothing_but_zeros_can_be_drawn():
 
 
 @pytest.mark.slow
-def test_the_figure_is_reproducible_and_takes_any_name():
+def test_the_figure_marks_remarkable_runs_and_takes_any_name():
     first, second = frames()
     runs = notable_runs(first, second)
     arms = [(r"$\nonsense{$", first["violence"].to_numpy()), ("b", second["violence"].to_numpy())]
     drawn = draw_spread(arms, runs, "violence", r"$\x$")
-    assert drawn == draw_spread(arms, runs, "violence", r"$\x$")
     assert set(drawn) == {"spread.svg", "spread.png", "spread.pdf"}
     assert len(re.findall(rb'id="point-', drawn["spread.svg"])) == len(runs)

@@ -83,9 +83,6 @@ def test_nobody_bound_to_answer_means_no_risk_of_direct_war():
     assert (never.value, never.low, never.high) == (0.0, 0.0, 0.0)
     unseen = measures(Arm(quiet))["war"]  # nothing seen in four runs says little
     assert unseen.value == 0.0 and 0.05 < unseen.high < 0.1
-
-
-def test_a_framework_that_binds_nobody_has_no_risk_of_direct_war():
     table = headline_table(runs_of(ARMS[:2], framework="none", war_risk=0.0), ["framework"])
     assert (table["war_high"] == 0).all()
 
@@ -114,13 +111,7 @@ def test_a_shorter_horizon_is_not_called_a_year():
 
 
 def test_a_study_runs_further_violators_after_everything_else():
-    raw = {
-        "name": "two",
-        "title": "Two",
-        "question": "?",
-        "parameters": {"reliability": [0.2, 0.8]},
-        "arms": ["full"],
-    }
+    raw = {"parameters": {"reliability": [0.2, 0.8]}}
     plain = design_of(parse_study(raw, "test")).groups
     typed = design_of(parse_study(raw | {"violators": ["strongly"]}, "test")).groups
     assert [group.scenario.digest() for group in typed[: len(plain)]] == [g.scenario.digest() for g in plain]
@@ -157,12 +148,9 @@ def test_a_longer_cease_fire_is_shown_as_an_improvement_and_stored_as_before():
     assert "0.500 [0.500, 0.500]" in effect_table(table)
 
 
-def test_a_measure_that_is_not_known_is_a_dash():
-    assert format_quantity(HEADLINE[0], float("nan")) == "-"
-
-
-def test_a_share_is_not_rounded_to_all_or_nothing():
+def test_a_share_is_not_rounded_to_all_or_nothing_and_an_unknown_one_is_a_dash():
     holds = HEADLINE[0]
+    assert format_quantity(holds, float("nan")) == "-"
     assert format_quantity(holds, 0.998, 0.993, 1.0) == "99.8% [99.3, 100.0]"
     assert format_quantity(holds, 1.0, 0.985, 1.0) == "100% [98, 100]"
     assert format_quantity(holds, 0.935, 0.929, 0.941) == "94% [93, 94]"
@@ -176,9 +164,8 @@ def test_a_violator_stays_of_its_type_where_an_attack_forgoes_more(beside):
         assert describe_violator(values) == f"{kind} motivated"
         again = resolve("observe-only", {"name": "mine", "set": {"violator": kind}}, {BESIDE: beside}).values
         assert again[LOSS] == values[LOSS]
-    assert (
-        describe_violator(resolve("observe-only", settings={BESIDE: beside}).values) == "marginally motivated"
-    )
+    usual = resolve("observe-only", settings={BESIDE: beside}).values
+    assert describe_violator(usual) == "marginally motivated"
     assert resolve("observe-only", settings={LOSS: 3.0, BESIDE: beside}).values[LOSS] == 3.0
     assert resolve("observe-only", {"name": "mine", "set": {LOSS: 3.0}}, {BESIDE: beside}).values[LOSS] == 3.0
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import numpy as np
 import pytest
 from SALib.analyze import morris
@@ -20,31 +18,24 @@ KEYS = ("x1", "x2", "x3")
 PROBLEM = {"num_vars": 3, "names": list(KEYS), "bounds": [[-np.pi, np.pi]] * 3}
 
 
-def ishigami(x: np.ndarray[Any, Any]) -> np.ndarray[Any, Any]:
+def ishigami(x: np.ndarray) -> np.ndarray:
     return np.sin(x[:, 0]) + 7 * np.sin(x[:, 1]) ** 2 + 0.1 * x[:, 2] ** 4 * np.sin(x[:, 0])
 
 
-def random_rows(rows: int, rng: np.random.Generator) -> np.ndarray[Any, Any]:
+def random_rows(rows: int, rng: np.random.Generator) -> np.ndarray:
     """A, AB of each key, B, with A and B drawn independently: rows are then independent exactly."""
     a, b = rng.uniform(-np.pi, np.pi, (2, rows, 3))
-    blocks = [a]
-    for k in range(3):
-        mixed = a.copy()
-        mixed[:, k] = b[:, k]
-        blocks.append(mixed)
-    return np.stack([*blocks, b], 1).reshape(-1, 3)
+    return np.stack([a, *(np.where(np.arange(3) == k, b, a) for k in range(3)), b], 1).reshape(-1, 3)
 
 
-def noisy(
-    y: np.ndarray[Any, Any], r: int, rng: np.random.Generator, shared: float = 0.5
-) -> np.ndarray[Any, Any]:
+def noisy(y: np.ndarray, r: int, rng: np.random.Generator, shared: float = 0.5) -> np.ndarray:
     """N(0, 9) on every replication, a part of it common to the points of a row, as where draws are shared."""
     rows = len(y) // 5
     common = np.repeat(rng.normal(0, 3 * np.sqrt(shared), (rows, r)), 5, axis=0)
     return y[:, None] + common + rng.normal(0, 3 * np.sqrt(1 - shared), (len(y), r))
 
 
-def column(found: SobolIndices, name: str) -> np.ndarray[Any, Any]:
+def column(found: SobolIndices, name: str) -> np.ndarray:
     """A column of the table in the order of `KEYS`."""
     return found.table.loc[list(KEYS), name].to_numpy(float)
 
@@ -61,11 +52,7 @@ def test_indices_without_noise_equal_those_of_salib(second):
         if second:
             pairs = [theirs["S2"][0, 1], theirs["S2"][0, 2], theirs["S2"][1, 2]]
             np.testing.assert_allclose(ours.pairs["share"], pairs, rtol=0, atol=1e-12)
-            assert [*zip(ours.pairs["first"], ours.pairs["second"], strict=True)] == [
-                ("x1", "x2"),
-                ("x1", "x3"),
-                ("x2", "x3"),
-            ]
+            assert (ours.pairs["first"] + ours.pairs["second"]).tolist() == ["x1x2", "x1x3", "x2x3"]
 
 
 @pytest.mark.slow
@@ -93,7 +80,7 @@ def test_common_random_numbers_do_not_bias_the_indices():
     np.testing.assert_allclose(column(ours, "total"), TOTAL, rtol=0, atol=0.03)
 
 
-def coverage(repetitions: int, rows: int, seed: int) -> np.ndarray[Any, Any]:
+def coverage(repetitions: int, rows: int, seed: int) -> np.ndarray:
     """Share of intervals that hold the truth, (2, 3): first and total orders."""
     held = np.zeros((2, 3))
     for number in range(repetitions):

@@ -45,18 +45,12 @@ SHELLING = (
 )
 
 
-def test_a_violation_lasts_from_its_beginning_to_its_end():
-    attack, reply = simulated(*SHELLING).violations
-    assert (attack.start, attack.end, attack.level, attack.halted) == (10, 40, 5, True)
-    assert not reply.halted
-
-
-def test_a_case_has_its_violations_and_the_retaliation():
+def test_a_case_has_its_violation_from_beginning_to_end_and_the_retaliation():
     found = simulated(*SHELLING)
-    (case,) = found.cases
+    (case,), (attack, reply) = found.cases, found.violations
+    assert (attack.start, attack.end, attack.level, attack.halted, reply.halted) == (10, 40, 5, True, False)
     assert (case.basis, case.breach, case.violations) == (CONFIRMED, 10, found.violations[:1])
-    assert case.cause is found.violations[0]
-    assert case.retaliation is found.violations[1]
+    assert case.cause is attack and case.retaliation is reply
 
 
 def test_cases_that_rest_on_an_error_are_recognised():
@@ -89,7 +83,9 @@ def test_a_summary_begins_with_the_ending_and_fits_on_a_screen(framework):
     scenario = resolve(framework, settings={"violator": "strongly"})
     for k in range(5):
         found, alone = (simulate_history(each, 1, k) for each in (scenario, without_response(scenario)))
-        lines = summary_lines(found, alone, explain_ending(found))
+        why = explain_ending(found)
+        assert (why is None) == (found.ending == "survived")
+        lines = summary_lines(found, alone, why)
         assert len(lines) <= LINES and max(map(len, lines)) <= WIDTH
         word = {"survived": "held", "collapse": "collapsed", "direct_war": "direct war"}
         assert word.get(found.ending, "renounced") in lines[0]
@@ -99,9 +95,8 @@ def test_a_summary_begins_with_the_ending_and_fits_on_a_screen(framework):
 def test_the_expanded_attacks_of_a_history_are_those_that_the_run_counts():
     scenario = resolve("multi-tier", settings={"violator": "strongly"})
     counted = simulate_many(scenario, 1, range(3))["violations_5"].tolist()
-    assert (
-        [len(simulate_history(scenario, 1, k).expanded_attacks()) for k in range(3)] == counted != [0, 0, 0]
-    )
+    told = [len(simulate_history(scenario, 1, k).expanded_attacks()) for k in range(3)]
+    assert told == counted != [0, 0, 0]
 
 
 def test_the_command_prints_the_summary_and_the_events_on_request():
@@ -175,14 +170,15 @@ def test_the_reason_follows_the_event_log(words, events):
     assert words in reason(collapsed(*events))
 
 
+def test_the_reason_says_where_nobody_was_bound_to_respond():
+    assert reason(collapsed(side="Ukraine")) == "Nobody was bound to respond to the attack by Ukraine."
+    assert reason(collapsed(framework="observe-only")).startswith("Nobody was bound to respond")
+
+
 def test_the_reason_names_a_missed_quorum():
     answers = answer("France", "yes", 1, strength=0.2), answer("United States", "no", 1, share=0.2)
     found = reason(collapsed(OPENED, *answers, framework="article-5"))
     assert found.startswith("20% of the strength agreed to act, 50% is required")
-
-
-def test_the_reason_names_an_attacker_whom_the_framework_does_not_bind():
-    assert reason(collapsed(side="Ukraine")) == "Nobody was bound to respond to the attack by Ukraine."
 
 
 def test_the_reason_for_a_renunciation_counts_the_calls_that_fell_short():
@@ -232,9 +228,12 @@ def test_with_monitors_alone_partners_change_only_together_with_the_plan():
     assert found.pair.change.applied(resolve("observe-only")).framework.tiers
 
 
-def test_no_counterfactual_commits_absent_partners_or_weakens_reliable_ones():
+def test_no_counterfactual_commits_absent_partners_weakens_reliable_ones_or_changes_nothing():
     scenario = resolve("multi-tier-europe", settings={"reliability.coalition": 0.95})
     assert not {"us", "coalition"} & {each.key for each in counterfactuals(scenario)}
+    scenario = resolve(settings=COMMITTED)
+    assert "us" not in {each.key for each in counterfactuals(scenario)}
+    assert with_settings(scenario, negligible_change(scenario)).digest() != scenario.digest()
 
 
 def replications(scenario, *endings):
@@ -252,18 +251,6 @@ def test_reruns_change_one_thing_on_the_same_random_numbers():
         alone = simulate_many(resolve("multi-tier", settings=rerun.change.settings), 1, range(k, k + 1))
         assert (rerun.ending, rerun.days) == (alone["ending"][0], alone["days_survived"][0])
         assert rerun.fate
-
-
-def test_settings_that_a_scenario_already_has_are_no_counterfactual():
-    scenario = resolve("multi-tier", settings={"us.initial_stance": "committed"})
-    assert "us" not in {each.key for each in counterfactuals(scenario)}
-    assert with_settings(scenario, negligible_change(scenario)).digest() != scenario.digest()
-
-
-def test_nobody_is_bound_to_respond_with_monitors_alone():
-    scenario = without_response(resolve("multi-tier"))
-    found = explain_ending(simulate_history(scenario, 1, next(replications(scenario, "collapse"))))
-    assert found.reason.startswith("Nobody was bound to respond")
 
 
 def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
@@ -297,8 +284,3 @@ def test_plain_python_claims_nothing_about_pairs_or_chances(monkeypatch):
 def test_the_page_names_both_changes_of_a_pair():
     request = CeasefireRequest.parse({"settings": COMMITTED | RELIABLE})
     assert "90% and the United States had been committed" in playback(request)["changed"]
-
-
-def test_a_cease_fire_that_held_needs_no_explanation():
-    scenario = resolve("multi-tier")
-    assert explain_ending(simulate_history(scenario, 1, next(replications(scenario, "survived")))) is None

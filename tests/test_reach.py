@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -43,12 +42,7 @@ def truth(target: float) -> float:
     return (target * before + noise - 0.02) / 0.4
 
 
-def test_a_crossing_is_found_on_the_line_between_two_values():
-    found = crossing(VALUES, np.array([[0.0, 0.1, 0.3, 0.7, 0.8, 0.9]]), 0.5)
-    assert found[0] == pytest.approx(0.5)
-
-
-def test_the_target_must_hold_from_the_value_on():
+def test_the_target_is_reached_on_the_line_between_two_values_and_must_hold_from_there_on():
     dips = np.array([[0.0, 0.6, 0.3, 0.7, 0.8, 0.9]])
     assert crossing(VALUES, dips, 0.5)[0] == pytest.approx(0.5)
     assert crossing(VALUES, np.array([[0.6] * 6]), 0.5)[0] == -math.inf
@@ -98,44 +92,31 @@ def test_intervals_hold_the_truth_as_often_as_they_say(size, trials):
     assert (0.87 if trials < 1000 else 0.93) <= held <= (1.0 if trials < 1000 else 0.97)
 
 
-def runs() -> pd.DataFrame:
-    """A sweep of two reliabilities and more, in which attacks fall in proportion to reliability."""
-    random, rows = np.random.default_rng(7), []
-    for replication in range(400):
-        attacks, spared = random.poisson(2.0), random.random()
-        common = {
-            "baseline": 0,
-            "replication": replication,
-            "status": "done",
-            "ending": "survived",
-            "days_survived": 365.0,
-        }
-        rows.append(
-            {"arm": "observe-only", "point": np.nan, "reliability": np.nan, "violations_5": attacks, **common}
-        )
-        for point, value in enumerate(VALUES):
-            left = 0 if spared < value else attacks
-            rows.append({"arm": "full", "point": point, "reliability": value, "violations_5": left, **common})
-    return pd.DataFrame(rows).assign(
-        framework="multi-tier", violence=lambda frame: frame["violations_5"] * 1.0
-    )
-
-
 def test_a_sweep_has_an_answer_for_each_outcome():
-    table = reach_table(response_curves(runs(), ["reliability"], [ATTACKS, "violence"]), 0.5)
+    """Attacks fall in proportion to reliability."""
+    random = np.random.default_rng(7)
+    attacks, spared = random.poisson(2.0, 400), random.random(400)
+    alone = pd.DataFrame({"replication": range(400), "arm": "observe-only", "violations_5": attacks})
+    points = [
+        alone.assign(arm="full", point=point, reliability=value, violations_5=attacks * (spared >= value))
+        for point, value in enumerate(VALUES)
+    ]
+    runs = pd.concat([alone, *points], ignore_index=True).assign(
+        framework="multi-tier", baseline=0, status="done"
+    )
+    runs = runs.assign(ending="survived", days_survived=365.0, violence=1.0 * runs["violations_5"])
+    table = reach_table(response_curves(runs, ["reliability"], [ATTACKS, "violence"]), 0.5)
     assert list(table["outcome"]) == [ATTACKS, "violence"]
-    assert (table["status"] == REACHED).all()
     for row in table.itertuples():
-        assert row.low <= 0.5 <= row.high and row.high - row.low < 0.2
+        assert row.status == REACHED and row.low <= 0.5 <= row.high and row.high - row.low < 0.2
 
 
-def sentence(**changes: Any) -> str:
-    row = {
-        "outcome": ATTACKS, "parameter": "reliability", "at": "", "target": 0.5, "status": REACHED, "value": 0.27,
-        "low": 0.21, "high": 0.36, "rising": True, "best": 0.3, "best_low": 0.2, "best_high": 0.4,
-        "first": 0.1, "last": 1.0,
-    }  # fmt: skip
-    return reach_sentence(row | changes)
+ROW = {
+    "outcome": ATTACKS, "parameter": "reliability", "at": "", "target": 0.5, "status": REACHED, "value": 0.27,
+    "low": 0.21, "high": 0.36, "rising": True, "best": 0.3, "best_low": 0.2, "best_high": 0.4,
+    "first": 0.1, "last": 1.0,
+}  # fmt: skip
+DELAY = {"parameter": "verification.delay_hours", "value": 12.0, "low": 9.0, "high": 15.0, "rising": False}
 
 
 @pytest.mark.parametrize(
@@ -143,13 +124,10 @@ def sentence(**changes: Any) -> str:
     [
         (
             {"kept": 0.33, "kept_low": 0.29, "kept_high": 0.4},
-            "once partners keep at least 33 of 100 commitments [29, 40], at a reliability of 27% [21%, 36%].",
+            "33 of 100 commitments [29, 40], at a reliability of 27%",
         ),
         ({}, "Expanded attacks a year fall by half once reliability is at least 27% [21%, 36%]."),
-        (
-            {"parameter": "reliability.usa", "kept": 0.5},
-            "once reliability of the United States is at least 27%",
-        ),
+        ({"parameter": "reliability.usa", "kept": 0.5}, "reliability of the United States is at least 27%"),
         ({"target": 0.3}, "fall by 30% once"),
         ({"high": math.inf}, "[21%, above 100%]"),
         ({"low": -math.inf}, "[below 10%, 36%]"),
@@ -157,17 +135,8 @@ def sentence(**changes: Any) -> str:
         ({"status": EVERYWHERE}, "fall by half or more at every reliability tested, 10% to 100%"),
         ({"status": TOO_FEW}, "These runs are too few to say"),
         ({"outcome": "days_survived"}, "Days survived rise by half"),
-        (
-            {
-                "parameter": "verification.delay_hours",
-                "value": 12.0,
-                "low": 9.0,
-                "high": 15.0,
-                "rising": False,
-            },
-            "once verification delay hours is at most 12 [9, 15] h.",
-        ),
+        (DELAY, "once verification delay hours is at most 12 [9, 15] h."),
     ],
 )
 def test_the_sentence_follows_what_was_found(changes, words):
-    assert words in sentence(**changes)
+    assert words in reach_sentence(ROW | changes)

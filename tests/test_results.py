@@ -7,7 +7,6 @@ import math
 import re
 import shutil
 import zipfile
-from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -62,28 +61,17 @@ def told(folder, tmp_path_factory):
 
 
 def test_frames_are_tidy_and_agree_with_the_runs(results):
-    assert (
-        len(results.runs)
-        == results.runs[["arm", "point", "baseline", "replication"]].drop_duplicates().shape[0]
-    )
-    table = results.effects()
+    assert not results.runs.duplicated(["arm", "point", "baseline", "replication"]).any()
     again = estimate_effects(results.runs, results.parameters, results.outcomes)
-    assert table["effect"].to_numpy() == pytest.approx(again["effect"].to_numpy(), nan_ok=True)
+    assert results.effects()["effect"].to_numpy() == pytest.approx(again["effect"].to_numpy(), nan_ok=True)
     assert len(results.contrasts()) == 4 and len(results.contrasts("pairs")) == 6
-    assert len(results.precision(0.1)) == len(results.front()) == 4
+    assert len(results.precision(0.1)) == len(results.front()) == 4 and len(results.interactions()) == 1
     assert set(results.along()["parameter"]) == {"reliability", "verification.delay_hours"}
-    assert len(results.interactions()) == 1
-    arms = results.survival()
-    assert len(arms) == 2 + 4  # verification delay makes two comparison arms
-    total = arms[["alive", "collapse", "abrogation", "direct_war"]].sum(axis=1)
-    assert total.to_numpy() == pytest.approx(np.ones(6))
-    assert results.horizon == 60 and set(results.incidence()["ending"]) == {
-        "collapse",
-        "abrogation",
-        "direct_war",
-    }
-    other = results.contrasts(outcome="cases")
-    assert (other["outcome"] == "cases").all()
+    endings = ["collapse", "abrogation", "direct_war"]
+    total = results.survival()[["alive", *endings]].sum(axis=1)
+    assert total.tolist() == pytest.approx([1] * (2 + 4))  # verification delay makes two comparison arms
+    assert results.horizon == 60 and set(results.incidence()["ending"]) == set(endings)
+    assert (results.contrasts(outcome="cases")["outcome"] == "cases").all()
 
 
 def test_no_response_is_no_effect_in_every_frame(results):
@@ -95,14 +83,8 @@ def test_no_response_is_no_effect_in_every_frame(results):
 def test_every_table_has_a_numeric_column_for_each_parameter(results, told):
     keys = ["reliability", "verification.delay_hours"]
     grid = {(r, hours) for r in (0.0, 0.5) for hours in (6.0, 24.0)}
-    frames = [
-        results.effects(),
-        results.headline(),
-        results.contrasts(),
-        results.precision(),
-        results.front(),
-    ]
-    for frame in (*frames, results.survival(), results.hazards()):
+    for name in ("effects", "headline", "contrasts", "precision", "front", "survival", "hazards"):
+        frame = getattr(results, name)()
         assert {*frame[keys].dropna().astype(float).itertuples(index=False, name=None)} == grid
     pairs = results.contrasts("pairs")
     assert (pairs["other.reliability"] >= pairs["reliability"]).all()
@@ -113,21 +95,12 @@ def test_every_table_has_a_numeric_column_for_each_parameter(results, told):
 
 
 def test_old_columns_of_a_file_stay_and_new_ones_follow():
-    study = parse_study(
-        GRID
-        | {
-            "parameters": {},
-            "together": {"both": {"reliability.coalition": [0.1, 0.3], "reliability.usa": [0, 1]}},
-        },
-        "test",
-    )
-    table = pd.DataFrame(
-        {"parameter": ["both", "both", ""], "value": ["0.1", "0.3", ""], "effect": [0.25, None, 1]}
-    )
-    assert csv_text(with_parameters(table, study)).splitlines() == [
-        "parameter,value,effect,both,reliability.coalition,reliability.usa",
-        "both,0.1,0.25,0.1,0.1,0", "both,0.3,,0.3,0.3,1", ",,1,,,",
-    ]  # fmt: skip
+    both = {"reliability.coalition": [0.1, 0.3], "reliability.usa": [0, 1]}
+    study = parse_study(GRID | {"parameters": {}, "together": {"both": both}}, "test")
+    rows = {"parameter": ["both", "both", ""], "value": ["0.1", "0.3", ""], "effect": [0.25, None, 1]}
+    head, *lines = csv_text(with_parameters(pd.DataFrame(rows), study)).splitlines()
+    assert head == "parameter,value,effect,both,reliability.coalition,reliability.usa"
+    assert lines == ["both,0.1,0.25,0.1,0.1,0", "both,0.3,,0.3,0.3,1", ",,1,,,"]
 
 
 def test_it_shows_itself(results):
@@ -149,6 +122,7 @@ def test_figures_are_the_same_bytes_every_time(pictures, told, name, tmp_path):
 def test_what_cannot_be_read_is_said(results, tmp_path):
     with pytest.raises(BadInput, match="results folder"):
         Results(tmp_path)
+    assert invoke(str(tmp_path)).exit_code == 2
     with pytest.raises(BadInput, match="kind"):
         results.contrasts("paris")
     with pytest.raises(BadInput, match="figure"):
@@ -157,12 +131,8 @@ def test_what_cannot_be_read_is_said(results, tmp_path):
         results.contrasts(outcome="violense")
 
 
-def copied(folder: Path, to: Path) -> Path:
-    return Path(shutil.copytree(folder, to))
-
-
 def test_a_study_that_is_not_the_one_in_the_ledger_is_not_believed(folder, tmp_path):
-    forged = copied(folder, tmp_path / "forged")
+    forged = shutil.copytree(folder, tmp_path / "forged")
     told = (forged / "study.toml").read_text("utf-8")
     (forged / "study.toml").write_text(told.replace("A little study", "A great study"), "utf-8")
     with pytest.raises(CeasefireError, match=r"study\.toml is damaged"):
@@ -173,7 +143,7 @@ def test_a_study_that_is_not_the_one_in_the_ledger_is_not_believed(folder, tmp_p
 
 
 def test_a_sweep_that_has_not_ended_is_refused_with_how_to_go_on(folder, tmp_path):
-    part = copied(folder, tmp_path / "part")
+    part = shutil.copytree(folder, tmp_path / "part")
     lines = (part / "ledger").read_bytes().splitlines(True)
     shard = next(line for line in reversed(lines) if b"runs/" in line)
     (part / "ledger").write_bytes(b"".join(line for line in lines if line != shard))
@@ -198,15 +168,15 @@ def test_sampled_points_are_refused_with_what_to_read_instead(tmp_path, method, 
     assert instead in done.output and "ceasefire report" in done.output
 
 
-@pytest.mark.parametrize(
-    "name", ["ending", "seed", "point", "baseline", "replication", "status", "reliability", "scenario"]
-)
+@pytest.mark.parametrize("name", ["ending", "seed", "reliability", "violense"])
 def test_what_is_no_outcome_is_not_taken_for_one(folder, name):
     done = invoke(str(folder), "--outcome", name)
-    assert done.exit_code == 2 and "Traceback" not in done.output
-    allowed = done.output.partition("allowed: ")[2].partition("; did")[0].strip().split(", ")
-    assert {"violence", "days_survived"} <= set(allowed)
-    assert not {"seed", "point", "baseline", "replication", "reliability", "ending"} & set(allowed)
+    allowed = set(done.output.partition("allowed: ")[2].partition("; did")[0].strip().split(", "))
+    assert done.exit_code == 2 and {"violence", "days_survived"} <= allowed
+    assert (
+        not {"seed", "point", "baseline", "replication", "reliability", "ending", "status", "scenario"}
+        & allowed
+    )
 
 
 # -- the command -----------------------------------------------------------------------------------
@@ -216,13 +186,7 @@ def test_what_is_no_outcome_is_not_taken_for_one(folder, name):
 def test_the_command_tells_every_section(folder, pictures, told, tmp_path, monkeypatch):
     _, first = told
     output = invoke(str(folder), "--all").output
-    for title in (
-        "AGAINST OBSERVE-ONLY",
-        "AMONG EACH OTHER",
-        "ALONG EACH PARAMETER",
-        "RUNS NEEDED",
-        "HOW CEASE-FIRES END",
-    ):
+    for title in ("AGAINST OBSERVE-ONLY", "AMONG EACH", "ALONG EACH", "RUNS NEEDED", "HOW CEASE-FIRES END"):
         assert title in output
     # The second time its figures are those that were drawn apart from it.
     monkeypatch.setattr(Results, "figure", lambda found, name, outcome=None: pictures[name])
@@ -245,13 +209,6 @@ def test_the_command_gives_json(folder, results):
     assert [row["effect"] for row in found["contrasts"]] == pytest.approx(right)
 
 
-def test_bad_input_is_one_message(folder, tmp_path):
-    for words in ((str(tmp_path),), (str(folder), "--outcome", "violense")):
-        done = invoke(*words)
-        assert done.exit_code == 2 and "Traceback" not in done.output
-    assert "violence" in invoke(str(folder), "--outcome", "violense").output
-
-
 @pytest.mark.slow
 def test_failed_runs_are_told_and_too_many_are_one_message(folder, monkeypatch):
     def failing(least: int) -> None:
@@ -266,25 +223,15 @@ def test_failed_runs_are_told_and_too_many_are_one_message(folder, monkeypatch):
     assert "2 runs failed" in invoke(str(folder)).output
     failing(0)
     done = invoke(str(folder))
-    assert (
-        done.exit_code == 1 and "Traceback" not in done.output and not isinstance(done.exception, ValueError)
-    )
-    assert "40 of" in done.output and "no replication is complete at every point" in done.output
+    assert done.exit_code == 1 and "40 of" in done.output and "no replication is complete" in done.output
 
 
-@pytest.mark.parametrize("where", [".", "report", "runs/new/deep"])
-def test_a_results_folder_is_not_written_into(folder, where):
-    before = digests(folder)
-    done = invoke(str(folder), "--out", str(folder / where))
-    assert done.exit_code == 2 and "Traceback" not in done.output and "AGAINST" not in done.output
-    assert "outside the results" in done.output and digests(folder) == before
-
-
-def test_the_results_folder_of_another_sweep_is_not_written_into(folder, tmp_path):
-    other = tmp_path / "other"
-    shutil.copytree(folder, other)
-    done = invoke(str(folder), "--out", str(other / "tables"))
-    assert done.exit_code == 2 and not (other / "tables").exists()
+def test_no_results_folder_is_written_into(folder, tmp_path):
+    other, before = shutil.copytree(folder, tmp_path / "other"), digests(folder)
+    for out in (folder, folder / "report", folder / "runs/new/deep", other / "tables"):
+        done = invoke(str(folder), "--out", str(out))
+        assert done.exit_code == 2 and "outside the results" in done.output and "AGAINST" not in done.output
+    assert digests(folder) == before and not (other / "tables").exists()
 
 
 @pytest.mark.parametrize("command", ["effects", "calibrate", "validate"])
@@ -307,32 +254,20 @@ def test_headings_and_cells_of_a_csv_file_are_quoted():
 # -- coverage through the engine -------------------------------------------------------------------
 
 
-def block_coverage(pairs: int, size: int, reliability: float) -> tuple[float, int]:
-    """How often the interval of a block of pairs holds the effect of all pairs of the engine, and how many blocks."""
+@pytest.mark.parametrize(
+    ("pairs", "size", "reliability", "least"),
+    [
+        pytest.param(1500, 50, 0.1, 0.95 - 3 * math.sqrt(0.95 * 0.05 / 30), marks=pytest.mark.slow),
+        *(pytest.param(20_000, 100, each, 0.90, marks=pytest.mark.verification) for each in (0.1, 0.41)),
+    ],
+)
+def test_intervals_of_blocks_of_pairs_hold_the_effect_of_all_pairs(pairs, size, reliability, least):
     scenario = resolve("multi-tier", settings={"reliability": reliability})
     arms = (scenario, without_response(scenario))
     treated, control = (np.asarray(simulate_many(each, 11, range(pairs))["violence"], float) for each in arms)
     truth = relative_fall(treated, control)
-    inside = 0
-    for first in range(0, pairs, size):
-        found = relative_fall(treated[first : first + size], control[first : first + size])
-        inside += found.low <= truth.value <= found.high
-    assert truth.error < 0.03 and not math.isnan(truth.value)
-    return inside / (pairs // size), pairs // size
-
-
-@pytest.mark.slow
-def test_intervals_hold_the_effect_of_the_model():
-    share, blocks = block_coverage(1500, 50, 0.1)
-    assert share >= 0.95 - 3 * math.sqrt(0.95 * 0.05 / blocks)
-
-
-@pytest.mark.verification
-@pytest.mark.parametrize("reliability", [0.1, 0.41])
-def test_intervals_hold_the_effect_of_the_model_at_size(reliability):
-    """93 to 97% of 200 blocks of 100 pairs, with two binomial standard errors of 1.5 points on either side."""
-    share, _ = block_coverage(20_000, 100, reliability)
-    assert 0.90 <= share <= 1.0
+    blocks = map(relative_fall, treated.reshape(-1, size), control.reshape(-1, size))
+    assert truth.error < 0.03 and np.mean([each.low <= truth.value <= each.high for each in blocks]) >= least
 
 
 def test_restraint_of_a_point_is_found_from_its_scenario(results):

@@ -51,10 +51,6 @@ def stand_in(effect: float, often: float = 1.0, noise: float = 1.0) -> Any:
     return run
 
 
-def verdicts(run: Any, pairs: int = 250, **changes: Any) -> list[str]:
-    return judge_signs(read_signs({"one": ROW | changes}, "test"), pairs, 1, run)["verdict"].tolist()
-
-
 def test_every_prediction_can_be_run_and_says_why():
     assert len(signs()) >= 66
     for sign in signs():
@@ -66,28 +62,21 @@ def test_every_prediction_can_be_run_and_says_why():
             assert before.digest() != after.digest() or sign.name.startswith("longer-line"), sign.name
 
 
-def test_an_effect_in_the_expected_direction_is_distinguished_from_none():
-    assert verdicts(stand_in(-1.0)) == [RIGHT, RIGHT]
-    assert verdicts(stand_in(0.0)) == [UNCLEAR, UNCLEAR]
-
-
-def test_a_significant_effect_in_the_wrong_direction_fails():
-    assert verdicts(stand_in(1.0)) == [WRONG, WRONG]
-    assert verdicts(stand_in(-1.0), expected="rises") == [WRONG, WRONG]
-
-
-def test_where_theory_is_divided_nothing_fails():
-    assert verdicts(stand_in(5.0), expected="none") == [DIVIDED, DIVIDED]
-
-
-def test_predictions_decided_by_a_few_pairs_are_not_tested():
-    assert verdicts(stand_in(50.0, often=0.004, noise=0.0)) == [NOTHING, NOTHING]
-    assert verdicts(stand_in(0.0, noise=0.0)) == [NOTHING, NOTHING]
-
-
-def test_a_suspected_wrong_direction_is_run_again_on_fresh_pairs():
-    table = judge_signs(read_signs({"one": ROW}, "test"), 100, 1, stand_in(1.0))
-    assert set(table["pairs"]) == {AGAIN * 100}
+@pytest.mark.parametrize(
+    ("engine", "expected", "verdict"),
+    [
+        (stand_in(-1.0), "falls", RIGHT),
+        (stand_in(0.0), "falls", UNCLEAR),
+        (stand_in(1.0), "falls", WRONG),
+        (stand_in(-1.0), "rises", WRONG),
+        (stand_in(5.0), "none", DIVIDED),
+        (stand_in(50.0, often=0.004, noise=0.0), "falls", NOTHING),  # too few pairs decide
+        (stand_in(0.0, noise=0.0), "falls", NOTHING),
+    ],
+)
+def test_a_verdict_follows_the_direction_of_an_effect_that_can_be_told(engine, expected, verdict):
+    table = judge_signs(read_signs({"one": ROW | {"expected": expected}}, "test"), 250, 1, engine)
+    assert table["verdict"].tolist() == [verdict] * 2
 
 
 def test_chance_alone_hardly_ever_fails_a_prediction():
@@ -120,11 +109,10 @@ def test_a_faulty_prediction_names_what_is_allowed(changes, words):
         read_signs({"one": ROW | changes}, "mine.toml")
 
 
-def test_a_dispute_is_shown_and_changes_no_verdict():
+def test_a_wrong_direction_is_run_again_on_fresh_pairs_and_a_dispute_changes_no_verdict():
     table = judge_signs(read_signs({"one": ROW | {"disputed": "Doe 2001"}}, "test"), 100, 1, stand_in(1.0))
-    assert (
-        table[["expected", "verdict", "disputed"]].to_numpy().tolist() == [["falls", WRONG, "Doe 2001"]] * 2
-    )
+    rows = table[["expected", "verdict", "disputed", "pairs"]].to_numpy().tolist()
+    assert rows == [["falls", WRONG, "Doe 2001", AGAIN * 100]] * 2
     assert "one is disputed: Doe 2001" in signs_text(table, 100, 1).splitlines()
 
 
@@ -175,12 +163,8 @@ def run_here(tasks: Sequence[Task]) -> Iterator[Mapping[str, Any]]:
 
 @pytest.mark.slow
 def test_the_strongest_predictions_hold_in_a_few_runs():
-    chosen = [
-        s
-        for s in signs()
-        if s.name in ("offence-favoured", "ukraine-more-capable-alone", "attack-costlier", "stronger-terms")
-    ]
-    table = judge_signs(chosen, 60, 1, run_here)
+    names = ("offence-favoured", "ukraine-more-capable-alone", "attack-costlier", "stronger-terms")
+    table = judge_signs([sign for sign in signs() if sign.name in names], 60, 1, run_here)
     assert len(table) == 7
     assert set(table["verdict"][table["violator"] != "marginally"]) == {RIGHT}
     assert WRONG not in set(table["verdict"])

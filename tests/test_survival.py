@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from itertools import product
 from typing import Any
 
 import numpy as np
@@ -53,41 +54,33 @@ def share(cause: str, day: float) -> float:
 # -- cumulative incidence and survival -------------------------------------------------------------
 
 
-def test_with_nothing_censored_it_is_the_share_that_is_counted():
-    how, days = competing(200, np.random.default_rng(1))
-    found, plain = censored_incidence(how, days, HORIZON), incidence(how, days, HORIZON)
-    for cause in CAUSES:
-        assert (found[cause].share == plain[cause].share).all() and (
-            found[cause].low == plain[cause].low
-        ).all()
-
-
-def test_the_estimator_with_censoring_goes_over_into_the_one_without():
+@pytest.mark.parametrize("last", [HORIZON, HORIZON - 1e-9])
+def test_the_estimator_with_censoring_goes_over_into_the_share_that_is_counted(last):
     """One run lost from sight a moment before the horizon takes the library's way; all else is the same."""
     how, days = competing(200, np.random.default_rng(2))
-    days = days.copy()
-    days[np.flatnonzero(how == "survived")[0]] = HORIZON - 1e-9
-    found, plain = censored_incidence(how, days, HORIZON), incidence(how, days, HORIZON)
-    for cause in CAUSES:
-        for name in ("share", "low", "high"):
-            ours = np.interp(50.0 * np.arange(8), found[cause].days, getattr(found[cause], name))
-            theirs = np.interp(50.0 * np.arange(8), plain[cause].days, getattr(plain[cause], name))
-            assert ours == pytest.approx(theirs, abs=1e-9)
+    days[np.flatnonzero(how == "survived")[0]] = last
+    both = censored_incidence(how, days, HORIZON), incidence(how, days, HORIZON)
+    for cause, name in product(CAUSES, ("share", "low", "high")):
+        ours, theirs = (
+            np.interp(range(0, 400, 50), each[cause].days, getattr(each[cause], name)) for each in both
+        )
+        assert ours == pytest.approx(theirs, abs=1e-9)
 
 
-def test_incidence_with_censoring_is_that_of_its_definition():
-    how, days = competing(80, np.random.default_rng(3), 1 / 200)
-    found = censored_incidence(how, days, HORIZON)
-    for cause in CAUSES:
-        total, alive = 0.0, 1.0
-        for time in np.sort(days[how != "survived"]):
-            risk = np.count_nonzero(days >= time)
-            total += alive / risk * (how[days == time][0] == cause)
-            alive *= 1 - 1 / risk
-        assert found[cause].share[-1] == pytest.approx(total)
+def test_incidence_with_censoring_agrees_with_a_calculation_by_hand():
+    """Of five, one collapses and one is lost from sight; the other three share what is left, 4/5."""
+    how = np.array(["collapse", "survived", "direct_war", "collapse", "survived"])
+    found = censored_incidence(how, np.array([1.0, 2.0, 3.0, 4.0, HORIZON]), HORIZON)
+    shares = {cause: each.share[-1] for cause, each in found.items()}
+    assert shares == pytest.approx({"collapse": 1 / 5 + 4 / 15, "abrogation": 0, "direct_war": 4 / 15})
 
 
-def coverage(size: int, trials: int, seed: int) -> dict[str, float]:
+@pytest.mark.parametrize(
+    ("size", "trials", "seed", "within"),
+    [(120, 300, 4, 0.035), pytest.param(300, 3000, 5, 0.015, marks=pytest.mark.verification)],
+)
+def test_intervals_of_shares_hold_the_closed_form(size, trials, seed, within):
+    """Of 300 trials two binomial standard errors are 2.5 points."""
     random, held = np.random.default_rng(seed), dict.fromkeys((*CAUSES, "alive"), 0)
     for _ in range(trials):
         how, days = competing(size, random, 1 / 500)
@@ -96,29 +89,14 @@ def coverage(size: int, trials: int, seed: int) -> dict[str, float]:
             held[cause] += each.low[place] <= share(cause, 200.0) <= each.high[place]
         alive = survival(how, days).at(200.0)
         held["alive"] += alive.low <= math.exp(-ALL * 200) <= alive.high
-    return {name: count / trials for name, count in held.items()}
+    assert all(abs(count / trials - 0.95) <= within for count in held.values()), held
 
 
-def test_intervals_of_shares_hold_the_closed_form():
-    found = coverage(120, 300, 4)  # two binomial standard errors are 2.5 points
-    assert all(0.915 <= each <= 0.985 for each in found.values()), found
-
-
-@pytest.mark.verification
-def test_intervals_of_shares_hold_the_closed_form_at_size():
-    found = coverage(300, 3000, 5)
-    assert all(0.935 <= each <= 0.965 for each in found.values()), found
-
-
-@pytest.mark.parametrize("size", [40_000])
-def test_shares_are_the_closed_form_to_two_per_cent(size):
-    how, days = competing(size, np.random.default_rng(6), 1 / 500)
-    found = censored_incidence(how, days, HORIZON)
-    for cause in CAUSES:
-        assert found[cause].share[-1] == pytest.approx(share(cause, HORIZON), rel=0.03)
-    assert sum(found[cause].share[-1] for cause in CAUSES) + survival(how, days).share[-1] == pytest.approx(
-        1, abs=1e-3
-    )
+def test_shares_of_many_runs_are_the_closed_form():
+    how, days = competing(40_000, np.random.default_rng(6), 1 / 500)
+    found = {cause: each.share[-1] for cause, each in censored_incidence(how, days, HORIZON).items()}
+    assert found == pytest.approx({cause: share(cause, HORIZON) for cause in CAUSES}, rel=0.03)
+    assert sum(found.values()) + survival(how, days).share[-1] == pytest.approx(1, abs=1e-3)
 
 
 def test_half_are_gone_when_the_closed_form_says():
@@ -148,45 +126,35 @@ def test_arms_without_an_ending_are_alive():
 # -- hazard ratios ---------------------------------------------------------------------------------
 
 
+def followed(arm: str, days: Any, how: Any = "collapse") -> pd.DataFrame:
+    """Runs that end on these days, seen up to the horizon."""
+    seen = {"ending": np.where(days < HORIZON, how, "survived"), "days_survived": np.minimum(days, HORIZON)}
+    return pd.DataFrame({"arm": arm, "replication": range(len(days)), **seen})
+
+
 def arms(size: int, ratio: float, random: np.random.Generator, shared: float = 0.0) -> pd.DataFrame:
     """Two arms of constant hazard whose log-times have a Gaussian copula of correlation `shared`."""
-    common = random.standard_normal(size)
-    parts = []
-    for name, factor in (("a", 1.0), ("b", ratio)):
-        own = math.sqrt(shared) * common + math.sqrt(1 - shared) * random.standard_normal(size)
-        days = -np.log(stats.norm.cdf(own)) / (factor * 0.004)
-        ending = np.where(days < HORIZON, "collapse", "survived")
-        parts.append(
-            pd.DataFrame(
-                {
-                    "arm": name,
-                    "replication": range(size),
-                    "ending": ending,
-                    "days_survived": np.minimum(days, HORIZON),
-                }
-            )
-        )
-    return pd.concat(parts, ignore_index=True)
+    common, *own = random.standard_normal((3, size))
+    a, b = -np.log(stats.norm.cdf(math.sqrt(shared) * common + math.sqrt(1 - shared) * np.array(own))) / 0.004
+    return pd.concat([followed("a", a), followed("b", b / ratio)], ignore_index=True)
 
 
-def held_ratios(size: int, ratio: float, shared: float, trials: int, seed: int) -> float:
-    random, inside = np.random.default_rng(seed), 0
-    for _ in range(trials):
-        found = hazard_ratios(arms(size, ratio, random, shared), ["a", "b"]).iloc[0]
-        inside += found["low"] <= ratio <= found["high"]
-    return inside / trials
+def held_ratios(size: int, shared: float, trials: int, seed: int) -> float:
+    random = np.random.default_rng(seed)
+    found = pd.concat([hazard_ratios(arms(size, 0.5, random, shared), ["a", "b"]) for _ in range(trials)])
+    return ((found["low"] <= 0.5) & (found["high"] >= 0.5)).mean()
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shared", [0.0, 0.9])
 def test_hazard_ratios_hold_the_truth_whether_or_not_arms_share_their_luck(shared):
-    assert 0.89 <= held_ratios(80, 0.5, shared, 80, 8) <= 0.995  # two binomial standard errors are 5 points
+    assert 0.89 <= held_ratios(80, shared, 80, 8) <= 0.995  # two binomial standard errors are 5 points
 
 
 @pytest.mark.verification
 @pytest.mark.parametrize("shared", [0.0, 0.5, 0.9])
 def test_hazard_ratios_hold_the_truth_at_size(shared):
-    assert 0.93 <= held_ratios(200, 0.5, shared, 1200, 9) <= 0.97
+    assert 0.93 <= held_ratios(200, shared, 1200, 9) <= 0.97
 
 
 def test_clustered_errors_are_those_of_the_library():
@@ -219,11 +187,7 @@ def test_a_cause_specific_ratio_and_one_of_shares_differ_as_they_must():
     random, size, parts = np.random.default_rng(21), 2000, []
     for name, collapse in (("a", 0.006), ("b", 0.002)):
         war, end = random.exponential(1 / 0.002, size), random.exponential(1 / collapse, size)
-        days = np.minimum(np.minimum(war, end), HORIZON)
-        ending = np.where(days >= HORIZON, "survived", np.where(war < end, "direct_war", "collapse"))
-        parts.append(
-            pd.DataFrame({"arm": name, "replication": range(size), "ending": ending, "days_survived": days})
-        )
+        parts.append(followed(name, np.minimum(war, end), np.where(war < end, "direct_war", "collapse")))
     runs = pd.concat(parts)
     specific = hazard_ratios(runs, ["a", "b"], cause="direct_war").iloc[0]
     shares = hazard_ratios(
@@ -250,10 +214,7 @@ def test_a_ratio_that_changes_over_time_is_found_out():
 
 def test_where_nothing_ended_there_is_a_bound():
     table = arms(100, 0.5, np.random.default_rng(13))
-    none = table.assign(
-        ending=np.where(table["arm"] == "b", "survived", table["ending"]),
-        days_survived=np.where(table["arm"] == "b", HORIZON, table["days_survived"]),
-    )
+    none = pd.concat([table[table["arm"] == "a"], followed("b", np.full(100, HORIZON))])
     found = hazard_ratios(none, ["a", "b"]).iloc[0]
     hazard = -math.log(1 - none[none["arm"] == "a"]["ending"].eq("collapse").mean())
     assert found["ratio"] == 0 == found["low"]
@@ -269,11 +230,8 @@ def test_every_point_is_held_against_its_own_observe_only():
     random, parts = np.random.default_rng(17), []
     for point, hazard in enumerate((0.002, 0.008)):  # the parameter moves both arms, the response neither
         for arm in ("observe-only", "full"):
-            days = random.exponential(1 / hazard, 400)
-            ending = np.where(days < HORIZON, "collapse", "survived")
-            run = {"arm": arm, "baseline": point, "point": point if arm == "full" else None, "status": "done"}
-            rows = {"replication": range(400), "ending": ending, "days_survived": np.minimum(days, HORIZON)}
-            parts.append(pd.DataFrame(rows | run))
+            runs = followed(arm, random.exponential(1 / hazard, 400))
+            parts.append(runs.assign(baseline=point, point=point if arm == "full" else None, status="done"))
     table = named_arms(pd.concat(parts, ignore_index=True), {0: "low", 1: "high"})
     found = hazard_table(table, HORIZON)
     every = found[found["cause"] == "any"].set_index("arm")
