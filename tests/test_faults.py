@@ -8,14 +8,15 @@ import os
 import resource
 import shutil
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
 from processes import ROOT, finish, mounted, small_sweep
-from small_sweep import STUDY, sweep
-from toy_engines import constant_share, noisy_share, simulate_at_once
+from small_sweep import STUDY, run_here, sweep
+from toy_engines import constant_share, noisy_share, resolve, simulate_at_once
 
 from commands.sweep_results import NarrowEnough
 from commands.verify import DamagedResults, verify_command
@@ -25,7 +26,7 @@ from experiments.identity import SEMANTICS
 from experiments.store import inspect_folder, load
 from experiments.study import override
 from tests.command_line import printed
-from tests.stored_sweeps import COMMAND_STUDY, stored
+from tests.stored_sweeps import COMMAND_STUDY, digests, stored
 
 
 @pytest.fixture(scope="module")
@@ -46,17 +47,9 @@ def shard(folder: Path, number: int) -> Path:
     return sorted(folder.glob("runs/*"))[number]
 
 
-def everything(folder: Path) -> dict[str, bytes | str | None]:
-    """All that is in a folder: bytes of files, targets of links."""
-    paths = sorted(folder.rglob("*"))
-    return {
-        str(path): str(path.readlink())
-        if path.is_symlink()
-        else path.read_bytes()
-        if path.is_file()
-        else None
-        for path in paths
-    }
+def everything(folder: Path) -> dict[Path, Any]:
+    """All that is in a folder: digests of files, targets of links."""
+    return digests(folder) | {path: path.is_symlink() and path.readlink() for path in folder.rglob("*")}
 
 
 def flip(path: Path, at: float = 0.5) -> None:
@@ -65,23 +58,31 @@ def flip(path: Path, at: float = 0.5) -> None:
     path.write_bytes(bytes(data))
 
 
-def truncate(path: Path) -> None:
-    path.write_bytes(path.read_bytes()[:-100])
-
-
 def lines(folder: Path) -> list[bytes]:
     return (folder / "ledger").read_bytes().splitlines(keepends=True)
 
 
+def forget(folder: Path, *names: str) -> None:
+    """Take the lines with these names out of the ledger."""
+    kept = [line for line in lines(folder) if not any(name.encode() in line for name in names)]
+    (folder / "ledger").write_bytes(b"".join(kept))
+
+
+def truncate(path: Path, by: int = 100) -> None:
+    path.write_bytes(path.read_bytes()[:-by])
+
+
 def damage_line(folder: Path, name: str) -> None:
-    lines = (folder / "ledger").read_text().splitlines(keepends=True)
-    number = next(n for n, line in enumerate(lines) if f'"{name}"' in line)
-    lines[number] = lines[number].replace('"rows": ', '"rows": 1')
-    (folder / "ledger").write_text("".join(lines))
+    (line,) = (line for line in lines(folder) if f'"{name}"'.encode() in line)
+    (folder / "ledger").write_bytes(
+        b"".join(lines(folder)).replace(line, line.replace(b'"rows": ', b'"rows": 1'))
+    )
 
 
-def tear(folder: Path) -> None:
-    (folder / "ledger").write_bytes((folder / "ledger").read_bytes()[:-30])
+def assert_resumed(folder: Path, whole: Path, **options: Any) -> None:
+    """Resuming gives the bytes of the sweep that was never harmed, in a folder that verifies."""
+    assert stored(sweep(folder, resume=True, simulate=simulate_at_once, **options)) == stored(whole)
+    verify_command(str(folder))
 
 
 DAMAGE: dict[str, tuple[Callable[[Path], Any], str, int]] = {
@@ -108,26 +109,20 @@ def test_resume_reports_damage_and_restores_only_lost_files(copy, whole, what, c
     with pytest.raises(DamagedResults):
         verify_command(str(copy))
     assert "What to do" in capfd.readouterr().out
-    sweep(copy, resume=True)
-    for number, name in enumerate(names):
-        said = said.replace(f"{{{number}}}", name)
-    assert said in capfd.readouterr().err
+    assert_resumed(copy, whole)
+    assert said.format(*names) in capfd.readouterr().err
     after = {path.name: path.stat().st_mtime_ns for path in copy.glob("runs/*")}
     assert sum(before.get(name) != changed for name, changed in after.items()) == again
-    assert stored(copy) == stored(whole)
-    verify_command(str(copy))
     assert (copy / "quarantine").is_dir() == (what not in ("a missing shard", "a damaged line"))
 
 
 @pytest.mark.slow
 def test_resume_removes_a_truncated_last_line_of_the_ledger(copy, whole):
-    tear(copy)
+    truncate(copy / "ledger", 30)
     faults = [(fault.file, fault.what) for fault in inspect_folder(copy).faults]
     assert faults[0] == ("ledger", "its last line is cut short")
     assert [what for _, what in faults[1:]] == ["is not in the ledger"]  # what that line named
-    sweep(copy, resume=True)
-    assert stored(copy) == stored(whole)
-    verify_command(str(copy))
+    assert_resumed(copy, whole)
 
 
 def test_resume_rejects_results_of_unknown_origin(copy):
@@ -161,11 +156,9 @@ def test_verify_detects_a_changed_byte_in_any_file(whole, tmp_path):
 
 
 def test_verify_reports_missing_shards(copy, capsys):
-    lines = (copy / "ledger").read_text().splitlines(keepends=True)
-    gone = {path.name for path in sorted(copy.glob("runs/*"))[:4]}
-    (copy / "ledger").write_text("".join(line for line in lines if not any(name in line for name in gone)))
-    for name in gone:
-        (copy / "runs" / name).unlink()
+    for path in sorted(copy.glob("runs/*"))[:4]:
+        forget(copy, path.name)
+        path.unlink()
     with pytest.raises(DamagedResults, match="incomplete"):
         verify_command(str(copy))
     assert "incomplete: 6 of 10 shards" in capsys.readouterr().out
@@ -181,15 +174,17 @@ def test_verify_rejects_other_folders(tmp_path):
 # -- another sweep ---------------------------------------------------------------------------------
 
 
+def with_another_clause(framework: str, scenario: str, settings: dict[str, Any], days: float | None) -> Any:
+    return resolve(framework, scenario, {**settings, "clause": 7}, days)
+
+
 @pytest.mark.parametrize(
     ("change", "said"),
     [
         ({"seed": 4}, "seed: got 4; allowed: 3"),
         ({"runs": 39}, "runs: got 39; allowed: 40"),
-        (
-            {"study": override(STUDY, "x", settings={"stance": "firm"})},
-            "settings.stance: got 'firm'; allowed: None",
-        ),
+        ({"study": override(STUDY, "x", settings={"stance": "firm"})}, "settings.stance: got 'firm'"),
+        ({"resolve": with_another_clause}, "scenario of group 0 (observe-only)"),
         ({"study": override(STUDY, "x", parameters={"reliability": [0, 1]})}, "parameters.reliability: got"),
         ({"study": override(STUDY, "x", precision=0.5)}, "precision: got 0.5; allowed: None"),
         ({"simulate": "other_rules:simulate"}, "rules: got 'of another day'; allowed: None"),
@@ -250,16 +245,6 @@ def test_resume_rejects_another_compiled_loop(copy, monkeypatch):
         sweep(copy, resume=True, simulate="toy_engines:constant_share")
 
 
-def test_resume_rejects_another_scenario_of_the_same_name(copy):
-    def changed(framework: str, scenario: str, settings: dict[str, Any], days: float | None) -> Any:
-        from toy_engines import resolve
-
-        return resolve(framework, scenario, {**settings, "clause": 7}, days)
-
-    with pytest.raises(BadInput, match=r"scenario of group 0 \(observe-only\)"):
-        sweep(copy, resume=True, resolve=changed)
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("files", [[], ["lease"], ["lease", "ledger"]])
 def test_a_folder_with_only_a_lease_starts_a_sweep(tmp_path, whole, files):
@@ -314,10 +299,8 @@ def test_ledger_lines_with_foreign_paths_are_ignored(copy, whole):
     assert [fault.what for fault in inspect_folder(copy).faults] == damaged
     with pytest.raises(CeasefireError, match="is damaged"):
         load(copy)
-    sweep(copy, resume=True, workers=1)
+    assert_resumed(copy, whole, workers=1)
     assert victim.read_text() == "keep" and not (copy / "quarantine").exists()
-    assert stored(copy) == stored(whole)
-    verify_command(str(copy))
 
 
 @pytest.mark.slow
@@ -326,9 +309,7 @@ def test_resume_restores_an_empty_provenance(copy, whole, text):
     store_file(copy, "provenance.json", text.encode())
     with pytest.raises(DamagedResults):
         verify_command(str(copy))
-    sweep(copy, resume=True, workers=1)
-    assert stored(copy) == stored(whole)
-    verify_command(str(copy))
+    assert_resumed(copy, whole, workers=1)
 
 
 @pytest.mark.parametrize("room", [".tmp", "runs", "failures", "quarantine", "figures"])
@@ -366,44 +347,29 @@ def test_what_lies_in_the_temporary_folder_is_cleared_and_no_link_followed(copy,
 # -- anything at all -------------------------------------------------------------------------------
 
 
-PIECES = ["flip line", "end line", "delete line", "flip file", "delete file"]
-
-
-def targets(whole: Path, kind: str) -> list[Any]:
-    if kind == "line":
-        return list(range(len(lines(whole))))
-    return sorted(str(path.relative_to(whole)) for path in whole.rglob("*") if path.is_file())
-
-
-def damage(folder: Path, what: str, target: Any) -> None:
-    path = folder / (target if isinstance(target, str) else "ledger")
-    text = [path.read_bytes()] if isinstance(target, str) else lines(folder)
-    number = 0 if isinstance(target, str) else target
-    data = bytearray(text[number])
-    if what == "flip":
-        data[len(data) // 2] ^= 1
-    elif what == "end":
-        data[-1] ^= 1
-    text[number] = b"" if what == "delete" else bytes(data)
-    path.write_bytes(b"".join(text))
-    if what == "delete" and isinstance(target, str):
-        path.unlink()
+def harms(whole: Path, kind: str) -> Iterator[tuple[str, bytes | None]]:
+    """A file and its harmed bytes, for every file or line of the ledger; None where the file is lost."""
+    for name in digests(whole) if kind.endswith("file") else ["ledger"]:
+        parts = lines(whole) if kind.endswith("line") else [(whole / name).read_bytes()]
+        for number, part in enumerate(map(bytearray, parts)):
+            part[-1 if kind == "end line" else len(part) // 2] ^= 1
+            harmed = [*parts[:number], b"" if kind == "delete line" else part, *parts[number + 1 :]]
+            yield name, None if kind == "delete file" else b"".join(harmed)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("case", PIECES)
-def test_any_damage_is_detected_and_repaired(whole, tmp_path, case):
-    what, kind = case.split()
-    for target in targets(whole, kind):
-        folder = Path(shutil.copytree(whole, tmp_path / "copy"))
-        damage(folder, what, target)
+@pytest.mark.parametrize("kind", ["flip line", "end line", "delete line", "flip file", "delete file"])
+def test_any_damage_is_detected_and_repaired(whole, tmp_path, kind, monkeypatch):
+    monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
+    for number, (name, data) in enumerate(harms(whole, kind)):
+        folder = shutil.copytree(whole, tmp_path / str(number))
+        (folder / name).unlink()
+        if data is not None:
+            (folder / name).write_bytes(data)
         with pytest.raises(DamagedResults):
             verify_command(str(folder))
-        sweep(folder, resume=True, workers=1, simulate=simulate_at_once)
-        verify_command(str(folder))
-        assert stored(folder) == stored(whole), target
-        assert {p.name for p in folder.glob("failures/*")} == {p.name for p in whole.glob("failures/*")}
-        shutil.rmtree(folder)
+        assert_resumed(folder, whole, workers=1)
+        assert digests(folder / "failures").keys() == digests(whole / "failures").keys()
 
 
 @pytest.mark.parametrize("data", [b"", b"\0" * 4096])
@@ -435,7 +401,7 @@ def test_verify_names_files_that_do_not_belong(copy, name, said):
 def test_shards_outside_the_design_are_reported_and_quarantined(copy, whole):
     lost, stranger = f"runs/{shard(copy, 5).name}", "runs/000099-full-00000000.parquet"
     data = shard(copy, 5).read_bytes()
-    (copy / "ledger").write_bytes(b"".join(line for line in lines(copy) if lost.encode() not in line))
+    forget(copy, lost)
     shard(copy, 5).unlink()
     store_file(copy, stranger, data)
     with (copy / "ledger").open("ab") as file:
@@ -443,20 +409,18 @@ def test_shards_outside_the_design_are_reported_and_quarantined(copy, whole):
     report = inspect_folder(copy)
     assert [(fault.file, fault.what) for fault in report.faults] == [(stranger, "is not of this design")]
     assert (report.shards, report.expected, report.complete) == (9, 10, False)
-    sweep(copy, resume=True, workers=1)
-    assert stored(copy) == stored(whole)
-    verify_command(str(copy))
+    assert_resumed(copy, whole, workers=1)
 
 
 def test_a_sweep_without_its_effects_is_not_complete(copy):
     (copy / "effect.csv").unlink()
-    (copy / "ledger").write_bytes(b"".join(line for line in lines(copy) if b"effect.csv" not in line))
+    forget(copy, "effect.csv")
     report = inspect_folder(copy)
     assert (report.faults, report.shards, report.complete) == ([], 10, False)
 
 
 def test_traces_that_are_being_written_are_no_fault(copy):
-    (copy / "ledger").write_bytes(b"".join(line for line in lines(copy) if b"failures/" not in line))
+    forget(copy, "failures/")
     assert {fault.what for fault in inspect_folder(copy).faults} == {"is not in the ledger"}
     with Lease(copy):
         assert inspect_folder(copy).faults == []
@@ -465,16 +429,13 @@ def test_traces_that_are_being_written_are_no_fault(copy):
 # -- disks -----------------------------------------------------------------------------------------
 
 
-def small_files(size: int) -> Callable[[], None]:
-    return lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (size, size))
-
-
 @pytest.mark.slow
 def test_files_that_may_not_grow_end_the_sweep_with_one_sentence(tmp_path, env, whole):
     folder, sizes = tmp_path / "out", (100, 1000, 2500, 4000)
     env = env | {"PYTHONDONTWRITEBYTECODE": "1"}  # the limit would cut that short too
     for size in sizes:
-        done = finish(small_sweep(folder, "resume", "bare"), env, preexec_fn=small_files(size))
+        limit = partial(resource.setrlimit, resource.RLIMIT_FSIZE, (size, size))
+        done = finish(small_sweep(folder, "resume", "bare"), env, preexec_fn=limit)
         assert done.returncode == 1, (size, done.stderr)
         assert "File too large" in done.stderr and "Traceback" not in done.stderr
         assert {fault.what for fault in inspect_folder(folder).faults} <= {

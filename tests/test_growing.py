@@ -71,55 +71,35 @@ def bytes_of(folder: Path) -> dict[str, bytes]:
     }
 
 
-SIZES = [(5, 11), (8, 9), (16, 24), (3, 8)]
-LEVELS = [
-    ((0.2, 0.8), (0.2, 0.5, 0.8)),
-    ((0.5,), (0.2, 0.5, 0.8)),
-    ((0.2, 0.8), (0.8, 0.2, 0.5)),
-    ((0.2, 0.8), (0.2, 0.8, 1)),
-]
+POINTS = [{"reliability": 0.2, "stance": "firm"}, {"reliability": 0.8, "stance": "firm"}]
+GRID = {"reliability": [0.2, 0.5, 0.8], "stance": ["loose", "firm"]}
+GROWN = {
+    **{
+        f"{few} to {many} runs": (study(few), study(many))
+        for few, many in ((5, 11), (8, 9), (16, 24), (3, 8))
+    },
+    "nested arms": (study(10, arms=["full"]), study(10)),
+    "runs in place of a precision": (study(10, precision=0.5), study(14)),
+    "a point between": (study(10), study(10, (0.2, 0.5, 0.8))),
+    "points around": (study(10, (0.5,)), study(10, (0.2, 0.5, 0.8))),
+    "another order": (study(10), study(10, (0.8, 0.2, 0.5))),
+    "a point beyond": (study(10), study(10, (0.2, 0.8, 1))),
+    "runs, points and a parameter": (study(5, parameters={}, points=POINTS), study(12, parameters=GRID)),
+}
 
 
-def grows(tmp_path: Path, small: Study, large: Study) -> None:
+@pytest.mark.parametrize(("small", "large"), GROWN.values(), ids=GROWN)
+def test_what_is_missing_is_added_as_if_all_had_been_run_at_once(small, large, tmp_path):
     whole = run(tmp_path / "whole", large)
-    needed = list(simulated)
+    needed = set(simulated)
     simulated.clear()
     folder = run(tmp_path / "grown", small)
-    first = list(simulated)
+    first = set(simulated)
     simulated.clear()
-    run(folder, large, resume=True)
-    assert bytes_of(folder) == bytes_of(whole)
+    assert bytes_of(run(folder, large, resume=True)) == bytes_of(whole)
     assert not (folder / "earlier").exists() and inspect_folder(folder).faults == []
-    again = set(first) & set(simulated)
-    assert set(simulated) | set(first) == set(needed)
-    assert all(random.Random(f"9/{replication}").random() < 0.15 for _, replication in again), (
-        "only failed runs"
-    )
-
-
-@pytest.mark.parametrize(("few", "many"), SIZES)
-def test_more_runs_are_added_as_if_all_had_been_run_at_once(few, many, tmp_path):
-    grows(tmp_path, study(few), study(many))
-
-
-def test_nested_arms_are_added_as_if_they_had_been_run_at_once(tmp_path):
-    grows(tmp_path, study(10, arms=["full"]), study(10))
-
-
-def test_a_sweep_that_stopped_by_precision_can_be_given_a_number_of_runs(tmp_path):
-    grows(tmp_path, study(10, precision=0.5), study(14))
-
-
-@pytest.mark.parametrize(("few", "many"), LEVELS)
-def test_more_points_are_added_as_if_all_had_been_run_at_once(few, many, tmp_path):
-    grows(tmp_path, study(10, few), study(10, many))
-
-
-def test_runs_and_points_grow_together_and_a_new_parameter_may_join(tmp_path):
-    points = [{"reliability": 0.2, "stance": "firm"}, {"reliability": 0.8, "stance": "firm"}]
-    small = parse_study({"name": "s", "runs": 5, "points": points}, "test")
-    more = {"reliability": [0.2, 0.5, 0.8], "stance": ["loose", "firm"]}
-    grows(tmp_path, small, parse_study({"name": "s", "runs": 12, "parameters": more}, "test"))
+    assert first | set(simulated) == needed
+    assert all(random.Random(f"9/{k}").random() < 0.15 for _, k in first & set(simulated)), "only failed runs"
 
 
 def test_growing_can_be_killed_after_any_shard(tmp_path, in_this_process):

@@ -142,11 +142,6 @@ def alone():
     return run(Scenario(), workers=1)
 
 
-def test_every_run_is_stored_once_in_order(alone):
-    assert [row["replication"] for row in flat(alone)] == list(range(18))
-    assert all(row["error"] is None for row in flat(alone))
-
-
 @pytest.mark.parametrize("workers", [2, 3, 7])
 def test_bytes_depend_neither_on_workers_nor_on_order_nor_on_the_engine(alone, workers):
     for order, engine in (
@@ -160,30 +155,28 @@ def test_bytes_depend_neither_on_workers_nor_on_order_nor_on_the_engine(alone, w
 def test_a_task_needs_no_worker_and_no_folder_and_may_be_done_twice(tmp_path, alone, engine):
     first, second = ([run_shard(task) for task in tasks_of(tmp_path, Scenario(), engine)] for _ in range(2))
     assert first == second
+    assert [(row["replication"], row["error"]) for row in flat(alone)] == [(k, None) for k in range(18)]
     assert {receipt.name: data for receipt, data in first} == alone
     assert list(tmp_path.iterdir()) == []
-
-
-@ENGINES
-def test_a_run_that_raises_is_a_row_with_one_line_and_a_traceback(engine):
-    bad = one_bad(run(Scenario("raise"), engine))
-    assert bad["error"] == "ValueError: bad <object at 0x...> in file.py"
-    assert "Traceback" in bad["trace"] and "_misbehave" in bad["trace"]
 
 
 @pytest.mark.parametrize(
     ("how", "said"),
     [
+        ("raise", "ValueError: bad <object at 0x...> in file.py"),
         ("exit", "SystemExit: 4"),
         ("leave", "exit code 3"),
         ("leave quietly", "exit code 0"),
         ("killed", "SIGKILL"),
     ],
 )
-@pytest.mark.parametrize("workers", [1, 2])
-@ENGINES
-def test_a_run_that_takes_its_worker_along_costs_one_row(how, said, workers, engine):
-    assert said in one_bad(run(Scenario(how), engine, workers=workers))["error"]
+def test_a_run_that_raises_or_takes_its_worker_along_costs_one_row_whoever_ran_it(how, said):
+    runs = [run(Scenario(how), engine, workers=n) for engine in (behave, behave_together) for n in (1, 3)]
+    for stored in runs:
+        bad = one_bad(stored)
+        assert said in bad["error"] and all(stored[name] == runs[0][name] for name in ("s0", "s1", "s2"))
+        if how == "raise":
+            assert bad["error"] == said and "Traceback" in bad["trace"] and "_misbehave" in bad["trace"]
 
 
 @ENGINES
@@ -199,13 +192,6 @@ def test_a_run_that_hangs_costs_one_row_and_its_time(engine):
 def test_a_run_that_eats_memory_costs_one_row(engine):
     bad = one_bad(run(Scenario("eat"), engine, memory=2**29))
     assert bad["error"] == f"MemoryError: the run needs more memory than {RUN_MEMORY // 2**20} MiB"
-
-
-@pytest.mark.parametrize("how", ["raise", "killed", "leave"])
-def test_a_failed_run_leaves_the_same_bytes_whoever_ran_it(how):
-    runs = [run(Scenario(how), engine, workers=n) for engine in (behave, behave_together) for n in (1, 3)]
-    for other in runs[1:]:
-        assert all(other[name] == runs[0][name] for name in ("s0", "s1", "s2"))
 
 
 def test_many_poisonous_runs_in_one_shard_cost_a_row_each():

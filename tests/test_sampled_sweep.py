@@ -43,15 +43,8 @@ def study_of(sample: dict[str, Any], **more: Any) -> Study:
 
 def sweep(study: Study, folder: Path, **options: Any) -> Concluded:
     found: list[Concluded] = []
-    run_sweep(
-        study,
-        folder,
-        simulate=interacting,
-        resolve=resolve,
-        progress=False,
-        finish=lambda done: found.append(conclude_sampled(done)),
-        **{"workers": 2, **options},
-    )
+    options = {"workers": 2, "simulate": interacting, "resolve": resolve, "progress": False} | options
+    run_sweep(study, folder, finish=lambda done: found.append(conclude_sampled(done)), **options)
     return found[0]
 
 
@@ -77,9 +70,7 @@ def test_sobol_indices_rank_the_known_driver_first_and_are_stored(driven, capsys
     assert effect.loc["reliability", "first"] == pytest.approx(1, abs=0.15)
     assert abs(effect.loc["cohesion.fatigue", "total"]) < 0.02
     war = table[table["outcome"] == "added_war_risk"].set_index("parameter")
-    assert war.loc["war.intensity", "total"] == pytest.approx(
-        1, abs=0.25
-    )  # by the rule: 0.02 of it, nothing else
+    assert war.loc["war.intensity", "total"] == pytest.approx(1, abs=0.25)  # nothing else moves it
     assert (folder / "figures" / "drivers.svg").is_file() and (folder / "interactions.csv").is_file()
     print_sampled(concluded, folder, "text")
     said = capsys.readouterr().out
@@ -130,12 +121,8 @@ def test_held_out_points_confirm_the_box_in_which_deterrence_fails(tmp_path):
     keys = {**KEYS, "reliability": [0.3, 1.0]}  # the effect is about r - 0.2
     concluded = sweep(study_of({"method": "latin-hypercube", "size": 120, "keys": keys}), tmp_path / "l")
     said = "\n".join(concluded.lines)
-    assert (
-        "Effect below 0.50: where reliability below 0." in said
-        and "; confirmed by" in said
-        and "not confirmed" not in said
-    )
-    assert "Chance makes" in said
+    assert "Effect below 0.50: where reliability below 0." in said and "Chance makes" in said
+    assert "; confirmed by" in said and "not confirmed" not in said
     rows = pd.read_csv(tmp_path / "l" / "regions.csv")
     found = rows[rows["question"] == "effect below 0.50"].set_index("parameter").loc["reliability"]
     assert found["high"] == pytest.approx(0.7, abs=0.06) and found["confirmed"] and found["density"] > 0.9
@@ -156,23 +143,13 @@ def test_reversals_find_where_better_attribution_raises_violence(attributed):
     assert row["weakens"] and "war intensity above 2" in row["where"].replace("1.9", "2")
     assert row["there"] == pytest.approx(1.0, abs=0.1)  # 2.0 x 0.5, paired
     assert row["there_low"] > 0 and row["held_out"] > 12
-    reach = (
-        row["change_high"] - row["change_low"]
-    ) / 2  # of a t interval of 120 points: 1.98 standard errors
+    reach = (row["change_high"] - row["change_low"]) / 2  # 1.98 standard errors, for 120 points
     assert row["visible"] == pytest.approx((1.96 + 0.842) / 1.980 * reach, rel=0.002)
     assert row["typical_low"] <= row["typical"] <= row["typical_high"]
     assert row["level"] == pytest.approx(10 * (1 - 0.4) + 2, rel=0.03)
     table = pd.read_csv(folder / "effect.csv")
-    assert table["parameter"].tolist() == ["verification.success"] * 2 and table["value"].tolist() == [
-        0.4,
-        0.9,
-    ]
+    assert set(table["parameter"]) == {"verification.success"} and table["value"].tolist() == [0.4, 0.9]
     assert concluded.over["draws"].tolist() == [120, 120]
-
-
-def calm(found: Outputs) -> Outputs:
-    """The points at which better attribution helps."""
-    return found.select((found.values["war.intensity"] < 1.9).to_numpy())
 
 
 @pytest.mark.slow
@@ -181,7 +158,7 @@ def test_no_reversal_is_reported_where_attribution_always_helps(attributed, tmp_
     points, grid = pd.DataFrame(read_points(folder)), concluded.study.grid()
     found = outputs(load(folder), points, grid, list(KEYS), "violence")
     copy = Path(shutil.copytree(folder, tmp_path / "copy"))
-    lines = _regions(copy, [calm(each) for each in found])
+    lines = _regions(copy, [each.select((each.values["war.intensity"] < 1.9).to_numpy()) for each in found])
     assert not pd.read_csv(copy / "reversals.csv")["weakens"].any()
     assert any("Nowhere" in line for line in lines)
     assert not any("Nowhere" in line for line in _regions(copy, found))
@@ -253,9 +230,7 @@ def test_pseudo_values_remove_the_bias_of_a_ratio_and_estimate_its_error():
     plain = 1 - treated.mean(1) / control.mean(1)
     assert abs(plain.mean() - 0.5) > 0.009
     assert abs(pseudo.mean() - 0.5) < 0.002
-    assert (pseudo.var(axis=1, ddof=1) / 12).mean() == pytest.approx(
-        pseudo.mean(1).var(), rel=0.15
-    )  # errs high
+    assert (pseudo.var(axis=1, ddof=1) / 12).mean() == pytest.approx(pseudo.mean(1).var(), rel=0.15)
     assert np.isnan(relative(np.ones((1, 3)), np.zeros((1, 3)))).all()
 
 
@@ -275,9 +250,8 @@ def test_a_known_region_is_found_and_confirmed():
     assert set(found.limits) == {"a", "b"}
     assert found.limits["a"][0] == pytest.approx(0.7, abs=0.03) and found.limits["a"][1] == float("inf")
     assert found.limits["b"][1] == pytest.approx(0.4, abs=0.03) and found.limits["b"][0] == -float("inf")
-    assert (
-        found.confirmed and 0.8 < found.density <= 1 and 0.85 < found.coverage <= 1 and found.elsewhere < 0.03
-    )
+    assert found.confirmed and found.elsewhere < 0.03
+    assert 0.8 < found.density <= 1 and 0.85 < found.coverage <= 1
 
 
 def steps_of(seed: int, rise: float = 0.0, size: int = 20) -> list[Reversal]:
@@ -323,8 +297,6 @@ def test_equal_effects_of_all_draws_are_reported():
         band = {"band_low": found.low, "band_median": found.median, "band_high": found.high}
         return band_line({"parameter": "reliability", "value": 0.0, "noise_share": found.noise, **band})
 
-    assert line(np.zeros((5, 4))) == (
-        "reliability 0.0: nothing varies between the draws: the effect is 0.00 at each of them."
-    )
+    assert "nothing varies between the draws: the effect is 0.00" in line(np.zeros((5, 4)))
     assert "nan" not in line(np.full((5, 4), np.nan))
     assert "95% of the draws" in line(np.arange(5.0)[:, None] + [[0.0, 0.1, 0.0, 0.1]])

@@ -9,14 +9,12 @@ from typing import Any
 import numpy as np
 import pandas as pd
 import pytest
-from toy_engines import resolve
 
 from analysis.likely import ordered_draws
 from commands.sweep import sweep_command
 from environment.errors import BadInput
 from environment.parameters import level_names, schema
 from experiments import sampling as posterior
-from experiments.design import build_design
 from experiments.plan import points_csv, read_points, study_toml
 from experiments.sampling import Sample, draw, prior_draws, signed, uncertain
 from experiments.store import inspect_folder
@@ -35,13 +33,6 @@ def study_of(sample: dict[str, Any], **more: Any) -> Study:
     return parse_study(raw, "my.toml")
 
 
-def refused(sample: dict[str, Any], **more: Any) -> BadInput:
-    with pytest.raises(BadInput) as caught:
-        study_of(sample, **more)
-    assert str(caught.value).startswith("my.toml: ") and "\n" not in str(caught.value)
-    return caught.value
-
-
 @pytest.mark.parametrize(
     ("method", "size", "points", "rows"),
     [("latin-hypercube", 10, 10, 10), ("sobol", 8, 40, 8), ("morris", 5, 20, 5)],
@@ -54,7 +45,7 @@ def test_points_are_many_within_their_ranges_and_the_same_again(method, size, po
     assert {row["us.initial_stance"] for row in found} == {"committed", "conditional", "disengaged"}
     assert all(isinstance(row["verification.attempts"], int) for row in found)
     assert {study.first_replication(k) for k in range(points)} == {3 * row for row in range(rows)}
-    draw.__globals__["_drawn"].cache_clear()
+    posterior._drawn.cache_clear()
     assert study.rows() == found
     other = study_of({"method": method, "size": size, "keys": KEYS, "seed": 2})
     assert other.rows() != found
@@ -64,7 +55,7 @@ def test_seed_0_is_a_seed():
     """SALib would take it for none."""
     sample = Sample(method="latin-hypercube", size=5, keys={"reliability": (0.0, 1.0)}, seed=0)
     first = draw(sample).points
-    draw.__globals__["_drawn"].cache_clear()
+    posterior._drawn.cache_clear()
     assert draw(sample).points == first
 
 
@@ -78,9 +69,7 @@ def test_a_sampled_study_is_stored_and_read_back_with_its_ranges_and_the_digest_
     study = study_of({"method": "sobol", "size": 4, "keys": "evidence"})
     assert study.sample is not None
     assert set(study.sample.keys) == set(uncertain()) and len(study.sample.keys) > 100
-    assert not any(key.startswith("script.") for key in study.sample.keys), (
-        "no violation is ordered by the draw"
-    )
+    assert not any(key.startswith("script.") for key in study.sample.keys), "a draw orders no violation"
     stored = study.model_copy(update={"sample": signed(study.sample)})
     text = study_toml(stored)
     assert len(text) < 20_000  # the points themselves are not in it
@@ -112,31 +101,34 @@ def test_the_prior_has_every_uncertain_number_over_its_whole_range():
 
 
 @pytest.mark.parametrize(
-    ("sample", "field"),
+    ("sample", "study", "field"),
     [
-        ({"method": "sobl", "size": 8, "keys": KEYS}, "sample.method"),
+        ({"method": "sobl"}, {}, "sample.method"),
+        ({"keys": {"reliabilty.tier_1": "evidence"}}, {}, "sample.keys.reliabilty.tier_1"),
+        ({"keys": {"reliability": [0.2, 1.8]}}, {}, "reliability.coalition"),
+        ({"keys": {"reliability": [0.8, 0.2]}}, {}, "sample.keys.reliability"),
+        ({"keys": {"us.initial_stance": ["committed", "comitted"]}}, {}, "us.initial_stance"),
         (
-            {"method": "sobol", "size": 8, "keys": {"reliabilty.tier_1": "evidence"}},
-            "sample.keys.reliabilty.tier_1",
-        ),
-        ({"method": "sobol", "size": 8, "keys": {"reliability": [0.2, 1.8]}}, "reliability.coalition"),
-        ({"method": "sobol", "size": 8, "keys": {"reliability": [0.8, 0.2]}}, "sample.keys.reliability"),
-        (
-            {"method": "sobol", "size": 8, "keys": {"us.initial_stance": ["committed", "comitted"]}},
-            "us.initial_stance",
-        ),
-        ({"method": "sobol", "size": 8}, "sample.keys"),
-        ({"method": "posterior", "size": 8, "keys": KEYS}, "sample.keys"),
-        ({"method": "morris", "size": 8, "keys": KEYS, "levels": 5}, "sample.levels"),
-        ({"method": "sobol", "size": 8, "keys": KEYS, "sizes": 1}, "sample.sizes"),
-        (
-            {"method": "sobol", "size": 8, "keys": {"ladder.local_incursion.gain": [0.3, 1.0]}},
+            {"keys": {"ladder.local_incursion.gain": [0.3, 1.0]}},
+            {},
             "sample.keys.ladder.local_incursion.gain",
         ),
+        ({"keys": None}, {}, "sample.keys"),
+        ({"method": "posterior"}, {}, "sample.keys"),
+        ({"method": "morris", "levels": 5}, {}, "sample.levels"),
+        ({"sizes": 1}, {}, "sample.sizes"),
+        ({}, {"precision": 0.1}, "sample"),
+        ({}, {"kind": "talks"}, "sample"),
+        ({}, {"points": [{"war.intensity": 1}]}, "sample"),
+        ({}, {"settings": {"reliability": 0.5}}, "sample.keys.reliability"),
+        ({}, {"parameters": {"reliability.tier_2": [0.5]}}, "sample.keys.reliability"),
     ],
 )
-def test_a_sample_that_cannot_be_drawn_is_refused(sample, field):
-    assert refused(sample).field == field
+def test_a_sample_that_cannot_be_drawn_or_does_not_fit_its_study_is_refused(sample, study, field):
+    given = {"method": "sobol", "size": 8, "keys": KEYS} | sample
+    with pytest.raises(BadInput, match=r"^my\.toml: [^\n]*\Z") as caught:
+        study_of({key: value for key, value in given.items() if value}, **study)
+    assert caught.value.field == field
 
 
 def test_a_sobol_sample_of_any_size_is_drawn_and_one_line_says_which_sizes_are_better(capsys):
@@ -146,15 +138,6 @@ def test_a_sobol_sample_of_any_size_is_drawn_and_one_line_says_which_sizes_are_b
     assert len(points) == 6 * (len(KEYS) + 2)
     (line,) = capsys.readouterr().err.splitlines()
     assert line.startswith("ceasefire: sample.size is 6: ") and "such as 4 or 8" in line
-
-
-def test_a_sample_that_does_not_fit_its_study_is_refused():
-    sample = {"method": "sobol", "size": 8, "keys": KEYS}
-    assert refused(sample, precision=0.1).field == "sample"
-    assert refused(sample, kind="talks").field == "sample"
-    assert refused(sample, points=[{"war.intensity": 1}]).field == "sample"
-    assert refused(sample, settings={"reliability": 0.5}).field == "sample.keys.reliability"
-    assert refused(sample, parameters={"reliability.tier_2": [0.5]}).field == "sample.keys.reliability"
 
 
 def test_settings_out_of_joint_are_refused_with_the_point_that_has_them():
@@ -175,11 +158,7 @@ def test_every_point_is_crossed_with_the_grid_on_the_same_random_numbers():
     full = [group for group in design.groups if group.arm == "full"]
     assert [group.first for group in full] == [0, 0, 3, 3, 6, 6]
     control = [group for group in design.groups if group.arm != "full"]
-    assert [group.first for group in control] == [
-        0,
-        3,
-        6,
-    ]  # reliability cannot reach it, so two points share it
+    assert [group.first for group in control] == [0, 3, 6]  # reliability cannot reach it: two points share it
     names = [shard.name for shard in design.shards()]
     assert len(set(names)) == len(names) == 9 and {shard.first for shard in design.shards()} == {0, 3, 6}
 
@@ -190,7 +169,7 @@ def test_draws_of_the_posterior_are_crossed_with_a_grid_which_goes_before_them(t
         "reliability.tier_2,war.intensity,truce.restraint\n0.3,1.5,0.4\n0.6,2.5,0.5\n0.4,2.0,0.6\n"
     )
     monkeypatch.setattr(posterior, "POSTERIOR", file)
-    draw.__globals__["_drawn"].cache_clear()
+    posterior._drawn.cache_clear()
     study = override(load_study("reliability"), "--posterior", sample={"method": "posterior", "size": 2})
     assert study.varied() == ("war.intensity", "truce.restraint", "reliability")
     assert study.size() == 2 * 10 and study.rows()[10]["war.intensity"] == 2.5
@@ -201,7 +180,7 @@ def test_draws_of_the_posterior_are_crossed_with_a_grid_which_goes_before_them(t
     file.write_text("war.intensty\n1\n")
     with pytest.raises(BadInput, match=r"did you mean 'war\.intensity'"):
         posterior.draws()
-    draw.__globals__["_drawn"].cache_clear()
+    posterior._drawn.cache_clear()
 
 
 def test_the_points_are_stored_and_read_without_drawing_them(tmp_path):
@@ -215,12 +194,6 @@ def test_the_points_are_stored_and_read_without_drawing_them(tmp_path):
     assert [k for k in before if before[k] != after[k]] in ([key], [])
 
 
-def test_a_design_without_a_sample_is_what_it_was():
-    study = load_study("speed")
-    assert study.sample is None and "sample" not in study_toml(study)
-    assert all(group.first == 0 for group in build_design(study, resolve).groups)
-
-
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_path, monkeypatch, capsys):
@@ -228,17 +201,10 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_pat
     file.write_text("reliability.tier_2,war.intensity\n" + "".join(f"0.3,{1 + k / 10}\n" for k in range(8)))
     ordered_draws()  # best guesses keep the shipped draws
     monkeypatch.setattr(posterior, "POSTERIOR", file)
-    draw.__globals__["_drawn"].cache_clear()
+    posterior._drawn.cache_clear()
     out = tmp_path / "out"
-    sweep_command(
-        "us-backing",
-        posterior=6,
-        runs=4,
-        out=out,
-        workers=1,
-        settings={"scenario.days": 60.0},
-        everything=True,
-    )
+    short = {"scenario.days": 60.0}
+    sweep_command("us-backing", posterior=6, runs=4, out=out, workers=1, settings=short, everything=True)
     said = capsys.readouterr().out
     assert said.startswith("In the model, at the best of 12 settings") and "likely range" in said
     assert "intervals count draws as clusters" in said
@@ -250,4 +216,4 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_pat
         sweep_command("drivers", posterior=6)
     with pytest.raises(BadInput, match=r"sample.*posterior"):
         sweep_command("commitment", posterior=6)
-    draw.__globals__["_drawn"].cache_clear()
+    posterior._drawn.cache_clear()

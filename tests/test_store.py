@@ -6,14 +6,17 @@ import hashlib
 import json
 import math
 import os
+import shutil
 import tomllib
 from pathlib import Path
 from typing import Any
 
 import pandas as pd
+import pyarrow.parquet as pq
 import pytest
 from toy_engines import Scenario, resolve, simulate_at_once
 
+from commands.sweep_results import NarrowEnough, conclude
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
 from experiments.folder import (
     Lease,
@@ -28,6 +31,8 @@ from experiments.identity import SEMANTICS
 from experiments.store import load
 from experiments.study import NESTED, Study, parse_study
 from experiments.sweep import compare_study, run_sweep
+from tests.command_line import printed
+from tests.stored_sweeps import digests, stored
 
 
 def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
@@ -36,27 +41,14 @@ def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
     return row | {"cases": int(row["violence"]), "odd": 0 if replication < 60 else 0.5}
 
 
-STUDY = parse_study(
-    {
-        "name": "small",
-        "title": "Small",
-        "question": "Does it store?",
-        "runs": 70,
-        "arms": NESTED,
-        "parameters": {"reliability": [0, 0.5], "stance": ["firm", "loose"]},
-    },
-    "test",
-)
+PARAMETERS = {"reliability": [0, 0.5], "stance": ["firm", "loose"]}
+STUDY = parse_study({"name": "small", "runs": 70, "arms": NESTED, "parameters": PARAMETERS}, "test")
 
 
 def sweep(out: Path, study: Study = STUDY, **options: Any) -> Path:
     return run_sweep(
         study, out, progress=False, **{"simulate": simulate, "resolve": resolve, "seed": 3, **options}
     )
-
-
-def contents(folder: Path) -> dict[str, bytes]:
-    return {path.name: path.read_bytes() for path in sorted(folder.glob("runs/*"))}
 
 
 @pytest.fixture(scope="module")
@@ -76,13 +68,16 @@ def test_the_folder_holds_what_is_promised(folder):
     assert {"versions", "git", "rules", "seed", "machine", "scenarios"} <= set(provenance)
 
 
-def test_runs_are_the_same_bytes_for_any_number_of_workers(folder, tmp_path):
-    for workers in (1, 3):
-        assert contents(sweep(tmp_path / str(workers), workers=workers)) == contents(folder)
+@pytest.mark.usefixtures("unrendered")
+def test_runs_and_effects_are_the_same_bytes_for_any_number_of_workers(folder, tmp_path):
+    one, three = (sweep(tmp_path / str(workers), workers=workers) for workers in (1, 3))
+    conclude(one)
+    conclude(three)
+    assert stored(one) == stored(three) and digests(one / "runs") == digests(folder / "runs")
 
 
 def test_another_seed_gives_other_bytes(folder, tmp_path):
-    assert contents(sweep(tmp_path / "other", seed=4)) != contents(folder)
+    assert digests(sweep(tmp_path / "other", seed=4) / "runs") != digests(folder / "runs")
 
 
 def test_rows_are_one_a_run_in_the_order_of_the_design(folder):
@@ -100,8 +95,6 @@ def test_rows_are_one_a_run_in_the_order_of_the_design(folder):
 
 
 def test_an_outcome_has_one_type_in_all_shards(folder):
-    import pyarrow.parquet as pq
-
     files = list(folder.glob("runs/*"))
     assert len({str(pq.read_schema(path).remove_metadata()) for path in files}) == 1
     said = [pq.read_schema(path).metadata for path in files]
@@ -135,22 +128,14 @@ def test_rows_hold_no_time_host_or_path(folder, tmp_path):
 
 
 def test_every_file_is_in_the_ledger_with_its_digest(folder):
-    entries = read_ledger(folder)
-    files = {
-        path.relative_to(folder).as_posix()
-        for room in ("runs", "failures")
-        for path in (folder / room).iterdir()
-    }
-    assert set(entries) == files | {"study.toml", "provenance.json"}
-    for name, entry in entries.items():
-        assert hashlib.sha256((folder / name).read_bytes()).hexdigest() == entry["sha256"]
+    entries, files = read_ledger(folder), digests(folder)
+    del files["ledger"]
+    assert {name: entry["sha256"] for name, entry in entries.items()} == files
     assert sum(entry["rows"] for entry in entries.values()) == len(load(folder))
 
 
 @pytest.fixture
 def copy(folder, tmp_path):
-    import shutil
-
     return Path(shutil.copytree(folder, tmp_path / "copy"))
 
 
@@ -188,29 +173,17 @@ def test_a_folder_that_is_not_ours_is_not_read(tmp_path):
         load(tmp_path)
 
 
-def tree(folder: Path) -> list[tuple[str, bytes | None]]:
-    return [(str(p), p.read_bytes() if p.is_file() else None) for p in sorted(folder.rglob("*"))]
-
-
-def test_a_foreign_folder_is_refused_and_nothing_is_written(tmp_path):
-    foreign = tmp_path / "thesis"
-    foreign.mkdir()
-    (foreign / "chapter.tex").write_text("text")
+def test_a_foreign_or_finished_folder_is_refused_and_nothing_is_written(copy, tmp_path):
+    (tmp_path / "thesis").mkdir()
+    (tmp_path / "thesis" / "chapter.tex").write_text("text")
     (tmp_path / "file").write_text("text")
     (tmp_path / "link").symlink_to(tmp_path / "nowhere")
-    before = tree(tmp_path)
-    for bad in (foreign, tmp_path / "file", tmp_path / "link", tmp_path / "file" / "below"):
+    before = digests(tmp_path), set(tmp_path.rglob("*"))
+    for bad in (copy, "thesis", "file", "link", "file/below"):
         with pytest.raises(BadInput) as caught:
-            sweep(bad)
+            sweep(tmp_path / bad)
         assert caught.value.field == "--out"
-    assert tree(tmp_path) == before
-
-
-def test_a_finished_folder_is_refused(folder):
-    before = tree(folder)
-    with pytest.raises(BadInput):
-        sweep(folder)
-    assert tree(folder) == before
+    assert (digests(tmp_path), set(tmp_path.rglob("*"))) == before
 
 
 @pytest.mark.parametrize(
@@ -245,16 +218,13 @@ def test_of_two_writers_at_the_same_moment_one_is_told_who_the_other_is(tmp_path
     assert list((tmp_path / "out").iterdir()) == []
 
 
-def test_the_default_folder_is_the_first_that_is_free(tmp_path):
+def test_the_default_folder_is_the_first_that_is_free_and_the_last_is_gone_on_with(tmp_path):
+    assert last_folder(STUDY, 3, tmp_path) == tmp_path / "small-seed3"
     for name in ("small-seed3", "small-seed3-2", "small-seed3-3"):
         found = free_folder(STUDY, 3, tmp_path)
         assert found == tmp_path / name
         found.mkdir()
         assert last_folder(STUDY, 3, tmp_path) == found
-
-
-def test_the_default_folder_to_go_on_with_is_the_first_where_there_is_none(tmp_path):
-    assert last_folder(STUDY, 3, tmp_path) == tmp_path / "small-seed3"
 
 
 def test_a_file_placed_again_counts_as_the_last(tmp_path):
@@ -279,28 +249,18 @@ def clash(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
 
 
 @pytest.mark.usefixtures("unrendered")
-@pytest.mark.slow
-def test_effect_csv_is_the_same_for_any_number_of_workers(folder, tmp_path):
-    from commands.sweep_results import conclude
-
-    copies = [sweep(tmp_path / str(workers), workers=workers) for workers in (1, 3)]
-    for copy in copies:
-        study, table, failed = conclude(copy)
-        assert failed == int((load(copy)["status"] == "failed").sum()) > 0
-        assert len(table) == 4 * len(study.outcomes)
-    first, second = ((copy / "effect.csv").read_bytes() for copy in copies)
-    assert first == second
-    rows = pd.read_csv(copies[0] / "effect.csv")
+def test_effect_csv_has_a_row_for_each_point_and_outcome(copy):
+    study, table, failed = conclude(copy)
+    assert failed == (load(copy)["status"] == "failed").sum() > 0 and len(table) == 4 * len(study.outcomes)
+    rows = pd.read_csv(copy / "effect.csv")
+    assert set(rows["parameter"]) == {"reliability;stance"}
     assert list(rows["value"][:4]) == ["0;firm", "0;loose", "0.5;firm", "0.5;loose"]
     assert rows["effect"][0] == rows["low"][0] == rows["high"][0] == 0
-    assert rows["effect"][2] == pytest.approx(0.25)
-    assert (copies[0] / "figures" / "effect.svg").is_file()
+    assert rows["effect"][2] == pytest.approx(0.25) and (copy / "figures" / "effect.svg").is_file()
 
 
 @pytest.mark.usefixtures("unrendered")
 def test_frameworks_are_compared_side_by_side(tmp_path):
-    from commands.sweep_results import conclude
-
     study = compare_study(["multi-tier", "article-5"], {"reliability": 0.5})
     folder = sweep(tmp_path / "out", study, runs=20)
     _, table, _ = conclude(folder)
@@ -314,8 +274,6 @@ def broken(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
 
 
 def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
-    from commands.sweep_results import NarrowEnough, conclude
-
     folder = sweep(tmp_path / "out", simulate=broken, runs=4, workers=1)
     with pytest.raises(
         RunFailed, match=r"all 56 runs failed.*\n?.*ArithmeticError: luck never came\n  ceasefire"
@@ -326,15 +284,9 @@ def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
 
 
 def test_the_seed_of_a_study_file_counts_unless_another_is_given(tmp_path, monkeypatch):
-    import commands.sweep
-    from ceasefire import main
-
     seeds = []
-    monkeypatch.setattr(
-        commands.sweep, "_run", lambda study, given, _: seeds.append((study.seed, given.seed))
-    )
-    text = 'name = "x"\ntitle = "X"\nquestion = "?"\nseed = 7\nparameters.reliability = [0.5]\n'
-    (tmp_path / "study.toml").write_text(text)
+    monkeypatch.setattr("commands.sweep._run", lambda study, given, _: seeds.append((study.seed, given.seed)))
+    (tmp_path / "study.toml").write_text("seed = 7\nparameters.reliability = [0.5]\n")
     for words in ([], ["--seed", "9"]):
-        main(["sweep", str(tmp_path / "study.toml"), *words], standalone_mode=False)
+        printed("sweep", str(tmp_path / "study.toml"), *words)
     assert seeds == [(7, None), (7, 9)]

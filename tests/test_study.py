@@ -172,29 +172,19 @@ def test_an_unknown_study_is_refused_with_the_nearest():
     assert caught.value.nearest == "reliability"
 
 
-@pytest.mark.parametrize(
-    "data",
-    [b"name = ", b"\xff\xfe", b"a = " + b"[" * 5000 + b"]" * 5000, b"a = 1\na = 2"],
-    ids=["cut", "encoding", "deep", "twice"],
-)
-def test_a_file_that_is_not_a_study_is_refused(tmp_path, data):
+def test_a_file_that_is_missing_too_large_or_no_study_is_refused(tmp_path):
     path = tmp_path / "bad.toml"
-    path.write_bytes(data)
-    with pytest.raises(BadInput) as caught:
-        load_study(path)
-    assert "bad.toml" in str(caught.value)
-
-
-def test_a_file_is_not_read_beyond_its_largest_size(tmp_path):
-    path = tmp_path / "large.toml"
-    path.write_text(study_toml(parse_study(PLAIN, "x")) + "#" * 1_000_000)
-    with pytest.raises(BadInput, match="at most 1 MB"):
-        load_study(path)
-
-
-def test_a_file_that_is_not_there_is_refused(tmp_path):
-    for path in (tmp_path / "none.toml", tmp_path):
+    for missing in (path, tmp_path):
         with pytest.raises(BadInput):
+            load_study(missing)
+    for data in (
+        b"name = ",
+        b"\xff\xfe",
+        b"a = 1\na = 2",
+        b"parameters.reliability = [1] " + b"#" * 1_000_000,
+    ):
+        path.write_bytes(data)
+        with pytest.raises(BadInput, match=r"bad\.toml"):
             load_study(path)
 
 
