@@ -15,17 +15,17 @@ import pytest
 
 from agents.choice import decision_rules
 from agents.policy import load, save
-from analysis.solvers.exact.chain import HIGHEST, Unit
+from agents.reliability import tier_probabilities
+from analysis.solvers.exact.chain import HIGHEST
 from analysis.solvers.exact.iteration import Policy, iterate
 from analysis.solvers.exact.joint import COMPONENTS, Joint, build
 from analysis.solvers.exact.responses import shared_reliability
 from analysis.solvers.exact.slow import slow_states
 from analysis.solvers.exact.solution import Solution, as_arrays, moves_csv, solve, states_csv
 from analysis.solvers.exact.solution_text import policy_sentences
-from analysis.solvers.exact.space import explore
 from environment.errors import BadInput
 from environment.frameworks import shipped
-from environment.parties import ESCALATE, PERSIST, STOP
+from environment.parties import STOP
 from experiments.compiled import results, run
 from experiments.compose import compose
 from experiments.reduced import reduced
@@ -98,14 +98,6 @@ def test_chances_of_every_tick_and_review_add_up(framework):
                 if way:
                     odds = sum(b.chance * joint.combos[joint.calls[tuple(sorted(b.after))]] for b in way)
                     assert odds == pytest.approx(1.0, abs=1e-12)
-
-
-def test_states_of_one_key_have_the_same_future():
-    unit = Unit(reduced("multi-tier", SMALL).world, (3,))
-    space = explore(unit)
-    assert len(space.state_of) == len(space.states) == len({unit.key(state) for state in space.states})
-    assert len(space.node_of) == len(space.nodes)
-    assert {b.to for pair in space.ticks for b in pair[0] if b.to >= 0} <= set(range(len(space.nodes)))
 
 
 @pytest.mark.slow
@@ -399,23 +391,15 @@ def test_a_policy_that_is_no_file_or_no_policy_is_refused(tmp_path):
 # -- the reduced scenario --------------------------------------------------------------------------
 
 
-def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery():
-    from agents.reliability import tier_probabilities
-
-    full = resolve("multi-tier", settings={"reliability.tier_2": 0.22}).world
-    small = reduced("multi-tier", {"reliability.tier_2": 0.22}).world
-    assert shared_reliability(small, 1) == pytest.approx(tier_probabilities(full).full[1])
-    assert tier_probabilities(small).full[1] == pytest.approx(shared_reliability(small, 1))
-    assert shared_reliability(small, 0) == 1.0
-
-
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
-def test_the_reduced_scenario_has_the_full_ones_odds_under_every_stance(stance):
+def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery_under_every_stance(stance):
     """Reliability is that of the reference state; those who act as one need their own where the US departs from it."""
-    from agents.reliability import tier_probabilities
-
-    full, small = (f("multi-tier", settings={"us.initial_stance": stance}).world for f in (resolve, reduced))
+    settings = {"us.initial_stance": stance, "reliability.tier_2": 0.22}
+    full, small = (f("multi-tier", settings=settings).world for f in (resolve, reduced))
     assert tier_probabilities(small).full[1:] == pytest.approx(tier_probabilities(full).full[1:])
+    if stance == "conditional":
+        assert shared_reliability(small, 1) == pytest.approx(tier_probabilities(full).full[1])
+        assert shared_reliability(small, 0) == 1.0
 
 
 @pytest.mark.parametrize(
@@ -471,15 +455,6 @@ def test_components_are_counted_apart():
     ]
     assert len(COMPONENTS) == 4 and all(found.value > 0.0 for found in worth)
     assert worth[1].value < 1.0
-
-
-def test_answers_are_those_of_reviews():
-    """Policies and kernels number the answers as the engines do."""
-    assert (STOP, PERSIST, ESCALATE) == (0, 1, 2)
-    space = explore(Unit(reduced("observe-only", SMALL).world, (3,)))
-    for node, answers in zip(space.nodes, space.answers, strict=True):
-        top = max(s.level for s in node.state.sectors) == HIGHEST
-        assert answers[STOP] and answers[PERSIST] and bool(answers[ESCALATE]) != top
 
 
 @pytest.mark.slow

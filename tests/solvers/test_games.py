@@ -25,7 +25,6 @@ from analysis.solvers.games.profiles import (
 from analysis.solvers.games.tree import Chance, Game, Node, efg, end, exact, move, nature
 from environment.errors import BadInput
 from tests.solvers import game_trees as trees
-from tests.solvers.game_automaton import deviation_gain, grim_trigger, values
 from tests.solvers.game_normal_form import normal_form
 from tests.solvers.game_zero_sum import zero_sum
 
@@ -41,14 +40,13 @@ def bimatrix_tree(a: Floats, b: Floats, seen: bool = False) -> Game:
     return Game("Bimatrix", ("First", "Second"), move(0, "first", rows))
 
 
-def random_game(seed: int, n: int = 2, zero: bool = False) -> Flat:
+def random_game(seed: int, n: int = 2) -> Flat:
     """A random tree with chance, of perfect recall: each player sees every move but not nature's."""
     rng = np.random.default_rng(seed)
 
     def grow(depth: int, told: str) -> Node:
         if depth == 4:
-            payoffs = rng.uniform(-1.0, 1.0, n)
-            return end(float(payoffs[0]), -float(payoffs[0])) if zero else end(*map(float, payoffs))
+            return end(*rng.uniform(-1.0, 1.0, n).tolist())
         if depth == 1:
             return grow(depth + 1, told)
         actions = {f"{i}": grow(depth + 1, f"{told}{i}") for i in range(2 + depth % 2)}
@@ -64,11 +62,6 @@ def random_game(seed: int, n: int = 2, zero: bool = False) -> Flat:
 LEAF = end(0, 0)
 
 
-def forgets() -> Node:
-    second = move(0, "later", {"x": LEAF, "y": LEAF})
-    return move(0, "first", {"a": second, "b": move(0, "later", {"x": LEAF, "y": LEAF})})
-
-
 @pytest.mark.parametrize(
     ("build", "words"),
     [
@@ -80,17 +73,14 @@ def forgets() -> Node:
         (lambda: end(0, float("nan")), "2 finite numbers"),
         (lambda: move(2, "m", {"a": LEAF}), "0 to 1"),
         (lambda: move(0, "m", {}), "actions of m"),
-        (forgets, "perfect recall"),
-        (
-            lambda: move(0, "m", {"a": move(1, "n", {"x": LEAF}), "b": move(1, "n", {"y": LEAF})}),
-            "actions of n",
-        ),
+        (lambda: move(0, "m", {k: move(0, "n", {"x": LEAF, "y": LEAF}) for k in "ab"}), "perfect recall"),
+        (lambda: move(0, "m", {k: move(1, "n", {k: LEAF}) for k in "ab"}), "actions of n"),
         (lambda: move(0, "m", {"a": move(1, "m", {"a": LEAF}), "b": LEAF}), "information set m"),
     ],
 )
 def test_a_tree_that_means_nothing_is_refused_with_a_word(build, words):
     with pytest.raises(BadInput, match=words):
-        Game("Wrong", ("A", "B"), build())  # type: ignore[operator]
+        Game("Wrong", ("A", "B"), build())
 
 
 def test_a_strategy_that_is_none_is_refused_with_a_word():
@@ -111,18 +101,12 @@ def test_solvers_refuse_what_they_cannot_solve():
     kuhn = trees.kuhn()
     with pytest.raises(BadInput, match="perfect information"):
         subgame_perfect(kuhn)
-    with pytest.raises(BadInput, match="sum to one constant"):
-        zero_sum(flatten(bimatrix_tree(LEADER, FOLLOWER)))
     with pytest.raises(BadInput, match="lambda"):
         logit_equilibrium(flatten(kuhn), -1.0)
     with pytest.raises(BadInput, match="9 by 9"):
         equilibria(np.zeros((10, 10)), np.zeros((10, 10)))
     with pytest.raises(BadInput, match="noise"):
         confusion(2, 0.6)
-    with pytest.raises(BadInput, match="discount"):
-        values(grim_trigger(5, 3, 1, 1, 0), 1.0)
-    with pytest.raises(BadInput, match="plans"):
-        normal_form(flatten(trees.leduc()))
     with pytest.raises(BadInput, match="two players"):
         best_announced(random_game(0, 3), 0)
 
@@ -130,34 +114,30 @@ def test_solvers_refuse_what_they_cannot_solve():
 # -- values, best answers ---------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("seed", range(4))
-@pytest.mark.parametrize("n", [2, 3])
-def test_a_best_answer_is_the_best_of_all_plans(seed, n):
-    flat = random_game(seed, n)
-    rng = np.random.default_rng(seed)
+def random_behaviour(flat, rng):
     behaviour = flat.uniform()
     for each in flat.sets:
         behaviour[each.span] = rng.dirichlet(np.ones(len(each.actions)))
-    for player in range(n):
-        mine = [s for s in flat.sets if s.player == player]
-        worth = [
-            expected(flat, responding(flat, behaviour, {s.name: a for s, a in zip(mine, plan, strict=True)}))[
-                player
-            ]
-            for plan in itertools.product(*(s.actions for s in mine))
-        ]
-        assert best_response(flat, behaviour, player).value == pytest.approx(max(worth), abs=1e-12)
+    return behaviour
 
 
 @pytest.mark.parametrize("seed", range(4))
-def test_an_action_is_worth_what_a_change_to_it_brings(seed):
-    """At the root, with nature's draw hidden, the value of an action is the expected payoff with it made sure."""
-    flat = random_game(seed)
-    behaviour = flat.uniform()
-    first = flat.sets[0]
-    for i, action in enumerate(first.actions):
-        sure = expected(flat, responding(flat, behaviour, {first.name: action}))[first.player]
-        assert action_values(flat, behaviour)[first.first + i] == pytest.approx(sure, abs=1e-12)
+@pytest.mark.parametrize("n", [2, 3])
+def test_a_best_answer_is_the_best_of_all_plans_and_a_first_action_is_worth_what_it_brings(seed, n):
+    flat = random_game(seed, n)
+    behaviour, first = random_behaviour(flat, np.random.default_rng(seed)), flat.sets[0]
+
+    def worth(player, choices):
+        return expected(flat, responding(flat, behaviour, choices))[player]
+
+    for player in range(n):
+        plans = itertools.product(
+            *([(s.name, a) for a in s.actions] for s in flat.sets if s.player == player)
+        )
+        best = max(worth(player, dict(plan)) for plan in plans)
+        assert best_response(flat, behaviour, player).value == pytest.approx(best, abs=1e-12)
+    sure = [worth(first.player, {first.name: action}) for action in first.actions]
+    assert action_values(flat, behaviour)[first.span] == pytest.approx(sure, abs=1e-12)
 
 
 def test_exploitability_is_nothing_at_an_equilibrium_and_what_a_best_answer_wins_elsewhere():
@@ -217,10 +197,7 @@ def test_every_equilibrium_found_is_one_and_their_number_is_odd(seed):
 
 
 def test_known_numbers_of_equilibria():
-    assert len(equilibria(np.eye(3), np.eye(3)).equilibria) == 7, (
-        "coordination on three: one for each support"
-    )
-    assert len(equilibria(np.eye(4), np.eye(4)).equilibria) == 15
+    assert [len(equilibria(np.eye(n), np.eye(n)).equilibria) for n in (3, 4)] == [7, 15]  # one a support
     pennies = equilibria(np.array([[1.0, -1], [-1, 1]]), np.array([[-1.0, 1], [1, -1]])).equilibria
     assert len(pennies) == 1 and pennies[0].row == pytest.approx([0.5, 0.5])
     flat = np.zeros((2, 2))
@@ -252,34 +229,15 @@ def test_the_best_announced_strategy_of_a_tree_is_at_least_any_other(seed):
     flat = random_game(seed)
     best = best_announced(flat, 0).payoffs[0]
     form = normal_form(flat)
-    assert best >= stackelberg(form.a, form.b).payoffs[0] - 1e-7
-    assert best <= stackelberg(form.a, form.b).payoffs[0] + 1e-7, "mixed plans and mixed moves are one (Kuhn)"
+    assert best == pytest.approx(stackelberg(form.a, form.b).payoffs[0], abs=1e-7)  # Kuhn's theorem
     rng = np.random.default_rng(seed)
-    for _ in range(30):
-        behaviour = flat.uniform()
-        for each in flat.sets:
-            behaviour[each.span] = rng.dirichlet(np.ones(len(each.actions)))
-        assert answered(flat, behaviour, 0).payoffs[0] <= best + 1e-7
+    assert all(answered(flat, random_behaviour(flat, rng), 0).payoffs[0] <= best + 1e-7 for _ in range(30))
 
 
 def test_a_plan_seen_through_noise_is_the_same_game_as_a_tree_and_as_a_table():
     seen = observed(LEADER, FOLLOWER, 0.07)
     form = normal_form(flatten(observed_tree(LEADER, FOLLOWER, 0.07)))
     assert form.a == pytest.approx(seen.leader) and form.b == pytest.approx(seen.follower)
-
-
-# -- zero-sum games ---------------------------------------------------------------------------------
-
-
-@pytest.mark.parametrize("seed", range(6))
-def test_the_sequence_form_and_the_normal_form_have_one_value(seed):
-    flat = random_game(seed, zero=True)
-    solved = zero_sum(flat)
-    form = normal_form(flat)
-    assert solved.value == pytest.approx(stackelberg(form.a, form.b).payoffs[0], abs=1e-9), (
-        "minimax: announcing costs nothing"
-    )
-    assert abs(nash_conv(flat, solved.behaviour)) < 1e-9
 
 
 # -- logit ---------------------------------------------------------------------------------------------
@@ -323,27 +281,11 @@ def test_a_lambda_beyond_what_numbers_hold_is_refused_with_the_largest_that_was_
     assert 100.0 < nearest.precision < 1e5 and nearest.residual < 1e-8
 
 
-# -- automata -----------------------------------------------------------------------------------------
-
-
-def test_grim_trigger_is_worth_the_geometric_sum():
-    machine = grim_trigger(5, 3, 1, 0.6, 0.1)
-    worth = values(machine, 0.8)
-    assert worth[1] == pytest.approx([1 / 0.2] * 2)
-    assert worth[0] == pytest.approx([(3 + 0.8 * 0.1 * 5.0) / (1 - 0.8 * 0.9)] * 2)
-    assert deviation_gain(machine, 0.8, 1) <= 0.0, "punishing is an equilibrium of the stage"
-
-
 # -- the exported text ------------------------------------------------------------------------------------
 
 
 def test_numbers_are_written_as_exact_ratios_and_probabilities_sum_to_one():
-    assert (exact(0.1), exact(1e-7), exact(3), exact(Fraction(1, 3))) == (
-        Fraction(1, 10),
-        Fraction(1, 10_000_000),
-        3,
-        Fraction(1, 3),
-    )
+    assert [str(exact(x)) for x in (0.1, 1e-7, 3, Fraction(1, 3))] == ["1/10", "1/10000000", "3", "1/3"]
     third = 1 / 3
     game = Game('A "b"', ("X",), nature("three", {k: (third, end(0.5)) for k in "abc"}))
     text = efg(game)

@@ -22,7 +22,6 @@ from analysis.solvers.games.logit import logit_equilibrium
 from analysis.solvers.games.profiles import action_values, best_response, responding
 from analysis.solvers.games.tree import Game, Node, Number, end, move, nature
 from tests.solvers import game_trees as trees
-from tests.solvers.game_automaton import deviation_gain, grim_trigger
 from tests.solvers.game_normal_form import normal_form
 from tests.solvers.game_zero_sum import zero_sum
 
@@ -164,10 +163,8 @@ def critical_risk(v: float, loss: float) -> Numbers:
 
     def presses(risk: float) -> bool:
         on = nature("disaster", {"yes": (risk, end(-loss)), "no": (1.0 - risk, end(v))})
-        return (
-            subgame_perfect(move(0, "crisis", {"back down": end(0.0), "press on": on})).choices["crisis"]
-            == "press on"
-        )
+        found = subgame_perfect(move(0, "crisis", {"back down": end(0.0), "press on": on}))
+        return found.choices["crisis"] == "press on"
 
     return [switch(presses, 0.0, 1.0)]
 
@@ -309,10 +306,8 @@ def smallest_run(a: float, b: float, g: float, c: float) -> Numbers:
     for n in range(1000):
         answered = a / (a + b + n)
         tried = nature("answered", {"yes": (answered, end(-c)), "no": (1.0 - answered, end(g))})
-        if (
-            subgame_perfect(move(0, "violator", {"comply": end(0.0), "violate": tried})).choices["violator"]
-            == "violate"
-        ):
+        found = subgame_perfect(move(0, "violator", {"comply": end(0.0), "violate": tried}))
+        if found.choices["violator"] == "violate":
             return [float(n)]
     return [math.nan]
 
@@ -367,9 +362,22 @@ def bluff_closed(n: float, p: float, b: float) -> Numbers:
 
 
 def patience(temptation: float, reward: float, punishment: float, d: float, a: float) -> Numbers:
-    """The least discount factor at which grim trigger is an equilibrium."""
-    machine = grim_trigger(temptation, reward, punishment, d, a)
-    return [switch(lambda discount: deviation_gain(machine, discount, 0) > 0.0, 0.0, 0.9999)]
+    """The least discount factor at which one cooperates against grim trigger; d and a are the odds of a bad signal.
+
+    To discount is to be paid for the last period alone, where the game goes on with that probability.
+    """
+
+    def defects(discount: float) -> bool:
+        node: Node = end(reward)
+        for period in range(60):
+            choices = {}
+            for action, now, bad in (("cooperate", reward, a), ("defect", temptation, d)):
+                signal = nature("signal", {"bad": (bad, end(punishment)), "good": (1.0 - bad, node)})
+                choices[action] = nature("on", {"no": (1.0 - discount, end(now)), "yes": (discount, signal)})
+            node = move(0, f"{period}", choices)
+        return subgame_perfect(node).choices["59"] == "defect"
+
+    return [switch(defects, 0.1, 0.9, steps=24)]
 
 
 def patience_closed(temptation: float, reward: float, punishment: float, d: float, a: float) -> Numbers:
