@@ -468,7 +468,7 @@ def test_every_point_is_followed_for_its_own_days(folder):
     varied = {"days": None, "parameters": {"scenario.days": (30.0, 90.0)}}
     other = replace(data.stored, study=data.stored.study.model_copy(update=varied))
     assert data.horizons == [60.0] * 3
-    assert replace(data, stored=other).horizons == [30.0, 90.0]
+    assert ReportData(other, data.runs, data.commands).horizons == [30.0, 90.0]
 
 
 def test_frameworks_behind_a_name_are_named(data):
@@ -487,7 +487,7 @@ def test_values_that_differ_in_signs_only_have_numbers_of_their_own(folder):
     names = ("< 24 h", "> 24 h", "later")
     study = data.stored.study.model_copy(update={"parameters": {"delay": names}})
     rows = data.primary.assign(parameter="delay", value=names)
-    other = replace(data, stored=replace(data.stored, study=study))
+    other = ReportData(replace(data.stored, study=study), data.runs, data.commands)
     table = effect_table(other, rows)
     assert [each.name.split(".", 2)[2] for each in table.numbers] == ["24-h-1", "24-h-2", "later"]
 
@@ -513,7 +513,9 @@ def test_shares_rest_on_the_runs_of_their_own_arm(folder):
     data = report_data(open_unchecked(folder))
     lost = (data.runs["arm"] == "full") & (data.runs["replication"] < 10)
     (table,) = (
-        each for each in effect_tables(replace(data, runs=data.runs[~lost])) if each.name == "endings"
+        each
+        for each in effect_tables(ReportData(data.stored, data.runs[~lost], data.commands))
+        if each.name == "endings"
     )
     assert {number.runs for number in table.numbers if "_before" in number.name} == {40}
     assert {number.runs for number in table.numbers if "_before" not in number.name} == {30}
