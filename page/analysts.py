@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import lru_cache
 from itertools import zip_longest
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
@@ -27,6 +27,7 @@ from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from environment.framework_text import clauses
 from environment.log import lines
+from environment.package_names import former_names
 from environment.parameters import COMBINED, Spec, devices_last, schema
 from environment.sentences import story
 from environment.toml_files import read_text
@@ -38,6 +39,9 @@ from experiments.keys import LOSS, VIOLATORS, violator_at
 from experiments.scenario import Scenario, shipped, title_and_summary, without_response
 from page.answers import simulate_arms
 from page.request import MOST_DAYS, PLAN, CeasefireRequest, own_framework
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 MOST_PAIRS = 1000
 """Pairs of one-year cease-fires in a comparison; of longer ones fewer."""
