@@ -9,6 +9,7 @@ from typing import Any
 
 from tabulate import tabulate
 
+from analysis.evidence.comparison import date_text
 from analysis.evidence.prediction import (
     FINDINGS,
     FRAMEWORKS,
@@ -90,7 +91,7 @@ def page(prediction: Prediction) -> str:
     words = {
         "answer": _answer(monitors, plan),
         "chance": _chance(monitors, plan),
-        "date": _day(date.fromisoformat(prediction["date"])),
+        "date": date_text(date.fromisoformat(prediction["date"])),
         "rules": prediction["rules"][:16],
         "tables": "\n\n".join(tables),
         "looks": listed([str(look) for look in LOOKS]),
@@ -118,7 +119,7 @@ def _chance(monitors: Mapping[str, Any], plan: Mapping[str, Any]) -> str:
     apart = "So these measures test the model; one cease-fire says little by them of whether the plan works."
     return (
         f"By day {LOOKS[-1]}, {own:.0%} of the model's own cease-fires with monitors alone miss one or more, and "
-        f"{plan['own_outside']:.0%} of those\nwith the plan, so one narrow miss is weak evidence. Held against the "
+        f"{plan['own_outside']:.0%} of those\nwith the plan, so one narrow miss is weak evidence. Compared with the "
         f"ranges of the other arrangement, {reverse:.0%} of those with monitors alone\nmiss one, and {other:.0%} of "
         "those with the plan." + (f" {apart}" if max(other, reverse) < 0.5 else "")
     )
@@ -149,7 +150,7 @@ def comparison(prediction: Prediction, observed: Observed, notes: list[str]) -> 
         ),
         *([waiting] if observed.look < observed.days < LOOKS[-1] else []),
         *(
-            [f"It began before the prediction of {_day(made)}, so it is no test of it."]
+            [f"It began before the prediction of {date_text(made)}, so it is no test of it."]
             * (observed.start <= made)
         ),
         "",
@@ -162,7 +163,7 @@ def comparison(prediction: Prediction, observed: Observed, notes: list[str]) -> 
             if own is not None
             else []
         ),
-        f"Prediction of {_day(made)}, digest {prediction['digest'][:16]}.",
+        f"Prediction of {date_text(made)}, digest {prediction['digest'][:16]}.",
         *([f"Data: {'; '.join(notes)}."] if notes else []),
     ]
     return "\n".join(lines)
@@ -182,7 +183,3 @@ def _value(name: str, value: float) -> str:
     if name == "return" and value == NEVER:
         return "none"
     return format(value, {"level": ".2f", "places": ".2f", "accused": ".0%"}.get(name, ".0f"))
-
-
-def _day(day: date) -> str:
-    return f"{day.day} {day:%B %Y}"

@@ -83,7 +83,6 @@ def measures(tally: Tally) -> dict[str, float]:
     former = _mean(before) or math.nan
     weekly = np.convolve(after, np.ones(WEEK) / WEEK, "valid") if len(after) >= WEEK else np.zeros(0)
     above = np.flatnonzero(weekly >= BACK * former - 1e-9)
-    loud = np.flatnonzero(~(after <= QUIET * former))
     back = float(above[0] + WEEK - 1) if len(above) else math.inf
     known = not math.isnan(former)
     return {
@@ -91,9 +90,14 @@ def measures(tally: Tally) -> dict[str, float]:
         "start": _mean(after[:FIRST_DAYS]) / former,
         "later": _mean(after[FIRST_DAYS:]) / former if len(after) >= 2 * FIRST_DAYS else math.nan,
         "back": back if known and len(weekly) else math.nan,
-        "quiet": float(np.diff([-1, *loud, len(after)]).max() - 1) if known else math.nan,
+        "quiet": longest_quiet(after, QUIET * former) if known else math.nan,
         "places": effective_places(tally, tally.day >= 0) / effective_places(tally, tally.day < 0),
     }
+
+
+def longest_quiet(daily: Floats, most: float) -> float:
+    """Most days in a row with at most so many violations."""
+    return float(np.diff([-1, *np.flatnonzero(daily > most), len(daily)]).max() - 1)
 
 
 def by_kind(tally: Tally) -> dict[str, float]:

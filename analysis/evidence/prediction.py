@@ -17,8 +17,9 @@ from typing import Any, NamedTuple
 import numpy as np
 import pandas as pd
 
+from analysis.evidence.comparison import central_range
 from analysis.evidence.events import Events
-from analysis.evidence.measures import FIRST_DAYS, WEEK, Tally, effective_places, written
+from analysis.evidence.measures import FIRST_DAYS, WEEK, Tally, effective_places, longest_quiet, written
 from environment.compiled_scenario import RUSSIA
 from environment.errors import BadInput
 from environment.log import Event
@@ -40,7 +41,6 @@ RETURNED, QUIET = 2.0, 0.5
 """Times the level of days 1 to 14 at which violence has returned, and up to which a day is quiet."""
 FINDINGS, LEAST = 5, 40
 """Attributed breaches that make a share, and simulated cease-fires that make a range."""
-TAILS = (0.025, 0.5, 0.975)
 MEASURES = {
     "level": "level: violations a day, times those of days 1 to 14",
     "return": "return: first day on which a week has twice that level",
@@ -74,7 +74,7 @@ def changes(tally: Tally, accused: Sequence[bool]) -> dict[str, float]:
             "level": float(later.mean() / first),
             "return": float(FIRST_DAYS + WEEK + above[0]) if len(above) else NEVER,
             "places": effective_places(tally, tally.day >= FIRST_DAYS) / effective_places(tally, early),
-            "quiet": float(np.diff([-1, *np.flatnonzero(later > QUIET * first), len(later)]).max() - 1),
+            "quiet": longest_quiet(later, QUIET * first),
         }
     return found
 
@@ -141,12 +141,11 @@ def predict(rows: Iterable[Mapping[str, Any]], runs: int, draws: int, seed: int,
 
 
 def _range(values: pd.Series[float], lasted: int) -> list[float]:
-    """Low end, median and high end, each a value that occurred; none if most cease-fires do not show the measure."""
-    known = values.dropna().to_numpy()
+    """The central range, rounded outwards; none if most cease-fires do not show the measure."""
+    known = np.asarray(values.dropna(), np.float64)
     if len(known) < max(LEAST, lasted / 4):
         return []
-    low, median = np.quantile(known, TAILS[:2], method="lower").tolist()
-    high = float(np.quantile(known, TAILS[2], method="higher"))
+    low, median, high = central_range(known)
     return [math.floor(100 * low) / 100, round(median, 2), math.ceil(100 * high) / 100]
 
 
