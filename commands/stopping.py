@@ -10,7 +10,7 @@ import signal
 import sys
 import threading
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -29,6 +29,8 @@ FILES = {"file", "framework", "names", "scenario", "study"}
 UNDONE = "Nothing was finished; the same command starts again"
 GRACE = 1.2
 """Seconds for a command to end by itself after Ctrl-C."""
+SWEEP_GRACE = 20.0
+"""The same for a sweep, which waits for its workers and for the shards that are being written."""
 
 
 def _check_files(options: Mapping[str, Any]) -> None:
@@ -151,7 +153,7 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
 
 
 @contextmanager
-def stoppable(kept: Callable[[], str]) -> Iterator[None]:
+def stoppable(kept: Callable[[], str], grace: float = GRACE) -> Iterator[None]:
     """End what runs inside soon after Ctrl-C, compiled code and workers included.
 
     Python reacts to a signal only between two of its own instructions, and compiled code may take minutes. So a
@@ -161,6 +163,8 @@ def stoppable(kept: Callable[[], str]) -> Iterator[None]:
     ----------
     kept
         Says what is kept and how to resume.
+    grace
+        Seconds for the command to end by itself.
 
     Errors
     ------
@@ -178,7 +182,7 @@ def stoppable(kept: Callable[[], str]) -> Iterator[None]:
     receiver, sender = socketpair()
     sender.setblocking(False)
     before = signal.set_wakeup_fd(sender.fileno(), warn_on_full_buffer=False)
-    threading.Thread(target=_watch, args=(receiver, ended, kept), daemon=True).start()
+    threading.Thread(target=_watch, args=(receiver, ended, kept, grace), daemon=True).start()
     try:
         with interruption_noticed():
             yield
@@ -201,12 +205,12 @@ def end_children() -> None:
         child.kill()
 
 
-def _watch(receiver: socket, ended: threading.Event, kept: Callable[[], str]) -> None:
+def _watch(receiver: socket, ended: threading.Event, kept: Callable[[], str], grace: float) -> None:
     from multiprocessing.util import _run_finalizers  # type: ignore[attr-defined]
 
     with receiver:
         while signals := receiver.recv(64):
-            if {signal.SIGINT, signal.SIGTERM} & {*signals} and not ended.wait(GRACE):
+            if {signal.SIGINT, signal.SIGTERM} & {*signals} and not ended.wait(grace):
                 end_children()
                 _run_finalizers(0)  # else Python reports semaphores of the workers as leaked
                 print(f"\nceasefire: interrupted. {kept()}", file=sys.stderr, flush=True)
@@ -224,8 +228,10 @@ def resumable(folder: Path) -> Iterator[None]:
     """
     from environment.errors import BadInput, FolderInUse, RunFailed
 
+    in_program = click.get_current_context(silent=True) is None  # whose process is not ours to end
     try:
-        yield
+        with nullcontext() if in_program else stoppable(lambda: _resume(folder), SWEEP_GRACE):
+            yield
     except KeyboardInterrupt:
         raise KeyboardInterrupt(_resume(folder)) from None
     except (BadInput, FolderInUse):

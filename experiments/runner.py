@@ -7,13 +7,15 @@ Who simulates them is a `Crew`: processes of this machine (`experiments.workers`
 from __future__ import annotations
 
 import threading
+import time
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, suppress
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
+from queue import Empty, SimpleQueue
 from typing import Any, Protocol
 
 from tqdm import tqdm
@@ -128,10 +130,7 @@ def run_rounds(
                 bar.set_postfix_str(reached())
                 state.complete(tasks, crew, threads)
 
-        if meanwhile:
-            state.beside(threads.submit(complete_all), meanwhile)
-        else:
-            complete_all()
+        state.beside(threads, complete_all, meanwhile)
     return state.failed
 
 
@@ -148,16 +147,36 @@ class Progress:
     _begun: Counter[str] = field(default_factory=Counter)  # runs of a shard, on the bar
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
-    def beside(self, work: Future[None], meanwhile: Callable[[], None]) -> None:
-        """Call `meanwhile` once the awaited shards are stored, and wait for the work; Ctrl-C ends both."""
+    def beside(
+        self, threads: ThreadPoolExecutor, work: Callable[[], None], meanwhile: Callable[[], None] | None
+    ) -> None:
+        """Have a thread do the work, call `meanwhile` once the awaited shards are stored, and wait; Ctrl-C ends both.
+
+        Ctrl-C strikes this thread between any two instructions, also while a future or a pool has it hold one of
+        their locks, for which the other threads would then wait for ever. So it waits by a queue that has none.
+        """
+        ended = SimpleQueue[BaseException | None]()
+
+        def do() -> None:
+            try:
+                work()
+            except BaseException as error:  # noqa: BLE001 - raised by the thread that waits
+                ended.put(error)
+            else:
+                ended.put(None)
+
         try:
-            while self.awaited and not work.done():
-                wait([work], GLANCE)
-            if not self.awaited:
+            threads.submit(do)
+            while meanwhile and self.awaited and ended.empty():
+                time.sleep(GLANCE)
+            if meanwhile and not self.awaited:
                 meanwhile()
-            while not work.done():  # on Windows, Ctrl-C cannot end a wait without a limit
-                wait([work], PATIENCE)
-            work.result()
+            while True:
+                with suppress(Empty):  # on Windows, Ctrl-C cannot end a wait without a limit
+                    error = ended.get(timeout=PATIENCE)
+                    break
+            if error:
+                raise error
         finally:
             self._stopped = True
 
@@ -179,6 +198,8 @@ class Progress:
                 except Later as asked:
                     later.append((task, asked))
         for task, alone in later:
+            if self._stopped:
+                raise Stopped
             self._finish(task, alone.simulated)
 
     def _finish(self, task: Task, simulated: Simulated) -> None:

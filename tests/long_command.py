@@ -7,12 +7,14 @@ import sys
 import time
 from pathlib import Path
 
+import click
+
 ROOT = Path(__file__).resolve().parents[1]
 if __name__ == "__main__":
     sys.path[:0] = [str(ROOT), str(ROOT / "tests")]
 
-from commands import workers  # noqa: E402
-from commands.stopping import guarded, stoppable  # noqa: E402
+from commands import stopping, workers  # noqa: E402
+from commands.stopping import guarded, resumable, stoppable  # noqa: E402
 
 
 def slow(task: int) -> int:
@@ -24,8 +26,13 @@ def slow(task: int) -> int:
 
 @guarded
 def command(folder: str, kind: str) -> None:
-    if kind == "compiled":
-        with stoppable(lambda: "Nothing is kept"):
+    if kind in ("compiled", "sweep"):
+        vars(stopping)["SWEEP_GRACE"] = stopping.GRACE
+        sweep = resumable(Path(folder))
+        with (
+            click.Context(click.Command("long")),
+            sweep if kind == "sweep" else stoppable(lambda: "Nothing is kept"),
+        ):
             print("ready", flush=True)
             hashlib.pbkdf2_hmac("sha256", b"x", b"y", 2_000_000_000)
     vars(workers)["unfinished"] = lambda: Path(folder)

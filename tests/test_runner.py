@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import io
+import itertools
 import os
 import pickle
 import signal
@@ -11,9 +12,12 @@ import subprocess
 import sys
 import tempfile
 import textwrap
+import threading
 import time
+from contextlib import nullcontext
 from dataclasses import dataclass
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import numpy as np
@@ -306,6 +310,51 @@ def test_an_interrupt_stops_all_workers_and_passes_on(tmp_path):
         with pytest.raises(ProcessLookupError):
             os.kill(int(worker.name.removeprefix("worker-")), 0)
     assert len(list(tmp_path.glob("worker-*"))) == 2
+
+
+def ends_after_interrupt(folder: Path, steps: int) -> bool:
+    """Whether a sweep ends if Ctrl-C strikes the calling thread at so many returns after the first shard is done."""
+    delivered, counted, struck = [], itertools.count(), []
+
+    class Crew:
+        def room(self):
+            return 2
+
+        def simulated(self, task, show):
+            time.sleep(0.002 if task.name == "s0" else 0.02)
+            return SimpleNamespace(failed=0), b""
+
+    def strike(frame, event, _):
+        if event == "return" and delivered and next(counted) == steps:
+            raise KeyboardInterrupt
+        return strike
+
+    def sweep():
+        sys.settrace(strike)
+        tasks = tasks_of(folder, Scenario())
+        try:
+            run_rounds(
+                engine_path(behave),
+                [tasks],
+                delivered.append,
+                progress=False,
+                hire=lambda *_: nullcontext(Crew()),
+            )
+        except KeyboardInterrupt:
+            struck.append(True)
+
+    caller = threading.Thread(target=sweep, daemon=True)
+    caller.start()
+    caller.join(30)
+    assert struck or steps, "nothing was interrupted"
+    return not caller.is_alive()
+
+
+@pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")
+def test_a_sweep_ends_wherever_an_interrupt_strikes(tmp_path):
+    make_subfolders(tmp_path)
+    for steps in range(60):
+        assert ends_after_interrupt(tmp_path, steps), steps
 
 
 def test_bad_input_comes_back_whole_from_another_process():

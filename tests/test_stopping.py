@@ -64,7 +64,8 @@ def test_ctrl_c_is_noticed_where_python_ignores_errors(capfd):
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="sends the signal of Ctrl-C")
 @pytest.mark.parametrize(
-    ("kind", "said"), [("workers", "5 results are kept"), ("compiled", "Nothing is kept")]
+    ("kind", "said"),
+    [("workers", "5 results are kept"), ("compiled", "Nothing is kept"), ("sweep", "Nothing was stored")],
 )
 def test_ctrl_c_ends_a_long_command_with_one_line(kind, said, tmp_path):
     words = [sys.executable, str(ROOT / "tests" / "long_command.py"), str(tmp_path), kind]
