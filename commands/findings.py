@@ -20,8 +20,10 @@ from analysis.documents.findings import (
     HEADLINE_ENDS,
     STUDIES,
     TEXTS,
+    VERSIONS,
     findings_page,
     sections,
+    versions_figure,
     with_headline,
 )
 from analysis.documents.paper.plan import DRIVERS, SOURCES, TALKS, PaperPlan, PaperResults, load_plan
@@ -85,11 +87,12 @@ def findings_command(
     paper = build_paper(stored) if everything else build_parts(stored, STUDIES)
     if everything:
         write_paper(paper.files, home / "paper")
-    figures = {} if page is None else _figures(page, paper.files)
+    verdict, picture = _versions()
+    figures = {} if page is None else _figures(page, paper.files | picture)
     paths = {name: path for name, (path, _) in figures.items()}
-    text = findings_page(paper, command, paths, sections(stored) if everything else [])
+    text = findings_page(paper, command, paths, sections(stored) if everything else [], verdict)
     if front is not None:
-        front[0].write_text(with_headline(front[1], paper, command), encoding="utf-8", newline="\n")
+        front[0].write_text(with_headline(front[1], paper, command, verdict), encoding="utf-8", newline="\n")
         print(f"Headline figures: {front[0]}", file=sys.stderr)
     if page is None:
         print(text, end="")
@@ -105,9 +108,21 @@ def findings_command(
         print(f"Paper: {page.parent / PAPER}")
 
 
+def _versions() -> tuple[str, dict[str, bytes]]:
+    """What the browser page's versions of the model say, and their figure; nothing where they are of another model."""
+    from page import answers, document, first_section
+
+    if answers.stale():
+        return "", {}
+    versions = document.stored(pattern="answers")["answers"]["grid"]["versions"]
+    return first_section.verdict(versions, " versions of the model"), {
+        f"figures/{VERSIONS}.png": versions_figure(versions)
+    }
+
+
 def _figures(page: Path, files: Mapping[str, bytes]) -> dict[str, tuple[str, bytes]]:
     """The figures of the page by name: their paths, and their bytes; all but `FIGURE` in a folder named as the page."""
-    names = (finding["figure"] for finding in TEXTS["findings"] if "figure" in finding)
+    names = (VERSIONS, *(finding["figure"] for finding in TEXTS["findings"] if "figure" in finding))
     return {
         name: (FIGURE if f"{name}.png" == FIGURE else f"{page.stem}/{name}.png", files[f"figures/{name}.png"])
         for name in names

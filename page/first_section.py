@@ -127,11 +127,11 @@ def scene(position: Stored, day: int = YEAR) -> dict[str, Any]:
     }
 
 
-def verdict(versions: Sequence[Stored]) -> str:
+def verdict(versions: Sequence[Stored], called: str = "") -> str:
     """How many versions of the model favour the plan, and for how many chance could be the reason."""
     better, worse = (sum(each["clear"] == sign for each in versions) for sign in (1, -1))
     measured = sum(each["plan"] > each["monitors"] for each in versions)
     return (
-        f"In {measured} of {len(versions)} more cease-fires held with the plan than with monitors alone. In {better} "
-        f"the gain is too large to be chance, and in {worse or 'none'} a loss is."
+        f"In {measured} of {len(versions)}{called} more cease-fires held with the plan than with monitors alone. "
+        f"In {better} the gain is too large to be chance, and in {worse or 'none'} a loss is."
     )

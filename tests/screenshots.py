@@ -19,6 +19,7 @@ PICTURES = {
     "forced-colours": (1280, {"forced_colors": "active", "color_scheme": "dark"}),
     "printed": (720, {"media": "print", "color_scheme": "dark"}),
 }
+FIRST = "first-screen.png"  # for the README
 COLOURS = 160
 
 
@@ -48,6 +49,9 @@ def main(folder: Path = FOLDER) -> None:
             path = folder / f"{name}.png"
             page.screenshot(path=path, full_page=True, animations="disabled")
             smaller(path)
+            if name == "1280-light":
+                page.screenshot(path=folder / FIRST, clip={"x": 0, "y": 0, "width": width, "height": 900})
+                smaller(folder / FIRST)
             context.close()
             print(path, flush=True)
 

@@ -32,15 +32,14 @@ def test_every_claim_has_a_sentence_for_any_numbers(kind):
         assert kind == "unknown" or "n/a" not in text, text
 
 
-HELPS = r"that monitors alone do not|adds .* to the chance|promises make .* more|"
-HELPS += r"prevents attacks|helps|more cease-fires hold$"
-HARMS = r"fewer cease-fires hold|harm|more frequent under the plan|for the worse|do not hold more|hold fewer"
+HELPS = r"whole plan adds|promises make .* more|partners earn|attacks.* rarer|reliable ones help more"
+HARMS = r"fewer cease-fires hold|more frequent under the plan|for the worse|do not hold more|hold fewer"
 
 
 @pytest.mark.parametrize(("kind", "right", "wrong"), [("helps", HELPS, HARMS), ("harms", HARMS, HELPS)])
 def test_sentences_follow_the_sign_of_the_results(kind, right, wrong):
     found = made_paper(kind)
-    for name in ("answer", "answer-holds", "holds-title", "reliability-title", "violations-title"):
+    for name in ("answer", "answer-holds", "earns-lead", "reliability-lead", "quiet-lead"):
         text = found.text(name)
         assert re.search(right, text, re.IGNORECASE) and not re.search(wrong, text, re.IGNORECASE), text
 
@@ -48,7 +47,7 @@ def test_sentences_follow_the_sign_of_the_results(kind, right, wrong):
 @pytest.mark.parametrize("kind", ["unclear", "unknown"])
 def test_nothing_is_claimed_that_cannot_be_shown(kind):
     found = made_paper(kind)
-    for name in ("answer", "holds-title", "reliability-title", "violations-title", "others-title"):
+    for name in ("answer", "earns-lead", "reliability-lead", "quiet-lead", "us-lead", "allies-lead"):
         assert re.search(r"\bnot shown\b|\bshown to\b", found.text(name)), found.text(name)
 
 
@@ -57,7 +56,7 @@ def test_a_conclusion_that_depends_on_an_assumption_names_it():
         "margins.proof-apart": number("margins.proof-apart", -0.2, low=-0.3, high=-0.1),
         "margins.proof-together": number("margins.proof-together", 0.2, low=0.1, high=0.3),
     }
-    claim = judge(CLAIMS, numbers)["deadlines-change"]
+    claim = judge(CLAIMS, numbers)["quiet-change"]
     text = sentence(claim, numbers)
     assert "turns on an assumption" in text
     assert "−20 points [−30, −10]" in text and "+20 points [10, 30]" in text

@@ -80,7 +80,7 @@ def test_the_first_lines_have_the_numbers_of_the_readme():
     readme = (ROOT / "README.md").read_text("utf-8")
     added, gained = (round(100 * gain.draws().best(key)) for key in (ADDED, GAINED))
     assert f"promises make {added} more of 100" in partners and f"promises make {added} more" in readme
-    assert f"keeps {gained} more" in whole and f"whole plan adds {gained} (" in readme
+    assert f"keeps {gained} more" in whole and f"whole plan adds {gained}:" in readme
 
 
 def test_the_doubt_of_fewer_counts_the_same_way():

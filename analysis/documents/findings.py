@@ -17,8 +17,9 @@ from pathlib import Path
 from typing import Any
 
 import pandas as pd
+from matplotlib.figure import Figure
 
-from analysis.documents.paper.exhibits import guesses_table, united_states_table
+from analysis.documents.paper.exhibits import guesses_table, united_states_table, who_earns_table
 from analysis.documents.paper.paper_numbers import main_drivers
 from analysis.documents.paper.plan import (
     AGREED_PLAN,
@@ -33,6 +34,7 @@ from analysis.documents.paper.working_paper import Paper
 from analysis.documents.tables import Columns, Row, Table, places, text_table
 from analysis.effects.deterrence import PARTS
 from analysis.estimates import CONFIDENCE
+from analysis.figures.frame import BLUE, GREEN, RED, captioned, house_style
 from analysis.quantities import (
     ENDS,
     HEADLINE,
@@ -53,15 +55,23 @@ HEADLINE_BEGINS, HEADLINE_ENDS = "<!-- headline figures -->", "<!-- end of headl
 """Marks in a README before and after the answer."""
 STUDIES = ("frameworks", "reliability")
 """Shipped studies that the page needs."""
-ANSWER = ("answer", "answer-holds", "answer-likely"), ("answer-price", "answer-deadlines")
-"""Claims of the first lines, by paragraph; the README and the abstract of the paper begin with the same."""
 TEXTS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 MOST_DRIVERS = 10
 """Parameters of the table of drivers."""
+TABLES = {"who-earns": who_earns_table, "united-states": united_states_table}
+VERSIONS = "versions"
+"""Name of the figure that stands below the answer."""
+
+type Versions = Sequence[Mapping[str, float]]
+"""Of each version of the model the shares that hold a year, as ``monitors``, ``acts`` and ``plan``."""
 
 
 def findings_page(
-    paper: Paper, command: str, figures: Mapping[str, str] | None = None, more: Sequence[str] = ()
+    paper: Paper,
+    command: str,
+    figures: Mapping[str, str] | None = None,
+    more: Sequence[str] = (),
+    verdict: str = "",
 ) -> str:
     """The complete page.
 
@@ -75,7 +85,10 @@ def findings_page(
         Paths of figures relative to the page, by name; missing ones are left out.
     more
         Further sections (`sections`).
+    verdict
+        What the versions of the model say, if they are stored.
     """
+    figures = figures or {}
     frameworks, reliability = (paper.studies[name] for name in STUDIES)
     days = float(frameworks.headline["days"].max())
     made = TEXTS["made"].format(
@@ -85,19 +98,16 @@ def findings_page(
     losses = ", ".join(f"{loss:g} ({name} motivated)" for name, loss in VIOLATORS.items())
     parts = [
         "# Findings",
-        answer(paper),
+        answer(paper, verdict),
+        *([f"![{TEXTS['versions']}]({figures[VERSIONS]})"] if VERSIONS in figures else []),
         made,
-        *(part for finding in TEXTS["findings"] for part in _finding(paper, finding, figures or {})),
+        *(part for finding in TEXTS["findings"] for part in _finding(paper, finding, figures)),
         "## Tables",
         f"{TEXTS['reading']}\n`{AGREED_PLAN}` is the plan, `{OBSERVE_ONLY}` has monitors and no consequences; "
         "[the guide](guide.md#the-shipped-frameworks) describes each framework.\n"
         f"An hour of expanded attack that gains 1 costs the violator {losses}.",
         "### Every framework",
         folded("Best guess (likely range)", guesses_table(paper.numbers).markdown().rstrip()),
-        folded(
-            "What the United States change: best guess (likely range)",
-            f"{TEXTS['united_states']}\n\n{united_states_table(paper.numbers).markdown().rstrip()}",
-        ),
         *_by_framework(frameworks.headline, days),
         "### The effect against reliability",
         TEXTS["effect"].format(days=days),
@@ -119,30 +129,56 @@ def _with_kept(stored: StudyRuns) -> list[Row]:
     ]
 
 
-def answer(paper: Paper) -> str:
-    """The answer in two paragraphs, its first sentence in bold."""
-    (first, *rest), price = ANSWER
-    lead = paper.text(first) or f"{paper.text('holds-title')}."  # draws of a changed model are not stored yet
-    return f"**{lead}** {paper.text(*rest)}\n\n{paper.text(*price)}"
+def answer(paper: Paper, verdict: str = "") -> str:
+    """What partners add, what the whole plan adds, how sure that is, and the price."""
+    if not paper.text("answer"):  # draws of a changed model are not stored yet
+        return f"**{paper.text('holds')}**"
+    sure = f"{paper.text('answer-likely')} {verdict}".rstrip()
+    return (
+        f"**{paper.text('answer')}** {paper.text('answer-holds')}\n\n{sure}\n\n{paper.text('answer-price')}"
+    )
+
+
+def versions_figure(versions: Versions) -> bytes:
+    """A PNG with a line for each version: from monitors alone, by Ukraine's action, then by the partners'."""
+    rows = pd.DataFrame(versions).sort_values(["monitors", "plan"], ignore_index=True)
+    alone, acts, plan = (100 * rows[arm] for arm in ("monitors", "acts", "plan"))
+    places, worse = rows.index + 1, plan < acts
+    with house_style():
+        figure = Figure(figsize=(9.0, 2.9), layout="constrained")
+        axes = figure.subplots()
+        axes.plot(places, alone, "o", color="black", ms=2.2, label="monitors alone", zorder=3)
+        axes.vlines(places, alone, acts, color=BLUE, lw=0.9, label="if Ukraine also acts")
+        for own, colour, label in ((~worse, GREEN, "what partners add"), (worse, RED, "fewer with partners")):
+            if own.any():
+                axes.vlines(places[own], acts[own], plan[own], color=colour, lw=3, label=label)
+        axes.set(xlim=(0, len(rows) + 1), ylim=(0, 102), xticks=[], ylabel="of 100, hold a year")
+        axes.legend(loc="lower right", frameon=False)
+        better = int((plan > alone).sum())
+        finding = TEXTS["versions_title"].format(better=better, count=len(rows))
+        seen = f"monitors alone: {alone.min():.0f} to {alone.max():.0f}; the plan: {plan.min():.0f} to {plan.max():.0f}"
+        return captioned(figure, VERSIONS, finding, seen, TEXTS["versions_note"])[f"{VERSIONS}.png"]
 
 
 def _finding(paper: Paper, finding: Mapping[str, Any], figures: Mapping[str, str]) -> list[str]:
-    """Heading, sentences, figure and what would change it."""
-    title, change = (paper.text(f"{finding['name']}-{part}") for part in ("title", "change"))
-    if not title:
+    """The question, its answer in one sentence, the numbers, a table or a figure, and what would change it."""
+    lead, change = (paper.text(f"{finding['name']}-{part}") for part in ("lead", "change"))
+    if not lead:
         return []
-    figure = figures.get(finding.get("figure", ""))
-    parts = [f"## {title}", paper.text(*finding["claims"])]
-    parts += [f"![{finding['shows']}]({figure})"] if figure else []
+    parts = [f"## {finding['asks']}", f"**{lead}** {paper.text(*finding['claims'])}"]
+    if "table" in finding:
+        parts.append(TABLES[finding["table"]](paper.numbers).markdown().rstrip())
+    if finding.get("figure") in figures:
+        parts.append(f"![{finding['shows']}]({figures[finding['figure']]})")
     return [*parts, f"*What would change it.* {change}"] if change else parts
 
 
-def with_headline(readme: str, paper: Paper, command: str) -> str:
+def with_headline(readme: str, paper: Paper, command: str, verdict: str = "") -> str:
     """A README with the current answer between its two marks."""
     before, opening, rest = readme.partition(HEADLINE_BEGINS)
     _, closing, after = rest.partition(HEADLINE_ENDS)
-    note = f"Written by `{command}` with model version {SEMANTICS}."
-    return f"{before}{opening}\n{answer(paper)}\n\n{note}\n{closing}{after}"
+    note = f"<!-- Written by `{command}` with model version {SEMANTICS}. -->"
+    return f"{before}{opening}\n{answer(paper, verdict)}\n\n{note}\n{closing}{after}"
 
 
 def folded(summary: str, text: str) -> str:

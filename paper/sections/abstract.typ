@@ -7,7 +7,7 @@
   a day, coalition forces if hostilities continue, and a military response with the United States after three days. Does such a plan
   deter? We compare it with monitoring alone in an agent-based model of the parties, #count("states") coalition states
   and the United States. #claim("answer") #claim("answer-holds") #claim("answer-likely") #claim("answer-price")
-  #claim("answer-deadlines") How strongly an attack tempts Russia is not known, so no result here is a forecast.
+  #claim("month-lead") How strongly an attack tempts Russia is not known, so no result here is a forecast.
 
   #v(.5em)
   *Keywords:* #data.plan.keywords.join(", ")
