@@ -52,7 +52,6 @@
 #include "sections/model.typ"
 #include "sections/findings.typ"
 #include "sections/validation.typ"
-#include "sections/earlier.typ"
 #include "sections/robustness.typ"
 #include "sections/limits.typ"
 
@@ -61,3 +60,5 @@
   #set text(size: 9.2pt)
   #bibliography("references.bib", style: "american-psychological-association", title: "References")
 ]
+
+#include "sections/clauses.typ"

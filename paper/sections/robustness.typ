@@ -2,12 +2,11 @@
 
 = What the findings rest on <sec-robustness>
 
-Gains, losses and fears are assumptions. The likely ranges in @sec-findings vary the fitted parameters together, as far as the evidence leaves
-them open, and no others. @fig-assumptions changes assumptions one at a time, to either end of their ranges, and shows what the plan then adds to the
-chance that the cease-fire holds. #claim("robust") #claim("core")
+Gains, losses and fears are assumptions. @fig-assumptions changes some of them one at a time, and shows what the plan then adds to monitors alone.
+#claim("robust") #claim("core") The form of the model is an assumption too. #claim("earlier") The supplement lists them.
 
 #fig("assumptions", [What the plan adds to the chance that the cease-fire holds a year, each assumption changed alone to the low or high end of its range. Grey:
-  all as assumed. #how("assumptions")]) <fig-assumptions>
+  all as assumed. Open markers: what Ukraine adds by acting alone, simulated for the marginally motivated violator. #how("assumptions")]) <fig-assumptions>
 
 #if there("drivers") [
   @tab-drivers varies the main parameters together over their whole ranges. A total-order index is the share of the variance of #what("drivers.signal")

@@ -15,7 +15,7 @@ from matplotlib.ticker import PercentFormatter
 
 from analysis.documents.numbers import Number, name_of, number_text, printed
 from analysis.documents.paper.claims import ABSENT, HOLDS, Verdict
-from analysis.documents.paper.paper_numbers import WORDING, compare_findings, main_drivers
+from analysis.documents.paper.paper_numbers import PARTNERS_ADD, WORDING, compare_findings, main_drivers
 from analysis.documents.paper.plan import (
     AGREED_PLAN,
     DRIVERS,
@@ -29,6 +29,7 @@ from analysis.documents.paper.plan import (
     StudyRuns,
 )
 from analysis.documents.tables import Row, Table, cell, text_table
+from analysis.effects.study_tables import ACTS
 from analysis.estimates import Estimate
 from analysis.figures.frame import (
     BLUE,
@@ -41,6 +42,7 @@ from analysis.figures.frame import (
     house_style,
     rendered,
 )
+from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE
 from analysis.quantities import YEAR
 from environment.formatting import short
 from environment.frameworks import shipped
@@ -95,6 +97,7 @@ def paper_tables(
     contrasts = ((name, numbers[name].what, with_interval(numbers[name])) for name in results.plan.contrasts)
     findings = ((each.finding, each.then, each.now, each.verdict) for each in compare_findings(numbers))
     tables = {
+        "who-earns": who_earns_table(numbers),
         "headline": text_table(("violator", "framework", *reported), "lllll", headline),
         "contrasts": text_table(("contrast", "what it is", "value"), "lpl", contrasts),
         "earlier": text_table(("earlier finding", "then", "now", ""), "plll", findings),
@@ -114,6 +117,27 @@ def paper_tables(
             rows = [[f"{float(days) / YEAR:g}", *row] for days, *row in rows]
         tables[name] = text_table((*about["places"], *about["columns"]), about["align"], rows)
     return tables | dict(_other_tables(results))
+
+
+def who_earns_table(numbers: Mapping[str, Number]) -> Table:
+    """Of 100 cease-fires, those that hold a year: best guesses, and by type of violator at the default parameters."""
+    lines = {  # the key of the best guess, and the name in the study of frameworks
+        "monitors alone": ("holds-alone", f"holds.{{}}.{OBSERVE_ONLY}"),
+        "and Ukraine acts": ("holds-ukraine-acts", f"holds.{{}}.{UKRAINE_ACTS}"),
+        "the plan": ("holds", f"holds.{{}}.{AGREED_PLAN}"),
+        "what partners add": ("added", f"{PARTNERS_ADD}.{{}}"),
+        "what the whole plan adds": ("gained", f"held.{{}}.{AGREED_PLAN}"),
+    }
+    rows = (
+        [
+            label,
+            _guess(numbers, key, AGREED_PLAN),
+            *(with_interval(numbers[f"frameworks.{name.format(each)}"], percent=True) for each in VIOLATORS),
+        ]
+        for label, (key, name) in lines.items()
+    )
+    heads = ("of 100, hold a year", "best guess (likely range)", *(f"{each} motivated" for each in VIOLATORS))
+    return text_table(heads, "l" * len(heads), rows)
 
 
 def guesses_table(numbers: Mapping[str, Number]) -> Table:
@@ -251,6 +275,13 @@ CHOSEN: Mapping[str, tuple[str, str, str]] = {
     "article-5": ("one collective response", PURPLE, "v"),
 }
 """Frameworks in the figure: what they are called there, colour and marker; the table has all."""
+REFERENCES: Mapping[str, dict[str, Any]] = {
+    MONITORS_ALONE: {"ls": ":", "lw": 0.9},
+    UKRAINE_ALONE: {"ls": "-", "lw": 0.5},
+}
+"""Lines of what a curve is compared with."""
+OPEN: Mapping[str, Any] = {"mfc": "white", "mew": 0.8}
+"""The markers of Ukraine acting alone."""
 PREFERRED = "packages preferred to the war"
 TALKED = (
     (0, PREFERRED, "accepts_ukraine_with_response", "Ukraine", (BLUE, "-", "o")),
@@ -275,38 +306,43 @@ def draw_figures(studies: Mapping[str, StudyRuns], results: PaperResults) -> dic
 
 
 def _reliability(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
-    """What is reported first against reliability, a curve for each type of violator, observe-only as a line."""
+    """What is reported first against reliability, a curve for each type of violator, its two references as lines."""
     measures = {"holds": "cease-fires that hold a year", "attacks": "expanded attacks a year"}
     for axes, (measure, label) in zip(panels, measures.items(), strict=True):
         for name, look in VIOLATOR_LINES.items():
             own = stored.headline[stored.headline["violator"] == name]
             alone = own["arm"] == OBSERVE_ONLY
             _curve(axes, own[~alone], measure, f"{name} motivated", look)
-            level = float(own[alone].iloc[0][measure])
-            axes.axhline(level, color=look[0], lw=0.8, ls=":", zorder=0, label="with monitors alone")
-        axes.set(ylabel=label, xlabel="reliability of partners (at 0, Ukraine acts alone)")
+            acts = own["point"] == stored.point_at({"reliability": 0.0}, "figure")
+            for (words, style), rows in zip(
+                REFERENCES.items(), (own[alone], own[acts & ~alone]), strict=True
+            ):
+                level = float(rows.iloc[0][measure])
+                axes.axhline(level, color=look[0], zorder=0, label=f"_{name} motivated, {words}", **style)
+        axes.set(ylabel=label, xlabel="reliability of partners")
     _in_percent(panels[0].yaxis)
-    return _first_and_last(panels)
+    yield from _first_and_last(panels)
+    for words, style in REFERENCES.items():
+        panels[0].plot([], [], color=GREY, label=words, **style)
 
 
 def _displacement(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
-    """How the plan changes the rate of each kind of violation, by type of violator."""
-    axes, point = panels[0], stored.point_at({"framework": AGREED_PLAN}, "figure")
-    changes = {(kind, name): stored.estimate(kind, point, name) for kind in KINDS for name in VIOLATOR_LINES}
-    for shift, (name, (colour, _, marker)) in zip((0.2, 0.0, -0.2), VIOLATOR_LINES.items(), strict=True):
-        for place, kind in enumerate(reversed([*KINDS])):
-            look: dict[str, Any] = {
-                "marker": marker,
-                "ms": 4.5,
-                "label": None if place else f"{name} motivated",
-            }
-            _interval(axes, changes[kind, name], place + shift, colour, 1.2, **look)
-    axes.set_yticks(np.arange(len(KINDS)), list(KINDS.values())[::-1])
+    """How the plan, and Ukraine acting alone, change the rate of each kind of violation, by type of violator."""
+    axes = panels[0]
+    plan, acts = (stored.point_at({"framework": name}, "figure") for name in (AGREED_PLAN, UKRAINE_ACTS))
+    for shift, (name, (colour, _, marker)) in zip((0.25, 0.0, -0.25), VIOLATOR_LINES.items(), strict=True):
+        for place, (kind, words) in enumerate(KINDS.items()):
+            change, own = (stored.estimate(kind, point, name) for point in (plan, acts))
+            label = None if place else f"{name} motivated"
+            _interval(axes, change, shift - place, colour, 1.2, marker=marker, ms=4.5, label=label)
+            axes.plot([own.value], [shift - place], marker, color=colour, ms=4.5, zorder=1.5, **OPEN)
+            yield f"{words}, {name} motivated: {change.value:+.0%} ({UKRAINE_ALONE} alone: {own.value:+.0%})"
+    axes.plot([], [], "o", color=GREY, ms=4.5, label=f"{UKRAINE_ALONE} alone", **OPEN)
+    axes.set_yticks(-np.arange(len(KINDS)), [*KINDS.values()])
     axes.axvline(0, color=GREY, lw=0.8)
-    axes.set(xlim=(-1.05, None), xlabel="change of the rate relative to observe-only")
+    axes.set(xlim=(-1.05, None), xlabel="change of the rate against monitors alone")
     axes.grid(axis="y", lw=0.3)
     _in_percent(axes.xaxis)
-    return (f"{KINDS[kind]}, {name} motivated: {each.value:+.0%}" for (kind, name), each in changes.items())
 
 
 def _deadlines(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
@@ -351,6 +387,14 @@ def _assumptions(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
                 ms=3.5,
             )
         axes.set_title(f"{violator} motivated")
+        for point, gain in _own_gains(stored, violator).items():
+            if point:
+                end = end_of[names[point]]
+                y = lines[names[point].removesuffix(end)] + ENDS[end][1]
+                axes.plot([gain], [y], ENDS[end][3], color=ENDS[end][2], ms=3.5, zorder=1.5, **OPEN)
+            else:
+                axes.axvline(gain, color=GREY, lw=0.8, ls=":")
+                yield f"{violator} motivated, {UKRAINE_ALONE} alone: {gain:.0%} as assumed"
         axes.set_yticks([*lines.values()], [*lines] if axes is panels[0] else [""] * len(lines))
         axes.grid(axis="y", lw=0.3)
         axes.xaxis.set_major_formatter(PercentFormatter(1.0, symbol=""))
@@ -358,6 +402,15 @@ def _assumptions(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
         yield f"{violator} motivated: from {gains[least].value:.0%} ({least}) to {gains[most].value:.0%} ({most})"
     for label, _, colour, marker in ENDS.values():
         panels[0].plot([], [], marker, color=colour, ms=3.5, label=label)
+    panels[0].plot([], [], "o:", color=GREY, ms=3.5, lw=0.8, label=f"{UKRAINE_ALONE} alone", **OPEN)
+
+
+def _own_gains(stored: StudyRuns, violator: str) -> dict[int, float]:
+    """By design point, what Ukraine acting alone adds to monitors alone; stored for the study's own violator alone."""
+    rows = stored.who_earns[stored.who_earns["violator"] == violator]
+    alone = rows[rows["arm"] == OBSERVE_ONLY].set_index("baseline")["holds"]
+    acts = rows.dropna(subset=f"holds{ACTS}")
+    return dict(zip(acts["point"], acts[f"holds{ACTS}"] - acts["baseline"].map(alone), strict=True))
 
 
 def _frameworks(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
@@ -413,9 +466,9 @@ def _first_and_last(panels: Sequence[Axes]) -> Seen:
     """The first and the last point of each named curve, as the axes write them."""
     for axes in panels:
         form = ".0%" if isinstance(axes.yaxis.get_major_formatter(), PercentFormatter) else ".2f"
-        for line in (line for line in axes.get_lines() if not str(line.get_label()).startswith("_")):
+        for line in (line for line in axes.get_lines() if not str(line.get_label()).startswith("_child")):
             (x, *_, to_x), (y, *_, to_y) = np.asarray(line.get_data(), np.float64)
-            what = f"{axes.get_ylabel()}, {line.get_label()}"
+            what = f"{axes.get_ylabel()}, {str(line.get_label()).removeprefix('_')}"
             yield f"{what}: {format(y, form)} at {x:g}, {format(to_y, form)} at {to_x:g}"
 
 
@@ -456,7 +509,9 @@ class PaperFigure:
             layout: dict[str, Any] = {"frameon": False, "columnspacing": 1.2, "handlelength": 2.0}
             if self.one_legend:
                 lines, labels = grid[0].get_legend_handles_labels()
-                figure.legend(lines, labels, loc="outside upper center", ncols=min(len(labels), 3), **layout)
+                figure.legend(
+                    lines, labels, loc="outside upper center", ncols=3 if len(labels) > 4 else 4, **layout
+                )
             else:
                 for axes in grid:
                     axes.legend(loc="lower center", bbox_to_anchor=(0.5, 1.0), ncols=2, **layout)
@@ -471,7 +526,7 @@ FIGURES = (
     PaperFigure(
         "reliability", "reliability", "Cease-fires that hold, and attacks, against reliability", _reliability, 2
     ),
-    PaperFigure("displacement", "frameworks", "How the plan changes each kind of violation", _displacement, 1, 2.6),
+    PaperFigure("displacement", "frameworks", "How the plan changes each kind of violation", _displacement, 1, 2.7),
     PaperFigure(
         "deadlines", "deadlines", "Deadlines missed", _deadlines, 2, 2.4, "share of deadlines missed", same_y=True
     ),

@@ -1,0 +1,20 @@
+#import "../lib.typ": *
+
+#heading(numbering: none)[Appendix: the plan, clause by clause]
+
+This is the plan as the model reads it. Each value is _stated_ in a source, _inferred_ from one, or _assumed_. Reports differ on some clauses, for instance on whether the
+clock starts with the breach or with its proof; the model can switch between these readings.
+
+#{
+  set text(size: 8.2pt, hyphenate: false)
+  set par(justify: false, leading: .5em, first-line-indent: 0pt)
+  let clauses = data.frameworks.at("multi-tier").clauses
+  table(
+    columns: (2.1cm, 1fr, 2.6cm), stroke: none, inset: (x: 3.5pt, y: 2.6pt), align: left + top,
+    table.hline(stroke: .9pt),
+    table.header(..([clause], [what it says], [its values are]).map(head => text(weight: "semibold", head))),
+    table.hline(stroke: .5pt),
+    ..clauses.values().map(it => (it.heading, it.sentence, text(fill: quiet, it.status))).flatten(),
+    table.hline(stroke: .9pt),
+  )
+}
