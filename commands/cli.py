@@ -480,7 +480,7 @@ def calibrate(**options: Any) -> None:
 @option("--scenario", help="Scenario to compare with --events. [default: baseline]")
 @option(
     "--runs",
-    help="Runs per pattern, or pairs per sign. [default: 200; with --signs 800; with --events 1000]",
+    help="Runs per pattern, or most pairs per sign. [default: 200; with --signs 800; with --events 1000]",
     type=IntRange(2, 100_000),
 )
 @option(

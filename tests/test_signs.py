@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 import numpy as np
@@ -20,8 +21,10 @@ from analysis.evidence.signs import (
     UNCLEAR,
     WRONG,
     Task,
+    corrected_p,
     judge_signs,
     load_signs,
+    looks,
     read_signs,
     signs,
     signs_text,
@@ -110,10 +113,39 @@ def test_a_faulty_prediction_names_what_is_allowed(changes, words):
 
 
 def test_a_wrong_direction_is_run_again_on_fresh_pairs_and_a_dispute_changes_no_verdict():
-    table = judge_signs(read_signs({"one": ROW | {"disputed": "Doe 2001"}}, "test"), 100, 1, stand_in(1.0))
+    engine, asked = stand_in(1.0), []
+    disputed = read_signs({"one": ROW | {"disputed": "Doe 2001"}}, "test")
+    table = judge_signs(disputed, 100, 1, lambda tasks: asked.append(tasks[0][2:]) or engine(tasks))
+    assert asked == [(0, 100), (100, 100)]
     rows = table[["expected", "verdict", "disputed", "pairs"]].to_numpy().tolist()
-    assert rows == [["falls", WRONG, "Doe 2001", AGAIN * 100]] * 2
+    assert rows == [["falls", WRONG, "Doe 2001", 100]] * 2
     assert "one is disputed: Doe 2001" in signs_text(table, 100, 1).splitlines()
+
+
+def test_a_plain_effect_stops_early_and_an_unclear_one_or_one_without_a_sign_gets_all_pairs():
+    rows = {"plain": ROW, "divided": ROW | {"expected": "none"}, "same": ROW | {"to": {"reliability": 0.3}}}
+    table = judge_signs(read_signs(rows, "test"), 800, 1, stand_in(-1.0))
+    found = table.groupby("name", sort=False)[["pairs", "verdict"]].first().to_numpy().tolist()
+    assert found == [[100, RIGHT], [800, DIVIDED], [800, NOTHING]]
+    assert "2 of 6 tests stopped early, at p < 0.001" in signs_text(table, 800, 1)
+    assert (looks(800), looks(AGAIN * 800, 800), looks(60)) == ([100, 200, 400, 800], [800, 1600, 3200], [60])
+
+
+def test_all_looks_together_keep_the_level_of_one():
+    sizes, random = looks(800), np.random.default_rng(1)
+    ends = [[gap[:size] for size in sizes] for gap in random.standard_normal((1000, 800))]
+    # At a level of 20%, so that few trials tell: 200 expected, with an error of 13. Uncorrected looks give 400.
+    assert 150 < sum(any(corrected_p(gap, 1, sizes) < 0.2 for gap in each) for each in ends) < 230
+
+
+def test_rounds_give_the_differences_of_one_run_of_all_pairs(monkeypatch):
+    rows = {name: ROW | {"outcome": name, "expected": "none"} for name in OUTCOMES}
+    chosen = [
+        replace(sign, before=(sign.before[0], {"violator": "strongly"})) for sign in read_signs(rows, "test")
+    ]
+    whole = judge_signs(chosen, 16, 1, run_here)
+    monkeypatch.setattr("analysis.evidence.signs.looks", lambda *_: [4, 8, 16])
+    assert whole["difference"].ne(0).sum() > 6 and judge_signs(chosen, 16, 1, run_here).equals(whole)
 
 
 OWN = """[mine]

@@ -1,20 +1,26 @@
 """Does each setting move the model the way theory expects? Paired runs, a screening and a confirmation.
 
 Every prediction of `signs.toml` is run for a marginally and for a strongly motivated violator. A difference in the
-wrong direction with p < .05 is run again on fresh random numbers, with four times as many pairs. It counts as wrong
-if it is significant there too, corrected by Holm (1979) for the number of differences that were run again. The two
-share no draws, so the chance of any false alarm is at most .05 however many predictions there are, and a true fault is
-found nearly as often as by a single test.
+wrong direction with p < .05 is run again on fresh random numbers, with up to four times as many pairs. It counts as
+wrong if it is significant there too, corrected by Holm (1979) for the number of differences that were run again. The
+two share no draws, so the chance of any false alarm is at most .05 however many predictions there are, and a true fault
+is found nearly as often as by a single test.
+
+Most directions are plain after a few pairs, so both steps run in rounds that double, and a test stops once it is
+decided. Every early look spends a small part of the test's level and the last look has the rest, so the looks together
+err no more often than one would (Bonferroni).
 """
 
 from __future__ import annotations
 
 import math
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
+from itertools import pairwise
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
@@ -39,10 +45,14 @@ TESTED = ("marginally", "strongly")
 DIRECTIONS = {"rises": 1, "falls": -1, "none": 0}
 DIRECTION_WORDS = {1: "rises", -1: "falls", 0: "no sign"}
 PAIRS = 800
-"""Fewest pairs at full size."""
+"""Most pairs of a screening at full size."""
 AGAIN = 4
-"""How many times as many pairs a confirmation has."""
+"""How many times as many pairs a confirmation may have."""
 LEVEL = 0.05
+FIRST_LOOK, EARLY_LOOKS = 100, 3
+"""Fewest pairs after which a test may stop, and how often it may before its last round."""
+SPENT = 0.04
+"""The part of a test's level that each early look spends: p < .001 of 2.5%."""
 SIDES = ("from", "to")
 FIELDS = {"framework", *SIDES, "outcome", "expected", "reason", "source", "disputed"}
 FORM = "a table [NAME] for each prediction, with framework, from, to, outcome and expected"
@@ -53,55 +63,68 @@ RIGHT, WRONG, UNCLEAR, DIVIDED, NOTHING, ABSENT = (
 """Verdicts."""
 
 
+class Ratio(NamedTuple):
+    """An outcome that is a ratio of two sums over runs: what each run adds to them."""
+
+    amount: Floats
+    over: Floats
+
+    def linearised(self) -> Floats:
+        """(n,): numbers whose mean is the ratio, and whose spread is that of the ratio; zero without a divisor."""
+        if not self.over.any():
+            return np.zeros(len(self.over))
+        ratio = Paired.ratio(self.amount, self.over)
+        return np.asarray(ratio.value + ratio.influence)
+
+
 def yearly(runs: Mapping[str, Any], *names: str) -> Floats:
     """Counts a year in force, linearised: the mean is sum(count) / sum(days), the spread that of the ratio.
 
     A plain count stops with the cease-fire, so whatever ends it sooner would seem to prevent violations.
     """
+    return _a_year(runs, *names).linearised()
+
+
+def _a_year(runs: Mapping[str, Any], *names: str) -> Ratio:
     count = np.sum([runs[name] for name in names], axis=0, dtype=float)
-    return _linearised(count, np.asarray(runs["days_survived"], float) / YEAR)
+    return Ratio(count, np.asarray(runs["days_survived"], float) / YEAR)
 
 
-def share(runs: Mapping[str, Any], part: str, whole: str) -> Floats:
-    """A ratio of two sums, linearised like `yearly`; zero where the runs have nothing of the whole."""
-    if whole not in runs or not np.any(runs[whole]):
-        return np.zeros(len(runs["days_survived"]))
-    return _linearised(np.asarray(runs[part], float), np.asarray(runs[whole], float))
+def _share(runs: Mapping[str, Any], part: str, whole: str) -> Ratio:
+    nothing = np.zeros(len(runs["days_survived"]))
+    return Ratio(*(np.asarray(runs.get(name, nothing), float) for name in (part, whole)))
 
 
-def _linearised(amount: Floats, over: Floats) -> Floats:
-    """(n,): numbers whose mean is a ratio of sums, and whose spread is that of the ratio."""
-    ratio = Paired.ratio(amount, over)
-    return np.asarray(ratio.value + ratio.influence)
-
-
-def _last_tier(runs: Mapping[str, Any]) -> Floats:
+def _last_tier(runs: Mapping[str, Any]) -> Ratio:
     last = sum(name.startswith("tier_") and name.endswith("_called") for name in runs)
-    return share(runs, f"tier_{last}_delivered", f"tier_{last}_called")
+    return _share(runs, f"tier_{last}_delivered", f"tier_{last}_called")
 
 
 OUTCOMES: Mapping[str, tuple[str, Callable[[Mapping[str, Any]], Any]]] = {
     "violence": ("violence, line-days a year", lambda runs: runs["violence"]),
     "ended": ("cease-fires ended within the year", lambda runs: np.array(runs["ending"]) != "survived"),
-    "violations_5": ("expanded attacks a year in force", lambda runs: yearly(runs, "violations_5")),
-    "violations_4": ("incursions a year in force", lambda runs: yearly(runs, "violations_4")),
+    "violations_5": ("expanded attacks a year in force", lambda runs: _a_year(runs, "violations_5")),
+    "violations_4": ("incursions a year in force", lambda runs: _a_year(runs, "violations_4")),
     "lesser": (
         "violations by Russia below an expanded attack, a year in force",
-        lambda runs: yearly(runs, *(f"violations_{level}" for level in range(1, 5))),
+        lambda runs: _a_year(runs, *(f"violations_{level}" for level in range(1, 5))),
     ),
     "last_tier": ("share of calls of the last tier that are delivered", _last_tier),
-    "kept": ("share of commitments kept", lambda runs: share(runs, "commitments_kept", "commitments_called")),
+    "kept": (
+        "share of commitments kept",
+        lambda runs: _share(runs, "commitments_kept", "commitments_called"),
+    ),
     "violations_ordered": (
         "ordered violations a year in force",
-        lambda runs: yearly(runs, "violations_ordered"),
+        lambda runs: _a_year(runs, "violations_ordered"),
     ),
     "recorded_per_day": ("recorded violations a day", lambda runs: runs["recorded_per_day"]),
     "ukraine_graver": (
         "violations by Ukraine above harassing fire, a year in force",
-        lambda runs: yearly(runs, *(f"violations_{level}_ukraine" for level in range(2, 6))),
+        lambda runs: _a_year(runs, *(f"violations_{level}_ukraine" for level in range(2, 6))),
     ),
 }
-"""Words for each outcome, and how it is read from columns of runs."""
+"""Words for each outcome, and how it is read from columns of runs: a number a run, or a `Ratio`."""
 
 
 @dataclass(frozen=True)
@@ -261,10 +284,38 @@ type Run = Callable[[Sequence[Task]], Iterable[Mapping[str, Floats]]]
 
 
 def simulate_outcomes(task: Task) -> dict[str, Floats]:
-    """Every outcome of `OUTCOMES` of consecutive runs of one scenario."""
+    """Every outcome of `OUTCOMES` of consecutive runs of one scenario; of a ratio also its parts, to join rounds."""
     scenario, seed, first, count = task
     runs = load_engine(ENGINES["compiled"]).run(scenario, seed, range(first, first + count))
-    return {name: np.asarray(read(runs), float) for name, (_, read) in OUTCOMES.items()}
+    outcomes = {}
+    for name, (_, read) in OUTCOMES.items():
+        values = read(runs)
+        if isinstance(values, Ratio):
+            outcomes |= {f"{name}_{part}": each for part, each in values._asdict().items()}
+            values = values.linearised()
+        outcomes[name] = np.asarray(values, float)
+    return outcomes
+
+
+def _joined(rounds: Sequence[Mapping[str, Floats]], outcome: str) -> Floats:
+    """An outcome over the rounds of one scenario, the same as if they had been one."""
+    parts = [f"{outcome}_{part}" for part in Ratio._fields]
+    if parts[0] in rounds[0]:
+        return Ratio(*(np.concatenate([each[part] for each in rounds]) for part in parts)).linearised()
+    return np.concatenate([each[outcome] for each in rounds])
+
+
+def looks(most: int, least: int = FIRST_LOOK) -> list[int]:
+    """Pairs after which a test is looked at: each twice the one before, none of the early ones below `least`."""
+    early = (most >> halvings for halvings in range(EARLY_LOOKS, 0, -1))
+    return [*(size for size in early if size >= max(least, FIRST_LOOK)), most]
+
+
+def corrected_p(gap: Floats, expected: int, sizes: Sequence[int]) -> float:
+    """`opposite_p` at one of the looks after `sizes` pairs, divided by the part of the level that this look has."""
+    if len(gap) == sizes[-1]:
+        return min(1.0, opposite_p(gap, expected) / (1 - SPENT * (len(sizes) - 1)))
+    return min(1.0, opposite_p(gap, expected) / SPENT) if _deciding(gap) >= FEW else 1.0
 
 
 def judge_signs(chosen: Sequence[Sign], pairs: int, seed: int, run: Run) -> pd.DataFrame:
@@ -273,7 +324,7 @@ def judge_signs(chosen: Sequence[Sign], pairs: int, seed: int, run: Run) -> pd.D
     Parameters
     ----------
     pairs
-        Of the screening, for each type of violator.
+        Most pairs of the screening, for each type of violator.
     run
         Runs the tasks.
 
@@ -285,35 +336,48 @@ def judge_signs(chosen: Sequence[Sign], pairs: int, seed: int, run: Run) -> pd.D
     """
     able = [sign for sign in chosen if not sign.unknown()]
     cases = [(sign, violator) for sign in able for violator in sign.violators()]
-    gaps = _gaps(cases, seed, 0, pairs, run)
-    rows = [_judge(*case, gap) for case, gap in zip(cases, gaps, strict=True)]
-    suspects = [
-        place
-        for place, ((sign, _), gap) in enumerate(zip(cases, gaps, strict=True))
-        if opposite_p(gap, sign.expected) < LEVEL
-    ]
+    first, second = looks(pairs), looks(AGAIN * pairs, pairs)
+
+    def is_plain(sign: Sign, gap: Floats) -> bool:
+        return min(corrected_p(gap, way, first) for way in (sign.expected, -sign.expected)) < LEVEL / 2
+
+    gaps = _gaps(cases, seed, 0, first, run, is_plain)
+    rows = [_judge(*case, gap, first) for case, gap in zip(cases, gaps, strict=True)]
+    suspects = {
+        place: case
+        for place, (case, gap) in enumerate(zip(cases, gaps, strict=True))
+        if opposite_p(gap, case[0].expected) < LEVEL
+    }
+
+    def fails_anyway(sign: Sign, gap: Floats) -> bool:
+        """Below Holm's strictest step, whatever the others give."""
+        return corrected_p(gap, sign.expected, second) < LEVEL / len(suspects)
+
     if suspects:
-        again = _gaps([cases[place] for place in suspects], seed, pairs, AGAIN * pairs, run)
-        p = [opposite_p(gap, cases[place][0].expected) for place, gap in zip(suspects, again, strict=True)]
-        wrong = multipletests(p, LEVEL, "holm")[0]
-        for place, gap, fails in zip(suspects, again, wrong, strict=True):
-            rows[place] = _judge(*cases[place], gap, wrong=bool(fails))
+        again = _gaps([*suspects.values()], seed, pairs, second, run, fails_anyway)
+        signed = zip(suspects.values(), again, strict=True)
+        p = [corrected_p(gap, sign.expected, second) for (sign, _), gap in signed]
+        for place, gap, fails in zip(suspects, again, multipletests(p, LEVEL, "holm")[0], strict=True):
+            rows[place] = _judge(*cases[place], gap, second, wrong=bool(fails))
     absent = [_row(sign, "", NONE, 0, 0.0, ABSENT) for sign in chosen if sign.unknown()]
     return pd.DataFrame(rows + absent)
 
 
-def _judge(sign: Sign, violator: str, gap: Floats, wrong: bool = False) -> dict[str, Any]:
+def _judge(
+    sign: Sign, violator: str, gap: Floats, sizes: Sequence[int], wrong: bool = False
+) -> dict[str, Any]:
     """The verdict on paired differences.
 
     Parameters
     ----------
     gap
         Outcome after less outcome before, a pair each.
+    sizes
+        The `looks` of the test.
     wrong
         Whether a confirmation found them significant in the wrong direction.
     """
-    difference = Paired.mean(gap)
-    deciding = float(difference.deciding) if np.ptp(gap) > 0 else 0.0
+    difference, deciding = Paired.mean(gap), _deciding(gap)
     if sign.expected == 0:
         verdict = DIVIDED
     elif deciding < FEW:
@@ -321,8 +385,12 @@ def _judge(sign: Sign, violator: str, gap: Floats, wrong: bool = False) -> dict[
     elif wrong:
         verdict = WRONG
     else:
-        verdict = RIGHT if opposite_p(gap, -sign.expected) < LEVEL / 2 else UNCLEAR
+        verdict = RIGHT if corrected_p(gap, -sign.expected, sizes) < LEVEL / 2 else UNCLEAR
     return _row(sign, violator, difference.to_estimate(few=0), len(gap), deciding, verdict)
+
+
+def _deciding(gap: Floats) -> float:
+    return float(Paired.mean(gap).deciding) if np.ptp(gap) > 0 else 0.0
 
 
 def _row(
@@ -344,16 +412,31 @@ def opposite_p(gap: Floats, expected: int) -> float:
     return 1.0 if math.isnan(p) else p
 
 
-def _gaps(cases: Sequence[tuple[Sign, str]], seed: int, first: int, count: int, run: Run) -> list[Floats]:
-    """Paired differences of every case; a scenario that several cases share is run once."""
-    sides = [sign.scenarios(violator) for sign, violator in cases]
-    different: dict[str, Scenario] = {each.digest(): each for pair in sides for each in pair}
-    done = run([(scenario, seed, first, count) for scenario in different.values()])
-    known = dict(zip(different, done, strict=True))
-    return [
-        known[after.digest()][sign.outcome] - known[before.digest()][sign.outcome]
-        for (sign, _), (before, after) in zip(cases, sides, strict=True)
-    ]
+def _gaps(
+    cases: Sequence[tuple[Sign, str]],
+    seed: int,
+    first: int,
+    sizes: Sequence[int],
+    run: Run,
+    decided: Callable[[Sign, Floats], bool],
+) -> list[Floats]:
+    """Paired differences of every case, up to the look that decides it; a scenario that cases share is run once."""
+    sides = [{each.digest(): each for each in sign.scenarios(violator)} for sign, violator in cases]
+    rounds: dict[str, list[Mapping[str, Floats]]] = defaultdict(list)
+    gaps: dict[int, Floats] = {}
+    undecided = [*range(len(cases))]
+    for done, size in pairwise([0, *sizes]):
+        needed = {digest: each for place in undecided for digest, each in sides[place].items()}
+        results = run([(scenario, seed, first + done, size - done) for scenario in needed.values()])
+        for digest, outcomes in zip(needed, results, strict=True):
+            rounds[digest].append(outcomes)
+        for place in undecided:
+            arms = [_joined(rounds[digest], cases[place][0].outcome) for digest in sides[place]]
+            gaps[place] = arms[-1] - arms[0]
+        undecided = [place for place in undecided if not decided(cases[place][0], gaps[place])]
+        if not undecided:
+            break
+    return [*gaps.values()]
 
 
 def _word(value: Any) -> str:
@@ -388,12 +471,23 @@ def signs_text(table: pd.DataFrame, pairs: int, seed: int, file: str | None = No
         "",
         f"{', '.join(verdicts)}.",
         *disputes,
-        f"{pairs} pairs, seed {seed}. What looked wrong was run again with {AGAIN * pairs:,} fresh pairs and fails at "
-        f"p < {LEVEL:g}, corrected by Holm.",
+        f"Up to {pairs} pairs, seed {seed}. What looked wrong was run again with up to {AGAIN * pairs:,} fresh pairs "
+        f"and fails at p < {LEVEL:g}, corrected by Holm.",
+        *_stopped_early(table, pairs),
         f"{NOTHING[0].upper()}{NOTHING[1:]}: fewer than ten pairs decide, because hardly anything is left to deter.",
         f"Settings, reasons and sources: {file or 'analysis/evidence/signs.toml'}, or --format json.",
     ]
     return "\n".join(lines)
+
+
+def _stopped_early(table: pd.DataFrame, pairs: int) -> Iterator[str]:
+    """How many tests were decided before their last round, if any."""
+    most = np.where(table["verdict"] == WRONG, AGAIN * pairs, pairs)
+    if early := int(((table["pairs"] > 0) & (table["pairs"] < most)).sum()):
+        yield (
+            f"{early} of {len(table)} tests stopped early, at p < {SPENT * LEVEL / 2:g} in the screening. "
+            "Verdicts allow for the repeated looks; differences and intervals do not, and may overstate an effect."
+        )
 
 
 def _sign_cell(row: Mapping[Any, Any]) -> str:
