@@ -32,7 +32,7 @@ def test_every_claim_has_a_sentence_for_any_numbers(kind):
         assert kind == "unknown" or "n/a" not in text, text
 
 
-HELPS = r"whole plan adds|promises make .* more|partners earn|attacks.* rarer|reliable ones help more"
+HELPS = r"whole plan adds|promises make .* more|partners earn|fewer large attacks|reliable ones help more"
 HARMS = r"fewer cease-fires hold|more frequent under the plan|for the worse|do not hold more|hold fewer"
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import re
+from collections import defaultdict
 from dataclasses import replace
 
 import pytest
@@ -24,6 +25,7 @@ from analysis.documents.findings import (
     versions_figure,
     with_headline,
 )
+from analysis.documents.numbers import number
 from analysis.documents.paper.plan import AGREED_PLAN, OTHERS, PaperResults, StudyRuns, load_plan
 from commands import findings, paper
 from commands.findings import Step, basis, remaining_steps, run_steps
@@ -46,7 +48,9 @@ def page(*studies: str, **figures: str) -> str:
     for name, changes in (("frameworks", {"framework": AGREED_PLAN}), ("reliability", {"violence": 1.0})):
         study = override(load_study(name), "test", runs=4, seed=7)
         swept[name] = StudyRuns(name, study, runs_of(**changes))
-    paper = replace(made_paper("helps", *studies), studies=swept)
+    made = made_paper("helps", *studies)
+    tabled = defaultdict(lambda: number("in.table", 0.5), made.numbers)
+    paper = replace(made, studies=swept, numbers=tabled)
     return findings_page(paper, "ceasefire findings --runs 4 --seed 7", figures)
 
 

@@ -5,9 +5,6 @@
 #let lead(body) = strong(body)
 #let change = [_What would change it._]
 
-A _best guess_ is followed by its likely range in round brackets. Numbers with square brackets are of the default parameters, with the
-interval of sampling alone.
-
 == Is the gain not Ukraine’s own doing?
 
 #lead[#claim("earns-lead")] #claim("earns") #claim("holds") @tab-who-earns sets them side by side.
@@ -30,7 +27,7 @@ interval of sampling alone.
 #lead[#claim("reliability-lead")] #claim("reliability") #claim("reliability-effect")
 
 #fig("reliability", [Cease-fires that hold a year (left) and expanded attacks a year (right) against the reliability of partners, by type of
-  violator. Dotted: monitors alone. #how("reliability")])
+  violator. #how("reliability")])
 
 #if there("commitment") [
   Before a cease-fire come talks. In the model Russia and Ukraine bargain over packages of terms, and each compares a package with the war that
