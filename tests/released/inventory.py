@@ -2,14 +2,16 @@
 
 Run it in a checkout of the release, with the release's own environment and nothing else on the path:
 
-    python tests/released/inventory.py tests/released/0.1.0
+    python tests/released/inventory.py tests/released/0.3.0 [--quick]
 
-It writes inventory.json and files.tar.xz (the shipped frameworks, scenarios and studies, which users copy)
-into that folder. `tests/test_released.py` compares every later version with them.
+It writes inventory.json, modules.txt and files.tar.xz (the shipped frameworks, scenarios and studies, which users
+copy) into that folder. `tests/test_released.py` compares every later version with them. With `--quick` no command
+is run: what the folder says of their output stays.
 """
 
 from __future__ import annotations
 
+import ast
 import importlib
 import inspect
 import io
@@ -20,9 +22,12 @@ import re
 import sys
 import tarfile
 import tempfile
+import time
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import click
 from click.testing import CliRunner
@@ -127,7 +132,7 @@ def scenario_keys() -> dict[str, list[Any]]:
 
 def talks_keys() -> dict[str, list[Any]]:
     """Every key of the talks, with values that work."""
-    from environment.talks.parameters import schema, values
+    from environment.talks.packages import schema, values
 
     return {
         key: _accepted(_candidates(spec), lambda value, key=key: values({key: value}))
@@ -220,6 +225,18 @@ def imports(root: Path) -> dict[str, dict[str, dict[str, list[str]]]]:
 
 TOP = {"agents", "analysis", "environment", "experiments"}
 
+
+def modules(root: Path) -> str:
+    """A line for each module, documented or not: its name, then its public functions and classes."""
+    lines = []
+    for path in (path for folder in (*TOP, "commands", "page") for path in (root / folder).rglob("*.py")):
+        module = ".".join(path.relative_to(root).with_suffix("").parts).removesuffix(".__init__")
+        body = ast.parse(path.read_bytes()).body
+        names = {each.name for each in body if isinstance(each, ast.FunctionDef | ast.ClassDef)}
+        lines.append(" ".join([module, *sorted(name for name in names if not name.startswith("_"))]))
+    return "".join(f"{line}\n" for line in sorted(lines))
+
+
 # -- what commands print and write -----------------------------------------------------------------
 
 GRID = """
@@ -252,6 +269,14 @@ method = "{0}"
 size = {1}
 {2}
 """
+SIGNS = """
+[tiny]
+framework = "multi-tier"
+from = { reliability = 0.1, scenario.days = 10 }
+to = { reliability = 0.9, scenario.days = 10 }
+outcome = "violence"
+expected = "none"
+"""
 KEYS = 'keys = ["ladder.expanded_attack.loss", "halting.by_ukraine"]'
 FILES = {
     "tiny.toml": GRID,
@@ -259,6 +284,7 @@ FILES = {
     "sobol.toml": SAMPLED.format("sobol", 8, KEYS),
     "morris.toml": SAMPLED.format("morris", 4, KEYS),
     "latin-hypercube.toml": SAMPLED.format("latin-hypercube", 24, KEYS),
+    "signs.toml": SIGNS,
     "posterior.toml": SAMPLED.format("posterior", 4, "\n[parameters]\nreliability = [0.0, 1.0]"),
 }
 JSON = "--format json"
@@ -270,6 +296,7 @@ QUICK = {
     "sweep": f"sweep tiny.toml --workers 1 --out tiny {JSON}",
     "verify": f"verify tiny {JSON}",
     "effects": f"effects tiny {JSON}",
+    "predict": "predict",
     "unknown framework": "run --framework nowhere",
     "unknown key": "run --set nowhere=1",
     "unknown option": "run --nowhere",
@@ -281,6 +308,9 @@ SLOW = {
     "report": f"report tiny {JSON}",
     "trace": f"trace tiny.effect.1 --report tiny {JSON}",
     "compare": f"compare none multi-tier --runs 2 --set scenario.days=10 --workers 1 --out compared {JSON}",
+    "change": "compare multi-tier --change verification.delay_hours=6 --runs 2 --set scenario.days=10 "
+    f"--workers 1 --out changed {JSON}",
+    "signs": f"validate --signs signs.toml --runs 2 --workers 1 --out signs {JSON}",
     "latin hypercube": f"sweep latin-hypercube.toml --workers 1 --out latin-hypercube {JSON}",
     "morris": f"sweep morris.toml --workers 1 --out morris {JSON}",
     "sobol": f"sweep sobol.toml --workers 1 --out sobol {JSON}",
@@ -292,6 +322,42 @@ SLOW = {
     "design": f"design --budget 2 --draws 0 --tiers 1 --objectives exploitability,war --out designed {JSON}",
     "calibrate": f"calibrate --sets 60 --unseen 20 --draws 50 --out calibrated {JSON}",
 }
+SMALLER = {
+    "validate": "--runs 4",
+    "solve": "--set opportunities.value_points=1 --set readiness.initial=1.0 --set readiness.wear=0.0 "
+    "--set cohesion.fatigue_highest=0.0 --set us.changes_per_year=0.0",
+    "sweep of talks": "--set worth.runs=2 --set worth.years=1.5",
+    "design": "--workers 1",
+    "calibrate": "--workers 1",
+}
+"""Options added to the words of a release, which leave keys and columns as they are and take less time."""
+
+
+def as_run(name: str, words: str) -> str:
+    """The words with which a command of a release is run."""
+    # Which kinds of event the first weeks have depends on the model; a year has them all.
+    return f"{words.replace('run --days 20', 'run --days 365')} {SMALLER.get(name, '')}"
+
+
+@contextmanager
+def hasty() -> Iterator[None]:
+    """Let `design` try few changes of the plan, and `calibrate` few runs and draws; the columns are the same."""
+    from analysis.evidence.calibration.space import settings
+    from analysis.solvers.design import improve
+
+    whole = improve.alternatives
+    sizes = {
+        "sizes": {"observed": 2, "early": 6, "months": 2, "population": 5},
+        "surrogate": {"learn": 40},
+        "sampler": {"burn": 100, "steps": 300},
+        "ranks": {"replicates": 60, "cloud": 2000},
+        "predictive": {"draws": 5},
+    }
+    with ExitStack() as stack:
+        stack.enter_context(patch.object(improve, "alternatives", lambda *given: whole(*given)[:3]))
+        for table, values in sizes.items():
+            stack.enter_context(patch.dict(settings()[table], values))
+        yield
 
 
 def furnish(folder: Path, framework: str) -> None:
@@ -360,11 +426,11 @@ def events() -> list[str]:
 # -- the whole -------------------------------------------------------------------------------------
 
 
-def inventory(root: Path) -> Iterator[dict[str, Any]]:
-    """Everything of the release in a checkout, again after each command that was run."""
+def offered(root: Path) -> dict[str, Any]:
+    """All of the release in a checkout that can be read without running a command."""
     import ceasefire
 
-    found = {
+    return {
         "commands": commands(ceasefire.main),
         "exit_codes": exit_codes(),
         "scenario_keys": scenario_keys(),
@@ -374,14 +440,22 @@ def inventory(root: Path) -> Iterator[dict[str, Any]]:
         "imports": imports(root),
         "events": events(),
     }
-    outputs: dict[str, Any] = {}
-    with tempfile.TemporaryDirectory() as place:
+
+
+def outputs(root: Path) -> dict[str, Any]:
+    """What each command of the release in a checkout leaves."""
+    import ceasefire
+
+    found: dict[str, Any] = {}
+    with tempfile.TemporaryDirectory() as place, hasty():
         folder = Path(place)
         furnish(folder, (root / SHIPPED["frameworks"].replace("*", "multi-tier")).read_text("utf-8"))
         for name, words in (QUICK | SLOW).items():
-            outputs[name] = output(ceasefire.main, words, folder)
-            print(f"{outputs[name]['exit_code']}  ceasefire {words}", file=sys.stderr)
-            yield found | {"outputs": outputs}
+            began = time.process_time()
+            found[name] = output(ceasefire.main, as_run(name, words), folder) | {"words": words}
+            taken = time.process_time() - began
+            print(f"exit code {found[name]['exit_code']} {taken:5.1f} s  ceasefire {words}", file=sys.stderr)
+    return found
 
 
 def shipped(root: Path) -> bytes:
@@ -396,14 +470,21 @@ def shipped(root: Path) -> bytes:
     return held.getvalue()
 
 
-def main() -> None:
-    """Write the inventory of the checkout in the current folder."""
-    root, target = Path.cwd(), Path(sys.argv[1])
+@click.command()
+@click.argument("target", type=click.Path(file_okay=False, path_type=Path))
+@click.option("--quick", is_flag=True, help="Run no command; keep the outputs that TARGET has.")
+def main(target: Path, quick: bool) -> None:
+    """Write the inventory of the checkout in the current folder into TARGET."""
+    root, file = Path.cwd(), target / "inventory.json"
+    if quick and not file.is_file():
+        raise click.UsageError(f"--quick renews an inventory, and there is no {file}")
     sys.path.insert(0, str(root))
+    found = offered(root)
+    found["outputs"] = json.loads(file.read_text("utf-8"))["outputs"] if quick else outputs(root)
     target.mkdir(parents=True, exist_ok=True)
+    file.write_text(text_of(found), "utf-8", newline="\n")
+    (target / "modules.txt").write_text(modules(root), "utf-8", newline="\n")
     (target / "files.tar.xz").write_bytes(shipped(root))
-    for found in inventory(root):
-        (target / "inventory.json").write_text(text_of(found), "utf-8", newline="\n")
 
 
 def text_of(found: Mapping[str, Mapping[str, Any] | list[str]]) -> str:
