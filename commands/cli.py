@@ -72,7 +72,8 @@ def main() -> None:
     \b
     First steps:
       ceasefire run                    one cease-fire, and why it ended as it did
-      ceasefire sweep reliability      the effect of commitments that are kept more often
+      ceasefire compare multi-tier     what the partners add, what the whole plan adds, and the price
+      ceasefire sweep reliability      how reliable must partners be?
       ceasefire app                    the same in a browser
 
     `ceasefire COMMAND --help` describes a command.
@@ -98,7 +99,7 @@ def main() -> None:
 @format_option
 @guarded
 def run(**options: Any) -> None:
-    """Simulate one cease-fire and print its events and outcome.
+    """Simulate one cease-fire, and say how it ended and why.
 
     \b
     Examples:
@@ -211,7 +212,7 @@ def sweep(**options: Any) -> None:
 
 
 @main.command()
-@click.argument("names", nargs=-1, required=True, metavar="NAME NAME ...")
+@click.argument("names", nargs=-1, required=True, metavar="NAME [NAME ...]")
 @option("--out", help="Results folder. [default: results/compare-...]", metavar="DIR")
 @scenario_option
 @option("--runs", help="Paired replications per framework.", type=IntRange(2, 10_000_000))
@@ -232,6 +233,9 @@ def sweep(**options: Any) -> None:
 @guarded
 def compare(**options: Any) -> None:
     """Compare frameworks on the same random numbers.
+
+    Prints best guesses with likely ranges, beside monitors alone and Ukraine acting alone. NAME is a shipped
+    framework or a TOML file.
 
     \b
     Examples:
@@ -470,7 +474,7 @@ def calibrate(**options: Any) -> None:
 @option(
     "--events",
     "file",
-    help="Compare with a real cease-fire instead: ACLED, UCDP GED or daily counts, CSV or Excel.",
+    help="Compare with a real cease-fire instead: ACLED, UCDP GED or daily counts (docs/events.md).",
     metavar="FILE",
 )
 @option("--from", "start", help="First day of that cease-fire, e.g. 2025-06-12.", metavar="DATE")

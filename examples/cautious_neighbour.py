@@ -21,7 +21,7 @@ its own: base every chance on it and on nothing else (no `random`, no clock), so
 two runs that differ elsewhere share this party's luck. What the base class offers can be used at will:
 `prospects` gives the expected value of complying and of each level, `belief` what was learned of a tier.
 
-Such a party runs in Mesa at once; nothing has to be compiled.
+Such a party runs on the Mesa engine; a change in it needs no compiling.
 """
 
 from __future__ import annotations
