@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import io
+from collections.abc import Callable
+from functools import wraps
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
 import pandas as pd
 
-from analysis.documents.tables import csv_text, with_parameters
+from analysis.documents.tables import csv_text, joined, with_parameters
 from analysis.effects import deterrence
+from analysis.effects.study_tables import StudyTables, headline_rows
 from analysis.estimates import CONFIDENCE, FEW, Estimate, Floats, Paired
+from analysis.sensitivity.over_draws import band_rows, pooled_rows
+from analysis.talks.agreement import talks_rows
 
 if TYPE_CHECKING:
     from analysis.documents.briefing.answers import Briefing
@@ -48,6 +53,23 @@ def influence_estimate(
 ) -> Estimate:
     """An estimate from the influence of every pair on it."""
     return Paired(value, np.asarray(influence, np.float64)).to_estimate(confidence, few)
+
+
+def _joining[**P](rows: Callable[P, pd.DataFrame]) -> Callable[P, pd.DataFrame]:
+    """The same table with the cells ``parameter`` and ``value``."""
+    return wraps(rows)(lambda *given, **named: joined(rows(*given, **named)))
+
+
+estimate_effects = _joining(deterrence.effect_rows)
+headline_table = _joining(headline_rows)
+talks_table = _joining(talks_rows)
+pooled_effects = _joining(pooled_rows)
+over_sample = _joining(band_rows)
+
+
+def study_headline(runs: pd.DataFrame, study: Study) -> pd.DataFrame:
+    """`analysis.effects.study_tables.StudyTables.headline` with the cells ``parameter`` and ``value``."""
+    return joined(StudyTables(study, runs).headline)
 
 
 def csv_with_parameters(text: str, study: Study) -> str:

@@ -18,7 +18,7 @@ from analysis.documents.briefing.measurements import Assessment, brief_csv, post
 from analysis.documents.briefing.shipped import assessed
 from analysis.documents.numbers import JSON, finite, numbers_json
 from analysis.documents.tables import text_table
-from analysis.effects.deterrence import effect_csv, estimate_effects
+from analysis.effects.deterrence import effect_csv, effect_rows
 from analysis.estimates import CONFIDENCE
 from analysis.likely import DRAWS
 from analysis.one_run.summary import wrapped
@@ -117,7 +117,7 @@ def simulated(study: Study, workers: int | None = None) -> Path:
         store_file(
             folder,
             "effect.csv",
-            effect_csv(estimate_effects(stored, study.varied(), study.outcomes)).encode(),
+            effect_csv(effect_rows(stored, study.varied(), study.outcomes)).encode(),
         )
 
     try:

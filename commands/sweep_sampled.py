@@ -13,8 +13,8 @@ import pandas as pd
 
 from analysis.documents.printed_answer import Summary
 from analysis.documents.printed_sweep import effect_table
-from analysis.documents.tables import csv_text, json_rows
-from analysis.effects.deterrence import COLUMNS
+from analysis.documents.tables import csv_text, json_rows, with_cells
+from analysis.effects.deterrence import effect_file
 from analysis.effects.study_tables import guess_table
 from analysis.figures.sweep import marks_of
 from analysis.results_folder import run_columns
@@ -28,7 +28,7 @@ from analysis.sensitivity.drivers import (
     sensitivity_table,
 )
 from analysis.sensitivity.outputs import WAR, outputs
-from analysis.sensitivity.over_draws import MOSTLY_NOISE, draw_over_sample, over_sample, pooled_effects
+from analysis.sensitivity.over_draws import MOSTLY_NOISE, band_rows, draw_over_sample, pooled_rows
 from analysis.sensitivity.regions import (
     LEVEL,
     chance_sentence,
@@ -73,9 +73,9 @@ def conclude_sampled(folder: Path) -> Concluded:
     points, grid, keys = pd.DataFrame(read_points(folder)), study.grid(), list(study.parameters)
     drawn = [key for key in study.varied() if key not in keys]
     results = outputs(runs, points, grid, drawn, study.outcomes[0])
-    table = pooled_effects(runs, points, len(grid), keys, study.outcomes, study.runs)
-    over = over_sample(results, table, study.outcomes[0])
-    store_table(folder, "effect.csv", table[[*COLUMNS]], study)
+    table = pooled_rows(runs, points, len(grid), keys, study.outcomes, study.runs)
+    over = band_rows(results, table, study.outcomes[0])
+    store_table(folder, "effect.csv", effect_file(table), study)
     store_table(folder, "over-sample.csv", over, study)
     caption = _caption(study, study.sample)
     _draw(folder, draw_over_sample(over, results, caption, study.figure.x_label, marks_of(study)))
@@ -84,7 +84,7 @@ def conclude_sampled(folder: Path) -> Concluded:
         lines = _drivers(folder, study.sample, results, caption)
     elif study.sample.method == "latin-hypercube":
         lines = _regions(folder, results)
-    return Concluded(study, table, over, failed, lines)
+    return Concluded(study, with_cells(table), with_cells(over), failed, lines)
 
 
 def _write(folder: Path, name: str, table: pd.DataFrame) -> None:

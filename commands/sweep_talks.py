@@ -8,9 +8,9 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from analysis.documents.tables import json_rows
-from analysis.effects.deterrence import COLUMNS, estimate_effects, replications
-from analysis.talks.agreement import format_talks, talks_table
+from analysis.documents.tables import json_rows, with_cells
+from analysis.effects.deterrence import effect_file, effect_rows, replications
+from analysis.talks.agreement import format_talks, talks_rows
 from commands.options import Options, check_outcomes
 from commands.stopping import check_complete, sweep_and_conclude
 from commands.sweep_results import first_failure, store_table, stored_runs
@@ -84,7 +84,7 @@ def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
     Returns
     -------
     tuple
-        The study, its rows (`analysis.talks.agreement.talks_table`) and the number of failed runs.
+        The study, its rows (`analysis.talks.agreement.talks_rows`) and the number of failed runs.
     """
     from analysis.figures.sweep import marks_of
     from analysis.figures.talks import draw_talks
@@ -94,9 +94,9 @@ def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
     treated = runs["arm"] != OBSERVE_ONLY
     if not (runs.loc[treated, "status"] == "done").any():
         raise RunFailed(f"every course with guarantees on the table failed. {first_failure(folder)}")
-    effect = estimate_effects(runs, study.varied(), study.outcomes)
-    store_table(folder, "effect.csv", effect[[*COLUMNS]], study)
-    table = talks_table(runs, study.varied())
+    effect = effect_rows(runs, study.varied(), study.outcomes)
+    store_table(folder, "effect.csv", effect_file(effect), study)
+    table = talks_rows(runs, study.varied())
     store_table(folder, "talks.csv", table, study)
     caption = (
         f"{study.title}. {replications(study, effect)} courses a point, the same draws at every point; 95% intervals; "
@@ -105,7 +105,7 @@ def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
     )
     for name, data in draw_talks(table, caption, study.figure.x_label, marks_of(study)).items():
         store_file(folder, f"figures/{name}", data)
-    return study, table, failed
+    return study, with_cells(table), failed
 
 
 def _worth_runs(study: Study) -> str:

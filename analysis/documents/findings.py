@@ -31,7 +31,7 @@ from analysis.documents.paper.plan import (
     StudyRuns,
 )
 from analysis.documents.paper.working_paper import Paper
-from analysis.documents.tables import Columns, Row, Table, places, text_table
+from analysis.documents.tables import Columns, Row, Table, place_text, places, text_table
 from analysis.effects.deterrence import PARTS
 from analysis.estimates import CONFIDENCE
 from analysis.figures.frame import BLUE, GREEN, RED, captioned, house_style
@@ -219,7 +219,7 @@ def _by_reliability(headline: pd.DataFrame, days: float) -> list[str]:
     """For each measure a table: reliability down, types of violator across."""
     by_place: dict[str, dict[str, Row]] = {}
     for row in headline.to_dict("records"):
-        by_place.setdefault(row["value"] or OBSERVE_ONLY, {})[row["violator"]] = row
+        by_place.setdefault(place_text(row) or OBSERVE_ONLY, {})[row["violator"]] = row
     rows = [{"place": place, **by_violator} for place, by_violator in by_place.items()]
     types = [name for name in VIOLATORS if name in rows[0]]
     return [
@@ -388,7 +388,7 @@ def _percent(name: str, row: Row) -> str:
 
 
 EFFECT_COLUMNS: Columns = {
-    "reliability": itemgetter("value"),
+    "reliability": place_text,
     "partners keep": lambda row: format_measure(QUANTITIES[KEPT], row),
     "effect": lambda row: estimated(row["effect"], row["low"], row["high"], 2),
     **{part if part == "denial" else f"{part} deterrence": partial(_with_interval, part) for part in PARTS},

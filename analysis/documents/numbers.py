@@ -157,8 +157,9 @@ class Selector:
         return selected[0][self.column]
 
     def _selects(self, row: Mapping[str, str]) -> bool:
-        varied = zip(row.get("parameter", "").split(";"), row.get("value", "").split(";"), strict=False)
-        known = {**dict(varied), **row}
+        wanted, keys = dict(self.row), row.get("parameter", "").split(";")
+        varied = {key: wanted.get(key, "") for key in keys}  # joined, since a value may contain the separator
+        known = {**varied, **row} if ";".join(varied.values()) == row.get("value") else row
         return all(known.get(key) == value for key, value in self.row)
 
 

@@ -239,7 +239,7 @@ class Summary:
     headline
         As `analysis.results.Results.headline` gives it; not needed where every point has its draws.
     effects
-        As `analysis.effects.deterrence.estimate_effects` gives them.
+        As `analysis.effects.deterrence.effect_rows` gives them.
     reached
         Where attacks fall by half, as `analysis.effects.reach.reach_table` gives it.
     gains

@@ -55,6 +55,8 @@ OTHER = "other."
 """Begins the columns of the second point of a comparison."""
 JOIN = ";"
 """Stands between several parameters, and between their values, in the columns ``parameter`` and ``value``."""
+AT = "at:"
+"""Begins the column of a parameter in an inner table; a parameter may have the name of another column."""
 
 type Row = Mapping[Any, Any]
 type Columns = Mapping[str, Callable[[Row], str]]
@@ -317,49 +319,80 @@ def json_rows(table: pd.DataFrame) -> list[dict[str, Any]]:
             str(name): finite(value.item() if isinstance(value, np.generic) else value)
             for name, value in row.items()
         }
-        for row in table.to_dict("records")
+        for row in joined(table).to_dict("records")
     ]
 
 
 # -- Which design point a row is about --------------------------------------------------------------
 #
-# Files and frames say it in two cells, ``parameter`` and ``value``, however many parameters a study varies. They are
-# joined and taken apart here; other code sees a value, or a column, for each parameter.
+# Inside, a table has a column of texts for each parameter, named `AT` and its key. Released files and frames have two
+# cells, ``parameter`` and ``value``, however many parameters a study varies: `joined` makes them, `places` reads them.
 
 
 def place_cells(values: Mapping[str, Any]) -> dict[str, str]:
-    """``parameter`` and ``value`` of a row, from a value for each parameter."""
-    return {"parameter": JOIN.join(values), "value": JOIN.join(map(cell, values.values()))}
+    """The cells of a row, from a value for each parameter; an empty one without a key where nothing is varied."""
+    return {AT + key: cell(value) for key, value in values.items()} or {AT: ""}
+
+
+def place_columns(names: Iterable[Any]) -> list[str]:
+    """Those among the columns of a table or a row that say which design point it is about."""
+    return [name for name in map(str, names) if name.startswith(AT)]
 
 
 def places(row: Row) -> dict[str, str]:
-    """By parameter, its value in a row as text."""
-    return dict(zip(str(row["parameter"]).split(JOIN), str(row["value"]).split(JOIN), strict=True))
+    """By parameter, its value as text in a row of an inner table, or of a released one."""
+    if own := place_columns(row):
+        return {name.removeprefix(AT): row[name] for name in own}
+    keys = str(row["parameter"]).split(JOIN)
+    values = str(row["value"]).split(JOIN) if keys[1:] else [str(row["value"])]
+    if len(values) > len(keys):  # a value contains the separator: `with_parameters` has it whole
+        values = [cell(row[key]) for key in keys]
+    return dict(zip(keys, values, strict=True))
 
 
 def varied(rows: pd.DataFrame) -> pd.DataFrame:
-    """A column of texts for each parameter; empty in a row that is about no point, as observe-only is."""
-    cells = rows[["parameter", "value"]].to_dict("records")
-    names = places(next((row for row in cells if row["parameter"]), cells[0]))
-    return pd.DataFrame([*map(places, cells)], columns=[*names]).fillna("")
+    """A column of texts for each parameter, by key; empty in a row that is about no point, as observe-only is."""
+    if own := place_columns(rows):
+        return rows[own].rename(columns=lambda name: name.removeprefix(AT)).reset_index(drop=True)
+    values = [*map(places, rows.to_dict("records"))]
+    names = next((each for each in values if "" not in each), values[0])
+    return pd.DataFrame(values, columns=[*names]).fillna("")
 
 
 def place_text(row: Row) -> str:
-    """The values of a row in a sentence or on an axis."""
-    return str(row["value"]).replace(JOIN, ", ")
+    """The values of a row in a sentence or on an axis; empty where it is about no point."""
+    return ", ".join(filter(None, places(row).values()))
+
+
+def with_cells(table: pd.DataFrame) -> pd.DataFrame:
+    """An inner table with ``parameter`` and ``value`` too, before the columns that they repeat."""
+    own = place_columns(table)
+    if not own or "value" in table:
+        return table
+    keys, first = JOIN.join(varied(table)), [*table].index(own[0])
+    values = [JOIN.join(row) if any(row) else "" for row in table[own].to_numpy()]
+    cells = pd.DataFrame(
+        {"parameter": [keys if each else "" for each in values], "value": values}, table.index
+    )
+    return pd.concat([table.iloc[:, :first], cells, table.iloc[:, first:]], axis=1)
+
+
+def joined(table: pd.DataFrame) -> pd.DataFrame:
+    """A table as it is released: ``parameter`` and ``value`` in place of the columns of the parameters."""
+    return with_cells(table).drop(columns=place_columns(table))
 
 
 def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
-    """The table with a column for each parameter that the study varies, named by its key, after its own columns.
+    """The table as `joined` releases it, then a column for each parameter that the study varies, named by its key.
 
     Numbers are numbers; a cell is empty where a row is about no point.
 
     Parameters
     ----------
     table
-        Says which point a row is about by ``parameter`` and ``value``, by ``point`` (and ``other``), or by ``arm``.
+        Says which point a row is about by its values, by ``point`` (and ``other``), or by ``arm``.
     """
-    columns = study.columns()
+    table, columns = joined(table), study.columns()
     names = {
         join.join(map(cell, row.values())): k for k, (row, _) in enumerate(columns) for join in (JOIN, ", ")
     }

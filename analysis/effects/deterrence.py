@@ -19,7 +19,7 @@ import numpy as np
 import pandas as pd
 from scipy import special
 
-from analysis.documents.tables import csv_text, place_cells
+from analysis.documents.tables import csv_text, joined, place_cells
 from analysis.estimates import (
     CONFIDENCE,
     FEW,
@@ -41,6 +41,7 @@ from analysis.quantities import (
     war_risk,
 )
 from environment.errors import BadInput, nearest
+from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.progress import if_long
 from experiments.study import NESTED
@@ -188,7 +189,7 @@ def mean_difference(
     return Paired.mean(treated - control).to_estimate(confidence, few)
 
 
-def estimate_effects(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> pd.DataFrame:
+def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> pd.DataFrame:
     """Effect rows, the first outcome's first, in the order of the design.
 
     Parameters
@@ -196,18 +197,17 @@ def estimate_effects(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Se
     runs
         Runs as `experiments.store.load` gives them.
     parameters
-        The parameters varied; several are joined by ``;`` in the row.
+        The parameters varied; each has a column (`analysis.documents.tables.place_cells`).
     outcomes
         The primary one first. An effect above 0 is a fall.
 
     Returns
     -------
     DataFrame
-        The columns of effect.csv, and besides: `point`; intervals of the parts of the effect (``general_low`` ...);
-        `error` (Monte-Carlo standard error of the
-        effect); risks of direct war (`war`, `war_before`) and restricted mean survival in
-        days (`days`, `days_before`) under the framework and under observe-only; `days_gained`
-        with its interval. A number on which fewer than `FEW` pairs decide has no interval.
+        What `effect_file` takes, and also: `point`; intervals of the parts of the effect (``general_low`` ...);
+        `error` (Monte-Carlo standard error of the effect); risks of direct war (`war`, `war_before`) and restricted
+        mean survival in days (`days`, `days_before`) under the framework and under observe-only; `days_gained` with
+        its interval. A number on which fewer than `FEW` pairs decide has no interval.
 
     Errors
     ------
@@ -267,9 +267,14 @@ def as_improvements(table: pd.DataFrame) -> pd.DataFrame:
     return flipped
 
 
+def effect_file(table: pd.DataFrame) -> pd.DataFrame:
+    """The columns that effect.csv begins with."""
+    return joined(table)[[*COLUMNS]]
+
+
 def effect_csv(table: pd.DataFrame) -> str:
     """The text of effect.csv: fixed columns, fixed number of digits, empty where undefined."""
-    return csv_text(table[list(COLUMNS)])
+    return csv_text(effect_file(table))
 
 
 def arms_by_point(
@@ -338,3 +343,7 @@ def replications_text(study: Study, table: pd.DataFrame) -> str:
     """The same in text, from the fewest to the most of any point."""
     least, most = int(table["runs"].min()), replications(study, table)
     return str(most) if study.precision is None or least == most else f"{least} to {most}"
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -22,7 +22,7 @@ from analysis.effects.deterrence import DIRECT_WAR, added_war_risk
 from analysis.effects.panel import Panel, paired_estimates
 from analysis.estimates import CONFIDENCE, Floats
 from analysis.figures.frame import BLUE, GREY, RED, captioned, house_style, plain
-from analysis.figures.sweep import with_titles
+from analysis.figures.sweep import framework_titles
 from analysis.quantities import WarRisk
 
 if TYPE_CHECKING:
@@ -141,9 +141,7 @@ def draw_front(
         ``front.svg`` and ``front.png`` as bytes.
     """
     if names == "framework":
-        table = table.assign(
-            label=with_titles(table.assign(parameter=names, value=table["label"]), study)["value"]
-        )
+        table = table.assign(label=framework_titles(table["label"], table["point"], study))
     with house_style():
         figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")
         axes = figure.subplots()

@@ -245,7 +245,7 @@ def response_curves(
     outcomes
         Columns of the runs, or `ATTACKS`.
     loss
-        As of `analysis.effects.study_tables.headline_table`.
+        As of `analysis.effects.study_tables.headline_rows`.
     """
     typed = sorted(typed_arms(runs, loss), key=lambda arms: TYPES.index(arms[0]))
     arms = {names: arms_by_point(runs, (names[2],), names[1]) for names in typed}

@@ -17,7 +17,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.documents.tables import cell, place_cells
-from analysis.effects.deterrence import arms_by_point, as_improvements, effect_on, estimate_effects
+from analysis.effects.deterrence import arms_by_point, as_improvements, effect_on, effect_rows
 from analysis.estimates import NOTHING
 from analysis.likely import LEVELS, ArmDraws, Gain
 from analysis.quantities import (
@@ -33,6 +33,7 @@ from analysis.quantities import (
     headline_estimates,
     improvement_sign,
 )
+from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.engines import CHUNK_RUNS, custom_parties
 from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS
@@ -56,7 +57,7 @@ UNANSWERED = ("none", OBSERVE_ONLY)
 """Frameworks that bind nobody to answer."""
 
 
-def headline_table(
+def headline_rows(
     runs: pd.DataFrame, parameters: Sequence[str], horizon: float | None = None, loss: float | None = None
 ) -> pd.DataFrame:
     """The measures of every design point and of its observe-only, by type of violator.
@@ -75,10 +76,11 @@ def headline_table(
     Returns
     -------
     DataFrame
-        One row an arm: ``violator, arm, framework, parameter, value, point, baseline, runs, days``, then each measure
+        One row an arm: ``violator, point, baseline, days, arm, framework``, each parameter, ``runs``, then each measure
         with ``_low`` and ``_high``. Observe-only stands before the points that it is paired with.
     """
     rows: list[dict[str, Any]] = []
+    nowhere = place_cells(dict.fromkeys(parameters, ""))
     for violator, control, full in typed_arms(runs, loss):
         shown: set[int] = set()
         points = arms_by_point(runs, (full,), control).items()
@@ -94,7 +96,7 @@ def headline_table(
             place = {"violator": own, "point": point, "baseline": baseline, "days": days}
             if baseline not in shown and len(Arm(before)):
                 shown.add(baseline)
-                named = {"arm": OBSERVE_ONLY, "framework": OBSERVE_ONLY, "parameter": "", "value": ""}
+                named = {"arm": OBSERVE_ONLY, "framework": OBSERVE_ONLY, **nowhere}
                 rows.append(place | named | _estimates(Arm(before, days, ())))
             named = {
                 "arm": FULL,
@@ -110,12 +112,6 @@ def headline_table(
     return table.sort_values("violator", key=lambda names: names.map(order), kind="stable").reset_index(
         drop=True
     )
-
-
-def study_headline(runs: pd.DataFrame, study: Study) -> pd.DataFrame:
-    """The measures of a study of cease-fires from its runs, as `headline_table` gives them."""
-    days = study.days or study.settings.get("scenario.days")
-    return headline_table(runs, study.varied(), days, study.loss())
 
 
 def ceasefires_of(study: Study, first: Mapping[str, Any]) -> str:
@@ -144,7 +140,7 @@ def own_violator(loss: float | None) -> str:
 
 
 def rows_of_own_violator(table: pd.DataFrame, study: Study) -> pd.DataFrame:
-    """The rows of `headline_table` about the study's own violator; all where the study varies the violator itself."""
+    """The rows of `headline_rows` about the study's own violator; all where the study varies the violator itself."""
     if table["violator"].nunique() == 1 or {"violator", LOSS} & {*study.varied()}:
         return table
     return table[table["violator"] == own_violator(study.loss())]
@@ -270,7 +266,7 @@ def _paired(runs: pd.DataFrame, acts: pd.DataFrame | None) -> Iterator[tuple[int
 
 
 def effect_columns(effects: pd.DataFrame, runs: pd.DataFrame, acts: pd.DataFrame | None) -> pd.DataFrame:
-    """Further columns for the rows of `analysis.effects.deterrence.estimate_effects`; in each, above 0 is better.
+    """Further columns for the rows of `analysis.effects.deterrence.effect_rows`; in each, above 0 is better.
 
     ``improvement`` is the effect, ``partners`` the effect against Ukraine acting alone, and ``ukraine_acts`` that of
     Ukraine acting alone against monitors alone; each has ``_low`` and ``_high``.
@@ -300,7 +296,7 @@ def effect_columns(effects: pd.DataFrame, runs: pd.DataFrame, acts: pd.DataFrame
 def headline_columns(
     headline: pd.DataFrame, study: Study, runs: pd.DataFrame, acts: pd.DataFrame | None
 ) -> pd.DataFrame:
-    """Further columns for `analysis.effects.study_tables.study_headline`: `COMPARED` with `ACTS` and `ADDED`."""
+    """Further columns for `headline_rows`: `COMPARED` with `ACTS` and `ADDED`."""
     names = [column for key in COMPARED for end in (ACTS, ADDED) for column in NOTHING.columns(key + end)]
     names.append(PAIRS)
     paired, rows = dict(_paired(runs, acts)), {}
@@ -448,18 +444,21 @@ class StudyTables:
     @cached_property
     def primary(self) -> pd.DataFrame:
         """The effects on the primary outcome, one row a design point."""
-        return estimate_effects(self.runs, self.study.varied(), self.study.outcomes[:1])
+        return effect_rows(self.runs, self.study.varied(), self.study.outcomes[:1])
 
     @cached_property
     def effects(self) -> pd.DataFrame:
         """The effects on all outcomes."""
         outcomes = self.study.outcomes
-        return estimate_effects(self.runs, self.study.varied(), outcomes) if outcomes[1:] else self.primary
+        return effect_rows(self.runs, self.study.varied(), outcomes) if outcomes[1:] else self.primary
 
     @cached_property
     def headline(self) -> pd.DataFrame:
         """What is reported first, one row an arm and type of violator."""
-        return study_headline(self.runs, self.study)
+        study = self.study
+        return headline_rows(
+            self.runs, study.varied(), study.days or study.settings.get("scenario.days"), study.loss()
+        )
 
     @cached_property
     def partners(self) -> pd.DataFrame:
@@ -479,3 +478,7 @@ class StudyTables:
     def differences(self, gains: Mapping[int, Gain] | None = None) -> pd.DataFrame:
         """Every two design points; with best guesses where both have their draws in `gains`."""
         return difference_table(self.runs, self.study, self.headline, gains or {})
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -119,7 +119,7 @@ def maps(table: pd.DataFrame, thresholds: Mapping[int, float | None] | None = No
     Parameters
     ----------
     table
-        Rows as `analysis.effects.deterrence.estimate_effects` gives them; the first outcome is mapped, over the first
+        Rows as `analysis.effects.deterrence.effect_rows` gives them; the first outcome is mapped, over the first
         two parameters that are numbers.
     thresholds
         By design point the closed-form reliability r* of its setting.
@@ -174,9 +174,7 @@ def held_table(headline: pd.DataFrame, study: Study) -> pd.DataFrame | None:
     unknown = rows[HOLDS + ADDED].notna() & rows[f"{HOLDS}{ADDED}_low"].isna()
     ends = {end: rows[f"{HOLDS}{ADDED}_{end}"].mask(unknown, 0.0) for end in ("low", "high")}
     alone = rows["baseline"].map(controls.set_index("baseline")[HOLDS])
-    return rows[["parameter", "value", "point", "days"]].assign(
-        outcome=HOLDS, effect=rows[HOLDS], alone=alone, acts=rows[HOLDS + ACTS], **ends
-    )
+    return rows.assign(outcome=HOLDS, effect=rows[HOLDS], alone=alone, acts=rows[HOLDS + ACTS], **ends)
 
 
 def held_finding(charts: Sequence[Map], period: str) -> str:
@@ -256,7 +254,7 @@ def draw_maps(
     Parameters
     ----------
     table
-        Rows as `analysis.effects.deterrence.estimate_effects` gives them.
+        Rows as `analysis.effects.deterrence.effect_rows` gives them.
     caption
         What the reader must know: runs, interval, seed.
     thresholds

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import textwrap
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.documents.tables import JOIN, place_text, places, varied
+from analysis.documents.tables import AT, place_text, places, varied
 from analysis.effects.deterrence import PARTS, as_improvements, has_parts, missing_interval_note
 from analysis.figures.frame import (
     BLUE,
@@ -85,7 +85,7 @@ def draw(
     Parameters
     ----------
     table
-        Rows as `analysis.effects.deterrence.estimate_effects` gives them; the first outcome is drawn. With the
+        Rows as `analysis.effects.deterrence.effect_rows` gives them; the first outcome is drawn. With the
         columns of `analysis.effects.study_tables.effect_columns`, Ukraine acting alone is a line or the second row.
     caption
         What the reader must know: runs, interval, seed.
@@ -169,18 +169,21 @@ def point_titles(study: Study) -> list[str]:
     return [titles[name] + f" ({own_name(name, study)})" * (counts[titles[name]] > 1) for name in names]
 
 
+def framework_titles(names: Iterable[str], points: Iterable[Any], study: Study | None) -> list[str]:
+    """The titles of the frameworks of some design points; without a study, those of shipped ones by name."""
+    if study is None:
+        return [*map(framework_title, names)]
+    known = point_titles(study)
+    return [known[int(point)] for point in points]
+
+
 def with_titles(table: pd.DataFrame, study: Study | None) -> pd.DataFrame:
-    """The same rows with the title of a framework where `value` has its name."""
+    """The same rows with the title of a framework in place of its name."""
     values = varied(table)
     if "framework" not in values:
         return table
-    if study:
-        known = point_titles(study)
-        titles = [known[int(point)] for point in table["point"]]
-    else:
-        titles = [framework_title(name) for name in values["framework"]]
-    values["framework"] = [title.replace(JOIN, ",") for title in titles]
-    return table.assign(value=[JOIN.join(row) for row in values.itertuples(index=False)])
+    titles = framework_titles(values["framework"], table.get("point", ()), study)
+    return table.assign(**{AT + str(key): [*own] for key, own in values.assign(framework=titles).items()})
 
 
 def _has_acts(rows: pd.DataFrame) -> bool:
@@ -201,13 +204,14 @@ def _acts_line(axes: Axes, x: NDArray[np.float64], rows: pd.DataFrame, named: bo
 
 
 def _with_references(rows: pd.DataFrame) -> pd.DataFrame:
-    """Monitors alone and Ukraine acting as the first rows, where all points share them."""
+    """The rows with a ``label``; monitors alone and Ukraine acting come first, where all points share them."""
+    rows = rows.assign(label=[*map(place_text, rows.to_dict("records"))])
     if not _shared_acts(rows):
         return rows
     nothing = dict.fromkeys((*EFFECT, *RISK), 0.0)  # only partners can be drawn into direct war
     acts = nothing | {name: rows[own].iloc[0] for name, own in zip(EFFECT, ACTS, strict=True)}
-    first = pd.DataFrame([nothing | {"value": MONITORS_ALONE}, acts | {"value": UKRAINE_ALONE}])
-    same = rows["value"].isin([framework_title(OBSERVE_ONLY), framework_title(UKRAINE_ACTS)])
+    first = pd.DataFrame([nothing | {"label": MONITORS_ALONE}, acts | {"label": UKRAINE_ALONE}])
+    same = rows["label"].isin([framework_title(OBSERVE_ONLY), framework_title(UKRAINE_ACTS)])
     return pd.concat([first, rows.loc[~same, [*first]]], ignore_index=True)
 
 
@@ -257,7 +261,7 @@ def _against_number(
 def _by_category(points: pd.DataFrame) -> Figure:
     """One line of dots and intervals per category: the effect left, the added risk of war right."""
     rows = _with_references(points)
-    labels = [textwrap.fill(plain(place_text(row)), LABEL) for row in rows.to_dict("records")]
+    labels = [textwrap.fill(plain(label), LABEL) for label in rows["label"]]
     tall = max(label.count("\n") for label in labels)
     figure = Figure(figsize=(7.4, 1.5 + (0.34 + 0.13 * tall) * len(rows)))
     left, right = figure.subplots(1, 2, sharey=True, gridspec_kw={"width_ratios": (3, 2)})
@@ -418,13 +422,14 @@ def finding(rows: pd.DataFrame) -> str:
     what, names = improvement_label(rows).removesuffix(" (%)"), [*varied(rows)]
 
     def at(row: Mapping[Any, Any]) -> str:
+        text = place_text(row)
         if names == ["framework"]:
-            return f"(“{row['value']}”)"
-        if names == [RELIABILITY] and str(row["value"])[0].isdigit():
-            return f"at a reliability of {format_parameter(RELIABILITY, float(row['value']))}"
+            return f"(“{text}”)"
+        if names == [RELIABILITY] and text[0].isdigit():
+            return f"at a reliability of {format_parameter(RELIABILITY, float(text))}"
         if all(value.replace(".", "").isdigit() for value in places(row).values()):
             return f"at {at_words(row)}"
-        return f"({place_text(row)})"
+        return f"({text})"
 
     ordered = known.sort_values("effect", kind="stable").to_dict("records")
     least, most = ordered[0], ordered[-1]
@@ -440,7 +445,7 @@ def effect_words(table: pd.DataFrame) -> str:
     Parameters
     ----------
     table
-        Rows as `analysis.effects.deterrence.estimate_effects` gives them, of one outcome.
+        Rows as `analysis.effects.deterrence.effect_rows` gives them, of one outcome.
     """
     rows = in_percent(table).dropna(subset=["effect"])
     if rows.empty:

@@ -44,7 +44,7 @@ def draw_talks(
     Parameters
     ----------
     table
-        Rows as `talks_table` gives them.
+        Rows as `talks_rows` gives them.
     caption
         What the reader must know.
     x_label, marks
@@ -56,8 +56,8 @@ def draw_talks(
         ``zone.svg``, ``zone.png`` and ``zone.pdf`` as bytes.
     """
     values = varied(table)
-    numbers = pd.to_numeric(table["value"], errors="coerce").to_numpy(float)
-    numeric = not np.isnan(numbers).any()
+    numbers = pd.to_numeric(values.iloc[:, 0], errors="coerce").to_numpy(float)
+    numeric = len(values.columns) == 1 and not np.isnan(numbers).any()
     x = numbers if numeric else np.arange(len(table), dtype=float)
     with house_style():
         figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")

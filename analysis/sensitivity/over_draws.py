@@ -17,8 +17,8 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from analysis.documents.tables import place_text, varied
-from analysis.effects.deterrence import estimate_effects
+from analysis.documents.tables import place_columns, place_text, varied
+from analysis.effects.deterrence import effect_rows
 from analysis.estimates import (
     CONFIDENCE,
     NOTHING,
@@ -33,6 +33,7 @@ from analysis.figures.sweep import Line, at_words, numeric_names
 from analysis.quantities import RESIDUALS, compensated, complete_in_all, describe_key, war_risk
 from analysis.sensitivity.outputs import DRAWS, EFFECT, WAR, Outputs
 from environment.formatting import estimated
+from environment.package_names import former_names
 from experiments.design import OBSERVE_ONLY
 
 if TYPE_CHECKING:
@@ -143,7 +144,7 @@ def pooled_runs(runs: pd.DataFrame, points: pd.DataFrame, size: int) -> pd.DataF
     return pd.concat(parts, ignore_index=True)
 
 
-def pooled_effects(
+def pooled_rows(
     runs: pd.DataFrame,
     points: pd.DataFrame,
     size: int,
@@ -151,7 +152,7 @@ def pooled_effects(
     outcomes: Sequence[str],
     block: int,
 ) -> pd.DataFrame:
-    """Effect rows as of `analysis.effects.deterrence.estimate_effects`, one a grid value, with clustered intervals.
+    """Effect rows as of `analysis.effects.deterrence.effect_rows`, one a grid value, with clustered intervals.
 
     Parameters
     ----------
@@ -165,7 +166,7 @@ def pooled_effects(
         Replications of one row of the sample: their numbers say which row they are of.
     """
     frame = pooled_runs(runs, points, size)
-    table = estimate_effects(frame, parameters, outcomes)
+    table = effect_rows(frame, parameters, outcomes)
     return pd.DataFrame([_clustered(row, frame, block) for row in table.to_dict("records")])
 
 
@@ -219,7 +220,7 @@ def _from_clusters(found: Paired, rows: NDArray[np.int64]) -> Estimate:
     return t_estimate(value, error, len(names) - 1)
 
 
-def over_sample(outputs: Sequence[Outputs], table: pd.DataFrame, outcome: str) -> pd.DataFrame:
+def band_rows(outputs: Sequence[Outputs], table: pd.DataFrame, outcome: str) -> pd.DataFrame:
     """over-sample.csv: the primary outcome's effect with its band over the draws, one row a grid value.
 
     `effect` is the fall of the outcome pooled over all runs, a ratio of two means, in which draws with much violence
@@ -239,7 +240,14 @@ def over_sample(outputs: Sequence[Outputs], table: pd.DataFrame, outcome: str) -
         | {"draws": band.draws}
         for band in bands
     ]
-    names = ["framework", "parameter", "value", "outcome", "effect", "low", "high"]
+    names = [
+        "framework",
+        *(place_columns(rows) or ("parameter", "value")),
+        "outcome",
+        "effect",
+        "low",
+        "high",
+    ]
     return pd.concat([rows[names], pd.DataFrame(spreads), rows["runs"]], axis=1)
 
 
@@ -260,7 +268,7 @@ def draw_over_sample(
     Parameters
     ----------
     table
-        Of `analysis.sensitivity.over_draws.over_sample`.
+        Of `analysis.sensitivity.over_draws.band_rows`.
     outputs
         The runs, in the same order.
     """
@@ -276,7 +284,7 @@ def draw_over_sample(
             figure = Figure(figsize=(7.0, 4.2), layout="constrained")
             axes = figure.subplots()
             _curve(axes, table, values.iloc[:, 0].to_numpy(float), marks)
-            axes.set_xlabel(x_label or describe_key(str(table["parameter"].iloc[0])))
+            axes.set_xlabel(x_label or describe_key(values.columns[0]))
         else:
             figure = Figure(figsize=(7.2, 1.3 + 0.42 * len(table)), layout="constrained")
             _rows(figure.subplots(), table)
@@ -286,7 +294,7 @@ def draw_over_sample(
         )
         seen = "; ".join(
             estimated(row["effect"], row["low"], row["high"], 2)
-            + (f" at {at_words(row)}" if row["value"] != "" else "")
+            + (f" at {at_words(row)}" if place_text(row) else "")
             for row in table.to_dict("records")
         )
         for axes in figure.axes[:1]:
@@ -352,3 +360,7 @@ def _distribution(figure: Figure, row: Any, outputs: Outputs) -> None:
     right.set_xlabel("added risk of direct war of a draw (estimate)")
     right.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
     right.locator_params(axis="x", nbins=5)
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -28,7 +28,7 @@ from analysis.documents.paper.plan import (
     PaperResults,
     StudyRuns,
 )
-from analysis.documents.tables import Row, Table, cell, text_table
+from analysis.documents.tables import Row, Table, cell, joined, text_table
 from analysis.effects.study_tables import ACTS
 from analysis.estimates import Estimate
 from analysis.figures.frame import (
@@ -456,7 +456,7 @@ def _curve(axes: Axes, rows: pd.DataFrame, column: str, label: str, look: tuple[
     """A column with its interval as a band, against the values that were varied."""
     colour, dashes, marker = look
     at, middle, low, high = (
-        rows[["value", column, f"{column}_low", f"{column}_high"]].astype(float).to_numpy().T
+        joined(rows)[["value", column, f"{column}_low", f"{column}_high"]].astype(float).to_numpy().T
     )
     axes.fill_between(at, low, high, color=colour, alpha=0.15, lw=0)
     axes.plot(at, middle, color=colour, ls=dashes, marker=marker, ms=3.2, lw=1.3, label=label)

@@ -92,7 +92,7 @@ def _table(data: ReportData, name: str, frame: pd.DataFrame, caption: str) -> Ta
     if not shared or len(frame) > MOST_ROWS:
         return table
     references = (OBSERVE_ONLY, UKRAINE_ACTS) if data.study.varied() == ("framework",) else ()
-    return _with_reference_rows(table, [value in references for value in frame["value"]])
+    return _with_reference_rows(table, [value in references for value in frame["framework"]])
 
 
 def _with_reference_rows(table: Table, repeated: list[bool]) -> Table:

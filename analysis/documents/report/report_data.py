@@ -18,7 +18,7 @@ from analysis.estimates import CONFIDENCE
 from analysis.figures.sweep import point_titles
 from analysis.likely import Gain
 from analysis.quantities import complete_in_all
-from analysis.talks.agreement import talks_table
+from analysis.talks.agreement import talks_rows
 from environment.errors import CeasefireError, RunFailed
 from experiments.design import FULL, OBSERVE_ONLY, Design, build_design, replay, run_again, typed_arm
 from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS
@@ -187,10 +187,10 @@ class ReportData(StudyTables):
 
     @cached_property
     def talks(self) -> pd.DataFrame | None:
-        """Rows as `analysis.talks.agreement.talks_table` gives them, with `point`; None for a study of cease-fires."""
+        """Rows as `analysis.talks.agreement.talks_rows` gives them, with `point`; None for a study of cease-fires."""
         if self.study.kind != "talks":
             return None
-        table = talks_table(self.runs, self.study.varied())
+        table = talks_rows(self.runs, self.study.varied())
         points = self.done.loc[self.done["arm"] != OBSERVE_ONLY, "point"].dropna().astype(int)
         return table.assign(point=sorted(points.unique()), framework=self.study.framework)
 

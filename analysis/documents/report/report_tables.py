@@ -15,7 +15,7 @@ import pandas as pd
 
 from analysis.documents.numbers import NUMERAL, Number, Selector, part_of
 from analysis.documents.report.report_data import ReportData, groups_of, typical_points
-from analysis.documents.tables import MOST_ROWS, Cell, Table, places, text_table
+from analysis.documents.tables import MOST_ROWS, Cell, Table, joined, place_columns, places, text_table
 from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
 from analysis.effects.spread import notable_runs
 from analysis.estimates import proportion
@@ -37,7 +37,6 @@ BEFORE = "_before"
 """Ends the names of columns about observe-only."""
 SIDES = {"": "framework", BEFORE: MONITORS_ALONE}
 """What stands above the columns of each arm."""
-PLACE = ("framework", "parameter", "value", "point", "runs")
 NOTE = (
     "Attacks, violence and the risk of war are counted until the cease-fire ends. The risk of war is the sum of the "
     "chances run; with monitors alone (observe-only) nobody is bound to answer, so it is 0. Attacks are expanded "
@@ -181,7 +180,7 @@ def measured_table(
     Parameters
     ----------
     frame
-        Rows with `parameter, value, point, framework` and the columns; `outcome` and `runs` where it has them.
+        Rows with `point`, `framework`, each parameter and the columns; `outcome` and `runs` where it has them.
     file
         File of the results folder that has the columns marked as stored.
     prefix
@@ -217,7 +216,7 @@ def measured_table(
             in_percent=column.percent, **replay,
         )  # fmt: skip
 
-    varied = data.study.varied()
+    varied, frame = data.study.varied(), joined(frame)
     keys = [key for key in ("framework", "parameter", "value", "outcome", "runs") if key in frame]
     keys += [key for column in columns for key in (column.key, *column.interval)]
     return number_table(
@@ -269,7 +268,9 @@ def beside_observe_only(rows: pd.DataFrame, more: Sequence[str] = ()) -> pd.Data
     alone = rows[rows["arm"] == OBSERVE_ONLY].set_index("baseline")[[*names]].rename(columns=names)
     beside = alone.reindex(full["baseline"]).set_axis(full.index)
     further = [key + end for key in more for end in ENDS]
-    return pd.concat([full[[*PLACE, *names, *further]], beside], axis=1).reset_index(drop=True)
+    return pd.concat(
+        [full[["framework", *place_columns(full), "point", "runs", *names, *further]], beside], axis=1
+    ).reset_index(drop=True)
 
 
 def _headline_columns(rows: pd.DataFrame, year: str) -> Iterator[Column]:
@@ -360,7 +361,7 @@ def endings_table(data: ReportData) -> Table:
 def _shares_of_endings(data: ReportData) -> pd.DataFrame:
     """One row a design point: the share of each ending in both arms, with its interval."""
     arms, rows = arms_by_point(data.runs[["status", "arm", "point", "baseline", "ending"]]), []
-    points = data.primary[["framework", "parameter", "value", "point"]].to_dict("records")
+    points = data.primary[["framework", *place_columns(data.primary), "point"]].to_dict("records")
     for row in if_long(points, "counting endings", "point"):
         for side, arm in (("", FULL), (BEFORE, OBSERVE_ONLY)):
             endings = arms[row["point"]][arm]["ending"]
