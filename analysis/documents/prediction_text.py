@@ -7,8 +7,7 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from tabulate import tabulate
-
+from analysis.documents.tables import text_table
 from analysis.evidence.comparison import date_text
 from analysis.evidence.prediction import (
     FINDINGS,
@@ -87,7 +86,7 @@ def page(prediction: Prediction) -> str:
         cases = [case_of(prediction, *arrangement, look, SIZES[-1]) for arrangement in ARRANGEMENTS]
         rows = [[what, *(_range(name, case, True) for case in cases)] for name, what in MEASURES.items()]
         rows.append(["simulated cease-fires behind it", *(f"{case['lasted']:,}" for case in cases)])
-        tables += [f"**Days 15 to {look}**", tabulate(rows, ["", *HEADS], "pipe", disable_numparse=True)]
+        tables += [f"**Days 15 to {look}**", text_table(["", *HEADS], "l", rows).text("pipe")]
     words = {
         "answer": _answer(monitors, plan),
         "chance": _chance(monitors, plan),
@@ -154,7 +153,7 @@ def comparison(prediction: Prediction, observed: Observed, notes: list[str]) -> 
             * (observed.start <= made)
         ),
         "",
-        tabulate(rows, heads, disable_numparse=True),
+        text_table(heads, "l", rows).text(),
         "",
         f"Days 15 to {observed.look} against days 1 to 14. Ranges of 95% of simulated cease-fires, for a source that "
         f"notes {observed.size} violations in the first two weeks.",

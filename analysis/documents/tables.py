@@ -141,7 +141,7 @@ class Table:
         Parameters
         ----------
         style
-            ``simple`` has a rule below the heads, ``plain`` none, ``github`` bars between the columns.
+            ``simple`` has a rule below the heads, ``plain`` none, ``github`` and ``pipe`` bars between the columns.
         widths
             Letters after which the cells of each column are wrapped.
         """
@@ -307,9 +307,9 @@ def stacked_key(key: str) -> str:
     return "\n".join(key.replace("_", " ").split(".")[-2:])
 
 
-def narrow_head(head: str) -> str:
+def narrow_head(head: str, width: int = HEAD_WIDTH) -> str:
     """A heading over a few lines, as narrow as its column."""
-    return "\n".join(textwrap.wrap(head, HEAD_WIDTH))
+    return "\n".join(textwrap.wrap(head, width))
 
 
 def json_rows(table: pd.DataFrame) -> list[dict[str, Any]]:
