@@ -109,6 +109,7 @@ def parse_study(raw: Mapping[str, Any], where: str) -> Study:
     BadInput
         The first fault, which carries the others.
     """
+    _check_keys(raw, (), where)
     plain = dict(raw)
     for key in ("settings", "parameters"):
         if isinstance(plain.get(key), Mapping):
@@ -168,6 +169,15 @@ def flatten(table: Mapping[str, Any], prefix: str = "") -> dict[str, Any]:
         else:
             flat[f"{prefix}{key}"] = value
     return flat
+
+
+def _check_keys(values: Any, path: tuple[str, ...], where: str) -> None:
+    """That no key has a line break: later messages name keys as they are."""
+    listed = enumerate(values) if isinstance(values, list) else ()
+    for key, inner in values.items() if isinstance(values, Mapping) else listed:
+        if {"\n", "\r"} & {*str(key)}:
+            raise BadInput(".".join(path) or "study", key, "a key without a line break", where=where)
+        _check_keys(inner, (*path, str(key)), where)
 
 
 def _spell_out(plain: dict[str, Any]) -> None:
