@@ -7,9 +7,10 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from analysis.documents.printed_answer import MOST_ROWS, Summary, guessed
+from analysis.documents.printed_answer import MOST_ROWS, Summary
 from analysis.documents.printed_changes import Change, assumption_lines, candidates, change_lines, ranked
 from analysis.documents.printed_sweep import wrapped
+from analysis.documents.shown import guessed
 from analysis.effects.study_tables import has_own_clauses
 from analysis.likely import DRAWS, SHARING, STRONGLY, Gain, Simulator, three_arms
 from analysis.quantities import YEAR

@@ -24,7 +24,7 @@ from typing import Any
 import numpy as np
 
 from analysis.atomic_folder import place_whole
-from analysis.documents.printed_answer import WAR
+from analysis.documents.shown import WAR
 from analysis.likely import (
     ADDED,
     DRAWS,

@@ -19,7 +19,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy import optimize, stats
 
-from analysis.documents.printed_answer import WAR, Shown, between_ends
+from analysis.documents.shown import WAR, Shown, between_ends
 from analysis.estimates import CONFIDENCE, Floats, ratio_of_means
 from analysis.likely import ACTS, ADDED, ALONE, GAINED, Gain, Guess, Simulator, conditional_draws, three_arms
 from analysis.likely import RUNS as RUNS_A_DRAW

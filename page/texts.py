@@ -70,7 +70,7 @@ def between(ends: Sequence[float]) -> str:
 
 def more(guess: Sequence[float | None], of: str = "", name: str = "") -> str:
     """A best guess of a difference and the ends of its likely range: ``9 more (0 to 21)``."""
-    from analysis.documents.printed_answer import Shown  # the server shows the page before pandas is loaded
+    from analysis.documents.shown import Shown  # the server shows the page before pandas is loaded
 
     best, low, high = (math.nan if each is None else each for each in guess)
     return Shown(best, likely=(low, high)).more(of, name)
@@ -96,7 +96,7 @@ def own_reply(answer: Answer, usual: Answer) -> str:
 
 def first_reply(best: Answer, often: Answer) -> str:
     """Who earns the gain, and at what price; `often` has the best guesses where an attack often pays for Russia."""
-    from analysis.documents.printed_answer import ANYWAY, WAR, Shown, capital
+    from analysis.documents.shown import ANYWAY, WAR, Shown, capital
     from analysis.quantities import TAKEN_HOLD
 
     added = more(best["added"], f" of 100 {TAKEN_HOLD} last a year", LIKELY)
@@ -118,7 +118,7 @@ def reply(key: str, answer: Answer, usual: Answer) -> str:
     answer, usual
         What is stored for it, and for the plan with its usual settings.
     """
-    from analysis.documents.printed_answer import ANYWAY, WITHOUT_US, capital
+    from analysis.documents.shown import ANYWAY, WITHOUT_US, capital
 
     best, before = answer["best"], usual["best"]
     parts = [MEANING[key].format(without_us=WITHOUT_US)]

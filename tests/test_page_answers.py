@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from analysis.documents.printed_answer import WITHOUT_US, Summary
+from analysis.documents.printed_answer import Summary
+from analysis.documents.shown import WITHOUT_US
 from analysis.likely import ACTS, ALONE, EUROPE, stored_draws, stored_gain
 from experiments.sweep import compare_study, scenario_at
 from page.answers import DATA, fingerprint, questions, quick_answer, with_texts

@@ -12,7 +12,8 @@ import pytest
 
 from analysis import likely
 from analysis.documents import printed_changes
-from analysis.documents.printed_answer import Shown, Summary
+from analysis.documents.printed_answer import Summary
+from analysis.documents.shown import Shown
 from analysis.likely import ADDED, GAINED
 from analysis.results import Results
 from environment.sources import ROOT

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.documents.printed_answer import SUMMED, WHO, WHO_EARLIER, Summary, between_ends, signed
+from analysis.documents.printed_answer import SUMMED, WHO, WHO_EARLIER, Summary
 from analysis.documents.printed_sweep import (
     change_word,
     headline_note,
@@ -24,6 +24,7 @@ from analysis.documents.printed_sweep import (
     strongest_and_weakest,
     wrapped,
 )
+from analysis.documents.shown import between_ends, signed
 from analysis.documents.tables import Columns, Row, Table, cell, json_rows, narrow_head, text_table
 from analysis.effects.contrasts import CONTROL, MOST_PERMUTED, MOST_POINTS, PAIRS
 from analysis.effects.deterrence import as_improvements, has_parts

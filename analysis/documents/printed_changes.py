@@ -7,8 +7,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from analysis.documents.numbers import finite
-from analysis.documents.printed_answer import ANYWAY, WAR, Shown, Summary, capital, from_to, guessed, signed
+from analysis.documents.printed_answer import Summary
 from analysis.documents.printed_sweep import wrapped
+from analysis.documents.shown import ANYWAY, WAR, Shown, capital, from_to, guessed, signed
 from analysis.documents.tables import cell, text_table
 from analysis.estimates import CONFIDENCE
 from analysis.likely import ADDED, LEVELS, ArmDraws, Gain, Guess, fixed_keys, ordered_draws

@@ -27,7 +27,7 @@ from analysis.documents.briefing.measurements import (
     Measurements,
     scenario_of,
 )
-from analysis.documents.printed_answer import (
+from analysis.documents.shown import (
     LIKELY,
     WAR,
     Shown,

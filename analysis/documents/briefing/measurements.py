@@ -25,8 +25,8 @@ from analysis.documents.briefing.cases import (
     shapley,
 )
 from analysis.documents.numbers import Number, Selector, name_of, number, registry
-from analysis.documents.printed_answer import Shown, shown_draws
 from analysis.documents.report.report_data import K, replay_commands
+from analysis.documents.shown import Shown, shown_draws
 from analysis.documents.tables import csv_text
 from analysis.effects.reach import ATTACKS, REACHED, ResponseCurve, find_target_value, response_curve
 from analysis.effects.study_tables import own_violator, typed_arms

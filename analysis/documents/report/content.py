@@ -12,11 +12,12 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.documents.printed_answer import WHO_EARLIER, Summary, guessed
+from analysis.documents.printed_answer import WHO_EARLIER, Summary
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.gain_tables import GAIN, GUESSED
 from analysis.documents.report.report_data import ComparedArms, K, ReportData, typical_points
 from analysis.documents.report.report_tables import place_words
+from analysis.documents.shown import guessed
 from analysis.documents.tables import Table
 from analysis.effects.spread import draw_spread, notable_runs
 from analysis.effects.study_tables import ceasefires_of, difference_table

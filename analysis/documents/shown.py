@@ -1,0 +1,170 @@
+"""A number with how sure it is, and the sentences about the answer that commands, the briefing and the page share.
+
+Likely ranges stand in round brackets, intervals of sampling in square ones.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from analysis.effects.reach import ATTACKS
+from analysis.likely import ADDED, ALONE, GAINED, Gain, Guess, PosteriorDraws
+from analysis.quantities import HOLDS, QUANTITIES, format_quantity
+from environment.formatting import between, fixed
+from experiments.scenario import Scenario, ukraine_acts_first
+
+NOT_KNOWN = "-"
+WAR, LIKELY = "war", "likely range "
+ANYWAY = "where Ukraine halts violations itself in any case"
+OFTEN = "; if an attack often pays for Russia, "
+WITHOUT_US = "the United States stay out and European states answer the last tier"
+"""What "without the United States" means, everywhere."""
+SMALL = 0.015
+DIGITS = {ATTACKS: 1, WAR: 1}
+"""Decimals of best guesses and of differences; other quantities are whole per cent."""
+
+
+def number(key: str, value: float, finer: bool = False) -> str:
+    """A value of a quantity without its unit: a share as so many of 100."""
+    return fixed(value if key == ATTACKS else 100 * value, DIGITS.get(key, 0) + finer)
+
+
+def between_ends(key: str, low: float, high: float) -> str:
+    """The ends of a likely range; empty where it is not known."""
+    return "" if math.isnan(low) else f"{number(key, low)} to {number(key, high)}"
+
+
+def signed(key: str, value: float, low: float = math.nan, high: float = math.nan) -> str:
+    """A difference with its sign and its interval, to one more decimal."""
+    if math.isnan(value):
+        return NOT_KNOWN
+    text, scale = number(key, value, finer=True), 1 if key == ATTACKS else 100
+    return f"{'+' * (float(text) > 0)}{text} {between(scale * low, scale * high, DIGITS.get(key, 0) + 1)}".rstrip()
+
+
+@dataclass(frozen=True)
+class Shown:
+    """A number with how sure it is: its interval of sampling, its likely range, or both."""
+
+    value: float = math.nan
+    interval: tuple[float, float] = (math.nan, math.nan)
+    likely: tuple[float, float] = (math.nan, math.nan)
+
+    @classmethod
+    def difference(cls, guess: Guess) -> Shown:
+        """A difference of best guesses."""
+        return cls(guess.best, (guess.interval.low, guess.interval.high), guess.range())
+
+    @property
+    def is_known(self) -> bool:
+        """Whether there is a number."""
+        return not math.isnan(self.value)
+
+    @property
+    def is_small(self) -> bool:
+        """Whether a difference in holding needs a decimal to be seen."""
+        return 0 < abs(self.value) < SMALL
+
+    def doubt(self, key: str = HOLDS, name: str = "", finer: bool = False) -> str:
+        """What follows the number: `` [1, 3] (likely range 0 to 6)``; `name` stands before the range."""
+        low, high, least, most = (number(key, end, finer) for end in (*self.interval, *self.likely))
+        text = "" if math.isnan(self.interval[0]) else f" [{low}, {high}]"
+        return text + ("" if math.isnan(self.likely[0]) else f" ({name}{least} to {most})")
+
+    def more(self, of: str = "", name: str = "") -> str:
+        """A difference in cease-fires that hold: ``2 fewer of 100 ... [1, 3]``; its doubt counts the same way."""
+        if self.value == 0:
+            return f"no more{of}"
+        (low, high), (least, most) = self.interval, self.likely
+        size = self if self.value > 0 else Shown(-self.value, (-high, -low), (-most, -least))
+        count = f"{number(HOLDS, size.value, self.is_small)} {'more' if self.value > 0 else 'fewer'}"
+        if size.likely[0] < 0 and number(HOLDS, size.likely[0], self.is_small).strip("-0."):
+            ends = (
+                f"{number(HOLDS, -least, self.is_small)} fewer to {number(HOLDS, most, self.is_small)} more"
+            )
+            return f"{count}{of}{Shown(interval=size.interval).doubt(finer=self.is_small)} ({name}{ends})"
+        return f"{count}{of}{size.doubt(HOLDS, name, self.is_small)}"
+
+    def cell(self, key: str) -> str:
+        """As a table has it."""
+        if not self.is_known:
+            return NOT_KNOWN
+        if key in QUANTITIES and math.isnan(self.likely[0]):
+            return format_quantity(QUANTITIES[key], self.value, *self.interval)
+        text = number(key, self.value) + ("" if key in (ATTACKS, ADDED) else "%")
+        return text if self.likely == (0, 0) else text + self.doubt(key)
+
+
+type Numbers = Mapping[str, Shown]
+"""The numbers of a design point, by the keys of `analysis.likely.Gain.guesses`."""
+
+
+def guessed(gain: Gain) -> dict[str, Shown]:
+    """Best guesses with their likely ranges."""
+    return shown_draws(gain.draws())
+
+
+def shown_draws(draws: PosteriorDraws) -> dict[str, Shown]:
+    """The same from what the draws say."""
+    return {key: Shown(draws.best(key), likely=draws.range(key)) for key in draws.values}
+
+
+def of_100(share: float) -> str:
+    """A share as so many of 100; one that is neither 0 nor 1 is not rounded to either."""
+    if math.isnan(share):
+        return "an unknown number"
+    count = round(100 * share)
+    if count == 100 and share < 1:
+        return "more than 99"
+    return "fewer than 1" if count == 0 and share > 0 else str(count)
+
+
+def instead(after: Shown, before: Shown) -> str:
+    """``84 instead of 86``, with intervals where these are all that says how sure it is."""
+    return " instead of ".join(
+        of_100(each.value) + Shown(interval=each.interval).doubt() for each in (after, before)
+    )
+
+
+def from_to(before: float, after: float) -> tuple[str, str]:
+    """Two shares as so many of 100, with a decimal where they are close."""
+    finer = Shown(after - before).is_small
+    return number(HOLDS, before, finer), number(HOLDS, after, finer)
+
+
+def capital(text: str) -> str:
+    """The same as the beginning of a sentence."""
+    return text[0].upper() + text[1:]
+
+
+def added_sentence(
+    scenario: Scenario, numbers: Numbers, of: str, subject: str, who: str, strongly: Gain | None = None
+) -> str:
+    """What partners add to Ukraine acting alone; the sentence is not capital.
+
+    Parameters
+    ----------
+    of, subject, who
+        Which cease-fires last how long; the framework; its partners.
+    strongly
+        The draws where an attack often pays for Russia.
+    """
+    if ukraine_acts_first(scenario.framework):
+        said = f"{ANYWAY}, {who} make {numbers[ADDED].more(of, LIKELY)}"
+    else:
+        said = numbers[ADDED].more(f"{of} with {subject} than where Ukraine alone halts violations", LIKELY)
+    return f"{said}{OFTEN}{guessed(strongly)[ADDED].more()}." if strongly else f"{said}."
+
+
+def whole_sentence(numbers: Numbers, subject: str, further: str = "") -> str:
+    """What a framework achieves against monitors alone; not capital."""
+    whole = "plan" if subject == "the plan" else "framework"
+    both = instead(numbers[HOLDS], numbers[HOLDS + ALONE])
+    return f"against monitors alone the whole {whole} keeps {numbers[GAINED].more()}: {both}{further}."
+
+
+def price_sentence(numbers: Numbers) -> str:
+    """The risk of direct war; not capital."""
+    return f"the price is a risk of direct war with those who respond: {numbers[WAR].cell(WAR)} a year."
