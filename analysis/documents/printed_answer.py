@@ -67,7 +67,7 @@ from analysis.quantities import (
     is_reliability,
     varies_reliability,
 )
-from environment.parameters import defaults
+from environment.parameters import PARTNERS, defaults
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.keys import LOSS, describe_violator
 from experiments.scenario import UKRAINE_ACTS, Scenario, is_left_to_ukraine, partner_tiers
@@ -440,7 +440,7 @@ class Summary:
         if any(float(each.values["scenario.days"]) < YEAR for each in self._in_table):
             notes.append(f"Numbers a year are those of {self._until}, scaled up.")
         if varies_reliability(self.study):
-            notes += [WHO, REFERENCE]
+            notes += [WHO, *self._alike(), REFERENCE]
         if describe_ceasefires(self.scenario(named).values) == TAKEN_HOLD:
             notes.append(FIRST_MONTH)
         if not self.numbers[named][ADDED].is_known:
@@ -448,6 +448,13 @@ class Summary:
                 f"What partners add is not known here; `{UKRAINE_ACTS}` as a further framework shows it."
             )
         return [*notes, *([SUMMED] if outcome == VIOLENCE else []), *self._half()]
+
+    def _alike(self) -> list[str]:
+        """Why no row of reliabilities has quite the best guesses that other commands give for the plan."""
+        if not self.is_guessed or {*PARTNERS} & {*self.study.settings}:
+            return []
+        usual = " and ".join(_value(RELIABILITY, defaults()[key]) for key in PARTNERS)
+        return [f"A row gives both partners one reliability; the default is {usual}."]
 
     @property
     def _violator(self) -> str:
