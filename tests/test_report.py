@@ -21,7 +21,7 @@ from analysis.documents.report.content import content, framework_names
 from analysis.documents.report.report_data import ReportData, report_data
 from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
-from analysis.documents.tables import Table
+from analysis.documents.tables import Table, joined
 from analysis.documents.trace import trace
 from analysis.figures.sweep import draw
 from analysis.figures.talks import talks_words
@@ -486,7 +486,7 @@ def test_values_that_differ_in_signs_only_have_numbers_of_their_own(folder):
     data = report_data(open_unchecked(folder))
     names = ("< 24 h", "> 24 h", "later")
     study = data.stored.study.model_copy(update={"parameters": {"delay": names}})
-    rows = data.primary.assign(parameter="delay", value=names)
+    rows = joined(data.primary).assign(parameter="delay", value=names)
     other = ReportData(replace(data.stored, study=study), data.runs, data.commands)
     table = effect_table(other, rows)
     assert [each.name.split(".", 2)[2] for each in table.numbers] == ["24-h-1", "24-h-2", "later"]
@@ -504,7 +504,7 @@ def test_what_is_said_of_talks_is_held_against_the_same_talks(data):
 
 
 def test_the_command_of_a_trace_can_be_pasted_into_a_shell(data):
-    rows = data.primary.assign(value=["a", "b", "15|50"])
+    rows = joined(data.primary).assign(value=["a", "b", "15|50"])
     table = effect_table(data, rows)
     assert "ceasefire trace 'little.effect.15|50'" in dict(content(data, [table], []).again).values()
 
@@ -526,7 +526,7 @@ def test_shares_rest_on_the_runs_of_their_own_arm(folder):
 )
 def test_no_name_is_read_as_mathematics(folder, keys, values):
     named = [value.format(r"$\nothing$") for value in values]
-    assert draw(report_data(open_unchecked(folder)).primary.assign(parameter=keys, value=named), "")
+    assert draw(joined(report_data(open_unchecked(folder)).primary).assign(parameter=keys, value=named), "")
 
 
 def test_a_name_that_stands_in_several_reports_is_asked_back_with_where(copy, monkeypatch, tmp_path):

@@ -16,6 +16,9 @@ import pyarrow.parquet as pq
 import pytest
 from toy_engines import Scenario, resolve, simulate_at_once
 
+from analysis.documents.numbers import Selector
+from analysis.documents.printed_sweep import effect_table
+from analysis.documents.tables import varied
 from commands.sweep_results import NarrowEnough, conclude
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
 from experiments.folder import (
@@ -257,6 +260,21 @@ def test_effect_csv_has_a_row_for_each_point_and_outcome(copy):
     assert list(rows["value"][:4]) == ["0;firm", "0;loose", "0.5;firm", "0.5;loose"]
     assert rows["effect"][0] == rows["low"][0] == rows["high"][0] == 0
     assert rows["effect"][2] == pytest.approx(0.25) and (copy / "figures" / "effect.svg").is_file()
+
+
+def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_path):
+    stances = ["firm;late", "loose"]
+    study = parse_study({"parameters": {"reliability": [0.5], "stance": stances}}, "test")
+    folder = sweep(tmp_path / "out", study, runs=20)
+    _, table, _ = conclude(folder)
+    stored = pd.read_csv(folder / "effect.csv", dtype=str).head(2)
+    assert list(stored["value"]) == ["0.5;firm;late", "0.5;loose"]
+    for rows in (table.head(2), stored):
+        assert varied(rows).to_dict("list") == {"reliability": ["0.5", "0.5"], "stance": stances}
+    assert "firm;late" in effect_table(table).split()
+    assert "0.5, firm;late" in (folder / "figures" / "effect.svg").read_text("utf-8")
+    source = Selector("effect.csv", (("reliability", "0.5"), ("stance", stances[0])), "value")
+    assert source.find(stored[["parameter", "value"]].to_dict("records")) == "0.5;firm;late"
 
 
 @pytest.mark.usefixtures("unrendered")

@@ -399,6 +399,13 @@ def test_named_values_and_samples_that_contradict_each_other_are_refused(change,
         parse_study({**NAMED, **change}, "test")
 
 
+@pytest.mark.parametrize("case", [{"a\nb": {}}, {"a": {"a\nb": 1}}])
+def test_a_line_break_in_a_key_is_refused_in_one_line(case):
+    with pytest.raises(BadInput, match=r"named\.case.*'a\\nb'") as refused:
+        parse_study({**NAMED, "named": {"case": case}}, "test")
+    assert len(str(refused.value).splitlines()) == 1
+
+
 def test_the_replay_has_every_digit_of_the_days():
     study = parse_study({**NAMED, "days": 30.123456789}, "test")
     group = build_design(study, real_resolve, without_response).groups[0]
