@@ -275,3 +275,12 @@ def test_restraint_of_a_point_is_found_from_its_scenario(results):
     assert found.truces == 3 and (found.days < 5 or 0 < found.share.value <= 1)
     with pytest.raises(BadInput, match="point: got 99"):
         results.restraint(point=99)
+
+
+def test_rows_of_a_framework_from_a_file_have_their_other_parameters():
+    study = parse_study(
+        {"parameters": {"framework": ["article-5", "ours.toml"], "reliability": [0.2]}}, "test"
+    )
+    study = study.model_copy(update={"files": {"ours.toml": {"name": "mine"}}})
+    rows = pd.DataFrame({"parameter": "framework;reliability", "value": ["article-5;0.2", "mine;0.2"]})
+    assert with_parameters(rows, study)["reliability"].tolist() == [0.2, 0.2]

@@ -382,6 +382,11 @@ def joined(table: pd.DataFrame) -> pd.DataFrame:
     return with_cells(table).drop(columns=place_columns(table))
 
 
+def own_name(framework: str, study: Study) -> str:
+    """What runs and tables call a framework that a study names by its file."""
+    return str(study.files.get(framework, {}).get("name") or framework)
+
+
 def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
     """The table as `joined` releases it, then a column for each parameter that the study varies, named by its key.
 
@@ -393,9 +398,11 @@ def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
         Says which point a row is about by its values, by ``point`` (and ``other``), or by ``arm``.
     """
     table, columns = joined(table), study.columns()
-    names = {
-        join.join(map(cell, row.values())): k for k, (row, _) in enumerate(columns) for join in (JOIN, ", ")
-    }
+    texts = (
+        [cell(own_name(str(value), study) if key == "framework" else value) for key, value in row.items()]
+        for row, _ in columns
+    )
+    names = {join.join(row): point for point, row in enumerate(texts) for join in (JOIN, ", ")}
     if "point" in table and not {"parameter", "value"} <= {*table}:
         points = {begin: table[key] for begin, key in (("", "point"), (OTHER, "other")) if key in table}
     else:

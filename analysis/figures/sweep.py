@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.documents.tables import AT, place_text, places, varied
+from analysis.documents.tables import AT, own_name, place_text, places, varied
 from analysis.effects.deterrence import PARTS, as_improvements, has_parts, missing_interval_note
 from analysis.figures.frame import (
     BLUE,
@@ -154,11 +154,6 @@ def draw_study(tables: StudyTables, caption: str, theory: ClosedForms | None) ->
         threshold=theory.threshold if theory else None,
         strengths=theory.second_tier(study) if theory else (),
     )
-
-
-def own_name(framework: str, study: Study) -> str:
-    """What runs and tables call a framework that a study names by its file."""
-    return str(study.files.get(framework, {}).get("name") or framework)
 
 
 def point_titles(study: Study) -> list[str]:

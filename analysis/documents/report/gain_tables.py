@@ -16,10 +16,10 @@ from analysis.documents.report.report_tables import (
     columns_of,
     measured_table,
 )
-from analysis.documents.tables import MOST_ROWS, Cell, Table, place_cells
+from analysis.documents.tables import MOST_ROWS, Cell, Table, own_name, place_cells
 from analysis.effects import study_tables
 from analysis.effects.study_tables import rows_of_own_violator
-from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, own_name
+from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE
 from analysis.likely import ACTS, ADDED, ALONE, GAINED
 from analysis.quantities import ENDS, HOLDS, describe_period
 from experiments.design import OBSERVE_ONLY
