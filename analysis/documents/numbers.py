@@ -157,9 +157,11 @@ class Selector:
         return selected[0][self.column]
 
     def _selects(self, row: Mapping[str, str]) -> bool:
-        wanted, keys = dict(self.row), row.get("parameter", "").split(";")
-        varied = {key: wanted.get(key, "") for key in keys}  # joined, since a value may contain the separator
-        known = {**varied, **row} if ";".join(varied.values()) == row.get("value") else row
+        keys, values = (row.get(name, "").split(";") for name in ("parameter", "value"))
+        if len(values) != len(keys):  # a value contains the separator, so only all of them together can match
+            values = [dict(self.row).get(key, "") for key in keys]
+            keys = keys if ";".join(values) == row.get("value") else []
+        known = {**dict(zip(keys, values, strict=False)), **row}
         return all(known.get(key) == value for key, value in self.row)
 
 

@@ -18,12 +18,12 @@ from analysis.documents.report.gain_tables import GAIN, GUESSED
 from analysis.documents.report.report_data import ComparedArms, K, ReportData, typical_points
 from analysis.documents.report.report_tables import place_words
 from analysis.documents.shown import guessed
-from analysis.documents.tables import Table
+from analysis.documents.tables import Table, own_name
 from analysis.effects.spread import draw_spread, notable_runs
 from analysis.effects.study_tables import ceasefires_of, difference_table
 from analysis.figures.maps import draw_study_maps
 from analysis.figures.survival import draw_incidence
-from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, draw_study, marks_of, own_name
+from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, draw_study, marks_of
 from analysis.figures.talks import draw_talks
 from analysis.quantities import NO_RESIDUALS, describe_key, framework_title, has_residuals
 from analysis.survival.curves import incidence
