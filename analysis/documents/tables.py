@@ -369,7 +369,7 @@ def with_cells(table: pd.DataFrame) -> pd.DataFrame:
     own = place_columns(table)
     if not own or "value" in table:
         return table
-    keys, first = JOIN.join(varied(table)), [*table].index(own[0])
+    keys, first = JOIN.join(varied(table).columns), [*table].index(own[0])
     values = [JOIN.join(row) if any(row) else "" for row in table[own].to_numpy()]
     cells = pd.DataFrame(
         {"parameter": [keys if each else "" for each in values], "value": values}, table.index
