@@ -67,6 +67,7 @@ from analysis.quantities import (
     is_reliability,
     varies_reliability,
 )
+from environment.package_names import former_names
 from environment.parameters import PARTNERS, defaults
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.keys import LOSS, describe_violator
@@ -514,3 +515,7 @@ def _value(key: str, value: object) -> str:
     if is_reliability(key) and isinstance(value, int | float):
         return format_parameter(key, value)
     return cell(value)
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
