@@ -105,4 +105,4 @@
   figure(image("/figures/" + name + ".svg", width: width), caption: caption, placement: placement)
 }
 // What the caption of a figure of simulations says: runs, interval, seed.
-#let how(study) = [#n(study + ".runs") paired cease-fires a point, #data.confidence intervals.]
+#let how(study) = [#n(study + ".pairs") paired cease-fires a point, #data.confidence intervals.]

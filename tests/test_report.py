@@ -156,12 +156,40 @@ def test_every_number_is_in_a_table_under_its_name(folder, numbers):
         selector = Selector.parse(number.source)
         with (folder / selector.file).open(newline="", encoding="utf-8") as opened:
             assert float(selector.find(csv.DictReader(opened))) == number.value
-        shown = re.search(rf'title="{re.escape(name)}">([^<]*)<', page)[1]
+        shown = re.search(rf'title="{re.escape(number.same_as or name)}">([^<]*)<', page)[1]
         scale = 100 if number.in_percent else 1
         for text, value in zip(
             re.findall(r"-?[\d.]+", shown), (number.value, number.low, number.high), strict=False
         ):
             assert abs(float(text) - scale * value) <= 0.5001 * scale * 10**-number.digits, name
+
+
+def test_names_of_earlier_reports_keep_their_numbers_macros_and_trace(folder, numbers):
+    today = {
+        "little.holds.0.41": "little.holds.marginally.0.41",
+        "little.attacks_before.1": "little.attacks.marginally.observe-only",
+        "little.runs": "little.simulated",
+    }
+    for former, name in today.items():
+        assert (numbers[former].same_as, numbers[former].value) == (name, numbers[name].value)
+        said = printed("trace", former, "--report", str(folder))
+        assert f"now called      {name}\n" in said and said.endswith(": equal\n")
+    held = numbers["little.holds.marginally.0.41"]
+    assert f"{{\\CfLittleHoldsAtZeroPointFourOne}}{{{held.text}}}" in (
+        folder / "report" / "numbers.tex"
+    ).read_text("utf-8")
+    assert "little.holds.0.41" not in ceasefire("trace", held.text, "--report", str(folder)).output
+
+
+def test_numbers_of_a_report_of_an_earlier_release_are_reproduced(folder, numbers):
+    """It knew no other names, and gave the parts of an effect no interval."""
+    before = numbers["little.attacks_before.1"]
+    source = before.source.replace("reliability=0,", "reliability=1,")
+    assert source != before.source
+    part = next(each for each in numbers.values() if each.source.endswith("column general") and each.interval)
+    for number in (replace(before, same_as="", source=source), replace(part, low=np.nan, high=np.nan)):
+        assert trace(folder / "report", number).equal, number.name
+    assert not trace(folder / "report", replace(part, low=part.low - 0.1)).equal
 
 
 def test_the_commands_that_replay_a_number_give_its_runs(folder, numbers):

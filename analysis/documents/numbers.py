@@ -11,7 +11,7 @@ import json
 import math
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import asdict, dataclass, fields
+from dataclasses import asdict, dataclass, field, fields, replace
 from pathlib import Path
 from typing import Any
 
@@ -64,6 +64,10 @@ class Number:
         Commands that replay its runs or simulate them again.
     in_percent
         Whether tables show this share in per cent.
+    former
+        Names that earlier releases gave it; a registry has an entry for each.
+    same_as
+        In such an entry, the name of today.
     """
 
     name: str
@@ -79,6 +83,8 @@ class Number:
     source: str = ""
     replay: tuple[str, ...] = ()
     in_percent: bool = False
+    former: tuple[str, ...] = field(default=(), compare=False)
+    same_as: str = ""
 
     @property
     def text(self) -> str:
@@ -100,7 +106,7 @@ class Number:
 
     def as_json(self) -> dict[str, Any]:
         """All fields as plain JSON values, with `text` and `interval`; null for what is not a number."""
-        values = {key: finite(value) for key, value in asdict(self).items()}
+        values = {key: finite(value) for key, value in asdict(self).items() if key != "former"}
         return values | {"replay": list(self.replay), "text": self.text, "interval": self.interval}
 
 
@@ -241,7 +247,7 @@ def macros(names: Iterable[str]) -> dict[str, str]:
 
 
 def registry(numbers: Iterable[Number]) -> dict[str, Number]:
-    """Numbers by name, in order.
+    """Numbers by name, in order, then by their former names.
 
     Errors
     ------
@@ -249,9 +255,17 @@ def registry(numbers: Iterable[Number]) -> dict[str, Number]:
         If two different numbers have one name.
     """
     by_name: dict[str, Number] = {}
-    for number in numbers:
-        if by_name.setdefault(number.name, number) != number:
+
+    def enter(number: Number) -> None:
+        known = by_name.setdefault(number.name, number)
+        if known is not number and known != number:
             raise BadInput("name", number.name, "a name of its own for each number")
+
+    for number in numbers:
+        enter(number)
+    for number in [*by_name.values()]:
+        for name in number.former:
+            enter(replace(number, name=name, former=(), same_as=number.name))
     return by_name
 
 
@@ -313,13 +327,14 @@ def read_numbers(path: Path) -> dict[str, Number]:
     BadInput
         If the file cannot be read or is not one.
     """
-    keys = [each.name for each in fields(Number) if each.name != "in_percent"]
+    later = {"in_percent": False, "same_as": ""}  # files of earlier releases lack them
+    keys = [each.name for each in fields(Number) if each.name != "former"]
     try:
         numbers = {}
         for name, entry in json.loads(path.read_text("utf-8")).items():
-            values = {key: entry[key] for key in keys} | {"replay": tuple(entry["replay"])}
+            values = {key: (later | entry)[key] for key in keys} | {"replay": tuple(entry["replay"])}
             values |= {key: math.nan for key in ("value", "low", "high") if entry[key] is None}
-            numbers[name] = Number(**values, in_percent=entry.get("in_percent", False))
+            numbers[name] = Number(**values)
     except OSError as error:
         raise BadInput("numbers.json", str(path), f"a file that can be read ({error.strerror})") from None
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError):

@@ -6,7 +6,7 @@ import csv
 import math
 import tomllib
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -24,10 +24,19 @@ from analysis.documents.paper.paper_numbers import (
 )
 from analysis.documents.paper.plan import LIKELY, PaperResults, load_plan
 from analysis.documents.paper.working_paper import files_of_paper, read_studies, theory_beside
-from analysis.documents.report.gain_tables import GAIN, GUESSED, RESTS_ON, gain_tables, likely_tables
+from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import K, ReportData, point_of, replay_commands, report_data
-from analysis.documents.report.report_tables import DECLARED, OWN, design_table, measured_tables
+from analysis.documents.report.report_tables import (
+    GAIN,
+    GUESSED,
+    RESTS_ON,
+    design_table,
+    gain_tables,
+    likely_tables,
+    measured_tables,
+)
 from analysis.documents.tables import Table
+from analysis.effects.deterrence import PARTS
 from analysis.results_folder import ResultsFolder, group_of, open_unchecked
 from environment.errors import BadInput, CeasefireError, nearest
 from experiments.folder import LEDGER, RUNS, LedgerEntry, describe_damage, read_ledger, read_provenance
@@ -132,7 +141,7 @@ def candidates(numbers: Mapping[str, Number], text: str) -> list[Number]:
     for word in (plain, *map(plain.removesuffix, ENDINGS)):
         if word in named:
             return [numbers[named[word]]]
-    return [number for number in numbers.values() if text in _printed_forms(number)]
+    return [number for number in numbers.values() if not number.same_as and text in _printed_forms(number)]
 
 
 def _printed_forms(number: Number) -> tuple[str, ...]:
@@ -222,8 +231,14 @@ def _recalculate(inputs: ReportData, number: Number) -> Number | None:
         f"{OWN}{GUESSED}.csv": likely_tables,
         f"{OWN}{GAIN}.csv": gain_tables,
     }
-    tables = makers.get(Selector.parse(number.source).file, measured_tables)(inputs)
-    return registry(each for table in tables for each in table.numbers).get(number.name)
+    selector = Selector.parse(number.source)
+    tables = makers.get(selector.file, measured_tables)(inputs)
+    again = registry(each for table in tables for each in table.numbers).get(number.same_as or number.name)
+    if (
+        again and selector.column in PARTS and math.isnan(number.low)
+    ):  # earlier reports gave parts no interval
+        return replace(again, low=math.nan, high=math.nan)
+    return again
 
 
 def _cell(report: Path, selector: Selector) -> str:
@@ -282,6 +297,7 @@ def as_text(traced: Traced) -> list[str]:
     lines = [
         f"{number.name} = {number.text} {number.interval}".rstrip(),
         f"  {number.what}",
+        *([f"  now called      {number.same_as}"] if number.same_as else []),
         f"  in full         {full(number)}",
         f"  macro           \\{traced.macro}",
         f"  made from       {number.source}"
@@ -352,8 +368,10 @@ def _study_numbers(results: PaperResults, name: str) -> Iterator[Number]:
 
 
 def _paper_cell(folder: Path, source: str) -> str | None:
-    """The text of a number in a results folder; None if its source names no file, row and column."""
+    """The text of a number in a results folder; None if its source names no cell, or that of a missing report."""
     try:
-        return _cell(folder / REPORT, Selector.parse(source))
+        selector = Selector.parse(source)
     except BadInput:
         return None
+    unreported = selector.file.startswith(OWN) and not (folder / selector.file).is_file()
+    return None if unreported else _cell(folder / REPORT, selector)

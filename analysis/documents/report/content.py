@@ -14,9 +14,8 @@ import pandas as pd
 
 from analysis.documents.printed_answer import WHO_EARLIER, Summary
 from analysis.documents.rendering import Drawing
-from analysis.documents.report.gain_tables import GAIN, GUESSED
 from analysis.documents.report.report_data import ComparedArms, K, ReportData, typical_points
-from analysis.documents.report.report_tables import place_words
+from analysis.documents.report.report_tables import GAIN, GUESSED
 from analysis.documents.shown import guessed
 from analysis.documents.tables import Table, own_name
 from analysis.effects.spread import draw_spread, notable_runs
@@ -351,8 +350,8 @@ def _spread(data: ReportData, point: ComparedArms) -> Drawing:
 
 
 def _label(data: ReportData, point: ComparedArms) -> str:
-    title = data.title_at(int(point.row["point"]))
+    title = data.naming.title_at(int(point.row["point"]))
     if data.study.varied() == ("framework",):
         return title
-    place = place_words(data, point.row)
+    place = data.naming.place_words(point.row)
     return place if "framework" in data.study.varied() else f"{title}, {place}"

@@ -3,19 +3,17 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.documents.numbers import Number, Selector, name_of, number, part_of
-from analysis.documents.tables import cell
+from analysis.documents.report.measured_numbers import Naming, stored_text
 from analysis.effects.study_tables import StudyTables, stored_gains, stored_without_partners
 from analysis.effects.theory import ClosedForms, closed_forms
 from analysis.estimates import CONFIDENCE
-from analysis.figures.sweep import point_titles
 from analysis.likely import Gain
 from analysis.quantities import complete_in_all
 from analysis.talks.agreement import talks_rows
@@ -178,12 +176,16 @@ class ReportData(StudyTables):
         return stored_gains(self.stored.folder) if LIKELY in self.stored.entries else {}
 
     @cached_property
-    def _titles(self) -> list[str]:
-        return point_titles(self.study)
-
-    def title_at(self, point: int) -> str:
-        """The title of the framework of a design point."""
-        return self._titles[point]
+    def naming(self) -> Naming:
+        """What makes its numbers."""
+        sweep, baselines = (
+            self.commands.sweep,
+            sum(each["arm"] == OBSERVE_ONLY for each in self.stored.groups),
+        )
+        return Naming(
+            self.study.name, self.study, self.stored.seed, len(self.runs), (sweep,) if sweep else (), baselines == 1,
+            lambda point, violator: self.commands.single_runs(groups_of(self, point, violator)),
+        )  # fmt: skip
 
     @cached_property
     def talks(self) -> pd.DataFrame | None:
@@ -220,20 +222,6 @@ class ReportData(StudyTables):
         own = (study.settings_at(row)[1].get(key, usual) for row in study.rows())
         return [float(days if study.days is None else study.days) for days in own]
 
-    @cached_property
-    def distinct_names(self) -> Mapping[tuple[str, str], str]:
-        """By parameter and value: values that would be equal in the names of numbers, each with a number at its end."""
-        names: dict[tuple[str, str], str] = {}
-        rows = self.study.rows()
-        for key in self.study.varied():
-            groups: dict[str, list[str]] = {}
-            for text in dict.fromkeys(stored_text(row[key]) for row in rows):
-                groups.setdefault(part_of(text), []).append(text)
-            for texts in groups.values():
-                if len(texts) > 1:
-                    names |= {(key, text): f"{text}-{place}" for place, text in enumerate(texts, 1)}
-        return names
-
     def caption(self, more: str = "") -> str:
         """What the reader of every table and figure must know: runs, interval, seed."""
         study = self.study
@@ -252,21 +240,6 @@ class ReportData(StudyTables):
     def _baselines(self) -> dict[int, int]:
         first = self.runs[["point", "baseline"]].dropna().drop_duplicates("point").astype(int)
         return dict(zip(first["point"], first["baseline"], strict=True))
-
-    def number(self, parts: Sequence[str], value: float, source: Selector, **fields: Any) -> Number:
-        """A number of the report.
-
-        Parameters
-        ----------
-        parts
-            Of its name, after that of the study.
-        fields
-            Of `Number`; by default it rests on all runs, and the sweep is what replays it.
-        """
-        name, sweep = self.study.name, self.commands.sweep
-        usual: dict[str, Any] = {"runs": len(self.runs), "replay": (sweep,) if sweep else ()}
-        about = {"study": name, "seed": self.stored.seed, "source": str(source)}
-        return number(name_of(name, *parts), value, **about | usual | fields)
 
 
 def report_data(stored: ResultsFolder, point: int | None = None, licence: str = "") -> ReportData:
@@ -312,11 +285,6 @@ def point_of(stored: ResultsFolder, row: Mapping[str, str]) -> int | None:
         if all(row.get(key) == text for key, text in texts.items() if key in row or key != "framework"):
             points.append(point)
     return points[0] if len(points) == 1 else None
-
-
-def stored_text(value: Any) -> str:
-    """A value of a parameter as tables have it, in which every number is a float."""
-    return cell(float(value) if isinstance(value, int | float) and not isinstance(value, bool) else value)
 
 
 # -- single design points --------------------------------------------------------------------------

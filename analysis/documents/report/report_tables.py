@@ -1,42 +1,64 @@
-"""The tables of a report: what happens, effects, price, endings, talks, the design, and any other of the folder."""
+"""The tables of a report: who earns the gain, what happens, effects, endings, talks, the design, and any other."""
 
 from __future__ import annotations
 
 import csv
 import io
 import math
-import tomllib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from pathlib import Path
+from dataclasses import replace
 from typing import Any
 
 import pandas as pd
 
 from analysis.documents.numbers import NUMERAL, Number, Selector, part_of
+from analysis.documents.report.measured_numbers import (
+    BEFORE,
+    DECLARED,
+    OWN,
+    SIDES,
+    Column,
+    beside_observe_only,
+    columns_of,
+    filled,
+    headlines,
+    stored_text,
+    talks_columns,
+)
 from analysis.documents.report.report_data import ReportData, groups_of, typical_points
-from analysis.documents.tables import MOST_ROWS, Cell, Table, joined, place_columns, places, text_table
+from analysis.documents.tables import (
+    MOST_ROWS,
+    Cell,
+    Table,
+    joined,
+    own_name,
+    place_cells,
+    place_columns,
+    text_table,
+)
+from analysis.effects import study_tables
 from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
 from analysis.effects.spread import notable_runs
+from analysis.effects.study_tables import rows_of_own_violator
 from analysis.estimates import proportion
-from analysis.figures.sweep import MONITORS_ALONE
-from analysis.quantities import ENDS, HEADLINE, Quantity, describe_key, describe_period, improvement_sign
+from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE
+from analysis.likely import ACTS, ADDED, ALONE, GAINED
+from analysis.quantities import (
+    ENDS,
+    HOLDS,
+    describe_key,
+    describe_period,
+    improvement_sign,
+)
 from analysis.survival.curves import CAUSES, TITLES
 from environment.errors import CeasefireError
 from environment.formatting import fixed
 from experiments.design import FULL, OBSERVE_ONLY
-from experiments.folder import RUNS, describe_damage
-from experiments.keys import VIOLATORS
+from experiments.folder import LIKELY, RUNS, UKRAINE_ACTS_RUNS, describe_damage
 from experiments.progress import if_long
+from experiments.scenario import UKRAINE_ACTS
 
-OWN = "report/tables/"
-"""Where the tables of a report stand in a results folder."""
-DECLARED = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "held"}
-BEFORE = "_before"
-"""Ends the names of columns about observe-only."""
-SIDES = {"": "framework", BEFORE: MONITORS_ALONE}
-"""What stands above the columns of each arm."""
 NOTE = (
     "Attacks, violence and the risk of war are counted until the cease-fire ends. The risk of war is the sum of the "
     "chances run; with monitors alone (observe-only) nobody is bound to answer, so it is 0. Attacks are expanded "
@@ -49,55 +71,6 @@ LABELS = ("parameter", "value")
 DIGITS = 3
 """Decimals of a number of which nothing else is known."""
 MOST_FAILURES = 20
-
-
-@dataclass(frozen=True)
-class Column:
-    """A measured column of a table.
-
-    Parameters
-    ----------
-    key
-        Column of the frame; the number's value, and its part of the number's name.
-    head
-        What stands above it.
-    what
-        A sentence, with ``{outcome}``, ``{framework}`` and ``{at}`` filled in.
-    digits, unit
-        As of `Number`.
-    interval
-        Columns of the interval, if it has one.
-    stored
-        Whether the column is one of the stored file, rather than of the report's own table.
-    optional
-        Whether it is left out of the page where nothing is in it.
-    runs
-        Column of the replications that it rests on.
-    percent
-        Whether it is a share that is shown in per cent, with two decimals fewer.
-    likely
-        Whether its interval is a likely range.
-    group
-        Neighbours of one group stay together on a page.
-    """
-
-    key: str
-    head: str
-    what: str
-    digits: int = 2
-    unit: str = ""
-    interval: Sequence[str] = ()
-    stored: bool = False
-    optional: bool = False
-    runs: str = "runs"
-    percent: bool = False
-    likely: bool = False
-    group: str = ""
-
-
-def columns_of(table: str, **usual: Any) -> list[Column]:
-    """The columns of a table in report_tables.toml."""
-    return [Column(key, **usual | fields) for key, fields in DECLARED["columns"][table].items()]
 
 
 def report_tables(data: ReportData) -> list[Table]:
@@ -125,7 +98,7 @@ def number_table(
     frame: pd.DataFrame,
     *,
     measured: int,
-    intervals: bool = True,
+    intervals: bool | Sequence[bool] = True,
     likely: bool = False,
     groups: Sequence[str] = (),
     **about: str,
@@ -141,23 +114,26 @@ def number_table(
     measured
         How many columns hold numbers.
     intervals, likely
-        Whether cells show the intervals, and whether these are likely ranges.
+        Whether cells show the intervals, for all columns or for each, and whether these are likely ranges.
     groups
         As of `Table`.
     about
         ``name``, ``title`` and ``caption``.
     """
 
-    def cell(number: Number | None) -> Cell:
+    def cell(number: Number | None, interval: bool) -> Cell:
         if number is None:
             return Cell("-")
         shown = number.shown
         doubt = (
             f"({shown.interval[1:-1].replace(',', ' to')})" if likely and shown.interval else shown.interval
         )
-        return Cell(f"{shown.text} {doubt if intervals else ''}".strip(), number.name)
+        return Cell(f"{shown.text} {doubt if interval else ''}".strip(), number.name)
 
-    rows = tuple((*map(Cell, texts), *map(cell, own)) for texts, own in zip(labels, numbers, strict=True))
+    each = [intervals] * measured if isinstance(intervals, bool) else intervals
+    rows = tuple(
+        (*map(Cell, texts), *map(cell, own, each)) for texts, own in zip(labels, numbers, strict=True)
+    )
     align = "l" * (len(heads) - measured) + "r" * measured
     known = tuple(number for row in numbers for number in row if number is not None)
     return Table(tuple(heads), rows, align, frame=frame, numbers=known, groups=tuple(groups), **about)
@@ -180,64 +156,118 @@ def measured_table(
     Parameters
     ----------
     frame
-        Rows with `point`, `framework`, each parameter and the columns; `outcome` and `runs` where it has them.
-    file
-        File of the results folder that has the columns marked as stored.
-    prefix
-        Begins the names of the columns in the names of the numbers.
-    violator
-        Type of violator that the runs are of; empty for the study's own.
-    single_runs
-        Whether the runs of a design point and of its observe-only replay its numbers; else the sweep does.
+        Rows with `parameter, value, point, framework` and the columns; `outcome` and `runs` where it has them.
+    file, prefix, violator, single_runs
+        As of `analysis.documents.report.measured_numbers.Naming.measured`.
     intervals, about
         As of `number_table`.
     """
-    shown = [each for each in columns if not each.optional or frame[each.key].notna().any()]
-    rows = frame.head(MOST_ROWS).to_dict("records")
-
-    def number(row: Mapping[Any, Any], column: Column) -> Number | None:
-        if pd.isna(row[column.key]):
-            return None
-        low, high = (row[key] for key in column.interval) if column.interval else (math.nan, math.nan)
-        where, framework = places(row), str(row["framework"])
-        outcome = describe_key(str(row.get("outcome")))
-        source = {"framework": framework} if file == "effect.csv" else {}
-        source |= where
-        source |= {"outcome": str(row["outcome"])} if "outcome" in row else {}
-        names = (data.distinct_names.get(each, each[1]) for each in where.items())
-        point, replay = int(row["point"]), dict[str, Any]()
-        if single_runs:
-            replay["replay"] = data.commands.single_runs(groups_of(data, point, violator))
-        return data.number(
-            (prefix + column.key, *names), row[column.key],
-            Selector(file if column.stored else f"{OWN}{about['name']}.csv", tuple(source.items()), column.key),
-            low=low, high=high, digits=column.digits, unit=column.unit, runs=int(row[column.runs]),
-            what=column.what.format(outcome=outcome, framework=f"“{data.title_at(point)}”", at=place_words(data, row)),
-            in_percent=column.percent, **replay,
-        )  # fmt: skip
-
-    varied, frame = data.study.varied(), joined(frame)
+    shown, first = filled(frame, columns), frame.head(MOST_ROWS)
+    numbers = data.naming.measured(
+        first, shown, about["name"], file=file, prefix=prefix, violator=violator, single_runs=single_runs
+    )
+    frame = joined(frame)
     keys = [key for key in ("framework", "parameter", "value", "outcome", "runs") if key in frame]
-    keys += [key for column in columns for key in (column.key, *column.interval)]
+    keys += [key for column in columns for key in (column.key, *(() if column.bare else column.interval))]
+    keys += [key for column in columns for key in column.interval]
     return number_table(
-        [*map(describe_key, varied), *(column.head for column in shown)],
-        [_titled(data, row).values() for row in rows],
-        [[number(row, column) for column in shown] for row in rows], frame[[*dict.fromkeys(keys)]],
-        measured=len(shown), intervals=intervals, likely=any(column.likely for column in shown),
+        [*map(describe_key, data.study.varied()), *(column.head for column in shown)],
+        [data.naming.titled(row).values() for row in first.to_dict("records")],
+        [[None if math.isnan(each.value) else each for each in row] for row in numbers],
+        frame[[*dict.fromkeys(keys)]], measured=len(shown),
+        intervals=[intervals and not column.bare for column in shown], likely=any(column.likely for column in shown),
         groups=[column.group or column.key for column in shown], **about,
     )  # fmt: skip
 
 
-def _titled(data: ReportData, row: Mapping[Any, Any]) -> dict[str, str]:
-    where = places(row)
-    return where | ({"framework": data.title_at(int(row["point"]))} if "framework" in where else {})
+# -- who earns the gain: with monitors alone, where Ukraine acts, and at each design point ---------
+
+GUESSED, GAIN = "likely", "gain"
+"""Names of the tables of best guesses and of the stored runs."""
+RESTS_ON = {f"{OWN}{GUESSED}.csv": LIKELY, f"{OWN}{GAIN}.csv": UKRAINE_ACTS_RUNS}
+"""By the file of a table, the file of the results folder that it needs."""
+REFERENCES = {HOLDS + BEFORE: MONITORS_ALONE, HOLDS + study_tables.ACTS: UKRAINE_ALONE}
+"""Columns that become the first two rows where all design points share them."""
+GUESSES = {
+    HOLDS + BEFORE: HOLDS + ALONE, HOLDS + study_tables.ACTS: HOLDS + ACTS, HOLDS: HOLDS,
+    HOLDS + study_tables.ADDED: ADDED, GAINED: GAINED, "war": "war",
+}  # fmt: skip
+"""By column, its key in `analysis.likely.Gain.guesses`."""
 
 
-def place_words(data: ReportData, row: Mapping[Any, Any]) -> str:
-    """What is varied and its value in words, a framework by its title."""
-    return ", ".join(
-        f"“{value}”" if key == "framework" else f"{describe_key(key)} {value}"
-        for key, value in _titled(data, row).items()
+def likely_tables(data: ReportData) -> list[Table]:
+    """The best guesses of the design points that have them; none where the folder has none."""
+    study, rows = data.study, []
+    values = study.rows() if data.gains else []
+    for point, gain in sorted(data.gains.items()):
+        draws = gain.draws()
+        framework = own_name(study.settings_at(values[point])[0], study)
+        place = values[point] | {"framework": framework}
+        row: dict[str, Any] = {
+            "framework": framework,
+            **place_cells({key: stored_text(place[key]) for key in study.varied()}),
+            "point": point,
+            "runs": len(gain),
+        }
+        for column, key in GUESSES.items():
+            row |= {
+                column + end: x for end, x in zip(ENDS, (draws.best(key), *draws.range(key)), strict=True)
+            }
+        rows.append(row)
+    if not rows:
+        return []
+    caption = DECLARED["tables"][GUESSED]["caption"].format(draws=rows[0]["runs"], study=study.name)
+    return [_gain_table(data, GUESSED, pd.DataFrame(rows), caption)]
+
+
+def gain_tables(data: ReportData) -> list[Table]:
+    """The same from the stored runs; none where the folder has no runs in which Ukraine acts alone."""
+    if data.without_partners is None or data.who_earns.empty:
+        return []
+    rows = beside_observe_only(
+        rows_of_own_violator(data.who_earns, data.study),
+        (HOLDS + study_tables.ACTS, HOLDS + study_tables.ADDED),
+    )
+    return [_gain_table(data, GAIN, rows, data.caption(DECLARED["tables"][GAIN]["caption"]))]
+
+
+def _gain_table(data: ReportData, name: str, frame: pd.DataFrame, caption: str) -> Table:
+    periods = {describe_period(data.horizons[point]) for point in frame["point"]}
+    period = periods.pop() if len(periods) == 1 else "to the horizon"
+    about = DECLARED["tables"][name]
+    columns = [
+        replace(each, what=f"{each.what}; {about['basis']}", interval=[each.key + end for end in ENDS[1:]])
+        for each in columns_of(GAIN, percent=True, likely=name == GUESSED, digits=2 if name == GUESSED else 3)
+        if each.key in frame and (name == GUESSED or each.key != "war")
+    ]
+    table = measured_table(
+        data, frame, columns, prefix=f"{name}-", single_runs=False, name=name,
+        title=about["title"].format(period=period), caption=caption,
+    )  # fmt: skip
+    shared = all(frame[key].notna().all() and frame[key].nunique() == 1 for key in REFERENCES)
+    if not shared or len(frame) > MOST_ROWS:
+        return table
+    references = (OBSERVE_ONLY, UKRAINE_ACTS) if data.study.varied() == ("framework",) else ()
+    return _with_reference_rows(table, [value in references for value in frame["framework"]])
+
+
+def _with_reference_rows(table: Table, repeated: list[bool]) -> Table:
+    """The columns of `REFERENCES` as the first rows, without the design points that repeat them."""
+    labels, own = table.texts, table.texts + len(REFERENCES)
+    first = [
+        (Cell(label), *[Cell("")] * (labels - 1), cell, *[Cell("")] * (len(table.heads) - own - 1))
+        for label, cell in zip(REFERENCES.values(), table.rows[0][labels:own], strict=True)
+    ]
+    kept = [row for row, same in zip(table.rows, repeated, strict=False) if not same] or table.rows
+    rows = (*first, *((*row[:labels], *row[own:]) for row in kept))
+    shown = {cell.number for row in rows for cell in row}
+    return replace(
+        table,
+        heads=(*table.heads[:labels], table.heads[own].partition(",")[0], *table.heads[own + 1 :]),
+        rows=rows,
+        align=table.align[: -len(REFERENCES)],
+        groups=(),
+        numbers=tuple(number for number in table.numbers if number.name in shown),
     )
 
 
@@ -246,48 +276,12 @@ def place_words(data: ReportData, row: Mapping[Any, Any]) -> str:
 
 def headline_tables(data: ReportData) -> Iterator[Table]:
     """A table for the study's own violator, then one for every other type that was run."""
-    headline = data.headline
-    year = describe_period(float(headline["days"].max())) if len(headline) else ""
-    for violator in VIOLATORS if len(headline) else ():
-        rows = headline[headline["violator"] == violator]
-        if rows.empty:
-            continue
-        further = violator if violator in data.study.further_violators() else ""
+    for each in headlines(data):
+        columns = [column for column in each.columns if column.key != f"war{BEFORE}"]  # 0 by construction
         yield measured_table(
-            data, beside_observe_only(rows), [*_headline_columns(rows, year)],
-            name=f"headline-{further}" if further else "headline",
-            title=f"What happens: a {violator} motivated violator",
-            caption=data.caption(NOTE), prefix=f"{further}-" if further else "", violator=further,
+            data, each.frame, columns, name=each.table, title=f"What happens: a {each.violator} motivated violator",
+            caption=data.caption(NOTE), violator=each.further,
         )  # fmt: skip
-
-
-def beside_observe_only(rows: pd.DataFrame, more: Sequence[str] = ()) -> pd.DataFrame:
-    """One row a design point, the measures of its observe-only beside its own; `more` are further ones of its own."""
-    full = rows[rows["arm"] != OBSERVE_ONLY]
-    names = {each.key + end: each.key + BEFORE + end for each in HEADLINE if each.key in rows for end in ENDS}
-    alone = rows[rows["arm"] == OBSERVE_ONLY].set_index("baseline")[[*names]].rename(columns=names)
-    beside = alone.reindex(full["baseline"]).set_axis(full.index)
-    further = [key + end for key in more for end in ENDS]
-    return pd.concat(
-        [full[["framework", *place_columns(full), "point", "runs", *names, *further]], beside], axis=1
-    ).reset_index(drop=True)
-
-
-def _headline_columns(rows: pd.DataFrame, year: str) -> Iterator[Column]:
-    def column(measure: Quantity, side: str, arm: str) -> Column:
-        text, key = measure.words.format(year=year).removeprefix("the "), measure.key + side
-        what = f"{text[0].upper()}{text[1:]}, under {arm} ({{at}})"
-        head = DECLARED["headline"][measure.key].format(year=year, arm=SIDES[side])
-        digits = max(measure.digits, 1 if measure.key == "war" else 0) + (2 if measure.percent else 0)
-        return Column(
-            key, head, what, digits, interval=(f"{key}_low", f"{key}_high"), percent=measure.percent, group=measure.key
-        )  # fmt: skip
-
-    for measure in HEADLINE:
-        if measure.key in rows:
-            if measure.key != "war":
-                yield column(measure, BEFORE, "observe-only")
-            yield column(measure, "", "{framework}")
 
 
 # -- effects ---------------------------------------------------------------------------------------
@@ -377,13 +371,15 @@ def _shares_of_endings(data: ReportData) -> pd.DataFrame:
 def talks_tables(data: ReportData, talks: pd.DataFrame) -> Iterator[Table]:
     """The tables of a study of talks."""
     for name, about in DECLARED["talks"].items():
-        columns = [
-            replace(column, interval=(f"{column.key}_low", f"{column.key}_high"))
-            for column in columns_of(name, stored=True)
-        ]
         caption = data.caption(about["caption"])
         yield measured_table(
-            data, talks, columns, file="talks.csv", name=name, title=about["title"], caption=caption
+            data,
+            talks,
+            talks_columns(name),
+            file="talks.csv",
+            name=name,
+            title=about["title"],
+            caption=caption,
         )
 
 
@@ -393,7 +389,7 @@ def talks_tables(data: ReportData, talks: pd.DataFrame) -> Iterator[Table]:
 def design_table(data: ReportData) -> Table:
     """How much was run: design points, pairs, runs, failures, and the threshold in closed form."""
     unit = "courses" if data.talks is not None else "paired replications"
-    values = {
+    values: dict[str, float | None] = {
         "points": len(data.study.rows()),
         "pairs": data.pairs[0],
         "runs": len(data.runs),
@@ -402,18 +398,13 @@ def design_table(data: ReportData) -> Table:
         "seed": float(data.stored.seed),
         "threshold": data.theory.threshold if data.theory else None,
     }
-    rows = []
-    for key, value in values.items():
-        if value is not None:
-            head, what = (text.format(unit=unit) for text in DECLARED["design"][key])
-            exact = key != "threshold"  # counts and the seed, whatever their size
-            source = Selector(f"{OWN}design.csv", (("name", key),), "value")
-            number = data.number((key,), value, source, what=what, digits=0 if exact else 3)
-            rows.append((key, head, replace(number, value=value) if exact else number))
-    names, heads, numbers = zip(*rows, strict=True)
-    frame = pd.DataFrame({"name": names, "what": heads, "value": [number.value for number in numbers]})
+    numbers = data.naming.design({key: value for key, value in values.items() if value is not None}, unit)
+    heads = [DECLARED["design"][key][0].format(unit=unit) for key in numbers]
+    frame = pd.DataFrame(
+        {"name": [*numbers], "what": heads, "value": [each.value for each in numbers.values()]}
+    )
     return number_table(
-        ("what", "value"), [(head,) for head in heads], [[number] for number in numbers], frame, measured=1,
+        ("what", "value"), [(head,) for head in heads], [[number] for number in numbers.values()], frame, measured=1,
         name="design", title="The design in numbers", caption=data.caption(),
     )  # fmt: skip
 
@@ -433,7 +424,7 @@ def single_runs_table(data: ReportData) -> Table | None:
         rows.append((str(number), run.words, str(run.replication), fixed(run.value, 2), replay))
     return text_table(
         ("run", "why", "replication", describe_key(outcome), "replay"), "lllll", rows, name="single-runs",
-        title="Single runs worth a look", caption=data.caption(f"At {place_words(data, arms.row)}."),
+        title="Single runs worth a look", caption=data.caption(f"At {data.naming.place_words(arms.row)}."),
     )  # fmt: skip
 
 
@@ -506,7 +497,7 @@ def csv_table(data: ReportData, name: str, text: str) -> Table:
         if not cell:
             return None
         low, high = (float(row.get(column + end) or "nan") for end in ENDS[1:])
-        return data.number(
+        return data.naming.number(
             (f"{stem}-{column}", *filter(None, place)), float(cell),
             Selector(name, tuple((label, row[label]) for label in labels), column),
             low=low, high=high, digits=0 if float(cell).is_integer() and "." not in cell else DIGITS,
