@@ -23,6 +23,7 @@ from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
 from analysis.documents.tables import Table, joined
 from analysis.documents.trace import trace
+from analysis.effects import study_tables
 from analysis.figures.sweep import draw
 from analysis.figures.talks import talks_words
 from analysis.results import Results
@@ -181,15 +182,21 @@ def test_names_of_earlier_reports_keep_their_numbers_macros_and_trace(folder, nu
     assert "little.holds.0.41" not in ceasefire("trace", held.text, "--report", str(folder)).output
 
 
-def test_numbers_of_a_report_of_an_earlier_release_are_reproduced(folder, numbers):
+def test_numbers_of_a_report_of_an_earlier_release_are_reproduced(folder, numbers, monkeypatch):
     """It knew no other names, and gave the parts of an effect no interval."""
     before = numbers["little.attacks_before.1"]
     source = before.source.replace("reliability=0,", "reliability=1,")
     assert source != before.source
-    part = next(each for each in numbers.values() if each.source.endswith("column general") and each.interval)
-    for number in (replace(before, same_as="", source=source), replace(part, low=np.nan, high=np.nan)):
-        assert trace(folder / "report", number).equal, number.name
-    assert not trace(folder / "report", replace(part, low=part.low - 0.1)).equal
+    assert trace(folder / "report", replace(before, same_as="", source=source)).equal
+    estimated = study_tables.estimate_effects  # so few pairs give no interval by themselves
+    monkeypatch.setattr(
+        study_tables,
+        "estimate_effects",
+        lambda *given: estimated(*given).assign(general_low=-1.0, general_high=2.0),
+    )
+    for low, high, equal in ((np.nan, np.nan, True), (-1.0, 2.0, True), (-0.5, 2.0, False)):
+        part = replace(numbers["little.general.1"], low=low, high=high)
+        assert trace(folder / "report", part).equal == equal, low
 
 
 def test_the_commands_that_replay_a_number_give_its_runs(folder, numbers):

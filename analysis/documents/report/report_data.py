@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
+from analysis.documents.numbers import Number, Selector
 from analysis.documents.report.measured_numbers import Naming, stored_text
 from analysis.effects.study_tables import StudyTables, stored_gains, stored_without_partners
 from analysis.effects.theory import ClosedForms, closed_forms
@@ -240,6 +241,10 @@ class ReportData(StudyTables):
     def _baselines(self) -> dict[int, int]:
         first = self.runs[["point", "baseline"]].dropna().drop_duplicates("point").astype(int)
         return dict(zip(first["point"], first["baseline"], strict=True))
+
+    def number(self, parts: Sequence[str], value: float, source: Selector, **fields: Any) -> Number:
+        """A number of the report, as `naming` makes it."""
+        return self.naming.number(parts, value, source, **fields)
 
 
 def report_data(stored: ResultsFolder, point: int | None = None, licence: str = "") -> ReportData:

@@ -497,7 +497,7 @@ def csv_table(data: ReportData, name: str, text: str) -> Table:
         if not cell:
             return None
         low, high = (float(row.get(column + end) or "nan") for end in ENDS[1:])
-        return data.naming.number(
+        return data.number(
             (f"{stem}-{column}", *filter(None, place)), float(cell),
             Selector(name, tuple((label, row[label]) for label in labels), column),
             low=low, high=high, digits=0 if float(cell).is_integer() and "." not in cell else DIGITS,
