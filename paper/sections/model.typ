@@ -19,7 +19,7 @@ are compared at the default parameters: there that is left to the parties, as un
 *Violations have levels,* since a violator that is kept from one may turn to another. Opportunities arise along the line, more often where an army is
 locally superior and rested. At each, Russia complies or orders harassing fire, sustained shelling, a deep strike, a local incursion or an expanded attack.
 Ukraine chooses among the first three. An order for an attack keeps #ppct("payoff.beside_attack") of what fire alone would have been worth, and one for an incursion
-#ppct("payoff.beside_incursion"); without the latter, limited land grabs would hardly occur, though they are common @altman2017. Units of both sides also fire
+#ppct("payoff.beside_incursion"). Without the latter, limited land grabs would hardly occur, though they are common @altman2017. Units of both sides also fire
 without orders, so that not every incident shows an intention.
 
 *Responders act on findings,* never on what happened, since the author of a violation can be in doubt. Monitors detect a violation with a chance that depends on
@@ -63,7 +63,7 @@ a first, proven breach of middle severity, rested partners and no risk of war. T
 $ "logit" P_i = "logit" r + "will"_i + "solidarity" + "backing" + "severity" + "record" \
   - "exposure"_i - "fatigue"_i - "doubt" - "fear". $ <eq-promise>
 States wait for one another and for American backing. A grave breach or a record of earlier ones makes them readier, the record up to a limit. Exposure to Russia,
-a long crisis and doubt about the finding make them less ready, and so does fear of the war that their own measures may bring @snyder1984. Where nothing was agreed
+fatigue from earlier answers and from a long crisis, and doubt about the finding make them less ready, and so does fear of the war that their own measures may bring @snyder1984. Where nothing was agreed
 beforehand they come less often, since refusing breaks no promise @tomz2023. Allies answer to the same politics, so in #ppct("cohesion.in_step") of the plan's calls one
 draw decides for all.
 

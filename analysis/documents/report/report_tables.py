@@ -180,6 +180,11 @@ def measured_table(
     )  # fmt: skip
 
 
+def place_words(data: ReportData, row: Mapping[Any, Any]) -> str:
+    """What is varied and its value in words, a framework by its title."""
+    return data.naming.place_words(row)
+
+
 # -- who earns the gain: with monitors alone, where Ukraine acts, and at each design point ---------
 
 GUESSED, GAIN = "likely", "gain"
@@ -424,7 +429,7 @@ def single_runs_table(data: ReportData) -> Table | None:
         rows.append((str(number), run.words, str(run.replication), fixed(run.value, 2), replay))
     return text_table(
         ("run", "why", "replication", describe_key(outcome), "replay"), "lllll", rows, name="single-runs",
-        title="Single runs worth a look", caption=data.caption(f"At {data.naming.place_words(arms.row)}."),
+        title="Single runs worth a look", caption=data.caption(f"At {place_words(data, arms.row)}."),
     )  # fmt: skip
 
 
