@@ -156,7 +156,7 @@ def measured_table(
     Parameters
     ----------
     frame
-        Rows with `parameter, value, point, framework` and the columns; `outcome` and `runs` where it has them.
+        Rows with `point`, `framework`, each parameter and the columns; `outcome` and `runs` where it has them.
     file, prefix, violator, single_runs
         As of `analysis.documents.report.measured_numbers.Naming.measured`.
     intervals, about
