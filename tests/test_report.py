@@ -23,7 +23,6 @@ from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
 from analysis.documents.tables import Table, joined
 from analysis.documents.trace import trace
-from analysis.effects import study_tables
 from analysis.figures.sweep import draw
 from analysis.figures.talks import talks_words
 from analysis.results import Results
@@ -188,12 +187,9 @@ def test_numbers_of_a_report_of_an_earlier_release_are_reproduced(folder, number
     source = before.source.replace("reliability=0,", "reliability=1,")
     assert source != before.source
     assert trace(folder / "report", replace(before, same_as="", source=source)).equal
-    estimated = study_tables.estimate_effects  # so few pairs give no interval by themselves
-    monkeypatch.setattr(
-        study_tables,
-        "estimate_effects",
-        lambda *given: estimated(*given).assign(general_low=-1.0, general_high=2.0),
-    )
+    usual = ReportData.primary.func  # so few pairs give no interval by themselves
+    with_interval = property(lambda data: usual(data).assign(general_low=-1.0, general_high=2.0))
+    monkeypatch.setattr(ReportData, "primary", with_interval)
     for low, high, equal in ((np.nan, np.nan, True), (-1.0, 2.0, True), (-0.5, 2.0, False)):
         part = replace(numbers["little.general.1"], low=low, high=high)
         assert trace(folder / "report", part).equal == equal, low
