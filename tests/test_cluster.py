@@ -11,14 +11,13 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 import pytest
 from dask_processes import Cluster, cluster, kill
-from processes import PATIENCE, ROOT, await_that, finish, start
+from processes import PATIENCE, ROOT, await_that, start
 from small_sweep import STUDY, sweep
 from toy_engines import BAD, poison, poison_for_all, simulate_at_once
 
@@ -72,14 +71,14 @@ def test_a_cluster_leaves_the_same_bytes(tmp_path, two, whole, engine):
 
 
 @pytest.mark.parametrize("engine", ["compiled", pytest.param("mesa", marks=pytest.mark.long)])
+@pytest.mark.usefixtures("unrendered")
 def test_the_command_leaves_the_same_bytes_on_one_worker_under_a_nanny_and_here(tmp_path, env, engine):
     (tmp_path / "study.toml").write_text(COMMAND_STUDY)
-    words = command("sweep", str(tmp_path / "study.toml"), "--engine", engine, "--out")
+    words = ("sweep", str(tmp_path / "study.toml"), "--engine", engine, "--out")
     with cluster(tmp_path, env) as one:
         one.hire(nanny=True)
-        far = finish([*words, str(tmp_path / "far"), "--cluster", one.address], env)
-    assert far.returncode == 0, far.stderr
-    assert far.stdout.replace("far", "here") == printed(*words[2:], str(tmp_path / "here"), "--workers", "2")
+        far = printed(*words, str(tmp_path / "far"), "--cluster", one.address)
+    assert far.replace("far", "here") == printed(*words, str(tmp_path / "here"), "--workers", "2")
     assert stored(tmp_path / "far") == stored(tmp_path / "here")
 
 
@@ -261,33 +260,22 @@ def test_a_poisonous_run_is_the_same_row_as_it_is_here(tmp_path, two):
         assert path.read_bytes() == (far / "runs" / path.name).read_bytes()
 
 
-def supervised(target: Cluster, over: threading.Event, size: int = 2) -> Callable[[], None]:
-    """Something that starts workers again which have ended."""
-
-    def supervise() -> None:
-        while not over.wait(0.2):
-            target.workers = [worker for worker in target.workers if worker.poll() is None]
-            while len(target.workers) < size:
-                target.hire()
-
-    return supervise
-
-
 @pytest.mark.skipif(sys.platform != "linux", reason="looks at who watches")
 def test_a_run_that_takes_its_whole_worker_along_costs_one_row(tmp_path, env):
+    """Dask gives up at the first death, since each further one costs the start of a worker."""
     over = threading.Event()
-    with cluster(tmp_path, env | {"DASK_DISTRIBUTED__SCHEDULER__ALLOWED_FAILURES": "1"}) as target:
-        keeper = threading.Thread(target=supervised(target, over))
+    with cluster(tmp_path, env | {"DASK_DISTRIBUTED__SCHEDULER__ALLOWED_FAILURES": "0"}, 1) as target:
+
+        def supervise() -> None:
+            while not over.wait(0.2):
+                if target.workers[-1].poll() is not None:
+                    target.hire()
+
+        keeper = threading.Thread(target=supervise)
         keeper.start()
         try:
-            folder = sweep(
-                tmp_path / "out",
-                study=FEW,
-                simulate=poison_for_all,
-                cluster=target.address,
-                workers=None,
-                bare=True,
-            )
+            far = {"cluster": target.address, "workers": None}
+            folder = sweep(tmp_path / "out", study=FEW, simulate=poison_for_all, bare=True, **far)
         finally:
             over.set()
             keeper.join()
@@ -349,7 +337,8 @@ def test_a_port_on_which_something_else_listens_is_told_from_a_scheduler(said, m
 
         threading.Thread(target=answer, daemon=True).start()
         address = f"tcp://127.0.0.1:{server.getsockname()[1]}"
-        with pytest.raises(RunFailed, match="no Dask scheduler could be reached"), connected(address):
+        why = "what listens there is something else" if said else "timed out"
+        with pytest.raises(RunFailed, match=f"no Dask scheduler could be reached.*{why}"), connected(address):
             pass
 
 
