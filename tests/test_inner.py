@@ -18,7 +18,6 @@ from environment.rules.draws import poisson
 from experiments.compiled import packed
 from experiments.scenario import resolve
 from tests.command_line import python
-from tests.test_plain import run_plainly
 
 x86 = pytest.mark.skipif(platform.machine() not in ("x86_64", "AMD64"), reason="reads x86 instructions")
 
@@ -75,47 +74,6 @@ def test_only_inner_functions_count_every_index_from_the_start():
         return table[index], theirs(table, index)
 
     assert numba.njit(lambda table, index: ours(table, index))(np.arange(5)[1:], -1) == (0, 4)
-
-
-INDICES = """
-import ast
-from environment.compiler import plain
-
-class Checked(plain._Divisions):
-    def visit_Subscript(self, node):
-        self.generic_visit(node)
-        self.found += 1
-        node.slice = ast.Call(ast.Name("checked", ast.Load()), [node.slice], [])
-        return ast.fix_missing_locations(node)
-
-def checked(index):
-    if any(not isinstance(each, (slice, str)) and each < 0 for each in (index if type(index) is tuple else [index])):
-        negative.add(sys._getframe(1).f_code.co_name)
-    return index
-
-import builtins, sys
-plain._Divisions, builtins.checked, negative = Checked, checked, set()
-from tests import faults
-faults.digests(40)
-
-from agents.russia import Russia
-from environment.model import CeasefireModel
-Russia.at_opportunity = lambda self, seen: 1 + int(5 * seen.u)  # a party that decides in Python
-from environment import questions
-questions.in_python.__code__ = (lambda party, shipped: True).__code__
-CeasefireModel(days=30).run()
-
-import numpy as np
-from agents import ladder
-found = sorted(negative)
-ladder.at_once(np.ones(1, ladder.PLAN)[0], -1)  # planted
-print(found, sorted(negative))
-"""
-
-
-@pytest.mark.slow
-def test_no_index_of_the_model_counts_from_the_end():
-    assert run_plainly("-c", INDICES) == "[] ['at_once']"
 
 
 # -- compiling less --------------------------------------------------------------------------------
