@@ -107,6 +107,14 @@ def _workers_start_ready() -> None:
     workers.PRELOADED += [workers.READY, "pandas", "pytest", "experiments.runner", "experiments.sweep"]
 
 
+@pytest.fixture(scope="session", autouse=True)
+def _no_waiting_for_the_disk() -> Iterator[None]:
+    """Only a power cut shows what was not flushed; `test_faults.py` checks the order of the calls instead."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(os, "fsync", lambda handle: None)
+        yield
+
+
 @pytest.fixture(scope="session")
 def env(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     """The environment for programs that tests start; all workers of pytest share the bytecode."""
@@ -117,10 +125,26 @@ def env(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
 
 
 @pytest.fixture
-def unrendered(monkeypatch: pytest.MonkeyPatch) -> None:
+def unrendered() -> Iterator[None]:
     """Figures are composed and their files left empty, for a test that reads none: rendering takes seconds."""
-    for method in ("savefig", "draw_without_rendering"):
-        monkeypatch.setattr(f"matplotlib.figure.Figure.{method}", lambda *_, **__: None)
+    from tests.stored_sweeps import rendering_nothing
+
+    with rendering_nothing():
+        yield
+
+
+@pytest.fixture
+def svg_only(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Figures are rendered as SVG and their other files left empty, for a test that reads one format."""
+    from matplotlib.figure import Figure
+
+    save = Figure.savefig
+
+    def some(figure: Figure, sink: Any, **options: Any) -> None:
+        if options.get("format") == "svg":
+            save(figure, sink, **options)
+
+    monkeypatch.setattr(Figure, "savefig", some)
 
 
 @dataclass

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 import hashlib
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -67,6 +68,15 @@ def build_once(factory: pytest.TempPathFactory, name: str, build: Callable[[Path
             build(folder)
             built.touch()
     return folder
+
+
+@contextmanager
+def rendering_nothing() -> Iterator[None]:
+    """What the fixture `unrendered` does, for fixtures that outlive a test."""
+    with pytest.MonkeyPatch.context() as patch:
+        for method in ("savefig", "draw_without_rendering"):
+            patch.setattr(f"matplotlib.figure.Figure.{method}", lambda *_, **__: None)
+        yield
 
 
 def sweep_little(folder: Path) -> None:

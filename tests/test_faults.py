@@ -125,6 +125,13 @@ def test_resume_removes_a_truncated_last_line_of_the_ledger(copy, whole):
     assert_resumed(copy, whole)
 
 
+def test_resume_restores_a_damaged_trace_of_failed_runs(copy, whole, monkeypatch):
+    monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
+    flip(next(copy.glob("failures/*")))
+    sweep(copy, resume=True, bare=True)
+    assert digests(copy / "failures").keys() == digests(whole / "failures").keys()
+
+
 def test_resume_rejects_results_of_unknown_origin(copy):
     flip(copy / "study.toml")
     flip(copy / "provenance.json")
@@ -143,16 +150,16 @@ def test_verify_accepts_an_intact_folder(whole, capsys):
 
 
 @pytest.mark.slow
-def test_verify_detects_a_changed_byte_in_any_file(whole, tmp_path):
-    names = [path.relative_to(whole) for path in sorted(whole.rglob("*")) if path.is_file()]
+def test_verify_detects_a_changed_byte_in_any_file(copy):
+    names = list(digests(copy))
     assert len(names) > 15
     for name in names:
         for at in (0.0, 0.4, 0.999):
-            folder = Path(shutil.copytree(whole, tmp_path / "copy"))
-            flip(folder / name, at)
-            report = inspect_folder(folder)
+            flip(copy / name, at)
+            report = inspect_folder(copy)
             assert report.faults or not report.complete, (name, at)
-            shutil.rmtree(folder)
+            flip(copy / name, at)
+    assert inspect_folder(copy).complete
 
 
 def test_verify_reports_missing_shards(copy, capsys):
@@ -362,7 +369,13 @@ def harms(whole: Path, kind: str) -> Iterator[tuple[str, bytes | None]]:
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["flip line", "end line", "delete line", "flip file", "delete file"])
 def test_any_damage_is_detected_and_repaired(whole, tmp_path, kind, monkeypatch):
+    """The tables follow from the runs, which are compared, so they are copied; the tests above compute them."""
+    tables = [name for name in digests(whole) if name.endswith((".csv", ".svg"))]
     monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
+    monkeypatch.setattr(
+        "small_sweep._conclude",
+        lambda folder: [store_file(folder, name, (whole / name).read_bytes()) for name in tables],
+    )
     for number, (name, data) in enumerate(harms(whole, kind)):
         folder = shutil.copytree(whole, tmp_path / str(number))
         (folder / name).unlink()
@@ -429,6 +442,19 @@ def test_traces_that_are_being_written_are_no_fault(copy):
 
 
 # -- disks -----------------------------------------------------------------------------------------
+
+
+@pytest.mark.skipif(os.name != "posix", reason="Windows flushes no folder")
+def test_a_file_is_on_the_disk_before_it_has_its_name_and_the_ledger_names_it_last(copy, monkeypatch):
+    new, flushed = copy / "new.csv", []
+
+    def note(handle):
+        flushed.append((os.fstat(handle).st_ino, new.exists(), b"new.csv" in lines(copy)[-1]))
+
+    monkeypatch.setattr(os, "fsync", note)
+    store_file(copy, new.name, b"text")
+    file, folder, ledger = (path.stat().st_ino for path in (new, copy, copy / "ledger"))
+    assert flushed == [(file, False, False), (folder, True, False), (ledger, True, True)]
 
 
 @pytest.mark.slow
