@@ -6,7 +6,7 @@ from typing import Any
 
 import numpy as np
 import pytest
-from scipy import stats
+from scipy import special, stats
 
 from analysis.evidence.calibration.fit import (
     Fit,
@@ -48,29 +48,29 @@ class Exact:
     noise = np.zeros(2)
 
     def at(self, cube: Any) -> tuple[Any, Any]:
-        return stats.norm.ppf(cube[:, :2]), np.zeros((len(cube), 2))
+        return special.ndtri(cube[:, :2]), np.zeros((len(cube), 2))
 
 
-def sampled(seed: int, dimensions: int = 3) -> Sampled:
+@pytest.fixture(scope="module")
+def sampled() -> Sampled:
     sizes = {"burn": 300, "steps": 1500, "draws": 4000}
-    start = np.random.default_rng(seed).random((24, dimensions))
-    return sample_posterior(Exact(), GOAL, SPREAD, start, sizes, seed, lambda count: None)  # type: ignore[arg-type]
+    start = np.random.default_rng(1).random((24, 3))
+    return sample_posterior(Exact(), GOAL, SPREAD, start, sizes, 1, lambda count: None)  # type: ignore[arg-type]
 
 
-def test_the_sampler_draws_the_normal_posterior_of_a_normal_prior():
-    found = sampled(1)
-    normal = stats.norm.ppf(found.draws)
+def test_the_sampler_draws_the_normal_posterior_of_a_normal_prior(sampled):
+    normal = stats.norm.ppf(sampled.draws)
     assert normal[:, :2].mean(axis=0) == pytest.approx(GOAL / (1 + SPREAD**2), abs=0.06)
     assert normal[:, :2].var(axis=0) == pytest.approx(SPREAD**2 / (1 + SPREAD**2), rel=0.12)
-    untouched = found.draws[:: int(found.time), 2]  # by any summary
+    untouched = sampled.draws[:: int(sampled.time), 2]  # by any summary
     assert stats.kstest(untouched, "uniform").pvalue > 0.001
-    assert found.between < 1.05 and found.independent > 500
+    assert sampled.between < 1.05 and sampled.independent > 500
 
 
-def test_weighting_the_prior_gives_the_same_posterior_as_the_sampler():
+def test_weighting_the_prior_gives_the_same_posterior_as_the_sampler(sampled):
     points = prior_cloud(Exact(), 40_000, 3, 1)  # type: ignore[arg-type]
     weights = points.weights(GOAL, SPREAD)
-    assert weights @ points.cube == pytest.approx(sampled(2).draws.mean(axis=0), abs=0.015)
+    assert weights @ points.cube == pytest.approx(sampled.draws.mean(axis=0), abs=0.015)
 
 
 def ranked(true_spread: Any, size: int) -> Ranks:
@@ -158,10 +158,10 @@ def fit():
     return whole()
 
 
-def whole() -> Fit:
+def whole(burn: int = 100, steps: int = 300) -> Fit:
     with pytest.MonkeyPatch.context() as patch:
         for table, name, value in (
-            ("sampler", "burn", 100), ("sampler", "steps", 300), ("ranks", "replicates", 60),
+            ("sampler", "burn", burn), ("sampler", "steps", steps), ("ranks", "replicates", 60),
             ("ranks", "cloud", 2000), ("surrogate", "learn", 40), ("predictive", "draws", 10),
         ):  # fmt: skip
             patch.setitem(settings()[table], name, value)
@@ -183,8 +183,9 @@ def test_identified_parameters_are_found_and_the_others_listed(fit):
     assert [source.ranks.shape[1] for source in fit.ranks] == [len(keys())] * 2
 
 
-def test_the_same_seed_gives_the_same_files(fit):
-    again = whole()
+@pytest.mark.usefixtures("svg_only")
+def test_the_same_seed_gives_the_same_files():
+    fit, again = whole(10, 40), whole(10, 40)
     assert report_tables(fit) == report_tables(again)
     assert report_figures(fit) == report_figures(again)
 

@@ -399,6 +399,7 @@ def test_a_quiet_cease_fire_stands_as_the_quiet_ones_did():
     assert (few.alike, few.held) == (0, []) and LEAST == 20
 
 
+@pytest.mark.usefixtures("svg_only")
 def test_the_command_answers_first_and_writes_the_figure(tmp_path):
     file, out = tmp_path / "events.csv", tmp_path / "out"
     EXPORT.to_csv(file, index=False)

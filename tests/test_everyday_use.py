@@ -46,6 +46,7 @@ print("mine")
 
 @pytest.mark.slow
 def test_the_library_prints_nothing_and_warns_of_nothing_in_any_thread(tmp_path):
+    """The script has no main guard, and runs once."""
     (tmp_path / "tiny.toml").write_text(GRID)
     done = script(tmp_path, THREADS, "-W", "error")
     assert done.stdout == "mine\n", done.stderr

@@ -8,14 +8,7 @@ import ceasefire
 from analysis import results
 from commands import interface
 from environment import formatting
-from environment.compiler.kernel import ROOT
 from tests.command_line import python
-
-SCRIPT = """
-import ceasefire
-results = ceasefire.sweep("reliability", "out", {"scenario.days": 3}, runs=2, workers=1)
-print(len(results.runs), len(results.effects()))
-"""
 
 
 @pytest.mark.parametrize("module", [ceasefire, interface, formatting])
@@ -25,7 +18,9 @@ def test_the_examples_hold(module):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
 def test_the_examples_of_results_hold(tmp_path, monkeypatch):
+    monkeypatch.setattr("analysis.survival.restraint.RESAMPLES", 5)  # no interval is read
     monkeypatch.chdir(tmp_path)
     days = {"scenario.days": 60}
     opened = ceasefire.sweep("reliability", "results/reliability", days, runs=20, workers=1)
@@ -54,13 +49,6 @@ def test_both_engines_give_the_same_log():
 def test_importing_loads_no_heavy_library():
     code = "import sys, ceasefire; print({'numpy', 'pandas', 'numba', 'mesa', 'click'} & set(sys.modules))"
     assert python("-c", code).stdout == "set()\n"
-
-
-@pytest.mark.slow
-def test_a_script_without_a_main_guard_runs_a_study(tmp_path):
-    script = tmp_path / "script.py"
-    script.write_text(f"import sys; sys.path.insert(0, {str(ROOT)!r})" + SCRIPT)
-    assert len(python(script, cwd=tmp_path).stdout.splitlines()) == 1, "the script ran once"
 
 
 @pytest.mark.slow

@@ -6,8 +6,6 @@ import copy
 import json
 import pickle
 import re
-import subprocess
-import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -285,7 +283,4 @@ def test_an_example_names_modules_as_an_installed_package_has_them(name: str) ->
 @pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name in EXAMPLES if name not in PAGES])
 def test_an_example_runs(name: str) -> None:
-    done = subprocess.run(
-        [sys.executable, ROOT / "examples" / name], cwd=ROOT, capture_output=True, text=True, check=False
-    )
-    assert done.returncode == 0, done.stderr
+    python(ROOT / "examples" / name)

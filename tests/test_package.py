@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from environment.compiler.kernel import ROOT
+from tests.command_line import printed
 from tests.page_server import running
 
 pytestmark = pytest.mark.slow
@@ -37,9 +38,9 @@ print(ceasefire.Results.__name__, ceasefire.__version__)
 """
 
 
-def done(words: Sequence[str | Path], cwd: Path) -> str:
+def done(words: Sequence[str | Path], cwd: Path, **variables: str) -> str:
     """Run a program, which must succeed; what it printed."""
-    env = {key: value for key, value in os.environ.items() if key not in NOT_PASSED}
+    env = {key: value for key, value in os.environ.items() if key not in NOT_PASSED} | variables
     found = subprocess.run(words, cwd=cwd, env=env, capture_output=True, text=True, timeout=1200, check=False)
     assert found.returncode == 0, f"{words}: {found.stdout}\n{found.stderr}"
     return found.stdout
@@ -97,16 +98,18 @@ def test_it_works_beside_another_package_of_that_name(installed, tmp_path):
     assert set(said["violations"].values()) == {0}
 
 
-@pytest.mark.parametrize("name", ["own_russia.py", "first_model.py"])
-def test_an_example_runs_as_it_is(installed, tmp_path, name):
-    assert done([installed / "python", shutil.copy(ROOT / "examples" / name, tmp_path)], tmp_path)
+@pytest.mark.parametrize(("name", "plain"), [("own_russia.py", "1"), ("first_model.py", "0")])
+def test_an_example_runs_as_it_is(installed, tmp_path, name, plain):
+    """To compile the decisions that a party of one's own calls takes a minute; `test_mesa.py` runs them compiled."""
+    example = shutil.copy(ROOT / "examples" / name, tmp_path)
+    assert done([installed / "python", example], tmp_path, CEASEFIRE_PLAIN=plain)
 
 
+@pytest.mark.usefixtures("unrendered")
 def test_a_sweep_is_byte_identical_and_can_be_resumed_from_the_checkout(installed, tmp_path):
     words = ["sweep", "reliability", "--runs", str(RUNS), "--out"]
-    checkout = [sys.executable, ROOT / "ceasefire.py"]
     done([installed / "ceasefire", *words, "wheel"], tmp_path)
-    done([*checkout, *words, "checkout"], tmp_path)
+    printed(*words, "checkout", cwd=tmp_path)
     wheel, plain = tmp_path / "wheel", tmp_path / "checkout"
 
     def stored(folder: Path) -> dict[str, bytes]:
@@ -117,11 +120,11 @@ def test_a_sweep_is_byte_identical_and_can_be_resumed_from_the_checkout(installe
     assert stored(wheel) == whole and len(whole) > 3
     next((wheel / "runs").iterdir()).unlink()
     next((plain / "runs").iterdir()).unlink()
-    done([*checkout, *words, "wheel", "--resume"], tmp_path)
+    printed(*words, "wheel", "--resume", cwd=tmp_path)
     done([installed / "ceasefire", *words, "checkout", "--resume"], tmp_path)
     assert stored(wheel) == stored(plain) == whole
-    done([installed / "ceasefire", "report", "wheel"], tmp_path)
-    assert (wheel / "report" / "report.pdf").is_file()
+    done([installed / "ceasefire", "report", "checkout"], tmp_path)
+    assert (plain / "report" / "report.pdf").is_file()
 
 
 def test_the_page_is_served(installed, tmp_path):

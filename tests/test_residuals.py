@@ -165,16 +165,16 @@ def test_intervals_hold_the_truth_as_often_as_they_say(population, trials, name,
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("key", ["holds", "attacks"])
-def test_intervals_allow_for_attacks_so_rare_that_most_samples_have_none(key):
+def test_intervals_allow_for_attacks_so_rare_that_most_samples_have_none():
     runs = runs_of("multi-tier", 4000, {"violator": "hardly", "reliability": 0.745})
     arm = {name: runs[name].to_numpy() for name in dict.fromkeys((*RESIDUAL_COLUMNS, *RESIDUALS, *MEASURED))}
-    truth, random, inside = measures(Completed(arm))[key].value, np.random.default_rng(3), 0
-    for _ in range(500):
-        picked = random.integers(0, len(runs), 200)
-        found = measures(Completed({name: column[picked] for name, column in arm.items()}))[key]
-        inside += found.low <= truth <= found.high
-    assert inside >= 0.9 * 500
+    truth, random = measures(Completed(arm)), np.random.default_rng(3)
+    picks = (random.integers(0, len(runs), 200) for _ in range(500))
+    samples = [
+        measures(Completed({name: column[picked] for name, column in arm.items()})) for picked in picks
+    ]
+    for key in ("holds", "attacks"):
+        assert np.mean([each[key].low <= truth[key].value <= each[key].high for each in samples]) >= 0.9, key
 
 
 @pytest.mark.slow

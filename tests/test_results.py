@@ -270,7 +270,8 @@ def test_intervals_of_blocks_of_pairs_hold_the_effect_of_all_pairs(pairs, size, 
     assert truth.error < 0.03 and np.mean([each.low <= truth.value <= each.high for each in blocks]) >= least
 
 
-def test_restraint_of_a_point_is_found_from_its_scenario(results):
+def test_restraint_of_a_point_is_found_from_its_scenario(results, monkeypatch):
+    monkeypatch.setattr("analysis.survival.restraint.RESAMPLES", 5)  # no interval is read
     found = results.restraint(point=1, runs=3)
     assert found.truces == 3 and (found.days < 5 or 0 < found.share.value <= 1)
     with pytest.raises(BadInput, match="point: got 99"):

@@ -32,6 +32,7 @@ from experiments.plan import read_points
 from experiments.store import inspect_folder, load
 from experiments.study import Study, parse_study
 from experiments.sweep import run_sweep
+from tests.stored_sweeps import rendering_nothing
 
 KEYS = {"reliability": [0.0, 0.8], "war.intensity": "evidence", "cohesion.fatigue": "evidence"}
 
@@ -54,6 +55,7 @@ def digests(folder: Path) -> dict[str, str]:
 
 
 @pytest.fixture(scope="module")
+@rendering_nothing()
 def driven(tmp_path_factory):
     folder = tmp_path_factory.mktemp("sobol") / "results"
     return folder, sweep(
@@ -87,6 +89,7 @@ def test_the_folder_is_complete_and_verifies(driven):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("svg_only")
 def test_results_are_byte_identical_for_any_number_of_workers_and_after_damage(tmp_path):
     words = {"method": "sobol", "size": 4, "keys": KEYS}
     folder, again = tmp_path / "one", tmp_path / "again"
@@ -129,6 +132,7 @@ def test_held_out_points_confirm_the_box_in_which_deterrence_fails(tmp_path):
 
 
 @pytest.fixture(scope="module")
+@rendering_nothing()
 def attributed(tmp_path_factory):
     folder = tmp_path_factory.mktemp("attributed") / "a"
     grid = {"verification.success": [0.4, 0.9]}

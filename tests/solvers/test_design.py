@@ -440,6 +440,13 @@ def invoke(*words: str) -> Result:
 SMALL = ("--simulated", "--budget", "8", "--runs", "2", "--workers", "1", "--set", "scenario.days=30")
 
 
+@pytest.fixture
+def unlabelled(monkeypatch):
+    """To place the names in the figure takes seconds; the two tests above do."""
+    monkeypatch.setattr(figure, "place_labels", lambda *_: [])
+
+
+@pytest.mark.usefixtures("svg_only", "unlabelled")
 def test_the_command_tells_and_leaves_files_the_same_every_time(tmp_path):
     told_of = [invoke(*SMALL, "--draws", "2", "--out", str(tmp_path / name)) for name in ("one", "two")]
     assert told_of[0].exit_code == 0, told_of[0].output
@@ -529,6 +536,7 @@ class Interrupted:
         return plain(framework)
 
 
+@pytest.mark.usefixtures("unrendered", "unlabelled")
 def test_an_interruption_keeps_what_was_found():
     shipped = len(frameworks.shipped())
     early = search_frameworks(question(budget=60), book(Interrupted(shipped + 30)), quiet)
@@ -545,7 +553,7 @@ def test_an_interruption_keeps_what_was_found():
         search_frameworks(question(), book(Interrupted(3)), quiet)
 
 
-@pytest.mark.usefixtures("unrendered")
+@pytest.mark.usefixtures("unrendered", "unlabelled")
 def test_an_interrupted_command_leaves_its_files_and_ends_with_130(tmp_path, monkeypatch):
     stopping = Interrupted(25)
     monkeypatch.setattr("commands.workers.unfinished", lambda: tmp_path.parent / "unfinished")

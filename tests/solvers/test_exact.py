@@ -296,15 +296,14 @@ def test_a_violation_that_nothing_stops_is_worth_its_flow_for_ever():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("reliability", [0.0, 1.0])
-def test_promises_that_nobody_keeps_are_observe_only_and_kept_ones_leave_less(reliability):
-    everybody = {"reliability": reliability, "reliability.ukraine": reliability}
-    _, kept = solved("multi-tier", SMALL | everybody, alone=True)
+def test_promises_that_nobody_keeps_are_observe_only_and_kept_ones_leave_less():
     _, bare = solved("observe-only", SMALL, alone=True)
-    if reliability == 0.0:
-        assert kept.exploitability == pytest.approx(bare.exploitability, rel=0.004)
-    else:
-        assert kept.bound[1] < bare.bound[0]
+    broken, kept = (
+        solved("multi-tier", SMALL | {"reliability": each, "reliability.ukraine": each}, alone=True)[1]
+        for each in (0.0, 1.0)
+    )
+    assert broken.exploitability == pytest.approx(bare.exploitability, rel=0.004)
+    assert kept.bound[1] < bare.bound[0]
 
 
 @pytest.mark.slow
@@ -357,7 +356,7 @@ def test_simulated_the_policy_earns_its_value_and_no_shipped_rule_beats_it(
     )
     assert error < 0.02 * solution.result.value
     for name in decision_rules():
-        other = results(in_engines(scenario, Path(name), **{"rules.russia": name}), 11, range(compared))
+        other = results(in_engines(scenario, Path(name)), 11, range(compared))
         short = earned[:compared] - other["t_utility"][:, 0]
         assert short.mean() > -NORMAL_999 * short.std(ddof=1) / math.sqrt(len(short))
 
@@ -458,6 +457,7 @@ def test_components_are_counted_apart():
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
 def test_the_command_says_value_policy_regret_and_what_it_rests_on(tmp_path):
     words = (
         "solve --framework article-5 --runs 40 --seed 2 --tolerance 20 --set opportunities.value_points=1 "

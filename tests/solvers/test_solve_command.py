@@ -24,6 +24,7 @@ def invoke(*words: str) -> Result:
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
 def test_solve_writes_the_policy_without_simulating(tmp_path):
     done = invoke("--framework", "article-5", "--game", "--out", str(tmp_path))
     assert done.exit_code == 0, done.output
@@ -32,6 +33,7 @@ def test_solve_writes_the_policy_without_simulating(tmp_path):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
 def test_interrupted_solve_keeps_finished_frameworks(tmp_path, monkeypatch):
     real = solve._solved
 
