@@ -30,7 +30,7 @@ from analysis.documents.paper.plan import DRIVERS, SOURCES, TALKS, PaperPlan, Pa
 from analysis.documents.paper.working_paper import build_paper, build_parts, write_paper
 from analysis.effects.theory import closed_forms
 from commands.options import check_out
-from commands.paper import make_results
+from commands.paper import make_results, unmade
 from commands.stopping import stoppable
 from commands.sweep_results import conclude
 from commands.workers import announce, format_duration, slowness
@@ -211,13 +211,14 @@ def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step
 
     if likely.stale():
         yield Step("python -m analysis.likely", 350, likely.renew)
-    for name in shipped.stale():
-        yield Step(f"python -m analysis.documents.briefing.shipped {name}", 80, partial(shipped.main, name))
+    if names := shipped.stale():  # in one step, since they share runs
+        command = f"python -m analysis.documents.briefing.shipped {' '.join(names)}"
+        yield Step(command, 80 * len(names), partial(shipped.main, *names))
     if answers.stale():
         yield Step("python -m page.answers", 840, answers.renew)
     if worth.stale():
         yield Step("python -m experiments.talks.shipped", 300, partial(worth.renew, workers))
-    for name in results.missing(optional=True):
+    for name in unmade(results):
         if name not in STUDIES:
             do = partial(make_results, results, name, workers)
             yield Step(results.command(name), results.seconds(name), do)

@@ -11,7 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from analysis.documents.paper.claims import ABSENT, HOLDS, UNSUPPORTED
-from analysis.documents.paper.plan import PaperResults, load_plan
+from analysis.documents.paper.plan import SIGNS, PaperResults, load_plan
 from analysis.documents.paper.working_paper import (
     Paper,
     build_paper,
@@ -21,7 +21,7 @@ from analysis.documents.paper.working_paper import (
     write_paper,
 )
 from commands.options import check_out
-from commands.stopping import PART, stoppable
+from commands.stopping import FAILED, PART, stoppable
 from commands.workers import format_cores, format_duration, slowness
 from environment.errors import BadInput, RunFailed
 from environment.package_names import PACKAGE, PREFIX
@@ -62,8 +62,10 @@ def paper_command(
 
 def _make_missing(results: PaperResults, workers: int | None) -> None:
     """Make what is missing or was cut short, each by its own command; what they print goes to standard error."""
-    missing, plan = results.missing(optional=True), results.plan
-    stored = sum(map(results.is_stored, (*plan.studies, *plan.other_results)))
+    missing, plan = unmade(results), results.plan
+    stored = sum(
+        results.is_stored(name) for name in (*plan.studies, *plan.other_results) if name not in missing
+    )
     if not missing:
         print(f"All {stored} results are stored; nothing is to be simulated.", file=sys.stderr)
         return
@@ -80,6 +82,17 @@ def _make_missing(results: PaperResults, workers: int | None) -> None:
         make_results(results, name, workers)
 
 
+def unmade(results: PaperResults) -> list[str]:
+    """Results that are missing, or whose command was stopped, perhaps between two of its files."""
+    missing, names = results.missing(optional=True), (*results.plan.studies, *results.plan.other_results)
+    return [name for name in names if name in missing or _mark(results, name).exists()]
+
+
+def _mark(results: PaperResults, name: str) -> Path:
+    """A file that exists from the start of a command to its end."""
+    return results.home / f".{name}.unfinished"
+
+
 def make_results(results: PaperResults, name: str, workers: int | None) -> None:
     """Make the results of a study, or other results of the paper, by their own command."""
     command = results.command(name)
@@ -87,9 +100,13 @@ def make_results(results: PaperResults, name: str, workers: int | None) -> None:
     if name in results.plan.studies:  # a study beside the plan is named from the root of the repository
         own = results.plan.studies[name].source
         words = [str(ROOT / own) if word == own and own.endswith(".toml") else word for word in words]
+    results.home.mkdir(parents=True, exist_ok=True)
+    _mark(results, name).touch()
     code = run_part(words, workers)
-    if code and not results.is_stored(name):
+    if code and not (code == FAILED and results.is_stored(name)):
         raise RunFailed(f"what the paper needs could not be made: {command} ended with exit code {code}")
+    if not code or name == SIGNS:  # a wrong direction is a result; other failures are tried again next time
+        _mark(results, name).unlink()
 
 
 def _summary(paper: Paper, folder: Path) -> str:
@@ -111,9 +128,9 @@ def _summary(paper: Paper, folder: Path) -> str:
 
 
 def run_part(words: Sequence[str], workers: int | None = None) -> int:
-    """Run a subcommand of ``ceasefire`` in a process of its own; returns its exit code."""
+    """Run a subcommand of ``ceasefire`` in a process of its own, which ends with this one; returns its exit code."""
     program = [sys.executable, *(("-P", "-m", PACKAGE) if PREFIX else (str(ROOT / f"{PACKAGE}.py"),))]
-    environment = {**os.environ, PART: PACKAGE}
+    environment = {**os.environ, PART: str(os.getpid())}
     shared = [] if workers is None else ["--workers", str(workers)]
     return subprocess.run(
         [*program, *words, *shared], stdout=sys.stderr, check=False, env=environment

@@ -9,6 +9,7 @@ import shlex
 import signal
 import sys
 import threading
+import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext
 from pathlib import Path
@@ -23,7 +24,8 @@ if TYPE_CHECKING:
 
 DONE, FAILED, INTERRUPTED, TERMINATED = 0, 1, 130, 143
 PART = "CEASEFIRE_PART_OF"
-"""Set in the environment of a command that another one runs, which then reports an interruption itself."""
+"""Set in the environment of a command that another one runs, which then reports an interruption itself: its
+process id."""
 FILES = {"file", "framework", "names", "scenario", "study"}
 """Options and arguments that may be a TOML file of the user's."""
 UNDONE = "Nothing was finished; the same command starts again"
@@ -117,6 +119,13 @@ def _termination_interrupts(terminated: threading.Event) -> Iterator[None]:
         signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
+def _end_with(caller: int) -> None:
+    """End a `PART` when the command that runs it was killed; else it would hold the folder that is to be resumed."""
+    while os.getppid() == caller:
+        time.sleep(0.2)
+    os._exit(TERMINATED)
+
+
 def guarded(command: Callable[..., None]) -> Callable[..., None]:
     """Turn the project's errors into one message and an exit code; never a traceback for bad input."""
 
@@ -125,6 +134,8 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
         from environment.errors import CeasefireError
 
         _print_anything()
+        if os.environ.get(PART, "").isdigit() and os.name == "posix":
+            threading.Thread(target=_end_with, args=(int(os.environ[PART]),), daemon=True).start()
         options: dict[str, Any] = {
             key: expand_home(value) if isinstance(value, str) else value for key, value in kwargs.items()
         }

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import batched
 from pathlib import Path
 from typing import Any
 
@@ -12,12 +13,13 @@ import pandas as pd
 from analysis.documents.tables import Table, csv_text, json_rows, write_copies
 from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS, compare_events
 from analysis.evidence.patterns import (
+    Record,
     case_tasks,
     cases_table,
     effects_at,
     estimate_at_draw,
     patterns_table,
-    record_run,
+    record_set,
     tasks,
     wars_fit,
 )
@@ -37,7 +39,7 @@ from environment.errors import BadInput, RunFailed
 from environment.formatting import estimated
 from experiments.cluster import CODE
 from experiments.identity import SEMANTICS
-from experiments.progress import counted
+from experiments.progress import bar, counted
 from experiments.sampling import POSTERIOR, spaced_draws
 from experiments.sampling import draws as posterior_draws
 from experiments.warmup import warm
@@ -45,6 +47,8 @@ from experiments.warmup import warm
 PATTERN_RUNS, PATTERN_DRAWS = 200, 40
 LEAST_RUNS, LEAST_SCENARIOS = 8, 20
 """Behind one draw of the posterior, however few runs there are at the default point."""
+BATCH = 100
+"""Runs that a worker is given at once."""
 
 
 def patterns_command(
@@ -57,15 +61,18 @@ def patterns_command(
     folder, runs = check_out(out), runs or PATTERN_RUNS
     chosen = spaced_draws(PATTERN_DRAWS if draws is None else draws)
     needed = tasks(runs, seed) | case_tasks(posterior_draws(), runs, seed)
-    flat = [task for group in needed.values() for task in group]
+    parts = [(name, part) for name, group in needed.items() for part in batched(group, BATCH)]
+    results: dict[str, list[Record]] = {name: [] for name in needed}
     share = (max(LEAST_RUNS, runs // 10), max(LEAST_SCENARIOS, runs // 4), seed)
     with shared("validate", workers) as crew:
         warm()
-        simulated_runs = counted(crew.map(record_run, flat, chunksize=16), len(flat), "runs", "run")
-        results = {name: [next(simulated_runs) for _ in group] for name, group in needed.items()}
+        with bar(sum(map(len, needed.values())), "runs") as progress:
+            for (name, _), records in zip(parts, crew.map(record_set, parts), strict=True):
+                results[name] += records
+                progress.update(len(records))
         each = crew.map(estimate_at_draw, [(draw, *share) for draw in chosen])
         drawn = list(counted(each, len(chosen), "posterior", "draw"))
-    patterns, others = patterns_table(results, drawn, seed), cases_table(results)
+        patterns, others = patterns_table(results, drawn, seed), cases_table(results)
     about = {"runs": runs, "draws": len(chosen), "seed": seed}
     if folder is not None:
         _write(folder, patterns, others, about)

@@ -43,12 +43,13 @@ from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, es
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.identity import SEMANTICS
+from experiments.journal import journal
 from experiments.scenario import Scenario
 from experiments.study import DEFAULT_SEED
 from experiments.workers import processors
 from page.document import DATA
 from page.first_section import DAYS
-from page.grid import ARMS, grid, likely_ranges, positions
+from page.grid import ARMS, Known, grid, likely_ranges, positions
 from page.request import CeasefireRequest, explanation, playback
 from page.texts import VARIANTS, doubts, first_reply, own_reply, reply
 
@@ -101,7 +102,7 @@ def simulate_arms(scenarios: Sequence[Scenario], runs: int, seed: int = DEFAULT_
         return list(crew.map(arm, scenarios))
 
 
-def arms(scenario: Scenario, runs: int, known: dict[str, Arm] | None = None) -> Arms:
+def arms(scenario: Scenario, runs: int, known: Known | None = None) -> Arms:
     """Simulate the arms of a scenario at the default parameters, but for those that are `known` by their digest."""
     known = {} if known is None else known
     named = [(each.digest(), each) for each in three_arms(scenario)]
@@ -173,10 +174,12 @@ def _quick_answer(request: str, runs: int) -> dict[str, Any]:
     return {"runs": runs, **measures, "usual": before, "text": own_reply(measures, before)}
 
 
-def answers(runs: int = RUNS) -> dict[str, Any]:
-    """Everything that the page says in numbers."""
-    simulator = Simulator(min(DRAWS, max(FEWEST, runs)))
-    usual, known, stored = _usual(runs), _known(runs), dict[str, dict[str, Any]]()
+def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
+    """Everything that the page says in numbers; `known` keeps all that is simulated for it with as many runs."""
+    known = {} if known is None else known
+    simulator = Simulator(min(DRAWS, max(FEWEST, runs)), arms=known)
+    usual, stored = _usual(runs), dict[str, dict[str, Any]]()
+    known.update({digest: arm for digest, arm in _known(runs).items() if digest not in known})
     plan = simulator.gain(CeasefireRequest.parse({}).resolved)
     for key, question in questions().items():
         print(f"ceasefire: answers of the page: {key}", file=sys.stderr, flush=True)
@@ -201,12 +204,12 @@ def answers(runs: int = RUNS) -> dict[str, Any]:
         for kind in TEMPTED
     }
     numbers = {"model": fingerprint(), "runs": runs, "questions": stored, "tempted": tempted}
-    numbers |= {
-        "date": date.today().isoformat(),
-        "saves": count_saved(runs),
-        "breaches": count_breaches(runs),
-    }
-    return with_texts(numbers | {"grid": grid(simulator, runs)})
+    numbers["date"] = date.today().isoformat()
+    for name, count in (("saves", count_saved), ("breaches", count_breaches)):
+        if name not in known:
+            known[name] = count(runs)
+        numbers[name] = known[name]
+    return with_texts(numbers | {"grid": grid(simulator, runs, known)})
 
 
 def with_texts(numbers: Mapping[str, Any]) -> dict[str, Any]:
@@ -336,7 +339,7 @@ def stale() -> bool:
 
 
 def renew(folder: Path = DATA, runs: int = RUNS) -> None:
-    """Simulate what the page stores, and write it in place of what is there.
+    """Simulate what the page stores, and write it in place of what is there; it resumes after a stop.
 
     Parameters
     ----------
@@ -345,12 +348,12 @@ def renew(folder: Path = DATA, runs: int = RUNS) -> None:
     runs
         Cease-fires behind a number.
     """
-    with tempfile.TemporaryDirectory() as made:
+    with journal(f"answers-{runs}") as kept, tempfile.TemporaryDirectory() as made:
         aside = Path(made)
-        write_json(aside / "answers.json", answers(runs))
+        write_json(aside / "answers.json", answers(runs, kept))
         write_stories(aside, STORED, with_reruns=False, runs=runs)
         files = {path.name: path.read_bytes() for path in aside.iterdir()}
-    place_whole(folder, files, folder.absolute().parent, ".answers-")
+        place_whole(folder, files, folder.absolute().parent, ".answers-")
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@ from __future__ import annotations
 import itertools
 import math
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, MutableMapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from typing import Any
@@ -41,6 +41,8 @@ WEIGHTS = {"year": 10_000, "other times": 100, "kinds": 1}
 """What a square too many or too few costs when the 100 are picked."""
 
 type Flags = NDArray[np.bool_]
+type Known = MutableMapping[str, Any]
+"""What is simulated already, by a name that says what it is; filled."""
 
 
 def positions() -> dict[str, CeasefireRequest]:
@@ -165,7 +167,7 @@ def _margin(influence: Floats) -> int:
     return math.ceil(SQUARES * float(stats.norm.ppf((1 + CONFIDENCE) / 2)) * error)
 
 
-def position(request: CeasefireRequest, simulator: Simulator, known: dict[str, Any]) -> dict[str, Any]:
+def position(request: CeasefireRequest, simulator: Simulator, known: Known) -> dict[str, Any]:
     """What the page stores of one position; `known` keeps the followed cease-fires of arms that positions share."""
     gain = simulator.gain(request.resolved)
     guesses, draws = gain.guesses(), gain.draws()
@@ -174,9 +176,10 @@ def position(request: CeasefireRequest, simulator: Simulator, known: dict[str, A
     )  # versions differ more where the temptation is left open
     followed = []
     for scenario in three_arms(request.resolved):
-        if scenario.digest() not in known:
-            known[scenario.digest()] = follow(scenario, len(gain), runs)
-        followed.append(known[scenario.digest()])
+        name = f"followed {scenario.digest()}"
+        if name not in known:
+            known[name] = follow(scenario, len(gain), runs)
+        followed.append(known[name])
     lasts = [
         [lasting(guesses[HOLDS + end], each["days_survived"], day) for day in DAYS]
         for end, each in zip(ARMS.values(), followed, strict=True)
@@ -216,14 +219,22 @@ def clear_sign(plan: Arm, monitors: Arm, looks: int) -> int:
     return int(gain.low > 0) - int(gain.high < 0)
 
 
-def versions(size: int, stages: Sequence[int] = STAGES) -> list[dict[str, Any]]:
+def versions(size: int, stages: Sequence[int] = STAGES, known: Known | None = None) -> list[dict[str, Any]]:
     """For the first versions, the shares that hold a year, and the `clear_sign` of the gain over monitors alone."""
     found: dict[int, dict[str, Any]] = {}
     scenarios, first = three_arms(positions()[USUAL].resolved), 0
+    kept = {} if known is None else known
+
+    def simulated(scenario: Scenario, numbers: Mapping[int, range]) -> list[Arm]:
+        name = f"versions {scenario.digest()} {numbers}"
+        if name not in kept:
+            kept[name] = simulate_versions(scenario, numbers)
+        return list(kept[name])
+
     for runs in stages:
         todo = [k for k in range(size) if not found.get(k, {}).get("clear")]
         numbers = {k: range(first + k * runs, first + (k + 1) * runs) for k in todo}
-        for k, *arms in zip(todo, *(simulate_versions(each, numbers) for each in scenarios), strict=True):
+        for k, *arms in zip(todo, *(simulated(each, numbers) for each in scenarios), strict=True):
             shares = (round(estimate(QUANTITIES[HOLDS], arm).value, 4) for arm in arms)
             clear = clear_sign(arms[0], arms[-1], len(stages))
             found[k] = {**dict(zip(ARMS, shares, strict=True)), "runs": runs, "clear": clear}
@@ -231,12 +242,12 @@ def versions(size: int, stages: Sequence[int] = STAGES) -> list[dict[str, Any]]:
     return [*found.values()]
 
 
-def grid(simulator: Simulator, runs: int) -> dict[str, Any]:
+def grid(simulator: Simulator, runs: int, known: Known | None = None) -> dict[str, Any]:
     """Everything that the two pictures show; a version has no more cease-fires than `runs`."""
-    known: dict[str, Any] = {}
+    known = {} if known is None else known
     stored = {}
     for name, request in positions().items():
         print(f"ceasefire: squares of the page: {name}", file=sys.stderr, flush=True)
         stored[name] = position(request, simulator, known)
-    lines = versions(min(VERSIONS, simulator.size), [min(runs, each) for each in STAGES])
+    lines = versions(min(VERSIONS, simulator.size), [min(runs, each) for each in STAGES], known)
     return {"days": DAYS, "endings": ENDINGS, "positions": stored, "versions": lines}

@@ -213,7 +213,7 @@ def test_stored_results_are_not_simulated_again(results, tmp_path, monkeypatch):
         (tmp_path / name / file).touch()
     assert {*every} - {*left()} == {results.command("signs"), results.command("term")}
     monkeypatch.setattr(shipped, "stale", lambda: ["none", "ad-hoc"])
-    assert left()[:2] == [f"python -m {shipped.__name__} {name}" for name in ("none", "ad-hoc")]
+    assert left()[0] == f"python -m {shipped.__name__} none ad-hoc"
 
 
 def test_stale_worth_of_packages_is_renewed_before_the_studies_that_use_it(results, monkeypatch):

@@ -3,6 +3,7 @@
 import csv
 import json
 import math
+from dataclasses import replace
 
 import numpy as np
 import pandas as pd
@@ -12,6 +13,7 @@ from analysis.effects.deterrence import relative_fall
 from analysis.evidence.patterns import (
     LOOSE,
     MEASURES,
+    OUTCOMES,
     at_draw,
     early_strikes,
     effects_at,
@@ -21,7 +23,8 @@ from analysis.evidence.patterns import (
     median_truce,
     patterns_table,
     prior,
-    record_run,
+    reads_log,
+    record_set,
     relative_change,
     share_alive,
     targets,
@@ -29,7 +32,9 @@ from analysis.evidence.patterns import (
     verdict,
     weibull_shape,
 )
+from environment.log import Event
 from environment.parameters import level_names, schema
+from experiments.compiled import run
 from experiments.sampling import ORDERED_FIELDS, draws
 from experiments.scenario import resolve
 from tests.command_line import ceasefire
@@ -101,8 +106,23 @@ def test_no_row_that_is_fitted_has_a_response_in_it():
 
 
 @pytest.mark.slow
+def test_a_set_gives_what_its_runs_give_one_by_one_with_odds_and_logs_of_their_own():
+    first, second = (at_draw(draw, 3, 2, 1) for draw in draws(2))
+    record_set(("prior multi-tier", first["prior multi-tier"]))  # leaves its odds to the second draw
+    second["ground"] = tasks(1, 1)["ground"][2:9:3] + tasks(1, 1)["ground"][10:13]
+    for name, group in second.items():
+        for (scenario, *place), record in zip(group, record_set((name, group)), strict=True):
+            log, outcomes = run(replace(scenario), *place)
+            assert all(record[key] == outcomes[key] for key in OUTCOMES)
+            if reads_log(name):
+                assert record["recorded"].tolist() == [row.x for row in log if row.event == Event.BACKGROUND]
+                assert len(record["truces"]) == sum(row.event == Event.RECOMMITMENT for row in log)
+    assert reads_log("loose") and not reads_log("ground")
+
+
+@pytest.mark.slow
 def test_every_target_is_measured_and_given_an_interval():
-    results = {name: [record_run(task) for task in group[:6]] for name, group in tasks(6, 1).items()}
+    results = {name: record_set((name, group[:6])) for name, group in tasks(6, 1).items()}
     drawn = [estimate_patterns(results), {"recorded": 1.0}]
     found = patterns_table(results, drawn, 1).set_index("name")
     assert set(found.index) == set(targets())

@@ -10,6 +10,7 @@ import hashlib
 import json
 import math
 import sys
+from collections.abc import MutableMapping
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -35,24 +36,26 @@ from environment import frameworks
 from experiments.compiled import simulate_many
 from experiments.design import OBSERVE_ONLY, Group
 from experiments.identity import SEMANTICS
+from experiments.journal import journal, write_whole
 from experiments.scenario import Scenario
 from experiments.study import DEFAULT_SEED, Study
 from experiments.sweep import design_of
+from experiments.workers import processors
 
-THREADS = 2
-"""Scenarios simulated at a time; the compiled engine releases Python's lock."""
 FOLDER = Path(__file__).with_name("data")
 RUNS = 300
 """Cease-fires behind each case and type of violator."""
 
 
-def simulate(study: Study) -> Measurements:
+def simulate(study: Study, known: MutableMapping[str, Any] | None = None) -> Measurements:
     """Simulate a briefing; its numbers equal those of ``ceasefire brief`` with as many runs.
 
     Parameters
     ----------
     study
         From `analysis.documents.briefing.cases.brief_study`.
+    known
+        Runs that are not simulated again, as those with monitors alone that briefings share; filled.
 
     Errors
     ------
@@ -67,15 +70,21 @@ def simulate(study: Study) -> Measurements:
         group for group in design.groups if not group.arm.startswith(OBSERVE_ONLY) or group.serves(compared)
     ]
 
-    def runs_of(group: Group) -> pd.DataFrame:
-        columns = simulate_many(
-            group.scenario, DEFAULT_SEED if study.seed is None else study.seed, range(study.runs)
-        )
-        about = {"arm": group.arm, "baseline": group.baseline, CASE: str(group.values.get(CASE, ""))}
-        return pd.DataFrame({**about, "replication": range(study.runs), **columns})
+    seed, known = DEFAULT_SEED if study.seed is None else study.seed, {} if known is None else known
+    named = [(f"{group.recipe.digest} {seed} {study.runs}", group) for group in groups]
+    missing = {name: group.scenario for name, group in named if name not in known}
+    crew = ThreadPoolExecutor(processors(), "brief")  # the compiled engine releases Python's lock
+    try:
+        made = crew.map(lambda scenario: simulate_many(scenario, seed, range(study.runs)), missing.values())
+        known.update(zip(missing, made, strict=True))
+    finally:
+        crew.shutdown(cancel_futures=True)
 
-    with ThreadPoolExecutor(THREADS, "brief") as crew:
-        runs = pd.concat(crew.map(runs_of, groups), ignore_index=True)
+    def runs_of(name: str, group: Group) -> pd.DataFrame:
+        about = {"arm": group.arm, "baseline": group.baseline, CASE: str(group.values.get(CASE, ""))}
+        return pd.DataFrame({**about, "replication": range(study.runs), **known[name]})
+
+    runs = pd.concat([runs_of(*each) for each in named], ignore_index=True)
     return Measurements(study, estimates_of(study, runs))
 
 
@@ -152,17 +161,17 @@ def _is_current(name: str) -> bool:
 
 
 def main(*names: str) -> None:
-    """Simulate and write the numbers of these shipped frameworks, or of all."""
+    """Simulate and write the numbers of these shipped frameworks, or of all; after a stop, finished runs are kept."""
     from experiments.warmup import warm
 
     warm()
     FOLDER.mkdir(exist_ok=True)
-    for name in names or frameworks.shipped():
-        study = brief_study(name, {}, RUNS, DEFAULT_SEED)
-        briefing = Briefing(simulate(study), Assessment(None, loopholes(scenario_of(study))))
-        path = FOLDER / f"{name}.json"
-        path.write_text(text_of(briefing), "utf-8")
-        print(path, flush=True)
+    with journal("briefings") as kept:
+        for name in names or frameworks.shipped():
+            study = brief_study(name, {}, RUNS, DEFAULT_SEED)
+            briefing = Briefing(simulate(study, kept), Assessment(None, loopholes(scenario_of(study))))
+            write_whole(FOLDER / f"{name}.json", text_of(briefing))
+            print(FOLDER / f"{name}.json", flush=True)
 
 
 if __name__ == "__main__":
