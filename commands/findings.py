@@ -210,14 +210,14 @@ def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step
     from page import answers
 
     if likely.stale():
-        yield Step("python -m analysis.likely", 350, likely.renew)
+        yield Step("python -m analysis.likely", 720, likely.renew)
     if names := shipped.stale():  # in one step, since they share runs
         command = f"python -m analysis.documents.briefing.shipped {' '.join(names)}"
-        yield Step(command, 80 * len(names), partial(shipped.main, *names))
+        yield Step(command, 35 * len(names), partial(shipped.main, *names))
     if answers.stale():
-        yield Step("python -m page.answers", 840, answers.renew)
+        yield Step("python -m page.answers", 790, answers.renew)
     if worth.stale():
-        yield Step("python -m experiments.talks.shipped", 300, partial(worth.renew, workers))
+        yield Step("python -m experiments.talks.shipped", 570, partial(worth.renew, workers))
     for name in unmade(results):
         if name not in STUDIES:
             do = partial(make_results, results, name, workers)

@@ -251,3 +251,32 @@ def test_studies_of_many_points_are_measured_command_by_command(monkeypatch, cap
     found = last_line(capsys.readouterr().out)
     assert [row["sweep_seconds"] for row in found["sizes"]] == [1000, 10_000]
     assert found["time_last_over_first"] == {"sweep": 10, "effects": 1, "report": 1}
+
+
+def test_the_renewal_is_estimated_step_by_step_and_added_up(monkeypatch, capsys):
+    pytest.importorskip("psutil")
+    from benchmarks import renewal
+
+    script = "import sys\nfor step in sys.stdin: print([{} if step.strip() in {} else 2, 0])"
+    seconds = iter((1, 2))
+    start = renewal.python
+    monkeypatch.setattr(
+        renewal,
+        "python",
+        lambda _, *places, **pipes: start(
+            ["-c", script.format(next(seconds), renewal.RESULTS)], *places, **pipes
+        ),
+    )
+    renewal.main([str(renewal.ROOT)])
+    found = last_line(capsys.readouterr().out)
+    assert (found["results"]["ratio"], found["everything"]["ratio"]) == (0.5, 14 / 20)
+
+
+@pytest.mark.slow
+def test_the_runs_of_the_renewal_are_counted_from_its_designs(monkeypatch):
+    from benchmarks import renewal_steps
+
+    monkeypatch.setattr(renewal_steps, "SAMPLE", 1)
+    seconds, years = renewal_steps.draws()
+    stored = json.loads(renewal_steps.likely.FILE.read_text("utf-8"))
+    assert seconds > 0 and years == len(stored["arms"]) * stored["draws"] * stored["runs"]

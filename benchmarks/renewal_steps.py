@@ -1,0 +1,298 @@
+"""Processor seconds of each step of ``ceasefire findings --all`` in the checkout that Python is started in.
+
+`benchmarks.renewal` runs this file in two checkouts, so it uses only what both have since commit 009cc38. It reads
+names of steps from standard input, and prints the seconds and the simulated years of each. Runs are counted from the
+designs, and a sample of them is timed.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import pickle
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from importlib.util import find_spec
+from itertools import cycle
+from pathlib import Path
+from typing import Any, NamedTuple
+from unittest.mock import patch
+
+import numpy as np
+import pandas as pd
+
+from analysis import likely
+from analysis.documents.briefing import cases, shipped
+from analysis.documents.paper.plan import load_plan
+from analysis.evidence import patterns, signs
+from environment import frameworks, loop
+from experiments import compiled, sampling
+from experiments.design import build_design
+from experiments.scenario import Scenario, resolve, without_response
+from experiments.study import NESTED, SHIPPED, load_study, override
+from experiments.sweep import design_of
+from experiments.talks import engine
+from experiments.talks.setting import resolve_talks
+from experiments.talks.worth import Worth
+from page import answers
+from page.request import CeasefireRequest
+
+SAMPLE, YEARS = 40, 16
+"""Scenarios that are timed for a step, and years that are simulated of each."""
+SET_UP = 5
+"""Years that take about as long as preparing a scenario; it only weighs the sample."""
+COURSES, WORTH_RUNS = 6, 4
+"""Courses of talks that are timed at each design point, and runs behind the worth of a package."""
+PLAN = load_plan()
+THREE_ARMS = hasattr(likely, "three_arms")
+
+type Cost = tuple[float, float]
+"""Seconds, and years of cease-fire that are asked for."""
+
+
+class Work(NamedTuple):
+    """Runs of a scenario, and how often it is prepared for them: once a round, or once a draw of the posterior."""
+
+    scenario: Scenario
+    runs: float
+    prepared: float = 1
+
+    @property
+    def years(self) -> float:
+        """If none of the cease-fires ends early."""
+        return self.runs * float(self.scenario.values["scenario.days"]) / 365
+
+
+def seconds(do: Callable[..., object], *arguments: Any) -> float:
+    """Processor time of a call."""
+    begun = time.process_time()
+    do(*arguments)
+    return time.process_time() - begun
+
+
+def sampled(todo: Iterable[Work]) -> Cost:
+    """The cost of some work, from a systematic sample in proportion to its size."""
+    begun, every = time.process_time(), [*todo]
+    designing = time.process_time() - begun
+    sizes = np.array([each.years + SET_UP * each.prepared for each in every])
+    places = np.searchsorted(sizes.cumsum(), (np.arange(SAMPLE) + 0.5) / SAMPLE * sizes.sum())
+    rates = []
+    for number, place in enumerate(places):
+        work = every[place]
+        scenario, count = (
+            pickle.loads(pickle.dumps(work.scenario)),
+            max(2, round(YEARS * work.runs / work.years)),
+        )
+        first, again = (seconds(compiled.packed, each) for each in (replace(scenario), scenario))
+        call = seconds(loop.room, compiled.packed(scenario), compiled.AGENDA)
+        own = seconds(compiled.results, scenario, 1, range(number * count, (number + 1) * count)) - call
+        cost = first + call + (work.prepared - 1) * (again + call) + work.runs * own / count
+        rates.append(cost / sizes[place])
+    return designing + float(np.mean(rates) * sizes.sum()), sum(each.years for each in every)
+
+
+def commands() -> Cost:
+    """Starting a command and writing its tables and figures: one tiny sweep, times the number of commands."""
+    before = os.times()
+    with tempfile.TemporaryDirectory() as out:
+        words = ["sweep", "paper/deadlines.toml", "--runs", "4", "--workers", "1", "--out", f"{out}/results"]
+        subprocess.run([sys.executable, "ceasefire.py", *words], check=True, capture_output=True)
+    took = sum(os.times()[2:4]) - sum(before[2:4])
+    return took * (len(PLAN.studies) + len(PLAN.other_results)), 0
+
+
+def studies() -> Cost:
+    """The studies of the paper."""
+
+    def every() -> Iterator[Work]:
+        for name, sweep in PLAN.studies.items():
+            study = override(load_study(sweep.source), "benchmark", runs=sweep.runs)
+            study = override(study, "benchmark", arms=NESTED) if name == "reliability" else study
+            design = design_of(study)
+            yield from (Work(group.scenario, sweep.runs) for group in design.groups)
+            if THREE_ARMS:
+                yield from _without_partners([point.scenario for point in design.points], sweep.runs)
+
+    return sampled(every())
+
+
+def _without_partners(scenarios: Sequence[Scenario], runs: int) -> list[Work]:
+    """What a sweep simulates beside its design."""
+    from analysis.effects.study_tables import MOST_RUNS
+    from experiments.scenario import without_partners
+
+    arms = {arm.digest(): arm for arm in map(without_partners, scenarios)}
+    return [Work(arm, min(runs, MOST_RUNS // len(arms))) for arm in arms.values()]
+
+
+def drivers() -> Cost:
+    """A thirty-second of the Sobol design."""
+    with tempfile.TemporaryDirectory() as folder:
+        file = Path(folder, "drivers.toml")
+        file.write_text((SHIPPED / file.name).read_text("utf-8").replace("size = 128", "size = 4"), "utf-8")
+        small = load_study(str(file))
+    times, runs = load_study("drivers").size() / small.size(), PLAN.other_results["drivers"].runs
+    took, years = sampled(
+        Work(group.scenario, runs) for study in [small] for group in design_of(study).groups
+    )
+    return took * times, years * times
+
+
+def sign_tests() -> Cost:
+    """With the pairs of a ``signs.csv``, whose rows stand in turn for those that it lacks; without one, all pairs."""
+    most = PLAN.other_results["signs"].runs
+    table = pd.read_csv(sys.argv[1], keep_default_na=False).to_dict("records") if sys.argv[1:] else []
+    rows, others = {(row["name"], row["violator"]): row for row in table}, cycle(table)
+
+    def every() -> Iterator[Work]:
+        found: dict[tuple[str, int], Work] = {}
+        for sign in signs.signs():
+            for violator in sign.violators():
+                row = rows.get((sign.name, violator)) or next(others, {"pairs": most, "verdict": ""})
+                confirmed = row["verdict"] == signs.WRONG or row["pairs"] > most
+                # By first replication. The screening before a confirmation is not recorded, and counts in full.
+                for first, runs in {0: most, most if confirmed else 0: row["pairs"]}.items():
+                    rounds = 1 + np.log2(runs / (first or signs.FIRST_LOOK)) if table else 1
+                    for scenario in sign.scenarios(violator):
+                        key = scenario.digest(), first
+                        if key not in found or found[key].runs < runs:
+                            found[key] = Work(scenario, runs, max(1, rounds))
+        yield from found.values()
+
+    return sampled(every())
+
+
+def validation() -> Cost:
+    """A thirtieth of the runs at the default point, and two draws at a fifth of their size."""
+    runs, draws = PLAN.other_results["validation"].runs, sampling.draws()
+
+    def default_point() -> None:
+        from commands.validate import case_tasks  # type: ignore[attr-defined]
+
+        for name, group in (patterns.tasks(runs // 30, 1) | case_tasks(draws, runs // 30, 1)).items():
+            years.append(sum(Work(task[0], 30).years for task in group))
+            if hasattr(patterns, "record_set"):
+                patterns.record_set((name, group))
+            else:
+                [*map(patterns.record_run, group)]
+
+    from commands.validate import PATTERN_DRAWS
+
+    years = [PATTERN_DRAWS * 3.0 * (runs // 10 + runs // 4)]
+    took = 30 * seconds(default_point)
+    first, later = (
+        5 * seconds(patterns.estimate_at_draw, (at, runs // 50, runs // 20, 1)) for at in draws[:2]
+    )
+    return took + first + (PATTERN_DRAWS - 1) * later, sum(years)
+
+
+def commitment() -> Cost:
+    """Some courses of talks at every design point, and the worth of packages at the first trust, with no cache."""
+    study, full = load_study("commitment"), int(resolve_talks().values["worth.runs"])
+    small = study.model_copy(update={"settings": {**study.settings, "worth.runs": WORTH_RUNS}})
+    took, worth, table = [], list[Work](), Worth._at
+
+    def not_counted(*arguments: Any) -> Any:
+        """A table of worth is made once a point, and not once in so many courses."""
+        took.append(-seconds(table, *arguments))
+        return table(*arguments)
+
+    for number, group in enumerate(build_design(small, resolve_talks).groups):  # type: ignore[arg-type]
+        setting: Any = group.scenario
+        with patch.object(compiled, "results", wraps=compiled.results) as simulated:
+            engine.prepare(setting).prior(1.0, 0.0)
+        worth += [
+            Work(call.args[0], full) for call in simulated.mock_calls if len(call.args[2]) == WORTH_RUNS
+        ]
+        with patch.object(Worth, "_at", not_counted):
+            for course in range(number * COURSES, (number + 1) * COURSES):
+                took.append(seconds(engine.simulate, setting, 1, course))
+    more, years = sampled(worth)
+    return more + sum(took) * PLAN.other_results["commitment"].runs / COURSES, years
+
+
+def _drawn(scenarios: Iterable[Scenario], size: int) -> dict[str, Work]:
+    """The arms of some scenarios over draws of the posterior, each once."""
+    if THREE_ARMS:
+        arms = {likely.arm_name(arm): arm for each in scenarios for arm in likely.three_arms(each)}
+    else:
+        alone = vars(likely)["_alone"]
+        both = ((each, alone(each)) if each.framework.tiers else (alone(each),) for each in scenarios)
+        arms = {arm.digest(): arm for pair in both for arm in pair}
+    return {name: Work(arm, size * likely.RUNS, size) for name, arm in arms.items()}
+
+
+def draws() -> Cost:
+    """The stored draws of the posterior."""
+    return sampled(_drawn(likely.cases().values(), likely.DRAWS).values())
+
+
+def briefings() -> Cost:
+    """Their runs, without the search for loopholes."""
+
+    def every() -> Iterator[Work]:
+        found = {}
+        for name in frameworks.shipped():
+            design = design_of(cases.brief_study(name, {}, shipped.RUNS, 1))
+            compared = [
+                at for at in design.points if at.values[cases.CASE] in (cases.AGREED, *cases.RELIABLE)
+            ]
+            for group in design.groups:
+                if not group.arm.startswith("observe-only") or group.serves(compared):
+                    key = group.scenario.digest() if find_spec("experiments.journal") else (name, group.index)
+                    found[key] = Work(group.scenario, shipped.RUNS)
+        yield from found.values()
+
+    return sampled(every())
+
+
+def page() -> Cost:
+    """The answers and pictures of the page, without the few cease-fires that it shows one by one."""
+    asked = [CeasefireRequest.parse(each).resolved for each in answers.questions().values()]
+    tempted = [resolve(settings={"violator": kind}) for kind in answers.TEMPTED]
+    if not THREE_ARMS:
+        todo = [
+            Work(arm, answers.RUNS) for each in (*asked, *tempted) for arm in (each, without_response(each))
+        ]
+        return sampled([*todo, *_drawn(asked[1:], vars(likely)["FEWER"]).values()])
+    from page import grid
+
+    placed, stored = [each.resolved for each in grid.positions().values()], _drawn(likely.cases().values(), 1)
+    todo = [
+        work for name, work in _drawn([*asked, *tempted, *placed], likely.DRAWS).items() if name not in stored
+    ]
+    todo += {
+        arm.digest(): Work(arm, answers.RUNS) for each in asked for arm in likely.three_arms(each)
+    }.values()
+    for arm in (work.scenario for work in _drawn(placed, 1).values()):
+        long = replace(arm, values={**arm.values, "scenario.days": float(grid.DAYS[-1])})  # type: ignore[attr-defined]
+        todo.append(Work(long, likely.DRAWS * (1 if "violator" in arm.settings else 2), likely.DRAWS))
+    lines = json.loads(Path("page/site/data/answers.json").read_text("utf-8"))["grid"]["versions"]
+    stages = [runs for line in lines for runs in grid.STAGES if runs <= line["runs"]]
+    return sampled([*todo, *(Work(arm, sum(stages), len(stages)) for arm in likely.three_arms(asked[0]))])
+
+
+def packages() -> Cost:
+    """The stored worth of packages, where a checkout has it."""
+    if not find_spec("experiments.talks.shipped"):
+        return 0, 0
+    from experiments.talks.shipped import TRUSTS
+
+    worth, runs = engine.worth_of(resolve_talks()), int(resolve_talks().values["worth.runs"])
+    every = (worth.scenario(code, trust) for code in worth.codes for trust in TRUSTS)
+    return sampled(Work(each, runs if each.framework.tiers else runs / len(TRUSTS)) for each in every)
+
+
+STEPS = {
+    "commands": commands, "studies": studies, "validation": validation, "signs": sign_tests, "commitment": commitment,
+    "drivers": drivers, "draws": draws, "briefings": briefings, "page": page, "packages": packages,
+}  # fmt: skip
+
+if __name__ == "__main__":
+    compiled.simulate_many(resolve(), 1, range(1))  # loads the compiled code
+    for line in sys.stdin:
+        print(json.dumps(STEPS[line.strip()]()))
