@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
@@ -15,6 +16,7 @@ from analysis.effects.study_tables import has_own_clauses
 from analysis.likely import DRAWS, SHARING, STRONGLY, Gain, Simulator, three_arms
 from analysis.quantities import YEAR
 from commands.options import Options, offered
+from commands.stopping import PART
 from environment.errors import BadInput
 from environment.parameters import expanded
 from experiments.engines import custom_parties
@@ -137,7 +139,10 @@ class Guesser:
             yield [*replace(summary, strongly=self._strongly()).lines(), *self._sharing(summary)]
         else:
             yield summary.lines()
-            yield self._afterwards(summary)
+            if (
+                PART not in os.environ
+            ):  # no page of the renewal reads these draws, which take longer than many studies
+                yield self._afterwards(summary)
 
     def _strongly(self) -> dict[int, Gain]:
         """The same points where an attack often pays, as far as they are stored."""
