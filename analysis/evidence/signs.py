@@ -287,7 +287,7 @@ def simulate_outcomes(task: Task) -> dict[str, Floats]:
     """Every outcome of `OUTCOMES` of consecutive runs of one scenario; of a ratio also its parts, to join rounds."""
     scenario, seed, first, count = task
     runs = load_engine(ENGINES["compiled"]).run(scenario, seed, range(first, first + count))
-    outcomes = {}
+    outcomes: dict[str, Floats] = {}
     for name, (_, read) in OUTCOMES.items():
         values = read(runs)
         if isinstance(values, Ratio):
