@@ -340,7 +340,7 @@ def counted(own_cache, monkeypatch):
 def fetched(reliability=0.5, seed=1, runs=6):
     """The runs of a cease-fire, as a process that has just begun gets them."""
     kept._MEMORY.clear()
-    return simulated(seed, runs, 1)(Worth(setting_of(reliability=reliability), Reliable()).scenario(MONITORS))
+    return simulated(seed, runs, 1)(Worth(setting_of(reliability=reliability), Reliable()).scenario(PLAN))
 
 
 def test_what_was_simulated_is_read_from_disk_the_second_time(counted, own_cache):
