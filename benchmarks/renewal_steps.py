@@ -192,7 +192,8 @@ def validation() -> Cost:
 
 def commitment() -> Cost:
     """Some courses of talks at every design point, and the worth of packages at the first trust, with no cache."""
-    study, full = load_study("commitment"), int(resolve_talks().values["worth.runs"])
+    source = PLAN.other_results["commitment"].command.split()[2]
+    study, full = load_study(source), int(resolve_talks().values["worth.runs"])
     small = study.model_copy(update={"settings": {**study.settings, "worth.runs": WORTH_RUNS}})
     took, worth, table = [], list[Work](), Worth._at
 

@@ -194,7 +194,7 @@ class Step:
 
 def basis(plan: PaperPlan) -> str:
     """Eight digits for all that published numbers rest on: with another model they are others."""
-    names = [*(each.study for each in plan.studies.values()), TALKS, DRIVERS]
+    names = [*(each.study for each in plan.studies.values()), f"{TALKS}.toml", DRIVERS]
     files = [SOURCES / name if name.endswith(".toml") else SHIPPED / f"{name}.toml" for name in names]
     files += [path for folder in APART for path in sorted((ROOT / folder).rglob("*.py"))]
     files += [ROOT / "environment" / "data" / f"{name}.toml" for name in TALKS_DATA]

@@ -97,9 +97,8 @@ def make_results(results: PaperResults, name: str, workers: int | None) -> None:
     """Make the results of a study, or other results of the paper, by their own command."""
     command = results.command(name)
     words = shlex.split(command)[1:]
-    if name in results.plan.studies:  # a study beside the plan is named from the root of the repository
-        own = results.plan.studies[name].source
-        words = [str(ROOT / own) if word == own and own.endswith(".toml") else word for word in words]
+    if words[1].endswith(".toml"):  # a study beside the plan is named from the root of the repository
+        words[1] = str(ROOT / words[1])
     results.home.mkdir(parents=True, exist_ok=True)
     _mark(results, name).touch()
     code = run_part(words, workers)

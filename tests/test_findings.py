@@ -249,6 +249,13 @@ def test_each_step_prints_how_long_the_rest_takes(monkeypatch, capsys):
     assert second == "2 of 2, about 31 minutes left: two", "the first took three times as long as planned"
 
 
+def test_the_talks_of_the_paper_are_those_of_the_shipped_study_at_fewer_points():
+    own, whole = load_study(ROOT / "paper" / "commitment.toml"), load_study("commitment")
+    assert all(row in whole.rows() for row in own.rows())
+    apart = {"parameters", "figure"}
+    assert own.model_dump(exclude=apart) == whole.model_dump(exclude=apart)
+
+
 def test_a_step_without_results_ends_the_renewal_and_is_named(results, monkeypatch):
     monkeypatch.setattr(paper, "run_part", lambda words, workers: 1)
     with pytest.raises(RunFailed, match=r"ceasefire sweep paper/term.toml .* ended with exit code 1"):
