@@ -55,16 +55,18 @@ def influence_estimate(
     return Paired(value, np.asarray(influence, np.float64)).to_estimate(confidence, few)
 
 
-def _joining[**P](rows: Callable[P, pd.DataFrame]) -> Callable[P, pd.DataFrame]:
-    """The same table with the cells ``parameter`` and ``value``."""
-    return wraps(rows)(lambda *given, **named: joined(rows(*given, **named)))
+def _joining[**P](name: str, rows: Callable[P, pd.DataFrame]) -> Callable[P, pd.DataFrame]:
+    """The same table with the cells ``parameter`` and ``value``; other processes find it by its own name."""
+    made = wraps(rows, ["__doc__"])(lambda *given, **named: joined(rows(*given, **named)))
+    made.__name__ = made.__qualname__ = name
+    return made
 
 
-estimate_effects = _joining(deterrence.effect_rows)
-headline_table = _joining(headline_rows)
-talks_table = _joining(talks_rows)
-pooled_effects = _joining(pooled_rows)
-over_sample = _joining(band_rows)
+estimate_effects = _joining("estimate_effects", deterrence.effect_rows)
+headline_table = _joining("headline_table", headline_rows)
+talks_table = _joining("talks_table", talks_rows)
+pooled_effects = _joining("pooled_effects", pooled_rows)
+over_sample = _joining("over_sample", band_rows)
 
 
 def study_headline(runs: pd.DataFrame, study: Study) -> pd.DataFrame:

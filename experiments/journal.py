@@ -12,7 +12,6 @@ import pickle
 from collections import UserDict
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
-from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +20,10 @@ import platformdirs
 from environment.sources import ROOT, files_digest
 from experiments.cluster import CODE
 from experiments.folder import move
+
+SOURCES = [path for folder in ("analysis", "page") for path in sorted((ROOT / folder).rglob("*.py"))]
+DIGEST = hashlib.sha256((CODE + files_digest(SOURCES)).encode()).hexdigest()
+"""Of the code as it was when this process began: what is in memory does not follow the disk."""
 
 
 class Journal(UserDict[str, Any]):
@@ -63,13 +66,7 @@ def unfinished() -> Path:
 
 def file_name(work: str) -> str:
     """The name of the file of some work; other code has another."""
-    return f"{work}-{_code()[:16]}.pickle"
-
-
-@cache
-def _code() -> str:
-    files = [path for folder in ("analysis", "page") for path in sorted((ROOT / folder).rglob("*.py"))]
-    return hashlib.sha256((CODE + files_digest(files)).encode()).hexdigest()
+    return f"{work}-{DIGEST[:16]}.pickle"
 
 
 def read_entries(file: Path) -> dict[Any, Any]:

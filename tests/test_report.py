@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import json
+import pickle
 import re
 import shutil
 from dataclasses import replace
@@ -25,6 +26,7 @@ from analysis.documents.tables import Table, joined
 from analysis.documents.trace import trace
 from analysis.figures.sweep import draw
 from analysis.figures.talks import talks_words
+from analysis.former import estimate_effects
 from analysis.results import Results
 from analysis.results_folder import ResultsFolder, open_unchecked
 from environment.compiler.kernel import ROOT
@@ -70,6 +72,13 @@ def test_deleted_and_rebuilt_in_another_process_every_byte_is_the_same(copy):
         assert not any(str(mark).encode() in written for mark in (copy, ROOT, "CreationDate", "/ModDate")), (
             name
         )
+
+
+def test_programs_read_the_tables_of_a_report_by_parameter_and_value(data):
+    for table in (data.primary, data.effects, data.headline):
+        assert {*table["parameter"]} - {""} == {";".join(data.study.varied())}
+    assert data.distinct_names == {}
+    assert pickle.loads(pickle.dumps(estimate_effects)) is estimate_effects
 
 
 def test_the_manifest_names_every_file(folder):

@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.documents.tables import AT, own_name, place_text, places, varied
+from analysis.documents.tables import AT, own_name, place_text, places, varied, with_cells
 from analysis.effects.deterrence import PARTS, as_improvements, has_parts, missing_interval_note
 from analysis.figures.frame import (
     BLUE,
@@ -178,7 +178,8 @@ def with_titles(table: pd.DataFrame, study: Study | None) -> pd.DataFrame:
     if "framework" not in values:
         return table
     titles = framework_titles(values["framework"], table.get("point", ()), study)
-    return table.assign(**{AT + str(key): [*own] for key, own in values.assign(framework=titles).items()})
+    titled = table.assign(**{AT + str(key): [*own] for key, own in values.assign(framework=titles).items()})
+    return with_cells(titled.drop(columns=["parameter", "value"])) if "value" in table else titled
 
 
 def _has_acts(rows: pd.DataFrame) -> bool:

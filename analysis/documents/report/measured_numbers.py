@@ -241,7 +241,8 @@ class Naming:
         single_runs
             Whether the runs of a design point and of its observe-only replay its numbers; else the sweep does.
         """
-        rows, replays = frame.to_dict("records"), self.single_runs if single_runs else None
+        rows: list[Row] = [*frame.to_dict("records")]
+        replays = self.single_runs if single_runs else None
         # Where observe-only is a design point too, that point has the name.
         taken = any(OBSERVE_ONLY in map(part_of, values) for values in self._values.values())
 
@@ -285,7 +286,7 @@ class Naming:
         return self.one_baseline and column.typed and column.key.endswith(BEFORE)
 
     def _place(self, row: Row) -> list[str]:
-        return [self._distinct.get(each, each[1]) for each in places(row).items()]
+        return [self.distinct.get(each, each[1]) for each in places(row).items()]
 
     def title_at(self, point: int) -> str:
         """The title of the framework of a design point."""
@@ -314,7 +315,7 @@ class Naming:
         return {key: [*dict.fromkeys(stored_text(row[key]) for row in rows)] for key in keys}
 
     @cached_property
-    def _distinct(self) -> Mapping[tuple[str, str], str]:
+    def distinct(self) -> Mapping[tuple[str, str], str]:
         """By parameter and value: values that would be equal in names, each with a number at its end."""
         names: dict[tuple[str, str], str] = {}
         for key, values in self._values.items():

@@ -12,6 +12,7 @@ import pandas as pd
 
 from analysis.documents.numbers import Number, Selector
 from analysis.documents.report.measured_numbers import Naming, stored_text
+from analysis.documents.tables import with_cells
 from analysis.effects.study_tables import StudyTables, stored_gains, stored_without_partners
 from analysis.effects.theory import ClosedForms, closed_forms
 from analysis.estimates import CONFIDENCE
@@ -188,12 +189,32 @@ class ReportData(StudyTables):
             lambda point, violator: self.commands.single_runs(groups_of(self, point, violator)),
         )  # fmt: skip
 
+    @property
+    def distinct_names(self) -> Mapping[tuple[str, str], str]:
+        """By parameter and value: values that would be equal in the names of numbers, each with a number at its end."""
+        return self.naming.distinct
+
+    @cached_property
+    def primary(self) -> pd.DataFrame:
+        """As of `StudyTables`; programs read this and the next tables by ``parameter`` and ``value``."""
+        return with_cells(super().primary)
+
+    @cached_property
+    def effects(self) -> pd.DataFrame:
+        """The effects on all outcomes."""
+        return with_cells(super().effects)
+
+    @cached_property
+    def headline(self) -> pd.DataFrame:
+        """What is reported first."""
+        return with_cells(super().headline)
+
     @cached_property
     def talks(self) -> pd.DataFrame | None:
         """Rows as `analysis.talks.agreement.talks_rows` gives them, with `point`; None for a study of cease-fires."""
         if self.study.kind != "talks":
             return None
-        table = talks_rows(self.runs, self.study.varied())
+        table = with_cells(talks_rows(self.runs, self.study.varied()))
         points = self.done.loc[self.done["arm"] != OBSERVE_ONLY, "point"].dropna().astype(int)
         return table.assign(point=sorted(points.unique()), framework=self.study.framework)
 
