@@ -50,7 +50,9 @@ def main(folder: Path = FOLDER) -> None:
             page.screenshot(path=path, full_page=True, animations="disabled")
             smaller(path)
             if name == "1280-light":
-                page.screenshot(path=folder / FIRST, clip={"x": 0, "y": 0, "width": width, "height": 900})
+                page.screenshot(
+                    path=folder / FIRST, clip={"x": 0, "y": 0, "width": width, "height": 915}, full_page=True
+                )
                 smaller(folder / FIRST)
             context.close()
             print(path, flush=True)
