@@ -292,8 +292,8 @@ def test_the_title_of_a_users_framework_stands_in_text_tables_and_figures(tmp_pa
     assert "Watch; wait & see" in built.content.lead
     assert rb"Watch; wait \& see" in built.files["tables/effect.tex"]
     assert b"mine,framework,mine," in built.files["tables/effect.csv"]
-    assert b"Watch, wait &amp; see" in built.files["figures/effect.svg"]
-    assert b"Watch, wait &amp; see" in (tmp_path / "out" / "figures" / "effect.svg").read_bytes()
+    assert b"Watch; wait &amp; see" in built.files["figures/effect.svg"]
+    assert b"Watch; wait &amp; see" in (tmp_path / "out" / "figures" / "effect.svg").read_bytes()
     assert trace(built.folder, built.numbers["compare.gain-holds.mine"]).equal
 
 
