@@ -21,6 +21,7 @@ from analysis.documents.findings import (
     STUDIES,
     TEXTS,
     VERSIONS,
+    Versions,
     findings_page,
     sections,
     versions_figure,
@@ -87,8 +88,8 @@ def findings_command(
     paper = build_paper(stored) if everything else build_parts(stored, STUDIES)
     if everything:
         write_paper(paper.files, home / "paper")
-    verdict, picture = _versions()
-    figures = {} if page is None else _figures(page, paper.files | picture)
+    verdict, versions = _versions()
+    figures = {} if page is None else _figures(page, paper.files, versions)
     paths = {name: path for name, (path, _) in figures.items()}
     text = findings_page(paper, command, paths, sections(stored) if everything else [], verdict)
     if front is not None:
@@ -108,20 +109,20 @@ def findings_command(
         print(f"Paper: {page.parent / PAPER}")
 
 
-def _versions() -> tuple[str, dict[str, bytes]]:
-    """What the browser page's versions of the model say, and their figure; nothing where they are of another model."""
+def _versions() -> tuple[str, Versions]:
+    """What the browser page's versions of the model say, and they themselves; none if they are of another model."""
     from page import answers, document, first_section
 
     if answers.stale():
-        return "", {}
+        return "", []
     versions = document.stored(pattern="answers")["answers"]["grid"]["versions"]
-    return first_section.verdict(versions, " versions of the model"), {
-        f"figures/{VERSIONS}.png": versions_figure(versions)
-    }
+    return first_section.verdict(versions, " versions of the model"), versions
 
 
-def _figures(page: Path, files: Mapping[str, bytes]) -> dict[str, tuple[str, bytes]]:
+def _figures(page: Path, files: Mapping[str, bytes], versions: Versions) -> dict[str, tuple[str, bytes]]:
     """The figures of the page by name: their paths, and their bytes; all but `FIGURE` in a folder named as the page."""
+    if versions:
+        files = {**files, f"figures/{VERSIONS}.png": versions_figure(versions)}
     names = (VERSIONS, *(finding["figure"] for finding in TEXTS["findings"] if "figure" in finding))
     return {
         name: (FIGURE if f"{name}.png" == FIGURE else f"{page.stem}/{name}.png", files[f"figures/{name}.png"])

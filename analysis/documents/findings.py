@@ -34,7 +34,8 @@ from analysis.documents.paper.working_paper import Paper
 from analysis.documents.tables import Columns, Row, Table, place_text, places, text_table
 from analysis.effects.deterrence import PARTS
 from analysis.estimates import CONFIDENCE
-from analysis.figures.frame import BLUE, GREEN, RED, captioned, house_style
+from analysis.figures import frame
+from analysis.figures.frame import BLUE, GREEN, RED, caption_below, house_style, rendered
 from analysis.quantities import (
     ENDS,
     HEADLINE,
@@ -143,21 +144,22 @@ def versions_figure(versions: Versions) -> bytes:
     """A PNG with a line for each version: from monitors alone, by Ukraine's action, then by the partners'."""
     rows = pd.DataFrame(versions).sort_values(["monitors", "plan"], ignore_index=True)
     alone, acts, plan = (100 * rows[arm] for arm in ("monitors", "acts", "plan"))
-    places, worse = rows.index + 1, plan < acts
+    order, worse = rows.index + 1, plan < acts
     with house_style():
         figure = Figure(figsize=(9.0, 2.9), layout="constrained")
         axes = figure.subplots()
-        axes.plot(places, alone, "o", color="black", ms=2.2, label="monitors alone", zorder=3)
-        axes.vlines(places, alone, acts, color=BLUE, lw=0.9, label="if Ukraine also acts")
+        axes.plot(order, alone, "o", color="black", ms=2.2, label="monitors alone", zorder=3)
+        axes.vlines(order, alone, acts, color=BLUE, lw=0.9, label="if Ukraine also acts")
         for own, colour, label in ((~worse, GREEN, "what partners add"), (worse, RED, "fewer with partners")):
             if own.any():
-                axes.vlines(places[own], acts[own], plan[own], color=colour, lw=3, label=label)
+                axes.vlines(order[own], acts[own], plan[own], color=colour, lw=3, label=label)
         axes.set(xlim=(0, len(rows) + 1), ylim=(0, 102), xticks=[], ylabel="of 100, hold a year")
         axes.legend(loc="lower right", frameon=False)
         better = int((plan > alone).sum())
         finding = TEXTS["versions_title"].format(better=better, count=len(rows))
         seen = f"monitors alone: {alone.min():.0f} to {alone.max():.0f}; the plan: {plan.min():.0f} to {plan.max():.0f}"
-        return captioned(figure, VERSIONS, finding, seen, TEXTS["versions_note"])[f"{VERSIONS}.png"]
+        caption_below(figure, TEXTS["versions_note"])
+        return rendered(figure, VERSIONS, frame.headline(figure, finding), seen, ["png"])[f"{VERSIONS}.png"]
 
 
 def _finding(paper: Paper, finding: Mapping[str, Any], figures: Mapping[str, str]) -> list[str]:
