@@ -139,9 +139,8 @@ class Guesser:
             yield [*replace(summary, strongly=self._strongly()).lines(), *self._sharing(summary)]
         else:
             yield summary.lines()
-            if (
-                PART not in os.environ
-            ):  # no page of the renewal reads these draws, which take longer than many studies
+            # No page of the renewal reads these draws, which take longer than many studies.
+            if PART not in os.environ:
                 yield self._afterwards(summary)
 
     def _strongly(self) -> dict[int, Gain]:
