@@ -147,7 +147,7 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
                     options["settings"] = parse_settings(options.pop("pairs"))
                 command(*args, **options)
         except CeasefireError as error:
-            click.echo(f"ceasefire: {error}", err=True)
+            click.echo(f"ceasefire: {getattr(error, 'for_command', None) or error}", err=True)
             sys.exit(error.exit_code)
         except KeyboardInterrupt as stopped:
             if PART not in os.environ:

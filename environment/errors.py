@@ -49,6 +49,8 @@ class BadInput(CeasefireError):
     """
 
     exit_code = 2
+    for_command: BadInput | None = None
+    """The same error with flags in place of arguments, if a public function has reworded it."""
 
     def __init__(
         self,

@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, lru_cache
 from pathlib import Path
 from typing import Any
@@ -20,7 +20,7 @@ from environment import frameworks, tables
 from environment.compiled_scenario import World
 from environment.errors import BadInput, nearest
 from environment.frameworks import Framework
-from environment.parameters import COMBINED, PARTNERS, Value, defaults, schema
+from environment.parameters import COMBINED, PARTNERS, Value, defaults, expanded, schema
 from environment.toml_files import is_toml, read_toml, user_path
 from experiments.keys import nearest_key, patched
 
@@ -41,12 +41,24 @@ OF_PARTNERS = (*CHANCES, "cohesion.")
 
 @dataclass(frozen=True)
 class Scenario:
-    """Everything that a run depends on, apart from seed and replication."""
+    """Everything that a run depends on, apart from seed and replication.
+
+    Parameters
+    ----------
+    settings, values
+        The settings that were asked for, and the value of every parameter.
+    file_keys
+        The parameters that the scenario's file sets.
+    parameter_set
+        Index of the calibrated parameter set in `values` (`experiments.parameter_sets`); None if none was drawn.
+    """
 
     name: str
     framework: Framework
     settings: Mapping[str, Any] = field(hash=False)
     values: Mapping[str, Value] = field(hash=False)
+    file_keys: tuple[str, ...] = ()
+    parameter_set: int | None = None
 
     @cached_property
     def world(self) -> World:
@@ -76,7 +88,8 @@ class Scenario:
     def __getstate__(self) -> dict[str, Any]:
         # Generic pydantic models cannot be pickled by name; their plain mapping can.
         law = frameworks.to_mapping(self.framework)
-        return {"name": self.name, "settings": dict(self.settings), "values": dict(self.values), "law": law}
+        plain = {"name": self.name, "file_keys": self.file_keys, "parameter_set": self.parameter_set}
+        return plain | {"settings": dict(self.settings), "values": dict(self.values), "law": law}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         framework = frameworks.from_mapping(state.pop("law"), "a pickled scenario")
@@ -143,7 +156,7 @@ def resolve(
     else:
         law = frameworks.load(framework, own[0] | requested[0], known_states=_states())
     _check_hours(law, values)
-    return Scenario(name, law, changes, values)
+    return Scenario(name, law, changes, values, tuple(expanded(own[1])))
 
 
 @dataclass(frozen=True)
@@ -179,11 +192,8 @@ def without_response(scenario: Scenario) -> Scenario:
     """
     law = frameworks.leaves(scenario.framework)
     shared = {k: v.value for k, v in law.items() if k.partition(".")[0] in KEPT_IN_COMPARISON}
-    return Scenario(
-        scenario.name,
-        frameworks.load("observe-only", shared),
-        scenario.settings,
-        _without_arm(scenario.values),
+    return replace(
+        scenario, framework=frameworks.load("observe-only", shared), values=_without_arm(scenario.values)
     )
 
 
@@ -209,7 +219,7 @@ def without_partners(scenario: Scenario, own_clauses: bool = True) -> Scenario:
     }
     usual = {key: value for key, value in defaults().items() if key.startswith(OF_PARTNERS)}
     framework = _shipped_law(UKRAINE_ACTS, _Patch.from_changes(kept))
-    return Scenario(scenario.name, framework, scenario.settings, _without_arm(scenario.values) | usual)
+    return replace(scenario, framework=framework, values=_without_arm(scenario.values) | usual)
 
 
 def partner_tiers(framework: Framework) -> list[int]:

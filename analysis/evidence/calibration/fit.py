@@ -15,7 +15,8 @@ from sklearn.exceptions import ConvergenceWarning
 from sklearn.gaussian_process import GaussianProcessRegressor
 from sklearn.gaussian_process.kernels import ConstantKernel, Matern, WhiteKernel
 
-from analysis.evidence.calibration.space import fitted_targets, hypercube, priors, settings, values
+from analysis.evidence.calibration.space import fitted_targets, hypercube, settings
+from experiments.priors import priors, values
 
 type Floats = NDArray[np.float64]
 

@@ -12,8 +12,9 @@ from scipy import stats
 from tabulate import tabulate
 
 from analysis.evidence.calibration.fit import Fit
-from analysis.evidence.calibration.space import fitted_targets, keys, priors, settings, unscaled
+from analysis.evidence.calibration.space import fitted_targets, settings, unscaled
 from analysis.figures.frame import BLUE, GREY, RED, house_style, rendered
+from experiments.priors import keys, priors
 
 DIGITS = "%.6g"
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from scipy import stats
@@ -26,76 +26,22 @@ from analysis.evidence.patterns import (
     targets,
 )
 from environment.frameworks import Framework
-from environment.parameters import Value, defaults, patched, schema
+from environment.package_names import former_names
+from environment.parameters import Value, defaults, patched
 from environment.toml_files import read_toml
 from experiments.compiled import simulate_many
+from experiments.priors import priors
 from experiments.scenario import Scenario, resolve
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 
 @cache
 def settings() -> Mapping[str, Any]:
-    """How the calibration is done: parameters fitted, sizes, thresholds (``calibration.toml``)."""
-    return read_toml(Path(__file__).with_name("calibration.toml"))
-
-
-@dataclass(frozen=True)
-class ParameterPrior:
-    """One fitted parameter: uniform over its range of the evidence, on a plain or a logarithmic scale."""
-
-    key: str
-    low: float
-    high: float
-    scale: str
-
-    def value(self, u: Floats) -> Floats:
-        """The values at places of the unit interval."""
-        if self.scale == "log":
-            return np.clip(self.low * (self.high / self.low) ** u, self.low, self.high)
-        return np.clip(self.low + u * (self.high - self.low), self.low, self.high)
-
-    def place(self, value: Floats) -> Floats:
-        """The places in the unit interval of values."""
-        if self.scale == "log":
-            return np.asarray(np.log(value / self.low) / np.log(self.high / self.low))
-        return np.asarray((value - self.low) / (self.high - self.low))
-
-
-@cache
-def priors() -> tuple[ParameterPrior, ...]:
-    """The fitted parameters in the order of ``calibration.toml``, each over its range of the schema."""
-    fitted = []
-    for key, scale in settings()["fitted"].items():
-        spec = schema()[key]
-        if spec.low is None or spec.high is None or not spec.low < spec.high:
-            raise ValueError(f"{key} has no range to be fitted in")
-        fitted.append(ParameterPrior(key, spec.low, spec.high, scale))
-    return tuple(fitted)
-
-
-def keys() -> tuple[str, ...]:
-    """Dotted keys of the fitted parameters."""
-    return tuple(p.key for p in priors())
-
-
-def values(cube: Floats) -> list[dict[str, float]]:
-    """Settings of a scenario for each row of the unit cube.
-
-    Parameters
-    ----------
-    cube
-        (n, d), each in [0, 1].
-    """
-    columns = [p.value(cube[:, j]) for j, p in enumerate(priors())]
-    return [
-        {p.key: float(column[i]) for p, column in zip(priors(), columns, strict=True)}
-        for i in range(len(cube))
-    ]
-
-
-def places(draws: Sequence[Mapping[str, float]]) -> Floats:
-    """Rows of the unit cube for settings; the inverse of `values`."""
-    table = np.array([[draw[key] for key in keys()] for draw in draws], dtype=np.float64)
-    return np.column_stack([p.place(table[:, j]) for j, p in enumerate(priors())])
+    """Return the settings of the calibration: the calibrated parameters, sample sizes and thresholds."""
+    scales = {each.key: each.scale for each in priors()}
+    return {"fitted": scales, **read_toml(Path(__file__).with_name("calibration.toml"))}
 
 
 def hypercube(size: int, seed: int) -> Floats:

@@ -1,0 +1,101 @@
+"""The short answer that every result object prints, in a terminal or in a notebook."""
+
+from __future__ import annotations
+
+import textwrap
+from abc import ABC, abstractmethod
+from collections.abc import Sequence
+from dataclasses import dataclass
+from html import escape
+from typing import TYPE_CHECKING
+
+from tabulate import tabulate
+
+if TYPE_CHECKING:
+    import pandas as pd
+    from matplotlib.axes import Axes
+
+WIDTH = 100
+
+
+@dataclass(frozen=True)
+class Answer:
+    """A question with its answer, one table and a few notes.
+
+    Parameters
+    ----------
+    question : str
+        The question that was asked.
+    sentences : sequence of str
+        The answer, in at most three sentences.
+    heads, rows : sequence
+        The headings and the cells of a table with at most five columns. A heading may contain a line break.
+    notes : sequence of str
+        At most three lines that help to read the table.
+    """
+
+    question: str
+    sentences: Sequence[str]
+    heads: Sequence[str] = ()
+    rows: Sequence[Sequence[str]] = ()
+    notes: Sequence[str] = ()
+
+    def text(self) -> str:
+        """Return the answer as plain text."""
+        table = tabulate(self.rows, self.heads, "plain", disable_numparse=True) if self.rows else ""
+        parts = [
+            _fill(self.question),
+            _fill(" ".join(self.sentences)),
+            table,
+            "\n".join(map(_fill, self.notes)),
+        ]
+        return "\n\n".join(filter(None, parts))
+
+    def html(self) -> str:
+        """Return the answer as an HTML fragment."""
+        left = 'style="text-align:left"'
+        heads = "".join(f"<th {left}>{escape(' '.join(head.split()))}</th>" for head in self.heads)
+        body = "".join(
+            "<tr>" + "".join(f"<td {left}>{escape(cell)}</td>" for cell in row) + "</tr>" for row in self.rows
+        )
+        table = f"<table><thead><tr>{heads}</tr></thead><tbody>{body}</tbody></table>" if self.rows else ""
+        notes = f"<p><small>{'<br>'.join(map(escape, self.notes))}</small></p>" if self.notes else ""
+        return f"<p><strong>{escape(self.question)}</strong></p><p>{escape(' '.join(self.sentences))}</p>{table}{notes}"
+
+
+def _fill(text: str) -> str:
+    return textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False)
+
+
+class Result(ABC):
+    """Base class of the objects that the public functions return.
+
+    A result prints its answer, displays it in a notebook, and has a `summary` table and a `plot`.
+    """
+
+    @abstractmethod
+    def answer(self) -> Answer:
+        """Return the short answer that the result prints."""
+
+    @abstractmethod
+    def summary(self) -> pd.DataFrame:
+        """Return the numbers of the printed table as a narrow data frame."""
+
+    @abstractmethod
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the result on `ax`, or on a new figure, and return the Matplotlib axes."""
+
+    def __repr__(self) -> str:
+        return self.answer().text()
+
+    def _repr_html_(self) -> str:
+        return self.answer().html()
+
+
+def axes_or_new(ax: Axes | None, size: tuple[float, float] = (7.4, 4.4)) -> Axes:
+    """Return `ax`, or the axes of a new pyplot figure of the given size in inches."""
+    if ax is not None:
+        return ax
+    from matplotlib import pyplot
+
+    return pyplot.subplots(figsize=size, layout="constrained")[1]

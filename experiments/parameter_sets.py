@@ -1,0 +1,147 @@
+"""Assign a calibrated parameter set to every replication.
+
+Replications come in blocks of `BLOCK`. Block *b* uses ``ordered_draws()[(start + b) % 500]``, and the seed chooses
+``start``. Every arm of a replication has the same set and the same random numbers. A loop over seeds, a loop over
+replications and ``ceasefire compare`` therefore all estimate the posterior mean.
+
+The engines run the parameters that they are given; `replication_scenario` supplies those of one replication.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import cache, lru_cache
+from typing import TYPE_CHECKING
+
+import numpy as np
+
+from environment.parameters import defaults, expanded
+from experiments.keys import LOSS
+from experiments.priors import places, priors, values
+from experiments.sampling import draws as posterior_draws
+
+if TYPE_CHECKING:
+    from experiments.scenario import Scenario
+
+BLOCK = 4
+"""Number of consecutive replications that share a parameter set."""
+COLUMN = "parameter_set"
+"""Column of stored runs that holds the index of the set in `ordered_draws`. Runs at fixed parameters lack it."""
+SEED_STEP = 101
+"""Number of sets between the starts of consecutive seeds.
+
+It exceeds the 100 sets of a default study, so consecutive seeds use different sets. It is coprime to 500, so a loop
+over seeds visits every set.
+"""
+EDGE = 1e-3
+"""Draws at the edge of a parameter's range are moved this far inside it before they are conditioned."""
+DIGITS = 9
+"""Significant digits of conditioned values. Rounding removes differences between linear algebra libraries."""
+
+
+@cache
+def ordered_draws() -> list[dict[str, float]]:
+    """Return the posterior draws, ordered so that neighbours are spread evenly over Russia's incentive to attack."""
+    ranked = sorted(posterior_draws(), key=lambda draw: draw[LOSS])
+    bits = len(ranked).bit_length()
+    return [ranked[k] for k in sorted(range(len(ranked)), key=lambda k: f"{k:0{bits}b}"[::-1])]
+
+
+@cache
+def _median_set() -> int:
+    """Return the index of the set whose incentive to attack is nearest the median."""
+    losses = np.array([draw[LOSS] for draw in ordered_draws()])
+    return int(np.flatnonzero(losses == np.sort(losses)[len(losses) // 2])[0])
+
+
+def set_index(seed: int, replication: int) -> int:
+    """Return the index in `ordered_draws` of the parameter set that a replication uses."""
+    return (_median_set() + SEED_STEP * (seed - 1) + replication // BLOCK) % len(ordered_draws())
+
+
+def blocks(replications: range) -> Iterator[range]:
+    """Split consecutive replications into ranges that each use one parameter set."""
+    for first in range(replications.start - replications.start % BLOCK, replications.stop, BLOCK):
+        yield range(max(first, replications.start), min(first + BLOCK, replications.stop))
+
+
+def fixed_keys(scenario: Scenario) -> list[str]:
+    """Return the calibrated parameters that a scenario sets itself, even to their default. They are not drawn."""
+    usual, named = defaults(), {*expanded(scenario.settings), *scenario.file_keys}
+    return [key for key in ordered_draws()[0] if key in named or scenario.values[key] != usual[key]]
+
+
+def conditional_draws(scenario: Scenario) -> list[dict[str, float]]:
+    """Return the posterior draws of the calibrated parameters that a scenario leaves open, given those that it sets.
+
+    The open parameters move with the given ones as far as they are correlated, on the scale on which the posterior is
+    nearly normal (regression adjustment: Beaumont, Zhang and Balding 2002, Genetics 162: 2025-2035). Without this
+    adjustment some combinations would contradict the evidence.
+    """
+    if "draws" not in scenario.cached_results:
+        given = tuple((key, float(scenario.values[key])) for key in fixed_keys(scenario))
+        scenario.cached_results["draws"] = _conditioned(given) if given else ordered_draws()
+    draws: list[dict[str, float]] = scenario.cached_results["draws"]
+    return draws
+
+
+@lru_cache(maxsize=16)
+def _conditioned(given: tuple[tuple[str, float], ...]) -> list[dict[str, float]]:
+    from scipy import special  # slow to import, and most runs set no calibrated parameter
+
+    draws, known = ordered_draws(), dict(given)
+    own = [j for j, each in enumerate(priors()) if each.key in known]
+    wanted = {each.key: min(max(known.get(each.key, each.low), each.low), each.high) for each in priors()}
+    normal = special.ndtri(np.clip(places([*draws, wanted]), EDGE, 1 - EDGE))
+    normal, goal = normal[:-1], normal[-1, own]
+    centred = normal - normal.mean(0)
+    slopes = np.linalg.lstsq(centred[:, own], centred)[0]
+    moved = values(special.ndtr(normal + (goal - normal[:, own]) @ slopes))
+    return [{key: float(f"{x:.{DIGITS}g}") for key, x in draw.items() if key not in known} for draw in moved]
+
+
+def replication_scenario(scenario: Scenario, seed: int, replication: int) -> Scenario:
+    """Return the scenario that one replication runs, with its calibrated parameters drawn from the posterior.
+
+    Parameters
+    ----------
+    scenario : Scenario
+        The result of `experiments.scenario.resolve`. Calibrated parameters that it sets keep their values.
+    seed, replication : int
+        They choose the parameter set.
+
+    Returns
+    -------
+    Scenario
+        A scenario whose ``parameter_set`` is the index of the set. Pass it to an engine with the same seed and
+        replication to reproduce a stored run.
+
+    Examples
+    --------
+    >>> from experiments.scenario import resolve
+    >>> drawn = [replication_scenario(resolve(), 1, k).parameter_set for k in range(5)]
+    >>> [index - drawn[0] for index in drawn]
+    [0, 0, 0, 0, 1]
+    """
+    index = set_index(seed, replication)
+    last: Scenario | None = scenario.cached_results.get("last drawn")
+    if last is None or last.parameter_set != index:
+        last = replace(
+            scenario, values={**scenario.values, **conditional_draws(scenario)[index]}, parameter_set=index
+        )
+        last.cached_results["undrawn"] = scenario
+        scenario.cached_results["last drawn"] = last
+    return last
+
+
+def calibrated_digest(scenario: Scenario) -> str:
+    """Return a SHA-256 digest that identifies the runs of a scenario over the calibrated parameter sets."""
+    parts = [scenario.digest(), _posterior_digest(), *fixed_keys(scenario)]
+    return hashlib.sha256(" ".join(parts).encode()).hexdigest()
+
+
+@cache
+def _posterior_digest() -> str:
+    return hashlib.sha256(repr(ordered_draws()).encode()).hexdigest()
