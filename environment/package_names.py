@@ -23,7 +23,7 @@ from typing import Any
 
 PACKAGE = "ceasefire"
 VERSION = "0.3.0"
-FOLDERS = ("environment", "agents", "experiments", "analysis", "api", "commands", "page")
+FOLDERS = ("environment", "agents", "experiments", "analysis", "api", "commands", "page", "compat")
 PREFIX = __name__.removesuffix("environment.package_names")
 """What stands before the name of a folder here: nothing in a checkout, ``ceasefire.`` in an installed package."""
 
