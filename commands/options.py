@@ -164,6 +164,11 @@ replication_option = option(
     default=0,
     show_default=False,
 )
+fixed_parameters_option = option(
+    "--fixed-parameters",
+    help="Hold the calibrated parameters at their defaults instead of drawing them from the posterior.",
+    is_flag=True,
+)
 log_option = option("--log", "log_file", help="Write the event log (JSON Lines).", metavar="FILE")
 format_option = option(
     "--format", "form", help="Output format.", type=Choice(["text", "json"]), default="text"
