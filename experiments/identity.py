@@ -15,9 +15,17 @@ SEMANTICS = 7
 UKRAINE_APART = 6  # version from which `reliability` leaves out Ukraine's own
 LIBRARIES = ("numba", "numpy", "pyarrow")  # that the bytes of a shard depend on
 SHORT = 16  # hexadecimal digits of a scenario's digest in a row
+SHARD_FORMAT = 2
+"""Layout of the shards of a new results folder. A resumed folder keeps the format that it started with.
+
+In format 2, every shard has all the outcomes that the engine declares, and the seed is signed where it fits. In
+format 1, a shard has only the outcomes of its own runs, and the seed is unsigned.
+"""
 
 
-def shard_metadata(scenario: str, rules: str | None, seed: int) -> dict[str, str]:
+def shard_metadata(
+    scenario: str, rules: str | None, seed: int, shard_format: int = SHARD_FORMAT
+) -> dict[str, str]:
     """Metadata of a stored shard.
 
     Parameters
@@ -25,7 +33,8 @@ def shard_metadata(scenario: str, rules: str | None, seed: int) -> dict[str, str
     scenario, rules
         SHA-256 of the scenario, and of the rule sources (None where the simulation states none).
     """
-    return {"scenario": scenario, "rules": rules or "", "semantics": str(SEMANTICS), "seed": str(seed)}
+    metadata = {"scenario": scenario, "rules": rules or "", "semantics": str(SEMANTICS), "seed": str(seed)}
+    return metadata if shard_format == 1 else metadata | {"shard_format": str(shard_format)}
 
 
 def is_reproducible(provenance: Mapping[str, Any]) -> bool:

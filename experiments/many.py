@@ -2,7 +2,9 @@
 
 `run_shard` is given all that it needs and touches no file, so it may be done here or on another machine, twice, and by
 either engine. Numeric outcomes are doubles throughout and columns stand in alphabetical order after the fixed ones, so
-that bytes depend neither on the engine, nor on the size of its chunks, nor on which run came first.
+that bytes depend neither on the engine, nor on the size of its chunks, nor on which run came first. Outcomes that a
+scenario lacks, such as those of a tier that its framework does not have, are stored as nulls, so that all shards of a
+folder have one schema and other programs can read them as one table.
 """
 
 from __future__ import annotations
@@ -18,8 +20,8 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from environment.errors import CeasefireError
-from experiments.engines import Columns, Engine, Outcomes, RunResult, failure, load_engine
-from experiments.identity import shard_metadata
+from experiments.engines import Columns, Engine, Outcomes, RunResult, declared_outcomes, failure, load_engine
+from experiments.identity import SHARD_FORMAT, shard_metadata
 
 if TYPE_CHECKING:
     import pyarrow as pa
@@ -28,7 +30,9 @@ if TYPE_CHECKING:
 # -- Reads the Parquet files of a results folder, in the calling thread alone ------------------
 
 
-def read_shard(source: bytes | Path, columns: Sequence[str] | None = None) -> pa.Table:
+def read_shard(
+    source: bytes | Path, columns: Sequence[str] | None = None, *, drop_unused: bool = False
+) -> pa.Table:
     """The table of a shard, its pages checked.
 
     Arrow's own threads may still be letting go of Python's memory when the program ends, which then aborts with
@@ -40,6 +44,8 @@ def read_shard(source: bytes | Path, columns: Sequence[str] | None = None) -> pa
         The file, or its bytes.
     columns
         Columns to read, if the file has them; all by default.
+    drop_unused
+        Whether to leave out the outcomes that no run of the shard has.
 
     Errors
     ------
@@ -53,9 +59,19 @@ def read_shard(source: bytes | Path, columns: Sequence[str] | None = None) -> pa
         pa.BufferReader(source) if isinstance(source, bytes) else source,
         page_checksum_verification=True, pre_buffer=False,
     ) as file:  # fmt: skip
-        known = set(file.schema_arrow.names)  # read from the file at every access
+        names = file.schema_arrow.names  # read from the file at every access
+        known = set(names)
         present = None if columns is None else [name for name in columns if name in known]
-        return file.read(columns=present, use_threads=False)
+        table = file.read(columns=present, use_threads=False)
+    if drop_unused:
+        outcomes = set(_outcome_names(names)).intersection(table.column_names)
+        return table.drop_columns([name for name in outcomes if table[name].null_count == table.num_rows])
+    return table
+
+
+def _outcome_names(columns: Sequence[str]) -> Sequence[str]:
+    """Return the outcomes among a shard's columns, which are those after ``command``."""
+    return columns[columns.index("command") + 1 :] if "command" in columns else ()
 
 
 # -- Many runs of one scenario as one piece of work: a shard, whose bytes do not depend on where it is simulated.
@@ -88,6 +104,8 @@ class Task:
         What replays a run, up to the number of its replication.
     earlier
         Shards of a smaller sweep whose runs are not simulated again.
+    shard_format
+        See `experiments.identity.SHARD_FORMAT`.
     """
 
     folder: str
@@ -103,6 +121,7 @@ class Task:
     command: str
     memory: int = RUN_MEMORY
     earlier: tuple[bytes, ...] = ()
+    shard_format: int = SHARD_FORMAT
 
 
 @dataclass(frozen=True)
@@ -139,7 +158,7 @@ def run_shard(
     tuple
         The receipt, and the shard as the bytes of a Parquet file.
     """
-    rows = Rows(task.first, task.count)
+    rows = Rows(task.first, task.count, task.shard_format)
     done = {replication for data in task.earlier for replication in rows.take_over(data)}
     for result in known:
         rows.take(result)
@@ -149,7 +168,9 @@ def run_shard(
         work.simulate(part, careful)
     report(("on", (task.first + task.count, 0)))  # no run is to blame for what happens now
     failed = [rows.failures[replication] for replication in sorted(rows.failures)]
-    metadata = shard_metadata(task.digest, task.rules, task.seed)
+    if task.shard_format > 1:
+        rows.add_missing(declared_outcomes(task.engine))
+    metadata = shard_metadata(task.digest, task.rules, task.seed, task.shard_format)
     data = rows.parquet(task.fixed, task.seed, task.command, metadata)
     digest = hashlib.sha256(data).hexdigest()
     return Receipt(task.name, task.count, len(failed), digest, failure_text(task.command, failed)), data
@@ -218,10 +239,12 @@ class Rows:
     ----------
     first, count
         The replications.
+    shard_format
+        See `experiments.identity.SHARD_FORMAT`.
     """
 
-    def __init__(self, first: int, count: int) -> None:
-        self._first, self._count = first, count
+    def __init__(self, first: int, count: int, shard_format: int = SHARD_FORMAT) -> None:
+        self._first, self._count, self._format = first, count, shard_format
         self._columns: dict[str, tuple[Any, Any]] = {}  # values, and which of them are present
         self.failures: dict[int, RunResult] = {}
 
@@ -231,11 +254,19 @@ class Rows:
         for name, values in columns.items():
             kind = object if isinstance(values[0], str) else np.float64
             if name not in self._columns:
-                self._columns[name] = np.zeros(self._count, kind), np.zeros(self._count, bool)
+                self._add_column(name, kind)
             column, present = self._columns[name]
             if column.dtype != kind:
                 raise CeasefireError(f"outcome {name!r} is a number in one run and a text in another")
             column[places], present[places] = values, True
+
+    def add_missing(self, outcomes: Mapping[str, type]) -> None:
+        """Add a column of nulls for each of these outcomes that no run has reported."""
+        for name in outcomes.keys() - self._columns.keys():
+            self._add_column(name, object if outcomes[name] is str else np.float64)
+
+    def _add_column(self, name: str, kind: type) -> None:
+        self._columns[name] = np.zeros(self._count, kind), np.zeros(self._count, bool)
 
     def take(self, result: RunResult) -> None:
         """Take what became of one run."""
@@ -250,8 +281,7 @@ class Rows:
         numbers = table["replication"].to_numpy()
         requested = (numbers >= self._first) & (numbers < self._first + self._count)
         requested &= table["status"].to_numpy() == "done"
-        names = table.column_names
-        for name in names[names.index("command") + 1 :]:  # what a run came to stands after what it was
+        for name in _outcome_names(table.column_names):
             present = requested & table[name].is_valid().to_numpy()
             if present.any():
                 self.put(numbers[present], {name: table[name].to_numpy()[present]})
@@ -285,9 +315,10 @@ class Rows:
         columns: dict[str, pa.Array] = {
             name: pa.array([value] * size, pa.type_for_alias(kind)) for name, kind, value in fixed
         }
+        signed = self._format > 1 and seed < 2**63  # Tableau cannot read unsigned 64-bit integers
         columns |= {
             "replication": pa.array(replications, pa.int64()),
-            "seed": pa.array([seed] * size, pa.uint64()),
+            "seed": pa.array([seed] * size, pa.int64() if signed else pa.uint64()),
             "status": pa.array(["failed" if run else "done" for run in bad], pa.string()),
             "error": pa.array([run.error if run else None for run in bad], pa.string()),
             "command": pa.array([replayed(command, run) if run else None for run in bad], pa.string()),

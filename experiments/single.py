@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from copy import copy
+
+from environment.compiled_scenario import MAX_TIERS
 from environment.compiler.kernel import rules_digest
 from environment.outcomes import Outcome, Totals, outcome_row
 from environment.rules.draws import DAY
@@ -30,6 +33,15 @@ def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Outco
 def engine_digest() -> str:
     """SHA-256 of all rule sources."""
     return rules_digest()
+
+
+def outcome_types() -> dict[str, type]:
+    """Return the type (`float` or `str`) of every outcome that a run can have under any framework."""
+    world = copy(resolve().world)
+    world.tiers = copy(world.tiers)
+    world.tiers.size, world.binds = MAX_TIERS, (True, True)
+    row = outcome_row(world, Totals(), 0, DAY)
+    return {name: str if isinstance(value, str) else float for name, value in row.items()}
 
 
 def outcome_names() -> tuple[str, ...]:

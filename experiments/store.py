@@ -113,6 +113,8 @@ def load(
     if not tables:
         raise BadInput("folder", str(folder), "a results folder with at least one whole shard")
     table = pa.concat_tables(tables, promote_options="permissive")
+    if "seed" in table.column_names:  # one type for every seed and shard format
+        table = table.set_column(table.column_names.index("seed"), "seed", table["seed"].cast(pa.uint64()))
     del tables  # what is turned into a frame is let go of, column by column
     frame: pd.DataFrame = table.to_pandas(
         split_blocks=True, self_destruct=True, strings_to_categorical=categories
@@ -136,7 +138,7 @@ def _tables(
             ) from None
         if hashlib.sha256(data).hexdigest() != entries[name]["sha256"]:
             raise CeasefireError(f"{folder / name}: its bytes are not those in the ledger")
-        yield read_shard(data, columns).replace_schema_metadata(None)
+        yield read_shard(data, columns, drop_unused=True).replace_schema_metadata(None)
 
 
 # -- The manifest of a report inside a results folder: SHA-256 of each of its files, and of the runs it was made from.
