@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import re
-import shlex
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,6 +11,8 @@ from typing import TYPE_CHECKING, Any
 
 import click
 from click import Choice, FloatRange, IntRange, option
+
+from environment.platforms import is_writable, shell_join
 
 if TYPE_CHECKING:
     from experiments.study import Study
@@ -71,7 +72,7 @@ def offered(*words: object, settings: Mapping[str, Any], **options: object) -> s
     """A command that an output offers, with the user's settings; options that are None are left out."""
     given = [word for name, value in options.items() if value is not None for word in (f"--{name}", value)]
     given += [word for key, value in settings.items() for word in ("--set", f"{key}={value}")]
-    return shlex.join(["ceasefire", *map(str, (*words, *given))])
+    return shell_join(["ceasefire", *map(str, (*words, *given))])
 
 
 def expand_home(text: str) -> str:
@@ -105,7 +106,7 @@ def check_out(out: str | None, results: Path | None = None) -> Path | None:
     nearest = next(path for path in (folder, *folder.absolute().parents) if path.exists())
     if not nearest.is_dir():
         raise BadInput("--out", out, f"a folder ({nearest} is a file)")
-    if not os.access(nearest, os.W_OK | os.X_OK):
+    if not is_writable(nearest):
         raise BadInput("--out", out, f"a folder that can be written into ({nearest} cannot)")
     resolved, source = folder.resolve(), results.resolve() if results else None
     for path in (resolved, *resolved.parents):

@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 import functools
-import io
 import os
-import shlex
 import signal
 import sys
 import threading
-import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, nullcontext
 from pathlib import Path
@@ -18,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from commands.options import expand_home, parse_settings
+from environment.platforms import shell_join, tolerant_output, wait_for_parent
 
 if TYPE_CHECKING:
     from socket import socket
@@ -44,13 +42,6 @@ def _check_files(options: Mapping[str, Any]) -> None:
         for value in options[name] if isinstance(options[name], tuple) else (options[name],):
             if isinstance(value, str) and is_toml(value) and Path(value).is_file():
                 (read_study_toml if name == "study" else read_toml)(Path(value), value)
-
-
-def _print_anything() -> None:
-    """Escape characters that the terminal's encoding lacks, as under an ASCII locale, instead of failing."""
-    for stream in (sys.stdout, sys.stderr):
-        if isinstance(stream, io.TextIOWrapper):
-            stream.reconfigure(errors="backslashreplace")
 
 
 @contextmanager
@@ -121,20 +112,19 @@ def _termination_interrupts(terminated: threading.Event) -> Iterator[None]:
 
 def _end_with(caller: int) -> None:
     """End a `PART` when the command that runs it was killed; else it would hold the folder that is to be resumed."""
-    while os.getppid() == caller:
-        time.sleep(0.2)
-    os._exit(TERMINATED)
+    if wait_for_parent(caller):
+        os._exit(TERMINATED)
 
 
 def guarded(command: Callable[..., None]) -> Callable[..., None]:
     """Turn the project's errors into one message and an exit code; never a traceback for bad input."""
 
     @functools.wraps(command)
+    @tolerant_output()
     def run(*args: Any, **kwargs: Any) -> None:
         from environment.errors import CeasefireError
 
-        _print_anything()
-        if os.environ.get(PART, "").isdigit() and os.name == "posix":
+        if os.environ.get(PART, "").isdigit():
             threading.Thread(target=_end_with, args=(int(os.environ[PART]),), daemon=True).start()
         options: dict[str, Any] = {
             key: expand_home(value) if isinstance(value, str) else value for key, value in kwargs.items()
@@ -146,6 +136,7 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
                 if "pairs" in options:
                     options["settings"] = parse_settings(options.pop("pairs"))
                 command(*args, **options)
+                print(end="", flush=True)  # a full disk is reported like any other error
         except CeasefireError as error:
             click.echo(f"ceasefire: {error}", err=True)
             sys.exit(error.exit_code)
@@ -153,8 +144,7 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
             if PART not in os.environ:
                 click.echo(f"ceasefire: interrupted. {str(stopped) or UNDONE}", err=True)
             sys.exit(TERMINATED if terminated.is_set() else INTERRUPTED)
-        except BrokenPipeError:
-            os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        except BrokenPipeError:  # of a pipe that was named as a file, as in --log /dev/stdout
             sys.exit(DONE)
         except OSError as error:
             click.echo(f"ceasefire: {error.strerror or error}: {error.filename or ''}".rstrip(": "), err=True)
@@ -282,5 +272,5 @@ def _resume(folder: Path) -> str:
     if not any(word == "--out" or word.startswith("--out=") for word in words):
         words += ["--out", str(folder)]
     return (
-        f"What was finished is kept in {folder}; go on with: {shlex.join(['ceasefire', *words, '--resume'])}"
+        f"What was finished is kept in {folder}; go on with: {shell_join(['ceasefire', *words, '--resume'])}"
     )

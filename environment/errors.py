@@ -9,7 +9,6 @@ CeasefireError            exit code 1
 from __future__ import annotations
 
 import difflib
-import shlex
 import sys
 from collections.abc import Iterable, Sequence
 from datetime import date, time
@@ -19,6 +18,7 @@ from importlib.util import find_spec
 from typing import Any
 
 from environment.package_names import PACKAGE, PREFIX
+from environment.platforms import python_command, shell_join, shell_quote
 
 LONGEST_NAME = 200  # characters that are compared: comparing takes quadratic time
 
@@ -141,22 +141,18 @@ def how_to_install(extra: str, command: str = "") -> str:
     command
         What needs it, such as ``ceasefire app``; a checkout then runs it with the extra.
     """
+    python, own = python_command(), shell_quote(sys.executable)
     if PREFIX:
-        pip = (
-            "-m pip install"
-            if find_spec("pip")
-            else f"-m uv pip install --python {shlex.quote(sys.executable)}"
-        )
-        python = shlex.quote(sys.executable) if find_spec("pip") else "python3"
-        return f"{python} {pip} {shlex.join(libraries(extra))}"
+        pip = f"{own} -m pip install" if find_spec("pip") else f"{python} -m uv pip install --python {own}"
+        return f"{pip} {shell_join(libraries(extra))}"
     return (
-        f"python3 -m uv run --extra {extra} {command}" if command else f"python3 -m uv sync --extra {extra}"
+        f"{python} -m uv run --extra {extra} {command}" if command else f"{python} -m uv sync --extra {extra}"
     )
 
 
 def as_typed() -> str:
     """The command that is running, as the user typed it."""
-    return shlex.join(["ceasefire", *sys.argv[1:]])
+    return shell_join(["ceasefire", *sys.argv[1:]])
 
 
 def libraries(extra: str) -> list[str]:

@@ -7,10 +7,8 @@ run, so that the run to blame is known: if it hangs once more, or costs a second
 
 from __future__ import annotations
 
-import math
 import multiprocessing
 import os
-import re
 import signal
 import sys
 import threading
@@ -18,14 +16,16 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
+from importlib import import_module
 from multiprocessing.connection import Connection, wait
 from multiprocessing.process import BaseProcess
-from pathlib import Path
 from queue import LifoQueue
 from types import ModuleType
 from typing import Any, Self
 
 from environment.errors import CeasefireError, RunFailed
+from environment.platforms import interrupts_blocked, limit_memory, start_fork_server
+from environment.platforms import processors as processors
 from experiments.engines import DEFAULT_ENGINE, ENGINES, RunResult, error_line, load_engine
 from experiments.many import Receipt, Task, run_shard
 
@@ -36,10 +36,9 @@ START_SECONDS = 300.0  # how long a worker may take until it is ready
 STOP_SECONDS = 5.0  # how long a stopped process may take to be gone
 IDLE_SECONDS = 60.0  # after which a worker without work ends by itself
 PATIENCE = 0.25  # seconds between checks whether the work is still needed
+LONGEST_TICK = 2 * PATIENCE  # seconds counted between two checks at most; a longer gap is a pause of the job
 PRELOADED = ["pyarrow.parquet", __name__]  # where workers are forked
 READY = f"{__package__}.ready"  # loads the compiled engine with its machine code
-OWN_GROUPS, GROUPS = Path("/proc/self/cgroup"), Path("/sys/fs/cgroup")
-FIRST_VERSION = ("quota", "period")
 
 type Show = Callable[[int], None]
 """Called with the number of runs of a shard that have begun."""
@@ -48,7 +47,8 @@ type Wanted = Callable[[], bool]
 
 _one_at_a_time = threading.RLock()
 """Held to start a process or to check how it ended: `multiprocessing` checks all of them each time."""
-_server_started = threading.Event()
+_start_method: str | None = None
+"""How workers are started; decided when the first one is needed."""
 
 
 class Stopped(Exception):
@@ -204,13 +204,8 @@ class Worker:
         self.alone: int | None = None  # the run that it is on, if it is on one alone
         self._pipe, child = multiprocessing.Pipe()
         # Never fork this process: it has threads.
-        forked = load_ahead(engine)
-        begin: type[BaseProcess] = (
-            multiprocessing.get_context("forkserver").Process
-            if forked
-            else multiprocessing.get_context("spawn").Process
-        )
-        self._process = begin(target=serve, args=(child, engine, memory), daemon=True)
+        context: Any = multiprocessing.get_context("forkserver" if load_ahead(engine) else "spawn")
+        self._process: BaseProcess = context.Process(target=serve, args=(child, engine, memory), daemon=True)
         with _one_at_a_time, interrupts_blocked(), without_script(engine.startswith("experiments.")):
             self._process.start()
         child.close()
@@ -227,17 +222,20 @@ class Worker:
         Errors
         ------
         Lost
-            If it dies, or sends nothing for so many seconds; it is then ended.
+            If it dies, or sends nothing for so many seconds; it is then ended. Time in which the job was suspended or
+            the machine slept does not count.
         Stopped
             If the work is no longer needed.
         """
-        last = time.monotonic() + seconds
+        waited, last = 0.0, time.monotonic()
         with suppress(EOFError, OSError):
             while not (ready := wait([self._pipe, self._process.sentinel], PATIENCE)):
                 if not is_needed():
                     self.end()
                     raise Stopped
-                if time.monotonic() > last:
+                now = time.monotonic()
+                waited, last = waited + min(now - last, LONGEST_TICK), now
+                if waited > seconds:
                     self.end()
                     raise Lost(f"no result within {seconds:g} seconds", silent=True)
             if self._pipe in ready:  # what it sent last is read although it may be gone
@@ -270,6 +268,8 @@ def serve(pipe: Connection, engine: str, memory: int) -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C reaches the whole group; the parent decides
     end_with_parent()
     try:
+        if engine == ENGINES[DEFAULT_ENGINE]:
+            import_module(READY)  # a forked worker has it already
         load_engine(engine)
         limit_memory(memory)
     except BaseException as error:  # noqa: BLE001 - the parent reports any error of the import
@@ -292,23 +292,6 @@ def _answer(task: Task, careful: bool, known: Sequence[RunResult], pipe: Connect
         return "fault", error_line(error)
 
 
-def limit_memory(extra: int) -> None:
-    """Let this process take so many bytes beyond what it has; does nothing where that cannot be set.
-
-    Data (what is written to) is limited rather than addresses: libraries reserve many addresses that
-    they never use.
-    """
-    if os.name != "posix":
-        return
-    import resource
-
-    limit = _data() + extra
-    _, hard = resource.getrlimit(resource.RLIMIT_DATA)
-    if hard != resource.RLIM_INFINITY:
-        limit = min(limit, hard)
-    resource.setrlimit(resource.RLIMIT_DATA, (limit, hard))
-
-
 def end_with_parent() -> None:
     """End this worker when its parent process ends for any reason."""
     parent = multiprocessing.parent_process()
@@ -322,49 +305,7 @@ def end_with_parent() -> None:
     threading.Thread(target=watch, daemon=True).start()
 
 
-def _data() -> int:
-    """Bytes of data that this process has; 0 if the system does not report it."""
-    try:
-        match = re.search(r"^VmData:\s+(\d+) kB", Path("/proc/self/status").read_text(), re.MULTILINE)
-    except OSError:
-        return 0
-    return int(match[1]) * 1024 if match else 0
-
-
-# -- how many, and how they are started ----------------------------------------------------------------
-
-
-def processors() -> int:
-    """Processors that this process may use: what it is bound to, within the limits of its container."""
-    bound = os.cpu_count()
-    if sys.version_info >= (3, 13):
-        bound = os.process_cpu_count()
-    elif hasattr(os, "sched_getaffinity"):
-        bound = len(os.sched_getaffinity(0))
-    return max(1, min([bound or 1, *_quotas()]))
-
-
-def _quotas() -> Iterator[int]:
-    """Limits of processor time, in whole processors, of the control groups that this process is in."""
-    try:
-        groups = [line.split(":", 2)[1:] for line in OWN_GROUPS.read_text().splitlines()]
-    except OSError:  # not Linux
-        return
-    for kinds, name in groups:
-        if kinds and "cpu" not in kinds.split(","):
-            continue
-        inner = Path(name.lstrip("/"))
-        for place in (inner, *inner.parents):
-            try:
-                if kinds:  # the first version of control groups
-                    texts = [(GROUPS / "cpu" / place / f"cpu.cfs_{n}_us").read_text() for n in FIRST_VERSION]
-                else:
-                    texts = (GROUPS / place / "cpu.max").read_text().split()
-                quota, period = map(int, texts)
-            except (OSError, ValueError):  # not seen from here, or without a limit
-                continue
-            if quota > 0:
-                yield math.ceil(quota / period)
+# -- how they are started ------------------------------------------------------------------------------
 
 
 def load_ahead(engine: str) -> bool:
@@ -380,18 +321,13 @@ def load_ahead(engine: str) -> bool:
     bool
         Whether workers are forked on this system.
     """
-    if "forkserver" not in multiprocessing.get_all_start_methods():
-        return False
-    from multiprocessing.forkserver import ensure_running, set_forkserver_preload
-
+    global _start_method
     first = READY if engine == ENGINES[DEFAULT_ENGINE] else "pandas"  # which Arrow loads
     with _one_at_a_time:
-        if not _server_started.is_set():
-            set_forkserver_preload([first, *PRELOADED])
-            with interrupts_blocked(), _own_path():
-                ensure_running()
-            _server_started.set()
-    return True
+        if _start_method is None:
+            with _own_path():
+                _start_method = start_fork_server([first, *PRELOADED])
+    return _start_method == "forkserver"
 
 
 @contextmanager
@@ -428,16 +364,3 @@ def without_script(shipped: bool = True) -> Iterator[None]:
             yield
         finally:
             sys.modules["__main__"] = script
-
-
-@contextmanager
-def interrupts_blocked() -> Iterator[None]:
-    """Block Ctrl-C: a child inherits this, so that it cannot die with a traceback while it starts."""
-    if sys.platform == "win32":
-        yield
-        return
-    before = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
-    try:
-        yield
-    finally:
-        signal.pthread_sigmask(signal.SIG_SETMASK, before)

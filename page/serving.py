@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import contextlib
 import errno
-import os
 import re
 import secrets
 import socket
@@ -15,6 +14,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from environment.errors import BadInput, CeasefireError
+from environment.platforms import has_display as has_display
+from environment.platforms import reserve_address
 from page.gate import AccessRules, is_loopback, url_host
 
 USUAL_PORT, PORTS = 8765, 20
@@ -66,10 +67,7 @@ def _open_socket(host: str, port: int) -> socket.socket:
     )[0]
     opened = socket.socket(family, kind, protocol)
     try:
-        if sys.platform == "win32":
-            opened.setsockopt(socket.SOL_SOCKET, socket.SO_EXCLUSIVEADDRUSE, 1)
-        else:
-            opened.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reserve_address(opened)
         opened.bind(address)
         opened.listen(BACKLOG)
     except OSError:
@@ -164,8 +162,3 @@ def print_address(host: str, port: int, rules: AccessRules) -> str:
 def _open(address: str) -> None:
     with contextlib.suppress(webbrowser.Error):
         webbrowser.open(address)
-
-
-def has_display() -> bool:
-    """Whether a browser could be shown here."""
-    return sys.platform in ("darwin", "win32") or any(map(os.environ.get, ("DISPLAY", "WAYLAND_DISPLAY")))

@@ -13,10 +13,10 @@ import pytest
 
 from analysis.effects import estimates
 from environment import errors as extras
-from environment import frameworks
+from environment import frameworks, platforms
 from environment.errors import BadInput, CeasefireError
 from environment.sources import ROOT, VARIABLE, CodeStore
-from experiments import plan, progress, workers
+from experiments import plan, progress
 from experiments.folder import Lease, make_subfolders, write_atomically
 from experiments.study import _party
 from experiments.workers import processors
@@ -150,8 +150,8 @@ def test_a_container_s_limit_counts(own, files, allowed, tmp_path, monkeypatch):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text)
     (tmp_path / "own").write_text(own)
-    monkeypatch.setattr(workers, "OWN_GROUPS", tmp_path / "own")
-    monkeypatch.setattr(workers, "GROUPS", tmp_path)
+    monkeypatch.setattr(platforms, "OWN_GROUPS", tmp_path / "own")
+    monkeypatch.setattr(platforms, "GROUPS", tmp_path)
     for name in ("sched_getaffinity", "process_cpu_count"):
         monkeypatch.setattr(os, name, lambda *_: range(64) if _ else 64, raising=False)
     assert processors() == allowed
