@@ -13,6 +13,10 @@ are small together. Hall's transformation of the t statistic takes that out to s
 formula: Hall (1992), On the removal of skewness by transformation, Journal of the Royal Statistical Society B
 54: 221-228. Without skewness it is the t interval. No formula helps where hardly any run ends: with fewer than
 five endings in an arm an interval is a guess.
+
+Calibrated runs share a parameter set within a block of replications, so the block is their independent unit. Functions
+that take ``blocks`` (`analysis.quantities.blocks_of`) then sum over each block first, which gives the cluster-robust
+standard error (Liang and Zeger 1986, Biometrika 73: 13-22). With ``blocks=None`` every run is a unit.
 """
 
 from __future__ import annotations
@@ -35,6 +39,8 @@ if TYPE_CHECKING:
     type Places = NDArray[np.int64]
 
 type Floats = NDArray[np.float64]
+type Blocks = NDArray[np.int64] | None
+"""The block of every run, or None where runs are independent."""
 
 CONFIDENCE = 0.95
 SYMMETRIC = 1e-6
@@ -43,6 +49,10 @@ SYMMETRIC = 1e-6
 
 FEW = 10
 """Fewest deciding pairs with which intervals, of one comparison or of many at once, hold as often as they say."""
+FEWEST_BLOCKS = 10
+"""Fewest blocks from which calibrated runs get an interval or a test."""
+FEW_DECIDING_BLOCKS = 2
+"""What replaces `FEW` for blocks. A block is a sum of runs, and the rule for pairs would blank valid intervals."""
 SEEN = 5
 """Fewest rare events of which the largest stands for what the next one could add."""
 NO_INTERVAL = f"Numbers without an interval rest on fewer than {FEW} deciding pairs."
@@ -88,6 +98,8 @@ class Paired:
         (n,) or (n, k), of mean 0: the error of `value` is that of the mean of these, to first order.
     most
         What the values cannot exceed, one or (k,): no interval goes beyond. Arithmetic forgets it.
+    clustered
+        Whether the rows of `influence` are blocks of replications (`by_block`).
 
     Examples
     --------
@@ -100,6 +112,7 @@ class Paired:
     value: Any
     influence: Floats
     most: Floats | float = math.inf
+    clustered: bool = False
 
     @classmethod
     def mean(cls, values: Floats) -> Paired:
@@ -114,25 +127,38 @@ class Paired:
         value = _mean(amount) / base
         return cls(value, (amount - value * over) / base)
 
+    def by_block(self, blocks: Blocks) -> Paired:
+        """Return the same estimate with one influence per block, so that its error is the cluster-robust one.
+
+        Blocks may differ in size. With ``None`` the estimate is returned unchanged.
+        """
+        if blocks is None:
+            return self
+        sums = block_sums(self.influence, blocks)
+        return replace(self, influence=sums * (len(sums) / max(len(blocks), 1)), clustered=True)
+
+    def _derived(self, value: Any, influence: Floats) -> Paired:
+        return Paired(value, influence, clustered=self.clustered)
+
     def __sub__(self, other: Paired) -> Paired:
-        return Paired(self.value - other.value, self.influence - other.influence)
+        return self._derived(self.value - other.value, self.influence - other.influence)
 
     def __rsub__(self, number: float) -> Paired:
-        return Paired(number - self.value, -self.influence)
+        return self._derived(number - self.value, -self.influence)
 
     def __rmul__(self, factor: float) -> Paired:
-        return Paired(factor * self.value, factor * self.influence)
+        return self._derived(factor * self.value, factor * self.influence)
 
     def __truediv__(self, other: Paired) -> Paired:
         """Not known where the divisor is not above 0."""
         base = _positive(other.value)
         value = self.value / base
-        return Paired(value, (self.influence - value * other.influence) / base)
+        return self._derived(value, (self.influence - value * other.influence) / base)
 
     def __getitem__(self, places: Any) -> Paired:
         """One or some of k numbers."""
         most = self.most[places] if isinstance(self.most, np.ndarray) else self.most
-        return Paired(self.value[places], self.influence[:, places], most)
+        return Paired(self.value[places], self.influence[:, places], most, self.clustered)
 
     def difference(self, first: Sequence[int] | Places, second: Sequence[int] | Places) -> Paired:
         """The values at some places less those at others."""
@@ -143,7 +169,7 @@ class Paired:
         known = np.isfinite(self.value) & np.isfinite(self.influence).all(axis=0)
         lost = (weights[~known] != 0).any(axis=0)
         value, influence = (np.where(known, each, 0.0) @ weights for each in (self.value, self.influence))
-        return Paired(np.where(lost, math.nan, value), np.where(lost, math.nan, influence))
+        return self._derived(np.where(lost, math.nan, value), np.where(lost, math.nan, influence))
 
     @property
     def error(self) -> Any:
@@ -161,6 +187,16 @@ class Paired:
         return deciding_pairs(self.influence)
 
     @property
+    def too_few_blocks(self) -> bool:
+        """Whether the units are blocks, and too few for any interval or test."""
+        return self.clustered and len(self.influence) < FEWEST_BLOCKS
+
+    def unreliable(self, few: int = FEW) -> Any:
+        """Return where too few units decide for an interval: fewer than `few` pairs, or too few blocks."""
+        least = min(few, FEW_DECIDING_BLOCKS) if self.clustered else few
+        return (self.deciding < least) | self.too_few_blocks
+
+    @property
     def statistic(self) -> Any:
         """The t statistic of the null that it is 0, without its skewness; tests with it agree with the intervals."""
         with np.errstate(divide="ignore", invalid="ignore"):
@@ -169,7 +205,7 @@ class Paired:
     def interval(self, confidence: float = CONFIDENCE, few: int = 0) -> tuple[Any, Any]:
         """Low and high; nan where fewer than `few` pairs decide."""
         low, high = corrected_interval(self.value, self.influence, confidence=confidence)
-        low, high, guessed = np.minimum(low, self.most), np.minimum(high, self.most), self.deciding < few
+        low, high, guessed = np.minimum(low, self.most), np.minimum(high, self.most), self.unreliable(few)
         return np.where(guessed, math.nan, low), np.where(guessed, math.nan, high)
 
     def columns(self, name: str) -> dict[str, Floats]:
@@ -181,6 +217,28 @@ class Paired:
         """A single number with its interval; without one where fewer than `few` pairs decide."""
         ends = (np.minimum(self.value, self.most), *self.interval(confidence, few), self.error)
         return Estimate(*map(float, ends))
+
+
+def block_sums(values: Floats, blocks: Blocks) -> Floats:
+    """Return the sums of (n,) or (n, k) values over each block, in the order of the blocks' numbers."""
+    if blocks is None or not len(blocks):
+        return values
+    order = np.argsort(blocks, kind="stable")
+    sums: Floats = np.add.reduceat(values[order], np.unique(blocks[order], return_index=True)[1], axis=0)
+    return sums
+
+
+def too_few_blocks(blocks: Blocks) -> bool:
+    """Return whether runs come in blocks, and in too few for an interval or a test."""
+    return blocks is not None and len(np.unique(blocks)) < FEWEST_BLOCKS
+
+
+def clustered_estimate(estimate: Estimate, paired: Paired) -> Estimate:
+    """Give an estimate the cluster-robust error of `paired`, and remove its interval if blocks are too few."""
+    if not paired.clustered:
+        return estimate
+    low, high = (math.nan, math.nan) if paired.too_few_blocks else (estimate.low, estimate.high)
+    return Estimate(estimate.value, low, high, float(paired.error))
 
 
 def _mean(values: Floats) -> Any:
@@ -225,6 +283,44 @@ def proportion(count: float, size: int, confidence: float = CONFIDENCE) -> Estim
     """How many of so many, as a share with Wilson's interval."""
     share, low, high = (float(each[0]) for each in wilson_interval(np.array([count]), size, confidence))
     return Estimate(share, low, high, math.sqrt(share * (1 - share) / size) if size else math.nan)
+
+
+def effective_runs(variance: Floats, independent: Floats, runs: int, blocks: int) -> Floats:
+    """Return the number of independent runs that would give intervals as wide as clustered runs give.
+
+    It is the number of runs over the design effect, reduced for the blocks' degrees of freedom, and at most the number
+    of runs (Korn and Graubard 1998, Survey Methodology 24: 193-201). Where nothing varies, the runs say nothing about
+    the design effect, and each block counts as one run.
+
+    Parameters
+    ----------
+    variance, independent
+        The cluster-robust variance of an estimate, and its variance if the runs were independent.
+    """
+    with np.errstate(divide="ignore", invalid="ignore"):
+        size = runs * np.minimum(independent / variance, 1.0) * (t_quantile(runs) / t_quantile(blocks)) ** 2
+    return np.where(independent > 0, size, float(blocks))
+
+
+def share_estimate(
+    hits: NDArray[np.bool_], blocks: Blocks = None, confidence: float = CONFIDENCE
+) -> Estimate:
+    """Return the share of runs in which something happened, with Wilson's interval at the effective sample size.
+
+    Parameters
+    ----------
+    hits
+        (n,): whether it happened in each run.
+    blocks
+        (n,): the block of each run. With ``None`` the result is that of `proportion`.
+    """
+    if blocks is None or not len(hits):
+        return proportion(int(np.count_nonzero(hits)), len(hits), confidence)
+    runs = Paired.mean(np.asarray(hits, np.float64))
+    share = runs.by_block(blocks)
+    size = effective_runs(share.error**2, runs.error**2, len(hits), len(share.influence))
+    _, low, high = wilson_interval(share.value * size, size, confidence)
+    return clustered_estimate(Estimate(float(share.value), float(low), float(high), math.nan), share)
 
 
 def t_quantile(size: int, confidence: float = CONFIDENCE) -> float:
@@ -295,7 +391,7 @@ def _with_one_more(total: float, square: float, largest: float, confidence: floa
     return low, high
 
 
-def compensated_rate(amount: Floats, over: Floats) -> Estimate:
+def compensated_rate(amount: Floats, over: Floats, blocks: Blocks = None) -> Estimate:
     """Events per unit of something else, less the luck whose chance is known.
 
     What is left varies little, but for events that came against all expectation, each of which counts whole. Where
@@ -306,37 +402,45 @@ def compensated_rate(amount: Floats, over: Floats) -> Estimate:
     value = float(ratio.value)
     if math.isnan(value):
         return NOTHING
-    parts, total = ratio.influence * over.mean(), float(over.sum())
+    parts, total = block_sums(ratio.influence * over.mean(), blocks), float(over.sum())
+    ratio = ratio.by_block(blocks)
     if np.count_nonzero(np.abs(parts) > 0.5) >= FEW:
         return ratio.to_estimate(few=0)
     square = max(float(np.sum(parts**2)), SYMMETRIC)
     low, high = _with_one_more(max(value * total, 0.0), square, 1.0, CONFIDENCE)
-    return Estimate(value, low / total, high / total, float(ratio.error))
+    return clustered_estimate(Estimate(value, low / total, high / total, float(ratio.error)), ratio)
 
 
-def held_share(alive: NDArray[np.bool_]) -> Estimate:
+def held_share(alive: NDArray[np.bool_], blocks: Blocks = None) -> Estimate:
     """The share of cease-fires that held, with Wilson's interval; with that of rare events where few of many ended."""
     size, ended = len(alive), int(np.count_nonzero(~alive))
-    estimate = proportion(size - ended, size)
-    if ended < SEEN <= size / 20:
-        least, most = rare_event_interval((~alive).astype(float), 1.0)
+    estimate = share_estimate(alive, blocks)
+    if ended < SEEN <= size / 20 and not too_few_blocks(blocks):
+        least, most = rare_event_interval(block_sums((~alive).astype(float), blocks), 1.0)
         return replace(estimate, low=max(0.0, 1 - most / size), high=1 - least / size)
     return estimate
 
 
-def rate(amount: Floats, time: Floats, most: float = 1.0) -> Estimate:
+def rate(amount: Floats, time: Floats, most: float = 1.0, blocks: Blocks = None) -> Estimate:
     """An amount per unit of time over all runs, with the interval of a ratio of means.
 
     The ratio is linearised, and its t interval corrected for skewness. Where most amounts are 0 and fewer
     than `FEW` runs decide, it is that of rare events, each worth `most` while few were seen.
     """
     rarely = 2 * np.count_nonzero(amount) < len(amount)
-    estimate = Paired.ratio(amount, time).to_estimate(few=FEW if rarely else 0)
+    ratio = Paired.ratio(amount, time).by_block(blocks)
+    estimate = ratio.to_estimate(few=0)
     if math.isnan(estimate.value):
         return NOTHING
-    if not amount.any() or math.isnan(estimate.low):
-        least, greatest = (end / float(time.sum()) for end in rare_event_interval(amount, most))
-        return Estimate(estimate.value, least, greatest, estimate.error if amount.any() else math.nan)
+    if (
+        math.isnan(estimate.low) and (amount < 0).any()
+    ):  # amounts less their residuals are no counts of events
+        return estimate.within(0.0, math.inf)
+    if not amount.any() or math.isnan(estimate.low) or (rarely and ratio.deciding < FEW):
+        ends = rare_event_interval(block_sums(amount, blocks), most)
+        least, greatest = (end / float(time.sum()) for end in ends)
+        error = estimate.error if amount.any() else math.nan
+        return clustered_estimate(Estimate(estimate.value, least, greatest, error), ratio)
     return estimate.within(0.0, math.inf)  # no mean is negative
 
 

@@ -8,7 +8,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from analysis.quantities import HEADLINE_COLUMNS, KEPT, QUANTITIES
+from analysis.quantities import HEADLINE_COLUMNS, KEPT, QUANTITIES, YEAR_RESIDUAL
 from analysis.quantities import RESIDUAL_COLUMNS as RESIDUALS
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
@@ -22,6 +22,7 @@ from experiments.folder import (
     read_provenance,
     scan_ledger,
 )
+from experiments.parameter_sets import COLUMN as PARAMETER_SET
 from experiments.plan import PROVENANCE, STUDY_FILE
 from experiments.store import Fault, Report, inspect_folder, load
 from experiments.study import Study, stored_study
@@ -113,6 +114,8 @@ def run_columns(study: Study, *more: str) -> tuple[str, ...]:
         *HEADLINE_COLUMNS,
         *QUANTITIES[KEPT].columns,
         *RESIDUALS,
+        YEAR_RESIDUAL,
+        PARAMETER_SET,
         *study.varied(),
         *study.outcomes,
         *more,

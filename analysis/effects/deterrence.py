@@ -25,15 +25,19 @@ from analysis.estimates import (
     FEW,
     NO_INTERVAL,
     NOTHING,
+    Blocks,
     Estimate,
     Floats,
     Paired,
+    block_sums,
+    clustered_estimate,
     rare_event_interval,
 )
 from analysis.quantities import (
     MOST_PER_EXCHANGE,
     RESIDUALS,
     WarRisk,
+    blocks_of,
     compensated,
     complete_in_all,
     improvement_sign,
@@ -79,6 +83,7 @@ def relative_fall(
     bounded: bool | None = None,
     few: int = 0,
     confidence: float = CONFIDENCE,
+    blocks: Blocks = None,
 ) -> Estimate:
     """The effect 1 - mean(treated) / mean(control), paired, with its interval.
 
@@ -90,6 +95,8 @@ def relative_fall(
         Whether the mean cannot be negative, so that the effect is at most 1; by default, where no run is.
     few
         Fewest deciding pairs for which there is an interval.
+    blocks
+        The block of each replication (`analysis.quantities.blocks_of`), here and in the functions below.
 
     Returns
     -------
@@ -101,15 +108,20 @@ def relative_fall(
     size = len(control)
     if size and bool(np.array_equal(treated, control)):
         return Estimate(0.0, 0.0, 0.0, 0.0)
-    fall = 1 - Paired.ratio(treated, control)
+    fall = 1 - Paired.ratio(treated, control).by_block(blocks)
     if size < 2 or not treated.any():
-        return Estimate(float(fall.value), math.nan, math.nan, math.nan)
+        return clustered_estimate(Estimate(float(fall.value), math.nan, math.nan, math.nan), fall)
     most = 1.0 if (float(np.min(treated)) >= 0 if bounded is None else bounded) else math.inf
     return replace(fall, most=most).to_estimate(confidence, few)
 
 
 def effect_part(
-    upper: Floats, lower: Floats, control: Floats, few: int = 0, confidence: float = CONFIDENCE
+    upper: Floats,
+    lower: Floats,
+    control: Floats,
+    few: int = 0,
+    confidence: float = CONFIDENCE,
+    blocks: Blocks = None,
 ) -> Estimate:
     """A part of the effect, (mean(upper) - mean(lower)) / mean(control), paired, with its interval.
 
@@ -122,17 +134,20 @@ def effect_part(
     """
     if len(control) and bool(np.array_equal(upper, lower)):
         return Estimate(0.0, 0.0, 0.0, 0.0)
-    return Paired.ratio(upper - lower, control).to_estimate(confidence, few)
+    return Paired.ratio(upper - lower, control).by_block(blocks).to_estimate(confidence, few)
 
 
 def added_risk(
-    treated: NDArray[np.bool_], control: NDArray[np.bool_], confidence: float = CONFIDENCE
+    treated: NDArray[np.bool_],
+    control: NDArray[np.bool_],
+    confidence: float = CONFIDENCE,
+    blocks: Blocks = None,
 ) -> Estimate:
     """The paired difference of two proportions, with the adjusted Wald interval.
 
     One run is added to each of the two cells in which the arms differ, and two to their number, as Bonett
     and Price (2012, Journal of Educational and Behavioral Statistics 37: 479-488) advise; the interval stays
-    honest where there are few or no wars.
+    honest where there are few or no wars. Blocks widen it by the design effect.
 
     Parameters
     ----------
@@ -146,12 +161,18 @@ def added_risk(
     only_control = int(np.count_nonzero(control & ~treated))
     high, low = (only_treated + 1) / (size + 2), (only_control + 1) / (size + 2)
     error = math.sqrt((high + low - (high - low) ** 2) / (size + 2))
-    reach = float(special.ndtri(0.5 + confidence / 2)) * error
+    pairs = Paired.mean(treated.astype(float) - control)
+    units = pairs.by_block(blocks)
+    widening = max(1.0, float(units.error / pairs.error)) if pairs.error > 0 else 1.0
+    reach = float(special.ndtri(0.5 + confidence / 2)) * error * widening
     difference = (only_treated - only_control) / size
-    return Estimate(difference, max(-1.0, high - low - reach), min(1.0, high - low + reach), error)
+    ends = max(-1.0, high - low - reach), min(1.0, high - low + reach)
+    return clustered_estimate(Estimate(difference, *ends, error), units)
 
 
-def added_war_risk(treated: WarRisk, control: WarRisk, confidence: float = CONFIDENCE) -> Estimate:
+def added_war_risk(
+    treated: WarRisk, control: WarRisk, confidence: float = CONFIDENCE, blocks: Blocks = None
+) -> Estimate:
     """The added risk of direct war, from `analysis.quantities.war_risk` of the same replications.
 
     Of chances it is the difference of their means, with a t interval corrected for skewness. Where fewer than `FEW`
@@ -160,18 +181,18 @@ def added_war_risk(treated: WarRisk, control: WarRisk, confidence: float = CONFI
     """
     above, below = treated.values, control.values
     if not treated.chances:
-        return added_risk(above > 0, below > 0, confidence)
+        return added_risk(above > 0, below > 0, confidence, blocks)
     if len(above) < 2:
         return NOTHING
     if np.array_equal(above, below) and above.any():
         return Estimate(0.0, 0.0, 0.0, 0.0)
-    difference = mean_difference(above, below, FEW, confidence)
-    if math.isnan(difference.low) or difference.error == 0:
+    units = Paired.mean(above - below).by_block(blocks)
+    difference, one_sided = units.to_estimate(confidence), not below.any() or not above.any()
+    if math.isnan(difference.low) or difference.error == 0 or (one_sided and units.deciding < FEW):
         low = high = math.nan
-        if not below.any() or not above.any():
-            low, high = (
-                end / len(above) for end in rare_event_interval(above + below, MOST_PER_EXCHANGE, confidence)
-            )
+        if one_sided and not units.too_few_blocks:
+            ends = rare_event_interval(block_sums(above + below, blocks), MOST_PER_EXCHANGE, confidence)
+            low, high = (end / len(above) for end in ends)
         difference = (
             replace(difference, low=-high, high=-low)
             if below.any()
@@ -181,12 +202,12 @@ def added_war_risk(treated: WarRisk, control: WarRisk, confidence: float = CONFI
 
 
 def mean_difference(
-    treated: Floats, control: Floats, few: int = 0, confidence: float = CONFIDENCE
+    treated: Floats, control: Floats, few: int = 0, confidence: float = CONFIDENCE, blocks: Blocks = None
 ) -> Estimate:
     """The paired difference of means, e.g. of restricted mean survival; t interval corrected for skewness."""
     if len(control) < 2:
         return NOTHING
-    return Paired.mean(treated - control).to_estimate(confidence, few)
+    return Paired.mean(treated - control).by_block(blocks).to_estimate(confidence, few)
 
 
 def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> pd.DataFrame:
@@ -305,25 +326,28 @@ def arms_by_point(
 def effect_on(outcome: str, full: Runs, control: Runs) -> Estimate:
     """The effect on an outcome from the runs of the same replications under the framework and under observe-only."""
     treated, before = (compensated(rows, outcome) for rows in (full, control))
-    return relative_fall(treated, before, bounded=True if outcome in RESIDUALS else None, few=FEW)
+    bounded = True if outcome in RESIDUALS else None
+    return relative_fall(treated, before, bounded, FEW, blocks=blocks_of(full))
 
 
 def days_gained(full: Runs, control: Runs) -> Estimate:
     """Days that the framework adds to the mean time to the ending, within the horizon."""
     days, before = (compensated(rows, "days_survived") for rows in (full, control))
-    return mean_difference(days, before, few=FEW)
+    return mean_difference(days, before, FEW, blocks=blocks_of(full))
 
 
 def _effect_row(arms: dict[str, Runs], outcome: str) -> dict[str, float]:
     control, full = arms[OBSERVE_ONLY], arms[FULL]
     effect, wars, wars_before = effect_on(outcome, full, control), war_risk(full), war_risk(control)
-    parts = dict.fromkeys(PARTS, NOTHING)
+    parts, blocks = dict.fromkeys(PARTS, NOTHING), blocks_of(full)
     if not math.isnan(effect.value) and all(arm in arms for arm in NESTED):
         levels = [compensated(arms[arm], outcome) for arm in (OBSERVE_ONLY, *NESTED)]
-        falls = (effect_part(upper, lower, levels[0], few=FEW) for upper, lower in pairwise(levels))
+        falls = (
+            effect_part(upper, lower, levels[0], FEW, blocks=blocks) for upper, lower in pairwise(levels)
+        )
         parts = dict(zip(PARTS, falls, strict=True))
     days, days_before = (compensated(rows, "days_survived") for rows in (full, control))
-    gain, risk = days_gained(full, control), added_war_risk(wars, wars_before)
+    gain, risk = days_gained(full, control), added_war_risk(wars, wars_before, blocks=blocks)
     means = {"war": wars.values, "war_before": wars_before.values, "days": days, "days_before": days_before}
     row = {"effect": effect.value, "low": effect.low, "high": effect.high}
     row |= {"runs": len(days), "error": effect.error}
