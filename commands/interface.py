@@ -1,6 +1,7 @@
 """What ``import ceasefire`` offers a notebook or a script: the commands run and sweep as functions.
 
-Names, settings and defaults are those of the command line, and so are the results.
+Names, settings and defaults are those of the command line, and so are the results. NumPy, pandas and pathlib values
+are accepted wherever the built-in value is (`environment.plain_values`).
 """
 
 from __future__ import annotations
@@ -18,6 +19,7 @@ from commands.sweep import sweep_command
 from environment.errors import BadInput, nearest
 from environment.log import Row, record
 from environment.outcomes import Outcome
+from environment.plain_values import plain_arguments, plain_settings, whole_number
 from environment.sentences import story
 from experiments.scenario import Scenario, resolve
 from experiments.study import load_study
@@ -62,10 +64,11 @@ class Run:
         )
 
 
+@plain_arguments
 def run(
-    framework: str = "multi-tier",
-    scenario: str = "baseline",
-    settings: Mapping[str, Any] | None = None,
+    framework: str | Path = "multi-tier",
+    scenario: str | Path = "baseline",
+    settings: Mapping[str, Any] | pd.Series[Any] | None = None,
     *,
     days: float | None = None,
     seed: int = 1,
@@ -79,7 +82,7 @@ def run(
     framework, scenario
         A shipped name, or the path of a TOML file.
     settings
-        Values by key, as after ``--set``: ``{"reliability": 0.9}``.
+        Values by key, as after ``--set``: ``{"reliability": 0.9}``, or a row of a DataFrame.
     days
         Horizon in days; the scenario's by default.
     seed, replication
@@ -104,16 +107,15 @@ def run(
     if engine is not None and engine not in ENGINES:
         raise BadInput("engine", engine, " or ".join(ENGINES), nearest=nearest(engine, ENGINES))
     resolved = resolve(framework, scenario, settings, days)
-    _check_integer("seed", seed, 64)
-    _check_integer("replication", replication, 32)
+    seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
     rows, outcomes = run_engine(resolved, seed, replication, engine)
     return Run(resolved, outcomes, rows)
 
 
 def build(
-    framework: str = "multi-tier",
-    scenario: str = "baseline",
-    settings: Mapping[str, Any] | None = None,
+    framework: str | Path = "multi-tier",
+    scenario: str | Path = "baseline",
+    settings: Mapping[str, Any] | pd.Series[Any] | None = None,
     *,
     days: float | None = None,
     seed: int = 1,
@@ -131,15 +133,14 @@ def build(
     from experiments.compose import compose
 
     resolved = resolve(framework, scenario, settings, days)
-    _check_integer("seed", seed, 64)
-    _check_integer("replication", replication, 32)
-    return compose(resolved, seed, replication)
+    return compose(resolved, whole_number("seed", seed, 64), replication)
 
 
+@plain_arguments
 def sweep(
     study: str | Path,
     out: str | Path | None = None,
-    settings: Mapping[str, Any] | None = None,
+    settings: Mapping[str, Any] | pd.Series[Any] | None = None,
     *,
     runs: int | None = None,
     seed: int | None = None,
@@ -186,17 +187,12 @@ def sweep(
     folder = sweep_command(
         str(study),
         out=out,
-        settings=settings,
+        settings=plain_settings(settings),
         runs=runs,
-        seed=seed,
-        workers=workers,
+        seed=None if seed is None else whole_number("seed", seed, 64),
+        workers=None if workers is None else whole_number("workers", workers, least=1),
         resume=resume,
         split=split,
         form="silent",
     )
     return Results(folder)
-
-
-def _check_integer(name: str, value: int, bits: int) -> None:
-    if isinstance(value, bool) or not isinstance(value, int) or not 0 <= value < 2**bits:
-        raise BadInput(name, value, f"a whole number from 0 to 2**{bits} - 1")

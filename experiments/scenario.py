@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import cache, cached_property, lru_cache
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 from unicodedata import normalize
 
 from agents import cast  # noqa: F401 - the parties, which may bring parameters
@@ -21,8 +21,12 @@ from environment.compiled_scenario import World
 from environment.errors import BadInput, nearest
 from environment.frameworks import Framework
 from environment.parameters import COMBINED, PARTNERS, Value, defaults, schema
+from environment.plain_values import plain, plain_settings
 from environment.toml_files import is_toml, read_toml, user_path
 from experiments.keys import nearest_key, patched
+
+if TYPE_CHECKING:
+    import pandas as pd
 
 SHIPPED = Path(__file__).parent / "scenarios"
 KEYS = ("name", "title", "summary", "set")
@@ -101,9 +105,9 @@ def title_and_summary(name: str) -> tuple[str, str]:
 
 
 def resolve(
-    framework: str | Framework | Mapping[str, Any] = "multi-tier",
-    scenario: str | Mapping[str, Any] = "baseline",
-    settings: Mapping[str, Any] | None = None,
+    framework: str | Path | Framework | Mapping[str, Any] = "multi-tier",
+    scenario: str | Path | Mapping[str, Any] = "baseline",
+    settings: Mapping[str, Any] | pd.Series[Any] | None = None,
     days: float | None = None,
 ) -> Scenario:
     """Turn names and settings into a scenario.
@@ -125,25 +129,32 @@ def resolve(
         An unknown name or key, or a value that is not allowed.
     """
     name, patch, where = read_patch(scenario)
-    changes = dict(settings or {})
+    changes, days = plain_settings(settings), plain(days)
     own = _split(patch)
     requested = _split(changes)
     values = patched(patched(defaults(), own[1], where), requested[1], "--set")
     if days is not None:
         values = patched(values, {"scenario.days": days}, "--days")
         changes["scenario.days"] = days
-    if isinstance(framework, Framework):
-        table = frameworks.to_mapping(framework)
-        law = frameworks.from_mapping(table, f"framework {framework.name}", own[0] | requested[0], _states())
-    elif not isinstance(framework, str):
-        where = f"framework {framework.get('name', '')}"
-        law = frameworks.from_mapping(framework, where, own[0] | requested[0], _states())
-    elif framework in frameworks.shipped():
-        law = _shipped_law(framework, _Patch.from_changes(own[0] | requested[0]))
-    else:
-        law = frameworks.load(framework, own[0] | requested[0], known_states=_states())
+    law = _read_framework(plain(framework), own[0] | requested[0])
     _check_hours(law, values)
     return Scenario(name, law, changes, values)
+
+
+def _read_framework(framework: object, changes: Mapping[str, Any]) -> Framework:
+    """Return a framework, given as for `resolve`, with changes applied."""
+    if isinstance(framework, Framework):
+        framework = frameworks.to_mapping(framework)
+    if isinstance(framework, Mapping):
+        return frameworks.from_mapping(
+            framework, f"framework {framework.get('name', '')}", changes, _states()
+        )
+    if not isinstance(framework, str):
+        allowed = f"one of {', '.join(frameworks.shipped())}, or the path of a .toml file"
+        raise BadInput("framework", framework, allowed)
+    if framework in frameworks.shipped():
+        return _shipped_law(framework, _Patch.from_changes(changes))
+    return frameworks.load(framework, changes, known_states=_states())
 
 
 @dataclass(frozen=True)
@@ -255,10 +266,16 @@ def _check_hours(law: Framework, values: Mapping[str, Value]) -> None:
             )
 
 
-def read_patch(scenario: str | Mapping[str, Any]) -> tuple[str, dict[str, Any], str]:
+def read_patch(scenario: str | Path | Mapping[str, Any]) -> tuple[str, dict[str, Any], str]:
     """Name, flat patch and origin of a scenario, given as for `resolve`."""
+    scenario = plain(scenario)
+    if isinstance(scenario, Mapping) and {"name", "set"} <= scenario.keys():
+        return scenario["name"], plain_settings(scenario["set"]), f"scenario {scenario['name']}"
     if not isinstance(scenario, str):
-        return scenario["name"], dict(scenario["set"]), f"scenario {scenario['name']}"
+        allowed = (
+            f"one of {', '.join(shipped())}, or the path of a TOML file; pass parameter values as settings"
+        )
+        raise BadInput("scenario", scenario, allowed)
     path = SHIPPED / f"{scenario}.toml"
     if not path.is_file():
         path = user_path(scenario)

@@ -20,6 +20,7 @@ from environment import frameworks
 from environment.errors import BadInput, nearest
 from environment.formatting import as_kind, as_name, meant
 from environment.package_names import former_names
+from environment.plain_values import plain_arguments, plain_settings
 from environment.sourced import NOTHING
 from environment.toml_files import is_toml, read_toml, user_path
 from experiments.keys import unquote_number
@@ -93,14 +94,16 @@ def name_of(path: Path) -> str:
     return re.sub("[^a-z0-9]+", "-", path.stem.lower()).strip("-")[:64] or "study"
 
 
+@plain_arguments
 def parse_study(raw: Mapping[str, Any], where: str) -> Study:
-    """Check a study of plain values and fill in its defaults.
+    """Check a study and fill in its defaults.
 
     Parameters
     ----------
     raw
         What the TOML file holds. ``frameworks = [...]`` is short for a parameter ``framework``. Every key but
-        the design (`parameters`, `points`, `named` or `sample`) may be left out.
+        the design (`parameters`, `points`, `named` or `sample`) may be left out. Arrays and Series may stand for
+        lists, and a DataFrame for `points`.
     where
         File or option that the values came from, for the message.
 
@@ -153,7 +156,7 @@ def override(study: Study, where: str, **changes: Any) -> Study:
         Fields by name; None leaves a field as it is. A number of runs, and a sample, replace the study's precision.
     """
     fields = {key: value for key, value in changes.items() if value is not None}
-    fields["settings"] = {**study.settings, **flatten(fields.get("settings", {}))}
+    fields["settings"] = {**study.settings, **flatten(plain_settings(fields.get("settings")))}
     own = study.model_dump(exclude_none=True, mode="json")
     if {"runs", "sample"} & fields.keys():
         own.pop("precision", None)

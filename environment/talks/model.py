@@ -19,6 +19,7 @@ from numpy.typing import NDArray
 from environment.basics import Agenda, Entry
 from environment.log import VENUES, Event, Row, europe, usa
 from environment.parameters import Value
+from environment.plain_values import plain, plain_settings, whole_number
 from environment.rules import draws
 from environment.rules.draws import DAY, HOUR, exponential, milliseconds, normal, uniforms
 from environment.rules.incidents import ground_tempo
@@ -48,9 +49,10 @@ class ClockworkModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
     """
 
     def __init__(self, seed: int, replication: int, keep_log: bool, heartbeat: bool) -> None:
+        seed = whole_number("seed", seed, 64)
         super().__init__(rng=seed)
         self.key0, self.key1 = seed & 0xFFFFFFFF, seed >> 32
-        self.replication = replication
+        self.replication = whole_number("replication", replication)
         self.agenda = Agenda()
         self.log: list[Row] = []
         self.keep_log = keep_log
@@ -387,6 +389,8 @@ class TalksModel(ClockworkModel):
         heartbeat: bool = False,
     ) -> None:
         super().__init__(seed, replication, keep_log, heartbeat)
+        values, number = plain_settings(values), whole_number("number", number)
+        start, horizon, exhaustion = plain((start, horizon, exhaustion))
         self.space, self.values, self.front, self.number = space, values, front, number
         self.now = self.booked = self.start = start
         self.deadline = start + milliseconds(24.0 * float(values["talks.deadline_days"]))

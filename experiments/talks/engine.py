@@ -12,6 +12,7 @@ from agents.talks.preferences import REFUSED, admitted_by_europe, admitted_by_us
 from environment.compiler.kernel import ROOT, files_digest, rule_sources
 from environment.log import TALKS_ENDINGS, Row
 from environment.outcomes import Outcome
+from environment.plain_values import whole_number
 from environment.rules.draws import DAY
 from environment.talks.model import AGREED
 from environment.talks.packages import EUROPE, PRINCIPALS, RUSSIA, UKRAINE, US, issues, options_of
@@ -272,6 +273,7 @@ def course(
     told
         Hears of progress.
     """
+    seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
     return unfold(setting, worth_of(setting), TRUCES[engine], seed, replication, keep_log, told)
 
 

@@ -11,11 +11,13 @@ from typing import TYPE_CHECKING, Any
 
 from environment import frameworks
 from environment.errors import BadInput, nearest
+from environment.formatting import as_kind
 from environment.frameworks import Framework
 from environment.package_names import former_names
 from environment.parameters import COMBINED, Value, patched
 from environment.parameters import schema as ceasefire_schema
 from environment.parameters import schema as schema_of_talks
+from environment.plain_values import plain_arguments, plain_settings
 from environment.talks.packages import Option, Space, issue_of, issues, options_of, schema, space, values
 from experiments.engines import custom_parties
 from experiments.scenario import Scenario, resolve
@@ -123,6 +125,7 @@ class _Named:
     name: str
 
 
+@plain_arguments
 def resolve_talks(
     framework: str = "multi-tier",
     scenario: str = "baseline",
@@ -147,7 +150,7 @@ def resolve_talks(
     BadInput
         An unknown key, a value that is not allowed, or a key of the framework, which the terms decide.
     """
-    given = dict(settings or {})
+    given = plain_settings(settings)
     if days is not None:
         given["talks.horizon_days"] = days
     ours = {key: _as_text(key, value) for key, value in given.items() if key in schema()}
@@ -180,7 +183,9 @@ def resolve_talks(
 
 def _as_text(key: str, value: Any) -> Any:
     """Options that look like numbers, as a study file may have them, are names all the same."""
-    return str(value) if key.startswith("table.") and isinstance(value, int) else value
+    if key.startswith("table.") and isinstance(value, int | float):
+        return str(as_kind(int, value))
+    return value
 
 
 def _check_clock(values: Mapping[str, Value]) -> None:
