@@ -9,11 +9,12 @@ from collections.abc import Collection, Mapping
 from pathlib import Path
 
 from environment.errors import BadInput
+from experiments.copied_files import is_system_file
 from experiments.folder import move, sync
 
 
 def refuse_others(out: Path, names: Collection[str] | None, allowed: str) -> None:
-    """Refuse to replace anything but an earlier folder of the same kind.
+    """Refuse to replace anything but an earlier folder of the same kind; system files such as .DS_Store do not count.
 
     Parameters
     ----------
@@ -29,13 +30,13 @@ def refuse_others(out: Path, names: Collection[str] | None, allowed: str) -> Non
     """
     if out.is_symlink() or (out.exists() and not out.is_dir()):
         raise BadInput("--out", str(out), f"{allowed} (this is a file or a link; nothing was written)")
-    if not out.is_dir() or not any(out.iterdir()):
+    if not out.is_dir() or all(map(is_system_file, out.iterdir())):
         return
     if names is None:
         raise BadInput("--out", str(out), f"{allowed} (this one is of something else; nothing was written)")
     for path in sorted(out.rglob("*")):
         name = path.relative_to(out).as_posix()
-        if path.is_symlink() or not (path.is_dir() or name in names):
+        if path.is_symlink() or not (path.is_dir() or name in names or is_system_file(path)):
             what = "a link" if path.is_symlink() else "none of its files"
             raise BadInput(
                 "--out", str(out), f"{allowed} and nothing else ({name} is {what}; nothing was written)"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -13,17 +13,18 @@ from analysis.quantities import RESIDUAL_COLUMNS as RESIDUALS
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
 from experiments.folder import (
-    FAILURES,
     LEDGER,
     RUNS,
     LedgerEntry,
     describe_damage,
     describe_holder,
+    is_derived,
     read_provenance,
     scan_ledger,
 )
 from experiments.plan import PROVENANCE, STUDY_FILE
-from experiments.store import Fault, Report, inspect_folder, load
+from experiments.progress import say
+from experiments.store import MOVE, REPORT, TORN, Fault, Report, folder_advice, inspect_folder, load
 from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:
@@ -31,7 +32,6 @@ if TYPE_CHECKING:
 
 FIXED = ("framework", "arm", "point", "baseline", "replication", "status", "ending", "days_survived")
 """Columns of every run that say what it is and how it ended."""
-ROOM = "report/"
 
 
 @dataclass(frozen=True)
@@ -48,6 +48,8 @@ class ResultsFolder:
         The ledger, by file name.
     missing
         Describes what is missing; empty for a complete folder.
+    changed
+        Derived files, such as tables, that have changed or are missing and are therefore not used.
     """
 
     folder: Path
@@ -55,6 +57,7 @@ class ResultsFolder:
     provenance: Mapping[str, Any]
     entries: Mapping[str, LedgerEntry]
     missing: str = ""
+    changed: tuple[str, ...] = ()
 
     @property
     def seed(self) -> int:
@@ -70,6 +73,17 @@ class ResultsFolder:
     def groups(self) -> list[dict[str, Any]]:
         """The scenarios in order: ``group, arm, point`` (None under observe-only), ``digest``."""
         return [dict(group) for group in self.provenance["scenarios"]]
+
+    def has_intact(self, name: str) -> bool:
+        """Return whether the folder has a file as the sweep wrote it. Check this before reading a derived file."""
+        return name in self.entries and describe_damage(self.folder, self.entries[name]) is None
+
+    def describe_changed(self) -> str:
+        """Return a note on the derived files that are not used; empty if there are none."""
+        if not self.changed:
+            return ""
+        names = ", ".join(self.changed)
+        return f"The runs are intact. These files have changed or are missing, and are not used: {names}."
 
     def baseline_of(self, point: int) -> int:
         """Number of the observe-only scenario that a design point is compared with."""
@@ -125,7 +139,9 @@ def group_of(name: str) -> int:
     return int(Path(name).stem.partition("-")[0])
 
 
-def open_results(folder: Path, partial: bool | None = None, *, runs_alone: bool = False) -> ResultsFolder:
+def open_results(
+    folder: Path, partial: bool | None = None, *, runs_alone: bool = False, strict: bool = False
+) -> ResultsFolder:
     """Check a results folder and open it; reports and analyses of stored runs begin here.
 
     Parameters
@@ -135,6 +151,9 @@ def open_results(folder: Path, partial: bool | None = None, *, runs_alone: bool 
         choice.
     runs_alone
         Whether the runs are enough: `experiments.sweep.run_sweep` by itself writes no effect.csv.
+    strict
+        Whether to refuse a folder whose derived files have changed. By default they are named on standard error and
+        not used.
 
     Errors
     ------
@@ -148,7 +167,13 @@ def open_results(folder: Path, partial: bool | None = None, *, runs_alone: bool 
     report = inspect_folder(folder)
     if report.being_written:
         raise FolderInUse(describe_holder(folder))
-    return open_unchecked(folder, _refuse_damage(folder, report, partial, runs_alone))
+    faults = [fault for fault in report.faults if _matters(fault)]
+    _refuse_damage(folder, [fault for fault in faults if strict or not is_derived(fault.file)])
+    stored = open_unchecked(folder, _describe_missing(folder, report, partial, runs_alone))
+    stored = replace(stored, changed=tuple(fault.file for fault in faults))
+    if stored.changed:
+        say(f"{folder}: {stored.describe_changed()}")
+    return stored
 
 
 def open_unchecked(folder: Path, missing: str = "") -> ResultsFolder:
@@ -167,16 +192,16 @@ def open_unchecked(folder: Path, missing: str = "") -> ResultsFolder:
     for name in (STUDY_FILE, PROVENANCE):
         fault = describe_damage(folder, entries[name]) if name in entries else "is not in the ledger"
         if fault:
-            raise CeasefireError(f"{folder / name} {fault}")
+            repair = folder_advice(folder).repair(name if name in entries else LEDGER)
+            raise CeasefireError(f"{folder / name} {fault}. What to do: {repair}")
     provenance = read_provenance(folder)
     if provenance is None:
         raise CeasefireError(f"{folder / PROVENANCE} does not say of which sweep the folder is")
     return ResultsFolder(folder, stored_study(folder), provenance, entries, missing)
 
 
-def _refuse_damage(folder: Path, report: Report, partial: bool | None, runs_alone: bool) -> str:
-    """What is missing, in words; anything worse is an error."""
-    faults = [fault for fault in report.faults if _matters(fault)]
+def _refuse_damage(folder: Path, faults: list[Fault]) -> None:
+    """Raise an error that names the first fault, if there is one."""
     if faults:
         first = faults[0]
         more = f" (and {len(faults) - 1} more faults)" if len(faults) > 1 else ""
@@ -184,21 +209,24 @@ def _refuse_damage(folder: Path, report: Report, partial: bool | None, runs_alon
             f"{folder} is damaged: {first.file} {first.what}{more}. What to do: {first.do}; "
             "`ceasefire verify` lists every fault"
         )
-    if report.complete or (runs_alone and report.shards == report.expected):
+
+
+def _describe_missing(folder: Path, report: Report, partial: bool | None, runs_alone: bool) -> str:
+    """Return how far an unfinished sweep got, or raise an error if it may not be read; empty for a finished one."""
+    if report.finished or (runs_alone and report.shards == report.expected):
         return ""
     of = "an unknown number" if report.expected is None else str(report.expected)
     progress = f"{report.shards} of {of} shards are stored"
     if not partial:
-        or_else = "" if partial is None else ", or report the stored ones with --partial"
-        raise CeasefireError(
-            f"{folder} is incomplete: {progress}. Resume it (ceasefire sweep ... --resume){or_else}"
-        )
+        advice = folder_advice(folder)
+        or_else = "" if partial is None else f", or {advice.report(partial=True)} to report the stored runs"
+        raise CeasefireError(f"{folder} is incomplete: {progress}. What to do: {advice.finish()}{or_else}")
     return progress
 
 
 def _matters(fault: Fault) -> bool:
-    """Whether a report rests on the file: it draws figures again, and reads no file that is not of the sweep."""
-    if fault.file == LEDGER or fault.file.startswith((RUNS + "/", FAILURES + "/")):
-        return True
-    ours = fault.file.endswith((".csv", ".toml", ".json", ".parquet")) and not fault.file.startswith(ROOM)
-    return ours and fault.what != "is not of a sweep"
+    """Return whether a fault concerns a file of the sweep, rather than its report or a file that was added.
+
+    A truncated last line of the ledger does not count, because the file that it named has a fault of its own.
+    """
+    return fault.do != MOVE and fault.what != TORN and fault.file.partition("/")[0] != REPORT

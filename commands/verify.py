@@ -23,7 +23,7 @@ class DamagedResults(CeasefireError):
 
 def verify_command(folder: str, form: str = "text") -> None:
     """Check a results folder and say what is wrong with it."""
-    from experiments.store import inspect_folder
+    from experiments.store import folder_advice, inspect_folder
 
     report = inspect_folder(Path(folder))
     provenance = read_provenance(Path(folder))
@@ -37,8 +37,8 @@ def verify_command(folder: str, form: str = "text") -> None:
         print(
             f"{report.files} files are what was written, with {report.rows} runs in {report.shards} shards."
         )
-        if not report.complete:
-            print(_shortfall(report))
+        if not report.finished and (report.expected is not None or not report.faults):
+            print(_shortfall(report, folder_advice(Path(folder)).finish()))
         if origin:
             print(origin)
     if report.faults or not report.complete:
@@ -52,8 +52,8 @@ def _verdict(report: Report) -> str:
     return "whole" if report.complete else "incomplete"
 
 
-def _shortfall(report: Report) -> str:
-    do = "a sweep is writing it just now" if report.being_written else "--resume continues it"
+def _shortfall(report: Report, advice: str) -> str:
+    do = "a sweep is writing it just now" if report.being_written else advice
     if report.expected is None:
         return f"incomplete: {report.shards} shards, of how many is not known; {do}"
     if report.shards == report.expected:

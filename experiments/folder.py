@@ -22,6 +22,8 @@ from typing import Any, Self
 from filelock import FileLock, Timeout, lock_descriptor
 
 from environment.errors import BadInput, CeasefireError, FolderInUse
+from experiments.copied_files import contents, is_system_file, original_bytes
+from experiments.identity import is_reproducible
 from experiments.study import Study
 
 # -- Who may write into a results folder: one process at a time --------------------------------
@@ -234,17 +236,25 @@ def read_ledger(folder: Path) -> dict[str, LedgerEntry]:
     return scan.entries
 
 
+def is_derived(name: str) -> bool:
+    """Return whether a file is a product of a sweep, such as a table or a figure, that its runs can be read without."""
+    needed = name in ("study.toml", "provenance.json", UKRAINE_ACTS_RUNS) or name.startswith(RUNS + "/")
+    return not needed and NAME.fullmatch(name) is not None
+
+
 def describe_damage(folder: Path, entry: Mapping[str, Any]) -> str | None:
-    """Describe the damage of the file that an entry names; None if it is intact."""
+    """Describe the damage of the file that an entry names; None if it is intact, apart from line ends."""
     try:
         data = (folder / entry["name"]).read_bytes()
     except FileNotFoundError:
         return "is missing"
     except OSError as error:
         return f"cannot be read ({error.strerror})"
-    if hashlib.sha256(data).hexdigest() != entry["sha256"]:
-        return f"is damaged: its {len(data)} bytes are not those in the ledger"
-    return None
+    if original_bytes(entry["name"], data, entry["sha256"]) is not None:
+        return None
+    if is_derived(entry["name"]):
+        return "has changed since it was written"
+    return f"is damaged: its {len(data)} bytes are not those in the ledger"
 
 
 def _is_entry(entry: LedgerEntry) -> bool:
@@ -328,13 +338,15 @@ def check_folder(folder: Path, resume: bool = False, ours: bool = False) -> None
         raise foreign_lease_error(folder)
     if not ours and is_locked(folder):
         raise FolderInUse(describe_holder(folder))
-    if {path.name for path in folder.iterdir()} <= {LEASE}:
+    if {path.name for path in contents(folder)} <= {LEASE}:
         return
     _check_subfolders(folder)
     if not is_ours(folder):
         raise BadInput("--out", str(folder), allowed + " (this one holds other files; nothing was written)")
     if not resume:
-        hint = " (this one holds files of a sweep; nothing was written; --resume continues it)"
+        provenance = read_provenance(folder)
+        advice = "; --resume continues it" if provenance is None or is_reproducible(provenance) else ""
+        hint = f" (this one holds files of a sweep; nothing was written{advice})"
         raise BadInput("--out", str(folder), allowed + hint)
 
 
@@ -348,16 +360,24 @@ def is_ours(folder: Path) -> bool:
         return True
     if read_provenance(folder):
         return True
-    names = {path.name for path in folder.iterdir()}
-    if (folder / PARTS).is_dir() and all(map(_is_part, (folder / PARTS).iterdir())):
+    names = {path.name for path in contents(folder)}
+    if (folder / PARTS).is_dir() and all(map(_is_part, contents(folder / PARTS))):
         return names - {PARTS} <= (BEGINNING if TEMPORARY in names else {LEASE}) and lease_is_ours(folder)
     return names <= BEGINNING and bool(names & {LEASE, LEDGER, TEMPORARY}) and lease_is_ours(folder)
 
 
 def part_folders(folder: Path) -> list[Path]:
     """The folders of the parts that wait to be joined."""
-    parts = filter(_is_part, sorted((folder / PARTS).glob("*")))
-    return [part for part in parts if not any(part.iterdir()) or is_ours(part)]
+    parts = filter(_is_part, contents(folder / PARTS))
+    return [part for part in parts if not contents(part) or is_ours(part)]
+
+
+def remove_if_empty(folder: Path) -> None:
+    """Remove a folder if it holds nothing but system files."""
+    with suppress(OSError):  # another process may be adding to it
+        for path in filter(is_system_file, list(folder.iterdir())):
+            path.unlink()
+        folder.rmdir()
 
 
 def _is_part(path: Path) -> bool:
@@ -463,6 +483,7 @@ def store_files(folder: Path, files: Mapping[str, bytes]) -> None:
         if known == hashlib.sha256(data).hexdigest() and target.is_file() and target.read_bytes() == data:
             continue
         target.parent.mkdir(parents=True, exist_ok=True)
+        (folder / TEMPORARY).mkdir(exist_ok=True)  # Git drops empty folders
         append_entry(folder, name, 0, write_atomically(folder, name, data))
 
 

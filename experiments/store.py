@@ -12,7 +12,7 @@
 
 A shard is written under a temporary name, flushed and renamed into place, and only then entered
 in the ledger by the one coordinator; a reader goes by the ledger. Rows hold nothing that could differ
-between two runs of the same study.
+between two runs of the same study. Changed line ends and system files are not damage (`experiments.copied_files`).
 """
 
 from __future__ import annotations
@@ -27,6 +27,8 @@ from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, CeasefireError
+from experiments.advice import Advice, advice_for
+from experiments.copied_files import contents, is_ignored, original_bytes
 from experiments.design import pieces, round_bounds, shard_name
 from experiments.folder import (
     BESIDE,
@@ -211,6 +213,8 @@ def manifest_flaws(folder: Path, results: str) -> Iterator[tuple[str, str]]:
             yield f"{REPORT}/{name}", flaw
     for path in sorted(folder.rglob("*")):
         name = PurePosixPath(path.relative_to(folder)).as_posix()
+        if any(map(is_ignored, (path, *map(folder.joinpath, PurePosixPath(name).parents[:-1])))):
+            continue
         if (path.is_symlink() or not path.is_dir()) and name != MANIFEST and name not in manifest["files"]:
             yield f"{REPORT}/{name}", "is not in the report's manifest"
 
@@ -222,7 +226,7 @@ def _flaw(path: Path, digest: str) -> str | None:
         return "is missing"
     except OSError as error:
         return f"cannot be read ({error.strerror})"
-    return None if hashlib.sha256(data).hexdigest() == digest else "differs from the report's manifest"
+    return "differs from the report's manifest" if original_bytes(path.name, data, digest) is None else None
 
 
 # -- Checks a results folder against its checksums and its design; changes nothing -------------
@@ -230,13 +234,8 @@ def _flaw(path: Path, digest: str) -> str | None:
 EFFECT, TALKS, FIGURES = "effect.csv", "talks.csv", "figures"
 FILES = {STUDY_FILE, PROVENANCE, *BESIDE, *(f"{name}.csv" for name in TABLES)}
 KNOWN = {*SUBFOLDERS, LEDGER, LEASE, REPORT}
-UNKNOWN = {
-    RUNS: "continue with --resume, which restores it or sets it aside",
-    FAILURES: "continue with --resume, which restores it or sets it aside",
-    FIGURES: "continue with --resume; if it is still unknown then, move it elsewhere",
-}
-AGAIN = "make it again with `ceasefire report`, and move elsewhere what is not of it"
-RESUME = "continue with --resume, which restores it"
+MOVE = "move it elsewhere"
+TORN = "its last line is cut short"
 
 
 @dataclass(frozen=True)
@@ -250,7 +249,10 @@ class Fault:
 
 @dataclass
 class Report:
-    """What was found: files and rows that are whole, faults, shards there and shards in the design."""
+    """What was found: files and rows that are whole, faults, shards there and shards in the design.
+
+    A folder is `finished` if its sweep has written every file, and `complete` if the required ones are also intact.
+    """
 
     files: int = 0
     rows: int = 0
@@ -259,6 +261,21 @@ class Report:
     expected: int | None = None
     complete: bool = False
     being_written: bool = False
+    finished: bool = False
+
+
+def folder_advice(folder: Path) -> Advice:
+    """Return how a results folder can be repaired or finished."""
+    return _advice(folder, scan_ledger(folder).entries if (folder / LEDGER).is_file() else {})
+
+
+def _advice(folder: Path, entries: Mapping[str, LedgerEntry]) -> Advice:
+    def is_unusable(name: str) -> bool:
+        return (
+            bool(describe_damage(folder, entries[name])) if name in entries else not (folder / name).is_file()
+        )
+
+    return advice_for(folder, set(filter(is_unusable, (STUDY_FILE, PROVENANCE))))
 
 
 def inspect_folder(folder: Path) -> Report:
@@ -273,39 +290,36 @@ def inspect_folder(folder: Path) -> Report:
         raise BadInput("DIR", str(folder), "a results folder (one with a ledger of ours)")
     report = Report(being_written=is_locked(folder))
     scan = scan_ledger(folder) if (folder / LEDGER).is_file() else Scan()
+    advice = _advice(folder, scan.entries)
     report.faults += [
-        Fault(
-            LEDGER,
-            f"line {number} is damaged",
-            "continue with --resume, which restores the file that it named",
-        )
-        for number in scan.damaged
+        Fault(LEDGER, f"line {number} is damaged", advice.repair(LEDGER)) for number in scan.damaged
     ]
     if scan.torn and not report.being_written:
-        report.faults.append(
-            Fault(LEDGER, "its last line is cut short", "continue with --resume, which removes it")
-        )
+        report.faults.append(Fault(LEDGER, TORN, advice.repair(LEDGER)))
     names = if_long(sorted(scan.entries), "checking files", "file")
-    intact = {name for name in names if _check_file(folder, scan.entries[name], report)}
-    _check_design(folder, scan.entries, intact, report)
-    _check_report(folder, scan.entries, report)
+    intact = {name for name in names if _check_file(folder, scan.entries[name], report, advice)}
+    _check_design(folder, scan.entries, intact, report, advice)
+    _check_report(folder, scan.entries, report, advice)
     return report
 
 
-def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Report) -> None:
+def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Report, advice: Advice) -> None:
     """Hold the report, where one was made, against its own manifest and against the runs that are stored now."""
-    if (folder / REPORT).exists() or (folder / REPORT).is_symlink():
-        flaws = manifest_flaws(folder / REPORT, results_digest(entries))
-        report.faults += [Fault(name, what, AGAIN) for name, what in flaws]
+    place = folder / REPORT
+    if place.is_symlink() or place.is_file() or contents(place):
+        again = f"move {place} elsewhere, then {advice.report(partial=not report.finished)}"
+        report.faults += [
+            Fault(name, what, again) for name, what in manifest_flaws(place, results_digest(entries))
+        ]
 
 
-def _check_file(folder: Path, entry: LedgerEntry, report: Report) -> bool:
+def _check_file(folder: Path, entry: LedgerEntry, report: Report, advice: Advice) -> bool:
     name = entry["name"]
     fault = describe_damage(folder, entry)
     if fault is None and name.startswith(RUNS + "/"):
         fault = _unreadable(folder / name, entry["rows"])
     if fault:
-        report.faults.append(Fault(name, fault, RESUME))
+        report.faults.append(Fault(name, fault, advice.repair(name)))
         return False
     report.files += 1
     report.rows += entry["rows"]
@@ -323,54 +337,63 @@ def _unreadable(path: Path, rows: int) -> str | None:
     return None if table.num_rows == rows else f"has {table.num_rows} rows, the ledger says {rows}"
 
 
-def _check_design(folder: Path, entries: Mapping[str, LedgerEntry], intact: set[str], report: Report) -> None:
+def _check_design(
+    folder: Path, entries: Mapping[str, LedgerEntry], intact: set[str], report: Report, advice: Advice
+) -> None:
     """Compare the files with the design: which are missing, which do not belong."""
     origin = _read_origin(folder, entries)
     if origin is None and not report.being_written:
         report.faults += [
-            Fault(name, "is missing, so the design is unknown", RESUME)
+            Fault(name, "is missing, so the design is unknown", advice.repair(name))
             for name in (STUDY_FILE, PROVENANCE)
             if name not in entries and not (folder / name).exists()
         ]
         if {STUDY_FILE, PROVENANCE} <= intact:
-            report.faults.append(Fault(PROVENANCE, "does not say the design", RESUME))
+            report.faults.append(Fault(PROVENANCE, "does not say the design", advice.repair(PROVENANCE)))
     expected = list(_expected(*origin)) if origin else []
     shards: set[str] = set().union(*expected)
     designed = shards | {failure_file(Path(name).stem) for name in shards}
     if origin:
         report.faults += [
-            Fault(name, "is not of this design", "continue with --resume, which sets it aside")
+            Fault(name, "is not of this design", advice.repair(LEDGER))
             for name in sorted(entries)
             if name.startswith((RUNS + "/", FAILURES + "/")) and name not in designed
         ]
-    report.faults += _unknown(folder, entries, designed, report.being_written)
+    report.faults += _unknown(folder, entries, designed, report.being_written, advice)
     report.shards = sum(name.startswith(RUNS + "/") and (not origin or name in shards) for name in intact)
     if origin:
-        _check_complete(intact, origin[0], expected, report)
+        _check_complete(set(entries), intact, origin[0], expected, report)
 
 
 def _unknown(
-    folder: Path, entries: Mapping[str, LedgerEntry], designed: set[str], being_written: bool
+    folder: Path, entries: Mapping[str, LedgerEntry], designed: set[str], being_written: bool, advice: Advice
 ) -> Iterator[Fault]:
     """Files that are not in the ledger; while a sweep is writing, its own may not be in it yet."""
-    for path in sorted(folder.iterdir()):
+    for path in contents(folder):
         name = path.name
         if name in SUBFOLDERS and (path.is_symlink() or not path.is_dir()):
-            yield Fault(name, "is not a folder", "move it elsewhere")
+            yield Fault(name, "is not a folder", MOVE)
         elif name in FILES and name not in entries and not being_written:
-            yield Fault(name, "is not in the ledger", RESUME)
+            yield Fault(name, "is not in the ledger", advice.repair(LEDGER))
         elif name not in FILES and name not in KNOWN:
-            yield Fault(name, "is not of a sweep", "move it elsewhere")
+            yield Fault(name, "is not of a sweep", MOVE)
+    unknown_design = not designed  # then any shard may be the sweep's own
     for room in (RUNS, FAILURES, FIGURES):
         place = folder / room
-        for path in sorted(place.iterdir()) if place.is_dir() and not place.is_symlink() else ():
+        for path in () if place.is_symlink() else contents(place):
             name = f"{room}/{path.name}"
             if name in entries or (being_written and (name in designed or room == FIGURES)):
                 continue
-            yield Fault(name, "is not in the ledger", RESUME if name in designed else UNKNOWN[room])
+            yield Fault(
+                name,
+                "is not in the ledger",
+                advice.repair(LEDGER) if name in designed or (unknown_design and room != FIGURES) else MOVE,
+            )
 
 
-def _check_complete(intact: set[str], study: Study, expected: list[set[str]], report: Report) -> None:
+def _check_complete(
+    written: set[str], intact: set[str], study: Study, expected: list[set[str]], report: Report
+) -> None:
     """Check that shards and effects are complete; if precision decides, up to the last round of each scenario."""
     required = set().union(*expected)
     if study.precision is not None:
@@ -378,7 +401,7 @@ def _check_complete(intact: set[str], study: Study, expected: list[set[str]], re
     report.expected = len(required)
     required |= {EFFECT, TALKS} if study.kind == "talks" else {EFFECT}
     required |= {POINTS_FILE} if study.sample else set()
-    report.complete = required <= intact
+    report.finished, report.complete = required <= written, required <= intact
 
 
 def _up_to_last(expected: list[set[str]], intact: set[str]) -> set[str]:

@@ -95,7 +95,7 @@ DAMAGE: dict[str, tuple[Callable[[Path], Any], str, int]] = {
     "a damaged trace": (lambda f: flip(next(f.glob("failures/*"))), "failures/", 1),
     "a damaged study": (lambda f: flip(f / "study.toml"), "study.toml is damaged", 0),
     "a damaged provenance": (lambda f: flip(f / "provenance.json"), "provenance.json is damaged", 0),
-    "a damaged effect": (lambda f: flip(f / "effect.csv"), "effect.csv is damaged", 0),
+    "a damaged effect": (lambda f: flip(f / "effect.csv"), "effect.csv has changed", 0),
 }
 
 

@@ -184,6 +184,12 @@ def trace(report: Path, number: Number) -> Traced:
     shards, scenarios = ((), {}) if guessed else _runs_behind(stored, point)
     if (further := RESTS_ON.get(selector.file)) in stored.entries:
         shards += _shards(folder, stored.entries, [str(further)])
+    if (
+        _function(stored, selector) == READ
+        and selector.file in stored.entries
+        and not stored.has_intact(selector.file)
+    ):
+        shards += _shards(folder, stored.entries, [selector.file])
     inputs = None
     if not any(shard.fault for shard in shards):
         inputs = (
@@ -325,7 +331,7 @@ def as_text(traced: Traced) -> list[str]:
     if traced.outdated:
         return [*lines, "  calculated again: only by that version, since it is a closed form of the model"]
     if traced.recalculated is None:
-        return [*lines, "  calculated again: not possible, a file of runs is damaged"]
+        return [*lines, "  calculated again: not possible, a file that it rests on is damaged"]
     read, verdict = traced.function == READ, "equal" if traced.equal else "NOT EQUAL"
     again = "read again from the stored file" if read else f"calculated again from the stored {stored}"
     return [*lines, f"  {again}: {full(traced.recalculated)}: {verdict}"]

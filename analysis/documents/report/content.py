@@ -31,7 +31,7 @@ from environment.compiler.kernel import ROOT
 from environment.errors import CeasefireError
 from environment.framework_text import clauses
 from environment.frameworks import Framework
-from experiments.folder import describe_damage
+from experiments.copied_files import original_bytes
 from experiments.identity import UKRAINE_APART, describe_model_version, is_reproducible
 from experiments.study import Study
 
@@ -142,6 +142,8 @@ def _warnings(data: ReportData) -> Iterator[str]:
     provenance = data.stored.provenance
     if data.stored.missing:
         yield f"This sweep has not ended: {data.stored.missing}. Every number here may change."
+    if data.stored.changed:
+        yield data.stored.describe_changed()
     if data.failed:
         yield f"{data.failed} runs failed and are left out with their pairs."
     if data.talks is None and not has_residuals(data.runs):
@@ -274,8 +276,9 @@ def _stored(data: ReportData) -> Iterator[Drawing]:
     figures: dict[str, dict[str, bytes]] = {}
     for name, entry in sorted(data.stored.entries.items()):
         path = data.stored.folder / name
-        if name.startswith("figures/") and describe_damage(data.stored.folder, entry) is None:
-            figures.setdefault(path.stem, {})[path.name] = path.read_bytes()
+        if name.startswith("figures/") and data.stored.has_intact(name):
+            drawn = original_bytes(name, path.read_bytes(), entry["sha256"])
+            figures.setdefault(path.stem, {})[path.name] = drawn or b""
     for stem, files in figures.items():
         if f"{stem}.svg" in files:
             yield Drawing(stem, data.caption(), files)

@@ -175,7 +175,7 @@ class ReportData(StudyTables):
     @cached_property
     def gains(self) -> dict[int, Gain]:
         """By design point what draws of the posterior gave, as far as the folder has them."""
-        return stored_gains(self.stored.folder) if LIKELY in self.stored.entries else {}
+        return stored_gains(self.stored.folder) if self.stored.has_intact(LIKELY) else {}
 
     @cached_property
     def naming(self) -> Naming:

@@ -51,10 +51,9 @@ from analysis.quantities import (
     improvement_sign,
 )
 from analysis.survival.curves import CAUSES, TITLES
-from environment.errors import CeasefireError
 from environment.formatting import fixed
 from experiments.design import FULL, OBSERVE_ONLY
-from experiments.folder import LIKELY, RUNS, UKRAINE_ACTS_RUNS, describe_damage
+from experiments.folder import LIKELY, RUNS, UKRAINE_ACTS_RUNS
 from experiments.progress import if_long
 from experiments.scenario import UKRAINE_ACTS
 
@@ -453,21 +452,12 @@ def failures_table(data: ReportData) -> Table | None:
 
 
 def csv_tables(data: ReportData) -> list[Table]:
-    """A table for every further file of comma-separated values that the ledger names.
-
-    Errors
-    ------
-    CeasefireError
-        If one is not what the ledger says.
-    """
+    """A table for every further file of comma-separated values that is as the sweep wrote it."""
     tables = []
-    for name, entry in sorted(data.stored.entries.items()):
+    for name in sorted(data.stored.entries):
         elsewhere = name in OTHER_TABLES and not (name == "effect.csv" and data.stored.sampled)
-        if "/" in name or not name.endswith(".csv") or elsewhere:
+        if "/" in name or not name.endswith(".csv") or elsewhere or not data.stored.has_intact(name):
             continue
-        fault = describe_damage(data.stored.folder, entry)
-        if fault:
-            raise CeasefireError(f"{data.stored.folder / name} {fault}")
         tables.append(csv_table(data, name, (data.stored.folder / name).read_text("utf-8")))
     return tables
 
