@@ -74,6 +74,27 @@ def test_residuals_average_to_zero_with_protected_hours_and_with_frequent_abroga
     assert_means_of_zero(runs)
 
 
+LATE_ATTACKS = {**TEMPTED, "endings.collapse_hours": 700.0, "war.per_exchange": 0.002}
+"""Attacks take a month to succeed, so many that begin in the first year fall due after it."""
+
+
+@pytest.mark.parametrize(
+    ("framework", "settings"),
+    [("article-5", TEMPTED), ("forward-tripwire", LATE_ATTACKS), ("two-sided", LATE_ATTACKS), ("none", {})],
+)
+def test_a_longer_run_has_the_one_year_survival_of_a_one_year_run(framework, settings):
+    runs = {days: runs_of(framework, 150, settings | {"scenario.days": days}) for days in (60, 365, 370, 800)}
+    year = runs[365]
+    if framework == "article-5":
+        assert (year["ending"] == "direct_war").any()
+    for days, each in runs.items():
+        expected = runs[min(days, 365)]["held_residual"]
+        assert each["year_residual"].to_numpy().tobytes() == expected.to_numpy().tobytes(), days
+    for days in (370, 800):
+        assert (runs[days]["held_residual"] != year["held_residual"]).any()
+        assert ((runs[days]["days_survived"] >= 365) == (year["ending"] == "survived")).all()
+
+
 def test_the_chance_of_a_value_is_that_of_drawing_it():
     for z, sigma in product((-2.0, 0.0, 0.7, 3.1), (0.4, 1.3)):
         value = opportunity_value(0.8, 1.2, sigma, z)
