@@ -52,7 +52,8 @@ FEW = 10
 FEWEST_BLOCKS = 10
 """Fewest blocks from which calibrated runs get an interval or a test."""
 FEW_DECIDING_BLOCKS = 2
-"""What replaces `FEW` for blocks. A block is a sum of runs, and the rule for pairs would blank valid intervals."""
+"""Fewest deciding blocks for an interval. Measured coverage does not fall with fewer than `FEW` of them, and that limit
+would remove half of the intervals of a change in the risk of direct war from 100 blocks."""
 SEEN = 5
 """Fewest rare events of which the largest stands for what the next one could add."""
 NO_INTERVAL = f"Numbers without an interval rest on fewer than {FEW} deciding pairs."
@@ -458,9 +459,11 @@ def shrunk_quantiles(means: Floats, errors: Floats, at: Sequence[float]) -> Floa
     return quantiles
 
 
-def blank_unreliable(table: pd.DataFrame, deciding: Floats, columns: Iterable[str]) -> pd.DataFrame:
-    """A table without the intervals and p-values of rows on which fewer than `FEW` pairs decide."""
-    few = np.asarray(deciding, float) < FEW
+def blank_unreliable(
+    table: pd.DataFrame, deciding: Floats, columns: Iterable[str], blocks: Blocks = None
+) -> pd.DataFrame:
+    """Return a table without the intervals and p-values of rows that too few pairs, or blocks, decide."""
+    few = np.asarray(deciding, float) < (FEW if blocks is None else FEW_DECIDING_BLOCKS)
     return table.assign(**{name: table[name].where(~few) for name in table.columns if name in {*columns}})
 
 

@@ -4,6 +4,8 @@ A comparison is reported in three ways (difference of means, ratio of means, rel
 interval and with one that holds for all comparisons of the table at once. The p-values test that two
 relative falls are the same; they are corrected by Holm (1979), which bounds the chance of any false
 rejection, and by Benjamini and Hochberg (1995), which bounds the share of false ones among the rejected.
+
+For calibrated runs, the units that are counted, resampled and permuted below are blocks of pairs (`Paired.by_block`).
 """
 
 from __future__ import annotations
@@ -83,8 +85,8 @@ def contrasts(table: Panel, outcome: str, kind: str = CONTROL) -> pd.DataFrame:
     Returns
     -------
     DataFrame
-        ``first, second, point, other, outcome, pairs, deciding`` (pairs that decide, `analysis.estimates`:
-        below 10 trust none of the intervals and p-values of the row); `difference` of means, `ratio` of means and
+        ``first, second, point, other, outcome, pairs, deciding`` (pairs or blocks that decide: below 10 pairs or
+        2 blocks trust none of the intervals and p-values of the row); `difference` of means, `ratio` of means and
         `effect` (relative fall; of two points the difference of their relative falls), each with ``_low`` and
         ``_high``; ``error`` of the effect; ``all_low, all_high``: the interval of the effect that holds for all
         rows at once; ``p, p_holm, p_bh`` and ``p_all``, which goes with the interval for all rows and rests on no
@@ -120,7 +122,7 @@ def p_values(each: Paired) -> dict[str, Floats]:
     from statsmodels.stats.multitest import multipletests  # loads much that a sweep does without
 
     plain = 2 * special.stdtr(max(1, len(each.influence) - 1), -np.abs(each.statistic))
-    plain = np.where(each.error > 0, plain, math.nan)
+    plain = np.where((each.error > 0) & (not each.too_few_blocks), plain, math.nan)
     tested = np.isfinite(plain)
     columns = {"p": plain, "p_holm": np.full(len(plain), math.nan), "p_bh": np.full(len(plain), math.nan)}
     for name, method in (("p_holm", "holm"), ("p_bh", "fdr_bh")):
@@ -143,6 +145,8 @@ def simultaneous_intervals(each: Paired, seed: int = SEED) -> SimultaneousInterv
     moving = np.flatnonzero(np.isfinite(error) & (error > 0))
     low, p = np.where(error == 0, each.value, math.nan), np.full(len(error), math.nan)
     high = low.copy()
+    if each.too_few_blocks:
+        return SimultaneousIntervals(p.copy(), p.copy(), p)
     if not len(moving):
         return SimultaneousIntervals(low, high, p)
     part = each[moving]
@@ -294,7 +298,7 @@ def wald_test(null: str, each: Paired) -> HypothesisTest:
     So many pairs vary in one direction less than there are pairs. Where they do in all of these and there are more
     values still, the directions are those of the sample and not of the model, and the statistic has no known law.
     """
-    if not len(each.value) or not np.isfinite(each.value).all():
+    if each.too_few_blocks or not len(each.value) or not np.isfinite(each.value).all():
         return HypothesisTest(null, math.nan, 0, math.nan)
     size = len(each.influence)
     scale, vectors = np.linalg.eigh(each.covariance)
@@ -390,7 +394,7 @@ def interactions(table: Panel, outcome: str) -> pd.DataFrame:
     low, high = estimates.interval()
     numbers = {"interaction": estimates.value, "low": low, "high": high, **p_values(estimates)}
     tested = pd.DataFrame(rows).assign(**numbers)
-    return blank_unreliable(tested, estimates.deciding, numbers.keys() - {"interaction"})
+    return blank_unreliable(tested, estimates.deciding, numbers.keys() - {"interaction"}, table.blocks)
 
 
 def _squares(

@@ -20,7 +20,7 @@ from matplotlib.ticker import PercentFormatter
 from analysis.effects.contrasts import CHUNK, SEED
 from analysis.effects.deterrence import DIRECT_WAR, added_war_risk
 from analysis.effects.panel import Panel, paired_estimates
-from analysis.estimates import CONFIDENCE, Floats
+from analysis.estimates import CONFIDENCE, Floats, block_sums
 from analysis.figures.frame import BLUE, GREY, RED, captioned, house_style, plain
 from analysis.figures.sweep import framework_titles
 from analysis.quantities import WarRisk
@@ -42,7 +42,8 @@ def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
         One row a point: ``point, label, effect, low, high, risk, risk_low, risk_high``, ``on_front`` in these
         runs, ``chance`` of being on it (share of bootstrap resamples of the replications, the same ones at every
         point), and ``beaten_by``: the labels of the points that dominate it in at least `CONFIDENCE` of them. A
-        point without an effect is on no front, and its chance is nan.
+        point without an effect is on no front, and its chance is nan. Calibrated runs are resampled in whole blocks;
+        with too few blocks there are no chances.
     """
     effect = paired_estimates(table, outcome)
     low, high = effect.interval()
@@ -50,9 +51,14 @@ def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
         [WarRisk(column, table.compensated) for column in each[DIRECT_WAR].T]
         for each in (table.treated, table.control)
     )
-    risks = [added_war_risk(above, below) for above, below in zip(wars, wars_before, strict=True)]
+    risks = [
+        added_war_risk(above, below, blocks=table.blocks)
+        for above, below in zip(wars, wars_before, strict=True)
+    ]
     risk = np.array([each.value for each in risks])
     often, dominated = _often(table, outcome, seed)
+    if effect.too_few_blocks:
+        often, dominated = often * math.nan, dominated * math.nan
     known = np.isfinite(effect.value)
     beaten = [
         "; ".join(table.labels[j] for j in np.flatnonzero(dominated[:, k] >= CONFIDENCE))
@@ -89,7 +95,7 @@ def dominates(effect: Floats, risk: Floats) -> NDArray[np.bool_]:
 
 def _often(table: Panel, outcome: str, seed: int) -> tuple[Floats, Floats]:
     """(p,): share of resamples in which a point is on the front; (p, p): in which one dominates another."""
-    size, points, random = table.size, len(table), np.random.default_rng(seed)
+    points, random = len(table), np.random.default_rng(seed)
     alone, ruled = np.zeros(points), np.zeros((points, points))
     columns = [
         table.treated[outcome],
@@ -97,7 +103,8 @@ def _often(table: Panel, outcome: str, seed: int) -> tuple[Floats, Floats]:
         table.treated[DIRECT_WAR],
         table.control[DIRECT_WAR],
     ]
-    stacked = np.hstack(columns)
+    stacked = block_sums(np.hstack(columns), table.blocks)
+    size = len(stacked)
     step = max(1, min(CHUNK // max(1, size), CHUNK // points**2))
     for first in range(0, RESAMPLES, step):
         number = min(step, RESAMPLES - first)

@@ -19,16 +19,27 @@ from analysis.documents.tables import cell
 from analysis.effects.deterrence import DIRECT_WAR, arms_by_point
 from analysis.estimates import (
     CONFIDENCE,
+    FEWEST_BLOCKS,
     NOTHING,
+    Blocks,
     Estimate,
     Floats,
     Paired,
     t_quantile,
 )
-from analysis.quantities import RESIDUALS, compensated, complete_in_all, has_residuals, war_risk
+from analysis.quantities import (
+    BLOCK_COLUMN,
+    RESIDUALS,
+    blocks_of,
+    compensated,
+    complete_in_all,
+    has_residuals,
+    war_risk,
+)
 from environment.errors import BadInput, nearest
 from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY
+from experiments.parameter_sets import COLUMN as PARAMETER_SET
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -40,6 +51,7 @@ SCALES = ("difference", "log_ratio", "effect")
 """Difference of means, logarithm of their ratio, and 1 - ratio."""
 FIXED = (
     "framework", "scenario", "arm", "point", "baseline", "replication", "seed", "status", "error", "command",
+    PARAMETER_SET, BLOCK_COLUMN,
 )  # fmt: skip
 """Columns of every run that say which run it is and whether it was done."""
 
@@ -61,6 +73,8 @@ class Panel:
         (`analysis.quantities`). `direct_war` is the risk of direct war.
     compensated
         Whether they leave out the luck of random endings.
+    blocks
+        (n,): the block of each replication, which is then the independent unit; None at fixed parameters.
     """
 
     points: tuple[int, ...]
@@ -70,6 +84,7 @@ class Panel:
     treated: Mapping[str, Floats]
     control: Mapping[str, Floats]
     compensated: bool = False
+    blocks: Blocks = None
 
     def __len__(self) -> int:
         return len(self.points)
@@ -120,6 +135,7 @@ def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
         _columns(arms[: len(pairs)], names),
         _columns(arms[len(pairs) :], names),
         has_residuals(runs),
+        blocks_of(arms[0]),
     )
 
 
@@ -135,7 +151,8 @@ def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paire
 
     Equal pairs are 0 on every scale, to the last bit; where the mean under observe-only (or, for the
     logarithm, either mean) is not above 0, everything is nan. Where nothing is left in any run under the
-    framework the effect is 1 and its influences are nan: how rare it is such runs cannot say.
+    framework the effect is 1 and its influences are nan: how rare it is such runs cannot say. Calibrated runs have one
+    influence for each block.
     """
     treated, control, most = table.treated[outcome], table.control[outcome], np.full(len(table), math.inf)
     if scale == "difference":
@@ -151,7 +168,9 @@ def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paire
         never_negative = (treated >= 0).all(axis=0) | (table.compensated and outcome in RESIDUALS)
         most[never_negative] = 1.0  # what cannot be negative falls by all at most
     same = np.all(treated == control, axis=0)
-    return Paired(np.where(same, 0.0, found.value), np.where(same, 0.0, found.influence), most)
+    return Paired(np.where(same, 0.0, found.value), np.where(same, 0.0, found.influence), most).by_block(
+        table.blocks
+    )
 
 
 # -- Runs needed for an interval of some width, and the differences that runs can detect -----------
@@ -166,7 +185,7 @@ FEWEST = 4
 """Fewest pairs of a pilot for an estimate."""
 
 
-def runs_needed(influence: Floats, width: float) -> Estimate:
+def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
     """Pairs for an interval of full width `width`.
 
     Parameters
@@ -175,27 +194,29 @@ def runs_needed(influence: Floats, width: float) -> Estimate:
         (n,): of the pairs of a pilot (`analysis.estimates.Paired`).
     width
         Width of the interval, above 0.
+    block
+        Mean number of pairs behind each influence, where influences are those of blocks.
 
     Returns
     -------
     Estimate
-        Whole numbers, at least 2, with the interval that the pilot leaves; all 2 where no pair varies, nan from too few
-        pairs.
+        Whole numbers of pairs, with the interval that the pilot leaves; nan from too small a pilot. They are at least
+        2, or enough for `FEWEST_BLOCKS` blocks, which is also the answer where no pair varies.
     """
     size = len(influence)
     deviation = float(np.std(influence, ddof=1)) if size >= FEWEST else math.nan
     if math.isnan(deviation):
         return NOTHING
+
+    def pairs(units: float) -> float:
+        return float(np.ceil(block * max(np.ceil(units), 2 if block == 1 else FEWEST_BLOCKS)))
+
     if deviation == 0:
-        return Estimate(2.0, 2.0, 2.0, 0.0)
+        return Estimate(pairs(0), pairs(0), pairs(0), 0.0)
     reach = t_quantile(size) * _error_of_log(influence)
     z = float(special.ndtri(0.5 + CONFIDENCE / 2))
-    value, low, high = (_whole((2 * z * s / width) ** 2) for s in deviation * np.exp([0.0, -reach, reach]))
+    value, low, high = (pairs((2 * z * s / width) ** 2) for s in deviation * np.exp([0.0, -reach, reach]))
     return Estimate(value, low, high, math.nan)
-
-
-def _whole(number: float) -> float:
-    return float(max(2, math.ceil(number))) if math.isfinite(number) else math.inf
 
 
 def _error_of_log(influence: Floats) -> float:
@@ -209,7 +230,7 @@ def _error_of_log(influence: Floats) -> float:
     return math.sqrt((size - 1) / size * float(np.sum((logs - np.mean(logs)) ** 2)))
 
 
-def detectable_difference(influence: Floats, runs: int | None = None) -> float:
+def detectable_difference(influence: Floats, runs: int | None = None, block: float = 1) -> float:
     """Smallest true value that so many pairs show to be other than 0, with a power of `POWER`.
 
     Parameters
@@ -218,13 +239,15 @@ def detectable_difference(influence: Floats, runs: int | None = None) -> float:
         (n,): of the pairs of a pilot, e.g. of the difference of two effects.
     runs
         Number of pairs; those of the pilot by default.
+    block
+        As for `runs_needed`.
 
     Returns
     -------
     float
         (z of the confidence + z of the power) s / sqrt(runs).
     """
-    size = len(influence) if runs is None else runs
+    size = len(influence) if runs is None else runs / block
     if len(influence) < 2:
         return math.nan
     both = float(special.ndtri(0.5 + CONFIDENCE / 2) + special.ndtri(POWER))
@@ -245,18 +268,18 @@ def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
     effect = paired_estimates(table, outcome)
     low, high = effect.interval()
     steps = np.diff(effect.influence).T
-    undefined = [math.nan]
+    undefined, block = [math.nan], table.size / max(1, len(effect.influence))
     columns = {
         "point": table.points, "label": table.labels, "pairs": table.size, "effect": effect.value,
         "width": high - low, "wanted": width,
     }  # fmt: skip
-    needed = pd.DataFrame([runs_needed(each, width).columns("needed") for each in effect.influence.T])
+    needed = pd.DataFrame([runs_needed(each, width, block).columns("needed") for each in effect.influence.T])
     return (
         pd.DataFrame(columns)
         .join(needed)
         .assign(
             step=[*np.diff(effect.value), *undefined],
-            step_needed=[*(runs_needed(step, width).value for step in steps), *undefined],
+            step_needed=[*(runs_needed(step, width, block).value for step in steps), *undefined],
             detectable=[*map(detectable_difference, steps), *undefined],
         )
     )

@@ -2,8 +2,8 @@
 
 The effect at each value tested is a ratio of means over the same replications, read without the luck of random endings
 (`analysis.quantities`). Between two values the curve is a straight line. The interval comes from resampling
-whole replications, each with its runs at every value and under observe-only: percentiles of the answers. An answer
-outside the range tested is reported as such.
+whole replications, each with its runs at every value and under observe-only: percentiles of the answers. Calibrated
+runs are resampled in whole blocks. An answer outside the range tested is reported as such.
 """
 
 from __future__ import annotations
@@ -20,13 +20,14 @@ import pandas as pd
 from analysis.documents.tables import cell
 from analysis.effects.deterrence import arms_by_point
 from analysis.effects.study_tables import typed_arms
-from analysis.estimates import CONFIDENCE, FEW, Floats, Paired
+from analysis.estimates import CONFIDENCE, Blocks, Floats, Paired, block_sums
 from analysis.quantities import (
     ENDS,
     KEPT,
     QUANTITIES,
     RELIABILITY,
     Arm,
+    blocks_of,
     compensated,
     complete_in_all,
     describe_key,
@@ -70,6 +71,8 @@ class ResponseCurve:
         -1 where a rise is the improvement.
     kept
         (p,): share of their commitments that partners keep, where the runs say so.
+    blocks
+        (n,): the block of each replication; None at fixed parameters.
     """
 
     values: Floats
@@ -79,6 +82,7 @@ class ResponseCurve:
     time_before: Floats
     sign: int = 1
     kept: Floats | None = None
+    blocks: Blocks = None
 
     def kept_at(self, value: float) -> float:
         """What partners keep at a value, on a straight line between those tested; nan where that is not known."""
@@ -103,19 +107,22 @@ class ResponseCurve:
         left = Paired.ratio(self.amount, self.time) / Paired.ratio(self.amount_before, self.time_before)
         return Paired(
             self.improvement()[0], np.nan_to_num(-self.sign * left.influence, posinf=0.0, neginf=0.0)
-        )
+        ).by_block(self.blocks)
 
     def influence(self) -> Floats:
-        """(n, p): the influence of each replication on the improvement."""
+        """(n, p): the influence of each replication, or of each block, on the improvement."""
         return self.paired().influence
 
     def grouped(self) -> ResponseCurve:
-        """The same curve with at most `GROUPS` rows, each the sum of as many replications."""
+        """The same curve with at most `GROUPS` rows, each the sum of as many replications or blocks."""
+        parts = (self.amount, self.time, self.amount_before, self.time_before)
+        if self.blocks is not None:
+            above, time, before, time_before = (block_sums(part, self.blocks) for part in parts)
+            return ResponseCurve(self.values, above, time, before, time_before, self.sign).grouped()
         size = len(self) // GROUPS
         if size < 2:
             return self
         rows = size * GROUPS
-        parts = (self.amount, self.time, self.amount_before, self.time_before)
         above, time, before, time_before = (
             part[:rows].reshape(GROUPS, size, -1).sum(axis=1) for part in parts
         )
@@ -211,7 +218,7 @@ def find_target_value(curve: ResponseCurve, target: float) -> TargetValue:
 
 def _decided(some: Paired) -> bool:
     """Whether enough replications decide about each number; one that does not vary is certain."""
-    return not (some.deciding < FEW).any() and bool(some.influence.any())
+    return not some.unreliable().any() and bool(some.influence.any())
 
 
 def _resampled(curve: ResponseCurve) -> Iterator[Floats]:
@@ -289,7 +296,7 @@ def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> Re
     sums = np.array([[part.sum() for part in QUANTITIES[KEPT].sums(Arm(rows))] for rows in complete[::2]])
     kept = sums[:, 0] / sums[:, 1] if sums[:, 1].all() else None
     values = np.array([value for value, *_ in arms])
-    return ResponseCurve(values, amount, over, before, over_before, sign, kept)
+    return ResponseCurve(values, amount, over, before, over_before, sign, kept, blocks_of(complete[0]))
 
 
 def _counted(rows: Runs, outcome: str) -> tuple[Floats, Floats]:

@@ -133,7 +133,7 @@ def draw_survival(arms: Mapping[str, Curve], caption: str) -> dict[str, bytes]:
                 axes.set_xlim(0, at * 1.01)
                 axes.vlines(at, curve.low[-1], curve.high[-1], color=colour, lw=1.5)
             _curve(axes, curve, colour, dashes, plain(label), band=0.15 if bands else 0.0)
-        lowest = min(float(curve.low.min()) for curve in arms.values())
+        lowest = min(float(np.fmin(curve.low, curve.share).min()) for curve in arms.values())
         axes.set_ylim(math.floor(lowest * 20) / 20, 1.005)
         axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
         axes.set_ylabel("share of cease-fires still alive")
@@ -282,7 +282,10 @@ def draw_incidence(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dic
     with house_style():
         figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")
         grid = panels(figure, len(CAUSES), len(CAUSES), sharey=True, sharex=True)
-        top = max(LEAST_TOP, *(float(c.high.max()) for curves in arms.values() for c in curves.values()))
+        top = max(
+            LEAST_TOP,
+            *(float(np.fmax(c.high, c.share).max()) for curves in arms.values() for c in curves.values()),
+        )
         for axes, cause in zip(grid, CAUSES, strict=True):
             for (label, curves), (colour, dashes, _) in zip(arms.items(), (*ARMS, FOURTH), strict=False):
                 words = textwrap.fill(plain(label), LABEL_WIDTH)

@@ -4,6 +4,10 @@ Where every run is followed to its ending or to the horizon, nothing is censored
 estimator is the share of runs that have ended so by then. Otherwise the estimators are those of statsmodels:
 Aalen-Johansen for the share that has ended in each way, Kaplan-Meier for the share still alive. See Putter, Fiocco and
 Geskus (2007), Statistics in Medicine 26: 2389-2430.
+
+These estimators assume independent runs and count endings as drawn. The functions that take stored runs use
+`analysis.survival.adjusted` instead where the runs come in blocks or have ``year_residual``. Their curves then pass
+through the ``holds`` estimate at one year and the ``lasts`` estimate at the horizon, and their errors are clustered.
 """
 
 from __future__ import annotations
@@ -18,18 +22,42 @@ import pandas as pd
 from scipy import optimize, special
 
 from analysis.effects.deterrence import DIRECT_WAR, mean_difference
-from analysis.estimates import CONFIDENCE, NOTHING, Estimate, Floats, proportion, wilson_interval
+from analysis.estimates import (
+    CONFIDENCE,
+    NOTHING,
+    Blocks,
+    Estimate,
+    Floats,
+    block_sums,
+    proportion,
+    t_quantile,
+    too_few_blocks,
+    wilson_interval,
+)
+from analysis.quantities import (
+    BLOCK_COLUMN,
+    RESIDUAL_COLUMNS,
+    YEAR,
+    YEAR_RESIDUAL,
+    Arm,
+    blocks_of,
+    compensated,
+)
+from analysis.survival.adjusted import ALIVE, adjusted_curves
+from analysis.survival.adjusted import CAUSES as CAUSES
 from experiments.design import OBSERVE_ONLY
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
     from statsmodels.duration.survfunc import SurvfuncRight
 
-CAUSES = ("collapse", "abrogation", DIRECT_WAR)
-"""The endings of a cease-fire, in the order in which they are shown."""
+    from analysis.quantities import Runs
+
 TITLES = {"collapse": "collapse", "abrogation": "abrogation", DIRECT_WAR: "direct war"}
 MOST_STEPS = 400
 """Points of time at which a curve is kept: more than a figure can show."""
+FEWEST_STEPS = 101
+"""Evenly spaced days on which an adjusted curve is kept, since it can also rise between drawn endings."""
 
 
 @dataclass(frozen=True)
@@ -88,15 +116,16 @@ def _grid(ended: Floats, horizon: float) -> Floats:
     return times if len(times) <= MOST_STEPS else np.linspace(0.0, horizon, MOST_STEPS)
 
 
-def restricted_mean(days: Floats) -> Estimate:
+def restricted_mean(days: Floats, blocks: Blocks = None) -> Estimate:
     """Restricted mean survival: mean days to the ending within the horizon, with its t interval.
 
     Where no run ended nothing varies. As many may then end, and at once, as the interval of their share allows.
     """
-    mean = mean_difference(days, np.zeros(len(days)))
-    if mean.error != 0:
+    mean = mean_difference(days, np.zeros(len(days)), blocks=blocks)
+    if mean.error != 0 or too_few_blocks(blocks):
         return mean
-    return replace(mean, low=mean.value * proportion(len(days), len(days)).low)
+    units = len(block_sums(days, blocks))
+    return replace(mean, low=mean.value * proportion(units, units).low)
 
 
 def incidence_table(arms: Mapping[str, Mapping[str, Curve]]) -> pd.DataFrame:
@@ -257,7 +286,8 @@ def named_arms(runs: pd.DataFrame, labels: Mapping[int, str]) -> pd.DataFrame:
     -------
     DataFrame
         ``arm, reference, replication, ending, days_survived``, observe-only first. Where points are compared with
-        several comparison arms, each of these has its number in its name; `reference` is that of the arm.
+        several comparison arms, each of these has its number in its name; `reference` is that of the arm. Calibrated
+        runs also have ``block``, and runs with ``year_residual`` keep their residuals.
     """
     done = runs[(runs["status"] == "done") & runs["arm"].isin([OBSERVE_ONLY, "full"])]
     control = done["arm"] == OBSERVE_ONLY
@@ -267,7 +297,12 @@ def named_arms(runs: pd.DataFrame, labels: Mapping[int, str]) -> pd.DataFrame:
         reference if plain else labels[int(point)]
         for plain, reference, point in zip(control, references, done["point"].fillna(-1), strict=True)
     ]
-    rows = done[["replication", "ending", "days_survived"]].assign(
+    kept = ["replication", "ending", "days_survived"]
+    if YEAR_RESIDUAL in done:
+        kept += [YEAR_RESIDUAL, *RESIDUAL_COLUMNS]
+    if (blocks := blocks_of(done)) is not None:
+        done, kept = done.assign(**{BLOCK_COLUMN: blocks}), [*kept, BLOCK_COLUMN]
+    rows = done[kept].assign(
         arm=named, reference=references, ending=done["ending"].astype(str), last=~control
     )
     order = {
@@ -276,25 +311,73 @@ def named_arms(runs: pd.DataFrame, labels: Mapping[int, str]) -> pd.DataFrame:
     }
     rows["order"] = rows["arm"].map(order)
     ordered = rows.sort_values(["order", "replication"], kind="stable", ignore_index=True)
-    return ordered[["arm", "reference", "replication", "ending", "days_survived"]]
+    return ordered[["arm", "reference", *kept]]
+
+
+def _adjusted(runs: Runs, horizon: float) -> dict[str, Curve] | None:
+    """Return the curves of `analysis.survival.adjusted`, or None for runs to which the plain estimators apply."""
+    days, alive = np.asarray(runs["days_survived"], float), np.asarray(runs["ending"]) == ALIVE
+    if not len(days) or (YEAR_RESIDUAL not in runs and blocks_of(runs) is None):
+        return None
+    if alive.any():  # a study may follow some arms for a shorter time
+        horizon = float(days[alive].max())
+    at = np.union1d(
+        _grid(np.union1d(days, np.linspace(0, horizon, FEWEST_STEPS)), horizon), min(YEAR, horizon)
+    )
+    bands = adjusted_curves(Arm(runs, horizon), at)
+    return {name: Curve(at, *band) for name, band in bands.items()}
+
+
+def ending_curves(runs: Runs, horizon: float) -> dict[str, Curve]:
+    """Return the cumulative incidence of each ending in the completed, stored runs of one arm.
+
+    Runs that have ``year_residual`` are adjusted to agree with their estimates (`analysis.survival.adjusted`).
+    """
+    if curves := _adjusted(runs, horizon):
+        return {cause: curves[cause] for cause in CAUSES}
+    return censored_incidence(
+        np.asarray(runs["ending"], str), np.asarray(runs["days_survived"], float), horizon
+    )
+
+
+def ending_shares(runs: Runs) -> dict[str, Estimate]:
+    """Return the share of one arm's completed runs that survive (``survived``) and that end by each cause.
+
+    The shares are the ends of `ending_curves` and add up to 1. For runs of earlier versions they are the drawn shares
+    with Wilson's interval.
+    """
+    endings = np.asarray(runs["ending"], str)
+    horizon = float(np.max(np.asarray(runs["days_survived"], float), initial=0.0))
+    if curves := _adjusted(runs, horizon):
+        return {name: curve.at(horizon) for name, curve in curves.items()}
+    return {name: proportion(int((endings == name).sum()), len(endings)) for name in (ALIVE, *CAUSES)}
 
 
 def incidence_by_arm(table: pd.DataFrame, horizon: float) -> dict[str, dict[str, Curve]]:
     """Cumulative incidence by arm and cause."""
-    return {
-        str(arm): censored_incidence(
-            rows["ending"].to_numpy(str), rows["days_survived"].to_numpy(float), horizon
-        )
-        for arm, rows in table.groupby("arm", sort=False)
-    }
+    return {str(arm): ending_curves(rows, horizon) for arm, rows in table.groupby("arm", sort=False)}
 
 
 def survival_by_arm(table: pd.DataFrame) -> dict[str, Curve]:
-    """Survival by arm."""
-    return {
-        str(arm): survival(rows["ending"].to_numpy(str), rows["days_survived"].to_numpy(float))
-        for arm, rows in table.groupby("arm", sort=False)
-    }
+    """Return the survival curve of each arm, adjusted as in `ending_curves`."""
+    horizon = float(table["days_survived"].max())
+    return {str(arm): _survival_curve(rows, horizon) for arm, rows in table.groupby("arm", sort=False)}
+
+
+def _survival_curve(rows: pd.DataFrame, horizon: float) -> Curve:
+    if curves := _adjusted(rows, horizon):
+        return curves[ALIVE]
+    return survival(rows["ending"].to_numpy(str), rows["days_survived"].to_numpy(float))
+
+
+def _median(curve: Curve) -> Estimate:
+    """Return the first days on which a survival curve and the ends of its band are below one half."""
+
+    def first(shares: Floats) -> float:
+        below = curve.days[shares < 0.5]
+        return math.nan if np.isnan(shares).all() else float(below.min(initial=math.inf))
+
+    return Estimate(first(curve.share), first(curve.low), first(curve.high), math.nan)
 
 
 def survival_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
@@ -306,19 +389,21 @@ def survival_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
         One row an arm: ``arm, runs``; by the horizon the share ``alive`` and the share of each ending, with
         ``_low`` and ``_high``; ``days`` (restricted mean survival) and ``half`` (median days; infinite where more
         than half are alive at the horizon), each with its interval; ``shape`` of a Weibull distribution.
+        All but the shape are adjusted as in `ending_curves`.
     """
     rows = []
     for arm, inside in table.groupby("arm", sort=False):
         how, days = inside["ending"].to_numpy(str), inside["days_survived"].to_numpy(float)
+        blocks, adjusted = blocks_of(inside), _adjusted(inside, horizon)
+        curves = adjusted or {ALIVE: survival(how, days), **censored_incidence(how, days, horizon)}
+        followed = compensated(inside, "days_survived") if YEAR_RESIDUAL in inside else days
         estimates = {
-            "alive": survival(how, days).at(horizon),
-            "days": restricted_mean(days),
-            "half": half_alive(how, days),
-            "shape": weibull_shape(how, days),
+            "alive": curves[ALIVE].at(horizon),
+            "days": restricted_mean(followed, blocks),
+            "half": _median(curves[ALIVE]) if adjusted else half_alive(how, days),
+            "shape": weibull_shape(how, days, blocks),
         }
-        estimates |= {
-            cause: each.at(horizon) for cause, each in censored_incidence(how, days, horizon).items()
-        }
+        estimates |= {cause: curves[cause].at(horizon) for cause in CAUSES}
         row: dict[str, Any] = {"arm": arm, "runs": len(inside)}
         for name, estimate in estimates.items():
             row |= estimate.columns(name)
@@ -338,7 +423,7 @@ EARLIEST = 1e-3
 """Days at which an ending at the very beginning is taken to be: a Weibull time is above 0."""
 
 
-def weibull_shape(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Estimate:
+def weibull_shape(ending: Sequence[str] | NDArray[np.str_], days: Floats, blocks: Blocks = None) -> Estimate:
     """The shape of a Weibull distribution of the days to any ending; runs alive when last seen are censored.
 
     Parameters
@@ -347,6 +432,8 @@ def weibull_shape(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Est
         (n,): what is none of `CAUSES` was alive.
     days
         (n,): days to the ending, or followed.
+    blocks
+        (n,): the block of each run, for a cluster-robust (sandwich) error.
 
     Returns
     -------
@@ -358,8 +445,10 @@ def weibull_shape(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Est
     if len(np.unique(when[ended])) < FEWEST:
         return NOTHING
     shape, scale = fit_weibull(when[ended], when[~ended])
-    error = _error_of_log_shape(when, ended, shape, scale)
+    error = _error_of_log_shape(when, ended, shape, scale, blocks)
     reach = float(special.ndtri(0.5 + CONFIDENCE / 2)) * error
+    if blocks is not None:
+        reach = math.nan if too_few_blocks(blocks) else t_quantile(len(np.unique(blocks))) * error
     return Estimate(shape, shape * math.exp(-reach), shape * math.exp(reach), shape * error)
 
 
@@ -396,7 +485,9 @@ def fit_weibull(ended: Floats, alive: Floats) -> tuple[float, float]:
     return float(shape), float(scale)
 
 
-def _error_of_log_shape(when: Floats, over: NDArray[np.bool_], shape: float, scale: float) -> float:
+def _error_of_log_shape(
+    when: Floats, over: NDArray[np.bool_], shape: float, scale: float, blocks: Blocks
+) -> float:
     """Standard error of the logarithm of the shape from the observed information.
 
     With u = shape log(t / scale), the log-likelihood is sum over endings of (log shape + u - log t) less the sum
@@ -409,4 +500,8 @@ def _error_of_log_shape(when: Floats, over: NDArray[np.bool_], shape: float, sca
     by_both = float(-shape * ended + shape * np.sum((1 + u) * hazard))
     by_scale = float(-shape * shape * np.sum(hazard))
     inverse = np.linalg.inv(-np.array([[by_shape, by_both], [by_both, by_scale]]))
-    return math.sqrt(inverse[0, 0])
+    if blocks is None:
+        return math.sqrt(inverse[0, 0])
+    scores = np.column_stack([over * (1 + u) - u * hazard, shape * (hazard - over)])
+    influence = block_sums(scores @ inverse[0], blocks)
+    return math.sqrt(len(influence) * float(np.var(influence, ddof=1))) if len(influence) > 1 else math.nan

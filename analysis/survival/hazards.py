@@ -4,7 +4,8 @@ The ratio estimated is that of the two populations of cease-fires. Runs of one r
 errors are clustered by replication (Lin and Wei 1989): the estimate is that of independent runs, and the
 interval is as narrow as the pairing makes it. *Strata* of replications would ask for something else, the
 ratio within a replication; on common random numbers the same replication ends first in the same arm nearly
-every time, and that ratio runs off to infinity (`tests/test_survival.py` shows both).
+every time, and that ratio runs off to infinity (`tests/test_survival.py` shows both). Calibrated
+runs are clustered by block instead, which contains the replications that share a parameter set.
 
 A *cause-specific* hazard ratio says how a framework changes the rate of one ending among cease-fires still
 alive; a *subdistribution* hazard ratio (Fine and Gray 1999) says how it changes the share that ends so,
@@ -24,7 +25,8 @@ import pandas as pd
 from scipy import stats
 from statsmodels.duration.hazard_regression import PHReg
 
-from analysis.estimates import CONFIDENCE, Floats
+from analysis.estimates import CONFIDENCE, Blocks, Floats, too_few_blocks
+from analysis.quantities import blocks_of
 from analysis.survival.curves import CAUSES
 from environment.errors import BadInput
 
@@ -46,16 +48,22 @@ class SurvivalRecords:
     ----------
     days, ended, arm, replication
         (n,): last day, whether the ending studied came then, number of the arm, replication.
+    blocks
+        (n,): the block of each run; None at fixed parameters.
     """
 
     days: Floats
     ended: NDArray[np.bool_]
     arm: NDArray[np.int64]
     replication: NDArray[np.int64]
+    blocks: Blocks = None
 
     def some(self, mask: NDArray[np.bool_]) -> SurvivalRecords:
         """Those of a mask."""
-        return SurvivalRecords(self.days[mask], self.ended[mask], self.arm[mask], self.replication[mask])
+        blocks = None if self.blocks is None else self.blocks[mask]
+        return SurvivalRecords(
+            self.days[mask], self.ended[mask], self.arm[mask], self.replication[mask], blocks
+        )
 
 
 def survival_records(
@@ -90,7 +98,7 @@ def survival_records(
         days[np.isin(ending, CAUSES) & ~ended] = horizon
     place = {name: number for number, name in enumerate(arms)}
     arm = np.array([place[str(name)] for name in rows["arm"]], np.int64)
-    return SurvivalRecords(days, ended, arm, rows["replication"].to_numpy(np.int64))
+    return SurvivalRecords(days, ended, arm, rows["replication"].to_numpy(np.int64), blocks_of(rows))
 
 
 def hazard_ratios(
@@ -131,6 +139,8 @@ def hazard_ratios(
             nothing = fitted[k]
         elif counts[0]:
             nothing |= {"ratio": 0.0, "low": 0.0, "high": _most(data, k)}
+        if too_few_blocks(data.blocks) and not _same(data, k):
+            nothing |= dict.fromkeys(("low", "high", "p", "p_proportional"), math.nan)
         rows.append(
             row
             | nothing
@@ -156,22 +166,29 @@ def _fit(data: SurvivalRecords, arms: Sequence[int]) -> dict[int, dict[str, floa
     with np.errstate(all="ignore"):
         result = model.fit()
     errors = clustered_errors(records, design, np.asarray(result.params), np.asarray(result.cov_params()))
-    z = float(stats.norm.ppf(0.5 + CONFIDENCE / 2))
-    drift = _proportional(result, records)
+    law: Any = stats.norm
+    if records.blocks is None:
+        drift = _proportional(result, records)
+    elif too_few_blocks(records.blocks):
+        errors, drift = errors * math.nan, [math.nan] * len(arms)
+    else:
+        law = stats.t(len(np.unique(records.blocks)) - 1)
+        drift = _clustered_proportional(records, design, np.asarray(result.params))
+    z = float(law.ppf(0.5 + CONFIDENCE / 2))
     rows = {}
     for number, (k, log, error) in enumerate(zip(arms, result.params, errors, strict=True)):
         rows[k] = {
             "ratio": math.exp(log), "low": math.exp(log - z * error), "high": math.exp(log + z * error),
-            "p": float(2 * stats.norm.sf(abs(log / error))), "p_proportional": drift[number],
+            "p": float(2 * law.sf(abs(log / error))), "p_proportional": drift[number],
         }  # fmt: skip
     return rows
 
 
 def clustered_errors(data: SurvivalRecords, design: Floats, params: Floats, inverse: Floats) -> Floats:
-    """Standard errors that let the runs of a replication be correlated.
+    """Standard errors that let the runs of a replication, or of a block, be correlated.
 
     Every run's influence on the score (Lin and Wei 1989, Journal of the American Statistical Association 84:
-    1074-1078) is added up by replication; the library's own clustered errors agree, and take a minute for what
+    1074-1078) is added up by cluster; the library's own clustered errors agree, and take a minute for what
     takes a moment here.
 
     Parameters
@@ -186,8 +203,15 @@ def clustered_errors(data: SurvivalRecords, design: Floats, params: Floats, inve
     ndarray
         (k,).
     """
+    sums = _cluster_scores(data, design, params, np.ones(len(data.days)))
+    size = len(sums)
+    return np.sqrt(np.diag(inverse @ (sums.T @ sums) @ inverse) * size / max(1, size - 1))
+
+
+def _cluster_scores(data: SurvivalRecords, design: Floats, params: Floats, emphasis: Floats) -> Floats:
+    """Return each cluster's influence on the score, with the ending of each run weighted by (n,) `emphasis`."""
     order = np.argsort(data.days, kind="stable")
-    days, ended, x = data.days[order], data.ended[order], design[order]
+    days, ended, x = data.days[order], (data.ended * emphasis)[order], design[order]
     weight = np.exp(x @ params)
     first = np.searchsorted(days, days, side="left")  # ties are at risk together
     last = np.searchsorted(days, days, side="right") - 1
@@ -197,11 +221,26 @@ def clustered_errors(data: SurvivalRecords, design: Floats, params: Floats, inve
     hazard = np.cumsum(step)[last]
     drawn = np.cumsum(step[:, None] * mean, axis=0)[last]
     score = ended[:, None] * (x - mean) - weight[:, None] * (x * hazard[:, None] - drawn)
-    _, cluster = np.unique(data.replication[order], return_inverse=True)
+    _, cluster = np.unique(
+        (data.replication if data.blocks is None else data.blocks)[order], return_inverse=True
+    )
     sums = np.zeros((int(cluster.max()) + 1, x.shape[1]))
     np.add.at(sums, cluster, score)
-    size = len(sums)
-    return np.sqrt(np.diag(inverse @ (sums.T @ sums) @ inverse) * size / max(1, size - 1))
+    return sums
+
+
+def _clustered_proportional(data: SurvivalRecords, design: Floats, params: Floats) -> list[float]:
+    """Return p-values of the robust score test that each ratio does not change with the rank of time.
+
+    It is the test of `_proportional` with the variance taken over blocks. Ranks are centred, which removes the error
+    of the fitted ratio as far as the arms' shares of the runs at risk are constant.
+    """
+    if np.count_nonzero(data.ended) < 3:
+        return [math.nan] * design.shape[1]
+    rank = np.zeros(len(data.days))
+    rank[data.ended] = stats.rankdata(data.days[data.ended]) - (np.count_nonzero(data.ended) + 1) / 2
+    scores = _cluster_scores(data, design, params, rank)
+    return [float(stats.ttest_1samp(each, 0.0).pvalue) if np.ptp(each) > 0 else math.nan for each in scores.T]
 
 
 def _proportional(result: Any, data: SurvivalRecords) -> list[float]:
@@ -221,12 +260,17 @@ def _proportional(result: Any, data: SurvivalRecords) -> list[float]:
 
 
 def _most(data: SurvivalRecords, k: int) -> float:
-    """Upper end of a ratio where an arm has no such ending: by the reference's hazard, how many were due."""
+    """Upper end of a ratio where an arm has no such ending: by the reference's hazard, how many were due.
+
+    Runs without an ending say nothing about the correlation within blocks, so each block counts as one run.
+    """
     zero = data.some(data.arm == 0)
     times = np.sort(zero.days[zero.ended])
     risk = len(zero.days) - np.searchsorted(np.sort(zero.days), times)
     hazard = np.concatenate(([0.0], np.cumsum(1 / risk)))  # Nelson-Aalen
     due = float(np.sum(hazard[np.searchsorted(times, data.days[data.arm == k], side="right")]))
+    if zero.blocks is not None:
+        due *= len(np.unique(zero.blocks)) / len(zero.blocks)
     return -math.log((1 - CONFIDENCE) / 2) / due if due > 0 else math.inf
 
 

@@ -11,19 +11,15 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 import numpy as np
 from scipy.optimize import curve_fit
 
-from analysis.estimates import CONFIDENCE, NOTHING, Estimate, Floats
+from analysis.estimates import CONFIDENCE, NOTHING, Blocks, Estimate, Floats, too_few_blocks
 from environment.log import Event, Row
-from experiments.compiled import run
-from experiments.scenario import Scenario
-
-if TYPE_CHECKING:
-    pass
+from environment.package_names import former_names
 
 RESAMPLES = 300
 SEED = 1
@@ -68,7 +64,9 @@ def daily_counts(log: Iterable[Row]) -> Floats:
     return np.array(counts)
 
 
-def estimate_restraint(counts: Sequence[Floats], without: Sequence[Floats] | None = None) -> Restraint:
+def estimate_restraint(
+    counts: Sequence[Floats], without: Sequence[Floats] | None = None, blocks: Blocks = None
+) -> Restraint:
     """Level, share and half-life from daily counts after truces.
 
     Parameters
@@ -77,6 +75,8 @@ def estimate_restraint(counts: Sequence[Floats], without: Sequence[Floats] | Non
         One array a truce: the counts on its first, second ... day; they may differ in length.
     without
         The same truces on the same random numbers with no restraint.
+    blocks
+        The block of each truce, where truces share parameter sets. The bootstrap then resamples whole blocks.
 
     Returns
     -------
@@ -93,24 +93,29 @@ def estimate_restraint(counts: Sequence[Floats], without: Sequence[Floats] | Non
         return Restraint(NOTHING, NOTHING, NOTHING, truces, days)
     estimates = _fit(*_means(table, other, np.ones(truces)), None)
     random = np.random.default_rng(SEED)
-    resamples = random.multinomial(truces, np.full(truces, 1 / truces), RESAMPLES).astype(float)
+    unit = np.arange(truces) if blocks is None else np.unique(blocks, return_inverse=True)[1]
+    units = int(unit.max()) + 1
+    resamples = random.multinomial(units, np.full(units, 1 / units), RESAMPLES).astype(float)[:, unit].copy()
     drawn = [_fit(*_means(table, other, weights), estimates) for weights in resamples]
     tail = (1 - CONFIDENCE) / 2
     low, high = np.quantile(drawn, (tail, 1 - tail), axis=0)
-    spread = np.std(drawn, axis=0, ddof=1)
+    spread = np.std(drawn, axis=0, ddof=1) if units > 1 else np.full(3, math.nan)
+    if too_few_blocks(blocks):
+        low = high = np.full(3, math.nan)
     level, share, half = (
         Estimate(float(estimates[k]), float(low[k]), float(high[k]), float(spread[k])) for k in range(3)
     )
     return Restraint(half, share, level, truces, days)
 
 
-def simulate_restraint(scenario: Scenario, seed: int, runs: int) -> Restraint:
-    """Restraint in a scenario: its cease-fires beside the same ones in which a truce suppresses nothing."""
-    bare = replace(scenario, values={**scenario.values, "truce.restraint": 0.0})
-    with_it, without = (
-        [daily_counts(run(each, seed, k)[0]) for k in range(runs)] for each in (scenario, bare)
-    )
-    return estimate_restraint(with_it, without)
+def restraint_from_logs(
+    logs: Iterable[Iterable[Row]], without: Iterable[Iterable[Row]], blocks: Blocks = None
+) -> Restraint:
+    """Estimate restraint from event logs, and from those of the same replications without restraint.
+
+    `experiments.restraint_runs.restraint_logs` returns the three arguments.
+    """
+    return estimate_restraint([*map(daily_counts, logs)], [*map(daily_counts, without)], blocks)
 
 
 def _table(counts: Sequence[Floats]) -> Floats:
@@ -156,3 +161,7 @@ def _fit(mean: Floats, number: Floats, start: Floats | None) -> Floats:
     bounds = ([0.0, 0.0, math.log(SHORTEST)], [math.inf, 1.0, math.log(LONGEST)])
     fitted, _ = curve_fit(logs, days, counts, p0=first, sigma=errors, bounds=bounds, max_nfev=2000)
     return np.array([fitted[0], fitted[1], math.exp(fitted[2])])
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
