@@ -58,6 +58,11 @@ SEEN = 5
 """Fewest rare events of which the largest stands for what the next one could add."""
 NO_INTERVAL = f"Numbers without an interval rest on fewer than {FEW} deciding pairs."
 """What a reader must know where `blank_unreliable` left something out."""
+NO_CLUSTERED_INTERVAL = (
+    f"Too few runs for some intervals: an interval needs at least {FEWEST_BLOCKS} parameter sets, "
+    "and no single set may dominate its error."
+)
+"""The same note for calibrated runs."""
 
 
 @dataclass(frozen=True)

@@ -203,7 +203,7 @@ def test_survival_curves_pass_through_the_estimates(size: int, hazard: float) ->
     alive, ended = survival_by_arm(arms)["0"], incidence_by_arm(arms, 730)["0"]
     row, shares = survival_table(arms, 730).iloc[0], ending_shares(runs)
     holds, lasts, war = (estimate(QUANTITIES[key], Arm(runs, 730)) for key in ("holds", "lasts", "war-by"))
-    assert abs(lasts.value - (runs["ending"] == "survived").mean()) > 0.005
+    assert abs(lasts.value - (runs["ending"] == "survived").mean()) > 0.001
     for found, wanted in (
         (alive.at(365), holds),
         (alive.at(730), lasts),

@@ -23,6 +23,7 @@ from analysis.documents.tables import csv_text, joined, place_cells
 from analysis.estimates import (
     CONFIDENCE,
     FEW,
+    NO_CLUSTERED_INTERVAL,
     NO_INTERVAL,
     NOTHING,
     Blocks,
@@ -262,9 +263,10 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     )
 
 
-def missing_interval_note(table: pd.DataFrame) -> str:
+def missing_interval_note(table: pd.DataFrame, calibrated: bool = False) -> str:
     """A sentence for the reader where an effect has no interval; else empty."""
-    return NO_INTERVAL if (table["effect"].notna() & table["low"].isna()).any() else ""
+    note = NO_CLUSTERED_INTERVAL if calibrated else NO_INTERVAL
+    return note if (table["effect"].notna() & table["low"].isna()).any() else ""
 
 
 def has_parts(table: pd.DataFrame) -> bool:
