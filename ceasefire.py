@@ -45,16 +45,22 @@ install()
 if TYPE_CHECKING:
     from analysis.evidence.comparison import compare_events
     from analysis.results import Results
+    from api.studies import Study
+    from api.sweeps import compare, sweep
     from commands.cli import main
-    from commands.interface import Run, build, run, sweep
+    from commands.interface import Run, build, run
     from environment.errors import BadInput, CeasefireError
     from environment.model import CeasefireModel
 
 __all__ = [
-    "BadInput", "CeasefireError", "CeasefireModel", "Results", "Run", "build", "compare_events", "main", "run", "sweep",
+    "BadInput", "CeasefireError", "CeasefireModel", "Results", "Run", "Study", "build", "compare",
+    "compare_events", "main", "run", "sweep",
 ]  # fmt: skip
 
 _PLACES = {
+    "compare": "api.sweeps",
+    "sweep": "api.sweeps",
+    "Study": "api.studies",
     "main": "commands.cli",
     "Results": "analysis.results",
     "compare_events": "analysis.evidence.comparison",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
@@ -13,8 +13,10 @@ from analysis.quantities import RESIDUAL_COLUMNS as RESIDUALS
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
 from experiments.folder import (
+    BASELINES,
     LEDGER,
     RUNS,
+    UKRAINE_ACTS_RUNS,
     LedgerEntry,
     describe_damage,
     describe_holder,
@@ -22,6 +24,7 @@ from experiments.folder import (
     read_provenance,
     scan_ledger,
 )
+from experiments.many import read_shard
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
 from experiments.plan import PROVENANCE, STUDY_FILE
 from experiments.progress import say
@@ -120,6 +123,51 @@ class ResultsFolder:
         shards = {Path(name).stem for name in self.shards_of(point)}
         return load(self.folder, columns, shards, categories=True)
 
+    def without_partners(self) -> pd.DataFrame | None:
+        """Return the completed runs of Ukraine alone; None if the folder has none.
+
+        The column ``points`` lists the design points that each run is paired with.
+        """
+        if self._baselines is None:  # model version 7 stored them in one file only
+            if not self.has_intact(UKRAINE_ACTS_RUNS):
+                return None
+            earlier: pd.DataFrame = read_shard(self.folder / UKRAINE_ACTS_RUNS).to_pandas(use_threads=False)
+            return earlier
+        return ukraine_alone_frame(self._baselines, self.study, self.groups)
+
+    @property
+    def failed_baselines(self) -> int:
+        """The number of failed runs of Ukraine alone."""
+        return 0 if self._baselines is None else int((self._baselines["status"] == "failed").sum())
+
+    @cached_property
+    def _baselines(self) -> pd.DataFrame | None:
+        if not any(name.startswith(BASELINES + "/") for name in self.entries):
+            return None
+        return load(self.folder, run_columns(self.study), within=BASELINES)
+
+
+def ukraine_alone_frame(
+    runs: pd.DataFrame, study: Study, groups: Sequence[Mapping[str, Any]]
+) -> pd.DataFrame:
+    """Return the completed runs of Ukraine alone in the form of ``ukraine-acts.parquet``.
+
+    Parameters
+    ----------
+    groups
+        The scenarios of the study, as its provenance lists them.
+    """
+    own = {group["point"]: group for group in groups if "points" in group}
+    done = runs[runs["status"] == "done"]
+    labels = {
+        "scenario": done["point"].map({point: group["digest"] for point, group in own.items()}),
+        "points": done["point"].map(
+            {point: " ".join(map(str, group["points"])) for point, group in own.items()}
+        ),
+    }
+    unused = ("framework", "arm", "point", "baseline", "status", *study.varied())
+    return done.drop(columns=[*unused], errors="ignore").assign(**labels).reset_index(drop=True)
+
 
 def run_columns(study: Study, *more: str) -> tuple[str, ...]:
     """Columns of the runs of a study that effects and headline measures need, and some more."""
@@ -130,6 +178,7 @@ def run_columns(study: Study, *more: str) -> tuple[str, ...]:
         *RESIDUALS,
         YEAR_RESIDUAL,
         PARAMETER_SET,
+        "violence",
         *study.varied(),
         *study.outcomes,
         *more,
@@ -171,7 +220,11 @@ def open_results(
     if report.being_written:
         raise FolderInUse(describe_holder(folder))
     faults = [fault for fault in report.faults if _matters(fault)]
-    _refuse_damage(folder, [fault for fault in faults if strict or not is_derived(fault.file)])
+    copies = (
+        {UKRAINE_ACTS_RUNS} if (folder / BASELINES).is_dir() else set()
+    )  # model version 7 had no other runs
+    needed = [fault for fault in faults if not is_derived(fault.file) and fault.file not in copies]
+    _refuse_damage(folder, faults if strict else needed)
     stored = open_unchecked(folder, _describe_missing(folder, report, partial, runs_alone))
     stored = replace(stored, changed=tuple(fault.file for fault in faults))
     if stored.changed:

@@ -20,9 +20,9 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
+from analysis.conclusion import conclude
 from benchmarks.common import Figures, Took, finish, say_machine
 from benchmarks.workers import Crew, Piece, crew, halves
-from commands.sweep_results import conclude
 from environment.compiler.kernel import ROOT
 from experiments.scenario import Scenario
 from experiments.study import Study, parse_study

@@ -191,7 +191,11 @@ def frameworks_new(**options: Any) -> None:
 @main.command()
 @click.argument("study")
 @option("--out", help="Results folder. [default: results/<study>-seed<seed>]", metavar="DIR")
-@option("--runs", help="Paired replications per design point.", type=IntRange(2, 10_000_000))
+@option(
+    "--runs",
+    help="Runs per arm and design point. [default: the study's, else 400]",
+    type=IntRange(2, 10_000_000),
+)
 @posterior_option
 @sweep_options
 @guarded
@@ -215,7 +219,7 @@ def sweep(**options: Any) -> None:
 @click.argument("names", nargs=-1, required=True, metavar="NAME [NAME ...]")
 @option("--out", help="Results folder. [default: results/compare-...]", metavar="DIR")
 @scenario_option
-@option("--runs", help="Paired replications per framework.", type=IntRange(2, 10_000_000))
+@option("--runs", help="Runs per arm. [default: 400]", type=IntRange(2, 10_000_000))
 @option(
     "--change",
     "changes",
@@ -225,7 +229,7 @@ def sweep(**options: Any) -> None:
 )
 @option(
     "--assumptions",
-    help="List the five assumptions that move the answer most; takes a minute or two.",
+    help="List the five assumptions that move the answer most; takes about a minute.",
     is_flag=True,
 )
 @posterior_option
@@ -234,12 +238,13 @@ def sweep(**options: Any) -> None:
 def compare(**options: Any) -> None:
     """Compare frameworks on the same random numbers.
 
-    Prints best guesses with likely ranges, beside monitors alone and Ukraine acting alone. NAME is a shipped
-    framework or a TOML file.
+    Prints how many cease-fires last under each framework, with monitoring only and with Ukraine alone. NAME is a
+    built-in framework or a TOML file.
 
     \b
     Examples:
-      ceasefire compare multi-tier multi-tier-europe         the difference first
+      ceasefire compare multi-tier multi-tier-europe
+      ceasefire compare multi-tier --days 1825
       ceasefire compare multi-tier article-5 my-framework.toml
       ceasefire compare multi-tier --change response.preagreed_mean_hours=36
     """

@@ -14,6 +14,7 @@ from functools import partial
 from pathlib import Path
 
 from analysis import likely
+from analysis.conclusion import conclude
 from analysis.documents.briefing import shipped
 from analysis.documents.findings import (
     HEADLINE_BEGINS,
@@ -33,7 +34,6 @@ from analysis.effects.theory import closed_forms
 from commands.options import check_out
 from commands.paper import make_results, unmade
 from commands.stopping import stoppable
-from commands.sweep_results import conclude
 from commands.workers import announce, format_duration, slowness
 from environment.errors import BadInput, RunFailed
 from environment.frameworks import shipped as frameworks

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -12,10 +12,11 @@ from typing import TYPE_CHECKING, Any
 import click
 from click import Choice, FloatRange, IntRange, option
 
+from environment.package_names import former_names
 from environment.platforms import is_writable, shell_join
 
-if TYPE_CHECKING:
-    from experiments.study import Study
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 SECTIONS = (
     "reach", "headline", "contrasts", "differences", "pairs", "parts", "same", "along", "interactions", "precision",
@@ -147,7 +148,7 @@ seed_option = option("--seed", help="0 to 2**64 - 1.", type=Seed(), default="1")
 scenario_option = option("--scenario", help="Shipped name or a TOML file.", default="baseline")
 posterior_option = option(
     "--posterior",
-    help="Cross the study with N draws of the calibrated posterior, and give every row its likely range.",
+    help="Run the whole study at each of N posterior draws, as a sampled study.",
     type=IntRange(2, 100_000),
     metavar="N",
 )
@@ -185,6 +186,8 @@ def sweep_options(command: Command) -> Command:
 
 
 SWEEP = (
+    option("--days", help="Horizon in days; survival is reported to this day. [default: 365]", type=float),
+    fixed_parameters_option,
     workers_option,
     option(
         "--engine",
@@ -224,7 +227,7 @@ SWEEP = (
     option(
         "--all",
         "everything",
-        help="Also print every table: all types of violator, the parts of the effect, the closed form.",
+        help="Also print every table: attacks, violence, other incentives to attack, and the parts of the effect.",
         is_flag=True,
     ),
     format_option,
@@ -252,15 +255,5 @@ class Options:
     everything: bool = False
     changes: Mapping[str, Any] | None = None
     assumptions: bool = False
-
-
-def check_outcomes(study: Study, known: Sequence[str]) -> None:
-    """Refuse a study whose outcomes are not among those that a run has."""
-    from environment.errors import BadInput, nearest
-
-    for number, name in enumerate(study.outcomes):
-        if name not in known:
-            allowed = f"one of {', '.join(known)}"
-            raise BadInput(
-                f"outcomes.{number}", name, allowed, where=study.name, nearest=nearest(name, known)
-            )
+    days: float | None = None
+    fixed_parameters: bool = False

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from commands.options import expand_home, parse_settings
+from environment.package_names import former_names
 from environment.platforms import shell_join, tolerant_output, wait_for_parent
 
 if TYPE_CHECKING:
@@ -256,13 +257,8 @@ def sweep_and_conclude[Found](
     return conclusions[0]
 
 
-def check_complete(folder: Path, failed: int) -> Path:
-    """The folder of a sweep; fails if runs failed, which are then the only ones that it lacks."""
-    from environment.errors import RunFailed
-
-    if failed:
-        raise RunFailed(f"{failed} runs failed; the rest is complete in {folder}")
-    return folder
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 
 def _resume(folder: Path) -> str:

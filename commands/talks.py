@@ -13,11 +13,13 @@ import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
 from analysis.documents.tables import json_rows, with_cells
 from analysis.effects.deterrence import effect_file, effect_rows, replications
+from analysis.stored_tables import first_failure, store_table, stored_runs
 from analysis.talks.agreement import format_talks, talks_rows
 from analysis.talks.negotiation import about, course_json, course_lines
-from commands.options import Options, check_out, check_outcomes
-from commands.stopping import check_complete, stoppable, sweep_and_conclude
-from commands.sweep_results import first_failure, store_table, stored_runs
+from api.running import check_outcomes
+from api.sweeps import check_complete
+from commands.options import Options, check_out
+from commands.stopping import stoppable, sweep_and_conclude
 from environment.errors import BadInput, RunFailed
 from environment.log import write
 from environment.talks.packages import schema

@@ -1,21 +1,23 @@
 """From a study to the ordered list of what is to be run.
 
-Every design point is run on the same draws under observe-only (A0) and under the framework in full (A3). A study may
-ask for the nested arms between them: the ladder weighed at opportunities only (A1), at reviews as well (A2). Two points
-whose comparison arm is the same scenario share its runs. Shards, the pieces of work that
-are stored whole, follow from the design alone: never from the number of workers or the engine.
+Every design point is run on the same random numbers under the framework in full (A3) and under two baselines:
+monitoring only (observe-only, A0) and Ukraine alone. A study may ask for the nested arms between A0 and A3: the ladder
+weighed at opportunities only (A1), or at reviews as well (A2). Points with the same baseline share its runs. Shards,
+the pieces of work that are stored whole, follow from the design alone, never from the number of workers or the engine.
 """
 
 from __future__ import annotations
 
 import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import CeasefireError
+from experiments.folder import UKRAINE_ALONE
+from experiments.parameter_sets import calibrated_digest
 from experiments.progress import if_long
 from experiments.sampling import check_digest
 from experiments.study import NESTED, Study, Value
@@ -27,8 +29,11 @@ if TYPE_CHECKING:
 SHARD_RUNS = 2000  # most runs in one file; part of what is promised about bytes, like the next
 FIRST_ROUND = 200  # replications in the first round of a sweep that stops by precision
 MOST_KEPT = 400  # design points whose scenarios stay in memory, at some 65 kB each
+MOST_WITH_UKRAINE_ALONE = 400  # points of a grid up to which the baseline of Ukraine alone is run
 OBSERVE_ONLY, FULL = "observe-only", "full"
 """Names of the arms A0 and A3."""
+OWN_ARMS = (OBSERVE_ONLY, *NESTED, UKRAINE_ALONE)
+"""The arms that are run with the study's own type of violator. Its answer rests on them, so they are run first."""
 FRAMEWORK = "framework."  # begins the keys of the framework itself
 
 type Resolver = Callable[..., Scenario]
@@ -36,22 +41,37 @@ type Stripper = Callable[[Scenario], Scenario]
 
 
 class Recipe:
-    """A checked scenario by its digest; one that is not kept is resolved again whenever it is needed."""
+    """A checked scenario and its digest. A scenario that is not kept is resolved again whenever it is needed.
 
-    __slots__ = ("_kept", "_make", "digest")
+    Parameters
+    ----------
+    calibrated
+        Whether its runs draw calibrated parameter sets. The digest then covers the sets too.
+    """
 
-    def __init__(self, make: Callable[[], Scenario], keep: bool) -> None:
+    __slots__ = ("_kept", "_make", "calibrated", "digest")
+
+    def __init__(self, make: Callable[[], Scenario], keep: bool, calibrated: bool = False) -> None:
         scenario = make()
-        self._make, self._kept, self.digest = make, scenario if keep else None, scenario.digest()
+        self.calibrated = calibrated and _is_ours(scenario)
+        self._make, self._kept, self.digest = make, scenario if keep else None, self._digest(scenario)
 
     def scenario(self) -> Scenario:
-        """The scenario; fails if a file that it is made of has changed since it was checked."""
+        """Return the scenario; fail if a file that it is made of has changed since it was checked."""
         if self._kept is not None:
             return self._kept
         scenario = self._make()
-        if scenario.digest() != self.digest:
+        if self._digest(scenario) != self.digest:
             raise CeasefireError("a framework or scenario file has changed since the study was checked")
         return scenario
+
+    def _digest(self, scenario: Scenario) -> str:
+        return calibrated_digest(scenario) if self.calibrated else scenario.digest()
+
+
+def _is_ours(scenario: object) -> bool:
+    """Return whether a scenario is of this model. A caller's own `resolve` may return any other kind."""
+    return hasattr(scenario, "parameter_set")
 
 
 @dataclass(frozen=True)
@@ -85,6 +105,8 @@ class Group:
         What the scenario was resolved from: a name or file, and all keys set.
     first
         Number of its first replication; above 0 in a sampled study alone, whose rows share no draws.
+    points
+        For the baseline of Ukraine alone, all design points that are compared with it; `point` is the first of them.
     """
 
     index: int
@@ -96,6 +118,7 @@ class Group:
     settings: dict[str, Any]
     recipe: Recipe
     first: int = 0
+    points: tuple[int, ...] = ()
 
     @property
     def scenario(self) -> Scenario:
@@ -106,7 +129,7 @@ class Group:
         """Whether the estimates of any of these points rest on its runs."""
         if self.arm.startswith(OBSERVE_ONLY):
             return any(point.baseline == self.baseline for point in points)
-        return any(point.index == self.point for point in points)
+        return any(point.index in (self.point, *self.points) for point in points)
 
 
 @dataclass(frozen=True)
@@ -153,15 +176,16 @@ class Design:
         There is one round, group by group, unless the study stops by precision: then every round gives
         every group as many replications, the first shard of every group first.
         """
+        groups = sorted(self.groups, key=lambda group: group.arm not in OWN_ARMS)
         for bounds in round_bounds(self.study):
             if self.study.precision is None:
                 yield (
                     Shard(group, group.first + first, count)
-                    for group in self.groups
+                    for group in groups
                     for first, count in pieces(*bounds)
                 )
             else:
-                yield (Shard(group, *piece) for piece in pieces(*bounds) for group in self.groups)
+                yield (Shard(group, *piece) for piece in pieces(*bounds) for group in groups)
 
     def shards(self) -> Iterator[Shard]:
         """All shards in order."""
@@ -217,8 +241,11 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
     """
     if study.sample:
         check_digest(study.sample)
-    strip = without_response if study.comparison == "same-monitoring" else None
     resolve = from_files(study, resolve)
+    own_clauses = study.comparison == "same-monitoring" or without_response is None or _agree(study, resolve)
+    strip = None if study.comparison == OBSERVE_ONLY else without_response
+    if strip and not own_clauses:
+        strip = partial(_with_monitoring_of_plan, strip)
     controls = _Controls(study, resolve, strip)
     points: list[Point] = []
     groups: list[Group] = []
@@ -247,13 +274,59 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
         points.append(Point(index, values, groups[-1].recipe, number))
     for violator in study.further_violators():
         groups += _of_violator(study, violator, points, controls, resolve, len(groups))
+    if without_response and has_ukraine_alone(study) and _is_ours(points[0].scenario):
+        groups += _of_ukraine_alone(study, points, resolve, own_clauses, len(groups))
     return Design(study, points, groups)
 
 
 def _recipe(study: Study, resolve: Resolver, framework: str, settings: dict[str, Any]) -> Recipe:
-    return Recipe(
-        partial(resolve, framework, study.scenario, settings, study.days), study.size() <= MOST_KEPT
-    )
+    make = partial(resolve, framework, study.scenario, settings, study.days)
+    return Recipe(make, study.size() <= MOST_KEPT, calibrated=not study.fixed_parameters)
+
+
+def has_ukraine_alone(study: Study) -> bool:
+    """Return whether a study is run with the baseline of Ukraine alone. Sensitivity designs and huge grids are not."""
+    over_sets = study.sample is None or study.sample.method == "posterior"
+    return study.kind == "ceasefire" and over_sets and len(study.grid()) <= MOST_WITH_UKRAINE_ALONE
+
+
+def _agree(study: Study, resolve: Resolver) -> bool:
+    """Return whether the frameworks of a study all have tiers, and the same monitoring and action by Ukraine."""
+    from experiments.scenario import has_same_baselines
+
+    first: dict[str, Scenario] = {}
+    for values in study.grid():
+        framework, settings = study.settings_at(values)
+        if framework not in first:
+            with named(study, 0, values):
+                first[framework] = resolve(framework, study.scenario, settings, study.days)
+    return not all(map(_is_ours, first.values())) or has_same_baselines([*first.values()])
+
+
+def _with_monitoring_of_plan(strip: Stripper, scenario: Scenario) -> Scenario:
+    from experiments.scenario import without_partners
+
+    return strip(replace(scenario, framework=without_partners(scenario, own_clauses=False).framework))
+
+
+def _of_ukraine_alone(
+    study: Study, points: list[Point], resolve: Resolver, own_clauses: bool, place: int
+) -> list[Group]:
+    """Return the groups in which Ukraine acts and no partner is bound. Points with the same scenario share one."""
+    from experiments.scenario import settings_without_partners
+
+    groups: dict[tuple[str, int], Group] = {}
+    for point in if_long(points, "checking design points (Ukraine alone)", "point"):
+        given = study.settings_at(point.values)[1]
+        settings = settings_without_partners(point.scenario, given, own_clauses)
+        recipe, first = _recipe(study, resolve, UKRAINE_ALONE, settings), study.first_replication(point.index)
+        shared = {key: value for key, value in point.values.items() if settings.get(key) == value}
+        group = groups.get((recipe.digest, first)) or Group(
+            place + len(groups), UKRAINE_ALONE, point.index, point.baseline, shared, UKRAINE_ALONE, settings, recipe,
+            first,
+        )  # fmt: skip
+        groups[recipe.digest, first] = replace(group, points=(*group.points, point.index))
+    return [*groups.values()]
 
 
 def from_files(study: Study, resolve: Resolver) -> Resolver:
@@ -361,6 +434,8 @@ def run_again(study: Study, framework: str, settings: Mapping[str, Any], seed: i
         parts += ["--days", repr(study.days).removesuffix(".0")]
     for key, value in settings.items():
         parts += ["--set", f"{key}={_format_value(value)}"]
+    if study.fixed_parameters and study.kind != "talks":
+        parts.append("--fixed-parameters")
     return shlex.join([*parts, "--seed", str(seed)])
 
 

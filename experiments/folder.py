@@ -156,7 +156,7 @@ LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
 BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
 NAME = re.compile(
     rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE))}|({'|'.join(TABLES)})\.csv"
-    r"|runs/\w[\w.-]*\.parquet|failures/\w[\w.-]*\.txt|figures/\w[\w.-]*"
+    r"|(runs|baselines)/\w[\w.-]*\.parquet|failures/\w[\w.-]*\.txt|figures/\w[\w.-]*"
 )
 """Names of the files that a sweep enters: relative, and none leads out of the folder."""
 DIGEST = re.compile("[0-9a-f]{64}")
@@ -238,7 +238,7 @@ def read_ledger(folder: Path) -> dict[str, LedgerEntry]:
 
 def is_derived(name: str) -> bool:
     """Return whether a file is a product of a sweep, such as a table or a figure, that its runs can be read without."""
-    needed = name in ("study.toml", "provenance.json", UKRAINE_ACTS_RUNS) or name.startswith(RUNS + "/")
+    needed = name in ("study.toml", "provenance.json", UKRAINE_ACTS_RUNS) or is_shard(name)
     return not needed and NAME.fullmatch(name) is not None
 
 
@@ -278,11 +278,27 @@ EARLIER = "earlier"
 """Runs of a sweep that is being given more runs or points, until they are stored in their new place."""
 PARTS = "parts"
 """Results folders of the parts of a job array, until they are joined."""
-SUBFOLDERS = (TEMPORARY, RUNS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
-BEGINNING = {LEASE, LEDGER, TEMPORARY, RUNS, "study.toml", "provenance.json", "points.csv"}
+BASELINES, UKRAINE_ALONE = "baselines", "ukraine-acts"
+"""The folder and the arm of the runs in which Ukraine acts alone.
+
+They stay out of ``runs/`` because scripts take every arm there that is not observe-only for the framework.
+"""
+SHARD_FOLDERS = (RUNS, BASELINES)
+SUBFOLDERS = (TEMPORARY, *SHARD_FOLDERS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
+BEGINNING = {LEASE, LEDGER, TEMPORARY, *SHARD_FOLDERS, "study.toml", "provenance.json", "points.csv"}
 
 
 RETRY_SECONDS = 5.0  # that a refused rename is tried again
+
+
+def run_file(shard: str) -> str:
+    """Return the path of a shard's file within a results folder."""
+    return f"{BASELINES if f'-{UKRAINE_ALONE}-' in shard else RUNS}/{shard}.parquet"
+
+
+def is_shard(name: str) -> bool:
+    """Return whether a path within a results folder is that of a shard."""
+    return name.partition("/")[0] in SHARD_FOLDERS
 
 
 def free_folder(study: Study, seed: int, root: Path = Path("results")) -> Path:
@@ -414,7 +430,7 @@ def _check_subfolders(folder: Path) -> None:
 def make_subfolders(folder: Path) -> None:
     """Create the folders inside a results folder, and remove partly written files."""
     _check_subfolders(folder)
-    for name in (TEMPORARY, RUNS):
+    for name in (TEMPORARY, *SHARD_FOLDERS):
         (folder / name).mkdir(exist_ok=True)
     for path in (folder / TEMPORARY).iterdir():
         if path.is_dir() and not path.is_symlink():

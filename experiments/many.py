@@ -13,7 +13,7 @@ import hashlib
 import pickle
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import lru_cache
+from functools import lru_cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -22,6 +22,7 @@ import numpy as np
 from environment.errors import CeasefireError
 from experiments.engines import Columns, Engine, Outcomes, RunResult, declared_outcomes, failure, load_engine
 from experiments.identity import SHARD_FORMAT, shard_metadata
+from experiments.parameter_sets import COLUMN, over_sets, set_index
 
 if TYPE_CHECKING:
     import pyarrow as pa
@@ -106,6 +107,8 @@ class Task:
         Shards of a smaller sweep whose runs are not simulated again.
     shard_format
         See `experiments.identity.SHARD_FORMAT`.
+    calibrated
+        Whether each replication draws its parameter set (`experiments.parameter_sets`).
     """
 
     folder: str
@@ -122,6 +125,7 @@ class Task:
     memory: int = RUN_MEMORY
     earlier: tuple[bytes, ...] = ()
     shard_format: int = SHARD_FORMAT
+    calibrated: bool = False
 
 
 @dataclass(frozen=True)
@@ -171,7 +175,7 @@ def run_shard(
     if task.shard_format > 1:
         rows.add_missing(declared_outcomes(task.engine))
     metadata = shard_metadata(task.digest, task.rules, task.seed, task.shard_format)
-    data = rows.parquet(task.fixed, task.seed, task.command, metadata)
+    data = rows.parquet(task.fixed, task.seed, task.command, metadata, task.calibrated)
     digest = hashlib.sha256(data).hexdigest()
     return Receipt(task.name, task.count, len(failed), digest, failure_text(task.command, failed)), data
 
@@ -190,7 +194,8 @@ class _Work:
         """Simulate a chunk; if it raises, each of its runs alone, so that only the bad one fails."""
         self.report(("on", (part.start, len(part))))
         try:
-            columns = self.engine.run(self.scenario, self.task.seed, part)
+            run = partial(over_sets, self.engine.run) if self.task.calibrated else self.engine.run
+            columns = run(self.scenario, self.task.seed, part)
         except (Exception, SystemExit) as error:  # noqa: BLE001 - one bad run must hurt no other
             if len(part) > 1:
                 for replication in part:
@@ -288,7 +293,9 @@ class Rows:
         replications: list[int] = numbers[requested].tolist()
         return replications
 
-    def parquet(self, fixed: Fixed, seed: int, command: str, metadata: Mapping[str, str]) -> bytes:
+    def parquet(
+        self, fixed: Fixed, seed: int, command: str, metadata: Mapping[str, str], calibrated: bool = False
+    ) -> bytes:
         """The bytes of a Parquet file with these rows.
 
         Parameters
@@ -297,17 +304,19 @@ class Rows:
             The command that replays a run of this shard, up to the number of its replication.
         metadata
             Key-value metadata of the file.
+        calibrated
+            Whether the runs drew parameter sets, whose numbers are then stored.
         """
         import pyarrow as pa
         import pyarrow.parquet as pq
 
-        table = self._table(fixed, seed, command).replace_schema_metadata(dict(metadata))
+        table = self._table(fixed, seed, command, calibrated).replace_schema_metadata(dict(metadata))
         sink = pa.BufferOutputStream()
         pq.write_table(table, sink, compression="zstd", write_page_checksum=True)
         data: bytes = sink.getvalue().to_pybytes()
         return data
 
-    def _table(self, fixed: Fixed, seed: int, command: str) -> pa.Table:
+    def _table(self, fixed: Fixed, seed: int, command: str, calibrated: bool) -> pa.Table:
         import pyarrow as pa
 
         size, replications = self._count, range(self._first, self._first + self._count)
@@ -315,6 +324,8 @@ class Rows:
         columns: dict[str, pa.Array] = {
             name: pa.array([value] * size, pa.type_for_alias(kind)) for name, kind, value in fixed
         }
+        if calibrated:
+            columns[COLUMN] = pa.array([set_index(seed, number) for number in replications], pa.int64())
         signed = self._format > 1 and seed < 2**63  # Tableau cannot read unsigned 64-bit integers
         columns |= {
             "replication": pa.array(replications, pa.int64()),

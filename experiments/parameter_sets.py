@@ -10,10 +10,10 @@ The engines run the parameters that they are given; `replication_scenario` suppl
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from functools import cache, lru_cache
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
@@ -24,6 +24,8 @@ from experiments.sampling import draws as posterior_draws
 
 if TYPE_CHECKING:
     from experiments.scenario import Scenario
+
+type Simulate = Callable[[Scenario, int, range], Mapping[str, Any]]
 
 BLOCK = 4
 """Number of consecutive replications that share a parameter set."""
@@ -134,6 +136,26 @@ def replication_scenario(scenario: Scenario, seed: int, replication: int) -> Sce
         last.cached_results["undrawn"] = scenario
         scenario.cached_results["last drawn"] = last
     return last
+
+
+def over_sets(simulate: Simulate, scenario: Scenario, seed: int, replications: range) -> dict[str, Any]:
+    """Simulate consecutive replications, each with its own parameter set, and return their outcomes as columns.
+
+    Parameters
+    ----------
+    simulate : callable
+        An engine, ``simulate(scenario, seed, replications)``, that returns an array or a list for each outcome.
+    """
+    parts = [
+        simulate(replication_scenario(scenario, seed, block.start), seed, block)
+        for block in blocks(replications)
+    ]
+    return {
+        name: [value for part in parts for value in part[name]]
+        if isinstance(column, list)
+        else np.concatenate([part[name] for part in parts])
+        for name, column in parts[0].items()
+    }
 
 
 def calibrated_digest(scenario: Scenario) -> str:

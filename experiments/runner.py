@@ -21,7 +21,7 @@ from typing import Any, Protocol
 from tqdm import tqdm
 
 from experiments.engines import load_engine
-from experiments.folder import RUNS, write_atomically
+from experiments.folder import run_file, write_atomically
 from experiments.many import RUN_MEMORY, Receipt, Task
 from experiments.progress import Forecast, bar
 from experiments.workers import Show, Stopped, Workers
@@ -205,7 +205,7 @@ class Progress:
     def _finish(self, task: Task, simulated: Simulated) -> None:
         """Have a shard simulated, store it and deliver it."""
         receipt, data = simulated()
-        write_atomically(Path(task.folder), f"{RUNS}/{task.name}.parquet", data)
+        write_atomically(Path(task.folder), run_file(task.name), data)
         self._show(task.name, task.count)
         with self._lock:
             del self._begun[task.name]

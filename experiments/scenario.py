@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, lru_cache
 from pathlib import Path
@@ -231,6 +231,35 @@ def without_partners(scenario: Scenario, own_clauses: bool = True) -> Scenario:
     usual = {key: value for key, value in defaults().items() if key.startswith(OF_PARTNERS)}
     framework = _shipped_law(UKRAINE_ACTS, _Patch.from_changes(kept))
     return replace(scenario, framework=framework, values=_without_arm(scenario.values) | usual)
+
+
+def settings_without_partners(
+    scenario: Scenario, settings: Mapping[str, Any], own_clauses: bool = True
+) -> dict[str, Any]:
+    """Return the settings with which the framework `UKRAINE_ACTS` gives the runs of `without_partners`.
+
+    Parameters
+    ----------
+    settings
+        Those from which `scenario` was resolved.
+    """
+    unused = ("framework.", "ladder.arm", *OF_PARTNERS)
+    kept = {
+        key: value for key, value in settings.items() if key != "reliability" and not key.startswith(unused)
+    }
+    usual = frameworks.leaves(_shipped_law(UKRAINE_ACTS, _Patch.from_changes({})))
+    wanted = frameworks.leaves(without_partners(scenario, own_clauses).framework)
+    return kept | {
+        f"framework.{key}": leaf.value
+        for key, leaf in wanted.items()
+        if key not in usual or usual[key].value != leaf.value
+    }
+
+
+def has_same_baselines(scenarios: Sequence[Scenario]) -> bool:
+    """Return whether the scenarios' frameworks all have tiers, and the same monitoring and action by Ukraine."""
+    clauses = [without_partners(each).canonical()["framework"] for each in scenarios]
+    return all(each.framework.tiers for each in scenarios) and all(each == clauses[0] for each in clauses)
 
 
 def partner_tiers(framework: Framework) -> list[int]:

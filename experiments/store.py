@@ -37,6 +37,7 @@ from experiments.folder import (
     LEASE,
     LEDGER,
     RUNS,
+    SHARD_FOLDERS,
     SUBFOLDERS,
     TABLES,
     LedgerEntry,
@@ -45,8 +46,10 @@ from experiments.folder import (
     describe_damage,
     is_locked,
     is_ours,
+    is_shard,
     read_ledger,
     read_provenance,
+    run_file,
     scan_ledger,
     write_atomically,
 )
@@ -72,11 +75,6 @@ def enter_shard(folder: Path, receipt: Receipt) -> None:
     append_entry(folder, run_file(receipt.name), receipt.rows, receipt.sha256)
 
 
-def run_file(shard: str) -> str:
-    """The file of a shard, as the ledger names it."""
-    return f"{RUNS}/{shard}.parquet"
-
-
 def failure_file(shard: str) -> str:
     """The file with the tracebacks of a shard, as the ledger names it."""
     return f"{FAILURES}/{shard}.txt"
@@ -87,6 +85,7 @@ def load(
     columns: Sequence[str] | None = None,
     shards: Collection[str] | None = None,
     categories: bool = False,
+    within: str = RUNS,
 ) -> pd.DataFrame:
     """All runs of a results folder, one row a run, in the order of the design.
 
@@ -98,6 +97,8 @@ def load(
         Names of the shards to read; all by default.
     categories
         Whether texts come as categories, which take a fraction of the memory.
+    within
+        The subfolder to read: ``runs``, or ``baselines`` for the runs of Ukraine alone.
 
     Errors
     ------
@@ -110,7 +111,7 @@ def load(
 
     tables = [  # a small shard by itself takes many times the memory of its rows
         pa.concat_tables(some, promote_options="permissive").combine_chunks()
-        for some in batched(_tables(Path(folder), columns, shards), JOINED)
+        for some in batched(_tables(Path(folder), columns, shards, within), JOINED)
     ]
     if not tables:
         raise BadInput("folder", str(folder), "a results folder with at least one whole shard")
@@ -125,12 +126,12 @@ def load(
 
 
 def _tables(
-    folder: Path, columns: Sequence[str] | None, shards: Collection[str] | None
+    folder: Path, columns: Sequence[str] | None, shards: Collection[str] | None, within: str
 ) -> Iterator[pa.Table]:
     names = None if shards is None else {run_file(shard) for shard in shards}
     entries = read_ledger(folder)
     for name in if_long(sorted(entries), "reading runs", "file"):
-        if not name.startswith(RUNS + "/") or (names is not None and name not in names):
+        if not name.startswith(within + "/") or (names is not None and name not in names):
             continue
         try:
             data = (folder / name).read_bytes()
@@ -156,7 +157,7 @@ def results_digest(entries: Mapping[str, LedgerEntry]) -> str:
     lines = sorted(
         (name, entry["sha256"])
         for name, entry in entries.items()
-        if name.startswith("runs/") or name in ("study.toml", "provenance.json")
+        if is_shard(name) or name in ("study.toml", "provenance.json")
     )
     return hashlib.sha256(json.dumps(lines).encode()).hexdigest()
 
@@ -316,7 +317,7 @@ def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Repo
 def _check_file(folder: Path, entry: LedgerEntry, report: Report, advice: Advice) -> bool:
     name = entry["name"]
     fault = describe_damage(folder, entry)
-    if fault is None and name.startswith(RUNS + "/"):
+    if fault is None and is_shard(name):
         fault = _unreadable(folder / name, entry["rows"])
     if fault:
         report.faults.append(Fault(name, fault, advice.repair(name)))
@@ -357,10 +358,10 @@ def _check_design(
         report.faults += [
             Fault(name, "is not of this design", advice.repair(LEDGER))
             for name in sorted(entries)
-            if name.startswith((RUNS + "/", FAILURES + "/")) and name not in designed
+            if (is_shard(name) or name.startswith(FAILURES + "/")) and name not in designed
         ]
     report.faults += _unknown(folder, entries, designed, report.being_written, advice)
-    report.shards = sum(name.startswith(RUNS + "/") and (not origin or name in shards) for name in intact)
+    report.shards = sum(is_shard(name) and (not origin or name in shards) for name in intact)
     if origin:
         _check_complete(set(entries), intact, origin[0], expected, report)
 
@@ -378,7 +379,7 @@ def _unknown(
         elif name not in FILES and name not in KNOWN:
             yield Fault(name, "is not of a sweep", MOVE)
     unknown_design = not designed  # then any shard may be the sweep's own
-    for room in (RUNS, FAILURES, FIGURES):
+    for room in (*SHARD_FOLDERS, FAILURES, FIGURES):
         place = folder / room
         for path in () if place.is_symlink() else contents(place):
             name = f"{room}/{path.name}"

@@ -17,7 +17,7 @@ from pydantic import ValidationError
 from pydantic_core import ErrorDetails
 
 from environment import frameworks
-from environment.errors import BadInput, nearest
+from environment.errors import BadInput, nearest, notice
 from environment.formatting import as_kind, as_name, meant
 from environment.package_names import former_names
 from environment.plain_values import plain_arguments, plain_settings
@@ -57,6 +57,18 @@ __all__ = [
 ]
 
 SHIPPED = Path(__file__).parent / "studies"
+SPELLED_OUT = {
+    "kind",
+    "scenario",
+    "runs",
+    "seed",
+    "arms",
+    "outcomes",
+    "comparison",
+    "framework_settings",
+    "settings",
+}
+"""Keys by which the study.toml of a results folder is recognised: it spells out every default."""
 
 
 def shipped_studies() -> list[str]:
@@ -79,14 +91,20 @@ def load_study(source: str | Path) -> Study:
         allowed = f"a TOML file or one of {', '.join(shipped_studies())}"
         raise BadInput("study", str(source), allowed, nearest=nearest(str(source), shipped_studies()))
     raw = {"name": name_of(path), **read_study_toml(path, str(source))}
+    if raw.keys() >= SPELLED_OUT and "fixed_parameters" not in raw:
+        notice(
+            f"{source} was stored by model version 7 or earlier, so it is run with fixed_parameters = true"
+        )
+        raw["fixed_parameters"] = True
     with commas_noticed(path, str(source)):
         study = parse_study(raw, str(source))
     return with_files(study, path.parent)
 
 
 def stored_study(folder: Path) -> Study:
-    """The study of a results folder; files that it names are not opened."""
-    return parse_study(read_toml(folder / "study.toml", "study.toml"), "study.toml")
+    """Read the study of a results folder, without opening the files that it names."""
+    earlier = {"fixed_parameters": True}  # model version 7 and earlier had no other kind of run
+    return parse_study(earlier | read_toml(folder / "study.toml", "study.toml"), "study.toml")
 
 
 def name_of(path: Path) -> str:
@@ -142,6 +160,8 @@ def parse_study(raw: Mapping[str, Any], where: str) -> Study:
     except ValidationError as error:
         raise _faults(error, where) from None
     check_study(study, where)
+    if study.sample or study.kind == "talks":
+        return study.model_copy(update={"fixed_parameters": True})
     return study
 
 

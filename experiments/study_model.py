@@ -19,6 +19,8 @@ from experiments.sampling import Sample, draw, within
 from experiments.study_toml import MOST_RUNS
 
 DEFAULT_SEED = 1
+DEFAULT_RUNS = 400
+"""Runs per design point and arm of a study that names no number: 100 parameter sets."""
 LARGEST_SEED = 2**64 - 1
 NESTED = ("opportunities", "reviews", "full")
 """The arms in which the ladder is weighed at opportunities only, at reviews as well, and in full."""
@@ -26,14 +28,14 @@ NESTED = ("opportunities", "reviews", "full")
 FRAMEWORK_SETTINGS = ("reliability", "cohesion", "response")
 
 LITERALS = (
-    "opportunities", "reviews", "full", "same-monitoring", "observe-only", "ceasefire", "talks",
+    "opportunities", "reviews", "full", "same-monitoring", "shared", "observe-only", "ceasefire", "talks",
     "latin-hypercube", "sobol", "morris", "posterior", *VIOLATORS,
 )  # fmt: skip
 
 NUMBERS: dict[str, type] = {"days": float, "runs": int, "seed": int, "precision": float}
 
 type Value = bool | int | float | str
-type Comparison = Literal["same-monitoring", "observe-only"]
+type Comparison = Literal["same-monitoring", "shared", "observe-only"]
 type Arm = Literal["opportunities", "reviews", "full"]
 type Kind = Literal["ceasefire", "talks"]
 type Violator = Literal["hardly", "marginally", "strongly"]
@@ -103,14 +105,19 @@ class Study(_Strict):
         Points drawn over ranges, each crossed with the grid where there is one.
     runs
         Paired replications per design point; the most of them, where `precision` is given.
+    fixed_parameters
+        Whether all runs use the default values of the calibrated parameters. Otherwise each block of four replications
+        draws a parameter set (`experiments.parameter_sets`). Always true for talks and for sampled studies, whose
+        design points state their parameters.
     precision
         Width of the 95% interval of every primary effect at which the sweep may stop.
     arms
         Nested arms of the framework. All three, `NESTED`, split the effect into general and immediate deterrence and
         denial, at three times the runs.
     comparison
-        What the framework is compared with: nobody bound and its own monitoring and attribution
-        (so that the effect is that of the response), or the framework observe-only as shipped.
+        Which monitoring the baselines have. ``same-monitoring``: that of each point's framework, so that the effect is
+        that of the response. ``shared``: one for all frameworks, which is their own if they agree and otherwise the
+        plan's. ``observe-only``: that of the built-in framework of this name.
     framework_settings
         Keys, or groups of keys, that the comparison arm (observe-only) does without.
     files
@@ -127,7 +134,8 @@ class Study(_Strict):
     framework: Text = "multi-tier"
     scenario: Text = "baseline"
     days: Annotated[float, Field(strict=True, gt=0, le=36525, allow_inf_nan=False)] | None = None
-    runs: Annotated[int, Field(strict=True, ge=1, le=MOST_RUNS)] = 100
+    runs: Annotated[int, Field(strict=True, ge=1, le=MOST_RUNS)] = DEFAULT_RUNS
+    fixed_parameters: Annotated[bool, Field(strict=True)] = False
     seed: Annotated[int, Field(strict=True, ge=0, le=LARGEST_SEED)] | None = None
     precision: Annotated[float, Field(strict=True, gt=0, le=10, allow_inf_nan=False)] | None = None
     arms: Annotated[tuple[Arm, ...], Field(min_length=1)] = ("full",)
@@ -243,7 +251,7 @@ class Study(_Strict):
 
 FIXED_COLUMNS = (
     "framework", "scenario", "arm", "point", "baseline", "replication", "seed", "status", "error", "command",
-    "ending", "days_survived",
+    "ending", "days_survived", "parameter_set",
 )  # fmt: skip
 MOST_POINTS = 100_000
 MOST_REPLICATIONS = 2**32  # a replication is half of a counter of the random numbers

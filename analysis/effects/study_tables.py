@@ -1,4 +1,4 @@
-"""The tables of a study from its runs: what is reported first, who earns the gain, and how points differ."""
+"""The released tables of a study, as views of its table of estimates (`analysis.estimate_table`)."""
 
 from __future__ import annotations
 
@@ -6,43 +6,45 @@ import io
 import json
 import math
 from collections.abc import Iterator, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from functools import cached_property
-from itertools import batched, combinations, pairwise
+from itertools import combinations, pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-import numpy as np
 import pandas as pd
 
+from analysis import likely
 from analysis.documents.tables import cell, place_cells
-from analysis.effects.deterrence import arms_by_point, as_improvements, effect_on, effect_rows
+from analysis.effects.deterrence import arms_by_point, as_improvements, effect_on
+from analysis.estimate_table import (
+    CALIBRATED,
+    MONITORING_ONLY,
+    OWN,
+    UKRAINE_ALONE,
+    EstimateTable,
+    ukraine_alone_by_point,
+)
 from analysis.estimates import NOTHING
+from analysis.estimators import arm_draws, has_quantity
 from analysis.likely import LEVELS, ArmDraws, Gain
 from analysis.quantities import (
+    HEADLINE,
     HOLDS,
+    KEPT,
     QUANTITIES,
     UNMEANT,
-    YEAR,
     Arm,
     complete_in_all,
     describe_ceasefires,
-    estimate,
-    estimate_change,
-    headline_estimates,
     improvement_sign,
 )
 from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
-from experiments.engines import CHUNK_RUNS, custom_parties
 from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS
 from experiments.keys import LOSS, VIOLATORS, violator_at
 from experiments.many import read_shard
+from experiments.parameter_sets import COLUMN as PARAMETER_SET
 from experiments.progress import if_long
-from experiments.scenario import Scenario, is_left_to_ukraine, without_partners
-from experiments.sweep import scenario_at
-from experiments.workers import processors
 
 if TYPE_CHECKING:
     from analysis.quantities import Runs
@@ -52,9 +54,6 @@ if TYPE_CHECKING:
 # -- What is reported first, beside observe-only, by type of violator --------------------------------
 #
 # `analysis.quantities` says what they are. Old results folders give what their columns allow.
-
-UNANSWERED = ("none", OBSERVE_ONLY)
-"""Frameworks that bind nobody to answer."""
 
 
 def headline_rows(
@@ -79,32 +78,29 @@ def headline_rows(
         One row an arm: ``violator, point, baseline, days, arm, framework``, each parameter, ``runs``, then each measure
         with ``_low`` and ``_high``. Observe-only stands before the points that it is paired with.
     """
+    own, *further = (violator for violator, *_ in typed_arms(runs, loss))
+    tables = {name: EstimateTable(runs, parameters, None, horizon, name) for name in further}
+    return headline_view({own: EstimateTable(runs, parameters, None, horizon), **tables})
+
+
+def headline_view(tables: Mapping[str, EstimateTable]) -> pd.DataFrame:
+    """Return the rows of `headline_rows` from the table of estimates of each type of violator."""
     rows: list[dict[str, Any]] = []
-    nowhere = place_cells(dict.fromkeys(parameters, ""))
-    for violator, control, full in typed_arms(runs, loss):
+    for violator, estimates in tables.items():
         shown: set[int] = set()
-        points = arms_by_point(runs, (full,), control).items()
-        for point, arms in if_long(points, f"estimating outcomes ({violator} motivated)", "point"):
-            treated, before = arms[full], arms[OBSERVE_ONLY]
-            if not len(Arm(treated)):
-                continue
-            first = {key: treated[key][0] for key in ("baseline", "framework", *parameters)}
-            baseline, framework = int(first["baseline"]), str(first["framework"])
-            own = violator_at(float(first[LOSS])) if LOSS in parameters else violator
-            own = str(first["violator"]) if "violator" in parameters else own
-            days = _horizon([treated, before], horizon)
-            place = {"violator": own, "point": point, "baseline": baseline, "days": days}
-            if baseline not in shown and len(Arm(before)):
-                shown.add(baseline)
+        nowhere = place_cells(dict.fromkeys(estimates.parameters, ""))
+        for point, at in if_long(
+            estimates.points.items(), f"estimating outcomes ({violator} motivated)", "point"
+        ):
+            own = violator_at(float(at.values[LOSS])) if LOSS in at.values else violator
+            own = str(at.values.get("violator", own))
+            place = {"violator": own, "point": point, "baseline": at.baseline, "days": at.days}
+            if at.baseline not in shown and len(at.arms[MONITORING_ONLY]):
+                shown.add(at.baseline)
                 named = {"arm": OBSERVE_ONLY, "framework": OBSERVE_ONLY, **nowhere}
-                rows.append(place | named | _estimates(Arm(before, days, ())))
-            named = {
-                "arm": FULL,
-                "framework": framework,
-                **place_cells({key: first[key] for key in parameters}),
-            }
-            bound = () if framework in UNANSWERED else None
-            rows.append(place | named | _estimates(Arm(treated, days, bound)))
+                rows.append(place | named | _levels(estimates, point, MONITORING_ONLY))
+            named = {"arm": FULL, "framework": at.framework, **place_cells(at.values)}
+            rows.append(place | named | _levels(estimates, point, OWN))
     table = pd.DataFrame(rows)
     if table.empty:
         return table
@@ -156,85 +152,25 @@ def typed_arms(runs: pd.DataFrame, loss: float | None) -> Iterator[tuple[str, st
             yield name, typed_arm(OBSERVE_ONLY, name), typed_arm(FULL, name)
 
 
-def _horizon(arms: Sequence[Runs], default: float | None) -> float:
-    """Days that runs were followed: what those that held lasted."""
-    held = np.concatenate([part["days_survived"][part["ending"] == "survived"] for part in arms])
-    return float(held.max()) if len(held) else default or YEAR
-
-
-def _estimates(arm: Arm) -> dict[str, float]:
-    row: dict[str, float] = {"runs": len(arm)}
-    for key, found in headline_estimates(arm).items():
-        row |= found.columns(key)
+def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
+    runs = table.points[point].arms[arm]
+    row: dict[str, float] = {"runs": len(runs)}
+    for key in (*(quantity.key for quantity in HEADLINE), KEPT):
+        if has_quantity(key, runs):
+            row |= table.row(key, point, arm=arm).monte_carlo.columns(key)
     return row
 
 
 # -- Who earns the gain: every point beside Ukraine acting alone -------------------------------------
 #
-# Their runs have a file of their own in a results folder, so that the table of runs keeps its arms. They have the
-# seed, the replications and the violator of the study; ``points`` lists the design points that a run is paired with.
+# These runs have the seed, the replications and the violator of the study. Their column ``points`` lists the design
+# points that a run is paired with.
 
-MOST_POINTS, MOST_RUNS = 400, 20_000
-"""Design points of a study that has this comparison at most, and cease-fires that are simulated for it in all."""
 ACTS, ADDED = "_ukraine_acts", "_added"
 """End the columns of a measure where Ukraine acts alone, and of what a design point adds to that."""
 PAIRS = "runs_ukraine_acts"
 """The column with the number of cease-fires behind these."""
 COMPARED = (HOLDS, "attacks")
-NOT_OUTCOMES = ("framework", "arm", "point", "baseline", "status")
-
-
-def has_own_clauses(study: Study, scenarios: Sequence[Scenario]) -> bool:
-    """Whether Ukraine acts alone by each framework's clauses; whole frameworks that differ there share the plan's."""
-    if study.comparison != OBSERVE_ONLY:
-        return True
-    laws = [without_partners(each).canonical()["framework"] for each in scenarios if each.framework.tiers]
-    return bool(laws) and len(laws) == len(scenarios) and all(law == laws[0] for law in laws)
-
-
-def runs_without_partners(study: Study, runs: pd.DataFrame) -> pd.DataFrame | None:
-    """The runs in which Ukraine acts alone; None for a study that is too large, or has a party in plain Python.
-
-    A design point that is such a scenario, as reliability 0 is, gives its runs. Others are simulated here.
-    """
-    if study.size() > MOST_POINTS:
-        return None
-    full = {point: arms[FULL] for point, arms in arms_by_point(runs).items()}
-    scenarios = {point: scenario_at(study, point) for point in full}
-    own = has_own_clauses(study, [*scenarios.values()])
-    served: dict[str, tuple[Scenario, list[int]]] = {}
-    for point, scenario in scenarios.items():
-        acts = without_partners(scenario, own)
-        served.setdefault(acts.digest(), (acts, []))[1].append(point)
-    known = {
-        without_partners(each).digest(): full[point]
-        for point, each in scenarios.items()
-        if is_left_to_ukraine(each)
-    }
-    columns = [name for name in runs.columns if name not in (*NOT_OUTCOMES, *study.varied())]
-    parts = []
-    for digest, (acts, points) in if_long(served.items(), "simulating without partners", "scenario"):
-        wanted = max(int(np.max(full[point]["replication"], initial=-1)) + 1 for point in points)
-        made = known.get(digest)
-        if made is None or len(made["replication"]) < wanted:
-            if custom_parties(acts.values) or not wanted:
-                continue
-            made = _simulated(acts, study.seed or 0, min(wanted, MOST_RUNS // len(served)))
-        part = pd.DataFrame({name: np.asarray(made[name]) for name in columns if name in made})
-        parts.append(part.assign(scenario=digest, points=" ".join(map(str, points))))
-    return pd.concat(parts, ignore_index=True) if parts else None
-
-
-def _simulated(scenario: Scenario, seed: int, runs: int) -> dict[str, Any]:
-    from experiments.compiled import packed, simulate_many
-
-    packed(scenario)
-    with ThreadPoolExecutor(processors()) as crew:
-        chunks = (range(each[0], each[-1] + 1) for each in batched(range(runs), CHUNK_RUNS // 5))
-        parts = [*crew.map(lambda numbers: simulate_many(scenario, seed, numbers), chunks)]
-    return {name: np.concatenate([part[name] for part in parts]) for name in parts[0]} | {
-        "replication": np.arange(runs)
-    }
 
 
 def as_parquet(acts: pd.DataFrame) -> bytes:
@@ -256,12 +192,9 @@ def stored_without_partners(folder: Path) -> pd.DataFrame | None:
 
 def _paired(runs: pd.DataFrame, acts: pd.DataFrame | None) -> Iterator[tuple[int, list[Runs]]]:
     """Design points with their runs in full, with Ukraine acting alone and with monitors alone."""
-    if acts is None:
-        return
-    arms = arms_by_point(runs)
-    for points, rows in acts.groupby("points", sort=False):
-        own = {str(name): rows[name].to_numpy() for name in rows}
-        for point in map(int, str(points).split()):
+    arms = {} if acts is None else arms_by_point(runs)
+    for point, own in ukraine_alone_by_point(acts):
+        if point in arms:
             yield point, complete_in_all([arms[point][FULL], own, arms[point][OBSERVE_ONLY]])
 
 
@@ -297,21 +230,23 @@ def headline_columns(
     headline: pd.DataFrame, study: Study, runs: pd.DataFrame, acts: pd.DataFrame | None
 ) -> pd.DataFrame:
     """Further columns for `headline_rows`: `COMPARED` with `ACTS` and `ADDED`."""
+    return partner_columns(headline, study, EstimateTable(runs, study.varied(), acts, study.days))
+
+
+def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) -> pd.DataFrame:
+    """Return the columns of `headline_columns` from the table of estimates of the study's own violator."""
     names = [column for key in COMPARED for end in (ACTS, ADDED) for column in NOTHING.columns(key + end)]
     names.append(PAIRS)
-    paired, rows = dict(_paired(runs, acts)), {}
+    rows: dict[Any, dict[str, float]] = {}
     own = headline if headline.empty else rows_of_own_violator(headline, study)
     for place, row in own.to_dict("index").items():
-        if row["arm"] == FULL and row["point"] in paired:
-            full, before = (Arm(each, row["days"]) for each in paired[row["point"]][:2])
-            rows[place] = {
-                column: value
-                for key in COMPARED
-                for column, value in (
-                    estimate(QUANTITIES[key], before).columns(key + ACTS)
-                    | estimate_change(QUANTITIES[key], full, before).columns(key + ADDED)
-                ).items()
-            } | {PAIRS: len(full)}
+        point = row["point"]
+        if row["arm"] == FULL and point in table.points and UKRAINE_ALONE in table.points[point].arms:
+            rows[place] = {}
+            for key in COMPARED:
+                rows[place] |= table.row(key, point, arm=UKRAINE_ALONE).monte_carlo.columns(key + ACTS)
+                rows[place] |= table.row(key, point, UKRAINE_ALONE).monte_carlo.columns(key + ADDED)
+            rows[place][PAIRS] = table.row(HOLDS, point, UKRAINE_ALONE).runs
     empty = dict.fromkeys(names, math.nan)
     return pd.DataFrame([rows.get(place, empty) for place in headline.index], headline.index, names)
 
@@ -336,22 +271,29 @@ COLUMNS = (
 def difference_table(
     runs: pd.DataFrame, study: Study, headline: pd.DataFrame, gains: Mapping[int, Gain]
 ) -> pd.DataFrame:
-    """One row a pair of design points and a quantity: the first less the second.
+    """Return `differences_view` for the runs of a study. `headline` is not used."""
+    return differences_view(EstimateTable(runs, study.varied(), None, study.days), study, gains)
 
-    ``difference`` is that of the stored runs, at the default parameters. Where both points were simulated over draws
-    of the posterior, ``best`` is the best guess with its interval of sampling, and ``likely_low`` to ``likely_high``
-    the likely range.
+
+def differences_view(table: EstimateTable, study: Study, gains: Mapping[int, Gain]) -> pd.DataFrame:
+    """Return one row for each pair of design points and each quantity: the first point minus the second.
+
+    ``difference`` is the estimate from the runs, with its Monte Carlo interval. ``best`` is the posterior mean, and
+    ``likely_low`` and ``likely_high`` are its 90% interval. For calibrated runs ``best`` equals ``difference``. For
+    runs at fixed parameters it is empty, unless model version 7 stored `gains` beside them.
     """
-    days = dict(zip(headline["point"], headline["days"], strict=True)) if len(headline) else {}
-    arms = {point: Arm(own[FULL], days[point]) for point, own in arms_by_point(runs).items() if point in days}
     labels = [", ".join(map(cell, row.values())) for row in study.rows()]
-    rows = []
-    for point, other in pairwise(arms) if len(arms) > MOST_COMPARED else combinations(arms, 2):
+    points, rows = table.points, []
+    for point, other in pairwise(points) if len(points) > MOST_COMPARED else combinations(points, 2):
         for key in LEVELS:
-            known = all(name in runs for name in QUANTITIES[key].columns)
-            found = estimate_change(QUANTITIES[key], arms[point], arms[other]) if known else NOTHING
-            if known and not any(QUANTITIES[key].amount(arms[each]).any() for each in (point, other)):
-                found = replace(NOTHING, value=found.value)  # how rare it is, runs without any cannot say
+            between = table.between(key, point, other)
+            found = between.monte_carlo
+            if between.is_known and not any(
+                QUANTITIES[key].amount(points[k].arms[OWN]).any() for k in (point, other)
+            ):
+                found = replace(
+                    NOTHING, value=found.value
+                )  # runs without any event cannot tell how rare it is
             row: dict[str, Any] = {
                 "first": labels[point],
                 "second": labels[other],
@@ -359,11 +301,56 @@ def difference_table(
                 "other": other,
             }
             row |= {"quantity": key, **found.columns("difference")}
-            if point in gains and other in gains:
+            if table.basis == CALIBRATED:
+                row |= found.columns("best") | {"likely_low": between.p05, "likely_high": between.p95}
+            elif point in gains and other in gains:
                 guess = gains[point].full.guess(key) - gains[other].full.guess(key)
                 row |= guess.interval.columns("best") | dict(zip(COLUMNS[-2:], guess.range(), strict=True))
             rows.append(row)
     return pd.DataFrame(rows, columns=COLUMNS)
+
+
+# -- The means of each parameter set, and the posterior means with their 90% intervals ---------------
+
+LIKELY_ROWS = {
+    **{
+        key + end: (key, "", arm)
+        for end, arm in (("", OWN), (likely.ACTS, UKRAINE_ALONE), (likely.ALONE, MONITORING_ONLY))
+        for key in LEVELS
+    },
+    KEPT: (KEPT, "", OWN),
+    likely.GAINED: (HOLDS, MONITORING_ONLY, OWN),
+    likely.ADDED: (HOLDS, UKRAINE_ALONE, OWN),
+    likely.OWN: (HOLDS, MONITORING_ONLY, UKRAINE_ALONE),
+    likely.PREVENTED: (likely.PREVENTED, MONITORING_ONLY, OWN),
+    likely.PREVENTED + likely.ACTS: (likely.PREVENTED, MONITORING_ONLY, UKRAINE_ALONE),
+    likely.SPARED: (likely.SPARED, MONITORING_ONLY, OWN),
+}
+"""The released names of posterior means, each with its quantity, baseline and arm in the table of estimates."""
+
+
+def likely_view(table: EstimateTable) -> pd.DataFrame:
+    """Return the rows of `guess_table` from a table of estimates over the calibrated parameter sets."""
+    rows = [
+        (point, name, *table.row(key, point, baseline, arm)[:3], len({*at.arms[OWN].runs[PARAMETER_SET]}))
+        for point, at in table.points.items()
+        for name, (key, baseline, arm) in LIKELY_ROWS.items()
+    ]
+    return pd.DataFrame(rows, columns=[*guess_table({})])
+
+
+def gains_view(table: EstimateTable) -> dict[int, Gain]:
+    """Return the means of each calibrated parameter set in the three arms of every design point."""
+    gains = {}
+    for point, at in table.points.items():
+        if UKRAINE_ALONE in at.arms and all(
+            has_quantity(key, at.arms[OWN]) for key in (*LEVELS, KEPT, "violence")
+        ):
+            common = complete_in_all([at.arms[arm].runs for arm in (OWN, UKRAINE_ALONE, MONITORING_ONLY)])
+            gain = Gain(*(arm_draws(Arm(runs, at.days)) for runs in common))
+            if len(gain):
+                gains[point] = gain
+    return gains
 
 
 def gains_json(gains: Mapping[int, Gain]) -> bytes:
@@ -399,85 +386,6 @@ def guess_table(gains: Mapping[int, Gain]) -> pd.DataFrame:
         for key in draws.values
     ]
     return pd.DataFrame(rows, columns=["point", "quantity", "best", "likely_low", "likely_high", "draws"])
-
-
-# -- All of them, each computed once -----------------------------------------------------------------
-
-
-class StudyTables:
-    """What the runs of a study show; each table is computed once, when it is first needed.
-
-    Parameters
-    ----------
-    runs
-        One row a run, as `experiments.store.load` gives them: all, or those behind some design points.
-    without_partners
-        The same cease-fires where Ukraine acts alone, if there are any.
-    """
-
-    def __init__(
-        self, study: Study, runs: pd.DataFrame, without_partners: pd.DataFrame | None = None
-    ) -> None:
-        self.study, self.runs, self._without_partners = study, runs, without_partners
-
-    @cached_property
-    def without_partners(self) -> pd.DataFrame | None:
-        """The runs in which Ukraine acts alone; a subclass may read or simulate them when they are needed."""
-        return self._without_partners
-
-    @cached_property
-    def failed(self) -> int:
-        """Number of failed runs."""
-        return int((self.runs["status"] == "failed").sum())
-
-    @cached_property
-    def arms(self) -> dict[str, dict[int, list[Runs]]]:
-        """Completed runs under the framework and under observe-only: by violator, the study's own first, and point."""
-        return {
-            violator: {
-                point: [own[full], own[OBSERVE_ONLY]]
-                for point, own in arms_by_point(self.runs, [full], control).items()
-            }
-            for violator, control, full in typed_arms(self.runs, self.study.loss())
-        }
-
-    @cached_property
-    def primary(self) -> pd.DataFrame:
-        """The effects on the primary outcome, one row a design point."""
-        return effect_rows(self.runs, self.study.varied(), self.study.outcomes[:1])
-
-    @cached_property
-    def effects(self) -> pd.DataFrame:
-        """The effects on all outcomes."""
-        outcomes = self.study.outcomes
-        return effect_rows(self.runs, self.study.varied(), outcomes) if outcomes[1:] else self.primary
-
-    @cached_property
-    def headline(self) -> pd.DataFrame:
-        """What is reported first, one row an arm and type of violator."""
-        study = self.study
-        return headline_rows(
-            self.runs, study.varied(), study.days or study.settings.get("scenario.days"), study.loss()
-        )
-
-    @cached_property
-    def partners(self) -> pd.DataFrame:
-        """Further columns of `headline`: where Ukraine acts alone, and what partners add."""
-        return headline_columns(self.headline, self.study, self.runs, self.without_partners)
-
-    @cached_property
-    def who_earns(self) -> pd.DataFrame:
-        """`headline` with `partners`."""
-        return beside(self.headline, self.partners)
-
-    @cached_property
-    def drawn(self) -> pd.DataFrame:
-        """`primary` with the effects against, and of, Ukraine acting alone."""
-        return beside(self.primary, effect_columns(self.primary, self.runs, self.without_partners))
-
-    def differences(self, gains: Mapping[int, Gain] | None = None) -> pd.DataFrame:
-        """Every two design points; with best guesses where both have their draws in `gains`."""
-        return difference_table(self.runs, self.study, self.headline, gains or {})
 
 
 if not TYPE_CHECKING:

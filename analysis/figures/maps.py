@@ -31,6 +31,7 @@ from analysis.figures.frame import (
     rendered,
 )
 from analysis.figures.sweep import (
+    StudyFrames,
     by_setting,
     effect_words,
     finding,
@@ -53,7 +54,6 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
 
-    from analysis.effects.study_tables import StudyTables
     from analysis.effects.theory import ClosedForms
     from experiments.study import Study
 
@@ -299,7 +299,7 @@ def draw_maps(
         return rendered(figure, "map", title, seen)
 
 
-def draw_study_maps(tables: StudyTables, caption: str, theory: ClosedForms | None) -> dict[str, bytes]:
+def draw_study_maps(tables: StudyFrames, caption: str, theory: ClosedForms | None) -> dict[str, bytes]:
     """`draw_maps` for the runs of a study; nothing where it varies one parameter."""
     if len(tables.study.varied()) < 2:
         return {}

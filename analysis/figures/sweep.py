@@ -6,7 +6,7 @@ import textwrap
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Protocol
 
 import numpy as np
 import pandas as pd
@@ -44,7 +44,6 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
 
-    from analysis.effects.study_tables import StudyTables
     from analysis.effects.theory import ClosedForms
     from experiments.study import Study
 
@@ -56,7 +55,7 @@ MOST_DOTS = 60
 EFFECT, RISK = ("effect", "low", "high"), ("direct_war_risk", "direct_war_low", "direct_war_high")
 ACTS = ("ukraine_acts", "ukraine_acts_low", "ukraine_acts_high")
 """Columns of the effect where Ukraine acts and no partner is bound."""
-MONITORS_ALONE, UKRAINE_ALONE = "monitors alone", "Ukraine acts"
+MONITORS_ALONE, UKRAINE_ALONE = "monitoring only", "Ukraine alone"
 WHO_EARNS = f"{UKRAINE_ALONE}: it halts violations itself and no partner is bound; partners add what lies beyond that."
 HOLLOW = "Hollow: too few runs decide for an interval."
 PRICE = "added direct wars\nin 1,000 cease-fires"
@@ -142,7 +141,25 @@ def marks_of(study: Study) -> list[Line]:
     return [Line(mark.value, mark.label) for mark in study.figure.marks]
 
 
-def draw_study(tables: StudyTables, caption: str, theory: ClosedForms | None) -> dict[str, bytes]:
+class StudyFrames(Protocol):
+    """The parts of `analysis.results.Results` that the figures of a study are drawn from."""
+
+    study: Study
+
+    @property
+    def primary(self) -> pd.DataFrame:
+        """The effects on the primary outcome."""
+
+    @property
+    def drawn(self) -> pd.DataFrame:
+        """`primary`, with the effects of Ukraine alone."""
+
+    @property
+    def who_earns(self) -> pd.DataFrame:
+        """The levels in every arm, with the partners' contribution."""
+
+
+def draw_study(tables: StudyFrames, caption: str, theory: ClosedForms | None) -> dict[str, bytes]:
     """`draw` for the runs of a study, with its marks and closed forms."""
     study = tables.study
     return draw(

@@ -1,0 +1,226 @@
+"""What changed assumptions do to the answer of a comparison."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+
+from analysis.answer import Answer, Result, axes_or_new
+from analysis.estimate_table import ATTACKS, OWN, UKRAINE_ALONE, WAR, EstimateTable
+from analysis.estimators import Row, linear_combination
+from analysis.figures.frame import BLUE, GREY, plain
+from analysis.likely import ADDED
+from analysis.quantities import HOLDS, Arm
+from analysis.results import Results
+from analysis.study_answer import CONTRIBUTION, capital, format_percent, format_points, format_value
+from experiments.parameter_sets import BLOCK
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+CHANGE = "change"
+"""The parameter of the study that runs the changes; it varies fastest."""
+MOST_SHOWN = 5
+CANDIDATES: Mapping[str, tuple[str, Sequence[Any]]] = {
+    "reliability": ("partners' reliability", (0.22, 0.745)),
+    "measures.denial": ("how well forces halt an attack", (0.3, 3.0)),
+    "measures.punishment": ("what the response costs Russia", (0.3, 3.0)),
+    "halting.local_in_attack": ("Ukraine's effect on a major attack", ()),
+    "payoff.direct_war": ("Russia's fear of direct war", ()),
+    "payoff.beside_incursion": ("value of seizing land", ()),
+    "war.per_exchange": ("chance of war per exchange of fire", ()),
+    "response.preagreed_mean_hours": ("hours until partners arrive", ()),
+    "response.war_fear": ("partners' fear of war", ()),
+    "verification.success": ("chance of verification", ()),
+    "verification.delay_hours": ("hours until verification", ()),
+    "endings.collapse_hours": ("hours of attack until collapse", ()),
+    "opportunities.value_sigma": ("spread of opportunities' values", ()),
+    "us.initial_stance": ("initial stance of the United States", ("disengaged", "committed")),
+}
+"""Uncalibrated assumptions that matter in sweeps: a description, and the values tried if not the ends of its range."""
+
+
+@dataclass(frozen=True, repr=False)
+class ChangeResults(Result):
+    """A comparison, and how its answer moves when assumptions change.
+
+    The *answer* is the partners' contribution or, if two frameworks are compared, the difference in their survival.
+
+    Attributes
+    ----------
+    results : Results
+        The comparison without any change.
+    after : EstimateTable
+        The estimates of every framework under every change.
+    changes : sequence of mappings
+        The settings of each change.
+    """
+
+    results: Results
+    after: EstimateTable
+    changes: Sequence[Mapping[str, Any]]
+
+    def summary(self) -> pd.DataFrame:
+        """Return how far each change moves the answer, with its uncertainty, the largest move first."""
+        rows = [self._moves[k]._asdict() for k in self._ranked]
+        index = pd.Index([_describe(self.changes[k]) for k in self._ranked], name=CHANGE)
+        return pd.DataFrame(rows, index)[["estimate", "p05", "p95", "mc_error"]]
+
+    def answer(self) -> Answer:
+        """Return the short answer: the effect of a single change, or the assumptions that matter most."""
+        return self._single() if len(self.changes) == 1 else self._ranking()
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot how far the changes move the answer, with 95% Monte Carlo intervals, and return the axes."""
+        shown = self._ranked[: 2 * MOST_SHOWN]
+        axes = axes_or_new(ax, (7.4, 1.8 + 0.4 * len(shown)))
+        for y, row in enumerate(self._moves[k] for k in shown):
+            axes.hlines(y, 100 * row.low, 100 * row.high, color=BLUE, lw=5, alpha=0.3)
+            axes.plot(100 * row.estimate, y, "o", color=BLUE)
+        axes.axvline(0, color=GREY, lw=0.8)
+        axes.set_yticks(range(len(shown)), [plain(_describe(self.changes[k])) for k in shown])
+        axes.set(
+            ylim=(len(shown) - 0.5, -0.5), xlabel="Change in percentage points (95% Monte Carlo interval)"
+        )
+        title = f"{_describe(self.changes[shown[0]])} moves {self._name} by {self._signed(shown[0])} points"
+        axes.set_title(textwrap.fill(plain(title), 56), loc="left", fontweight="bold", fontsize=11)
+        axes.spines[["top", "right"]].set_visible(False)
+        return axes
+
+    def rows(self) -> list[dict[str, Any]]:
+        """Return every quantity of every framework before and after each change, as ``--format json`` lists them."""
+        rows = []
+        for change in self._ranked:
+            for point in self.results.table.points:
+                for name in (HOLDS, ATTACKS, WAR, ADDED):
+                    key, baseline = (HOLDS, UKRAINE_ALONE) if name == ADDED else (name, "")
+                    after = self.after.row(key, self._changed(point, change), baseline)
+                    moved = self._move(key, change, [(point, OWN), *[(point, baseline)] * bool(baseline)])
+                    rows.append(
+                        {"settings": dict(self.changes[change]), "point": point, "quantity": name}
+                        | {"draws": moved.runs // BLOCK, "before": after.estimate - moved.estimate}
+                        | {"after": after.estimate, **moved.monte_carlo.columns("change")}
+                        | {"likely_low": moved.p05, "likely_high": moved.p95}
+                    )
+        return rows
+
+    def _changed(self, point: int, change: int) -> int:
+        return point * len(self.changes) + change
+
+    def _move(self, key: str, change: int, arms: Sequence[tuple[int, str]]) -> Row:
+        """Estimate how a change moves the level of one arm, or the difference between two."""
+        before: list[Arm] = [self.results.table.points[point].arms[arm] for point, arm in arms]
+        after = [self.after.points[self._changed(point, change)].arms[arm] for point, arm in arms]
+        return linear_combination(key, [after[0], *before[1:]], [before[0], *after[1:]])
+
+    @cached_property
+    def _answer_arms(self) -> list[tuple[int, str]]:
+        """The two arms whose difference in survival is the answer."""
+        points, named = [*self.results.table.points], self.results.wording.named
+        return (
+            [(points[1], OWN), (points[0], OWN)]
+            if len(points) == 2
+            else [(named, OWN), (named, UKRAINE_ALONE)]
+        )
+
+    @property
+    def _name(self) -> str:
+        (first, _), (second, baseline) = self._answer_arms
+        subject = self.results.wording.subject
+        return (
+            f"the {CONTRIBUTION}" if baseline else f"survival under {subject(first)} minus {subject(second)}"
+        )
+
+    @cached_property
+    def _before(self) -> Row:
+        first, second = (self.results.table.points[point].arms[arm] for point, arm in self._answer_arms)
+        return linear_combination(self.results.table.survival, [first], [second])
+
+    @cached_property
+    def _moves(self) -> list[Row]:
+        return [
+            self._move(self.results.table.survival, k, self._answer_arms) for k in range(len(self.changes))
+        ]
+
+    @cached_property
+    def _ranked(self) -> list[int]:
+        return sorted(range(len(self.changes)), key=lambda change: -abs(self._moves[change].estimate))
+
+    def _signed(self, change: int) -> str:
+        return format_points(self._moves[change].estimate, 1, signed=True)
+
+    def _single(self) -> Answer:
+        wording, table = self.results.wording, self.results.table
+        key, point, moved = table.survival, self._answer_arms[1][0], self._moves[0]
+        before, after = (format_percent(row.estimate) for row in self._levels(key, point))
+        days = {table.points[point].days, self.after.points[self._changed(point, 0)].days}
+        name = wording.survival_name if len(days) == 1 else "survival to the horizon"
+        old, new = (format_points(self._before.estimate + shift, 1) for shift in (0, moved.estimate))
+        sentences = [
+            f"In the model{'' if wording.calibrated else ' at fixed parameters'}, this changes {name} under "
+            f"{wording.subject(point)} from {before} to {after}.",
+            f"{capital(self._name)} goes from {old} to {new} percentage points, a change of {self._signed(0)}"
+            f"{wording.brackets(moved, 1, named=True)}.",
+        ]
+        rows = [
+            [
+                wording.label(k) + label,
+                format_percent(lasts.estimate) + wording.brackets(lasts),
+                format_points(gain.estimate, signed=True) + wording.brackets(gain),
+                format_percent(war.estimate, 1) + wording.brackets(war, 1),
+            ]
+            for k in table.points
+            for label, lasts, gain, war in zip(
+                ("", ", changed"), self._levels(key, k), self._levels(key, k, UKRAINE_ALONE), self._levels(WAR, k),
+                strict=True,
+            )
+        ]  # fmt: skip
+        heads = ["framework", name, f"{CONTRIBUTION},\npercentage points", "risk of direct war\nper year"]
+        error = f"Monte Carlo standard error of the change: {format_points(moved.mc_error, 1)} points."
+        notes = [wording.basis_note(), *[error] * (moved.mc_error >= 0)]
+        return Answer(f"What if {_describe(self.changes[0])}?", sentences, heads, rows, notes)
+
+    def _levels(self, key: str, point: int, baseline: str = "") -> tuple[Row, Row]:
+        return self.results.table.row(key, point, baseline), self.after.row(
+            key, self._changed(point, 0), baseline
+        )
+
+    def _ranking(self) -> Answer:
+        by_key: dict[str, list[int]] = {}
+        for change in self._ranked:
+            by_key.setdefault(next(iter(self.changes[change])), []).append(change)
+        rows = []
+        for key, own in [*by_key.items()][:MOST_SHOWN]:
+            cells = [self._cell(key, change) for change in sorted(own)]
+            rows.append([CANDIDATES[key][0], key, *cells, *[""] * (2 - len(cells))])
+        largest = self._ranked[0]
+        [(key, value)] = self.changes[largest].items()
+        wording = self.results.wording
+        sentences = [
+            f"In the model, {self._name} is {wording.in_points(self._before)}.",
+            f"The assumption that moves it most is “{CANDIDATES[key][0]}”: at {format_value(key, value)} it changes by "
+            f"{self._signed(largest)} points.",
+        ]
+        basis = "over calibrated parameter sets" if wording.calibrated else "at fixed parameters"
+        notes = [
+            f"{len(by_key)} uncalibrated assumptions were each set to a low and a high value.",
+            f"Changes are in percentage points ± their Monte Carlo standard error ({self._moves[largest].runs} runs "
+            f"{basis}).",
+        ]
+        heads = ["assumption", "key", "change at one value", "at the other"]
+        return Answer("Which assumptions move the answer most?", sentences, heads, rows, notes)
+
+    def _cell(self, key: str, change: int) -> str:
+        value, error = self.changes[change][key], self._moves[change].mc_error
+        return f"{format_value(key, value)}: {self._signed(change)}" + f" ± {format_points(error, 1)}" * (
+            error >= 0
+        )
+
+
+def _describe(settings: Mapping[str, Any]) -> str:
+    return " and ".join(f"{key} = {value}" for key, value in settings.items())

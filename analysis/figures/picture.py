@@ -1,0 +1,32 @@
+"""A rendered figure that can be saved or shown in a notebook."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+
+class Picture:
+    """A figure that a notebook shows by itself.
+
+    Parameters
+    ----------
+    files
+        Bytes by name of file: one ``.svg``, one ``.pdf`` and one ``.png``.
+    """
+
+    def __init__(self, files: dict[str, bytes]) -> None:
+        self.files = files
+
+    def _repr_png_(self) -> bytes | None:
+        return next((data for name, data in self.files.items() if name.endswith(".png")), None)
+
+    def __repr__(self) -> str:
+        return f"Picture({', '.join(self.files)})"
+
+    def save(self, folder: str | Path) -> list[Path]:
+        """Write the files into a folder, which is made; their paths."""
+        Path(folder).mkdir(parents=True, exist_ok=True)
+        paths = [Path(folder) / name for name in self.files]
+        for path, data in zip(paths, self.files.values(), strict=True):
+            path.write_bytes(data)
+        return paths

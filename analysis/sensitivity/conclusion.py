@@ -1,0 +1,138 @@
+"""Write the tables and figures of a sampled study: what drives the effect, where it fails, and how it varies."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import pandas as pd
+
+from analysis.documents.tables import csv_text, with_cells
+from analysis.effects.deterrence import effect_file
+from analysis.figures.sweep import marks_of
+from analysis.results_folder import run_columns
+from analysis.sensitivity.drivers import (
+    draw_drivers,
+    draw_screening,
+    interactions_table,
+    main_quantity,
+    ranks_text,
+    sensitivities,
+    sensitivity_table,
+)
+from analysis.sensitivity.outputs import WAR, outputs
+from analysis.sensitivity.over_draws import band_rows, draw_over_sample, pooled_rows
+from analysis.sensitivity.regions import (
+    LEVEL,
+    chance_sentence,
+    region_sentence,
+    regions,
+    regions_table,
+    reversal_lines,
+    reversals,
+    reversals_table,
+)
+from analysis.stored_tables import store_table, stored_runs
+from experiments.folder import store_file
+from experiments.plan import read_points
+from experiments.study import Study, stored_study
+
+if TYPE_CHECKING:
+    from analysis.sensitivity.outputs import Outputs
+    from experiments.sampling import Sample
+
+
+@dataclass(frozen=True)
+class Concluded:
+    """The results of a sampled study: its effect rows, those over the sample, failed runs, and lines to print."""
+
+    study: Study
+    table: pd.DataFrame
+    over: pd.DataFrame
+    failed: int
+    lines: list[str]
+
+
+def conclude_sampled(folder: Path) -> Concluded:
+    """Write the tables and figures of a sampled study from its stored runs.
+
+    effect.csv and over-sample.csv always (the effect over all draws, one row a grid value); sensitivity.csv and, for
+    pairs, interactions.csv of Sobol and Morris; regions.csv and reversals.csv of a hypercube.
+    """
+    study = stored_study(folder)
+    assert study.sample is not None
+    runs, failed = stored_runs(folder, run_columns(study))
+    points, grid, keys = pd.DataFrame(read_points(folder)), study.grid(), list(study.parameters)
+    drawn = [key for key in study.varied() if key not in keys]
+    results = outputs(runs, points, grid, drawn, study.outcomes[0])
+    table = pooled_rows(runs, points, len(grid), keys, study.outcomes, study.runs)
+    over = band_rows(results, table, study.outcomes[0])
+    store_table(folder, "effect.csv", effect_file(table), study)
+    store_table(folder, "over-sample.csv", over, study)
+    caption = _caption(study, study.sample)
+    _draw(folder, draw_over_sample(over, results, caption, study.figure.x_label, marks_of(study)))
+    lines: list[str] = []
+    if study.sample.method in ("sobol", "morris"):
+        lines = _drivers(folder, study.sample, results, caption)
+    elif study.sample.method == "latin-hypercube":
+        lines = _regions(folder, results)
+    return Concluded(study, with_cells(table), with_cells(over), failed, lines)
+
+
+def _write(folder: Path, name: str, table: pd.DataFrame) -> None:
+    store_file(folder, name, csv_text(table).encode())
+
+
+def _draw(folder: Path, figures: Mapping[str, bytes]) -> None:
+    for name, data in figures.items():
+        store_file(folder, f"figures/{name}", data)
+
+
+def _caption(study: Study, sample: Sample) -> str:
+    size = (
+        f"{sample.points():,} points"
+        if sample.method != "posterior"
+        else f"{sample.size} draws of the posterior"
+    )
+    return (
+        f"{study.title}: {study.question} Outcome: {study.outcomes[0]}; {sample.method} sample of {size}, {study.runs} "
+        f"paired replications a point; seed {study.seed}."
+    )
+
+
+def _drivers(folder: Path, sample: Sample, results: list[Outputs], caption: str) -> list[str]:
+    """Indices or screening measures: files, figure, and the tables that are printed."""
+    known = sensitivities(results, sample)
+    if not known:
+        return ["Too few rows of the sample are whole to say what drives the effect."]
+    table = sensitivity_table(known)
+    _write(folder, "sensitivity.csv", table)
+    if sample.second_order:
+        _write(folder, "interactions.csv", interactions_table(known))
+    _draw(folder, (draw_drivers if sample.method == "sobol" else draw_screening)(known, caption))
+    shown = (main_quantity(table), WAR)
+    return [text for each in known if each.quantity in shown for text in (ranks_text(each), "")]
+
+
+def _regions(folder: Path, results: list[Outputs]) -> list[str]:
+    """Where deterrence fails, where war is likelier, where better is worse."""
+    steps = reversals(results)
+    if not steps:  # of a grid the steps are tested, not each of its values
+        known = [each for outputs in results for each in regions(outputs)]
+        _write(folder, "regions.csv", regions_table(known))
+        return [*map(region_sentence, known), *map(chance_sentence, results), ""]
+    _write(folder, "reversals.csv", reversals_table(steps))
+    tests = sum(not math.isnan(p) for each in steps for p in (each.p, each.worst_p))
+    lines = [
+        "Does more of it ever make things worse? (Two one-sided tests a step, over all points and in the worst part;",
+        f"Holm's correction over all {tests} of them, {LEVEL:.1%} together. Intervals are of each alone.)",
+        *(line for each in steps for line in reversal_lines(each)),
+    ]
+    if not any(each.weakens for each in steps):
+        lines.append(
+            "Nowhere: neither over all points nor in a part of the space that the held-out half confirms."
+        )
+    return [*lines, ""]

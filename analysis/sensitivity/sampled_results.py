@@ -1,0 +1,163 @@
+"""The results of a study whose design points are sampled."""
+
+from __future__ import annotations
+
+import textwrap
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import pandas as pd
+
+from analysis.answer import Answer, Result, axes_or_new
+from analysis.documents.tables import places
+from analysis.figures.frame import BLUE, GREY, plain
+from analysis.quantities import BLOCK_COLUMN, describe_key
+from analysis.results import Results
+from analysis.results_folder import open_unchecked, run_columns
+from analysis.sensitivity.conclusion import Concluded
+from analysis.sensitivity.drivers import main_quantity
+from analysis.sensitivity.outputs import QUANTITIES
+from environment.formatting import fixed
+from experiments.design import OBSERVE_ONLY
+from experiments.parameter_sets import COLUMN as PARAMETER_SET
+from experiments.store import load
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+MOST_ROWS = 10
+MEASURES = {
+    "sobol": ("total", "total Sobol' index"),
+    "morris": ("strength", "strength of elementary effects"),
+}
+"""For each sensitivity design, the column of sensitivity.csv that ranks the parameters, and its name."""
+
+
+class SampledResults(Result):
+    """The results of a sampled study, as `ceasefire.sweep` returns them. Print the object for the short answer.
+
+    Attributes
+    ----------
+    folder : Path
+        The results folder, which holds every table as a CSV file.
+    study : Study
+        The study as it was run.
+    failed : int
+        The number of runs that failed.
+    concluded : Concluded
+        The effects pooled over the sample (``table``) and their spread (``over``).
+    """
+
+    def __init__(self, folder: Path, concluded: Concluded) -> None:
+        assert concluded.study.sample is not None
+        self.folder, self.concluded = folder, concluded
+        self.study, self.failed, self._sample = concluded.study, concluded.failed, concluded.study.sample
+
+    @cached_property
+    def sensitivity(self) -> pd.DataFrame:
+        """The sensitivity measures of every parameter; empty unless the design is Sobol' or Morris."""
+        file = self.folder / "sensitivity.csv"
+        return pd.read_csv(file).fillna({"at": ""}) if file.is_file() else pd.DataFrame()
+
+    @cached_property
+    def pooled(self) -> Results | None:
+        """For a sample of the posterior, the results of the study's grid with each draw as a parameter set."""
+        if self._sample.method != "posterior":
+            return None
+        study, size = self.study, len(self.study.grid())
+        runs = load(self.folder, run_columns(study))
+        own = runs[runs["arm"] != OBSERVE_ONLY].assign(point=lambda rows: rows["point"] % size)
+        used = {point: tuple(sorted({*rows})) for point, rows in own.groupby("point")["baseline"]}
+        numbers = {baselines: number for number, baselines in enumerate(dict.fromkeys(used.values()))}
+        controls = runs[runs["arm"] == OBSERVE_ONLY]
+        parts = [controls[controls["baseline"].isin(each)].assign(baseline=k) for each, k in numbers.items()]
+        parts.append(
+            own.assign(baseline=own["point"].map({point: numbers[each] for point, each in used.items()}))
+        )
+        stored = open_unchecked(self.folder)
+        acts = stored.without_partners()
+        if acts is not None:
+            acts["points"] = acts["points"].map(
+                lambda text: " ".join(str(int(k) % size) for k in text.split())
+            )
+            acts = self._by_draw(acts)
+        grid = study.model_copy(update={"sample": None, "violators": ()})
+        return Results.from_runs(grid, self._by_draw(pd.concat(parts, ignore_index=True)), acts, stored)
+
+    def _by_draw(self, runs: pd.DataFrame) -> pd.DataFrame:
+        draw = runs["replication"] // self.study.runs
+        return runs.assign(**{PARAMETER_SET: draw, BLOCK_COLUMN: draw})
+
+    def summary(self) -> pd.DataFrame:
+        """Return the main table.
+
+        For a sensitivity design it ranks the parameters. For a Latin hypercube it has the effect pooled over the
+        sample. Both come with 95% Monte Carlo intervals. For posterior draws it is `Results.summary`.
+        """
+        if self.pooled:
+            return self.pooled.summary()
+        if self._quantity:
+            table, key = self.sensitivity, MEASURES[self._sample.method][0]
+            rows = table[(table["outcome"] == self._quantity) & (table["at"] == table["at"].iloc[0])]
+            ranked = rows.set_index("parameter")[[key, f"{key}_low", f"{key}_high"]]
+            return ranked.set_axis(["estimate", "low", "high"], axis=1)
+        over = self.concluded.over
+        labels = [", ".join(places(row).values()) or "all points" for row in over.to_dict("records")]
+        index = pd.Index(labels, name=", ".join(self.study.parameters) or "sample")
+        return over[["effect", "low", "high"]].set_axis(index).rename(columns={"effect": "estimate"})
+
+    @cached_property
+    def _quantity(self) -> str:
+        """The quantity whose sensitivity is shown; empty if no parameters were ranked."""
+        return "" if self.sensitivity.empty else main_quantity(self.sensitivity)
+
+    @property
+    def _measure(self) -> str:
+        if self._quantity:
+            return MEASURES[self._sample.method][1]
+        return f"relative fall in {describe_key(self.study.outcomes[0])}"
+
+    def _finding(self) -> str:
+        table = self.summary().dropna(subset="estimate")
+        if table.empty:
+            return "These runs are too few for an answer"
+        if self._quantity:
+            return f"The {QUANTITIES[self._quantity]} depends most on {table.index[0]}"
+        span = " to ".join(
+            dict.fromkeys(f"{x:.0%}" for x in (table["estimate"].min(), table["estimate"].max()))
+        )
+        return f"Over all sampled points, the {self._measure} from monitoring only is {span}"
+
+    def answer(self) -> Answer:
+        """Return the short answer that the results print."""
+        if self.pooled:
+            return self.pooled.answer()
+        table = self.summary()
+        rows = [
+            [str(name), *("-" if pd.isna(x) else fixed(x, 2) for x in row)]
+            for name, row in table.head(MOST_ROWS).iterrows()
+        ]
+        notes = [
+            f"{self._sample.points():,} sampled points ({self._sample.method}), {self.study.runs} runs each, "
+            f"seed {self.study.seed}. Low and high: 95% Monte Carlo interval.",
+            "Parameters that are not sampled are fixed at their defaults."
+            + f" The table has the first {MOST_ROWS} of {len(table)} rows." * (len(table) > MOST_ROWS),
+        ]
+        heads = [str(table.index.name), self._measure, "low", "high"]
+        return Answer(self.study.question, [f"{self._finding()}."], heads, rows, notes)
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the main table on `ax`, or on a new figure, and return the Matplotlib axes."""
+        if self.pooled:
+            return self.pooled.plot(ax)
+        table = self.summary().head(MOST_ROWS)
+        axes, y = axes_or_new(ax, (7.4, 1.8 + 0.36 * len(table))), range(len(table))
+        axes.hlines(y, table["low"], table["high"], color=BLUE, lw=5, alpha=0.3)
+        axes.plot(table["estimate"], y, "o", color=BLUE)
+        axes.axvline(0, color=GREY, lw=0.8)
+        axes.set_yticks(y, [plain(str(name)) for name in table.index])
+        axes.set(ylim=(len(table) - 0.5, -0.5), xlabel=f"{self._measure} (95% Monte Carlo interval)")
+        axes.set_title(textwrap.fill(plain(self._finding()), 56), loc="left", fontweight="bold", fontsize=11)
+        axes.spines[["top", "right"]].set_visible(False)
+        return axes

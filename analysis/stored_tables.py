@@ -1,0 +1,46 @@
+"""Read the runs of a finished sweep and store tables beside them, for every kind of study."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from pathlib import Path
+
+import pandas as pd
+
+from analysis.documents.tables import csv_text, with_parameters
+from analysis.effects.study_tables import beside
+from environment.errors import RunFailed
+from experiments.folder import BASELINES, store_file
+from experiments.store import load
+from experiments.study import Study
+
+
+def store_table(
+    folder: Path, name: str, table: pd.DataFrame, study: Study, more: pd.DataFrame | None = None
+) -> None:
+    """Write a table of design points: its own columns, one for each parameter, then some more."""
+    table = with_parameters(table, study)
+    store_file(folder, name, csv_text(table if more is None else beside(table, more)).encode())
+
+
+def stored_runs(folder: Path, columns: Iterable[str] | None) -> tuple[pd.DataFrame, int]:
+    """The runs of a results folder, and how many of them failed; fails if all did, with the first error."""
+    runs = load(folder, None if columns is None else tuple(dict.fromkeys(columns)), categories=True)
+    failed = int((runs["status"] == "failed").sum())
+    refuse_all_failed(folder, failed, len(runs))
+    return runs, failed
+
+
+def refuse_all_failed(folder: Path, failed: int, runs: int) -> None:
+    """Raise `RunFailed`, with the first error, if all runs of a folder have failed."""
+    if failed == runs:
+        raise RunFailed(f"all {failed} runs failed, so there is nothing to compare. {first_failure(folder)}")
+
+
+def first_failure(folder: Path) -> str:
+    """The first failed run: its error, and the command that replays it."""
+    runs = load(folder, ("status", "error", "command"))
+    if not (runs["status"] == "failed").any():
+        runs = load(folder, ("status", "error", "command"), within=BASELINES)
+    row = runs[runs["status"] == "failed"].iloc[0]
+    return f"First failed run: {row['error']}\n  {row['command']}"

@@ -1,0 +1,452 @@
+"""Word the answer of a sweep or a comparison: at most three sentences, one table and three notes."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import pandas as pd
+
+from analysis.answer import Answer
+from analysis.estimate_table import CALIBRATED, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
+from analysis.estimators import FEWEST_RUNS, FEWEST_SETS, Row
+from analysis.quantities import (
+    BLOCK_COLUMN,
+    HOLDS,
+    LASTS,
+    RELIABILITY,
+    UNMEANT,
+    YEAR,
+    describe_key,
+    framework_title,
+    is_reliability,
+)
+from environment.formatting import fixed
+from environment.parameters import defaults, expanded
+from experiments.parameter_sets import COLUMN
+
+if TYPE_CHECKING:
+    from experiments.study import Study
+
+PLAN = "multi-tier"
+MOST_ROWS = 12
+"""Design points that the table shows. Of more points, it shows those with the highest and the lowest survival."""
+CLEAR = 2.0
+"""Number of Monte Carlo standard errors that a difference must exceed to be stated as a rise or a fall."""
+CONTRIBUTION = "partners' contribution"
+
+
+class Line(NamedTuple):
+    """A line of the main table: its label, and the design point and arm whose estimates it shows."""
+
+    label: str
+    point: int
+    arm: str = OWN
+
+
+@dataclass(frozen=True)
+class StudyAnswer:
+    """The main table of a study and the sentences about it.
+
+    Parameters
+    ----------
+    study : Study
+        The study as it was run.
+    table : EstimateTable
+        Its estimates.
+    defaults : mapping, optional
+        The parameter values of its first scenario, as the results folder records them.
+    """
+
+    study: Study
+    table: EstimateTable
+    defaults: Mapping[str, Any] | None = None
+
+    def answer(self) -> Answer:
+        """Return the question, the answer in sentences, the main table and the notes."""
+        if not self.table.points:
+            return Answer(self.study.question, ["Too few runs were completed for an answer."])
+        heads = [self.first_heading, *(head for head, *_ in self._columns)]
+        rows = [
+            [line.label, *(self._cell(line, *column[1:]) for column in self._columns)] for line in self.lines
+        ]
+        return Answer(self.study.question, self.sentences(), heads, rows, self.notes())
+
+    def summary(self) -> pd.DataFrame:
+        """Return the numbers of the main table, with a row for each of its lines and for every other design point."""
+        ends = ("p05", "p95") if self.calibrated else ("low", "high")
+        lines = [
+            *(line for line in self.lines if line.arm),
+            *(Line(self.label(k), k) for k in self.table.points),
+        ]
+        rows = []
+        for line in lines:
+            survival = self.row(line, self.table.survival)
+            rows.append(
+                {"survival": survival.estimate, **dict(zip(ends, self.interval(survival), strict=True))}
+                | {"contribution": self.row(line, self.table.survival, UKRAINE_ALONE).estimate}
+                | {"war": self.row(line, WAR).estimate}
+            )
+        index = [line.arm or self._key(line.point) for line in lines]
+        return pd.DataFrame(rows, pd.Index(index, name=", ".join(self.table.parameters), dtype=object))
+
+    # -- the main table ------------------------------------------------------------------------------
+
+    @property
+    def calibrated(self) -> bool:
+        """Whether the runs drew calibrated parameter sets."""
+        return self.table.basis == CALIBRATED
+
+    def row(self, line: Line, quantity: str, baseline: str = "") -> Row:
+        """Select the estimate of a line of the table. A baseline has no difference from a baseline."""
+        return Row() if line.arm and baseline else self.table.row(quantity, line.point, baseline, line.arm)
+
+    def interval(self, row: Row) -> tuple[float, float]:
+        """Return the one interval that is shown: over parameter sets or, at fixed parameters, the Monte Carlo one."""
+        return (row.p05, row.p95) if self.calibrated else (row.low, row.high)
+
+    @property
+    def interval_name(self) -> str:
+        """The name of the interval that is shown."""
+        return "90% interval" if self.calibrated else "95% Monte Carlo interval"
+
+    @cached_property
+    def shared_baselines(self) -> list[str]:
+        """The baselines that have the same runs at all design points."""
+        points = self.table.points.values()
+        return [
+            arm
+            for arm in (MONITORING_ONLY, UKRAINE_ALONE)
+            if all(arm in point.arms for point in points)
+            and len({id(point.arms[arm].runs) for point in points}) == 1
+        ]
+
+    @cached_property
+    def lines(self) -> list[Line]:
+        """The lines of the table: the baselines that all design points share, then the design points."""
+        points = [*self.table.points]
+        if len(points) > MOST_ROWS:
+            ranked = sorted(points, key=self._survival)
+            points = sorted([*ranked[: MOST_ROWS // 2], *ranked[-(MOST_ROWS // 2) :]])
+        baselines = [Line(arm, points[0], arm) for arm in self.shared_baselines]
+        return [*baselines, *(Line(self.label(point), point) for point in points)]
+
+    @property
+    def first_heading(self) -> str:
+        """The heading of the column that names the design points."""
+        return ",\n".join(map(self.parameter_name, self.table.parameters))
+
+    def parameter_name(self, key: str) -> str:
+        """Return a swept parameter in words."""
+        return "partners' reliability" if key == RELIABILITY else describe_key(key)
+
+    def label(self, point: int) -> str:
+        """Return the values of a design point as the table shows them."""
+        values = self.table.points[point].values
+        return ", ".join(format_value(key, value) for key, value in values.items()) or self.subject(point)
+
+    def _key(self, point: int) -> Any:
+        values = [*self.table.points[point].values.values()]
+        return values[0] if len(values) == 1 else self.label(point)
+
+    @cached_property
+    def period(self) -> str:
+        """The time that survival refers to: "a year", "60 days", or "to the horizon" if the points differ in it."""
+        days, *others = {point.days for point in self.table.points.values()}
+        return (
+            "to the horizon" if others else "a year" if days == YEAR else f"{days:,g} day{'s' * (days != 1)}"
+        )
+
+    @property
+    def survival_name(self) -> str:
+        """Survival over `period` as a noun: "one-year survival"."""
+        special = {"a year": "one-year survival", "to the horizon": "survival to the horizon"}
+        return special.get(self.period) or f"{self.period.split()[0]}-day survival"
+
+    @cached_property
+    def _columns(self) -> list[tuple[str, str, str, str]]:
+        """The heading, quantity, baseline and arm of each column of numbers."""
+        key = self.table.survival
+        columns = [(f"lasts\n{self.period}", key, "", OWN)]
+        if key == LASTS:
+            columns.insert(0, ("lasts\na year", HOLDS, "", OWN))
+        elif MONITORING_ONLY not in self.shared_baselines:
+            columns.append(("lasts with\nmonitoring only", key, "", MONITORING_ONLY))
+        if self._has_contribution(self.named):
+            columns.append((f"{CONTRIBUTION},\npercentage points", key, UKRAINE_ALONE, OWN))
+        else:
+            columns.append(("gain over monitoring only,\npercentage points", key, MONITORING_ONLY, OWN))
+        return [*columns, ("risk of direct war\nper year", WAR, "", OWN)]
+
+    def _cell(self, line: Line, quantity: str, baseline: str, arm: str) -> str:
+        row = self.row(line._replace(arm=arm or line.arm), quantity, baseline)
+        if not row.is_known or (quantity == WAR and line.arm and row.estimate == 0):
+            return "-"
+        digits = self._digits(quantity, row, baseline)
+        value = (
+            format_points(row.estimate, digits, signed=True)
+            if baseline
+            else format_percent(row.estimate, digits)
+        )
+        return value + self.brackets(row, digits)
+
+    def _digits(self, quantity: str, row: Row, baseline: str = "") -> int:
+        return int(quantity == WAR or (bool(baseline) and 0 < abs(row.estimate) < 0.015))
+
+    def brackets(self, row: Row, digits: int = 0, named: bool = False) -> str:
+        """Return the interval of an estimate in brackets, in percentage points; empty if it has none."""
+        low, high = self.interval(row)
+        if math.isnan(low) or low == high:
+            return ""
+        name = f"{self.interval_name} " * named
+        return f" ({name}{format_points(low, digits)} to {format_points(high, digits)})"
+
+    # -- the sentences -------------------------------------------------------------------------------
+
+    @cached_property
+    def axis(self) -> str | None:
+        """The swept parameter, if there is only one and it takes at least two numbers."""
+        values = [[*point.values.values()] for point in self.table.points.values()]
+        numeric = all(
+            len(own) == 1 and not isinstance(own[0], str) and not pd.api.types.is_bool(own[0])
+            for own in values
+        )
+        return self.table.parameters[0] if numeric and len(values) > 1 else None
+
+    @cached_property
+    def named(self) -> int:
+        """The design point that the sentences describe: the one nearest the default value, or else the best one."""
+        points = self.table.points
+        keys = [*expanded({self.axis: 0})] if self.axis and is_reliability(self.axis) else [self.axis]
+        usual = defaults().get(str(keys[0]))
+        if self.axis and isinstance(usual, int | float) and usual >= 0:
+            values = {number: float(point.values[self.axis]) for number, point in points.items()}
+            nobody = self.axis == RELIABILITY
+            return min(values, key=lambda k: (nobody and values[k] == 0, abs(values[k] - usual)))
+        return max(points, key=self._survival)
+
+    def subject(self, point: int) -> str:
+        """Return the framework of a design point as a sentence names it."""
+        name = self.study.settings_at(self._grid[point])[0]
+        return "the plan" if name == PLAN else f"“{framework_title(name, self.study)}”"
+
+    @cached_property
+    def _grid(self) -> list[dict[str, Any]]:
+        return self.study.grid()
+
+    def _survival(self, point: int, arm: str = OWN) -> float:
+        return self.table.row(self.table.survival, point, arm=arm).estimate
+
+    def _share(self, point: int, arm: str = OWN) -> str:
+        return format_percent(self._survival(point, arm))
+
+    def _has_contribution(self, point: int) -> bool:
+        return UKRAINE_ALONE in self.table.points[point].arms
+
+    def sentences(self) -> list[str]:
+        """Return the answer in at most three sentences."""
+        points = [*self.table.points]
+        opening = "In the model" if self.calibrated else "In the model at fixed parameters"
+        if self.table.parameters == ("framework",) and len(points) == 2:
+            return [
+                f"{opening}, {self.finding()}{self._baselines(points[0])}.",
+                *self._two_frameworks(*points),
+            ]
+        if len(points) == 1 or self.table.parameters == ("framework",):
+            first = f"{opening}, {self.finding()}{self._baselines(self.named)}{self._runner_up()}."
+            place = "" if len(points) == 1 else "under that framework, "
+        else:
+            first = f"{opening}, {self.finding()}."
+            place = f"{self._at(self.named)}, {self._share(self.named)} of cease-fires last {self.period}"
+            place += f"{self._baselines(self.named, (MONITORING_ONLY,))}, and "
+        return [
+            first,
+            *(capital(text) for text in (self._gain(self.named, place), self._risk(self.named)) if text),
+        ]
+
+    def finding(self) -> str:
+        """Return the main finding as a clause; it is also the title of the main figure."""
+        points = [*self.table.points]
+        lasting = (
+            f"{self._share(self.named)} of cease-fires last {self.period} under {self.subject(self.named)}"
+        )
+        if len(points) == 1:
+            return lasting
+        if self.table.parameters == ("framework",):
+            others = [point for point in points if point != self.named]
+            if len(others) == 1:
+                return f"{lasting} and {self._share(others[0])} under {self.subject(others[0])}"
+            return f"{lasting}, the best of {len(points)} frameworks"
+        worst, best = min(points, key=self._survival), max(points, key=self._survival)
+        if self.axis:
+            first, *_, last = sorted(
+                points, key=lambda point: self.table.points[point].values[str(self.axis)]
+            )
+            along = f"as {self.parameter_name(self.axis)} goes from {self.label(first)} to {self.label(last)}"
+            low, high = sorted((first, last), key=self._survival)
+            if (
+                self._is_clear(high, low)
+                and not self._is_clear(best, high)
+                and not self._is_clear(low, worst)
+            ):
+                verb = "rises" if high == last else "falls"
+                return f"{self.survival_name} {verb} from {self._share(first)} to {self._share(last)} {along}"
+        if not self._is_clear(best, worst):
+            span = " to ".join(dict.fromkeys((self._share(worst), self._share(best))))
+            return f"{self.survival_name} is {span}, and these runs show no clear difference between the settings"
+        return (
+            f"{self.survival_name} ranges from {self._share(worst)} {self._at(worst)} "
+            f"to {self._share(best)} {self._at(best)}"
+        )
+
+    def _is_clear(self, higher: int, lower: int) -> bool:
+        """Return whether survival at one design point exceeds that at another by more than Monte Carlo error."""
+        row = self.table.between(self.table.survival, higher, lower)
+        return higher != lower and row.estimate > CLEAR * row.mc_error
+
+    def _at(self, point: int) -> str:
+        values = self.table.points[point].values
+        if self.table.parameters == (RELIABILITY,) and self.axis:
+            return f"at {self.label(point)} reliability"
+        return "with " + " and ".join(
+            f"{describe_key(key)} = {format_value(key, x)}" for key, x in values.items()
+        )
+
+    def _baselines(self, point: int, arms: tuple[str, ...] = (UKRAINE_ALONE, MONITORING_ONLY)) -> str:
+        known = [
+            f"{self._share(point, arm)} with {arm}"
+            for arm in arms
+            if not math.isnan(self._survival(point, arm))
+        ]
+        return f", compared with {' and '.join(known)}" if known else ""
+
+    def _runner_up(self) -> str:
+        others = [point for point in self.table.points if point != self.named]
+        if not others or self._is_clear(self.named, second := max(others, key=self._survival)):
+            return ""
+        return f"; its lead over {self.subject(second)} is within Monte Carlo error"
+
+    def _gain(self, point: int, place: str) -> str:
+        baseline = UKRAINE_ALONE if self._has_contribution(point) else MONITORING_ONLY
+        row = self.table.row(self.table.survival, point, baseline)
+        name = f"the {CONTRIBUTION}" if baseline == UKRAINE_ALONE else "the gain over monitoring only"
+        return f"{place}{name} is {self.in_points(row)}." if row.is_known else ""
+
+    def in_points(self, row: Row) -> str:
+        """Return a difference in survival with its unit and its interval."""
+        digits = self._digits(HOLDS, row, UKRAINE_ALONE)
+        return (
+            f"{format_points(row.estimate, digits)} percentage points{self.brackets(row, digits, named=True)}"
+        )
+
+    def _risk(self, point: int) -> str:
+        row = self.table.row(WAR, point)
+        if not row.estimate > 0:
+            return ""
+        return f"the risk of direct war between Russia and the partners is {self._yearly(row)}."
+
+    def _yearly(self, row: Row) -> str:
+        return f"{format_percent(row.estimate, 1)} per year{self.brackets(row, 1)}"
+
+    def _two_frameworks(self, *points: int) -> list[str]:
+        other = next(point for point in points if point != self.named)
+        row = self.table.between(self.table.survival, self.named, other)
+        unclear = "" if self._is_clear(self.named, other) else ", which is within Monte Carlo error"
+        sentences = [f"The difference between the two is {self.in_points(row)}{unclear}."] * row.is_known
+        first, second = (self.table.row(WAR, point) for point in (self.named, other))
+        if first.estimate > 0 or second.estimate > 0:
+            sentences.append(
+                f"The risk of direct war is {self._yearly(first)} under the first and {self._yearly(second)} "
+                "under the second."
+            )
+        return sentences
+
+    # -- the notes -----------------------------------------------------------------------------------
+
+    def notes(self) -> list[str]:
+        """Return what the reader of the table must know, in at most three notes."""
+        return [note for note in (self.basis_note(), self._error_note(), self._assumption_note()) if note]
+
+    def basis_note(self) -> str:
+        """Return a sentence on the kind and the number of runs, and on what the brackets mean."""
+        arms = [point.arms[OWN] for point in self.table.points.values()]
+        least, most = min(map(len, arms)), max(map(len, arms))
+        runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
+        size = f"{runs} runs per row, seed {self.study.seed}"
+        if len(arms) > MOST_ROWS:
+            size += f"; the table has the {MOST_ROWS // 2} best and worst of {len(arms):,} design points"
+        if not self.calibrated:
+            if not self._has_all_intervals:
+                return f"Brackets: 95% Monte Carlo intervals at fixed parameters, unless runs are too few ({size})."
+            return f"Brackets: 95% Monte Carlo intervals at fixed parameters ({size})."
+        sets = min(len({*arm.runs[COLUMN]}) for arm in arms)
+        if sets < FEWEST_SETS:
+            needed = (
+                f"{FEWEST_SETS} parameter sets" if BLOCK_COLUMN in arms[0].runs else f"{FEWEST_RUNS} runs"
+            )
+            return f"Too few runs for an interval ({size}); it takes at least {needed}."
+        unless = "" if self._has_all_intervals else ", unless runs are too few"
+        return f"Brackets: 90% intervals over {sets} calibrated parameter sets{unless} ({size})."
+
+    @cached_property
+    def _has_all_intervals(self) -> bool:
+        rows = (
+            self.row(line._replace(arm=arm or line.arm), quantity, baseline)
+            for line in self.lines
+            for _, quantity, baseline, arm in self._columns
+        )
+        return not any(
+            row.is_known and row.estimate != 0 and math.isnan(self.interval(row)[0]) for row in rows
+        )
+
+    def _error_note(self) -> str:
+        """Return the largest Monte Carlo errors of the table. At fixed parameters its brackets show them."""
+        key, parts = self.table.survival, []
+        for name, baseline in (("survival", ""), (f"the {CONTRIBUTION}", UKRAINE_ALONE)):
+            errors = [error for line in self.lines if (error := self.row(line, key, baseline).mc_error) > 0]
+            if errors and self.calibrated:
+                parts.append(f"{format_points(max(errors), 1)} {'points ' * (not parts)}in {name}")
+        return f"Monte Carlo standard error: up to {' and '.join(parts)}." if parts else ""
+
+    def _assumption_note(self) -> str:
+        usual = (self.defaults or {}).get(UNMEANT, 0)
+        chances = {float(self.study.settings_at(row)[1].get(UNMEANT, usual)) for row in self._grid}
+        faith = "Both sides are assumed to sign in good faith."
+        if chances != {0}:
+            faith = "Russia signs in bad faith." if chances == {1} else "Russia may sign in bad faith."
+        if RELIABILITY in self.table.parameters:
+            return f"Reliability is the chance that a partner responds. {faith}"
+        if any(point.days < YEAR for point in self.table.points.values()):
+            return f"{faith} Risks per year are scaled up from shorter runs."
+        return f"{faith} This is not a forecast."
+
+
+def format_points(share: float, digits: int = 0, signed: bool = False) -> str:
+    """Return a share or a difference of shares in percentage points, without the unit."""
+    text = fixed(100 * share, digits)
+    return "+" * (signed and float(text) > 0) + text
+
+
+def format_percent(share: float, digits: int = 0) -> str:
+    """Return a share in per cent. A share between 0 and 1 is never rounded to either end."""
+    text, step = format_points(share, digits), 10.0**-digits
+    if 0 < share < 1 and float(text) in (0, 100):
+        return f"<{fixed(step, digits)}%" if share < 0.5 else f">{fixed(100 - step, digits)}%"
+    return f"{text}%"
+
+
+def format_value(key: str, value: object) -> str:
+    """Return the value of a swept parameter as text, with reliabilities in per cent."""
+    if pd.api.types.is_bool(value):
+        return str(value).lower()
+    if isinstance(value, int | float):
+        return f"{100 * value:.4g}%" if is_reliability(key) and value >= 0 else f"{value:.6g}"
+    return str(value)
+
+
+def capital(text: str) -> str:
+    """Return a text with its first letter in upper case."""
+    return text[:1].upper() + text[1:]

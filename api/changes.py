@@ -1,0 +1,82 @@
+"""Rerun a comparison with changed assumptions, on the same parameter sets and random numbers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+from analysis.changes import CANDIDATES, CHANGE, ChangeResults
+from analysis.results import Results
+from analysis.results_folder import open_unchecked
+from analysis.stored_tables import first_failure
+from api.running import Execution, Sweep
+from environment.errors import BadInput, RunFailed
+from environment.parameters import expanded, schema
+from experiments.scenario import Scenario
+from experiments.study import Study, parse_study
+from experiments.sweep import scenario_at
+
+SCREENING_RUNS = 240
+"""Runs with which each of many assumptions is tried: 60 parameter sets."""
+
+
+def candidates(scenario: Scenario) -> Iterator[dict[str, Any]]:
+    """Yield each candidate assumption at both ends of its range, except where the scenario already has that value."""
+    for key, (_, ends) in CANDIDATES.items():
+        for end in ends or (schema()[key].low, schema()[key].high):
+            if any(scenario.values[name] != value for name, value in expanded({key: end}).items()):
+                yield {key: end}
+
+
+def changed_study(
+    study: Study, changes: Mapping[str, Any] | None, assumptions: bool
+) -> tuple[Study, list[Any]]:
+    """Return the study that runs a comparison under each change, and the list of these changes.
+
+    Raises
+    ------
+    BadInput
+        If a change cannot be made. Nothing has been simulated by then.
+    """
+    if changes and assumptions:
+        raise BadInput("--assumptions", "given", "either --assumptions or --change")
+    tried = [dict(changes)] if changes else [*candidates(scenario_at(study, 0))]
+    named = {}
+    for number, own in enumerate(
+        tried
+    ):  # a key that stands for several, as reliability does, replaces them all
+        named[str(number)] = {key: x for key, x in study.settings.items() if key not in expanded(own)} | own
+    fields = study.model_dump(exclude={"precision"}, exclude_none=True, mode="json")
+    fields |= {"named": {CHANGE: named}, "settings": {}, "violators": [], "arms": ["full"]}
+    fields["runs"] = min(study.runs, SCREENING_RUNS) if assumptions else study.runs
+    if changes and "scenario.days" in changes:
+        fields.pop("days", None)
+    try:
+        changed = parse_study(fields, "--change")
+        for point in range(changed.size() if changes else 0):
+            scenario_at(changed, point)
+    except BadInput as fault:
+        raise BadInput(
+            fault.field, fault.received, fault.allowed, where="--change", nearest=fault.nearest
+        ) from None
+    return changed, tried
+
+
+def run_changes(results: Results, changed: tuple[Study, list[Any]], execution: Execution) -> ChangeResults:
+    """Simulate the changes that `changed_study` returned and compare them with `results`. Their runs are not kept."""
+    study, tried = changed
+    most = max(
+        len(point.arms[""]) for point in results.table.points.values()
+    )  # fewer where precision stopped it
+    study = study.model_copy(update={"runs": min(study.runs, most)})
+    with TemporaryDirectory(prefix="ceasefire-") as name:
+        aside = replace(execution, out=Path(name, "changes"), resume=False, recheck=False)
+        after = Results.from_folder(open_unchecked(Sweep(study, aside).simulate()))
+        if after.failed:
+            raise RunFailed(
+                f"{after.failed} runs with the changed settings failed. {first_failure(after.folder)}"
+            )
+        return ChangeResults(results, after.table, tried)

@@ -1,0 +1,28 @@
+"""Estimate a small study without storing its runs."""
+
+from __future__ import annotations
+
+from collections.abc import MutableMapping
+
+from analysis.results import Results
+from analysis.results_folder import ukraine_alone_frame
+from experiments.folder import UKRAINE_ALONE
+from experiments.in_memory import group_records, simulate_groups
+from experiments.study import DEFAULT_SEED, Study
+from experiments.sweep import design_of
+
+
+def results_in_memory(study: Study, known: MutableMapping[str, bytes] | None = None) -> Results:
+    """Simulate a study over a grid in this process and return the results that a stored sweep would give.
+
+    Parameters
+    ----------
+    known
+        As for `experiments.in_memory.simulate_groups`. Pass the same mapping to share baselines between studies.
+    """
+    study = study.model_copy(update={"seed": DEFAULT_SEED if study.seed is None else study.seed})
+    design = design_of(study)
+    runs = simulate_groups(design, design.groups, known)
+    alone = runs["arm"] == UKRAINE_ALONE
+    acts = ukraine_alone_frame(runs[alone], study, group_records(design)) if alone.any() else None
+    return Results.from_runs(study, runs[~alone].reset_index(drop=True), acts)

@@ -1,0 +1,214 @@
+"""Run a checked study into its results folder. `api.sweeps` and the commands share this."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from dataclasses import dataclass
+from functools import cache, partial
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from environment.errors import BadInput, CeasefireError, nearest
+from experiments.study import DEFAULT_SEED, NESTED, Study, override, stored_study, with_stored_files
+
+if TYPE_CHECKING:
+    from analysis.effects.theory import ClosedForms
+    from analysis.results import Results
+    from analysis.sensitivity.sampled_results import SampledResults
+
+PRECISION_LIMIT = 1_000_000
+"""Runs per design point at which a sweep gives up on its precision, unless it was given a number of runs."""
+USUAL_OUTCOMES = {
+    "violence", "days_survived", "violence_before", "violence_after", "violence_per_day_at_risk",
+    "outage_hours_per_day",
+}  # fmt: skip
+"""Outcomes that need no check. Listing all outcomes takes a second, because it loads the compiled rules."""
+
+
+@dataclass(frozen=True)
+class Execution:
+    """Where a study is stored and what runs it. None of this changes a result; see `ceasefire.sweep`."""
+
+    out: str | Path | None = None
+    workers: int | None = None
+    engine: str | None = None
+    cluster: str | None = None
+    resume: bool = False
+    recheck: bool = False
+    progress: bool = True
+
+
+def configured(
+    study: Study,
+    *,
+    runs: int | None = None,
+    seed: int | None = None,
+    days: float | None = None,
+    precision: float | None = None,
+    posterior: int | None = None,
+    split: bool = False,
+    fixed_parameters: bool | None = None,
+) -> Study:
+    """Return a study with the caller's choices applied and checked; None keeps the study's own value."""
+    if posterior is not None:
+        if study.sample or fixed_parameters:
+            allowed = "a study without a sample of its own, and without --fixed-parameters"
+            raise BadInput("--posterior", posterior, allowed, where=study.name)
+        study = override(study, "--posterior", sample={"method": "posterior", "size": posterior})
+    if split and study.kind == "talks":
+        raise BadInput("--split", "given", "a study of cease-fires: talks have no nested arms")
+    runs = PRECISION_LIMIT if precision and runs is None else runs
+    seed = next(each for each in (seed, study.seed, DEFAULT_SEED) if each is not None)
+    study = override(
+        study, "command line", runs=runs, seed=seed, days=days, fixed_parameters=fixed_parameters,
+        arms=NESTED if split else None,
+    )  # fmt: skip
+    return override(study, "--precision", precision=precision)
+
+
+def continue_study(folder: Path, study: Study, limited: bool) -> Study:
+    """Return a study with the nested arms and the fixed number of runs of the folder that it resumes.
+
+    Parameters
+    ----------
+    limited
+        Whether the caller set a number of runs or a precision, which then takes precedence.
+    """
+    try:
+        stored = stored_study(folder)
+    except (OSError, CeasefireError):  # missing or damaged: resuming it reports the error
+        return study
+    changes: dict[str, object] = {"arms": stored.arms} if {*study.arms} < {*stored.arms} else {}
+    if not limited and stored.precision is None and study.precision is not None:
+        changes |= {"runs": stored.runs, "precision": None}
+    return study.model_copy(update=changes)
+
+
+class Sweep:
+    """A study of cease-fires that has been checked and is ready to run. Nothing has been written yet.
+
+    Parameters
+    ----------
+    limited
+        As for `continue_study`.
+
+    Raises
+    ------
+    BadInput
+        If the study, the engine or the folder cannot be used.
+    """
+
+    def __init__(self, study: Study, execution: Execution, limited: bool = True) -> None:
+        from experiments.engines import DEFAULT_ENGINE, ENGINES, engine_path, refuse_custom
+        from experiments.folder import check_folder
+        from experiments.progress import MANY, say
+        from experiments.sweep import default_folder, design_of
+        from experiments.warmup import is_compiled
+        from experiments.workers import load_ahead
+
+        self._execution, self._engine = execution, execution.engine or DEFAULT_ENGINE
+        if self._engine not in ENGINES:
+            raise BadInput(
+                "--engine", self._engine, " or ".join(ENGINES), nearest=nearest(self._engine, ENGINES)
+            )
+        self._resume = execution.resume or execution.recheck
+        self.folder = Path(execution.out) if execution.out else default_folder(study, self._resume)
+        check_folder(self.folder, self._resume)  # before anything is loaded
+        if study.size() >= MANY and execution.progress:
+            each = f"{'at most ' if study.precision else ''}{study.runs:,} paired runs each"
+            say(f"{study.name}: checking {study.size():,} design points with {each}")
+        self._load_ahead = partial(load_ahead, engine_path(self._engine))
+        if execution.cluster is None and is_compiled():
+            self._load_ahead()  # workers load the model while this process does
+        if not {*study.outcomes} <= USUAL_OUTCOMES:
+            from experiments.single import outcome_names
+
+            check_outcomes(study, outcome_names())
+        if self._resume:
+            study = continue_study(self.folder, with_stored_files(study, self.folder), limited)
+        self.study, self.design = study, design_of(study)
+        if self._engine == "compiled":
+            parties = {
+                repr([pair for pair in group.settings.items() if pair[0].startswith("rules")]): group
+                for group in self.design.groups
+            }
+            for group in parties.values():
+                refuse_custom(group.scenario.values)
+        self.closed_forms = cache(self._closed_forms)
+
+    def _closed_forms(self) -> ClosedForms:
+        from analysis.effects.theory import closed_forms  # not needed for the answer
+
+        return closed_forms(self.study, self.design.scenarios, self.folder)
+
+    def simulate(self, **more: Any) -> Path:
+        """Store the runs that the folder lacks, and return it; `more` goes to `experiments.sweep.run_sweep`."""
+        from experiments.sweep import run_sweep
+
+        self._warm()
+        how = self._execution
+        return run_sweep(
+            self.study, self.folder, workers=how.workers, progress=how.progress, resume=self._resume,
+            simulate=self._engine, cluster=how.cluster, recheck=how.recheck, design=self.design, **more,
+        )  # fmt: skip
+
+    def _warm(self) -> None:
+        from experiments.warmup import warm
+
+        if self._execution.cluster is None:  # the workers of a cluster compile for themselves
+            warm(meanwhile=self._load_ahead)
+            self._load_ahead()
+
+    def run(self, on_answer: Callable[[Results], object] = lambda results: None) -> Results:
+        """Run a study over a grid, write its tables and figures, and return its results.
+
+        Parameters
+        ----------
+        on_answer
+            Called once, as soon as the runs behind the answer are stored. Other runs may still be going on.
+        """
+        self._warm()  # the imports below take a second, in which the workers load their libraries
+        from analysis.conclusion import Draft, conclude
+        from analysis.stopping_rule import NarrowEnough
+
+        drafts: list[Draft] = []
+
+        def begin(folder: Path, shards: Collection[str]) -> None:
+            early = Draft(folder, shards, self.closed_forms)
+            if not early.results.failed:  # otherwise the answer follows the first error, at the end
+                on_answer(early.results)
+                drafts.append(early)
+                _ = early.results.all_effects, early.files
+
+        def finish(folder: Path) -> None:
+            whole = Draft(folder, None, self.closed_forms)
+            if drafts:
+                conclude(folder, self.closed_forms, early=drafts[0])
+            else:
+                conclude(folder, self.closed_forms, lambda *_: on_answer(whole.results), whole)
+            drafts.append(whole)
+
+        self.simulate(
+            stop=NarrowEnough(self.study) if self.study.precision else None, first=begin, finish=finish
+        )
+        return drafts[-1].results
+
+    def run_sampled(self) -> SampledResults:
+        """Run a study over sampled points, write its tables and figures, and return its results."""
+        self._warm()
+        from analysis.sensitivity.conclusion import Concluded, conclude_sampled
+        from analysis.sensitivity.sampled_results import SampledResults
+
+        concluded: list[Concluded] = []
+        self.simulate(finish=lambda folder: concluded.append(conclude_sampled(folder)))
+        return SampledResults(self.folder, concluded[0])
+
+
+def check_outcomes(study: Study, known: Collection[str]) -> None:
+    """Raise `BadInput` if a study names an outcome that runs do not have."""
+    for number, name in enumerate(study.outcomes):
+        if name not in known:
+            allowed = f"one of {', '.join(known)}"
+            raise BadInput(
+                f"outcomes.{number}", name, allowed, where=study.name, nearest=nearest(name, known)
+            )

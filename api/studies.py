@@ -1,0 +1,142 @@
+"""Build and change studies in Python."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+from api.errors import names_arguments
+from environment import frameworks
+from environment.errors import BadInput
+from environment.frameworks import Framework
+from environment.plain_values import plain
+from experiments import study_model
+from experiments.study import load_study, parse_study, with_files
+
+DESIGN_KEYS = {"parameters", "points", "frameworks", "named", "together", "sample"}
+"""A dictionary with one of these keys describes a whole study; any other is a grid of values."""
+WHERE = "study"
+
+
+class Study(study_model.Study):
+    """A question, and the design that answers it.
+
+    Parameters
+    ----------
+    **fields
+        The keys of a study file, such as ``parameters``, ``frameworks``, ``settings``, ``runs``, ``days``, ``seed``
+        and ``fixed_parameters``. Only the design is required. A framework may be a name, a path or a `Framework`.
+
+    Raises
+    ------
+    BadInput
+        If a field is unknown or its value is not allowed.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> study = ceasefire.Study(parameters={"reliability": [0.2, 0.8]}, days=90)
+    >>> study.size(), study.runs, study.replace(runs=100).runs
+    (2, 400, 100)
+    >>> ceasefire.Study.load("reliability").varied()
+    ('reliability',)
+    """
+
+    @names_arguments
+    def __init__(self, **fields: Any) -> None:
+        super().__init__(**dict(study_from_fields(fields)))
+
+    @classmethod
+    @names_arguments
+    def load(cls, source: str | Path) -> Study:
+        """Return a built-in study, given its name, or the study in a TOML file."""
+        return cls(**_fields(load_study(source)))
+
+    def replace(self, **changes: Any) -> Study:
+        """Return a copy with some fields replaced. A new design replaces the old one, and `runs` a `precision`."""
+        return type(self)(**replaced_fields(self, changes))
+
+    def save(self, path: str | Path) -> Path:
+        """Write the study as a TOML file that ``ceasefire sweep`` reads, and return its path."""
+        from experiments.plan import study_toml
+
+        Path(path).write_text(study_toml(self), "utf-8", newline="\n")
+        return Path(path)
+
+    def __repr__(self) -> str:
+        usual = {name: field.default for name, field in type(self).model_fields.items()} | {
+            "files": self.files
+        }
+        shown = (
+            f"{name}={value!r}" for name, value in _fields(self).items() if getattr(self, name) != usual[name]
+        )
+        return f"Study({', '.join(shown)})"
+
+    __str__ = __repr__
+
+
+def as_study(study: object) -> study_model.Study:
+    """Return the study that a name, a path, a dictionary or a `Study` stands for."""
+    if isinstance(study, study_model.Study):
+        return study_from_fields(_fields(study))
+    given = plain(study)
+    if isinstance(given, str):
+        return load_study(given)
+    if isinstance(given, list) and given and all(isinstance(row, dict) for row in given):
+        return study_from_fields({"points": given})
+    if isinstance(given, dict) and given:
+        return study_from_fields(given if DESIGN_KEYS & given.keys() else {"parameters": given})
+    allowed = (
+        "a built-in name, a TOML file, a Study, or values by parameter such as {'reliability': [0, 0.5, 1]}"
+    )
+    raise BadInput("study", study, allowed)
+
+
+def replaced_fields(study: study_model.Study, changes: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the fields of a study with some of them replaced."""
+    fields = _fields(study)
+    if changes.keys() & {"parameters", "points", "frameworks"}:
+        outdated = {"parameters", "points", "named", "together", "question", "figure"}
+        outdated |= {"framework"} if "frameworks" in changes else set()
+        fields = {name: value for name, value in fields.items() if name not in outdated}
+    if "runs" in changes:
+        fields.pop("precision", None)
+    return {name: value for name, value in (fields | dict(changes)).items() if value is not None}
+
+
+def study_from_fields(fields: Mapping[str, Any]) -> study_model.Study:
+    """Check the fields of a study. `Framework` objects among them are stored with it, as framework files are."""
+    files: dict[str, Any] = dict(fields.get("files") or {})
+
+    def named(value: Any) -> Any:
+        if isinstance(value, Framework):
+            return add_framework(value, files)
+        if isinstance(value, Mapping):
+            return {key: named(item) for key, item in value.items()}
+        return [*map(named, value)] if isinstance(value, list | tuple) else value
+
+    raw = named(plain({key: value for key, value in fields.items() if key != "files"}))
+    return with_files(parse_study(raw | {"files": files}, WHERE), Path())
+
+
+def add_framework(framework: Framework, files: dict[str, Any]) -> str:
+    """Enter a framework into the files of a study and return the name by which the study refers to it.
+
+    A built-in framework keeps its name. A changed one that still has the name of another is renamed.
+    """
+    table, name = frameworks.to_mapping(framework), framework.name
+    if name in frameworks.shipped() and table == frameworks.to_mapping(frameworks.load(name)):
+        return name
+    number = 1
+    while name in frameworks.shipped() or files.get(f"{name}.toml", table | {"name": name}) != table | {
+        "name": name
+    }:
+        number += 1
+        name = f"{framework.name}-{number}"
+    files[f"{name}.toml"] = table | {"name": name}
+    return f"{name}.toml"
+
+
+def _fields(study: study_model.Study) -> dict[str, Any]:
+    return study.model_dump(exclude_none=True, mode="json")

@@ -1,0 +1,247 @@
+"""Compare frameworks and sweep parameters."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from api.errors import names_arguments
+from api.running import Execution, Sweep, configured
+from api.studies import add_framework, as_study, replaced_fields, study_from_fields
+from environment.errors import BadInput, RunFailed
+from environment.frameworks import Framework
+from environment.plain_values import plain_arguments, plain_settings, whole_number
+from experiments.study import Study, override, with_files
+from experiments.study_model import blamed
+
+if TYPE_CHECKING:
+    from analysis.answer import Result
+    from analysis.changes import ChangeResults
+    from analysis.results import Results
+
+PLAN = "multi-tier"
+PARTIES = ("russia", "ukraine")
+"""Keywords that name a party's decision rule, as in `CeasefireModel`."""
+
+
+@names_arguments
+@plain_arguments
+def compare(
+    *frameworks: str | Path | Framework,
+    scenario: str | Path = "baseline",
+    runs: int | None = None,
+    seed: int | None = None,
+    days: float | None = None,
+    fixed_parameters: bool = False,
+    precision: float | None = None,
+    split: bool = False,
+    changes: Mapping[str, Any] | None = None,
+    assumptions: bool = False,
+    out: str | Path | None = None,
+    workers: int | None = None,
+    engine: str | None = None,
+    cluster: str | None = None,
+    resume: bool = False,
+    progress: bool = True,
+    settings: Mapping[str, Any] | None = None,
+    **keywords: Any,
+) -> Results | ChangeResults:
+    """Estimate how many cease-fires last under one or more response frameworks.
+
+    Each framework is compared with two baselines, monitoring only and Ukraine alone. All arms of a replication use the
+    same calibrated parameter set and the same random numbers, so differences are paired.
+
+    Parameters
+    ----------
+    *frameworks : str, Path or Framework
+        Built-in names, TOML files or objects. The default is the plan, ``"multi-tier"``.
+    scenario : str or Path, default "baseline"
+        A built-in name or a TOML file.
+    runs : int, default 400
+        Runs per arm. Every four runs add a parameter set.
+    changes : mapping, optional
+        Settings whose effect on the answer is estimated, on the same random numbers.
+    assumptions : bool, default False
+        Whether to rank the assumptions that move the answer most.
+    seed, days, fixed_parameters, precision, split, settings, **keywords
+        As for `sweep`.
+    out, workers, engine, cluster, resume, progress
+        As for `sweep`.
+
+    Returns
+    -------
+    Results
+        With `changes` or `assumptions`, a ``ChangeResults`` whose attribute ``results`` is the unchanged comparison.
+
+    Raises
+    ------
+    BadInput
+        If a name, key or value cannot be used.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> results = ceasefire.compare("multi-tier", reliability=0.6, runs=8, days=30)  # doctest: +SKIP
+    >>> results.summary().index.tolist()  # doctest: +SKIP
+    ['monitoring only', 'Ukraine alone', 'multi-tier']
+    """
+    study = comparison(frameworks, _settings(settings, keywords), str(scenario))
+    study = configured(
+        study, runs=_count("runs", runs), seed=_seed(seed), days=days, precision=precision, split=split,
+        fixed_parameters=fixed_parameters,
+    )  # fmt: skip
+    execution = Execution(out, _count("workers", workers), engine, cluster, resume, progress=progress)
+    with blamed(study, "compare", study.settings):
+        if changes or assumptions:
+            from api.changes import changed_study, run_changes
+
+            changed = changed_study(study, None if changes is None else _settings(changes, {}), assumptions)
+        results = Sweep(study, execution, limited=runs is not None or precision is not None).run()
+    check_complete(results.folder, results.failed)
+    return run_changes(results, changed, execution) if changes or assumptions else results
+
+
+@names_arguments
+@plain_arguments
+def sweep(
+    study: str | Path | Mapping[str, Any] | Study,
+    out: str | Path | None = None,
+    settings: Mapping[str, Any] | None = None,
+    *,
+    framework: str | Path | Framework | None = None,
+    scenario: str | Path | None = None,
+    runs: int | None = None,
+    seed: int | None = None,
+    days: float | None = None,
+    fixed_parameters: bool | None = None,
+    precision: float | None = None,
+    posterior: int | None = None,
+    split: bool = False,
+    workers: int | None = None,
+    engine: str | None = None,
+    cluster: str | None = None,
+    resume: bool = False,
+    progress: bool = True,
+    **keywords: Any,
+) -> Result:
+    """Run a study, store its runs in a results folder, and return its results.
+
+    Parameters
+    ----------
+    study : str, Path, mapping or Study
+        A built-in name, a TOML file, a `Study`, the keys of a study file, or values by parameter such as
+        ``{"reliability": [0, 0.5, 1]}``. Every combination of such values is run.
+    out : str or Path, optional
+        The results folder. The default is a new one under ``results/``.
+    settings : mapping, optional
+        Parameter values by key that apply at every design point.
+    framework, scenario : str, Path or Framework, optional
+        In place of the study's own.
+    runs, seed, days : optional
+        Runs per arm and design point, the seed, and the horizon. The defaults are the study's own, or else 400, 1 and
+        365.
+    fixed_parameters : bool, optional
+        Whether to run at the default parameter values instead of over the calibrated parameter sets.
+    precision : float, optional
+        Add runs until the 95% Monte Carlo interval of every primary effect is at most this wide.
+    posterior : int, optional
+        Run the whole study at each of this many posterior draws, as a sampled study.
+    split : bool, default False
+        Whether to split the effect into general deterrence, immediate deterrence and denial.
+    workers : int, optional
+        The number of processes. The default is one per core.
+    engine : {"compiled", "mesa"}, optional
+        Both give the same results. Only "mesa" runs a party written in Python.
+    cluster : str, optional
+        The address of a Dask scheduler to run on.
+    resume : bool, default False
+        Whether to continue an interrupted sweep in `out`, or to add runs or points to a finished one.
+    progress : bool, default True
+        Whether to show progress on standard error.
+    **keywords
+        Further settings, as in `CeasefireModel`: ``reliability=0.6``, ``**{"verification.delay_hours": 6}``.
+
+    Returns
+    -------
+    Results, SampledResults or TalksResults
+        For a grid, a sampled study and a study of talks. Each prints its answer and has ``summary`` and ``plot``.
+
+    Raises
+    ------
+    BadInput
+        If a name, key or value cannot be used.
+    RunFailed
+        If runs failed. All other runs are stored, and `Results` opens them.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> results = ceasefire.sweep({"reliability": [0, 0.5, 1]}, runs=8, days=30)  # doctest: +SKIP
+    >>> results.summary().index.tolist()  # doctest: +SKIP
+    ['monitoring only', 'Ukraine alone', 0.0, 0.5, 1.0]
+    """
+    given, loaded = _settings(settings, keywords), as_study(study)
+    if framework is not None and "framework" in loaded.varied():
+        raise BadInput("framework", framework, "none, because the study varies the framework")
+    if replaced := {key: x for key, x in (("framework", framework), ("scenario", scenario)) if x is not None}:
+        loaded = study_from_fields(replaced_fields(loaded, replaced))
+    loaded = configured(
+        override(loaded, "--set", settings=given), runs=_count("runs", runs), seed=_seed(seed), days=days,
+        precision=precision, posterior=_count("posterior", posterior), split=split, fixed_parameters=fixed_parameters,
+    )  # fmt: skip
+    execution = Execution(out, _count("workers", workers), engine, cluster, resume, progress=progress)
+    with blamed(loaded, study if isinstance(study, str) else "study", given):
+        if loaded.kind == "talks":
+            from api.talks import sweep_talks
+
+            results: Any = sweep_talks(
+                loaded, out=out, workers=execution.workers, resume=resume, cluster=cluster, engine=engine
+            )
+        else:
+            job = Sweep(loaded, execution, limited=runs is not None or precision is not None)
+            results = job.run_sampled() if loaded.sample else job.run()
+    check_complete(results.folder, results.failed)
+    done: Result = results
+    return done
+
+
+def comparison(frameworks: tuple[Any, ...], settings: Mapping[str, Any], scenario: str = "baseline") -> Study:
+    """Return the study that compares some frameworks, given as for `compare`."""
+    from experiments.sweep import compare_study
+
+    if len(frameworks) == 1 and isinstance(frameworks[0], list | tuple):
+        frameworks = tuple(frameworks[0])
+    files: dict[str, Any] = {}
+    names = [add_framework(each, files) if isinstance(each, Framework) else each for each in frameworks]
+    for name in names:
+        if not isinstance(name, str):
+            raise BadInput("frameworks", name, "built-in names, paths of TOML files, or Framework objects")
+    study = compare_study(names or [PLAN], dict(settings), scenario)
+    return with_files(study.model_copy(update={"files": files}), Path())
+
+
+def check_complete(folder: Path, failed: int) -> Path:
+    """Return the folder of a sweep, or raise `RunFailed` if some of its runs failed."""
+    if failed:
+        raise RunFailed(f"{failed} runs failed; the rest is complete in {folder}")
+    return folder
+
+
+def _settings(settings: Mapping[str, Any] | None, keywords: Mapping[str, Any]) -> dict[str, Any]:
+    given = plain_settings(settings) | dict(keywords)
+    for key, value in given.items():
+        if isinstance(value, type):
+            allowed = (
+                "a built-in rule, or 'FILE.py:CLASS' with engine=\"mesa\"; worker processes load the file"
+            )
+            raise BadInput(key, value.__qualname__, allowed)
+    return {f"rules.{key}" if key in PARTIES else key: value for key, value in given.items()}
+
+
+def _count(name: str, value: object) -> int | None:
+    return None if value is None else whole_number(name, value, least=1)
+
+
+def _seed(seed: object) -> int | None:
+    return None if seed is None else whole_number("seed", seed, 64)
