@@ -9,6 +9,7 @@ CeasefireError            exit code 1
 from __future__ import annotations
 
 import difflib
+import re
 import sys
 from collections.abc import Iterable, Sequence
 from datetime import date, time
@@ -21,6 +22,10 @@ from environment.package_names import PACKAGE, PREFIX
 from environment.platforms import python_command, shell_join, shell_quote
 
 LONGEST_NAME = 200  # characters that are compared: comparing takes quadratic time
+BACKSLASH = r"; write a path of Windows in single quotes: 'C:\Users\me\own.toml'"
+ESCAPED_PATH = re.compile(r"[^=]*[\b\t\n\f\r][^=]*\.[A-Za-z]{2,7}(:\w+)?")
+r"""A file name in which TOML has read a backslash as an escape, as in "plans\new.toml"."""
+LONGEST_PATH = 1000  # characters that are matched against it
 
 
 class CeasefireError(Exception):
@@ -70,8 +75,10 @@ class BadInput(CeasefireError):
         return [fault._line() for fault in (self, *self.others)]
 
     def _line(self, more: str = "") -> str:
-        head = f"{self.where}: " if self.where else ""
+        head = f"{repr(self.where) if _is_escaped_path(self.where) else self.where}: " if self.where else ""
         tail = f"; did you mean {self.nearest!r}?" if self.nearest else ""
+        if _is_escaped_path(self.received) or _is_escaped_path(self.where):
+            tail = BACKSLASH
         return f"{head}{self.field}: got {_short(self.received)}; allowed: {self.allowed}{more}{tail}"
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -115,6 +122,10 @@ def nearest(name: str, names: Iterable[str]) -> str | None:
     """The valid name closest to `name`, or None if none is close."""
     matches = difflib.get_close_matches(str(name)[:LONGEST_NAME], list(names), n=1, cutoff=0.5)
     return matches[0] if matches else None
+
+
+def _is_escaped_path(value: object) -> bool:
+    return isinstance(value, str) and len(value) <= LONGEST_PATH and bool(ESCAPED_PATH.fullmatch(value))
 
 
 def _short(value: Any, limit: int = 120) -> str:

@@ -12,7 +12,7 @@ import tomllib
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from environment.errors import BadInput
+from environment.errors import BACKSLASH, BadInput
 
 MAX_BYTES = 1_000_000
 MAX_VALUES = 300_000  # commas and lines: some millionths of a second each
@@ -43,7 +43,6 @@ NUMBERS = re.compile(r"\[([\s\d,+-]*+)\]")
 DECIMAL = re.compile(r"[+-]?\d+(?:,\d+)?")
 KEY = re.compile(r"""((?:[\w.-]|"[^"\n]*"|'[^'\n]*')++)\s*=\s*$""")
 LONGEST_KEY = 200  # characters before a list that are searched for its key
-BACKSLASH = r"; write a path of Windows in single quotes: 'C:\Users\me\own.toml'"
 CURLY = dict.fromkeys("“”„‟″«»", '"') | dict.fromkeys("‘’‚‛′", "'")
 
 

@@ -96,6 +96,7 @@ def _short(value: str) -> str:
 CONNECT_SECONDS = 10.0
 CLOSE_SECONDS = 3.0
 ANSWER_SECONDS = 20.0  # for the scheduler to list its workers
+LATE_SECONDS = 5.0  # by which a timeout must be late to count as a pause of this process
 LOOK = 1.0  # seconds between two such questions, and between checks whether the work is still needed
 RETURN_SECONDS = 60.0  # for workers to come back when all that have done something are gone
 AHEAD = 2  # shards for each thread of a worker, so that it never waits for us
@@ -312,12 +313,15 @@ class Cluster:
         raise RunFailed(f"workers keep dying on shard {task.name}, with no run to blame")
 
     def _ask_scheduler(self) -> dict[str, int]:
-        """Threads of all workers there are, by address."""
+        """Return the threads of all workers, by address; ask again if this process was suspended meanwhile."""
+        asked = time.monotonic()
         try:
             if self._client.status == "running":
                 threads = self._client.sync(self._client.scheduler.ncores, callback_timeout=ANSWER_SECONDS)
                 return dict(threads)
         except Exception as error:  # any error of a dead connection
+            if isinstance(error, TimeoutError) and time.monotonic() > asked + ANSWER_SECONDS + LATE_SECONDS:
+                return self._ask_scheduler()
             raise RunFailed(f"the connection to the scheduler at {self._address} is lost") from error
         raise RunFailed(f"the connection to the scheduler at {self._address} is lost")
 
