@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import shlex
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -15,6 +14,7 @@ from commands.stopping import stoppable
 from commands.workers import shared
 from environment.errors import BadInput
 from environment.frameworks import TIER_KEYS
+from environment.platforms import shell_join
 from experiments.progress import stage
 from experiments.warmup import warm
 
@@ -124,7 +124,7 @@ def again(question: Question, options: Sequence[str]) -> str:
         words += ["--without", ",".join(q.without)]
     for key, value in q.fixed.items():
         words += ["--set", f"{key}={value}"]
-    return shlex.join([*words, *options])
+    return shell_join([*words, *options])
 
 
 def _write(folder: Path, result: SearchResult, evaluated: str, command: str) -> None:

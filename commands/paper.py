@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shlex
 import subprocess
 import sys
 from collections.abc import Sequence
@@ -25,6 +24,7 @@ from commands.stopping import FAILED, PART, stoppable
 from commands.workers import format_cores, format_duration, slowness
 from environment.errors import BadInput, RunFailed
 from environment.package_names import PACKAGE, PREFIX
+from environment.platforms import shell_split
 from environment.sources import ROOT
 from experiments.warmup import warm
 from experiments.workers import processors
@@ -96,7 +96,7 @@ def _mark(results: PaperResults, name: str) -> Path:
 def make_results(results: PaperResults, name: str, workers: int | None) -> None:
     """Make the results of a study, or other results of the paper, by their own command."""
     command = results.command(name)
-    words = shlex.split(command)[1:]
+    words = shell_split(command)[1:]
     if words[1].endswith(".toml"):  # a study beside the plan is named from the root of the repository
         words[1] = str(ROOT / words[1])
     results.home.mkdir(parents=True, exist_ok=True)

@@ -129,7 +129,7 @@ def _game(full: Scenario, folder: Path) -> tuple[dict[str, Any] | None, list[str
         solution = solve_ceasefire(full, levels=LEVELS)
     stakes = shipped_stakes()
     game = ceasefire_game(case_parameters(full, stakes=stakes, levels=LEVELS), solution["belief"], stakes)
-    (folder / f"{full.framework.name}-game.efg").write_text(efg(game), encoding="utf-8")
+    (folder / f"{full.framework.name}-game.efg").write_text(efg(game), encoding="utf-8", newline="\n")
     return solution, as_sentences(solution)
 
 
@@ -163,11 +163,13 @@ def _write(folder: Path, solved: SolvedFramework) -> None:
 
     figures, name = folder / "figures", solved.framework
     figures.mkdir(exist_ok=True)
-    (folder / f"{name}.json").write_text(json.dumps(as_json(solved), indent=2) + "\n", encoding="utf-8")
-    (folder / f"{name}.txt").write_text(as_text(solved) + "\n", encoding="utf-8")
+    (folder / f"{name}.json").write_text(
+        json.dumps(as_json(solved), indent=2) + "\n", encoding="utf-8", newline="\n"
+    )
+    (folder / f"{name}.txt").write_text(as_text(solved) + "\n", encoding="utf-8", newline="\n")
     side = solved.solution.joint.sides[0]
-    (folder / f"{name}-states.csv").write_text(states_csv(side), encoding="utf-8")
-    (folder / f"{name}-moves.csv").write_text(moves_csv(side), encoding="utf-8")
+    (folder / f"{name}-states.csv").write_text(states_csv(side), encoding="utf-8", newline="\n")
+    (folder / f"{name}-moves.csv").write_text(moves_csv(side), encoding="utf-8", newline="\n")
     write_copies(
         [folder / f"{name}-states.csv"]
     )  # not of the moves: for programs, and five seconds a framework

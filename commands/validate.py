@@ -106,7 +106,9 @@ def _write(folder: Path, patterns: pd.DataFrame, others: pd.DataFrame, about: Ma
         "code": CODE,
         "posterior": POSTERIOR.name,
     }
-    (folder / "provenance.json").write_text(json.dumps(provenance, indent=2) + "\n", encoding="utf-8")
+    (folder / "provenance.json").write_text(
+        json.dumps(provenance, indent=2) + "\n", encoding="utf-8", newline="\n"
+    )
 
 
 def _patterns_text(table: pd.DataFrame) -> str:

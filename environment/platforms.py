@@ -142,6 +142,11 @@ def is_writable(folder: Path) -> bool:
 # -- Standard output and standard error ------------------------------------------------------------
 
 
+def _reader_has_gone(error: OSError) -> bool:
+    """Return whether a write failed because its pipe was closed, which Windows reports as an invalid argument."""
+    return error.errno == errno.EPIPE or (SYSTEM == WINDOWS and error.errno == errno.EINVAL)
+
+
 class _Output(io.FileIO):
     """A file descriptor that discards what is written once its reader has gone."""
 
@@ -149,7 +154,7 @@ class _Output(io.FileIO):
         try:
             return super().write(data)
         except OSError as error:
-            if error.errno != errno.EPIPE and (SYSTEM, error.errno) != (WINDOWS, errno.EINVAL):
+            if not _reader_has_gone(error):
                 raise
         with open(os.devnull, "wb") as nowhere:  # also for libraries that write to the descriptor
             os.dup2(nowhere.fileno(), self.fileno())

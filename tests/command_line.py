@@ -25,7 +25,7 @@ def ceasefire(*words: str, cwd: Path | None = None) -> Result:
 def in_a_process(*words: str, cwd: Path = ROOT) -> subprocess.CompletedProcess[str]:
     """Run a command in a process of its own, as a shell does."""
     program = [sys.executable, str(ROOT / "ceasefire.py"), *words]
-    return subprocess.run(program, cwd=cwd, capture_output=True, text=True, timeout=300, check=False)
+    return subprocess.run(program, cwd=cwd, capture_output=True, encoding="utf-8", timeout=300, check=False)
 
 
 def printed(*words: str, cwd: Path | None = None) -> str:
@@ -42,9 +42,9 @@ def python(
     done = subprocess.run(
         [sys.executable, *words],
         cwd=cwd,
-        env=os.environ | variables,
+        env=os.environ | {"PYTHONIOENCODING": "utf-8"} | variables,
         capture_output=True,
-        text=True,
+        encoding="utf-8",
         check=False,
     )
     assert done.returncode == 0 or not check, done.stdout[-4000:] + done.stderr[-4000:]

@@ -7,7 +7,7 @@ import importlib.util
 import os
 import shutil
 import signal
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -28,6 +28,7 @@ if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:  # as in what a shell star
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 THIS_MACHINE = "127.0.0.1"
+PRIVILEGE_NOT_HELD = 1314  # an error code of Windows
 
 
 SLOW_MODULES = {
@@ -81,6 +82,17 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             item.add_marker("slow")
         if {"browser", "context"} & set(getattr(item, "fixturenames", ())):
             item.add_marker("browser")
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call() -> Generator[None]:
+    """Skip a test that creates a symbolic link where Windows reserves that for administrators."""
+    try:
+        yield
+    except OSError as error:
+        if getattr(error, "winerror", None) == PRIVILEGE_NOT_HELD:
+            pytest.skip("creating symbolic links needs Developer Mode on Windows")
+        raise
 
 
 def pytest_collection_finish() -> None:

@@ -201,3 +201,33 @@ def test_compiling_ahead_leaves_nothing_to_compile_when_python_asks_a_party():
         "    model.parties.responders[0].fatigue_at(1.0)\n"
         "assert not compiled.buffer, compiled.buffer\n",
     )
+
+
+READ_ONLY = """
+import os, pathlib, stat, sys
+from environment import sources
+shared, check = pathlib.Path(os.environ[sources.VARIABLE]), sources.check_writable
+def check_even_for_root(folder):
+    if not folder.stat().st_mode & stat.S_IWUSR:
+        raise PermissionError(13, "Permission denied")
+    check(folder)
+sources.check_writable = check_even_for_root
+rules, loop = sources.CodeStore("rules", sources.rule_sources()), sources.CodeStore("loop", sources.loop_sources())
+for path in (rules.place / "agents" / "code", loop.place / sys.argv[1]):
+    path.parent.mkdir(parents=True)
+    path.touch()
+for path in shared.rglob("*"):
+    path.chmod(0o555)
+copies = rules.folder.parents[1]
+assert all(path.stat().st_mode & stat.S_IWUSR for path in copies.rglob("*"))
+for path in shared.rglob("*"):
+    path.chmod(0o755)
+print(*sorted(path.name for path in copies.rglob("*") if path.is_file()))
+"""
+
+
+@pytest.mark.parametrize(("file", "is_silent"), [("warm", True), ("half", False)])
+def test_a_read_only_cache_is_used_and_mentioned_only_if_incomplete(file, is_silent, tmp_path):
+    done = python("-c", READ_ONLY, file, **{VARIABLE: str(tmp_path)})
+    assert done.stdout.split() == ["code", file]
+    assert (done.stderr == "") is is_silent

@@ -15,6 +15,7 @@ from analysis.effects import estimates
 from environment import errors as extras
 from environment import frameworks, platforms
 from environment.errors import BadInput, CeasefireError
+from environment.platforms import python_command
 from environment.sources import ROOT, VARIABLE, CodeStore
 from experiments import plan, progress
 from experiments.folder import Lease, make_subfolders, write_atomically
@@ -221,8 +222,11 @@ def test_a_party_on_another_drive_of_windows_is_found(tmp_path, monkeypatch):
 
 
 def test_a_checkout_names_its_own_extra():
-    assert extras.how_to_install("cluster") == "python3 -m uv sync --extra cluster"
-    assert extras.how_to_install("app", "ceasefire app") == "python3 -m uv run --extra app ceasefire app"
+    assert extras.how_to_install("cluster") == f"{python_command()} -m uv sync --extra cluster"
+    assert (
+        extras.how_to_install("app", "ceasefire app")
+        == f"{python_command()} -m uv run --extra app ceasefire app"
+    )
 
 
 def test_an_installed_package_names_the_missing_libraries(monkeypatch):

@@ -5,7 +5,6 @@ from __future__ import annotations
 import hashlib
 import json
 import os
-import resource
 import shutil
 import sys
 from collections.abc import Callable, Iterator
@@ -459,6 +458,7 @@ def test_a_file_is_on_the_disk_before_it_has_its_name_and_the_ledger_names_it_la
 
 @pytest.mark.slow
 def test_files_that_may_not_grow_end_the_sweep_with_one_sentence(tmp_path, env, whole):
+    resource = pytest.importorskip("resource")
     folder, sizes = tmp_path / "out", (100, 1000, 2500, 4000)
     env = env | {"PYTHONDONTWRITEBYTECODE": "1"}  # the limit would cut that short too
     for size in sizes:

@@ -1,0 +1,41 @@
+# The README's main study and the quick tests on each system. `.ci/run` has the full checks, for Linux.
+name: platforms
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.12"
+      - name: Install uv
+        id: uv
+        run: python -m pip install uv
+      - name: Run the main study
+        run: python -m uv run ceasefire sweep reliability
+      - name: Verify its results
+        run: python -m uv run ceasefire verify results/reliability-seed1
+      - name: Run the quick tests
+        if: ${{ !cancelled() && steps.uv.outcome == 'success' }}
+        run: python -m uv run pytest
