@@ -64,7 +64,7 @@ def test_run_writes_json_and_an_event_log(tmp_path):
     assert {"framework", "scenario", "seed", "days_survived", "ending", "cases", "tiers"} <= set(said)
     assert said["violations"] == {"1": 0, "2": 0, "3": 0, "4": 0, "5": 1}
     assert said["deadlines"] == {"met": 3, "missed": 0}
-    events = [json.loads(line) for line in log.read_text().splitlines()]
+    events = [json.loads(line) for line in log.read_text("utf-8").splitlines()]
     first = {
         name: next(e for e in events if e["event"] == name)
         for name in ("violation_begins", "warning_delivered")

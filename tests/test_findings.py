@@ -123,7 +123,7 @@ def test_a_readme_without_marks_and_a_folder_for_the_page_are_refused_before_the
     for words, said in ((("--readme", "README.md"), "headline figures"), (("--out", "."), "findings.md")):
         done = ceasefire("findings", *words, cwd=tmp_path)
         assert done.exit_code == 2 and said in done.output
-    assert (tmp_path / "README.md").read_text() == "nothing"
+    assert (tmp_path / "README.md").read_text("utf-8") == "nothing"
 
 
 def test_a_waiting_time_is_rounded_up():

@@ -144,7 +144,7 @@ def test_stored_draws_are_read_back_and_those_of_another_model_are_not(tmp_path,
         likely.renew(size=3, runs=2)
         found = likely.stored_draws(scenario)
         assert found is not None and len(found) == 3 and not likely.stale()
-        data = json.loads(likely.FILE.read_text())
+        data = json.loads(likely.FILE.read_text("utf-8"))
         likely.FILE.write_text(json.dumps(data | {"semantics": SEMANTICS + 1}))
         likely._read.cache_clear()
         assert likely.stored_draws(scenario) is None
