@@ -30,6 +30,7 @@ from experiments.folder import make_subfolders
 from experiments.many import RUN_MEMORY, Receipt, Task, run_shard
 from experiments.runner import run_rounds
 
+KILL = getattr(signal, "SIGKILL", signal.SIGTERM)  # on Windows, SIGTERM kills at once
 BAD = 3  # the replication that misbehaves
 
 
@@ -60,7 +61,7 @@ def _misbehave(scenario: Scenario) -> None:
     if scenario.how == "leave quietly":
         os._exit(0)
     if scenario.how == "killed":
-        os.kill(os.getpid(), signal.SIGKILL)
+        os.kill(os.getpid(), KILL)
     if scenario.how == "hang":
         time.sleep(600)
     if scenario.how == "eat":
@@ -69,7 +70,7 @@ def _misbehave(scenario: Scenario) -> None:
         mark = Path(scenario.folder) / "mark"
         if not mark.exists():
             mark.touch()
-            os.kill(os.getpid(), signal.SIGKILL)
+            os.kill(os.getpid(), KILL)
 
 
 def return_rubbish(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
@@ -171,7 +172,7 @@ def test_a_task_needs_no_worker_and_no_folder_and_may_be_done_twice(tmp_path, al
         ("exit", "SystemExit: 4"),
         ("leave", "exit code 3"),
         ("leave quietly", "exit code 0"),
-        ("killed", "SIGKILL"),
+        ("killed", "SIGKILL" if KILL != signal.SIGTERM else "exit code 15"),
     ],
 )
 def test_a_run_that_raises_or_takes_its_worker_along_costs_one_row_whoever_ran_it(how, said):
