@@ -8,8 +8,10 @@ import math
 import re
 import shutil
 import subprocess
+import unicodedata
 import zipfile
 from dataclasses import replace
+from pathlib import Path
 
 import numpy as np
 import pandas as pd
@@ -146,6 +148,34 @@ def test_three_reports_compile_in_one_document_and_nothing_leaves_the_page(repor
     assert found["effect"] == found["little:effect"]
     later = [found[key] for key in ("Again:effect", *(f"other:effect{'s' * k}" for k in range(len(hard))))]
     assert later == [str(len(names) + k) for k in range(1, 6)], "a continued table keeps its number"
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not (IN_CI or shutil.which("pdflatex")), reason="needs pdflatex with Cyrillic fonts")
+def test_ukrainian_and_russian_tables_compile_with_the_documented_preamble(tmp_path):
+    if not IN_CI and subprocess.run(["kpsewhich", "lhcodes.mf"], capture_output=True, check=False).returncode:
+        pytest.skip("needs the Cyrillic fonts of TeX Live")
+    guide = (Path(__file__).parents[1] / "docs" / "report.md").read_text("utf-8")
+    preamble = re.findall(r"^\\usepackage.*", guide, re.MULTILINE)
+    titles = [
+        "Припинення вогню: Ґрунт, їхній об\u02bcєкт, п\u2019ять, «Європа» № 5 — 1\u202f000 ₴",
+        unicodedata.normalize("NFD", "Прекращение огня: объём, Новый съезд, э\u0301то 50% и 3 ₽"),
+    ]
+    label = "Багаторівневий механізм реагування на порушення припинення вогню"
+    tables = [
+        replace(table(1, 5, rows, label, name), title=title)
+        for title, rows, name in zip(titles, (3, 41), ("float", "long"), strict=True)
+    ]
+    lines = [r"\documentclass{article}", *preamble, r"\tracinglostchars=3", r"\begin{document}"]
+    lines += [*(latex(each, "припинення") for each in tables), r"\end{document}"]
+    (tmp_path / "main.tex").write_text("\n".join(lines), "utf-8")
+    for _ in range(2):  # the second run reads the captions and labels back
+        words = ["pdflatex", "-interaction=nonstopmode", "-draftmode", "main.tex"]
+        done = subprocess.run(words, cwd=tmp_path, capture_output=True, errors="replace", check=False)
+        assert done.returncode == 0, done.stdout
+    assert "Overfull" not in done.stdout
+    captions = (tmp_path / "main.aux").read_text("utf-8")
+    assert "Припинення вогню: Ґрунт, їхній" in captions and "Новый" in captions
 
 
 def test_any_table_of_a_folder_is_reported(stored_sweep):

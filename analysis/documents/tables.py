@@ -6,6 +6,7 @@ import io
 import math
 import re
 import textwrap
+import unicodedata
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -39,8 +40,13 @@ SPECIAL = {
     ">": r"\textgreater{}",
     "|": r"\textbar{}",
     "₂": r"\textsubscript{2}",
+    "\N{MODIFIER LETTER APOSTROPHE}": "'",  # the apostrophe of Ukrainian keyboards
+    "\N{HRYVNIA SIGN}": "UAH",
+    "\N{RUBLE SIGN}": "RUB",
+    "\N{NARROW NO-BREAK SPACE}": r"\,",
+    "\N{THIN SPACE}": r"\,",
 }
-"""What LaTeX reads as a command, or prints as something else in its old encoding."""
+"""Replacements for characters that pdfLaTeX reads as commands, prints as something else, or does not know."""
 MARKS = re.compile(r"""[\\`*_{}\[\]<>#|~^$@&'"]|(?<=-)-|(?<=\.)\.""")
 """What Markdown, or Pandoc's with its quotes, dashes and citations, reads as more than a letter."""
 MADE = datetime(2000, 1, 1)  # in every file, so that equal tables are equal bytes
@@ -203,9 +209,14 @@ def markdown_table(heads: Sequence[str], rows: Sequence[Sequence[str]], align: s
 
 
 def escape_latex(text: str) -> str:
-    """A text with nothing in it that is a command or a ligature of LaTeX: options and quotes can be copied."""
+    """Escape LaTeX's commands and ligatures, so that options and quotes can be copied from the page.
+
+    Cyrillic letters stay as they are; pdfLaTeX needs the font encoding T2A for them.
+    """
+    text = unicodedata.normalize("NFC", text)  # macOS writes some letters as a base and a combining mark
     text = "".join(SPECIAL.get(letter, letter) for letter in text)
     text = re.sub(r"(?<!\w)'|'(?!\w)", r"\\textquotesingle{}", text)  # the apostrophe in a word stays
+    text = re.sub("(\\w)\N{COMBINING ACUTE ACCENT}", r"\\'{\1}", text)  # stress marks
     return re.sub("-(?=-)", "-{}", text)
 
 
