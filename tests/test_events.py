@@ -16,7 +16,8 @@ import pandas as pd
 import pytest
 
 from analysis.evidence.comparison import INSIDE, NO, OUTSIDE, Comparison, compare_tally
-from analysis.evidence.event_files import CHUNK, GED, GED_WIDTH, frame_columns, read_events_file
+from analysis.evidence.event_columns import CHUNK, GED, GED_WIDTH
+from analysis.evidence.event_files import frame_columns, read_events_file
 from analysis.evidence.events import Events, interpret_events
 from analysis.evidence.measures import (
     KINDS,
@@ -195,7 +196,8 @@ def test_daily_counts_are_added_up(tmp_path):
     found = read(frame.to_csv(index=False), tmp_path)
     assert (found.source, found.read, found.violations) == ("counts", 1404, 204)
     assert found.others == {"live-fire exercise": 1200}
-    assert found.notes == ["took 'several' as one violation", "no count in 1 row, taken as no violation"]
+    assert found.notes[1:] == ["took 'several' as one violation", "no count in 1 row, taken as no violation"]
+    assert "'1,200' as 1200" in found.notes[0]
     series = pd.Series(10, pd.DatetimeIndex(days))
     assert interpret_events(frame_columns(series), START).violations == 240
 
@@ -208,7 +210,8 @@ DAYS = pd.date_range("2025-05-23", periods=40)
 )
 def test_thousands_are_read_however_they_are_written(text, tmp_path):
     found = read(f"date;count\n13.05.2024;{text}\n14.05.2024;7\n", tmp_path)
-    assert (found.violations, found.first, found.notes) == (1207, date(2024, 5, 13), [])
+    assert (found.violations, found.first) == (1207, date(2024, 5, 13))
+    assert bool(found.notes) == (text == "1.200")  # the only spelling that is ambiguous
 
 
 def test_a_frame_keeps_its_fractions_gaps_and_local_days():

@@ -12,7 +12,8 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
-from analysis.evidence.event_files import MISSING, OTHER, parse_counts, parse_dates, plain_name, unified_names
+from analysis.evidence.event_cells import MISSING, parse_counts, parse_dates, unified_names
+from analysis.evidence.event_columns import OTHER, PAGE, plain_name
 from analysis.evidence.measures import KINDS, WEEK, YEAR, Ints, Tally
 from environment.errors import BadInput, nearest
 from environment.formatting import listed
@@ -129,7 +130,8 @@ class Events:
             If the data do not cover the first day, or the last one is before it.
         """
         if not self.first <= start <= max(self.last, end):
-            raise BadInput("first day", start, f"a day that the data cover ({self.first} to {self.last})")
+            allowed = f"a day that the data cover ({self.first} to {self.last})"
+            raise BadInput("first day", start, with_notes(allowed, self.notes))
         if end < start:
             raise BadInput("last day", end, f"a day from {start} on")
         day = (self.table["day"].to_numpy() - np.datetime64(start)).astype("timedelta64[D]").astype(np.int64)
@@ -154,7 +156,7 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
     Parameters
     ----------
     columns
-        Text under the names of `event_files.NAMES`.
+        Text under the names of `event_columns.NAMES`.
     start
         The day on which the cease-fire began.
     countries
@@ -165,6 +167,21 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
     BadInput
         For data without violations, what cannot be read, and several countries of which none is named.
     """
+    try:
+        return _interpret(columns, start, countries)
+    except BadInput as error:  # a sheet or page that was left out may be the cause
+        if not (notes := columns.attrs.get("notes")):
+            raise
+        allowed = with_notes(error.allowed, notes)
+        raise BadInput(error.field, error.received, allowed, nearest=error.nearest) from None
+
+
+def with_notes(message: str, notes: Sequence[str]) -> str:
+    """Append the notes on how the data were read to an error message."""
+    return f"{message}. Note: {'; '.join(notes)}" if notes else message
+
+
+def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> Events:
     weekly = "date" not in columns
     events = Events(notes=list(columns.attrs.get("notes", ())))
     columns = columns.rename(columns={"week": "date"}) if weekly else columns
@@ -176,7 +193,10 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
         events.notes.append(
             f"left out {_some(len(lost), 'row')} whose date cannot be read ({lost.iloc[0]!r})"
         )
-    usable = ~np.isnat(day)  # totals, units and blank rows have no date
+    if undated := _undated_rows(columns):
+        events.notes.append(f"left out {_some(undated, 'row')} without a date")
+    usable = ~np.isnat(day)
+    full_pages = usable.sum() % PAGE == 0 and not columns.attrs.get("pages_checked")
     columns, day = _with_counts(columns[usable], day[usable], events.notes), day[usable]
     usable = _right_years(columns["date"], day, start, events.notes)
     usable[usable] = weekly or _once(columns[usable], events.notes)
@@ -192,6 +212,10 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
         long = _some(int((length > LONGEST).sum()), "event")
         events.notes.append(f"{long} that lasted over a week, or dated to the month, on no day")
     events.source, kind, label = _kinds(columns)
+    if full_pages and events.source == "ACLED":
+        events.notes.append(
+            f"the rows exactly fill pages of {PAGE:,} events from ACLED's API: more may follow"
+        )
     events.country, inside = _country(columns, kind != NONE, countries, events.notes)
     events.others = _counted(label, number, inside & (kind == NONE))
     counts = inside & (kind != NONE) & (number > 0)
@@ -224,6 +248,12 @@ def _mapped(column: pd.Series[Any], function: Callable[[str], Any], dtype: Any) 
 
 def _missing(column: pd.Series[Any]) -> NDArray[np.bool_]:
     return _mapped(column, lambda text: text.strip().casefold() in MISSING, bool)
+
+
+def _undated_rows(columns: pd.DataFrame) -> int:
+    """Count the rows that have content but no date, such as totals and rows below a merged date cell."""
+    rows = columns[_missing(columns["date"])]
+    return int(np.any([~_missing(rows[name]) for name in rows.columns], axis=0).sum())
 
 
 def _floats(column: pd.Series[Any]) -> NDArray[np.float64]:
@@ -346,7 +376,7 @@ def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
     if "number" not in columns:
         return np.ones(len(columns), np.int64)
     texts = columns["number"]
-    number, missing = _each(texts, parse_counts, float), _missing(texts)
+    number, missing = _each(texts, lambda cells: parse_counts(cells, notes), float), _missing(texts)
     several = _mapped(texts, lambda text: plain_name(text) in SEVERAL, bool)
     if "remark" in columns and several.any():  # a monitors' log, with a row an observation
         notes.append(f"took {texts[several].iloc[0]!r} as one violation")
@@ -393,6 +423,11 @@ def _vague(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.bool_]:
     if "precision" not in columns:
         return np.zeros(len(columns), bool)
     precision = _floats(columns["precision"])
+    if len(unread := columns["precision"][np.isnan(precision) & ~_missing(columns["precision"])]):
+        notes.append(
+            f"took the date of {_some(len(unread), 'event')} as exact, "
+            f"because the precision is not a numeric code ({unread.iloc[0]!r})"
+        )
     week = 3 if "violence" in columns else 2
     if week in precision:
         notes.append(f"{_some(int((precision == week).sum()), 'event')} dated to the week only")

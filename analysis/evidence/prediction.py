@@ -18,7 +18,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.evidence.comparison import central_range
-from analysis.evidence.events import Events
+from analysis.evidence.events import Events, with_notes
 from analysis.evidence.measures import FIRST_DAYS, WEEK, Tally, effective_places, longest_quiet, written
 from environment.compiled_scenario import RUSSIA
 from environment.errors import BadInput
@@ -220,12 +220,13 @@ def observe(events: Events, start: date, end: date | None = None) -> Observed:
     last = end or events.last
     days = events.tally(start, last).after
     if days < LOOKS[0]:
-        raise BadInput("events", f"{days} days from {start} to {last}", f"at least {LOOKS[0]} days")
+        allowed = with_notes(f"at least {LOOKS[0]} days", events.notes)
+        raise BadInput("events", f"{days} days from {start} to {last}", allowed)
     look = max(look for look in LOOKS if look <= days)
     tally = events.tally(start, start + timedelta(look - 1))
     early = int(tally.daily()[1][:FIRST_DAYS].sum())
     if early < SIZES[0]:
-        allowed = f"at least {SIZES[0]}, since every measure is relative to them"
+        allowed = with_notes(f"at least {SIZES[0]}, since every measure is relative to them", events.notes)
         raise BadInput("events", f"{early} violations in the first {FIRST_DAYS} days", allowed)
     day = (events.table["day"] - pd.Timestamp(start)).dt.days
     named = events.table[(day >= FIRST_DAYS) & (day < look) & (events.table["accused"] >= 0)]

@@ -1,0 +1,114 @@
+"""Read events from the sheets of a workbook, and name the sheets that were read and left out."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Iterator, Mapping
+from datetime import date
+from typing import IO, Any
+
+import numpy as np
+import pandas as pd
+
+from analysis.evidence.event_cells import parse_dates
+from analysis.evidence.event_columns import CHUNK, TOP, find_header, join_parts, no_dates_error
+from environment.errors import BadInput
+from environment.formatting import listed
+
+LEAP_YEAR = date(2000, 7, 1)
+"""Supplies the year for dates that have none, when the days of two sheets are compared."""
+
+
+def read_workbook(file: IO[bytes], where: str) -> pd.DataFrame:
+    """Read the first visible sheet with dates, together with the visible sheets that continue it.
+
+    A sheet continues the table if it has the same columns and repeats no event ID or, without IDs, no day.
+    If the workbook has several sheets with content, ``attrs["notes"]`` says what happened to each.
+    """
+    from python_calamine import CalamineWorkbook, SheetTypeEnum, SheetVisibleEnum
+
+    tables: dict[str, pd.DataFrame] = {}
+    left_out: dict[str, str] = {}
+    file.seek(0)
+    with CalamineWorkbook.from_object(file) as book:
+        for about in book.sheets_metadata:
+            if about.typ != SheetTypeEnum.WorkSheet:
+                continue
+            if about.visible != SheetVisibleEnum.Visible:
+                left_out[about.name] = "hidden"
+            elif (sheet := book.get_sheet_by_name(about.name)).height:
+                table = _read_sheet(iter(sheet.iter_rows()), where)
+                if table is None:
+                    left_out[about.name] = "no rows with dates"
+                else:
+                    tables[about.name] = table
+    if not tables:
+        raise no_dates_error(f"sheets {_with_reasons(left_out)}" if left_out else "empty sheets", where)
+    chosen, rejected = _choose(tables)
+    whole = join_parts((tables[name] for name in chosen), where) if chosen[1:] else tables[chosen[0]]
+    left_out |= rejected
+    if left_out or chosen[1:]:
+        note = f"read the {'sheets' if chosen[1:] else 'sheet'} {listed([repr(name) for name in chosen])}"
+        whole.attrs["notes"] = [note, *([f"left out {_with_reasons(left_out)}"] if left_out else [])]
+    return whole
+
+
+def _read_sheet(rows: Iterator[list[Any]], where: str) -> pd.DataFrame | None:
+    """Return a sheet's table, if it has one. This reads by rows, as `read_excel` would keep every column."""
+    top = [*itertools.islice(rows, TOP)]
+    columns, first = find_header(top)
+    if not columns:
+        return None
+    cells = ([row[place] for place in columns.values()] for row in itertools.chain(top[first:], rows))
+    if (first_row := next(cells, None)) is None:
+        return None
+    parts = itertools.batched(itertools.chain([first_row], cells), CHUNK)
+    return join_parts((pd.DataFrame(part, columns=[*columns], dtype=object) for part in parts), where)
+
+
+def _choose(tables: Mapping[str, pd.DataFrame]) -> tuple[list[str], dict[str, str]]:
+    """Return the sheets that form one table, and the reason why each other sheet does not belong to it."""
+    if len(tables) == 1:
+        return [*tables], {}
+    days = _days(tables)
+    main = next((name for name in tables if days[name]), next(iter(tables)))  # a codebook has no dates
+    by_id = "id" in tables[main] and bool((tables[main]["id"] != "").any())
+
+    def keys(name: str) -> set[Any]:
+        return set(tables[name]["id"]) - {""} if by_id else days[name]
+
+    chosen, rejected, seen = [main], {}, set(keys(main))
+    for name, table in tables.items():
+        if name == main:
+            continue
+        if not days[name]:
+            rejected[name] = "no readable dates"
+        elif set(table.columns) != set(tables[main].columns):
+            rejected[name] = "different columns"
+        elif seen & (own := keys(name)):
+            rejected[name] = f"repeats {'IDs' if by_id else 'days'} of an earlier sheet"
+        else:
+            chosen.append(name)
+            seen |= own
+    return chosen, rejected
+
+
+def _days(tables: Mapping[str, pd.DataFrame]) -> dict[str, set[Any]]:
+    """Return the days in each sheet. Sheets with the same columns settle the order of day and month together."""
+    days: dict[str, set[Any]] = {}
+    texts = {name: [*table["date" if "date" in table else "week"].unique()] for name, table in tables.items()}
+    for name, table in tables.items():
+        alike = [other for other in tables if set(tables[other].columns) == set(table.columns)]
+        if name not in days:
+            cells = [text for other in alike for text in texts[other]]
+            try:
+                parsed = parse_dates(cells, LEAP_YEAR).astype("datetime64[D]")
+                known = {text: day for text, day in zip(cells, parsed, strict=True) if not np.isnat(day)}
+            except BadInput:  # ambiguous dates are reported later, if the sheet is chosen
+                known = {text: text for text in cells}
+            days |= {other: {known[text] for text in texts[other] if text in known} for other in alike}
+    return days
+
+
+def _with_reasons(sheets: Mapping[str, str]) -> str:
+    return listed([f"{name!r} ({reason})" for name, reason in sheets.items()])
