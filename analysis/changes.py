@@ -206,11 +206,10 @@ class ChangeResults(Result):
             f"The assumption that moves it most is “{CANDIDATES[key][0]}”: at {format_value(key, value)} it changes by "
             f"{self._signed(largest)} points.",
         ]
-        basis = "over calibrated parameter sets" if wording.calibrated else "at fixed parameters"
         notes = [
             f"{len(by_key)} uncalibrated assumptions were each set to a low and a high value.",
             f"Changes are in percentage points ± their Monte Carlo standard error ({self._moves[largest].runs} runs "
-            f"{basis}).",
+            f"{wording.basis_words}).",
         ]
         heads = ["assumption", "key", "change at one value", "at the other"]
         return Answer("Which assumptions move the answer most?", sentences, heads, rows, notes)

@@ -67,7 +67,7 @@ class Draft:
         about = f"{study.title}: {study.question}"
         basis = (
             f"{replications_text(study, results.primary)} runs per point "
-            f"{'over calibrated parameter sets' if calibrated else 'at fixed parameters'}, "
+            f"{results.wording.basis_words}, "
             f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {study.seed}."
         )
         caption = f"{about} Outcome: {study.outcomes[0]}; effect = 1 - framework / monitoring only. {basis}"

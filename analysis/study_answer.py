@@ -100,6 +100,11 @@ class StudyAnswer:
         """Whether the runs drew calibrated parameter sets."""
         return self.table.basis == CALIBRATED
 
+    @property
+    def basis_words(self) -> str:
+        """The kind of the runs, as it follows the word "runs" in a sentence."""
+        return "over calibrated parameter sets" if self.calibrated else "at fixed parameters"
+
     def row(self, line: Line, quantity: str, baseline: str = "") -> Row:
         """Select the estimate of a line of the table. A baseline has no difference from a baseline."""
         return Row() if line.arm and baseline else self.table.row(quantity, line.point, baseline, line.arm)
@@ -260,7 +265,7 @@ class StudyAnswer:
             place = "" if len(points) == 1 else "under that framework, "
         else:
             first = f"{opening}, {self.finding()}."
-            place = f"{self._at(self.named)}, {self._share(self.named)} of cease-fires last {self.period}"
+            place = f"{self.at(self.named)}, {self._share(self.named)} of cease-fires last {self.period}"
             place += f"{self._baselines(self.named, (MONITORING_ONLY,))}, and "
         return [
             first,
@@ -298,8 +303,8 @@ class StudyAnswer:
             span = " to ".join(dict.fromkeys((self._share(worst), self._share(best))))
             return f"{self.survival_name} is {span}, and these runs show no clear difference between the settings"
         return (
-            f"{self.survival_name} ranges from {self._share(worst)} {self._at(worst)} "
-            f"to {self._share(best)} {self._at(best)}"
+            f"{self.survival_name} ranges from {self._share(worst)} {self.at(worst)} "
+            f"to {self._share(best)} {self.at(best)}"
         )
 
     def _is_clear(self, higher: int, lower: int) -> bool:
@@ -307,8 +312,11 @@ class StudyAnswer:
         row = self.table.between(self.table.survival, higher, lower)
         return higher != lower and row.estimate > CLEAR * row.mc_error
 
-    def _at(self, point: int) -> str:
+    def at(self, point: int) -> str:
+        """Return a design point as a phrase: "at 50% reliability"."""
         values = self.table.points[point].values
+        if self.table.parameters == ("framework",):
+            return f"under {self.subject(point)}"
         if self.table.parameters == (RELIABILITY,) and self.axis:
             return f"at {self.label(point)} reliability"
         return "with " + " and ".join(

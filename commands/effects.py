@@ -8,8 +8,9 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from analysis.documents.effect_sections import Section, build_sections, summary_lines
-from analysis.documents.tables import exported, workbook
+from analysis.documents.effect_sections import Section, build_sections
+from analysis.documents.effect_summary import summary_lines
+from analysis.documents.tables import exported, json_rows, workbook
 from analysis.quantities import NO_RESIDUALS
 from analysis.results import FIGURES, Results
 from commands.options import SECTIONS, check_out
@@ -67,8 +68,13 @@ def effects_command(
     sections = build_sections(results, names, outcome, precision, reach or HALF)
     if form == "json":
         study = {"folder": folder, "study": results.study.name, "seed": results.study.seed}
+        about = {
+            "made_by": results.made_by,
+            "basis": results.basis,
+            "estimates": json_rows(results.estimates),
+        }
         tables = {section.name: section.records() for section in sections}
-        print(json.dumps(study | {"made_by": results.made_by} | tables, indent=2))
+        print(json.dumps(study | about | tables, indent=2))
     elif not printed:
         again = f"ceasefire effects {shlex.quote(folder)}"
         print(*summary_lines(results, outcome, precision), "", sep="\n")
@@ -77,6 +83,7 @@ def effects_command(
         )
     else:
         print(results.study.title, results.study.question, results.made_by, sep="\n")
+        print(f"All numbers are from runs {results.wording.basis_words}.")
         if results.failed:
             print(f"{results.failed} runs failed; comparisons leave their replications out at every point.")
         if not results.compensated:

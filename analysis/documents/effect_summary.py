@@ -1,0 +1,136 @@
+"""The short answer of ``ceasefire effects``: survival, the effect on one outcome, and how precise they are."""
+
+from __future__ import annotations
+
+import math
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+import pandas as pd
+
+from analysis.answer import Answer
+from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
+from analysis.effects.deterrence import as_improvements
+from analysis.estimate_table import WAR
+from analysis.estimates import CONFIDENCE
+from analysis.estimators import Row
+from analysis.quantities import NO_RESIDUALS, RELIABILITY, VIOLENCE, describe_key, improvement_sign
+from analysis.study_answer import capital, format_percent
+
+if TYPE_CHECKING:
+    from analysis.results import Results
+
+MOST_POINTS_SHOWN = 10
+"""Rows of the table. Of more design points, those with the strongest and the weakest effect are shown."""
+SIGNIFICANCE = 0.05
+WHO_EARLIER = (
+    "In that model version, reliability applies to everyone who is asked to respond, Ukraine included."
+)
+
+
+def summary_lines(results: Results, outcome: str | None = None, width: float = 0.05) -> list[str]:
+    """Return the lines that ``ceasefire effects`` prints by default.
+
+    Parameters
+    ----------
+    outcome
+        A column of the runs; the study's first outcome by default.
+    width
+        The width of interval for which the number of runs needed is reported.
+    """
+    name, wording = outcome or results.outcomes[0], results.wording
+    results.panel(outcome)  # raises the error that says why, if failed runs leave nothing to compare
+    table = as_improvements(results.effects(name)).set_index("point")
+    sentences = [
+        wording.sentences()[0],
+        _effect_sentence(results, table, name),
+        _differences_sentence(results, name),
+    ]
+    shown, left_out = strongest_and_weakest(table, MOST_POINTS_SHOWN, "design points")
+    heads = [
+        wording.first_heading, f"{describe_key(name)}\n{change_word(name)}", f"lasts\n{wording.period}",
+        "risk of direct war\nper year",
+    ]  # fmt: skip
+    rows = [
+        [
+            wording.label(point),
+            percent(row["effect"], row["low"], row["high"]),
+            _cell(results.table.row(results.table.survival, point), 0),
+            _cell(results.table.row(WAR, point), 1),
+        ]
+        for point, row in zip(map(int, shown.index), shown.to_dict("records"), strict=True)
+    ]
+    answer = Answer(
+        results.study.question,
+        [*filter(None, sentences)],
+        heads,
+        rows,
+        _notes(results, table, outcome, width),
+    )
+    return [*answer.text().splitlines(), *left_out.split("\n")[1:]]
+
+
+def _cell(row: Row, digits: int) -> str:
+    if not row.is_known:
+        return "-"
+    ends = "" if math.isnan(row.low) else f" [{100 * row.low:z.{digits}f}, {100 * row.high:z.{digits}f}]"
+    return format_percent(row.estimate, digits) + ends
+
+
+def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: float) -> list[str]:
+    least, most = int(table["runs"].min()), int(table["runs"].max())
+    runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
+    cautions = [
+        *[WHO_EARLIER] * (RELIABILITY in results.parameters and not results.ukraine_apart),
+        *[NO_RESIDUALS] * (not results.compensated),
+        *[f"{results.failed} runs failed; comparisons leave their replications out."] * bool(results.failed),
+    ]
+    return [
+        f"Brackets: {CONFIDENCE:.0%} Monte Carlo intervals from {runs} runs per row {results.wording.basis_words}.",
+        _precision_note(results, table, outcome, width),
+        " ".join([results.made_by, *cautions]),
+    ]
+
+
+def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str:
+    known, name = table[table["effect"].notna()], describe_key(outcome)
+    if known.empty:
+        return f"The effect on {name} is unknown, because there was none with monitoring only."
+    point = int(known["effect"].idxmax())
+    best: Any = known.loc[point]
+    sign = 1 if best["effect"] > 0 else -1
+    size = percent(sign * best["effect"], *sorted((sign * best["low"], sign * best["high"])))
+    verb = "falls" if sign * improvement_sign(outcome) > 0 else "rises"
+    counted = " (a cease-fire that has ended counts as open war)" if outcome == VIOLENCE else ""
+    place = results.wording.at(point) if len(table) > 1 else f"under {results.wording.subject(point)}"
+    unclear = ", which cannot be distinguished from zero" if best["low"] <= 0 <= best["high"] else ""
+    return capital(
+        f"compared with monitoring only, {name}{counted} {verb} by {size} {place}"
+        f"{', the best setting' * (len(table) > 1)}{unclear}."
+    )
+
+
+def _differences_sentence(results: Results, outcome: str) -> str:
+    pairs = results.contrasts("pairs", outcome)
+    if pairs.empty:
+        return ""
+    tested = pairs[pairs["p_holm"].notna()]
+    if tested.empty:
+        return "There are too few runs to compare the design points with each other."
+    differing, untested = int((tested["p_holm"] < SIGNIFICANCE).sum()), len(pairs) - len(tested)
+    return (
+        f"The effect differs in {differing} of {len(pairs):,} pairs of design points "
+        f"(p < {SIGNIFICANCE:g} after Holm's correction){f'; {untested:,} pairs have too few runs' * bool(untested)}."
+    )
+
+
+def _precision_note(results: Results, effects: pd.DataFrame, outcome: str | None, width: float) -> str:
+    known = effects.index[effects["low"].notna() & (effects["effect"] != 0)]
+    table = results.precision(width, outcome)
+    table = table[table["point"].isin(known) & np.isfinite(table["needed"])]
+    if table.empty:
+        return f"{int(effects['runs'].min()):,} runs per row are too few for intervals of the effect."
+    return (
+        f"Intervals of the effect are up to {100 * table['width'].max():.0f} points wide; "
+        f"a width of {100 * width:g} needs {int(table['needed'].max()):,} runs per row."
+    )
