@@ -383,21 +383,20 @@ class StudyAnswer:
         arms = [point.arms[OWN] for point in self.table.points.values()]
         least, most = min(map(len, arms)), max(map(len, arms))
         runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
-        size = f"{runs} runs per row, seed {self.study.seed}"
+        size = f"{runs} runs each, seed {self.study.seed}"
         if len(arms) > MOST_ROWS:
             size += f"; the table has the {MOST_ROWS // 2} best and worst of {len(arms):,} design points"
+        brackets = "Brackets" if self._has_all_intervals else "Brackets, where runs suffice"
         if not self.calibrated:
-            if not self._has_all_intervals:
-                return f"Brackets: 95% Monte Carlo intervals at fixed parameters, unless runs are too few ({size})."
-            return f"Brackets: 95% Monte Carlo intervals at fixed parameters ({size})."
+            return f"{brackets}: 95% Monte Carlo intervals at fixed parameters ({size})."
         sets = min(len({*arm.runs[COLUMN]}) for arm in arms)
         if sets < FEWEST_SETS:
             needed = (
                 f"{FEWEST_SETS} parameter sets" if BLOCK_COLUMN in arms[0].runs else f"{FEWEST_RUNS} runs"
             )
             return f"Too few runs for an interval ({size}); it takes at least {needed}."
-        unless = "" if self._has_all_intervals else ", unless runs are too few"
-        return f"Brackets: 90% intervals over {sets} calibrated parameter sets{unless} ({size})."
+        kind = "calibrated parameter sets" if self._has_all_intervals else "parameter sets"
+        return f"{brackets}: 90% intervals over {sets} {kind} ({size})."
 
     @cached_property
     def _has_all_intervals(self) -> bool:

@@ -275,7 +275,12 @@ def _question(plain: Mapping[str, Any]) -> str:
     listed, points = plain.get("parameters"), plain.get("points")
     varied = listed or (points[0] if isinstance(points, list) and points else None)
     names = ", ".join(map(str, varied)) if isinstance(varied, Mapping) else "the sampled parameters"
-    return f"How does the deterrence effect depend on {names}?"[:4000]
+    what = (
+        "the deterrence effect"
+        if plain.get("sample") or plain.get("kind") == "talks"
+        else "cease-fire survival"
+    )
+    return f"How does {what} depend on {names}?"[:4000]
 
 
 def _faults(error: ValidationError, where: str) -> BadInput:

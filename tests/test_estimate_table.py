@@ -1,0 +1,158 @@
+"""The table of estimates and the answer worded from it, on synthetic runs whose truth is known."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+import pandas as pd
+import pytest
+from matplotlib.figure import Figure
+
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimators import linear_combination
+from analysis.results import Results
+from analysis.study_answer import format_percent
+from experiments.study import parse_study
+
+
+def synthetic(
+    gains: dict[float, float], runs: int = 2000, calibrated: bool = True, days: float = 365
+) -> Results:
+    """Return results in which survival with monitoring only is uniform from 0.2 to 0.6 over the parameter sets.
+
+    Ukraine alone adds 0.1, and each reliability adds its gain on top. Residuals leave noise of 0.1 in every run.
+    """
+    rng, sets = np.random.default_rng(5), np.arange(runs) // 4
+    base = 0.2 + 0.4 * (rng.permutation(sets[-1] + 1)[sets] + 0.5) / (sets[-1] + 1)
+    luck = rng.random(runs)
+
+    def arm(name: str, point: float, chance: np.ndarray) -> pd.DataFrame:
+        held = luck < chance
+        residual = held - chance - rng.normal(0, 0.1, runs)
+        columns = {
+            "framework": "multi-tier", "arm": name, "point": point, "baseline": 0, "replication": np.arange(runs),
+            "status": "done", "ending": np.where(held, "survived", "collapse"),
+            "days_survived": np.where(held, days, days / 2), "held_residual": residual, "year_residual": residual,
+            "violence_residual": 0.0, "days_residual": 0.0, "attacks_residual": 0.0, "violence": 100.0 * ~held,
+            "war_risk": rng.exponential(0.005, runs) * (name == "full"),
+        }  # fmt: skip
+        return pd.DataFrame(columns | ({"parameter_set": sets} if calibrated else {}))
+
+    arms = [arm("observe-only", math.nan, base)]
+    arms += [
+        arm("full", k, base + 0.1 + gain).assign(reliability=r) for k, (r, gain) in enumerate(gains.items())
+    ]
+    alone = arm("ukraine-acts", 0, base + 0.1).assign(points=" ".join(map(str, range(len(gains)))))
+    study = parse_study({"parameters": {"reliability": [*gains]}, "seed": 1, "days": days}, "test")
+    return Results.from_runs(study, pd.concat(arms, ignore_index=True), alone)
+
+
+RISING = {0.0: 0.0, 0.4: 0.1, 1.0: 0.25}
+
+
+def test_estimates_recover_the_mean_and_the_spread_over_parameter_sets() -> None:
+    estimates = synthetic(RISING).estimates
+    assert [*estimates.columns[:9]] == [
+        "framework", "reliability", "quantity", "baseline", "estimate", "p05", "p95", "mc_error", "basis",
+    ]  # fmt: skip
+    assert not estimates.duplicated(["framework", "reliability", "quantity", "baseline"]).any()
+    rows = estimates.query("quantity == 'holds' and reliability == 1").set_index(["framework", "baseline"])
+    level = rows.loc[MONITORING_ONLY, ""]
+    assert [*level[["estimate", "p05", "p95"]]] == pytest.approx([0.4, 0.22, 0.58], abs=0.015)
+    assert level["mc_error"] == pytest.approx(math.sqrt((0.4**2 / 12 + 0.1**2 / 4) / 500), rel=0.1)
+    assert rows.loc[("multi-tier", UKRAINE_ALONE), "estimate"] == pytest.approx(0.25, abs=0.01)
+    assert set(estimates["basis"]) == {"calibrated"}
+
+
+def test_a_difference_that_is_the_same_in_every_set_has_no_wide_interval() -> None:
+    row = synthetic(RISING).table.row("holds", 2, UKRAINE_ALONE)
+    assert math.isnan(row.p05) or row.p95 - row.p05 < 0.08  # with its noise, it would be 0.23 wide
+
+
+def test_a_difference_in_differences_is_that_of_the_levels() -> None:
+    table = synthetic(RISING).table
+    first, second = table.points[1].arms, table.points[2].arms
+    row = linear_combination(
+        "holds", [second[""], first[UKRAINE_ALONE]], [first[""], second[MONITORING_ONLY]]
+    )
+    expected = (
+        table.between("holds", 2, 1).estimate + table.row("holds", 1, MONITORING_ONLY, UKRAINE_ALONE).estimate
+    )
+    assert row.estimate == pytest.approx(expected) and row.low < expected < row.high
+
+
+def test_released_tables_are_views_of_the_estimates() -> None:
+    results = synthetic(RISING)
+    level, gain = results.table.row("holds", 2), results.table.row("holds", 2, UKRAINE_ALONE)
+    headline = results.headline().iloc[-1]
+    assert (headline["holds"], headline["holds_low"], headline["holds_added"]) == (
+        level.estimate,
+        level.low,
+        gain.estimate,
+    )
+    likely = results.likely().query("point == 2").set_index("quantity")
+    assert [*likely.loc["holds", ["best", "likely_low", "likely_high"]]] == [*level[:3]]
+
+
+def test_the_answer_is_short_and_the_figure_plots_its_table() -> None:
+    results = synthetic(RISING)
+    answer, summary = results.answer(), results.summary()
+    assert len(answer.sentences) <= 3 and len(answer.heads) <= 5
+    assert len(answer.notes) <= 3 and max(map(len, answer.notes)) <= 100
+    assert (
+        "one-year survival rises from 50% to 75% as partners' reliability goes from 0% to 100%"
+        in answer.sentences[0]
+    )
+    assert [row[1].split()[0] for row in answer.rows] == [*map(format_percent, summary["survival"])]
+    axes = Figure().subplots()
+    assert results.plot(axes) is axes
+    assert [*axes.lines[0].get_ydata()] == [*summary["survival"].iloc[2:]]
+    assert "rises from 50% to 75%" in axes.get_title(loc="left")
+
+
+@pytest.mark.parametrize(
+    ("gains", "words"),
+    [
+        ({0.0: 0.2, 1.0: 0.0}, "falls from 70% to 50%"),
+        ({0.0: 0.0, 0.5: 0.25, 1.0: 0.1}, "ranges from 50% at 0% reliability to 75% at 50% reliability"),
+        ({0.0: 0.1, 1.0: 0.1}, "no clear difference"),
+    ],
+)
+def test_the_finding_claims_a_trend_only_where_the_runs_show_one(
+    gains: dict[float, float], words: str
+) -> None:
+    assert words in synthetic(gains).wording.finding()
+
+
+def test_too_few_runs_for_an_interval_are_named() -> None:
+    results = synthetic(RISING, runs=40)
+    assert results.estimates["p05"].isna().all()
+    assert "Too few runs for an interval (40 runs each, seed 1); it takes at least 80 runs." in repr(results)
+
+
+def test_fixed_parameters_are_named_and_have_no_interval_over_sets() -> None:
+    results = synthetic(RISING, calibrated=False)
+    assert set(results.estimates["basis"]) == {"fixed"} and results.estimates["p05"].isna().all()
+    assert "at fixed parameters" in repr(results) and "calibrated" not in repr(results)
+    assert results.likely().empty and [*results.summary().columns[1:3]] == ["low", "high"]
+
+
+def test_a_longer_horizon_is_reported_beside_one_year() -> None:
+    results = synthetic(RISING, days=500)
+    assert results.answer().heads[1:3] == ["lasts\na year", "lasts\n500 days"]
+    days = results.estimates.groupby("quantity")["days"].max()
+    assert (days["holds"], days["lasts"]) == (365, 500)
+
+
+def test_text_of_the_user_stays_text_in_a_notebook() -> None:
+    results = synthetic(RISING, runs=40)
+    results.study = results.study.model_copy(update={"question": "Is <b>this</b> safe?"})
+    assert "Is &lt;b&gt;this&lt;/b&gt; safe?" in results._repr_html_()
+
+
+@pytest.mark.parametrize(
+    ("share", "text"), [(0.998, ">99%"), (1.0, "100%"), (0.001, "<1%"), (0.0, "0%"), (0.866, "87%")]
+)
+def test_a_share_is_never_rounded_to_certainty(share: float, text: str) -> None:
+    assert format_percent(share) == text
