@@ -97,12 +97,14 @@ def _talks_end(e: Told) -> str:
     why = {
         "agreement": "with an agreement",
         "deadline": "without agreement, the deadline having passed",
-        "walkout": f"because {who(e['actor'])} sees nothing on the table that is better than the war",
+        "walkout": f"because {who(e['actor'])} prefers the war to every package that is not vetoed",
         "breakdown": "for reasons outside them",
         "exhaustion": "because the war has ended of exhaustion",
         "horizon": "without agreement by the end of the time looked at",
     }
-    return f"the talks end after {e['rounds']} rounds, {why[str(e['outcome'])]}"
+    return (
+        f"the talks end after {e['rounds']} round{'' if e['rounds'] == 1 else 's'}, {why[str(e['outcome'])]}"
+    )
 
 
 def _returns(e: Told) -> str:
@@ -190,7 +192,8 @@ def _opportunity(e: Told) -> str:
 
 def _verification(e: Told) -> str:
     disputed = ", disputed" if e["disputed"] == "yes" else ""
-    return f"verification of incident {e['evidence']} begins, due at hour {e['due']:.1f}{disputed}"
+    due = e["due"] + e.get("began", 0.0)
+    return f"verification of incident {e['evidence']} begins, due at hour {due:.1f}{disputed}"
 
 
 def _observed(e: Told) -> str:
@@ -199,8 +202,10 @@ def _observed(e: Told) -> str:
 
 
 def _ending(e: Told) -> str:
+    began = e.get("began", 0.0)
+    days = round((e["t"] - began) / 24) if began else e["t"] / 24  # talks end at any hour of the day
     return {
-        "survived": f"the cease-fire has held for all {e['t'] / 24:g} days",
+        "survived": f"the cease-fire has held for all {days:g} days",
         "collapse": "the cease-fire has collapsed: an expanded attack was not halted in time",
         "abrogation": "a party abandons the cease-fire",
         "direct_war": "an exchange of fire has become direct war",
@@ -340,8 +345,11 @@ def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[t
     """
     calls: list[Told] = []
     retelling = Retelling()
+    began = 0.0  # hour at which the current cease-fire took effect; later than 0 after talks
     for row in rows:
         event = record(row)
+        if event["event"] == "ceasefire_begins":
+            began = event["t"]
         if "round" in event and event["event"] != "agreement":
             event = retelling.changed(event)
         if (
@@ -357,7 +365,7 @@ def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[t
         if not everything and event["event"] == "response_decided":
             calls.append(event)
         elif everything or event["event"] not in QUIET or event.get("abrogates") == "yes":
-            yield event, _line(event, DESCRIPTIONS[event["event"]](event))
+            yield event, _line(event, DESCRIPTIONS[event["event"]](event | {"began": began}))
     if calls:
         yield calls[0], _roll_call(calls) if len(calls) > 1 else _line(calls[0], _decided(calls[0]))
 

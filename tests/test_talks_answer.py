@@ -3,16 +3,25 @@
 from __future__ import annotations
 
 import json
+import re
 
 import numpy as np
 import pytest
 
-from analysis.talks.negotiation import answer_json, answer_sentences, concessions, terms_table
-from environment.log import TALKS_ENDINGS
+from analysis.talks.negotiation import (
+    _table_share,
+    answer_json,
+    answer_sentences,
+    concessions,
+    talks_story,
+    terms_table,
+)
+from environment.log import TALKS_ENDINGS, Event, Row
 from environment.rules.draws import DAY
 from environment.talks.model import AGREED
 from environment.talks.packages import RUSSIA, UKRAINE, code_of, package_words, space
 from experiments.talks.course import Course, Meeting, Truce
+from tests.command_line import ceasefire
 from tests.test_talks_command import talks
 
 TABLE = space(
@@ -110,7 +119,7 @@ def test_an_agreement_in_later_talks_is_the_answer():
 )
 def test_failed_talks_give_the_reason_and_no_terms(base, vetoed, reason):
     course = Course(meetings=[meeting(base=base)])
-    course.meetings[0].open[:] = not vetoed
+    course.meetings[0].open[:] = course.meetings[0].left[:] = not vetoed
     first, second, _ = answer_sentences(TABLE, course)
     assert "do not agree in 7 rounds: " in first and first.endswith(reason)
     assert (", and 0% suit both" in second) == ("deadline" not in reason)
@@ -141,6 +150,48 @@ def test_the_command_prints_the_answer_before_the_rounds():
     row = next(line for line in lines if line.startswith("  the plan, other terms the same"))
     shares = found["acceptance_on_same_terms"]["plan"]
     assert row.split()[-4:-1] == [f"{shares[who]:.1%}" for who in ("Russia", "Ukraine", "both")]
+
+
+@pytest.mark.slow
+def test_the_output_gives_one_duration_for_a_ceasefire_and_one_score_for_a_package():
+    text = ceasefire("talks", "--seed", "1").stdout
+    durations = re.findall(r"(?:the remaining|held for all|from day \d+,) ([\d.]+) days", text)
+    assert len(durations) == 3 and len(set(durations)) == 1
+    rows = re.findall(r"(-?\d+\.\d\d +-?\d+\.\d\d)  (.+)", text.partition("\nSolutions")[2])
+    assert len(rows) == 5 and len(set(rows)) == len({package for _, package in rows})
+
+
+def test_times_in_a_later_ceasefire_count_from_its_own_start():
+    def row(day, event, x=0.0, y=0.0):
+        return Row(day * DAY, event, -1, -1, -1, -1, -1, -1, -1, 1, x, y, 0.0)
+
+    first = [row(10, Event.CEASEFIRE_BEGINS), row(20, Event.ENDING, x=1.0)]
+    second = [
+        row(100, Event.CEASEFIRE_BEGINS),
+        row(101, Event.VERIFICATION_BEGINS, y=30.0),
+        row(130, Event.ENDING),
+    ]
+    *_, verification, ending = talks_story(first + second, everything=True)
+    assert verification.endswith("due at hour 2430.0") and ending.endswith("has held for all 30 days")
+
+
+def test_a_zone_that_opens_during_the_talks_is_not_denied():
+    talks = meeting(base=-5.0)
+    talks.final = meeting().final
+    assert "but the deadline passed" in answer_sentences(TABLE, Course(meetings=[talks]))[0]
+
+
+def test_a_side_whose_best_package_is_vetoed_does_not_simply_get_its_first_choice():
+    talks = meeting({"line": "zone", "sanctions": "lifted"})
+    talks.left = ~TABLE.has({"line": ("withdrawal",)})
+    second = answer_sentences(TABLE, Course(meetings=[talks]))[1]
+    assert second.endswith("Russia gets its first choice among the packages that are not vetoed.")
+
+
+def test_small_numbers_are_not_rounded_to_zero():
+    course = Course(meetings=[meeting(DEAL)], truces=[truce("collapse", 0.3)])
+    assert answer_sentences(TABLE, course)[0].endswith("collapses after less than a day.")
+    assert [*map(_table_share, (0.0, 1e-4, 0.9999, 1.0))] == ["0.0%", "<0.1%", ">99.9%", "100.0%"]
 
 
 def test_the_last_lines_give_the_ending_of_each_attempt():

@@ -60,7 +60,7 @@ def test_a_negotiation_is_told_with_its_zone_and_its_solutions():
         "Zone of agreement when the talks begin",
         "with a response to breaches",
         "Monte-Carlo error",
-        "Solutions (gains over war in war-years: Russia, Ukraine)",
+        "Solutions when the talks begin (gains over war in war-years: Russia, Ukraine)",
         "Kalai-Smorodinsky",
         "greatest welfare",
     ):

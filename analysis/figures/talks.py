@@ -260,8 +260,11 @@ def draw_talks_space(seen: TalksSpace, caption: str) -> dict[str, bytes]:
         finding = f"{inside} of {len(seen.gains)} packages suit both sides and are vetoed by nobody"
         end = "The talks do not agree."
         if seen.agreed >= 0:
-            russia, ukraine = seen.final
-            end = f"The package agreed brings Russia {russia:.2f} and Ukraine {ukraine:.2f} war-years more than war."
+            russia, ukraine = seen.gains[seen.agreed]  # where the star is plotted
+            end = (
+                f"Valued at the start, the package agreed brings Russia {russia:.2f} and Ukraine {ukraine:.2f} "
+                "war-years more than war."
+            )
         return captioned(figure, "space", finding, f"{finding}. {end}", caption)
 
 

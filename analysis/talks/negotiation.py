@@ -43,10 +43,10 @@ type Bools = NDArray[np.bool_]
 PLAN = "multi-tier"
 REASONS = {
     "deadline": "the deadline passed before the parties had conceded far enough",
-    "walkout": "a party saw nothing on the table that was better than the war",
+    "walkout": "a party later preferred the war to every package that was not vetoed",
     "breakdown": "the talks broke down for reasons outside them",
     "horizon": "the time looked at was over",
-    "exhaustion": "the war ended of exhaustion before they had",
+    "exhaustion": "the war ended of exhaustion first",
 }
 """Why there was no agreement, by the ending of the talks."""
 NO_ZONE = "no package on the table is better than war for both"
@@ -80,11 +80,11 @@ def settled(course: Course) -> Meeting | None:
 
 
 def obstacle(talks: Meeting) -> str | None:
-    """Why talks had no zone of agreement; None if they had one."""
-    both = zone(talks.gains[:, PRINCIPALS])
-    if not both.any():
+    """Return why talks had no zone of agreement, or None if they had one at their start or their end."""
+    first, last = (zone(gains[:, PRINCIPALS]) for gains in (talks.gains, talks.final))
+    if not (first | last).any():
         return NO_ZONE
-    return None if (both & talks.open).any() else VETOED
+    return None if (first & talks.open).any() or (last & talks.left).any() else VETOED
 
 
 def concessions(space: Space, talks: Meeting, side: int) -> list[Concession]:
@@ -202,7 +202,7 @@ def _sequel(course: Course) -> str:
         cause = "the war ends of exhaustion" if course.exhausted else "the simulation ends"
         return f"{cause} before the cease-fire takes effect"
     truce, more = course.truces[0], len(course.truces) - 1
-    ending, days = str(truce.outcomes["ending"]), _count(round(truce.days), "day")
+    ending, days = str(truce.outcomes["ending"]), _duration(truce.days)
     if ending == "survived":
         return f"the cease-fire holds for the remaining {days}"
     later = f", and {more} more follow{'s' if more == 1 else ''}" if more else ""
@@ -217,8 +217,12 @@ def _concessions(space: Space, talks: Meeting) -> str:
             titles = [f'"{issue_of(each.issue).title}"' for each in given[:2]]
             titles[0] += f" (it wanted: {_label(given[0].issue, given[0].wanted)})"
             parts.append(f"{PARTIES[side]} gives up most on {' and '.join(titles)}")
-        else:
+        elif talks.final[:, side].max() - talks.final[talks.agreed, side] <= NEGLIGIBLE:
             parts.append(f"{PARTIES[side]} gets its first choice")
+        elif talks.final[talks.left, side].max() - talks.final[talks.agreed, side] <= NEGLIGIBLE:
+            parts.append(f"{PARTIES[side]} gets its first choice among the packages that are not vetoed")
+        else:
+            parts.append(f"{PARTIES[side]} gives way on a combination of issues rather than on any one")
     return "; ".join(parts) + "."
 
 
@@ -226,14 +230,12 @@ def _failure(course: Course) -> str:
     first, attempts = course.meetings[0], len(course.meetings)
     total = sum(each.rounds for each in course.meetings)
     rounds = f" in {_count(total, 'round')}" if total else ""
-    reason = obstacle(first) or f"some packages were better than war for both, but {_ending(first)}"
+    reason = (
+        obstacle(first)
+        or f"some packages were better than war for both, but {REASONS[TALKS_ENDINGS[first.outcome]]}"
+    )
     again = f" over {attempts} attempts: in the first," if attempts > 1 else ":"
     return f"In this simulated negotiation Russia and Ukraine do not agree{rounds}{again} {reason}."
-
-
-def _ending(talks: Meeting) -> str:
-    ending = TALKS_ENDINGS[talks.outcome]
-    return "the war ended of exhaustion first" if ending == "exhaustion" else REASONS[ending]
 
 
 def _distance(talks: Meeting) -> str:
@@ -278,6 +280,18 @@ def _number(course: Course, talks: Meeting) -> int:
 
 def _count(number: int, noun: str) -> str:
     return f"{number} {noun}{'' if number == 1 else 's'}"
+
+
+def _duration(days: float) -> str:
+    return _count(round(days), "day") if days >= 1 else "less than a day"
+
+
+def _table_share(part: float) -> str:
+    """Format a share with one decimal, without rounding it to none or all; a dash if it is undefined."""
+    if math.isnan(part):
+        return "-"
+    text = f"{part:.1%}"
+    return {"0.0%": "<0.1%", "100.0%": ">99.9%"}.get(text, text) if 0.0 < part < 1.0 else text
 
 
 def _label(issue: str, option: str) -> str:
@@ -331,16 +345,15 @@ def course_lines(
 
 def _conclusion(setting: Setting, worth: Worth, course: Course) -> Iterator[str]:
     """Why it came to an agreement or not: the zone, the solutions, the distance, and what followed."""
-    first = course.meetings[0]
     yield from _zone_lines(setting, worth, course)
     yield ""
-    yield from _solution_lines(setting, first)
+    yield from _solution_lines(setting, course)
     yield ""
     for number, talks in enumerate(course.meetings, 1):
         yield (f"Talks {number}. " if len(course.meetings) > 1 else "") + agreement_reason(talks)
     for number, truce in enumerate(course.truces, 1):
         ending = str(truce.outcomes["ending"]).replace("_", " ")
-        yield f"Truce {number}: from day {truce.began / DAY:.0f}, {truce.days:.0f} days, ending: {ending}"
+        yield f"Truce {number}: from day {truce.began // DAY}, {_duration(truce.days)}, ending: {ending}"
 
 
 def _zone_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]:
@@ -355,8 +368,8 @@ def _zone_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]
     )
     yield from _same_terms_lines(setting, course.meetings[0])
     yield (
-        f"  whole zone {outcomes['zone']:.1%} (Monte-Carlo error {error:.1%}, {setting.values['worth.runs']} simulated "
-        f"runs a cease-fire)"
+        f"  whole zone {_table_share(float(outcomes['zone']))} (Monte-Carlo error {error:.1%}, "
+        f"{setting.values['worth.runs']} simulated runs a cease-fire)"
     )
     yield "  room: the greatest gain over war that both can have at once, in war-years; below 0 there is no zone"
 
@@ -377,10 +390,7 @@ def _same_terms_lines(setting: Setting, first: Meeting) -> Iterator[str]:
 
 def _zone_line(name: str, outcomes: Mapping[str, Any], key: str) -> str:
     cells = [outcomes[f"accepts_russia{key}"], outcomes[f"accepts_ukraine{key}"], outcomes[f"zone{key}"]]
-    shown = "".join(
-        f"{'-':>{width}}" if math.isnan(cell) else f"{cell:>{width}.1%}"  # no such package is on the table
-        for cell, width in zip(cells, (9, 9, 15), strict=True)
-    )
+    shown = "".join(f"{_table_share(cell):>{width}}" for cell, width in zip(cells, (9, 9, 15), strict=True))
     return f"  {name:<34}{shown}{_room(outcomes[f'room{key}'])}"
 
 
@@ -388,18 +398,22 @@ def _room(value: float) -> str:
     return f"{'-':>8}" if math.isnan(value) or value <= REFUSED / 2.0 else f"{value:>8.2f}"
 
 
-def _solution_lines(setting: Setting, first: Meeting) -> Iterator[str]:
-    yield "Solutions (gains over war in war-years: Russia, Ukraine)"
+def _solution_lines(setting: Setting, course: Course) -> Iterator[str]:
+    """Yield the bargaining solutions and the agreement, all valued on the same day so that they can be compared."""
+    first, talks = course.meetings[0], settled(course)
+    yield "Solutions when the talks begin (gains over war in war-years: Russia, Ukraine)"
     for name, solution in solutions(setting, first).items():
         if solution is None:
             yield f"  {POINTS[name]:<20} none: there is no zone of agreement"
         else:
             gains = solution["gains"]
             yield _solution(POINTS[name], gains["Russia"], gains["Ukraine"], solution["package"])
-    if first.outcome == AGREED:
-        gains = first.final[first.agreed]
-        words = package_words(int(setting.space.codes[first.agreed]))
+    if talks is not None:
+        gains = first.gains[talks.agreed]
+        words = package_words(int(setting.space.codes[talks.agreed]))
         yield _solution("agreed", float(gains[RUSSIA]), float(gains[UKRAINE]), words)
+        if min(gains[RUSSIA], gains[UKRAINE]) < 0.0:
+            yield "  below 0: that party preferred the war at first, and accepted later or under pressure"
 
 
 def _solution(name: str, russia: float, ukraine: float, package: Mapping[str, str]) -> str:
