@@ -265,6 +265,99 @@ def test_an_answer_follows_framework_settings_and_numbers(given, key, part, word
     assert words in str(getattr(answer_to(key, **given), part))
 
 
+NOT_SEEN = {"war": (0.0, 0.0, 0.018), "fire": (0.0, 0.0, 0.18)}
+SUPPORT_ONLY = """
+name = "support-only"
+title = "Support only"
+summary = "A warning and support; no forces."
+binds = ["Russia"]
+
+[tier_1]
+name = "Support"
+trigger = "breach"
+opens_hours = 0
+deadline_hours = 48
+expected_hours = 36
+called = ["coalition"]
+decision = "quorum"
+quorum = 0.5
+preparation = "pre-agreed"
+required_strength = 0.3
+measures.Russia = ["formal_warning", "military_support"]
+"""
+
+
+def printed_answers(briefing: Briefing) -> dict[str, str]:
+    return {each.key: with_numbers(each.answer, briefing.measured.numbers) for each in briefing.answers}
+
+
+def test_forces_that_may_not_fight_have_no_risk_of_war(tmp_path):
+    file = tmp_path / "support-only.toml"
+    file.write_text(SUPPORT_ONLY)
+    made = briefing_of(str(file), **NOT_SEEN)
+    answers = printed_answers(made)
+    assert answers["war"].startswith("Not in the model") and answers["forces"].startswith("They do not fight")
+    assert (
+        made.answers[-1].depends.endswith("there is no risk.") and "cannot lead to direct war" in made.lead[1]
+    )
+    assert ["direct war a year", "0", "0", "0"] in made.table().rows
+
+
+@pytest.mark.parametrize(
+    ("framework", "settings", "expected"),
+    [
+        ("multi-tier", {}, set()),
+        ("multi-tier", {"war.per_exchange": 0}, {"war"}),
+        ("multi-tier", {"measures.war_weight": 0}, {"fire", "war"}),
+        ("observe-only", {}, {"fire", "war"}),
+        ("ukraine-acts", {"framework.deployment.on_line": True}, set()),
+    ],
+)
+def test_what_a_briefing_rules_out_is_what_no_run_has(framework, settings, expected):
+    made = briefing_of(framework, settings | STRONGLY)
+    runs = simulate_many(made.scenario, 1, range(20))
+    absent = {
+        name for name, column in (("fire", "exchanges"), ("war", "war_risk")) if not np.any(runs[column])
+    }
+    assert made.ruled_out == absent == expected
+    assert printed_answers(made)["war"].startswith("Not") == ("war" in expected)
+    assert "fire" in expected or "No other state exchanges fire" not in " ".join(made.lead)
+
+
+def test_a_possible_event_that_no_run_had_gets_an_upper_limit():
+    answers = printed_answers(briefing_of(**NOT_SEEN))
+    assert "only its upper limit is known: 0.00% [0.00, 1.80]" in answers["war"]
+    assert "no exchange of fire occurred in these runs" in answers["forces"]
+
+
+@pytest.mark.parametrize("question", WORDS["question"], ids=lambda question: str(question["key"]))
+def test_a_wide_interval_is_not_reported_as_close_to_the_mark(question):
+    mark = question["mark"]
+    answer = answer_to(question["key"], **{question["quantity"]: (mark / 20, 0.0, 1.5 * mark)})
+    assert "cannot tell" in answer.answer and "cannot tell" in answer.depends
+    assert "about" not in (answer.answer + answer.depends).lower()
+
+
+def test_an_undecided_type_of_violator_does_not_show_that_the_conclusion_depends_on_it():
+    assert answer_to("war", war_strongly=(0.008, 0.002, 0.02)).depends.startswith("By kind of violator")
+    assert answer_to("war", **RISKY).depends.startswith("The conclusion depends on the violator")
+
+
+def test_sentences_stay_true_for_missing_tiny_and_negative_numbers():
+    made = briefing_of(
+        confirmed=(0.0, 0.0, 0.1),
+        wrong=NONE,
+        war=(1e-5, 1e-6, 1e-3),
+        reach=NONE,
+        spared={1.0: (-0.2, -0.3, -0.1)},
+    )
+    answers = printed_answers(made)
+    assert answers["breach"].endswith("of those examined are confirmed.")
+    assert "the risk is less than 0.01%" in answers["war"]
+    assert with_numbers(made.lead[-1], made.measured.numbers).endswith("attacks rose by 20% [10, 30].")
+    assert made.answers[-1].change.startswith("these runs are too few to tell")
+
+
 def test_fire_is_exchanged_only_where_a_tier_is_triggered():
     first = answer_to("forces").facts[0]
     assert "coordinated strikes" in first and "in answer to an expanded attack by" in first

@@ -39,7 +39,8 @@ from analysis.documents.shown import (
 )
 from analysis.estimates import Estimate
 from analysis.likely import ACTS, ADDED, ALONE, PLAN, STRONGLY, fixed_keys, ordered_draws, stored_gain
-from analysis.quantities import HOLDS, QUANTITIES, YEARLY, describe_ceasefires
+from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEARLY, describe_ceasefires
+from environment.compiled_scenario import RUSSIA
 from environment.formatting import listed
 from environment.framework_text import STATES, clauses
 from environment.frameworks import Tier
@@ -47,11 +48,14 @@ from environment.parameters import level_names, load_measures, schema
 from experiments.design import OBSERVE_ONLY
 from experiments.engines import custom_parties
 from experiments.keys import LOSS, describe_violator
-from experiments.scenario import UKRAINE_ACTS, partner_tiers
+from experiments.scenario import UKRAINE_ACTS, Scenario, partner_tiers
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 ABOVE, BELOW, UNCLEAR, UNKNOWN = "above", "below", "unclear", "unknown"
 """Where an interval lies against a mark."""
+NONE, IMPOSSIBLE = "none", "impossible"
+"""An event that no run had, and one that no run can have."""
+FIRE = "fire"
 LEVELS = {1: "harassing fire", 2: "shelling", 3: "a deep strike", 4: "an incursion", 5: "an expanded attack"}
 BLANK = re.compile(r"\{([^{}]+)\}")
 CASES = {"alone": OBSERVE_ONLY, "half": "half", "few": reliable(RELIABILITIES[0]), "all": reliable(1.0)}
@@ -116,10 +120,24 @@ def side(estimate: Estimate, mark: float) -> str:
     return ABOVE if estimate.low > mark else BELOW if estimate.high < mark else UNCLEAR
 
 
+def ruled_out(scenario: Scenario) -> set[str]:
+    """Return which of exchanges of fire (`FIRE`) and direct war (`WAR`) no run of a scenario can have."""
+    world = scenario.world
+    armed = bool(world.tiers.war_weight[RUSSIA].any())
+    on_line = scenario.framework.deployment.on_line.value
+    if not armed and not on_line:
+        return {FIRE, WAR}
+    risky = armed or float(scenario.values["tripwire.war_weight"]) > 0
+    return set() if risky and float(scenario.values["war.per_exchange"]) > 0 else {WAR}
+
+
 def effect_on_holding(measured: Measurements, violator: str, case: str) -> str:
     """What a change does to the chance that the cease-fire holds, as a clause."""
     quantity, what = f"{CHANGE}-{HOLDS}", "the chance that the cease-fire holds"
-    verb = {ABOVE: "rises", BELOW: "falls"}.get(side(measured.get(quantity, violator, case), 0.0))
+    where = side(measured.get(quantity, violator, case), 0.0)
+    if where == UNKNOWN:
+        return f"the effect on {what} cannot be estimated from these runs"
+    verb = {ABOVE: "rises", BELOW: "falls"}.get(where)
     if verb is None:
         return f"the effect on {what} lies within sampling error"
     return f"{what} {verb} by {measured.mark(quantity, violator, case)}"
@@ -144,6 +162,7 @@ class Briefing:
         self.main = "marginally" if "marginally" in self.violators else self.violators[0]
         self.partners = partner_tiers(self.framework)
         self.guesses = self.assessment.guesses
+        self.ruled_out = ruled_out(self.scenario)
 
     @cached_property
     def lead(self) -> list[str]:
@@ -152,7 +171,12 @@ class Briefing:
             last = self.filled(WORDS["lead"]["rests"][self.needed_reliability()])
         else:
             last = f"What would change it: at the default parameters, {self.largest_changes(HOLDS)}"
-        return [*(self._best_guesses() if self.guesses else self._at_defaults()), last]
+        *achieves, risks = self._best_guesses() if self.guesses else self._at_defaults()
+        if self.partners and WAR in self.ruled_out:
+            risks = WORDS["lead"]["no_risk"]
+        elif not self.partners and FIRE not in self.ruled_out:  # forces on the line, which no tier calls
+            risks = self.filled(WORDS["lead"]["risks"])
+        return [*achieves, risks, last]
 
     def _at_defaults(self) -> list[str]:
         """The first sentences from the stored runs, where there are no best guesses."""
@@ -211,12 +235,17 @@ class Briefing:
         """What is known of the reliability that halves attacks: the key of its sentence."""
         reached = self.measured.get(REACH, self.main, "half")
         if not math.isnan(reached.value):
-            counted = not math.isnan(self.measured.get(REACH_KEPT, self.main, "half").value)
+            counted = self._is_known(REACH_KEPT, "half") and self._is_known(KEPT)
             return "perhaps" if not reached.high < 1 else "kept" if counted else "reached"
         least, most = (
             side(self.measured.get(SPARED, self.main, CASES[case]), 0.5) for case in ("few", "all")
         )
+        if most != UNKNOWN and self.measured.get(SPARED, self.main, CASES["all"]).value < 0:
+            return "worse"
         return "everywhere" if least == ABOVE else most
+
+    def _is_known(self, quantity: str, case: str = AGREED) -> bool:
+        return not math.isnan(self.measured.get(quantity, self.main, case).value)
 
     @cached_property
     def answers(self) -> list[AnsweredQuestion]:
@@ -225,17 +254,30 @@ class Briefing:
 
     def _answer(self, question: Mapping[str, Any]) -> AnsweredQuestion:
         key, text, quantity = (str(question[name]) for name in ("key", "question", "quantity"))
-        if "without" in question and not self.partners:
+        exposed = quantity in (FIRE, WAR) and FIRE not in self.ruled_out
+        if "without" in question and not self.partners and not exposed:
             return self._answer_without_partners(question)
         mark = float(question["mark"])
-        answer = question["says"][side(self.measured.get(quantity, self.main), mark)]
-        if "peaceful" in question and not self.armed_measures():
-            answer = question["peaceful"]
         return AnsweredQuestion(
-            key, text, self.filled(answer), [fact for name in question["facts"] for fact in self.facts(name)],
+            key, text, self._verdict(question), [fact for name in question["facts"] for fact in self.facts(name)],
             self.dependence(quantity, mark, question["depends"]), self.filled(question["condition"]),
             self.largest_changes(quantity), tuple(question["rows"]),
         )  # fmt: skip
+
+    def _verdict(self, question: Mapping[str, Any]) -> str:
+        """Return the sentences that answer a question, claiming no more than the runs show."""
+        quantity, says = question["quantity"], question["says"]
+        estimate = self.measured.get(quantity, self.main)
+        if quantity in self.ruled_out:
+            text = says[IMPOSSIBLE]
+        elif "peaceful" in question and not self.armed_measures():
+            text = question["peaceful"]
+        elif NONE in says and estimate.value == 0 and not math.isnan(estimate.high):
+            text = says[NONE]
+        else:
+            text = says[side(estimate, float(question["mark"]))]
+        more = [words for name, words in question.get("also", {}).items() if self._is_known(name)]
+        return self.filled(" ".join([text, *more]))
 
     def _answer_without_partners(self, question: Mapping[str, Any]) -> AnsweredQuestion:
         """The answer for a framework that calls no partner: how the cease-fire goes without them."""
@@ -288,24 +330,36 @@ class Briefing:
             return f"Only a {self.main} motivated violator was simulated."
         sides: dict[str, list[str]] = {}
         for violator in self.violators:
-            sides.setdefault(side(self.measured.get(quantity, violator), mark), []).append(violator)
+            where = (
+                IMPOSSIBLE
+                if quantity in self.ruled_out
+                else side(self.measured.get(quantity, violator), mark)
+            )
+            sides.setdefault(where, []).append(violator)
         if len(sides) == 1:
             return f"The conclusion is the same for all kinds of violator: {words[next(iter(sides))]}."
         parts = [
             f"{words[each]} if Russia is {listed(types, 'or')} motivated" for each, types in sides.items()
         ]
-        return f"The conclusion depends on the violator: {'; '.join(parts)}."
+        start = (
+            "The conclusion depends on the violator"
+            if {ABOVE, BELOW} <= sides.keys()
+            else "By kind of violator"
+        )
+        return f"{start}: {'; '.join(parts)}."
 
     def largest_changes(self, quantity: str) -> str:
         """The changes tried that surely move a quantity most, each with what it does to the cease-fire."""
         tried, subject = changes_of(self.framework), QUANTITIES[quantity].words.format(year="a year")
         moved = {case: self.measured.get(f"{CHANGE}-{quantity}", self.main, case) for case in tried}
         sure = [case for case, each in moved.items() if side(each, 0.0) in (ABOVE, BELOW)]
+        if quantity not in self.ruled_out and all(side(each, 0.0) == UNKNOWN for each in moved.values()):
+            return f"these runs are too few to tell whether any of the {len(tried)} changes tried moves {subject}."
         if not sure:
             return f"none of the {len(tried)} changes tried moves {subject} beyond sampling error."
         largest = sorted(sure, key=lambda case: -abs(moved[case].value))[:MOST_CHANGES]
-        these = "these move" if len(largest) > 1 else "this one moves"
-        texts = [f"of {len(tried)} changes tried, {these} it most."]
+        these = "these have the largest effects" if len(largest) > 1 else "only this one has an effect"
+        texts = [f"of {len(tried)} changes tried, {these} beyond sampling error."]
         for case in largest:
             verb = "rises" if moved[case].value > 0 else "falls"
             by = self.measured.mark(f"{CHANGE}-{quantity}", self.main, case)
@@ -414,6 +468,8 @@ class Briefing:
                     else self.measured.mark(name, violator, case, "=")
                     for violator in self.violators
                 ]
+                if name in self.ruled_out and self.partners and case == AGREED:
+                    cells = ["0"] * len(cells)  # exactly, so without an interval
                 if {*cells} != {"-"} and (
                     case == AGREED or self.framework.tiers
                 ):  # else it is its own control

@@ -192,6 +192,8 @@ def _printed(mark: re.Match[str], numbers: Mapping[str, Number]) -> str:
     text = number.text if form else number.text.removeprefix("-")
     if form == "+":  # its column says the unit
         return f"{'+' if number.value > 0 else ''}{text} {_joined(interval)}"
+    if form is None and number.value != 0 and not text.strip("0."):
+        text = f"less than {10**-number.digits:.{number.digits}f}"
     percent = number.unit == "%"
     parts = (text + "%" * percent, _joined(interval) if form else interval, "" if percent else number.unit)
     return " ".join(filter(None, parts))
@@ -262,4 +264,6 @@ def _finding(half: float, most: float) -> str:
         return f"Partners with a reliability of {100 * half:.0f}% prevent half of the attacks"
     if math.isnan(most):
         return "How many attacks are prevented, by how reliable partners are"
+    if most <= 0:
+        return "Even fully reliable partners prevented no attacks in these runs"
     return f"Fully reliable partners prevent {100 * most:.0f}% of the attacks"
