@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import shlex
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -13,6 +12,7 @@ from analysis.documents.tables import exported, workbook
 from analysis.quantities import NO_RESIDUALS
 from analysis.results import FIGURES, Results
 from commands.options import SECTIONS, check_out
+from environment.platforms import shell_quote
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -70,7 +70,7 @@ def effects_command(
         tables = {section.name: section.records() for section in sections}
         print(json.dumps(study | {"made_by": results.made_by} | tables, indent=2))
     elif not printed:
-        again = f"ceasefire effects {shlex.quote(folder)}"
+        again = f"ceasefire effects {shell_quote(folder)}"
         print(*summary_lines(results, outcome, precision), "", sep="\n")
         print(
             f"More, one at a time or with --all: {again} --section NAME", f"  {', '.join(SECTIONS)}", sep="\n"

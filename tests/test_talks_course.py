@@ -24,6 +24,7 @@ from experiments.talks.engine import (
     TRUCES,
     course,
     course_outcomes,
+    outcome_types,
     simulate,
     simulate_mesa,
     worth_of,
@@ -499,6 +500,9 @@ def audit(found: Course, outcomes: dict[str, Outcome]) -> None:
     endings = [truce.outcomes["ending"] for truce in found.truces]
     assert outcomes["collapses"] == endings.count("collapse") + endings.count("abrogation")
     assert all(isinstance(outcomes[name], int | float) for name in OUTCOMES)
+    assert {
+        name: str if isinstance(value, str) else float for name, value in outcomes.items()
+    } == outcome_types()
     for name in ("zone", "zone_exists", "admitted", "accepts_russia"):
         assert 0.0 <= outcomes[name] <= 1.0
     share = outcomes["accepts_ukraine_with_response"]

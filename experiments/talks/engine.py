@@ -209,6 +209,12 @@ OUTCOMES = (
 """Outcomes that are numbers; those about an agreement are NaN where there is none."""
 
 
+def outcome_types() -> dict[str, type]:
+    """Return the type (`float` or `str`) of every outcome of a course."""
+    texts = ("talks_ending", "ending", "broken_off_by", *(f"agreed_{issue.name}" for issue in issues()))
+    return dict.fromkeys(OUTCOMES, float) | dict.fromkeys(texts, str)
+
+
 # -- Courses of talks as a sweep runs them: one at a time, the truces by the compiled engine or by Mesa.
 
 __all__ = [
