@@ -217,7 +217,7 @@ HIGH, LOW, HALF = (0.8, 0.7, 0.9), (0.2, 0.1, 0.3), (0.5, 0.4, 0.6)
         (NONE, LOW, HIGH, "cannot be named with these runs"),
         (NONE, LOW, LOW, "do not fall by half"),
         (NONE, LOW, HALF, "whether that is half is not certain"),
-        (NONE, NONE, NONE, "too few expanded attacks were simulated"),
+        (NONE, NONE, NONE, "these runs are too few to name"),
     ],
 )
 def test_a_reliability_is_named_only_where_it_is_reached(reach, few, full, expected):

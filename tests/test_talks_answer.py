@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import json
 import re
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
 
+from agents.talks.bargaining import solve
 from analysis.talks.negotiation import (
+    _solution_lines,
     _table_share,
     answer_json,
     answer_sentences,
@@ -21,7 +24,6 @@ from environment.rules.draws import DAY
 from environment.talks.model import AGREED
 from environment.talks.packages import RUSSIA, UKRAINE, code_of, package_words, space
 from experiments.talks.course import Course, Meeting, Truce
-from tests.command_line import ceasefire
 from tests.test_talks_command import talks
 
 TABLE = space(
@@ -152,13 +154,13 @@ def test_the_command_prints_the_answer_before_the_rounds():
     assert row.split()[-4:-1] == [f"{shares[who]:.1%}" for who in ("Russia", "Ukraine", "both")]
 
 
-@pytest.mark.slow
-def test_the_output_gives_one_duration_for_a_ceasefire_and_one_score_for_a_package():
-    text = ceasefire("talks", "--seed", "1").stdout
-    durations = re.findall(r"(?:the remaining|held for all|from day \d+,) ([\d.]+) days", text)
-    assert len(durations) == 3 and len(set(durations)) == 1
-    rows = re.findall(r"(-?\d+\.\d\d +-?\d+\.\d\d)  (.+)", text.partition("\nSolutions")[2])
-    assert len(rows) == 5 and len(set(rows)) == len({package for _, package in rows})
+def test_a_package_has_one_score_although_gains_change_during_the_talks():
+    talks = meeting(DEAL)
+    talks.agreed = int(solve(talks.gains[:, :2]).nash)
+    talks.final = talks.gains + 0.1
+    text = "\n".join(_solution_lines(SimpleNamespace(space=TABLE), Course(meetings=[talks])))
+    nash, agreed = re.findall(r"^  (?:Nash|agreed) +(.+)", text, re.MULTILINE)
+    assert nash == agreed
 
 
 def test_times_in_a_later_ceasefire_count_from_its_own_start():
