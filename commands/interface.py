@@ -188,7 +188,7 @@ def sweep(
         str(study),
         out=out,
         settings=plain_settings(settings),
-        runs=runs,
+        runs=None if runs is None else whole_number("runs", runs, least=1),
         seed=None if seed is None else whole_number("seed", seed, 64),
         workers=None if workers is None else whole_number("workers", workers, least=1),
         resume=resume,

@@ -1,6 +1,7 @@
 """NumPy, pandas and pathlib values are accepted wherever the built-in value is."""
 
 import doctest
+import json
 import math
 from datetime import date, datetime, timedelta
 from pathlib import Path
@@ -143,12 +144,34 @@ def test_talks_take_a_row_and_numpy_seeds():
     assert model.draw(0, 0, 0) == table_of(gains, seed=3, replication=2).draw(0, 0, 0)
 
 
-@pytest.mark.slow
-@pytest.mark.usefixtures("unrendered")
-def test_a_sweep_takes_its_arguments_from_a_row(tmp_path):
-    study = tmp_path / "study.toml"
-    study.write_text("days = 3\n[parameters]\nreliability = [0.5]\n")
+def test_a_sweep_takes_its_arguments_from_a_row(monkeypatch, tmp_path):
+    monkeypatch.setattr("commands.sweep._run", lambda study, options, typed: (study, options))
+    monkeypatch.setattr("commands.interface.Results", lambda received: received)
     counts = pd.Series({"runs": 2.0, "seed": 3.0, "workers": 1.0})
-    results = ceasefire.sweep(study, tmp_path / "out", ROW.iloc[1:2], **counts)
-    assert (results.study.runs, results.study.seed) == (2, 3)
-    assert results.study.settings == {"verification.delay_hours": 6}
+    study, options = ceasefire.sweep("reliability", tmp_path, ROW.iloc[1:2], **counts)
+    assert repr((options.runs, options.seed, options.workers)) == "(2, 3, 1)"
+    assert study.settings["verification.delay_hours"] == 6
+
+
+def test_compare_events_takes_timestamps_rows_and_numpy_counts():
+    days = pd.date_range("2021-01-01", periods=120)
+    events = pd.DataFrame({"date": days, "count": [20] * 90 + [3] * 30})
+    counts = pd.Series({"runs": 2.0, "draws": 0.0, "seed": 3.0})
+    given = ceasefire.compare_events(events, days[90], days.to_numpy()[-1], FRAMEWORK, settings=ROW, **counts)
+    expected = ceasefire.compare_events(
+        events, "2021-04-01", "2021-04-30", str(FRAMEWORK), settings=SETTINGS, runs=2, draws=0, seed=3
+    )
+    assert json.loads(json.dumps(given.as_json())) == json.loads(json.dumps(expected.as_json()))
+    with pytest.raises(BadInput, match="runs: got 0"):
+        ceasefire.compare_events(events, days[90], runs=0)
+
+
+def test_methods_of_results_take_numpy_values(monkeypatch):
+    results = object.__new__(ceasefire.Results)
+    results.study, results._provenance = parse_study({"parameters": {"reliability": [0.1, 0.9]}}, "test"), {}
+    monkeypatch.setattr("analysis.results.is_reproducible", lambda provenance: True)
+    monkeypatch.setattr("analysis.results.simulate_restraint", lambda scenario, seed, runs: (scenario, runs))
+    scenario, runs = results.restraint(np.float64(1), np.float64(4))
+    assert repr((scenario.settings["reliability"], runs)) == "(0.9, 4)"
+    with pytest.raises(BadInput, match=r"target: got 1\.1;"):
+        results.reach(np.float32(1.1))
