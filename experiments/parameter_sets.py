@@ -42,6 +42,9 @@ EDGE = 1e-3
 DIGITS = 9
 """Significant digits of conditioned values. Rounding removes differences between linear algebra libraries."""
 
+_LAST: dict[str, Scenario] = {}
+"""The scenario drawn last. Only one is kept, because its compiled records take about a megabyte."""
+
 
 @cache
 def ordered_draws() -> list[dict[str, float]]:
@@ -128,14 +131,17 @@ def replication_scenario(scenario: Scenario, seed: int, replication: int) -> Sce
     [0, 0, 0, 0, 1]
     """
     index = set_index(seed, replication)
-    last: Scenario | None = scenario.cached_results.get("last drawn")
-    if last is None or last.parameter_set != index:
-        last = replace(
-            scenario, values={**scenario.values, **conditional_draws(scenario)[index]}, parameter_set=index
-        )
-        last.cached_results["undrawn"] = scenario
-        scenario.cached_results["last drawn"] = last
-    return last
+    last, memo = _LAST.get("drawn"), {}
+    if last is not None and last.cached_results["undrawn"] is scenario:
+        if last.parameter_set == index:
+            return last
+        memo = last.cached_results["memo"]
+    drawn = replace(
+        scenario, values={**scenario.values, **conditional_draws(scenario)[index]}, parameter_set=index
+    )
+    drawn.cached_results.update(undrawn=scenario, memo=memo)
+    _LAST["drawn"] = drawn
+    return drawn
 
 
 def over_sets(simulate: Simulate, scenario: Scenario, seed: int, replications: range) -> dict[str, Any]:

@@ -1,0 +1,112 @@
+"""Records that reuse the work done for another parameter set equal those that are built from nothing."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import numpy as np
+import pytest
+
+from agents import leadership
+from environment import compiled_scenario, frameworks
+from environment.compiled_scenario import Packed, World
+from environment.layout import blank_state, pack, records
+from environment.parameters import schema
+from environment.reuse import reused
+from experiments.compiled import packed, promised, simulate_many
+from experiments.parameter_sets import BLOCK, replication_scenario
+from experiments.scenario import Scenario, resolve
+
+
+def contents(found: Packed) -> list[tuple[Any, bytes]]:
+    return [(table.dtype, table.tobytes()) for table in (found.world, *found.parties.values())]
+
+
+def assert_drawn_records_are_plain(scenario: Scenario, sets: int) -> None:
+    drawn = [replication_scenario(scenario, 3, BLOCK * block) for block in range(sets)]
+    fast = [packed(each) for each in drawn]  # all made first: a later set must not write into an earlier one
+    assert len({found.world.tobytes() for found in fast}) == sets
+    for each, found in zip(drawn, fast, strict=True):
+        assert contents(found) == contents(pack(World(each.framework, each.values), promised(scenario)))
+
+
+@pytest.mark.parametrize("framework", frameworks.shipped())
+def test_drawn_sets_have_the_records_of_the_plain_path(framework):
+    assert_drawn_records_are_plain(resolve(framework), 4)
+
+
+@pytest.mark.parametrize(
+    "settings", [{"rules.russia": "types"}, {"rules.ukraine": "persist"}, {"violator": "strongly"}]
+)
+def test_drawn_sets_have_the_records_of_the_plain_path_with_settings(settings):
+    assert_drawn_records_are_plain(resolve("forward-tripwire", settings=settings), 4)
+
+
+@pytest.mark.slow
+def test_a_change_in_any_numeric_parameter_reaches_the_records():
+    """Reuse must stay correct if other parameters are calibrated one day."""
+    scenario, memo = resolve("forward-tripwire"), {}
+    odds, values = promised(scenario), dict(scenario.values)
+    pack(World(scenario.framework, values, memo), odds)
+    for key in schema():
+        if isinstance(values[key], float) and values[key] > 0.0:
+            values = values | {key: values[key] * 0.99}
+            fast, plain = (pack(World(scenario.framework, values, each), odds) for each in (memo, None))
+            assert contents(fast) == contents(plain), key
+
+
+def test_drawn_sets_give_the_outcomes_of_the_plain_path():
+    scenario = resolve(days=60)
+    for first in (0, BLOCK, 2 * BLOCK):
+        drawn, block = replication_scenario(scenario, 1, first), range(first, first + BLOCK)
+        plain = Scenario(drawn.name, drawn.framework, drawn.settings, drawn.values)
+        np.testing.assert_equal(simulate_many(drawn, 1, block), simulate_many(plain, 1, block))
+
+
+def test_what_no_calibrated_parameter_changes_is_computed_once(monkeypatch):
+    scenario, calls = resolve(), []
+    promised(scenario)
+    for module, name in ((compiled_scenario, "TierTable"), (leadership, "_risks")):
+        function = getattr(module, name)
+        monkeypatch.setattr(module, name, lambda *args, f=function, n=name: calls.append(n) or f(*args))
+    for block in range(3):
+        packed(replication_scenario(scenario, 1, BLOCK * block))
+    assert calls == ["TierTable", "_risks"]
+
+
+def test_a_reused_function_runs_again_when_a_nested_call_reads_a_changed_value():
+    inner = reused(lambda world: world.p.reply_harm)
+    outer = reused(lambda world: [inner(world)])
+    scenario, memo = resolve(), {}
+    changes = ({}, {"war.intensity": 0.5}, {"reply.harm": 0.125})
+    first, same, changed = (
+        outer(World(scenario.framework, {**scenario.values, **each}, memo)) for each in changes
+    )
+    assert same is first and changed == [0.125] != first
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        [{"a": 2.5, "b": [1.0, 2.0]}],
+        [{"a": True, "b": [-0.0, 2.0]}],
+        [{"a": 1, "b": [1, 2]}],
+        [{"a": 1, "b": [1.0, 2.0, 3.0]}],
+        [{"b": [1.0, 2.0], "a": 1}],
+        [{"a": 1, "b": [1.0, 2.0]}] * 2,
+    ],
+)
+def test_records_take_the_layout_of_their_own_values(rows):
+    memo = {}
+    records([{"a": 1, "b": [0.0, 2.0]}], memo)
+    found, plain = records(rows, memo), records(rows)
+    assert (found.dtype, found.tobytes()) == (plain.dtype, plain.tobytes())
+
+
+def test_blank_states_are_independent_and_hold_the_parties():
+    found = packed(resolve())
+    blank_state(found)["tension"] = 7.0
+    states = blank_state(found, 2)
+    assert states["tension"].tolist() == [1.0, 1.0] and states["ending"].tolist() == [-1, -1]
+    for table, known in found.parties.items():
+        assert states[1][table].tobytes() == known.tobytes()
