@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import json
 import math
+import sys
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 from typing import Any
 
 import numpy as np
@@ -236,6 +238,36 @@ def test_the_runs_of_two_checkouts_take_turns(capsys):
     against.main([str(against.ROOT), "--only", "run", "--rounds", "1", "--runs", "2"])
     took = last_line(capsys.readouterr().out)["run_ms"]
     assert 0 < took["least"] <= took["ratio"] <= took["most"]
+
+
+FAKE_SWEEP = """
+import json, pathlib, subprocess, sys
+out = pathlib.Path(sys.argv[-1])
+out.mkdir()
+(out / "provenance.json").write_text(json.dumps({"runs": %d}))
+subprocess.Popen([sys.executable, "-c", "import time\\nwhile time.process_time() < 0.2: pass"])
+"""
+"""Stores some runs, and leaves behind a process that uses 0.2 s of processor time."""
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux lets a process adopt its descendants")
+def test_time_per_stored_run_includes_processes_that_outlive_the_command(tmp_path):
+    pytest.importorskip("psutil")
+    from benchmarks import library
+
+    (tmp_path / "ceasefire.py").write_text(FAKE_SWEEP % 100)
+    with ExitStack() as ending:
+        assert library.sweep(library.Checkout(tmp_path, tmp_path, None, ending))["stored_run_ms"] >= 1.8
+
+
+@pytest.mark.slow
+def test_the_set_up_of_parameter_sets_is_measured_in_runs(capsys):
+    pytest.importorskip("psutil")
+    from benchmarks import library
+
+    library.main([str(library.ROOT), "--only", "set-up", "--rounds", "1", "--runs", "2"])
+    assert_positive(last_line(capsys.readouterr().out)["set_up_runs"], {"ratio", "this", "other"})
 
 
 def test_studies_of_many_points_are_measured_command_by_command(monkeypatch, capsys):
