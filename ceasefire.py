@@ -45,10 +45,10 @@ install()
 if TYPE_CHECKING:
     from analysis.evidence.comparison import compare_events
     from analysis.results import Results
+    from api.single import Run, build, run
     from api.studies import Study
     from api.sweeps import compare, sweep
     from commands.cli import main
-    from commands.interface import Run, build, run
     from environment.errors import BadInput, CeasefireError
     from environment.model import CeasefireModel
 
@@ -62,6 +62,9 @@ _PLACES = {
     "sweep": "api.sweeps",
     "Study": "api.studies",
     "main": "commands.cli",
+    "Run": "api.single",
+    "build": "api.single",
+    "run": "api.single",
     "Results": "analysis.results",
     "compare_events": "analysis.evidence.comparison",
     "BadInput": "environment.errors",

@@ -14,6 +14,7 @@ from click import Choice, FloatRange, IntRange, option
 from commands.options import (
     SECTIONS,
     explain_option,
+    fixed_parameters_option,
     format_option,
     log_option,
     parse_settings,
@@ -86,6 +87,7 @@ def main() -> None:
 @setting
 @seed_option
 @replication_option
+@fixed_parameters_option
 @option(
     "--engine",
     help="Both engines give byte-identical logs. [default: compiled; mesa for a party written in Python]",
@@ -100,6 +102,8 @@ def main() -> None:
 @guarded
 def run(**options: Any) -> None:
     """Simulate one cease-fire, and say how it ended and why.
+
+    The seed and the replication choose the random numbers and the calibrated parameter set, as in a sweep.
 
     \b
     Examples:

@@ -3,33 +3,27 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
-from dataclasses import replace
-from functools import partial
-from typing import Any
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
 
 from tabulate import tabulate
 
-from analysis.one_run.explanation import chance_of_holding, explain_ending
-from analysis.one_run.history import CeasefireHistory, Engine, simulate_history
-from analysis.one_run.summary import summary_lines
-from analysis.quantities import (
-    HEADLINE,
-    OUTCOME_LABELS,
-    describe_period,
-    format_outcome,
-    format_quantity,
-    single_run_values,
-)
+from analysis.one_run.explanation import chance_of_holding
+from analysis.one_run.summary import describe_parameters, outcome_lines, summary_lines
+from analysis.quantities import HEADLINE, describe_period, format_quantity, single_run_values
+from api.single import run
 from commands.options import offered
-from environment.log import Row, record, write
+from environment.log import write
 from environment.outcomes import Outcome
-from environment.parameters import level_names, schema
+from environment.package_names import former_names
+from environment.parameters import schema
 from environment.sentences import story
 from experiments.design import OBSERVE_ONLY
-from experiments.engines import custom_parties, refuse_custom
-from experiments.keys import describe_violator
-from experiments.scenario import Scenario, resolve, without_response
+from experiments.engines import custom_parties
+from experiments.scenario import Scenario
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 
 def run_command(
@@ -45,27 +39,32 @@ def run_command(
     everything: bool,
     explain: str | None,
     form: str,
+    fixed_parameters: bool = False,
 ) -> None:
     """Run one cease-fire and print it; parameters as the options of ``ceasefire run``."""
     if explain is not None:
         print(_explained(explain))
         return
-    resolved = resolve(framework, scenario, settings, days)
-    rows, outcomes = run_engine(resolved, seed, replication, engine)
+    result = run(
+        framework, scenario, settings, days=days, seed=seed, replication=replication, engine=engine,
+        fixed_parameters=fixed_parameters,
+    )  # fmt: skip
+    resolved, rows, outcomes = result.scenario, result.rows, result.outcomes
     if log_file:
         write(rows, log_file)
     chances = offered(
-        "compare", framework, settings=resolved.settings, scenario=None if scenario == "baseline" else scenario,
+        "compare", framework, *(["--fixed-parameters"] if fixed_parameters else []), settings=resolved.settings,
+        scenario=None if scenario == "baseline" else scenario,
         engine="mesa" if custom_parties(resolved.values) else None,
     )  # fmt: skip
     if form == "text" and not (events or everything):
-        ceasefire = CeasefireHistory(resolved, seed, replication, map(record, rows), outcomes)
-        _print_summary(ceasefire, partial(run_engine, engine=engine))
-        print(f"\nEvent by event: add --events. The chances, over many cease-fires: {chances}")
+        chance = chance_of_holding(result.history, result.explanation) if result.explanation else ""
+        print(*summary_lines(result.history, result.comparison, result.explanation, chance), sep="\n")
+        print(f"\nEvent by event: add --events. Estimates over many cease-fires: {chances}")
         return
     arms = {resolved.framework.name: outcomes}
     if resolved.framework.tiers:
-        arms[OBSERVE_ONLY] = run_engine(without_response(resolved), seed, replication, engine)[1]
+        arms[OBSERVE_ONLY] = result.comparison.outcomes
     if form == "json":
         as_json = summary(resolved, seed, replication, outcomes)
         first = {
@@ -79,36 +78,6 @@ def run_command(
         print(line)
     print("\n" + headline_lines(resolved, arms, chances) + "\n")
     print(outcome_lines(outcomes))
-
-
-def _print_summary(ceasefire: CeasefireHistory, engine: Engine) -> None:
-    """How it ended, its gravest cases, and why: from the same cease-fire with something changed."""
-    scenario = ceasefire.scenario
-    responds = bool(scenario.framework.tiers)
-    compared = without_response(scenario) if responds else replace(scenario, framework=resolve().framework)
-    other = simulate_history(compared, ceasefire.seed, ceasefire.replication, engine)
-    explanation = explain_ending(ceasefire, engine)
-    chance = chance_of_holding(ceasefire, explanation) if explanation else ""
-    print(*summary_lines(ceasefire, other, explanation, chance), sep="\n")
-
-
-def run_engine(
-    scenario: Scenario, seed: int, replication: int, engine: str | None
-) -> tuple[Sequence[Row], Mapping[str, Outcome]]:
-    """The rows and outcomes of a run by either engine; without a choice, by the one that loads faster."""
-    from experiments.warmup import warm
-
-    warm()
-    if engine == "mesa" or (engine is None and custom_parties(scenario.values)):
-        from experiments.compose import compose
-
-        model = compose(scenario, seed, replication)
-        outcomes = model.run()
-        return model.log, outcomes
-    from experiments.compiled import run
-
-    refuse_custom(scenario.values)
-    return run(scenario, seed, replication)
 
 
 def _explained(wanted: str) -> str:
@@ -146,9 +115,8 @@ def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]]
             ]
         body.append(["  " + words, *cells])
     table = tabulate(body, ["", *arms], disable_numparse=True, tablefmt="plain")
-    violator = describe_violator(scenario.values)
     return (
-        f"What happened; the violator is {violator}\n{table}\n"
+        f"What happened, with {describe_parameters(scenario)}\n{table}\n"
         f"  One cease-fire: chances with intervals, by type of violator, are given by `{chances}`."
     )
 
@@ -167,14 +135,15 @@ def summary(
     Returns
     -------
     dict
-        ``framework, scenario, seed, replication, days_survived, ending, violations`` (Russia's, by level),
-        ``cases, tiers, deadlines`` (met, missed) and all ``outcomes``.
+        ``framework, scenario, seed, replication, parameter_set`` (null at fixed parameters), ``days_survived, ending,
+        violations`` (Russia's, by level), ``cases, tiers, deadlines`` (met, missed) and all ``outcomes``.
     """
     return {
         "framework": scenario.framework.name,
         "scenario": scenario.name,
         "seed": seed,
         "replication": replication,
+        "parameter_set": scenario.parameter_set,
         "days_survived": outcomes["days_survived"],
         "ending": outcomes["ending"],
         "violations": {str(level): outcomes[f"violations_{level}"] for level in range(1, 6)},
@@ -183,16 +152,3 @@ def summary(
         "deadlines": {"met": outcomes["deadlines_met"], "missed": outcomes["deadlines_missed"]},
         "outcomes": dict(outcomes),
     }
-
-
-WIDTH = 46
-
-
-def outcome_lines(outcomes: Mapping[str, Outcome]) -> str:
-    """The outcome of a run for a reader."""
-    lines = ["Outcome"]
-    for label in OUTCOME_LABELS:
-        lines.append(f"  {label.name:<{WIDTH}} {format_outcome(outcomes[label.key])} {label.unit}".rstrip())
-    for level, name in enumerate(level_names(), 1):
-        lines.append(f"  {'Russia: ' + name.replace('_', ' '):<{WIDTH}} {outcomes[f'violations_{level}']}")
-    return "\n".join(lines)

@@ -19,6 +19,7 @@ from environment.errors import BadInput
 from environment.log import STANCES
 from environment.model import CeasefireModel
 from environment.parameters import VIOLATORS
+from experiments.keywords import CALIBRATED
 from page import mesa_pictures as pictures
 from page.mesa_pictures import PICKED
 from page.panels import load_panels, loaded_panels, panel
@@ -29,13 +30,14 @@ STYLE = Path(__file__).with_suffix(".css").read_text(encoding="utf-8")
 
 OPENING: dict[str, Any] = {
     "framework": "multi-tier",
-    "violator": "marginally",
+    "violator": CALIBRATED,
     "reliability": 0.41,
     "us.initial_stance": "conditional",
     "hours_per_step": 3,
+    "fixed_parameters": False,
     **PICKED,
 }
-"""Arguments of the model that the page opens with: a large attack on day 3, for which all tiers are called."""
+"""Arguments of the model that the page opens with: a major attack on day 3, for which all tiers are called."""
 
 
 def _select(key: str, label: str, values: Iterable[str]) -> dict[str, Any]:
@@ -44,12 +46,17 @@ def _select(key: str, label: str, values: Iterable[str]) -> dict[str, Any]:
 
 CONTROLS: dict[str, Any] = {
     "framework": _select("framework", "Agreed response", frameworks.shipped()),
-    "violator": _select("violator", "An attack tempts Russia", VIOLATORS),
+    "violator": _select("violator", "An attack tempts Russia", [CALIBRATED, *VIOLATORS]),
     "us.initial_stance": _select("us.initial_stance", "The United States begins", STANCES),
     "reliability": Slider("Reliability", OPENING["reliability"], 0.0, 1.0, 0.01),
     "hours_per_step": Slider("Hours a step", OPENING["hours_per_step"], 1, 24, 1),
     "seed": {"type": "InputText", "label": "Seed", "value": str(OPENING["seed"])},
     "replication": {"type": "InputText", "label": "Cease-fire number", "value": str(OPENING["replication"])},
+    "fixed_parameters": {
+        "type": "Checkbox",
+        "label": "Fixed parameters",
+        "value": OPENING["fixed_parameters"],
+    },
 }
 """What a visitor can set, as `model_params`; Reset applies it. Any key of ``ceasefire run --set`` can be added."""
 

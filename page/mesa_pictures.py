@@ -70,6 +70,7 @@ def _heading(model: CeasefireModel, now: float) -> str:
     note = "A simulated cease-fire."
     if {"seed": model.live.seed, "replication": model.live.replication} == PICKED:
         note = "A simulated cease-fire, picked for its events under the opening settings. So early an attack is rare."
+    note += " Fixed parameters." if model.parameter_set is None else f" Parameter set {model.parameter_set}."
     ending = ENDINGS[str(model.outcomes()["ending"])][0].format(days=now / 24) if model.over else ""
     ending = ending and f'<p class="ending">{ending}</p>'
     return f'<div class="when"><h2>Day {day + 1}, hour {hour}</h2><p class="quiet">{note}</p>{ending}</div>'

@@ -258,6 +258,7 @@ def replay(number: int, folder: Path) -> str:
     path.write_text("\n".join(lines) + "\n", encoding="utf-8")
     words = ["ceasefire", "run", "--framework", framework, "--scenario", str(path)]
     words += ["--seed", str(given.seed), "--replication", str(given.replication), "--days", repr(given.days)]
+    words.append("--fixed-parameters")
     return shlex.join(words)
 
 

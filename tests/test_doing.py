@@ -16,6 +16,7 @@ from environment.rules.draws import HOUR
 from environment.tables import sectors
 
 ATTACKED = {
+    "fixed_parameters": True,
     "script.level": 5,
     "script.window_hours": 1,
     "halting.protected_hours": 110,

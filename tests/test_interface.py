@@ -6,12 +6,12 @@ import pytest
 
 import ceasefire
 from analysis import results
-from commands import interface
+from api import single
 from environment import formatting
 from tests.command_line import python
 
 
-@pytest.mark.parametrize("module", [ceasefire, interface, formatting])
+@pytest.mark.parametrize("module", [ceasefire, single, formatting])
 def test_the_examples_hold(module):
     found = doctest.testmod(module)
     assert found.attempted > 1 and not found.failed
@@ -43,7 +43,7 @@ def test_a_wrong_key_is_named_with_the_nearest():
 def test_both_engines_give_the_same_log():
     one, other = (ceasefire.run(days=20, engine=engine) for engine in ("compiled", "mesa"))
     assert one.log.equals(other.log) and dict(one.outcomes) == dict(other.outcomes)
-    assert "the cease-fire takes effect" in one.text and "Outcome" in repr(one)
+    assert "the cease-fire takes effect" in one.text and "Outcome" in one.text
 
 
 def test_importing_loads_no_heavy_library():

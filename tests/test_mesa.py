@@ -22,6 +22,7 @@ from environment.compiler.kernel import ROOT
 from environment.package_names import FOLDERS
 from environment.parties import Parties, Situation
 from experiments.compose import Composition
+from experiments.parameter_sets import replication_scenario, set_index
 from experiments.scenario import resolve
 from tests.command_line import python
 
@@ -52,13 +53,14 @@ def whole() -> CeasefireModel:
 def test_a_model_without_arguments_is_the_default_scenario() -> None:
     model = CeasefireModel()
     assert model.world.framework.name == "multi-tier"
-    assert model.world.p == resolve().world.p
+    assert model.world.p == replication_scenario(resolve(), 1, 0).world.p != resolve().world.p
+    assert CeasefireModel(fixed_parameters=True).world.p == resolve().world.p
 
 
 def test_keys_of_the_scenario_are_arguments() -> None:
     keys = {"verification.delay_hours": 6, "framework.case.scope": "line"}
     model = CeasefireModel("article-5", "certain", 7, reliability=np.float64(0.25), days=np.int64(9), **keys)
-    same = resolve("article-5", "certain", {"reliability": 0.25, **keys}, days=9)
+    same = replication_scenario(resolve("article-5", "certain", {"reliability": 0.25, **keys}, days=9), 7, 0)
     assert model.world.p == same.world.p and model.world.line_scope and same.world.line_scope
     assert model.live.seed == 7
 
@@ -88,7 +90,7 @@ def test_a_seed_of_none_is_random_and_mesa_s_rng_is_accepted() -> None:
 
 
 def test_a_compiled_scenario_and_parties_of_the_caller_make_a_model(whole: CeasefireModel) -> None:
-    setup = Composition(resolve(days=DAYS), {0: Cautious})
+    setup = Composition(replication_scenario(resolve(days=DAYS), 5, 0), {0: Cautious})
     model = CeasefireModel(setup.world, setup.parties, 5)
     model.run()
     assert model.log == whole.log
@@ -100,8 +102,8 @@ def test_parties_of_the_caller_may_follow_another_rule_than_the_scenario_s() -> 
         return made._replace(leaderships=(Russia(model, 0, "rational"), Ukraine(model, 1, "hawkish")))
 
     model = CeasefireModel(resolve(days=DAYS).world, parties, 5)
-    same = CeasefireModel(days=DAYS, seed=5, russia="rational", ukraine="hawkish")
-    usual = CeasefireModel(days=DAYS, seed=5)
+    same = CeasefireModel(days=DAYS, seed=5, russia="rational", ukraine="hawkish", fixed_parameters=True)
+    usual = CeasefireModel(days=DAYS, seed=5, fixed_parameters=True)
     assert model.parties.leaderships[0].rule == same.parties.leaderships[0].rule
     for each in (model, same, usual):
         each.run()
@@ -268,6 +270,7 @@ def test_batch_run_gives_every_row() -> None:
         settings = {"reliability": row["reliability"], "verification.delay_hours": 6}
         alone = CeasefireModel(seed=row["seed"], days=3, **settings).run()
         assert {name: row[name] for name in alone} == alone
+        assert row["parameter_set"] == set_index(row["seed"], 0)
     assert own == len(CeasefireModel().agents) * DAYS // 10
 
 

@@ -264,6 +264,7 @@ def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
     held = [simulate_many(each, 1, range(200))["ending"].count("survived") / 2 for each in (alone, plan)]
     assert [int(share) for share in re.findall(r"(\d+)% \[", why["chance"])] == pytest.approx(held, abs=0.51)
     words = f"run --framework observe-only --set violator=strongly --days 60 --replication {k}"
+    words += " --fixed-parameters"
     printed = " ".join(ceasefire(*words.split()).stdout.split())
     assert f"Why: {why['reason']} {why['remedy']} {why['chance']}" in printed
 

@@ -346,8 +346,20 @@ def negligible_change(scenario: Scenario) -> Mapping[str, Any]:
 
 
 def with_settings(scenario: Scenario, settings: Mapping[str, Any]) -> Scenario:
-    """A scenario with some settings changed."""
-    return resolve(scenario.framework, {"name": scenario.name, "set": dict(scenario.values)}, dict(settings))
+    """Return a scenario with some settings changed.
+
+    A scenario from `experiments.parameter_sets.replication_scenario` keeps its parameter set, and one that was not
+    drawn can still be drawn.
+    """
+    changed = resolve(
+        scenario.framework, {"name": scenario.name, "set": dict(scenario.values)}, dict(settings)
+    )
+    return replace(
+        scenario,
+        framework=changed.framework,
+        values=changed.values,
+        settings={**scenario.settings, **settings},
+    )
 
 
 def explain_ending(ceasefire: CeasefireHistory, engine: Engine = run) -> Explanation | None:
@@ -384,9 +396,10 @@ def reason(ceasefire: CeasefireHistory) -> str:
 
 
 def chance_of_holding(ceasefire: CeasefireHistory, explanation: Explanation) -> str:
-    """How many cease-fires like this one hold, also with the change that saves it, as a sentence.
+    """Return a sentence on how many cease-fires with the same parameters last, without and with the saving change.
 
-    Empty where that would take long: for a model or a party in plain Python, and for horizons over ten years.
+    The shares are conditional on the run's parameter set, or on the fixed parameters, and the sentence says so. It is
+    empty where it would take long: for a model or a party in plain Python, and for horizons over ten years.
     """
     scenario, saved = ceasefire.scenario, explanation.saved
     days = float(scenario.values["scenario.days"])
@@ -400,11 +413,13 @@ def chance_of_holding(ceasefire: CeasefireHistory, explanation: Explanation) -> 
         share = proportion(sum(ending == "survived" for ending in endings), runs)
         return format_quantity(QUANTITIES[HOLDS], share.value, share.low, share.high)
 
-    words = f"One course is no rule: of {runs} cease-fires with these settings {held(scenario)} hold for {days:g} days"
+    index = scenario.parameter_set
+    given = "the fixed parameters" if index is None else f"parameter set {index} alone"
+    words = f"Given {given}, {held(scenario)} of {runs} cease-fires last {days:g} days"
     if saved:
         change = "both changes" if explanation.pair else "that change"
-        words += f", with {change} {held(saved.change.applied(scenario))}"
-    return f"{words} (95% interval{'s' if saved else ''})."
+        words += f", and {held(saved.change.applied(scenario))} with {change}"
+    return f"{words} (95% interval{'s' if saved else ''}). Other parameter sets give other shares."
 
 
 def _rerun(ceasefire: CeasefireHistory, change: Counterfactual, engine: Engine) -> Rerun:

@@ -297,7 +297,10 @@ class CeasefireHistory(History):
 def simulate_history(
     scenario: Scenario, seed: int, replication: int, engine: Engine = run
 ) -> CeasefireHistory:
-    """Run one cease-fire and read its log.
+    """Run one cease-fire with the parameters of `scenario` as given, and read its log.
+
+    To replay a calibrated run, pass the result of `experiments.parameter_sets.replication_scenario`. Comparisons and
+    reruns that are derived from the history then keep its parameter set.
 
     Parameters
     ----------

@@ -1,0 +1,290 @@
+"""Simulate one cease-fire, or build it as a Mesa model."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property, partial
+from typing import TYPE_CHECKING, Any
+
+from analysis.answer import Answer, Result, axes_or_new
+from analysis.one_run.explanation import Explanation, explain_ending
+from analysis.one_run.history import CeasefireHistory, Engine, simulate_history
+from analysis.one_run.summary import (
+    comparison_name,
+    describe_run,
+    ending_sentence,
+    ends,
+    outcome_lines,
+    why_sentences,
+)
+from api.errors import names_arguments
+from environment.errors import BadInput, nearest
+from environment.log import Row, record
+from environment.outcomes import Outcome
+from environment.plain_values import plain_arguments, plain_settings, whole_number
+from environment.sentences import story
+from experiments.engines import custom_parties, refuse_custom
+from experiments.keywords import split_keywords
+from experiments.parameter_sets import replication_scenario
+from experiments.scenario import Scenario, resolve, without_response
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    import pandas as pd
+    from matplotlib.axes import Axes
+
+    from environment.frameworks import Framework
+    from environment.model import CeasefireModel
+
+ENGINES = ("compiled", "mesa")
+
+
+@dataclass(frozen=True, repr=False)
+class Run(Result):
+    """One simulated cease-fire. Printing it shows how it ended and why.
+
+    The explanation repeats the run with one thing changed, on the same parameter set and random numbers. These reruns
+    are made when they are first needed.
+
+    Attributes
+    ----------
+    scenario : Scenario
+        The framework and the value of every parameter, including those of the parameter set.
+    outcomes : mapping
+        Every outcome by name, such as ``days_survived`` and ``ending``.
+    rows : sequence
+        The event log as the model keeps it; `log` has it as a data frame.
+    seed, replication : int
+        They identify the random numbers and the parameter set.
+    engine : callable
+        Simulates the reruns.
+    """
+
+    scenario: Scenario
+    outcomes: Mapping[str, Outcome]
+    rows: Sequence[Row]
+    seed: int = 1
+    replication: int = 0
+    engine: Engine = field(default_factory=lambda: partial(run_engine, engine=None), compare=False)
+
+    @property
+    def parameter_set(self) -> int | None:
+        """Index of the calibrated parameter set, as in the column of stored runs; None at fixed parameters."""
+        return self.scenario.parameter_set
+
+    @property
+    def log(self) -> pd.DataFrame:
+        """The event log with one row per event. Its columns are the keys of ``ceasefire run --log``."""
+        import pandas as pd
+
+        return pd.DataFrame([record(row) for row in self.rows])
+
+    @property
+    def text(self) -> str:
+        """The events in plain English, followed by the outcomes."""
+        return "\n".join([*story(self.rows, False), "", outcome_lines(self.outcomes)])
+
+    @cached_property
+    def history(self) -> CeasefireHistory:
+        """The violations and cases of the cease-fire, read from its event log."""
+        events = map(record, self.rows)
+        return CeasefireHistory(self.scenario, self.seed, self.replication, events, self.outcomes)
+
+    @cached_property
+    def comparison(self) -> CeasefireHistory:
+        """The same cease-fire with monitoring only, or under the plan if this one has no agreed response."""
+        if self.scenario.framework.tiers:
+            other = without_response(self.scenario)
+        else:
+            other = replace(self.scenario, framework=resolve().framework)
+        return simulate_history(other, self.seed, self.replication, self.engine)
+
+    @cached_property
+    def explanation(self) -> Explanation | None:
+        """What was missing and which change would have saved the cease-fire; None if it lasted."""
+        return explain_ending(self.history, self.engine)
+
+    def _variants(self) -> list[tuple[str, str, float]]:
+        """Return the name, ending and duration of this run and of each rerun."""
+        own, other = self.history, self.comparison
+        reruns = self.explanation.reruns if self.explanation else ()
+        return [
+            ("as simulated", own.ending, own.days),
+            (f"with {comparison_name(other)}", other.ending, other.days),
+            *(
+                (f"with {rerun.change.given}", rerun.ending, rerun.days)
+                for rerun in reruns
+                if not rerun.change.framework  # the plan is the comparison
+            ),
+        ]
+
+    def answer(self) -> Answer:
+        """Return how the cease-fire ended and why, with the endings of its reruns."""
+        return Answer(
+            "How did this simulated cease-fire end, and why?",
+            [f"The {ending_sentence(self.history)}", *why_sentences(self.comparison, self.explanation)],
+            ["Run", "The cease-fire"],
+            [(name, ends(ending, days)) for name, ending, days in self._variants()],
+            [
+                describe_run(self.history),
+                "All rows share parameters and random numbers. Use `ceasefire.compare` to estimate probabilities.",
+            ],
+        )
+
+    def summary(self) -> pd.DataFrame:
+        """Return the columns ``run``, ``ending`` and ``days_survived`` for this run and each rerun."""
+        import pandas as pd
+
+        return pd.DataFrame(self._variants(), columns=["run", "ending", "days_survived"])
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot both sides' violations over time on `ax`, or on a new figure, and return the axes."""
+        from analysis.figures.one_run import plot_violations
+
+        return plot_violations(axes_or_new(ax), self.history, f"The {ending_sentence(self.history)}")
+
+
+@names_arguments
+@plain_arguments
+def run(
+    framework: str | Path | Framework = "multi-tier",
+    scenario: str | Path = "baseline",
+    settings: Mapping[str, Any] | pd.Series[Any] | None = None,
+    *,
+    days: float | None = None,
+    seed: int = 1,
+    replication: int = 0,
+    engine: str | None = None,
+    fixed_parameters: bool = False,
+    **keywords: Any,
+) -> Run:
+    """Simulate one cease-fire and return it with its outcomes and event log.
+
+    The seed, the replication and the settings identify the same cease-fire here, in `build`, in `CeasefireModel`, in
+    ``ceasefire run`` and in a stored sweep.
+
+    Parameters
+    ----------
+    framework : str, path or Framework
+        The name of a built-in framework, a TOML file or a `Framework`.
+    scenario : str or path
+        The name of a built-in scenario or a TOML file.
+    settings : mapping, optional
+        Parameter values by key, such as ``{"verification.delay_hours": 6}``, or a row of a data frame.
+    days : float, optional
+        Horizon in days. The default is the scenario's.
+    seed, replication : int
+        They choose the random numbers and the calibrated parameter set, whatever the framework and the settings.
+    engine : {"compiled", "mesa"}, optional
+        Both give the same result. The default is ``"compiled"``, unless a party is written in Python.
+    fixed_parameters : bool
+        Hold the calibrated parameters at their defaults instead of drawing a set.
+    **keywords
+        Further settings, such as ``reliability=0.9``; they take precedence over `settings`. ``russia`` and
+        ``ukraine`` take the name of a decision rule or an agent class.
+
+    Returns
+    -------
+    Run
+
+    Raises
+    ------
+    BadInput
+        If a name, key or value cannot be used. The message suggests the nearest valid one.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> one = ceasefire.run(scenario="certain", days=30, fixed_parameters=True)
+    >>> one.outcomes["ending"], one.outcomes["deadlines_met"]
+    ('survived', 3)
+    >>> one.log["event"].iloc[0]
+    'ceasefire_begins'
+    >>> ceasefire.run(reliability=0.9, days=30).summary().columns.tolist()
+    ['run', 'ending', 'days_survived']
+    """
+    if engine is not None and engine not in ENGINES:
+        raise BadInput("engine", engine, " or ".join(ENGINES), nearest=nearest(str(engine), ENGINES))
+    given, classes = split_keywords(plain_settings(settings) | keywords)
+    if classes and engine == "compiled":
+        raise BadInput("engine", engine, "mesa, which runs agent classes written in Python")
+    resolved = resolve(framework, scenario, given, days)
+    seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
+    if not fixed_parameters:
+        resolved = replication_scenario(resolved, seed, replication)
+    simulate = partial(run_engine, engine=engine, classes=classes)
+    rows, outcomes = simulate(resolved, seed, replication)
+    return Run(resolved, outcomes, rows, seed, replication, simulate)
+
+
+@names_arguments
+@plain_arguments
+def build(
+    framework: str | Path | Framework = "multi-tier",
+    scenario: str | Path = "baseline",
+    settings: Mapping[str, Any] | pd.Series[Any] | None = None,
+    *,
+    days: float | None = None,
+    seed: int = 1,
+    replication: int = 0,
+    fixed_parameters: bool = False,
+    **keywords: Any,
+) -> CeasefireModel:
+    """Return one cease-fire as a Mesa model that has not started.
+
+    Parameters
+    ----------
+    framework, scenario, settings, days, seed, replication, fixed_parameters, **keywords
+        As for `run`.
+
+    Returns
+    -------
+    CeasefireModel
+
+    Raises
+    ------
+    BadInput
+        If a name, key or value cannot be used.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> model = ceasefire.build(reliability=0.9, days=30)
+    >>> model.run() == ceasefire.run(reliability=0.9, days=30).outcomes
+    True
+    """
+    from environment.model import CeasefireModel
+    from experiments.compose import Composition
+
+    given, classes = split_keywords(plain_settings(settings) | keywords)
+    composition = Composition(resolve(framework, scenario, given, days), classes, not fixed_parameters)
+    return CeasefireModel(composition, "", whole_number("seed", seed, 64), replication)
+
+
+def run_engine(
+    scenario: Scenario,
+    seed: int,
+    replication: int,
+    engine: str | None,
+    classes: Mapping[int | str, type] | None = None,
+) -> tuple[Sequence[Row], Mapping[str, Outcome]]:
+    """Run the parameters of `scenario` as given, and return the event log and the outcomes.
+
+    Without a choice of `engine`, the compiled one is used unless a party is written in Python.
+    """
+    from experiments.warmup import warm
+
+    warm()
+    if engine == "mesa" or classes or (engine is None and custom_parties(scenario.values)):
+        from environment.model import CeasefireModel
+        from experiments.compose import Composition
+
+        model = CeasefireModel(Composition(scenario, classes or {}), "", seed, replication)
+        outcomes = model.run()
+        return model.log, outcomes
+    from experiments import compiled
+
+    refuse_custom(scenario.values)
+    return compiled.run(scenario, seed, replication)

@@ -1,0 +1,33 @@
+"""Read the settings that a Python caller passes as keywords."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Mapping
+from typing import Any
+
+from agents.cast import CAST
+from environment.parameters import schema
+from experiments.own_party import field_of
+
+RULES = {role: field_of(role) for role in CAST if field_of(role) in schema()}
+"""Keywords that name a party, and the settings that they stand for."""
+CALIBRATED = "calibrated"
+"""Value of the keyword ``violator`` that leaves Russia's incentive to the parameter set, as omitting it does."""
+
+
+def split_keywords(keywords: Mapping[str, Any]) -> tuple[dict[str, Any], dict[int | str, type]]:
+    """Return the settings for `experiments.scenario.resolve`, and the agent classes by role.
+
+    Examples
+    --------
+    >>> split_keywords({"russia": "prospect", "reliability": 0.9})
+    ({'rules.russia': 'prospect', 'reliability': 0.9}, {})
+    """
+    settings = {RULES.get(key, key): value for key, value in keywords.items()}
+    if isinstance(violator := settings.get("violator"), str) and violator == CALIBRATED:
+        del settings["violator"]
+    classes: dict[int | str, type] = {
+        role: settings.pop(key) for role, key in RULES.items() if inspect.isclass(settings.get(key))
+    }
+    return settings, classes
