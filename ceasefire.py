@@ -50,10 +50,11 @@ if TYPE_CHECKING:
     from api.sweeps import compare, sweep
     from commands.cli import main
     from environment.errors import BadInput, CeasefireError
+    from environment.frameworks import Framework
     from environment.model import CeasefireModel
 
 __all__ = [
-    "BadInput", "CeasefireError", "CeasefireModel", "Results", "Run", "Study", "build", "compare",
+    "BadInput", "CeasefireError", "CeasefireModel", "Framework", "Results", "Run", "Study", "build", "compare",
     "compare_events", "main", "run", "sweep",
 ]  # fmt: skip
 
@@ -69,6 +70,7 @@ _PLACES = {
     "compare_events": "analysis.evidence.comparison",
     "BadInput": "environment.errors",
     "CeasefireError": "environment.errors",
+    "Framework": "environment.frameworks",
     "CeasefireModel": "environment.model",
 }
 

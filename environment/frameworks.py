@@ -8,9 +8,11 @@ framework has), `framework_checks` (what must hold across values), `measures` (w
 
 import functools
 import itertools
+import json
 import os
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from pathlib import Path
 from types import MappingProxyType
 from typing import Annotated, Any, Literal, Self, get_args
 
@@ -18,7 +20,10 @@ from pydantic import BaseModel, Field, StringConstraints, ValidationError, Valid
 from pydantic_core import PydanticCustomError
 
 from environment.errors import BadInput
+from environment.formatting import as_name
 from environment.parameters import DATA, Measure, load_measures
+from environment.plain_values import plain
+from environment.platforms import move
 from environment.sourced import (
     NOTHING,
     YES_NO,
@@ -34,7 +39,7 @@ from environment.sourced import (
     table_of,
     with_others,
 )
-from environment.tables import state_called
+from environment.tables import state_called, states
 from environment.toml_files import is_toml, parse_toml, read_text, user_path
 
 # -- The parts of a framework: its general clauses and its tiers, each value with the leaf that bounds it.
@@ -298,7 +303,45 @@ Kebab = Annotated[str, StringConstraints(max_length=60, pattern=r"^[a-z0-9]+(-[a
 
 
 class Framework(Table):
-    """A response framework, complete and consistent; `tiers` gives its rungs in order."""
+    """An agreed response to violations: who is bound to act, when, and with which measures.
+
+    A framework is immutable and always valid. Build one from plain values, or `load` one and `replace` some of its
+    values. It is accepted wherever the name of a framework is.
+
+    Parameters
+    ----------
+    name : str
+        Lower-case letters, digits and hyphens.
+    title, summary : str, optional
+        One line each. Both default to the name.
+    tiers : sequence of dict, optional
+        Up to four tiers, in order. Each has ``trigger``, ``opens_hours``, ``expected_hours``, ``deadline_hours``,
+        ``called``, ``decision``, ``preparation``, ``required_strength`` and ``measures`` (a list for Russia, or lists
+        by party). It may have a ``name``, and needs a ``quorum`` or ``lead`` if that is its decision rule.
+    **clauses
+        Other keys of a framework file, such as ``deployment={"half_life_days": 30}``. Clauses that are omitted
+        have the values of the plan.
+
+    Raises
+    ------
+    BadInput
+        If a value is missing or not allowed. The message names its key.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> tier = {
+    ...     "trigger": "breach", "opens_hours": 0, "expected_hours": 24, "deadline_hours": 48,
+    ...     "called": ["GBR", "FRA"], "decision": "each", "preparation": "pre-agreed",
+    ...     "required_strength": 0.5, "measures": ["military_support"],
+    ... }
+    >>> pact = ceasefire.Framework("two-powers", tiers=[tier])
+    >>> pact.replace(tier_1={"deadline_hours": 36})
+    Framework 'two-powers': Two powers
+      tier_1 (Tier 1): trigger breach; hours 0 to 36; calls GBR, FRA; decision each
+    >>> ceasefire.run(pact, days=5).scenario.framework.name
+    'two-powers'
+    """
 
     name: Kebab
     title: Line
@@ -317,6 +360,115 @@ class Framework(Table):
     tier_2: Tier | None = None
     tier_3: Tier | None = None
     tier_4: Tier | None = None
+
+    def __init__(self, /, name: str, **values: Any) -> None:
+        if isinstance(name, str) and name in shipped() and "title" not in values:
+            raise BadInput(
+                "name", name, f"a name of your own; Framework.load({name!r}) gives the built-in one"
+            )
+        title = str(name).replace("-", " ").capitalize()
+        built = _edited({"title": title, "summary": title}, {"name": name, **values})
+        self.__setstate__(built.__getstate__())
+
+    # Without this mark pydantic would send its own validation through the constructor above.
+    __init__.__pydantic_base_init__ = True  # type: ignore[attr-defined]
+
+    @staticmethod
+    def load(source: str | os.PathLike[str]) -> "Framework":
+        """Return a built-in framework by its name, or the framework in a TOML file.
+
+        Examples
+        --------
+        >>> len(Framework.load("multi-tier").tiers)
+        3
+        """
+        if not isinstance(source, str | os.PathLike):
+            raise BadInput("source", source, f"one of {', '.join(shipped())}, or the path of a .toml file")
+        return load(source, known_states=_state_codes())
+
+    def replace(self, changes: Mapping[str, Any] | None = None, /, **keywords: Any) -> "Framework":
+        """Return a new framework with some values changed. All other values keep their sources.
+
+        Parameters
+        ----------
+        changes : mapping, optional
+            Values by dotted key, such as ``{"tier_2.deadline_hours": 48}``.
+        **keywords
+            Arguments of `Framework`. A dictionary changes only the keys that it has, ``tier_3=None`` removes a tier,
+            and ``tiers`` replaces all of them. Without a new ``name``, a changed built-in framework is called
+            ``NAME-modified``, so that its results cannot be mistaken for those of the original.
+
+        Raises
+        ------
+        BadInput
+            If a key is unknown or the result is not a valid framework.
+
+        Examples
+        --------
+        >>> faster = Framework.load("multi-tier").replace(tier_2={"deadline_hours": 48})
+        >>> faster.name, faster.to_dict()["tier_2"]["deadline_hours"]
+        ('multi-tier-modified', 48.0)
+        """
+        given = plain({} if changes is None else changes)
+        if not isinstance(given, dict):
+            raise BadInput("changes", changes, "values by key, such as {'tier_2.deadline_hours': 48}")
+        given |= keywords
+        if given.get("name") in shipped():
+            raise BadInput("name", given["name"], "a name that no built-in framework has")
+        if self.name in shipped() and given.keys() - {"name", "title", "summary"}:
+            marked = {"title": f"{self.title} (modified)", "summary": f"A modified form of {self.name}."}
+            given = {"name": f"{self.name}-modified", **marked} | given
+        return _edited(to_mapping(self), given)
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the values as nested dictionaries, without units and sources. `Framework` takes them as keywords."""
+        tables = to_mapping(self)
+        for key, leaf in leaves(self).items():
+            _put(tables, key.split("."), list(leaf.value) if isinstance(leaf.value, tuple) else leaf.value)
+        return tables
+
+    def save(self, path: str | os.PathLike[str], *, overwrite: bool = False) -> Path:
+        """Write the framework with its sources to a TOML file, and return the path.
+
+        A file cannot have the name of a built-in framework, so a built-in one is saved under the name of the file.
+
+        Raises
+        ------
+        BadInput
+            If the path does not end in ``.toml``, its folder is missing, or it exists and `overwrite` is false.
+        """
+        if not isinstance(path, str | os.PathLike) or not is_toml(path):
+            raise BadInput("path", plain(path), "a file name that ends in .toml")
+        target = user_path(path)
+        if not target.parent.is_dir() or target.is_dir():
+            raise BadInput("path", str(path), "a file in a folder that exists")
+        if target.exists() and not overwrite:
+            raise BadInput("path", str(path), "a new file, or overwrite=True")
+        tables = to_mapping(self)
+        if self.name in shipped():
+            own = as_name(target.stem)
+            tables["name"] = own if own and own not in shipped() else f"{self.name}-copy"
+        aside = target.with_name(f".{target.name}.{os.getpid()}.tmp")
+        try:
+            aside.write_text("\n".join(_toml_lines(tables)) + "\n", encoding="utf-8", newline="\n")
+            move(aside, target)
+        finally:
+            aside.unlink(missing_ok=True)
+        return target
+
+    def __repr__(self) -> str:
+        lines = [
+            f"  {key} ({tier.name}): trigger {tier.trigger.value}; "
+            f"hours {tier.opens_hours.value:g} to {tier.deadline_hours.value:g}; "
+            f"calls {', '.join(tier.called.value)}; decision {tier.decision.value}"
+            for key, tier in zip(TIER_KEYS, self.tiers, strict=False)
+        ]
+        return "\n".join([f"Framework {self.name!r}: {self.title}", *(lines or ["  no agreed response"])])
+
+    __str__ = __repr__
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return from_mapping, (to_mapping(self),)  # generic pydantic models cannot be pickled by name
 
     @property
     def tiers(self) -> tuple[Tier, ...]:
@@ -408,6 +560,72 @@ def _put(table: dict[str, Any], parts: list[str], value: Any) -> None:
         table[part] = inner = dict(inner)
         table = inner
     table[parts[-1]] = value
+
+
+# -- Frameworks that are built, changed and saved in Python ------------------------------------
+
+
+def _state_codes() -> tuple[str, ...]:
+    return tuple(state.iso3 for state in states())
+
+
+def _edited(original: Mapping[str, Any], changes: Mapping[str, Any]) -> Framework:
+    """Return the framework that results from applying the arguments of `Framework` to some tables."""
+    tables, given = dict(original), plain(changes)
+    if "tiers" in given:
+        tiers = given.pop("tiers")
+        if not isinstance(tiers, Sequence) or isinstance(tiers, str) or len(tiers) > len(TIER_KEYS):
+            raise BadInput("tiers", tiers, f"a list of at most {len(TIER_KEYS)} dictionaries")
+        tables = {key: table for key, table in tables.items() if key not in TIER_KEYS}
+        for key, tier in zip(TIER_KEYS, tiers, strict=False):
+            tables[key] = _new_tier(key, tier)
+    settings: dict[str, Any] = {}
+    for key, value in given.items():
+        if key in TIER_KEYS and value is None:
+            tables.pop(key, None)
+        elif key in TIER_KEYS and (key not in tables or isinstance(value, Tier)):
+            tables[key] = _new_tier(key, value)
+        else:
+            settings |= _dotted(str(key), value)
+    if original.keys().isdisjoint(TIER_KEYS) != tables.keys().isdisjoint(TIER_KEYS):
+        tables.pop("binds", None)  # its default depends on whether there are tiers
+    for key in ("name", "title", "summary", *(f"{tier}.name" for tier in TIER_KEYS if tier in tables)):
+        if key in settings:
+            _put(tables, key.split("."), settings.pop(key))
+    return from_mapping(patched(tables, settings, "Framework"), "Framework", known_states=_state_codes())
+
+
+def _new_tier(key: str, tier: Any) -> Any:
+    """Return a tier with a default name; a bare list of measures applies to Russia."""
+    if not isinstance(tier, Mapping):
+        return tier.model_dump(mode="json", exclude_none=True) if isinstance(tier, Tier) else tier
+    table = {"name": key.replace("_", " ").capitalize(), **tier}
+    if isinstance(table.get("measures"), list | tuple):
+        table["measures"] = {"Russia": table["measures"]}
+    return table
+
+
+def _dotted(key: str, value: Any) -> dict[str, Any]:
+    """Return nested values by dotted key."""
+    if isinstance(value, BaseModel):
+        value = value.model_dump(mode="json", exclude_none=True)
+    if key.endswith(".measures") and isinstance(value, list | tuple):
+        return {f"{key}.Russia": value}
+    if key in schema() or not isinstance(value, Mapping):
+        return {key: value}
+    return {k: v for part, inner in value.items() for k, v in _dotted(f"{key}.{part}", inner).items()}
+
+
+def _toml_lines(tables: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
+    """Yield the result of `to_mapping` as TOML, with one line per value. Its values precede its tables."""
+    for key, value in tables.items():
+        if not isinstance(value, Mapping):
+            yield f"{key} = {json.dumps(value, ensure_ascii=False)}"
+        elif prefix + key in schema():
+            yield f"{key} = {{ {', '.join(_toml_lines(value))} }}"
+        else:
+            yield f"\n[{prefix}{key}]"
+            yield from _toml_lines(value, f"{prefix}{key}.")
 
 
 # -- Response frameworks as data: what ships, and how one is loaded, patched, checked and written back.
