@@ -48,20 +48,23 @@ if TYPE_CHECKING:
     from api.single import Run, build, run
     from api.studies import Study
     from api.sweeps import compare, sweep
+    from api.talks import TalksResults, talks
     from commands.cli import main
     from environment.errors import BadInput, CeasefireError
     from environment.frameworks import Framework
     from environment.model import CeasefireModel
 
 __all__ = [
-    "BadInput", "CeasefireError", "CeasefireModel", "Framework", "Results", "Run", "Study", "build", "compare",
-    "compare_events", "main", "run", "sweep",
+    "BadInput", "CeasefireError", "CeasefireModel", "Framework", "Results", "Run", "Study", "TalksResults", "build",
+    "compare", "compare_events", "main", "run", "sweep", "talks",
 ]  # fmt: skip
 
 _PLACES = {
     "compare": "api.sweeps",
     "sweep": "api.sweeps",
     "Study": "api.studies",
+    "talks": "api.talks",
+    "TalksResults": "api.talks",
     "main": "commands.cli",
     "Run": "api.single",
     "build": "api.single",

@@ -271,7 +271,8 @@ def compare(**options: Any) -> None:
 @option("--without-guarantees", help="Take every guarantee with a response off the table.", is_flag=True)
 @option("--days", help="Length of the course in days. [default: 1095]", type=float)
 @log_option
-@option("--all", "everything", help="Include all events of the cease-fires.", is_flag=True)
+@option("--rounds", help="Also print every round and the bargaining solutions.", is_flag=True)
+@option("--all", "everything", help="The same with all events of the cease-fires.", is_flag=True)
 @explain_option
 @option("--out", help="Write a figure of all packages and the offers into this folder.", metavar="DIR")
 @format_option

@@ -143,7 +143,7 @@ def test_without_plan_and_monitors_on_the_table_no_effect_of_the_plan_is_claimed
 
 
 def test_the_command_prints_the_answer_before_the_rounds():
-    lines = talks("--seed", "1").stdout.splitlines()
+    lines = talks("--seed", "1", "--rounds").stdout.splitlines()
     found = json.loads(talks("--seed", "1", "--format", "json").stdout)
     assert lines[:3] == found["answer"] and f"agree after {found['rounds']} round" in lines[0]
     assert found["agreement"]["package"] == found["package"]
@@ -197,7 +197,7 @@ def test_small_numbers_are_not_rounded_to_zero():
 
 
 def test_the_last_lines_give_the_ending_of_each_attempt():
-    lines = talks("--seed", "1", "--set", "talks.breakdown_per_year=50").stdout
+    lines = talks("--seed", "1", "--rounds", "--set", "talks.breakdown_per_year=50").stdout
     attempts = lines.count("the talks end after")
     assert attempts > 1 and f"\nTalks {attempts}. " in lines
     assert f" over {attempts} attempts: in the first, " in lines.splitlines()[0]

@@ -50,7 +50,7 @@ def talks(*words: str, cwd: Path = ROOT) -> Result:
 
 
 def test_a_negotiation_is_told_with_its_zone_and_its_solutions():
-    done = talks("--seed", "1")
+    done = talks("--seed", "1", "--rounds")
     assert done.exit_code == 0, done.stderr
     said = done.stdout
     for part in (
@@ -192,7 +192,9 @@ def tiny(folder: Path, *changes: tuple[str, str]) -> Path:
 def swept(tmp_path_factory):
     """The results folder of the tiny study, one worker."""
     place = tmp_path_factory.mktemp("talks")
-    done = ceasefire("sweep", str(tiny(place)), "--out", str(place / "one"), "--workers", "1", cwd=place)
+    done = ceasefire(
+        "sweep", str(tiny(place)), "--out", str(place / "one"), "--workers", "1", "--all", cwd=place
+    )
     assert done.exit_code == 0, done.stderr
     assert "Terms on the table" in done.stdout and "share that agrees" in done.stdout
     return place / "one"

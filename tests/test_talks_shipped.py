@@ -68,7 +68,8 @@ def test_a_first_negotiation_simulates_no_worth(monkeypatch):
     monkeypatch.setattr(engine, "simulated", lambda *how: refuse)
     monkeypatch.setattr(engine, "_WORTHS", {})
     done = ceasefire("talks", "--seed", "1")
-    assert done.exit_code == 0 and done.stderr == "" and "Monte-Carlo error" in done.stdout
+    assert done.exit_code == 0 and done.stderr == "" and "Monte Carlo error" in done.stdout
+    assert "package values are precomputed" in done.stdout
 
 
 @pytest.mark.slow

@@ -16,7 +16,17 @@ from matplotlib.ticker import PercentFormatter
 from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
 from agents.talks.preferences import REFUSED
 from analysis.documents.tables import varied
-from analysis.figures.frame import BLUE, GREEN, GREY, ORANGE, PURPLE, captioned, house_style, plain
+from analysis.figures.frame import (
+    BLUE,
+    GREEN,
+    GREY,
+    ORANGE,
+    PURPLE,
+    captioned,
+    house_style,
+    label_ends,
+    plain,
+)
 from analysis.figures.sweep import Line, at_words
 from analysis.quantities import is_reliability
 from analysis.talks.agreement import PAIRED
@@ -55,10 +65,7 @@ def draw_talks(
     dict
         ``zone.svg``, ``zone.png`` and ``zone.pdf`` as bytes.
     """
-    values = varied(table)
-    numbers = pd.to_numeric(values.iloc[:, 0], errors="coerce").to_numpy(float)
-    numeric = len(values.columns) == 1 and not np.isnan(numbers).any()
-    x = numbers if numeric else np.arange(len(table), dtype=float)
+    values, x, numeric = _positions(table)
     with house_style():
         figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")
         halves: Any = figure.subfigures(1, 2)
@@ -71,14 +78,54 @@ def draw_talks(
             axes.grid(axis="y", alpha=0.25, linewidth=0.6)
             if numeric:
                 _mark(axes, marks, named=drawn is _agreement)
-                if is_reliability(values.columns[0]):
-                    axes.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
-            else:
-                axes.set_xticks(x, [*map(_wrapped, values.itertuples(index=False))], fontsize=7.5)
-                axes.margins(x=0.12)
+            _ticks(axes, values, x, numeric)
         return captioned(
             figure, "zone", _finding(table), talks_words(table), plain(caption), CAPTION_WIDTH, 7.5
         )
+
+
+def plot_agreement(ax: Axes, table: pd.DataFrame, title: str, x_label: str = "") -> Axes:
+    """Plot the share of talks that agree and of packages that each side accepts, with 95% intervals; return `ax`."""
+    values, x, numeric = _positions(table)
+    ends = []
+    for name, label, colour, marker in (
+        ("agreed", "talks that agree", GREEN, "D"),
+        ("accepts_russia_with_response", "packages Russia accepts", ORANGE, "s"),
+        ("accepts_ukraine_with_response", "packages Ukraine accepts", BLUE, "o"),
+    ):
+        order = np.argsort(x, kind="stable")
+        _band(ax, x[order], table.iloc[order], name, label, colour, marker, numeric)
+        if not np.isnan(last := float(table[name].iloc[order[-1]])):
+            ends.append((float(x.max()), last, label, colour))
+    ax.set_ylim(-0.02, 1.02)
+    label_ends(ax, ends)
+    _ticks(ax, values, x, numeric)
+    ax.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+    ax.set_xlabel(plain(x_label) or ", ".join(values.columns))
+    ax.set_ylabel("Share, at fixed parameters (95% interval)")
+    _title(ax, title)
+    return ax
+
+
+def _title(ax: Axes, title: str) -> None:
+    ax.set_title(plain(title), loc="left", fontsize=10, fontweight="bold")
+    ax.spines[["top", "right"]].set_visible(False)
+
+
+def _positions(table: pd.DataFrame) -> tuple[pd.DataFrame, Floats, bool]:
+    """Return the swept values, their horizontal positions, and whether they are values of one numeric parameter."""
+    values = varied(table)
+    numbers = pd.to_numeric(values.iloc[:, 0], errors="coerce").to_numpy(float)
+    numeric = len(values.columns) == 1 and not np.isnan(numbers).any()
+    return values, numbers if numeric else np.arange(len(table), dtype=float), numeric
+
+
+def _ticks(axes: Axes, values: pd.DataFrame, x: Floats, numeric: bool) -> None:
+    if not numeric:
+        axes.set_xticks(x, [*map(_wrapped, values.itertuples(index=False))], fontsize=7.5)
+        axes.margins(x=0.12)
+    elif is_reliability(values.columns[0]):
+        axes.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
 
 
 def _finding(table: pd.DataFrame) -> str:
@@ -250,14 +297,8 @@ def draw_talks_space(seen: TalksSpace, caption: str) -> dict[str, bytes]:
     with house_style():
         figure = Figure(figsize=(7.0, 6.4), layout="constrained")
         part: Any = figure.subfigures()  # keys stand between the drawing and the caption
-        axes = part.subplots()
-        _packages(axes, seen)
-        _talks(axes, seen)
-        axes.set_xlabel("gain of Russia over war (war-years)")
-        axes.set_ylabel("gain of Ukraine over war (war-years)")
+        finding = _draw_space(part.subplots(), seen)
         part.legend(loc="outside lower center", ncols=3, frameon=False)
-        inside = int((seen.drawn & seen.zone).sum())
-        finding = f"{inside} of {len(seen.gains)} packages suit both sides and are vetoed by nobody"
         end = "The talks do not agree."
         if seen.agreed >= 0:
             russia, ukraine = seen.gains[seen.agreed]  # where the star is plotted
@@ -266,6 +307,23 @@ def draw_talks_space(seen: TalksSpace, caption: str) -> dict[str, bytes]:
                 "war-years more than war."
             )
         return captioned(figure, "space", finding, f"{finding}. {end}", caption)
+
+
+def plot_talks_space(ax: Axes, seen: TalksSpace) -> Axes:
+    """Plot packages, offers, agreement and solutions on `ax`, with a legend below it, and return `ax`."""
+    _title(ax, _draw_space(ax, seen))
+    ax.legend(loc="upper center", bbox_to_anchor=(0.5, -0.12), ncols=3, frameon=False, fontsize=8)
+    return ax
+
+
+def _draw_space(axes: Axes, seen: TalksSpace) -> str:
+    """Draw the space of gains and return its finding."""
+    _packages(axes, seen)
+    _talks(axes, seen)
+    axes.set_xlabel("gain of Russia over war (war-years)")
+    axes.set_ylabel("gain of Ukraine over war (war-years)")
+    inside = int((seen.drawn & seen.zone).sum())
+    return f"{inside} of {len(seen.gains)} packages suit both sides and are vetoed by nobody"
 
 
 def _packages(axes: Axes, seen: TalksSpace) -> None:

@@ -133,19 +133,25 @@ def answer_sentences(space: Space, course: Course) -> list[str]:
     return [_agreement(space, course, talks), _concessions(space, talks), _plan_effect(space, first)]
 
 
-def terms_table(space: Space, course: Course) -> Iterator[str]:
-    """The agreement issue by issue, with who gave way; nothing without an agreement."""
+def terms_rows(space: Space, course: Course) -> list[tuple[str, str, str]]:
+    """Return each open issue of the first agreement with who gave way and the agreed option; empty without one."""
     talks = settled(course)
     if talks is None:
-        return
+        return []
     agreed = package_words(int(space.codes[talks.agreed]))
     given = {side: {each.issue for each in concessions(space, talks, side)} for side in PRINCIPALS}
-    rows = [("issue", "gave way", "agreed")]
+    rows = []
     for number, issue in enumerate(issues()):
         if np.ptp(space.choices[:, number]):
             sides = [PARTIES[side] for side in PRINCIPALS if issue.name in given[side]]
             who = "both" if len(sides) > 1 else "".join(sides) or "-"
             rows.append((issue.title, who, _label(issue.name, agreed[issue.name])))
+    return rows
+
+
+def terms_table(space: Space, course: Course) -> Iterator[str]:
+    """Yield the lines of a table of `terms_rows`; nothing without an agreement."""
+    rows = [("issue", "gave way", "agreed"), *terms_rows(space, course)]
     if len(rows) > 1:
         width = max(len(row[0]) for row in rows)
         yield ""

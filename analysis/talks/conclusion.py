@@ -1,0 +1,60 @@
+"""Write the tables and figures of a finished study of talks."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from analysis.documents.tables import with_cells
+from analysis.effects.deterrence import effect_file, effect_rows, replications
+from analysis.stored_tables import first_failure, store_table, stored_runs
+from analysis.talks.agreement import talks_rows
+from environment.errors import RunFailed
+from environment.talks.packages import schema
+from experiments.design import OBSERVE_ONLY
+from experiments.folder import store_file
+from experiments.study import Study, stored_study
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+
+def stored_talks(folder: Path) -> tuple[pd.DataFrame, int]:
+    """Return the stored negotiations and the number that failed; raise `RunFailed` if none with guarantees ran."""
+    runs, failed = stored_runs(folder, None)
+    if not (runs.loc[runs["arm"] != OBSERVE_ONLY, "status"] == "done").any():
+        raise RunFailed(f"every course with guarantees on the table failed. {first_failure(folder)}")
+    return runs, failed
+
+
+def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
+    """Write talks.csv, effect.csv and the figures of a results folder from its stored negotiations.
+
+    Returns
+    -------
+    tuple
+        The study, its rows (`analysis.talks.agreement.talks_rows`) and the number of failed runs.
+    """
+    from analysis.figures.sweep import marks_of
+    from analysis.figures.talks import draw_talks
+
+    study = stored_study(folder)
+    runs, failed = stored_talks(folder)
+    effect = effect_rows(runs, study.varied(), study.outcomes)
+    store_table(folder, "effect.csv", effect_file(effect), study)
+    table = talks_rows(runs, study.varied())
+    store_table(folder, "talks.csv", table, study)
+    caption = (
+        f"{study.title}. {replications(study, effect)} courses a point, the same draws at every point; 95% intervals; "
+        f"seed {study.seed}. A party accepts a package that it prefers to the war. The worth of packages is simulated "
+        f"once a point ({_worth_runs(study)} runs a cease-fire); its own error is not in the intervals."
+    )
+    for name, data in draw_talks(table, caption, study.figure.x_label, marks_of(study)).items():
+        store_file(folder, f"figures/{name}", data)
+    return study, with_cells(table), failed
+
+
+def _worth_runs(study: Study) -> str:
+    if "worth.runs" in study.varied():
+        return "a varied number of"
+    return str(study.settings.get("worth.runs", schema()["worth.runs"].value))

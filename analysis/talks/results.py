@@ -1,0 +1,263 @@
+"""The result objects of one negotiation and of a study of talks."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+import pandas as pd
+
+from analysis.answer import Answer, Result, axes_or_new
+from analysis.talks.agreement import PAIRED, talks_rows
+from analysis.talks.negotiation import (
+    acceptance,
+    answer_sentences,
+    course_json,
+    course_lines,
+    same_terms,
+    terms_rows,
+    zone_error,
+)
+from environment.errors import BadInput
+from environment.formatting import estimated
+from environment.log import record
+from environment.outcomes import Outcome
+from environment.toml_files import user_path
+from experiments.study import Study
+from experiments.talks.course import Course
+from experiments.talks.engine import course_outcomes
+from experiments.talks.setting import Setting
+from experiments.talks.worth import Worth
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+
+@dataclass(frozen=True, repr=False, eq=False)
+class Negotiation(Result):
+    """One simulated negotiation and the cease-fires that follow it. Printing it shows whether and on what it agrees.
+
+    Attributes
+    ----------
+    setting : Setting
+        The packages on the table and the parameters of the talks.
+    worth : Worth
+        The value of every package.
+    course : Course
+        The meetings, the cease-fires and the event log.
+    seed, replication : int
+        They identify the random numbers.
+    package_values : {"precomputed", "partly precomputed", "simulated"}
+        Where the package values at the start of the talks come from. They are always at fixed parameters.
+    """
+
+    setting: Setting
+    worth: Worth
+    course: Course
+    seed: int
+    replication: int
+    package_values: str
+
+    @cached_property
+    def outcomes(self) -> Mapping[str, Outcome]:
+        """Every outcome by name, such as ``agreed``, as a study of talks stores them."""
+        return course_outcomes(self.setting, self.worth, self.course)
+
+    @property
+    def terms(self) -> pd.DataFrame:
+        """The first agreement by ``issue``: who ``gave_way`` and what was ``agreed``. Empty without an agreement."""
+        return pd.DataFrame(
+            terms_rows(self.setting.space, self.course), columns=["issue", "gave_way", "agreed"]
+        )
+
+    @property
+    def log(self) -> pd.DataFrame:
+        """The event log with one row per event."""
+        return pd.DataFrame([record(row) for row in self.course.rows])
+
+    @property
+    def identity(self) -> str:
+        """The scenario, seed and replication, in words."""
+        return f"scenario {self.setting.name}, seed {self.seed}, replication {self.replication}"
+
+    @property
+    def basis(self) -> str:
+        """A sentence on where the package values come from."""
+        return f"Opening package values are {self.package_values}. All cease-fires use fixed parameters."
+
+    def rounds(self, everything: bool = False) -> str:
+        """Return the answer, every round and the bargaining solutions as text.
+
+        With `everything`, the events of the cease-fires are included.
+        """
+        heading = f"Talks, {self.identity}\n{self.basis}"
+        return "\n".join(course_lines(self.setting, self.worth, self.course, everything, heading))
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the plain values that ``ceasefire talks --format json`` prints."""
+        values = course_json(self.setting, self.worth, self.course, self.seed, self.replication)
+        return values | {"package_values": self.package_values}
+
+    def summary(self) -> pd.DataFrame:
+        """Return the shares of packages that ``Russia``, ``Ukraine`` and ``both`` prefer to war when talks begin.
+
+        ``both`` leaves out vetoed packages. The rows are all packages, and those with the plan and with monitoring
+        only whose other terms are the same.
+        """
+        first = self.course.meetings[0]
+        plan, monitoring = same_terms(self.setting.space)
+        groups = {"all": np.ones_like(plan), "with the plan": plan, "with monitoring only": monitoring}
+        shares = {name: acceptance(first, among) for name, among in groups.items() if among.any()}
+        return pd.DataFrame.from_dict(shares, orient="index").rename_axis("packages")
+
+    def answer(self) -> Answer:
+        """Return the outcome with the agreed terms or, without an agreement, with the table of `summary`."""
+        table = self.summary()
+        rows: list[tuple[str, ...]] = [*terms_rows(self.setting.space, self.course)]
+        heads = ["Issue", "Gave way", "Agreed"]
+        if not rows:
+            heads = ["Packages preferred to war", "By Russia", "By Ukraine", "By both, no veto"]
+            rows = [(str(name), *(f"{share:.1%}" for share in shares)) for name, shares in table.iterrows()]
+        error = zone_error(self.setting, self.worth, self.course.values)
+        return Answer(
+            "Do Russia and Ukraine agree on a cease-fire, and on what terms?",
+            answer_sentences(self.setting.space, self.course),
+            heads,
+            rows,
+            [
+                f"{table['both'].iloc[0]:.1%} of {self.setting.space.size:,} packages suit both sides "
+                f"(Monte Carlo error {100 * error:.1f} percentage points).",
+                self.basis,
+                f"One simulated negotiation: {self.identity}.",
+            ],
+        )
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot every package by both sides' gains over war, with the offers of the first talks; return the axes."""
+        from analysis.figures.talks import plot_talks_space, talks_space
+
+        return plot_talks_space(axes_or_new(ax, (7.4, 6.0)), talks_space(self.setting, self.course))
+
+
+COLUMNS = {
+    "agreed": "Talks that\nagree, %",
+    PAIRED: "Change due to\nguarantees, points",
+    "accepts_russia_with_response": "Packages Russia\naccepts, %",
+    "accepts_ukraine_with_response": "Packages Ukraine\naccepts, %",
+}
+"""The estimates in the short table of a study, with their headings."""
+
+
+class TalksResults(Result):
+    """The results of a study of talks. Printing them shows how often talks agree at each design point.
+
+    Parameters
+    ----------
+    folder : str or Path
+        A results folder of a study of talks.
+    concluded : tuple, optional
+        What `analysis.talks.conclusion.conclude_talks` returned for the folder; saves reading it again.
+
+    Attributes
+    ----------
+    folder : Path
+    study : Study
+    table : DataFrame
+        One row per design point with every estimate and its 95% Monte Carlo interval, as in ``talks.csv``.
+    failed : int
+        The number of negotiations that failed.
+
+    Raises
+    ------
+    BadInput
+        If the folder does not hold a study of talks.
+    """
+
+    def __init__(self, folder: str | Path, concluded: tuple[Study, pd.DataFrame, int] | None = None) -> None:
+        self.folder = user_path(folder)
+        self.study, self.table, self.failed = concluded or self._read()
+
+    def _read(self) -> tuple[Study, pd.DataFrame, int]:
+        from analysis.documents.tables import with_cells
+        from analysis.results_folder import open_results
+        from analysis.talks.conclusion import stored_talks
+
+        study = open_results(self.folder).study
+        if study.kind != "talks":
+            raise BadInput(
+                "folder", str(self.folder), "the results of a study of talks; use Results for this one"
+            )
+        runs, failed = stored_talks(self.folder)
+        return study, with_cells(talks_rows(runs, study.varied())), failed
+
+    @cached_property
+    def runs(self) -> pd.DataFrame:
+        """The stored negotiations, one per row."""
+        from experiments.store import load
+
+        return load(self.folder)
+
+    def summary(self) -> pd.DataFrame:
+        """Return the printed estimates as shares, one per row, with their 95% Monte Carlo intervals.
+
+        The columns are the swept parameters, ``quantity``, ``estimate``, ``low`` and ``high``.
+        """
+        from analysis.documents.tables import varied
+
+        table = self.table
+        parts = [
+            varied(table).assign(
+                quantity=name, estimate=table[name], low=table[f"{name}_low"], high=table[f"{name}_high"]
+            )
+            for name in COLUMNS
+        ]
+        return pd.concat(parts, ignore_index=True)
+
+    def _span(self, name: str) -> str:
+        """Return the range of a share over the design points, in words."""
+        return " to ".join(dict.fromkeys(f"{share:.0%}" for share in self.table[name].agg(["min", "max"])))
+
+    @property
+    def _finding(self) -> str:
+        return f"{self._span('agreed')} of the simulated talks reach an agreement"
+
+    def answer(self) -> Answer:
+        """Return how often talks agree and how many packages each side accepts, by design point."""
+        from analysis.documents.tables import place_text, varied
+
+        sentences = [f"Across the design points, {self._finding}."]
+        if self.table["accepts_ukraine_with_response"].notna().any():
+            sentences.append(
+                f"Ukraine prefers {self._span('accepts_ukraine_with_response')} of the packages with an agreed "
+                f"response to war, and Russia {self._span('accepts_russia_with_response')}."
+            )
+        return Answer(
+            self.study.question or self.study.title,
+            sentences,
+            [",\n".join(varied(self.table).columns), *COLUMNS.values()],
+            [
+                [place_text(row), *(_in_percent(row, name) for name in COLUMNS)]
+                for row in self.table.to_dict("records")
+            ],
+            [
+                f"{self.study.runs:,} negotiations per row, seed {self.study.seed}. "
+                "Brackets are 95% Monte Carlo intervals.",
+                "Packages are those with an agreed response. The change is against talks without any guarantee.",
+                "Package values are at fixed parameters and precomputed where available; intervals omit their error.",
+            ],
+        )
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the shares of the printed table against the swept parameter, and return the axes."""
+        from analysis.figures.talks import plot_agreement
+
+        return plot_agreement(axes_or_new(ax), self.table, self._finding, self.study.figure.x_label)
+
+
+def _in_percent(row: Mapping[Any, Any], name: str) -> str:
+    value, low, high = (100 * row[key] for key in (name, f"{name}_low", f"{name}_high"))
+    return estimated(value, low, high, 0)

@@ -1,0 +1,201 @@
+"""Simulate one negotiation, or run a study of many."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import ExitStack, contextmanager, nullcontext
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import mesa  # noqa: F401 - first, since it searches all modules that are loaded
+
+from analysis.talks.results import Negotiation, TalksResults
+from api.errors import names_arguments
+from api.running import check_outcomes
+from environment.errors import BadInput, nearest
+from environment.plain_values import plain_arguments, plain_settings, whole_number
+from experiments.progress import bar
+from experiments.talks import shipped
+from experiments.talks.engine import ENGINES, OUTCOMES, course, prepare
+from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, resolve_talks
+from experiments.talks.worth import Told, Worth
+from experiments.warmup import warm
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+    from experiments.study import Study
+
+__all__ = ["Negotiation", "TalksResults", "sweep_talks", "talks"]
+
+
+@names_arguments
+@plain_arguments
+def talks(
+    scenario: str | Path = "baseline",
+    settings: Mapping[str, Any] | None = None,
+    *,
+    without_guarantees: bool = False,
+    days: float | None = None,
+    seed: int = 1,
+    replication: int = 0,
+    engine: str | None = None,
+    progress: bool = True,
+    **keywords: Any,
+) -> Negotiation:
+    """Simulate one negotiation between Russia and Ukraine, and the cease-fires that follow it.
+
+    The parties value each package of terms by simulated cease-fires at fixed parameters. These values are precomputed
+    for the default settings. For other settings they are simulated once, which can take minutes, and then cached.
+
+    Parameters
+    ----------
+    scenario : str or Path
+        The scenario of the cease-fires: a built-in name or a TOML file.
+    settings : mapping, optional
+        Parameters of the talks and of the cease-fires by key, such as ``{"talks.protocol": "alternating"}``.
+    without_guarantees : bool
+        Take every guarantee with an agreed response off the table.
+    days : float, optional
+        The simulated period in days. The default is three years.
+    seed, replication : int
+        They choose the random numbers.
+    engine : {"compiled", "mesa"}, optional
+        The engine that runs the cease-fires. Both give the same result.
+    progress : bool
+        Whether to show progress on standard error while package values are simulated.
+    **keywords
+        Further settings, such as ``reliability=0.9``; they take precedence over `settings`.
+
+    Returns
+    -------
+    Negotiation
+
+    Raises
+    ------
+    BadInput
+        If a name, key or value cannot be used.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> small = {"talks.on_the_table": "guarantee", "table.guarantee": "observe-only|multi-tier", "worth.runs": 8}
+    >>> negotiation = ceasefire.talks(settings=small, days=60, progress=False)
+    >>> negotiation.summary().columns.tolist(), negotiation.package_values
+    (['Russia', 'Ukraine', 'both'], 'simulated')
+    """
+    engine = _checked_engine(engine)
+    seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
+    framework = WITHOUT_GUARANTEE if without_guarantees else "multi-tier"
+    setting = resolve_talks(framework, str(scenario), plain_settings(settings) | keywords, days)
+    warm()
+    with progress_bar() if progress else nullcontext() as told:
+        worth = prepare(setting, told)
+    negotiation = course(setting, seed, replication, engine)
+    return Negotiation(setting, worth, negotiation, seed, replication, _origin(worth))
+
+
+def _origin(worth: Worth) -> str:
+    """Return whether the package values at the start of the talks are precomputed."""
+    found = [
+        shipped.find(worth.key(code, times)) is not None for code in worth.codes for times in set(worth.times)
+    ]
+    return "precomputed" if all(found) else "partly precomputed" if any(found) else "simulated"
+
+
+def sweep_talks(
+    study: Study,
+    *,
+    out: str | Path | None = None,
+    workers: int | None = None,
+    resume: bool = False,
+    cluster: str | None = None,
+    engine: str | None = None,
+    progress: bool = True,
+) -> TalksResults:
+    """Run a study of talks into a results folder and return its results. `ceasefire.sweep` calls this.
+
+    Parameters
+    ----------
+    study : Study
+        A study of kind ``"talks"``.
+    out, workers, resume, cluster, engine, progress
+        As for `ceasefire.sweep`.
+
+    Returns
+    -------
+    TalksResults
+        Its ``failed`` counts the negotiations that failed; all others are stored.
+
+    Raises
+    ------
+    BadInput
+        If the study, the engine or the folder cannot be used. Nothing is written then.
+    """
+    from analysis.talks.conclusion import conclude_talks
+    from experiments.design import build_design
+    from experiments.folder import check_folder
+    from experiments.sweep import default_folder, run_sweep
+
+    simulate = ENGINES[_checked_engine(engine)]
+    _check_study(study)
+    design = build_design(study, resolve_talks)  # type: ignore[arg-type]
+    folder = Path(out) if out else default_folder(study, resume)
+    check_folder(folder, resume)  # before package values are simulated, which can take minutes
+    warm()
+    _simulate_package_values([point.scenario for point in design.points], progress)  # type: ignore[misc]
+    concluded: list[tuple[Study, pd.DataFrame, int]] = []
+    run_sweep(
+        study,
+        folder,
+        workers=workers,
+        progress=progress,
+        resume=resume,
+        finish=lambda held: concluded.append(conclude_talks(held)),
+        simulate=simulate,
+        resolve=resolve_talks,  # type: ignore[arg-type]
+        cluster=cluster,
+    )
+    return TalksResults(folder, concluded[0])
+
+
+def _checked_engine(engine: str | None) -> str:
+    if engine is not None and engine not in [*ENGINES]:
+        raise BadInput("engine", engine, " or ".join(ENGINES), nearest=nearest(str(engine), ENGINES))
+    return engine or "compiled"
+
+
+def _check_study(study: Study) -> None:
+    if study.precision:
+        raise BadInput(
+            "--precision", study.precision, "nothing: a study of the talks has a fixed number of runs"
+        )
+    check_outcomes(study, OUTCOMES)
+    if study.arms != ("full",):
+        raise BadInput("arms", list(study.arms), 'arms = ["full"]: talks have no other', where=study.name)
+
+
+def _simulate_package_values(settings: Sequence[Setting], progress: bool) -> None:
+    """Simulate the package values of each design point on all cores. Workers then read them from the cache."""
+    with progress_bar() if progress else nullcontext(lambda done, of: None) as told:
+        total = len(settings)
+        for number, setting in enumerate(settings):
+            prepare(setting, lambda done, of, number=number: told(number * of + done, total * of))  # type: ignore[misc]
+
+
+@contextmanager
+def progress_bar() -> Iterator[Told]:
+    """Yield a callback that shows progress on standard error if simulating package values takes time."""
+    with ExitStack() as stack:
+
+        @cache
+        def opened() -> Any:
+            return stack.enter_context(bar(0, "simulating what packages are worth", "cease-fire", quiet=1.0))
+
+        def update(done: int, of: int) -> None:
+            shown = opened()  # where everything is stored, nothing is reported and no bar appears
+            shown.total = of
+            shown.update(done - shown.n)
+
+        yield update
