@@ -1,4 +1,7 @@
-"""Mesa's batch_run: every combination of parameters with every seed, as a data frame."""
+"""Mesa's batch_run: every combination of parameters with every seed, as a data frame.
+
+Each seed draws its own calibrated parameter set, which the column ``parameter_set`` names.
+"""
 
 import pandas as pd
 from mesa import batch_run

@@ -11,9 +11,10 @@ problem = {"num_vars": 3, "names": KEYS, "bounds": [[0, 1], [3, 48], [2, 4]]}
 
 
 def violence(point):
-    """Mean over the same eight random cease-fires at every point."""
+    """Return the mean over the same eight cease-fires at every point, with the other parameters fixed."""
     settings = dict(zip(KEYS, point, strict=True))
-    return np.mean([CeasefireModel(days=90, seed=seed, **settings).run()["violence"] for seed in range(8)])
+    models = (CeasefireModel(days=90, seed=seed, fixed_parameters=True, **settings) for seed in range(8))
+    return np.mean([model.run()["violence"] for model in models])
 
 
 points = sample.sample(problem, 4, seed=1)

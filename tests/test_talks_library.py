@@ -10,6 +10,7 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from api import talks as api_talks
+from environment.log import TALKS_ENDINGS
 from experiments.talks.course import Course
 from tests.command_line import printed
 from tests.test_talks_command import SMALL, talks, tiny
@@ -35,16 +36,14 @@ def test_a_negotiation_tabulates_and_plots(agreed):
     said = agreed.to_dict()
     assert agreed.summary().loc["with the plan"].to_dict() == said["acceptance_on_same_terms"]["plan"]
     assert agreed.summary().loc["all", "both"] == said["zone"]["share"]
-    assert len(agreed.terms) == 2 and all(option in repr(agreed) for option in agreed.terms["agreed"])
+    assert len(agreed.terms) == 3 and all(option in repr(agreed) for option in agreed.terms["agreed"])
     ax = Figure().subplots()
     assert agreed.plot(ax) is ax and ax.get_title("left").startswith(f"{said['zone']['size']} of 4 packages")
 
 
 def test_without_an_agreement_the_table_shows_what_each_side_accepts(agreed):
-    failed = replace(
-        agreed, course=Course(meetings=[replace(agreed.course.meetings[0], outcome=1, agreed=-1)])
-    )
-    failed.course.values = agreed.course.values
+    first = replace(agreed.course.meetings[0], outcome=TALKS_ENDINGS.index("deadline"), agreed=-1)
+    failed = replace(agreed, course=Course(agreed.course.values, [first]))
     assert failed.terms.empty and "do not agree" in repr(failed)
     assert failed.answer().rows[0] == ("all", *(f"{share:.1%}" for share in failed.summary().loc["all"]))
 
