@@ -216,7 +216,7 @@ def test_survival_curves_pass_through_the_estimates(size: int, hazard: float) ->
         curve.share for curve in ended.values()
     ) == pytest.approx(1)
     for curve in ended.values():
-        assert (np.diff(curve.share) >= -1e-12).all()
+        assert (np.diff(curve.share) >= -1e-12).all() and curve.high[0] == curve.high.min()
         assert (curve.low <= curve.share + 1e-12).all() and (curve.share <= curve.high + 1e-12).all()
 
 

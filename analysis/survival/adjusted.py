@@ -81,7 +81,15 @@ def adjusted_curves(arm: Arm, days: Floats) -> dict[str, Band]:
                 low[place], high[place] = found.low, found.high
     if too_few_blocks(blocks):
         return {name: (share, share * math.nan, share * math.nan) for name, (share, _, _) in bands.items()}
-    return bands
+    return {name: _narrowed_at_start(*band) for name, band in bands.items()}
+
+
+def _narrowed_at_start(share: Floats, low: Floats, high: Floats) -> Band:
+    """Narrow the band before a curve's first step to the narrowest later one, which also bounds a monotone curve."""
+    flat = share == share[0]
+    if share[0] > 0.5:
+        return share, np.where(flat, np.fmax.reduce(low), low), high
+    return share, low, np.where(flat, np.fmin.reduce(high), high)
 
 
 def _jackknife_means(arm: Arm, groups: np.ndarray, days: Floats, periods: int) -> _Means:
@@ -99,7 +107,7 @@ def _jackknife_means(arm: Arm, groups: np.ndarray, days: Floats, periods: int) -
     counts = np.zeros((len(sizes), periods, len(CAUSES), len(days)))
     for k, cause in enumerate(CAUSES):
         ended = arm.ended(cause) > 0
-        np.add.at(counts, (groups[ended], period[ended], k, place[ended]), 1.0)
+        np.add.at(counts[:, :, k], (groups[ended], period[ended], place[ended]), 1.0)
     if YEAR_RESIDUAL in arm.runs:
         holds, lasts, war = (QUANTITIES[key].amount(arm) for key in (HOLDS, LASTS, WAR_BY))
     else:
