@@ -82,7 +82,7 @@ def __getattr__(name: str) -> Any:
     """Load a public name at its first use, so that ``import ceasefire`` and ``--help`` stay fast."""
     if name not in __all__:
         raise AttributeError(f"module 'ceasefire' has no attribute {name!r}")
-    return getattr(load_module(_PLACES.get(name, "commands.interface")), name)
+    return getattr(load_module(_PLACES[name]), name)
 
 
 def __dir__() -> list[str]:

@@ -21,8 +21,6 @@ if TYPE_CHECKING:
     from analysis.results import Results
 
 PLAN = "multi-tier"
-PARTIES = ("russia", "ukraine")
-"""Keywords that name a party's decision rule, as in `CeasefireModel`."""
 
 
 @names_arguments
@@ -229,14 +227,15 @@ def check_complete(folder: Path, failed: int) -> Path:
 
 
 def _settings(settings: Mapping[str, Any] | None, keywords: Mapping[str, Any]) -> dict[str, Any]:
-    given = plain_settings(settings) | dict(keywords)
-    for key, value in given.items():
-        if isinstance(value, type):
-            allowed = (
-                "a built-in rule, or 'FILE.py:CLASS' with engine=\"mesa\"; worker processes load the file"
-            )
-            raise BadInput(key, value.__qualname__, allowed)
-    return {f"rules.{key}" if key in PARTIES else key: value for key, value in given.items()}
+    from experiments.keywords import split_keywords
+
+    given, classes = split_keywords(plain_settings(settings) | dict(keywords))
+    for role, party in classes.items():
+        allowed = (
+            "a built-in rule, or 'FILE.py:CLASS' with engine=\"mesa\", because worker processes load the file"
+        )
+        raise BadInput(str(role), party.__qualname__, allowed)
+    return given
 
 
 def _count(name: str, value: object) -> int | None:
