@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import os
 import shutil
-import tempfile
+import uuid
 from collections.abc import Collection, Mapping
 from pathlib import Path
 
 from environment.errors import BadInput
+from environment.platforms import flush_folder, move
 from experiments.copied_files import is_system_file
-from experiments.folder import move, sync
 
 
 def refuse_others(out: Path, names: Collection[str] | None, allowed: str) -> None:
@@ -58,7 +58,8 @@ def place_whole(target: Path, files: Mapping[str, bytes], beside: Path, prefix: 
         Of the name of the folder aside.
     """
     beside.mkdir(parents=True, exist_ok=True)
-    aside = Path(tempfile.mkdtemp(prefix=prefix, dir=beside))
+    aside = beside / f"{prefix}{uuid.uuid4().hex[:8]}"
+    aside.mkdir()  # not mkdtemp: on Windows the files would inherit its access for the owner only
     try:
         new, old = aside / "new", aside / "old"
         for name, data in files.items():
@@ -76,6 +77,6 @@ def place_whole(target: Path, files: Mapping[str, bytes], beside: Path, prefix: 
             if old.exists():
                 move(old, target)
             raise
-        sync(target.absolute().parent)
+        flush_folder(target.absolute().parent)
     finally:
         shutil.rmtree(aside, ignore_errors=True)

@@ -8,7 +8,6 @@ are stored whole, follow from the design alone: never from the number of workers
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -16,6 +15,7 @@ from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import CeasefireError
+from environment.platforms import shell_join
 from experiments.progress import if_long
 from experiments.sampling import check_digest
 from experiments.study import NESTED, Study, Value
@@ -361,7 +361,7 @@ def run_again(study: Study, framework: str, settings: Mapping[str, Any], seed: i
         parts += ["--days", repr(study.days).removesuffix(".0")]
     for key, value in settings.items():
         parts += ["--set", f"{key}={_format_value(value)}"]
-    return shlex.join([*parts, "--seed", str(seed)])
+    return shell_join([*parts, "--seed", str(seed)])
 
 
 def _ladder(study: Study) -> list[str]:

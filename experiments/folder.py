@@ -17,11 +17,13 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self
 
 from filelock import FileLock, Timeout, lock_descriptor
 
 from environment.errors import BadInput, CeasefireError, FolderInUse
+from environment.package_names import former_names
+from environment.platforms import can_remove_open_files, flush_folder, move
 from experiments.copied_files import contents, is_system_file, original_bytes
 from experiments.identity import is_reproducible
 from experiments.study import Study
@@ -78,7 +80,7 @@ class Lease:
         return self
 
     def __exit__(self, *_: object) -> None:
-        if os.name == "posix":
+        if can_remove_open_files():
             self._path.unlink(missing_ok=True)  # while it is ours; a waiting process notices
         self._lock.release()
 
@@ -282,9 +284,6 @@ SUBFOLDERS = (TEMPORARY, RUNS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
 BEGINNING = {LEASE, LEDGER, TEMPORARY, RUNS, "study.toml", "provenance.json", "points.csv"}
 
 
-RETRY_SECONDS = 5.0  # that a refused rename is tried again
-
-
 def free_folder(study: Study, seed: int, root: Path = Path("results")) -> Path:
     """The default results folder of a study: the first of its names that is not taken."""
     return next(path for path in _names(study, seed, root) if not os.path.lexists(path))
@@ -421,7 +420,7 @@ def make_subfolders(folder: Path) -> None:
             shutil.rmtree(path)
         else:
             path.unlink(missing_ok=True)
-    sync(folder)
+    flush_folder(folder)
 
 
 def write_atomically(folder: Path, name: str, data: bytes) -> str:
@@ -447,24 +446,8 @@ def write_atomically(folder: Path, name: str, data: bytes) -> str:
         with suppress(OSError):
             aside.unlink(missing_ok=True)
         raise
-    sync(target.parent)
+    flush_folder(target.parent)
     return hashlib.sha256(data).hexdigest()
-
-
-def move(source: Path, target: Path) -> None:
-    """Rename a file (replacing another) or a folder; retries for some seconds if this is denied.
-
-    Windows refuses it while another program has the file open: one that looks for viruses or synchronises folders.
-    """
-    last = time.monotonic() + RETRY_SECONDS
-    while True:
-        try:
-            os.replace(source, target)
-            return
-        except PermissionError:
-            if time.monotonic() > last:
-                raise
-            time.sleep(0.05)
 
 
 def store_file(folder: Path, name: str, data: bytes) -> None:
@@ -487,11 +470,5 @@ def store_files(folder: Path, files: Mapping[str, bytes]) -> None:
         append_entry(folder, name, 0, write_atomically(folder, name, data))
 
 
-def sync(folder: Path) -> None:
-    """Make a rename durable: on POSIX the folder itself must be flushed."""
-    if os.name == "posix":
-        handle = os.open(folder, os.O_RDONLY)
-        try:
-            os.fsync(handle)
-        finally:
-            os.close(handle)
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -17,9 +17,9 @@ from typing import Any
 
 import platformdirs
 
+from environment.platforms import move
 from environment.sources import ROOT, files_digest
 from experiments.cluster import CODE
-from experiments.folder import move
 
 SOURCES = [path for folder in ("analysis", "page") for path in sorted((ROOT / folder).rglob("*.py"))]
 DIGEST = hashlib.sha256((CODE + files_digest(SOURCES)).encode()).hexdigest()

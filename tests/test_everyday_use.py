@@ -176,7 +176,7 @@ def test_a_refused_rename_is_tried_again_and_given_up_after_some_seconds(tmp_pat
     refusing(2, monkeypatch)
     write_atomically(tmp_path, "runs/a", b"text")
     assert (tmp_path / "runs" / "a").read_bytes() == b"text"
-    monkeypatch.setattr("experiments.folder.RETRY_SECONDS", 0.1)
+    monkeypatch.setattr("environment.platforms.RETRY_SECONDS", 0.1)
     refusing(10**6, monkeypatch)
     with pytest.raises(PermissionError):
         write_atomically(tmp_path, "runs/b", b"text")

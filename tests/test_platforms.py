@@ -28,6 +28,7 @@ from environment import platforms
 from environment.errors import BadInput, how_to_install
 from environment.platforms import MACOS, WINDOWS, shell_join, shell_quote, shell_split
 from experiments import cluster, workers
+from experiments.folder import Lease, is_locked
 from tests.command_line import ROOT, ceasefire, python
 from tests.processes import await_that, start
 
@@ -114,6 +115,12 @@ def test_a_share_that_cannot_flush_folders_is_accepted_but_a_disk_error_is_not(t
     monkeypatch.setattr(os, "fsync", failing(errno.EIO))
     with pytest.raises(OSError, match=os.strerror(errno.EIO)):
         platforms.flush_folder(tmp_path)
+
+
+def test_windows_does_not_delete_the_open_lock_file(windows, tmp_path, monkeypatch):
+    with Lease(tmp_path):
+        monkeypatch.setattr(Path, "unlink", failing(errno.EACCES))
+    assert not is_locked(tmp_path)
 
 
 def test_a_protected_windows_folder_is_refused_before_the_work(windows, tmp_path, monkeypatch):

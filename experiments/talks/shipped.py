@@ -21,8 +21,8 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
+from environment.platforms import move
 from environment.sources import rule_sources, source_text
-from experiments.folder import move
 from experiments.identity import SEMANTICS
 from experiments.progress import bar
 from experiments.talks.additive_outcomes import Rates, Summary, Times, summarise

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import shlex
 import tomllib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -31,6 +30,7 @@ from environment.compiler.kernel import ROOT
 from environment.errors import CeasefireError
 from environment.framework_text import clauses
 from environment.frameworks import Framework
+from environment.platforms import shell_join
 from experiments.copied_files import original_bytes
 from experiments.identity import UKRAINE_APART, describe_model_version, is_reproducible
 from experiments.study import Study
@@ -239,7 +239,7 @@ def _again(data: ReportData, tables: Sequence[Table]) -> Iterator[tuple[str, str
     names = {cell.number for table in tables[:1] for row in table.rows[-1:] for cell in row}
     example = next((number for table in tables[:1] for number in table.numbers if number.name in names), None)
     if example is not None:
-        trace = shlex.join(["ceasefire", "trace", example.name])
+        trace = shell_join(["ceasefire", "trace", example.name])
         yield "Where a number comes from, and whether it still holds", trace
         single = [command for command in example.replay if command.endswith(f"--replication {K}")]
         if single:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -20,6 +19,7 @@ from analysis.likely import Gain
 from analysis.quantities import complete_in_all
 from analysis.talks.agreement import talks_rows
 from environment.errors import CeasefireError, RunFailed
+from environment.platforms import shell_join
 from experiments.design import FULL, OBSERVE_ONLY, Design, build_design, replay, run_again, typed_arm
 from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS
 from experiments.identity import is_reproducible
@@ -72,7 +72,7 @@ class ReplayCommands:
 def replay_commands(stored: ResultsFolder) -> ReplayCommands:
     """The commands of a results folder."""
     if not is_reproducible(stored.provenance):
-        return ReplayCommands("", shlex.join(["ceasefire", "report", "DIR"]), {}, None)
+        return ReplayCommands("", shell_join(["ceasefire", "report", "DIR"]), {}, None)
     few = len(stored.groups) <= MOST_RESOLVED and not stored.sampled
     design = _same_design(stored) if few else None
     if design is not None:
@@ -81,7 +81,7 @@ def replay_commands(stored: ResultsFolder) -> ReplayCommands:
         runs = {} if stored.sampled else dict(_from_study(stored))
     sweep = sweep_again(stored.study)
     folder = "DIR" if sweep == FROM_FILE else f"results/{stored.study.name}-seed{stored.seed}"
-    report = shlex.join(["ceasefire", "report", folder])
+    report = shell_join(["ceasefire", "report", folder])
     return ReplayCommands(sweep, report, runs, design, few and design is None)
 
 
@@ -99,7 +99,7 @@ def sweep_again(study: Study) -> str:
     words += ["--precision", f"{study.precision:g}"] if study.precision else []
     for key, value in more.items():
         words += ["--set", f"{key}={value}"]
-    return shlex.join(words)
+    return shell_join(words)
 
 
 def _same_design(stored: ResultsFolder) -> Design | None:
