@@ -8,7 +8,6 @@ the pieces of work that are stored whole, follow from the design alone, never fr
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
@@ -16,6 +15,7 @@ from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import CeasefireError
+from environment.platforms import shell_join
 from experiments.folder import UKRAINE_ALONE
 from experiments.parameter_sets import calibrated_digest
 from experiments.progress import if_long
@@ -436,7 +436,7 @@ def run_again(study: Study, framework: str, settings: Mapping[str, Any], seed: i
         parts += ["--set", f"{key}={_format_value(value)}"]
     if study.fixed_parameters and study.kind != "talks":
         parts.append("--fixed-parameters")
-    return shlex.join([*parts, "--seed", str(seed)])
+    return shell_join([*parts, "--seed", str(seed)])
 
 
 def _ladder(study: Study) -> list[str]:

@@ -15,6 +15,7 @@ import pandas as pd
 import pytest
 from toy_engines import interacting, resolve
 
+from analysis.sensitivity.conclusion import Concluded, _regions, conclude_sampled
 from analysis.sensitivity.outputs import Outputs, outputs, relative
 from analysis.sensitivity.over_draws import clustered_fall, spread
 from analysis.sensitivity.regions import (
@@ -26,7 +27,7 @@ from analysis.sensitivity.regions import (
     reversal_lines,
     reversals,
 )
-from commands.sweep_sampled import Concluded, _regions, band_line, conclude_sampled, print_sampled
+from commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
 from experiments.plan import read_points
 from experiments.store import inspect_folder, load
