@@ -180,7 +180,7 @@ def validation() -> Cost:
             else:
                 [*map(patterns.record_run, group)]
 
-    from commands.validate import PATTERN_DRAWS
+    from commands.validate import PATTERN_DRAWS  # type: ignore[attr-defined]
 
     years = [PATTERN_DRAWS * 3.0 * (runs // 10 + runs // 4)]
     took = 30 * seconds(default_point)

@@ -30,10 +30,10 @@ from commands.stopping import guarded
 from environment.package_names import VERSION
 
 COMMANDS = {
-    "Simulate": ("run", "sweep", "compare", "talks"),
-    "Analyse": ("effects", "solve", "design", "validate", "predict", "calibrate"),
-    "Publish": ("brief", "report", "trace", "findings", "paper", "verify"),
-    "Set up": ("frameworks", "app", "compile"),
+    "Everyday commands": ("compare", "run", "sweep", "talks", "app", "frameworks"),
+    "Analyse and report": ("effects", "report", "brief", "trace", "verify"),
+    "Solve and test the model": ("solve", "design", "validate", "predict"),
+    "For maintainers": ("calibrate", "findings", "paper", "compile"),
 }
 YOUNG_OBJECTS = 20_000
 """New objects between two collections of garbage."""
@@ -72,10 +72,10 @@ def main() -> None:
 
     \b
     First steps:
-      ceasefire run                    one cease-fire, and why it ended as it did
-      ceasefire compare multi-tier     what the partners add, what the whole plan adds, and the price
-      ceasefire sweep reliability      how reliable must partners be?
-      ceasefire app                    the same in a browser
+      ceasefire compare multi-tier     How many cease-fires last a year under the plan?
+      ceasefire sweep reliability      How reliable must Ukraine's partners be?
+      ceasefire run                    Simulate one cease-fire and explain how it ended.
+      ceasefire app                    Explore the model in a browser.
 
     `ceasefire COMMAND --help` describes a command.
     """
@@ -461,6 +461,7 @@ def trace(**options: Any) -> None:
 @option("--unseen", help="Additional sets, to check the surrogate.", type=IntRange(20, 10_000), default=120)
 @workers_option
 @seed_option
+@option("--all", "everything", help="Also print the fitted patterns and the diagnostics.", is_flag=True)
 @format_option
 @guarded
 def calibrate(**options: Any) -> None:
@@ -510,6 +511,7 @@ def calibrate(**options: Any) -> None:
 @setting
 @workers_option
 @seed_option
+@option("--all", "everything", help="Print every table and note.", is_flag=True)
 @format_option
 @guarded
 def validate(**options: Any) -> None:
@@ -603,12 +605,17 @@ def predict(**options: Any) -> None:
 @option("--out", help="Write policies, results and figures/ into this folder.", metavar="DIR")
 @setting
 @seed_option
+@option(
+    "--details",
+    help="Print the policy, its loopholes and all checks. Implied by --game and --elsewhere.",
+    is_flag=True,
+)
 @format_option
 @guarded
 def solve(**options: Any) -> None:
     """Compute the optimal violator of a framework.
 
-    Prints what the framework leaves to exploit, the optimal policy in words, and loopholes.
+    Prints what that violator gains under the framework and under monitoring only.
     """
     from commands.solve import solve_command
 
@@ -659,6 +666,12 @@ def solve(**options: Any) -> None:
 @setting
 @workers_option
 @seed_option
+@option(
+    "--all",
+    "everything",
+    help="Print the Pareto front, single changes and the proposed clauses.",
+    is_flag=True,
+)
 @format_option
 @guarded
 def design(**options: Any) -> None:

@@ -6,13 +6,12 @@ import json
 import math
 from collections.abc import Mapping, Sequence
 from datetime import date
+from functools import partial
 from pathlib import Path
 from typing import Any
 
 from analysis.documents.tables import text_table
-from analysis.evidence.comparison import date_of, date_text
-from analysis.evidence.event_files import read_events_file
-from analysis.evidence.events import interpret_events
+from analysis.evidence.comparison import date_text
 from analysis.evidence.prediction import (
     FILE,
     FINDINGS,
@@ -25,22 +24,16 @@ from analysis.evidence.prediction import (
     Observed,
     Prediction,
     case_of,
-    measured,
-    observe,
-    predict,
     stored,
-    tasks,
 )
+from api.prediction import BATCHES_AT_ONCE, observe_file, simulate_prediction
 from commands.options import check_out
 from commands.workers import shared
 from environment.errors import BadInput
 from environment.formatting import listed
 from environment.toml_files import user_path
-from experiments.progress import counted
-from experiments.sampling import spaced_draws
-from experiments.warmup import warm
 
-DRAWS, PAGE_FILE = 250, "prediction.md"
+PAGE_FILE = "prediction.md"
 
 
 def predict_command(
@@ -68,28 +61,17 @@ def predict_command(
         return
     if start is None:
         raise BadInput("--from", "nothing", "the first day of the cease-fire, e.g. --from 2027-03-01")
-    first, last = date_of("first day", start), date_of("last day", end) if end else None
-    events = interpret_events(read_events_file(file), first, country)
-    notes = [f"{events.violations:,} violations from {events.first} to {events.last}", *events.notes]
-    if last and last > events.last:
-        notes.append("the days after the last event count as quiet")
-    print(comparison(prediction, observe(events, first, last), notes))
+    print(comparison(prediction, *observe_file(file, start, end, country)))
 
 
 def _make(folder: Path, runs: int, workers: int | None, seed: int) -> None:
-    """Simulate a prediction of today. An earlier one is never replaced: it is the record."""
+    """Simulate and write a new prediction. An existing one is a record, and is never replaced."""
     if (folder / FILE.name).exists() or (folder / PAGE_FILE).exists():
         raise BadInput(
             "--out", str(folder), "a folder without a prediction, since one that was made must stay"
         )
-    draws = spaced_draws(min(DRAWS, runs))
-    each = runs // len(draws)
-    todo = tasks(draws, each, seed)
-    with shared("predict", workers) as crew:
-        warm()
-        groups = counted(crew.map(measured, todo, chunksize=4), len(todo), "predicting", "batch")
-        rows = [row for group in groups for row in group]
-    prediction = predict(rows, each * len(draws), len(draws), seed, date.today())
+    with shared("predict", workers) as pool:
+        prediction = simulate_prediction(runs, seed, partial(pool.map, chunksize=BATCHES_AT_ONCE))
     folder.mkdir(parents=True, exist_ok=True)
     for name, text in ((FILE.name, json.dumps(prediction) + "\n"), (PAGE_FILE, page(prediction))):
         (folder / name).write_text(text, encoding="utf-8", newline="\n")

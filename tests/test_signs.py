@@ -169,7 +169,7 @@ def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path
 
 def test_without_a_file_the_shipped_list_is_judged(monkeypatch):
     assert load_signs(str(FILE)) == signs()
-    monkeypatch.setattr("commands.validate.signs", lambda: signs()[:1])
+    monkeypatch.setattr("api.validate.signs", lambda: signs()[:1])
     done = ceasefire("validate", "--signs", "--runs", "2", "--workers", "1", "--format", "json")
     assert {row["name"] for row in json.loads(done.stdout)["signs"]} == {signs()[0].name}
 

@@ -448,7 +448,9 @@ def unlabelled(monkeypatch):
 
 @pytest.mark.usefixtures("svg_only", "unlabelled")
 def test_the_command_tells_and_leaves_files_the_same_every_time(tmp_path):
-    told_of = [invoke(*SMALL, "--draws", "2", "--out", str(tmp_path / name)) for name in ("one", "two")]
+    told_of = [
+        invoke(*SMALL, "--all", "--draws", "2", "--out", str(tmp_path / name)) for name in ("one", "two")
+    ]
     assert told_of[0].exit_code == 0, told_of[0].output
     for words in (
         "The front",

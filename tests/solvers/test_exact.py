@@ -463,7 +463,7 @@ def test_the_command_says_value_policy_regret_and_what_it_rests_on(tmp_path):
         "solve --framework article-5 --runs 40 --seed 2 --tolerance 20 --set opportunities.value_points=1 "
         "--set readiness.wear=0.0 --set readiness.initial=1.0 --set cohesion.fatigue_highest=0.0"
     )
-    text = printed(*words.split())
+    text = printed(*words.split(), "--details")
     for part in (
         "units of utility a year",
         "Policy of the optimal violator",

@@ -9,7 +9,7 @@ import pytest
 from click.testing import Result
 
 from agents.policy import load
-from commands import solve
+from api import solve
 from environment.frameworks import DATA
 from tests.command_line import ceasefire
 

@@ -276,6 +276,7 @@ class SolvedFramework:
     game: dict[str, Any] | None  # the game with strategic responders
     game_sentences: list[str]
     digest: str
+    game_tree: str = ""  # that game in Gambit's format
 
 
 def as_json(solved: SolvedFramework) -> dict[str, Any]:

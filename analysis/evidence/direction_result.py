@@ -1,0 +1,145 @@
+"""The result of ``ceasefire.validate("directions")``: directional tests of theoretical predictions."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+
+from analysis.answer import Answer, Result
+from analysis.documents.tables import csv_text, json_rows, write_copies
+from analysis.evidence.signs import ABSENT, AGAIN, DIVIDED, NOTHING, RIGHT, UNCLEAR, WRONG, signs_text
+from environment.formatting import fixed, listed
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+FILE = "signs.csv"
+SHOWN = 12
+"""Most tests in the printed table and the plot."""
+ORDER = (WRONG, ABSENT, UNCLEAR, RIGHT, NOTHING, DIVIDED)
+"""Verdicts, starting with those that need attention."""
+OTHERS = {
+    UNCLEAR: "no clear effect",
+    NOTHING: "too little left to deter",
+    DIVIDED: "no expected direction",
+    ABSENT: "an unknown setting",
+}
+INCENTIVES = {"marginally": "calibrated", "strongly": "high", "": "as set"}
+
+
+@dataclass(frozen=True, repr=False)
+class DirectionValidation(Result):
+    """Tests of whether each setting moves the model in the direction that theory expects.
+
+    Attributes
+    ----------
+    table : DataFrame
+        One row for each prediction and type of violator, with its settings, source, result and verdict.
+    pairs, seed : int
+        The most paired runs of a first test, and the seed.
+    file : str or None
+        The user's file of predictions, or None for the built-in ones.
+    """
+
+    table: pd.DataFrame
+    pairs: int
+    seed: int
+    file: str | None = None
+
+    @property
+    def failures(self) -> pd.DataFrame:
+        """The rows of `table` whose effect is significant in the wrong direction."""
+        return self.table[self.table["verdict"] == WRONG]
+
+    def summary(self) -> pd.DataFrame:
+        """Return each test's mean paired `difference` with its 95% interval and `verdict`, failures first."""
+        columns = ["name", "violator", "expected", "difference", "low", "high", "verdict"]
+        ordered = self.table.sort_values(
+            "verdict", key=lambda verdicts: verdicts.map(ORDER.index), kind="stable"
+        )
+        return ordered[columns].rename(columns={"name": "prediction"}).reset_index(drop=True)
+
+    def answer(self) -> Answer:
+        """Return how many tests agree with theory, with a row for those that need attention most."""
+        table, counts = self.summary(), self.table["verdict"].value_counts()
+        others = [f"{words} ({counts[verdict]})" for verdict, words in OTHERS.items() if verdict in counts]
+        rows = [
+            [
+                row["prediction"],
+                INCENTIVES[row["violator"]],
+                row["expected"],
+                _difference(row),
+                row["verdict"],
+            ]
+            for row in table.head(SHOWN).to_dict("records")
+        ]
+        notes = [
+            f"Fixed parameters, up to {self.pairs:,} paired runs, seed {self.seed}. A failure is confirmed on up to "
+            f"{AGAIN * self.pairs:,} new pairs.",
+            "Each prediction has its own outcome and unit. Tests that stop early may overstate a difference.",
+        ]
+        if len(table) > SHOWN:
+            notes.append(
+                f"The table shows {SHOWN} of {len(table)} tests, with failures and unclear results first."
+            )
+        return Answer(
+            "Does each setting move the model in the direction that theory expects?",
+            [f"{self._finding()}.", *([f"The rest have {listed(others, 'or')}."] if others else [])],
+            ["Prediction", "Russia's\nincentive", "Expected", "Difference\n(95% interval)", "Verdict"],
+            rows,
+            notes,
+        )
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the differences of the printed table, each on its own scale, and return the axes."""
+        from analysis.figures.frame import BLUE, GREY, RED
+        from analysis.figures.result_axes import finish, label_row, row_axes
+
+        rows = self.summary().head(SHOWN).to_dict("records")
+        axes = row_axes(ax, [f"{row['prediction']} ({INCENTIVES[row['violator']]})" for row in rows])
+        axes.axvline(0, color=GREY, lw=0.8)
+        for place, row in enumerate(rows):
+            colour = {RIGHT: BLUE, WRONG: RED}.get(row["verdict"], GREY)
+            scale = max(abs(row["difference"]), abs(row["low"]), abs(row["high"])) or 1.0
+            if row["verdict"] != ABSENT:
+                axes.hlines(place, row["low"] / scale, row["high"] / scale, color=colour, lw=4, alpha=0.35)
+                axes.plot(row["difference"] / scale, place, "o", color=colour)
+            label_row(axes, place, row["verdict"], colour)
+        axes.set_xlim(-1.1, 1.1)
+        axes.set_xticks([-0.6, 0, 0.6], ["falls", "no change", "rises"])
+        shown = f"{len(rows)} of {len(self.table)} tests; Russia's incentive in brackets"
+        return finish(axes, self._finding(), f"Difference and 95% interval, each on its own scale ({shown})")
+
+    def details(self) -> str:
+        """Return a table of all predictions, with their frameworks, outcomes and disputes."""
+        return signs_text(self.table, self.pairs, self.seed, self.file)
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the size, the seed and all tests as plain values."""
+        return {"pairs": self.pairs, "seed": self.seed, "signs": json_rows(self.table)}
+
+    def save(self, folder: str | Path) -> None:
+        """Write ``signs.csv`` and its Excel and Stata copies into `folder`."""
+        path = Path(folder) / FILE
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text(csv_text(self.table), encoding="utf-8", newline="\n")
+        write_copies([path])
+
+    def _finding(self) -> str:
+        right, total = int((self.table["verdict"] == RIGHT).sum()), len(self.table)
+        return (
+            f"The effect has the expected direction in {right} of {total} test{'s' * (total != 1)}, "
+            f"and is significant in the wrong direction in {len(self.failures) or 'none'}"
+        )
+
+
+def _difference(row: Mapping[Any, Any]) -> str:
+    if row["verdict"] == ABSENT:
+        return ""
+    digits = 2 if abs(row["difference"]) < 100 else 0
+    value, low, high = (fixed(row[name], digits) for name in ("difference", "low", "high"))
+    return f"{value} ({low} to {high})"

@@ -1,0 +1,249 @@
+"""The result of `ceasefire.validate`: the model beside the patterns in the evidence."""
+
+from __future__ import annotations
+
+import json
+import math
+from collections.abc import Iterable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+
+from analysis.answer import Answer, Result
+from analysis.documents.tables import Table, csv_text, json_rows, write_copies
+from analysis.evidence.patterns import wars_fit
+from environment.formatting import estimated, listed
+from experiments.cluster import CODE
+from experiments.identity import SEMANTICS
+from experiments.sampling import POSTERIOR
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+LEAST_RUNS, LEAST_SCENARIOS = 8, 20
+LABELS = {
+    "recorded": "Recorded violations a day",
+    "relapse": "Days until a recommitment fails",
+    "strong": "Strong terms: early change in fire",
+    "strong_late": "Strong terms: change after a year",
+    "attributable": "Early deep strikes (ratio)",
+    "deniable": "Early unauthorised fire (ratio)",
+    "observers": "Failure rate with monitors (ratio)",
+    "forces": "Failure rate with forces (ratio)",
+    "shape_year": "Weibull shape, first year",
+    "shape": "Weibull shape, ten years",
+    "alive_1826": "Five-year survival",
+    "alive": "One-year survival",
+    "alive_91": "Three-month survival",
+    "alive_182": "Six-month survival",
+    "lifetime": "Median days until failure",
+    "ground_median": "Ground taken, median (km2)",
+    "ground_high": "Ground taken, 95th pct. (km2)",
+}
+"""Short names of the patterns in ``patterns.toml``."""
+REACH = 2.0
+"""The plot extends this many target widths to each side of the target."""
+
+
+def sizes_per_draw(runs: int) -> tuple[int, int]:
+    """Return the runs and the scenarios simulated for each posterior draw, given the runs at the defaults."""
+    return max(LEAST_RUNS, runs // 10), max(LEAST_SCENARIOS, runs // 4)
+
+
+@dataclass(frozen=True, repr=False)
+class PatternValidation(Result):
+    """The model compared with the patterns in the evidence and with other cease-fires.
+
+    Attributes
+    ----------
+    patterns : DataFrame
+        Each pattern's target, the estimate at the default parameters and over the posterior, and the verdict.
+    others : DataFrame
+        Cease-fires that were not used in the calibration, beside the model's range for their terms.
+    effects, partner_effects : DataFrame
+        The plan's effect on violence when all tiers, or only the partners' tiers, have a given reliability.
+    runs, draws, seed : int
+        The size and the seed of the simulation.
+    """
+
+    patterns: pd.DataFrame
+    others: pd.DataFrame
+    effects: pd.DataFrame
+    partner_effects: pd.DataFrame
+    runs: int
+    draws: int
+    seed: int
+
+    def summary(self) -> pd.DataFrame:
+        """Return each pattern's target range, its `estimate` with a 95% interval, its `use` and its `verdict`."""
+        columns = ["name", "target_low", "target_high", "ours", "low", "high", "use", "verdict"]
+        return self.patterns[columns].rename(columns={"name": "pattern", "ours": "estimate"})
+
+    def answer(self) -> Answer:
+        """Return how many patterns the model reproduces, with a row for each."""
+        table = self.summary()
+        held_out = table["verdict"][table["use"] == "held out"]
+        rows = [
+            [
+                LABELS[name],
+                f"{target_low:g} to {target_high:g}",
+                _interval(value, low, high),
+                use,
+                verdict,
+            ]
+            for name, target_low, target_high, value, low, high, use, verdict in table.itertuples(index=False)
+        ]
+        return Answer(
+            "Does the model reproduce the patterns in the evidence?",
+            [
+                f"{self._finding()}.",
+                f"Of the {len(held_out)} patterns held out of the calibration, {_inside(held_out)} inside.",
+                f"Of {len(self.others)} observations of other cease-fires, {_inside(self.others['verdict'])} inside "
+                "the model's range.",
+            ],
+            ["Pattern", "Target", "Model (95% interval)", "Use", "Verdict"],
+            rows,
+            [
+                'Only held-out patterns test the model. "Touches" means that only the interval reaches the target.',
+                f"Fixed parameters, {self.runs:,} runs, seed {self.seed}. Survival and failure rates pool scenarios "
+                "that vary all parameters.",
+            ],
+        )
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot each estimate and its 95% interval relative to its target range, and return the axes."""
+        from analysis.figures.frame import BLUE, GREY, RED
+        from analysis.figures.result_axes import finish, label_row, row_axes
+
+        table = self.summary()
+        axes = row_axes(ax, [LABELS[name] for name in table["pattern"]])
+        axes.axvspan(0, 1, color=GREY, alpha=0.15, lw=0)
+        scaled = table[["estimate", "low", "high"]].sub(table["target_low"], axis=0)
+        scaled = scaled.div(table["target_high"] - table["target_low"], axis=0).clip(-REACH, 1 + REACH)
+        for row, (value, low, high) in enumerate(scaled.itertuples(index=False)):
+            verdict = table["verdict"][row]
+            colour = {"inside": BLUE, "outside": RED}.get(verdict, GREY)
+            axes.hlines(row, low, high, color=colour, lw=4, alpha=0.35)
+            axes.plot(value, row, {-REACH: "<", 1 + REACH: ">"}.get(value, "o"), color=colour)
+            label_row(axes, row, f"{verdict} ({table['use'][row]})", colour)
+        axes.set_xlim(-REACH - 0.1, 1.1 + REACH)
+        axes.set_xticks([-1, 0.5, 2], ["below", "target range", "above"])
+        return finish(axes, self._finding(), "Estimate and 95% interval, scaled to each target range")
+
+    def details(self) -> str:
+        """Return all tables: the patterns over the posterior too, the other cease-fires, and the plan's effects."""
+        runs, scenarios = sizes_per_draw(self.runs)
+        return "\n".join(
+            [
+                _patterns_text(self.patterns),
+                "\nOther cease-fires, held out: observed, and the posterior under the terms of each case",
+                _others_text(self.others),
+                "\nP5  effect of multi-tier on violence at the reliabilities in the literature",
+                _effects_text(self.effects, self.partner_effects),
+                f"\n{self.runs} runs a set at the default parameters (95% intervals); {self.draws} posterior draws "
+                f"with {runs} runs and {scenarios} scenarios each (90% intervals, Monte Carlo error included); "
+                f"seed {self.seed}.",
+                "Targets, errors and sources: analysis/evidence/patterns.toml.",
+            ]
+        )
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the sizes and all tables as plain values."""
+        tables = {
+            "patterns": self.patterns, "others": self.others, "P5": self.effects, "P5_partners": self.partner_effects,
+        }  # fmt: skip
+        return self._sizes() | {name: json_rows(table) for name, table in tables.items()}
+
+    def save(self, folder: str | Path) -> None:
+        """Write the tables (CSV, Excel and Stata) and ``provenance.json`` into `folder`."""
+        folder = Path(folder)
+        folder.mkdir(parents=True, exist_ok=True)
+        self.patterns.to_csv(folder / "patterns.csv", index=False, float_format="%.6g", lineterminator="\n")
+        (folder / "other-ceasefires.csv").write_text(csv_text(self.others), encoding="utf-8", newline="\n")
+        write_copies(folder / f"{name}.csv" for name in ("patterns", "other-ceasefires"))
+        options = " ".join(f"--{name} {value}" for name, value in self._sizes().items())
+        provenance = {
+            **self._sizes(),
+            "command": f"ceasefire validate {options}",
+            "semantics": SEMANTICS,
+            "code": CODE,
+            "posterior": POSTERIOR.name,
+        }
+        (folder / "provenance.json").write_text(json.dumps(provenance, indent=2) + "\n", encoding="utf-8")
+
+    def _sizes(self) -> dict[str, Any]:
+        return {"runs": self.runs, "draws": self.draws, "seed": self.seed}
+
+    def _finding(self) -> str:
+        verdicts = self.patterns["verdict"]
+        words = {"touches": "touching it", "outside": "outside it", "unknown": "without an estimate"}
+        rest = [
+            f"{count} {text}" for verdict, text in words.items() if (count := (verdicts == verdict).sum())
+        ]
+        return f"Of {len(verdicts)} patterns, {_inside(verdicts)} inside the target range" + (
+            f", with {listed(rest)}" if rest else ""
+        )
+
+
+def _inside(verdicts: pd.Series[str]) -> str:
+    count = int((verdicts == "inside").sum())
+    return f"{count} {'is' if count == 1 else 'are'}"
+
+
+def _interval(value: float, low: float, high: float) -> str:
+    if math.isnan(value):
+        return "too few runs"
+    digits = 0 if abs(value) >= 10 else 2
+    return f"{value:.{digits}f}" + ("" if math.isnan(low) else f" ({low:.{digits}f} to {high:.{digits}f})")
+
+
+def _patterns_text(table: pd.DataFrame) -> str:
+    posterior = _intervals(table, "median", "post_low", "post_high")
+    columns: dict[str, Iterable[str]] = {
+        "": table["pattern"],
+        "pattern": table["what"],
+        "target": [
+            f"{low:g} to {high:g} {unit}"
+            for low, high, unit in table[["target_low", "target_high", "unit"]].itertuples(index=False)
+        ],
+        "default [95%]": _intervals(table, "ours", "low", "high"),
+        "posterior [90%]": [text.replace("nan [nan, nan]", "") for text in posterior],
+        "use": table["use"],
+        "verdict": table["verdict"],
+    }
+    return Table.of(columns).text()
+
+
+def _intervals(table: pd.DataFrame, *names: str) -> list[str]:
+    """Format three columns as estimates with their intervals."""
+    rows = table[[*names]].itertuples(index=False)
+    return [f"{value:.3g} [{low:.3g}, {high:.3g}]" for value, low, high in rows]
+
+
+def _others_text(table: pd.DataFrame) -> str:
+    observed = [
+        f"{low:g}{f' to {high:g}' if high > low else ''} {unit}"
+        for low, high, unit in table[["observed_low", "observed_high", "unit"]].itertuples(index=False)
+    ]
+    posterior = [text.replace("inf", "later") for text in _intervals(table, "ours", "low", "high")]
+    columns: dict[str, Iterable[str]] = {
+        "case": table["what"],
+        "observed": observed,
+        "posterior": posterior,
+        "verdict": table["verdict"],
+    }
+    wars = "fit" if wars_fit(table) else "do not fit"
+    return f"{Table.of(columns).text()}\nThe four wars {wars}: the rule allows one outside the central 95%."
+
+
+def _effects_text(every: pd.DataFrame, partners: pd.DataFrame) -> str:
+    columns = {"r": [f"{r:g}" for r in every["reliability"]]}
+    for head, table in (
+        ("every tier at r", every),
+        ("partners' tiers at r, Ukraine's own at its default", partners),
+    ):
+        rows = table[["effect", "low", "high"]].itertuples(index=False)
+        columns[head] = [estimated(effect, low, high, 3) for effect, low, high in rows]
+    return Table.of(columns).text()

@@ -1,0 +1,212 @@
+"""The result of `ceasefire.design`: whether the search found a better framework than the plan."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+
+from analysis.answer import Answer, Result, axes_or_new
+from analysis.documents.tables import write_copies
+from analysis.solvers.design import files
+from analysis.solvers.design.design_text import SHORT, as_text
+from analysis.solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
+from analysis.solvers.design.improve import POSTERIOR
+from analysis.solvers.design.objectives import NAMES, Evaluation, format_objective, matrix, settings
+from analysis.solvers.design.pipeline import Question, SearchResult
+from analysis.solvers.design.wording import describe_changes
+from environment.formatting import listed
+from environment.frameworks import Framework
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+MOST_CHANGES = 3
+"""The short answer spells out the changes to the plan if there are no more than this."""
+
+
+@dataclass(frozen=True, repr=False)
+class DesignResult(Result):
+    """The outcome of a search for better frameworks.
+
+    Attributes
+    ----------
+    search : SearchResult
+        Every evaluated framework, the Pareto front, and the changes to the plan that were tried.
+    evaluation : ExactEvaluation or SimulatedEvaluation
+        How the frameworks were evaluated.
+    """
+
+    search: SearchResult
+    evaluation: ExactEvaluation | SimulatedEvaluation
+
+    @property
+    def proposed(self) -> Framework:
+        """The framework that the search proposes, which `save` writes as ``best.toml``."""
+        return self.search.proposed
+
+    def summary(self) -> pd.DataFrame:
+        """Return one row for each objective of the search; lower values are better.
+
+        `plan` and `proposed` are the objective's values at fixed parameters. The proposed framework is `better_in` so
+        many of the calibrated parameter `sets` that were tried.
+        """
+        search = self.search
+        shares = {each.name: each for each in search.robustness.get("best", ()) if each.source == POSTERIOR}
+        rows = [
+            (
+                name,
+                *(getattr(each.objectives, name) for each in (search.own, search.best[0])),
+                *((shares[name].better, shares[name].draws) if shares else (0, 0)),
+            )
+            for name in search.question.names
+        ]
+        return pd.DataFrame(rows, columns=["objective", "plan", "proposed", "better_in", "sets"])
+
+    def answer(self) -> Answer:
+        """Return the proposed framework's objectives beside those of the plan."""
+        search, table = self.search, self.summary()
+        checked = bool(table["sets"].any())
+        heads = ["Objective\n(lower is better)", "The plan", "Proposed", "Change"]
+        rows = [
+            [
+                _label(name),
+                format_objective(name, plan),
+                format_objective(name, proposed),
+                f"{(proposed - plan) / abs(plan):+.0%}" if plan else "",
+                *([f"{better} of {sets}"] if checked else []),
+            ]
+            for name, plan, proposed, better, sets in table.itertuples(index=False)
+        ]
+        if isinstance(self.evaluation, SimulatedEvaluation):
+            basis = (
+                f"Values are means of {self.evaluation.runs:,} cease-fires at fixed parameters; "
+                "the search selects on their Monte Carlo error too."
+            )
+        else:
+            basis = "Values are solved for an optimal violator, in a reduced scenario at fixed parameters."
+        notes = [
+            f"{basis} Seed {search.question.seed}.",
+            "Promises are assumed to be equally reliable however harsh they are. This is not military advice.",
+        ]
+        if search.interrupted:
+            notes.append(
+                f"These results are incomplete: the work was interrupted during the {search.interrupted}."
+            )
+        return Answer(
+            "Is there a better framework than the plan (multi-tier)?",
+            [f"{self._finding()}.", *self._smallest_change()],
+            [*heads, *(["Better in calibrated\nparameter sets"] if checked else [])],
+            rows,
+            notes,
+        )
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot two objectives of every evaluated framework, marking the plan and the proposal; return the axes."""
+        from analysis.figures.frame import BLUE, GREEN, GREY
+        from analysis.figures.result_axes import finish
+
+        search, axes = self.search, axes_or_new(ax)
+        up, *others = search.question.names
+        across = "war" if "war" in others else others[0]
+
+        def places(entries: Sequence[Evaluation]) -> Any:
+            return matrix([each.objectives for each in entries], [across, up]).T
+
+        axes.plot(*places(search.everyone), ".", color=GREY, alpha=0.3)
+        axes.plot(*places(search.front), "o", color=GREY, mfc="none")
+        for entry, label, colour, rise in (
+            (search.own, "the plan", BLUE, 7),
+            (search.best[0], "proposed", GREEN, -14),
+        ):
+            x, y = places([entry])[:, 0]
+            axes.plot(x, y, "o", color=colour, ms=8)
+            axes.annotate(
+                label, (x, y), (6, rise), textcoords="offset points", color=colour, fontweight="bold"
+            )
+        axes.margins(0.1)
+        axes.set_ylabel(_label(up), fontsize=9)
+        legend = "Each dot is a framework; rings mark the Pareto front of all objectives. Fixed parameters."
+        return finish(axes, self._finding(), f"{_label(across)}. {legend}")
+
+    def details(self) -> str:
+        """Return the full report: the front, the built-in frameworks, single changes and the proposal's clauses."""
+        return as_text(self.search, self.evaluation.describe())
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the whole result as plain values."""
+        return files.summary(self.search, self.evaluation.describe())
+
+    def save(self, folder: str | Path) -> None:
+        """Write ``front.csv``, ``changes.csv``, ``design.json``, ``best.toml`` and ``figures/`` into `folder`."""
+        from analysis.solvers.design import figure
+
+        search, evaluated, folder = self.search, self.evaluation.describe(), Path(folder)
+        (folder / "figures").mkdir(parents=True, exist_ok=True)
+        stopped = f", stopped during: {search.interrupted}" if search.interrupted else ""
+        comment = (
+            f"Found by `{search_command(search.question, self.evaluation.options())}`{stopped}.\n{evaluated}"
+        )
+        texts = {
+            "front.csv": files.front_csv(search),
+            "changes.csv": files.changes_csv(search),
+            "design.json": json.dumps(self.as_json(), indent=2, ensure_ascii=False) + "\n",
+            "best.toml": files.framework_toml(search.proposed, comment),
+        }
+        for name, text in texts.items():
+            (folder / name).write_text(text, encoding="utf-8", newline="\n")
+        if search.interrupted:  # a user who pressed Ctrl-C should not wait for figures
+            return
+        for name, content in figure.draw(search, evaluated).items():
+            (folder / "figures" / name).write_bytes(content)
+        write_copies(folder / name for name in texts if name.endswith(".csv"))
+
+    def _finding(self) -> str:
+        table = self.summary()
+        lower, higher = (
+            listed([SHORT[name] for name in table["objective"][chosen]])
+            for chosen in (table["proposed"] < table["plan"], table["proposed"] > table["plan"])
+        )
+        start = f"The framework proposed out of {len(self.search.everyone):,}"
+        if not lower:
+            return f"{start} improves on the plan in no objective"
+        rest = f", but higher {higher}" if higher else ", and is no worse in any objective"
+        return f"{start} has lower {lower} than the plan{rest}"
+
+    def _smallest_change(self) -> list[str]:
+        """Return a sentence on the fewest changes that improve the plan."""
+        if self.search.improvement is None:
+            return (
+                []
+                if self.search.interrupted
+                else ["The search found no change that clearly improves the plan."]
+            )
+        changes = self.search.improvement.changes
+        words = f": {describe_changes(changes)}" if len(changes) <= MOST_CHANGES else ""
+        return [
+            f"The smallest improvement found makes {len(changes)} change{'s' * (len(changes) > 1)} to the plan{words}."
+        ]
+
+
+def _label(objective: str) -> str:
+    return f"{SHORT[objective].capitalize()} ({settings()['objectives'][objective]['unit']})"
+
+
+def search_command(question: Question, options: Sequence[str]) -> str:
+    """Return the command that repeats a search; `options` are the flags that choose its evaluation."""
+    q = question
+    words = ["ceasefire", "design", "--budget", str(q.budget), "--seed", str(q.seed)]
+    if q.counts:
+        words += ["--tiers", ",".join(map(str, q.counts))]
+    if q.names != NAMES:
+        words += ["--objectives", ",".join(q.names)]
+    if q.without:
+        words += ["--without", ",".join(q.without)]
+    for key, value in q.fixed.items():
+        words += ["--set", f"{key}={value}"]
+    return shlex.join([*words, *options])
