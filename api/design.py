@@ -13,10 +13,11 @@ from analysis.solvers.design.result import DesignResult
 from analysis.solvers.design.space import parse_excluded
 from api.errors import names_arguments
 from api.extras import check_installed
-from api.inputs import checked_seed, merged_settings, name_or_path, whole_number
+from api.inputs import merged_settings, name_or_path
 from api.pool import Workers, worker_map
 from environment.errors import BadInput
 from environment.frameworks import TIER_KEYS
+from environment.plain_values import plain_arguments, whole_number
 from experiments.progress import stage
 from experiments.scenario import resolve
 from experiments.warmup import warm
@@ -31,6 +32,7 @@ class SearchInterrupted(KeyboardInterrupt):
 
 
 @names_arguments
+@plain_arguments
 def design(
     *,
     budget: int = 60,
@@ -104,13 +106,13 @@ def design(
             raise BadInput(
                 "--set", f"{key}={value}", "parameters of the scenario: clauses are what is searched"
             )
-    runs = whole_number("runs", runs, 2, 1_000_000)
+    runs = whole_number("runs", runs, least=2)
     question = Question(
         parse_objectives(_with_commas(objectives)),
         tier_counts(_with_commas(tiers)),
-        whole_number("budget", budget, 2, 1_000_000),
-        whole_number("draws", draws, 0, 100_000),
-        checked_seed(seed),
+        whole_number("budget", budget, least=2),
+        whole_number("draws", draws),
+        whole_number("seed", seed, 64),
         values,
         parse_excluded(_with_commas(without)),
     )

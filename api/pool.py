@@ -9,7 +9,7 @@ from functools import partial
 from multiprocessing import get_context
 from typing import Any
 
-from api.inputs import whole_number
+from environment.plain_values import whole_number
 from environment.platforms import interrupts_blocked, pool_size, processors
 from experiments.workers import end_with_parent, without_script
 
@@ -18,8 +18,6 @@ type Map = Callable[[Callable[[Any], Any], Sequence[Any]], Iterable[Any]]
 type Workers = int | Map | None
 """A number of processes (None for one per core), or a map-like callable."""
 
-MOST_WORKERS = 1024
-
 
 @contextmanager
 def process_pool(workers: int | None) -> Iterator[ProcessPoolExecutor | None]:
@@ -27,7 +25,7 @@ def process_pool(workers: int | None) -> Iterator[ProcessPoolExecutor | None]:
 
     An error or Ctrl-C ends the pool's processes at once, and no others.
     """
-    size = pool_size(processors() if workers is None else whole_number("workers", workers, 1, MOST_WORKERS))
+    size = pool_size(processors() if workers is None else whole_number("workers", workers, least=1))
     if size == 1:
         yield None
         return

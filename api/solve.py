@@ -22,8 +22,9 @@ from analysis.solvers.games.ceasefire_game import case_parameters, ceasefire_gam
 from analysis.solvers.games.ceasefire_solution import as_sentences, solve_ceasefire
 from analysis.solvers.games.tree import efg
 from api.errors import names_arguments
-from api.inputs import FrameworkLike, checked_seed, framework_source, merged_settings, whole_number
+from api.inputs import FrameworkLike, framework_source, merged_settings
 from environment.errors import BadInput
+from environment.plain_values import plain_arguments, whole_number
 from environment.platforms import processors
 from experiments.compiled import promised
 from experiments.compose import compose
@@ -36,6 +37,7 @@ LEVELS = (5,)
 
 
 @names_arguments
+@plain_arguments
 def solve(
     framework: FrameworkLike | Sequence[FrameworkLike] = "multi-tier",
     *,
@@ -86,12 +88,13 @@ def solve(
     Examples
     --------
     >>> import ceasefire
-    >>> coarse = {"opportunities.value_points": 1, "readiness.wear": 0, "cohesion.fatigue_highest": 0}
+    >>> coarse = {"opportunities.value_points": 1, "readiness.initial": 1, "readiness.wear": 0}
+    >>> coarse["cohesion.fatigue_highest"] = 0
     >>> gains = ceasefire.solve("article-5", runs=0, reliability=0.9, settings=coarse).summary()
     >>> bool(gains["gain"][0] < gains["monitoring_only"][0])
     True
     """
-    runs, seed = whole_number("runs", runs, 0, 1_000_000), checked_seed(seed)
+    runs, seed = whole_number("runs", runs), whole_number("seed", seed, 64)
     if runs == 1:
         raise BadInput("--runs", runs, "0 for no simulation, or at least 2: one run has no interval")
     if tolerance is not None and not (isinstance(tolerance, Real) and 1e-6 <= tolerance < math.inf):

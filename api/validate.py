@@ -12,9 +12,9 @@ from analysis.evidence.direction_result import DirectionValidation
 from analysis.evidence.pattern_result import PatternValidation, sizes_per_draw
 from analysis.evidence.signs import PAIRS, Task, judge_signs, load_signs, signs, simulate_outcomes
 from api.errors import names_arguments
-from api.inputs import checked_seed, whole_number
 from api.pool import Map, Workers, worker_map
 from environment.errors import BadInput, nearest
+from environment.plain_values import plain_arguments, whole_number
 from experiments.progress import bar, counted
 from experiments.sampling import draws as posterior_draws
 from experiments.sampling import spaced_draws
@@ -47,6 +47,7 @@ def validate(
     workers: Workers = ...,
 ) -> DirectionValidation: ...
 @names_arguments
+@plain_arguments
 def validate(
     check: str = "patterns",
     file: str | os.PathLike[str] | None = None,
@@ -93,12 +94,12 @@ def validate(
     """
     if check not in CHECKS:
         raise BadInput("check", check, " or ".join(CHECKS), nearest=nearest(check, CHECKS))
-    seed = checked_seed(seed)
-    runs = None if runs is None else whole_number("runs", runs, 2, 100_000)
+    seed = whole_number("seed", seed, 64)
+    runs = None if runs is None else whole_number("runs", runs, least=2)
     if check == "patterns":
         if file is not None:
             raise BadInput("file", file, 'a file of predictions only with check="directions"')
-        draws = PATTERN_DRAWS if draws is None else whole_number("draws", draws, 0, 10_000)
+        draws = PATTERN_DRAWS if draws is None else whole_number("draws", draws)
         with worker_map(workers) as mapped:
             return _patterns(runs or PATTERN_RUNS, draws, seed, mapped)
     if draws is not None:

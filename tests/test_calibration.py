@@ -8,6 +8,7 @@ import numpy as np
 import pytest
 from scipy import special, stats
 
+from analysis.evidence.calibration.answer import calibration_answer
 from analysis.evidence.calibration.fit import (
     Fit,
     Ranks,
@@ -176,6 +177,12 @@ def test_identified_parameters_are_found_and_the_others_listed(fit):
         "key", "prior_low", "prior_high", "mean", "low", "high", "contraction", "identified", "point",
     ]  # fmt: skip
     assert fit.sampled.draws[:, :spoken].mean(axis=0) == pytest.approx(0.5, abs=0.1)
+    answer = calibration_answer(fit)
+    assert [(row[0], row[-1]) for row in answer.rows] == list(zip(keys(), fit.identified, strict=True))
+    assert (
+        f"identifies {list(fit.identified).count('well')} of {len(keys())} parameters well"
+        in answer.sentences[0]
+    )
     text = report_text(fit)
     unpinned = [key for key, found in zip(keys(), fit.identified, strict=True) if found == "no"]
     assert unpinned and "Unidentified, the evidence leaves them at their prior" in text

@@ -24,7 +24,7 @@ ORDER = (WRONG, ABSENT, UNCLEAR, RIGHT, NOTHING, DIVIDED)
 """Verdicts, starting with those that need attention."""
 OTHERS = {
     UNCLEAR: "no clear effect",
-    NOTHING: "too little left to deter",
+    NOTHING: "too few informative pairs",
     DIVIDED: "no expected direction",
     ABSENT: "an unknown setting",
 }
@@ -132,8 +132,8 @@ class DirectionValidation(Result):
     def _finding(self) -> str:
         right, total = int((self.table["verdict"] == RIGHT).sum()), len(self.table)
         return (
-            f"The effect has the expected direction in {right} of {total} test{'s' * (total != 1)}, "
-            f"and is significant in the wrong direction in {len(self.failures) or 'none'}"
+            f"The effect is significant in the expected direction in {right} of {total} test{'s' * (total != 1)}, "
+            f"and in the wrong direction in {len(self.failures) or 'none'}"
         )
 
 

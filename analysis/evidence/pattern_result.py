@@ -107,8 +107,8 @@ class PatternValidation(Result):
             rows,
             [
                 'Only held-out patterns test the model. "Touches" means that only the interval reaches the target.',
-                f"Fixed parameters, {self.runs:,} runs, seed {self.seed}. Survival and failure rates pool scenarios "
-                "that vary all parameters.",
+                f"Fixed parameters, {self.runs:,} runs, seed {self.seed}. Rows on survival and failure vary all "
+                "parameters.",
             ],
         )
 

@@ -78,16 +78,13 @@ class DesignResult(Result):
                 _label(name),
                 format_objective(name, plan),
                 format_objective(name, proposed),
-                f"{(proposed - plan) / abs(plan):+.0%}" if plan else "",
+                f"{(proposed - plan) / abs(plan):+z.0%}" if plan else "",
                 *([f"{better} of {sets}"] if checked else []),
             ]
             for name, plan, proposed, better, sets in table.itertuples(index=False)
         ]
         if isinstance(self.evaluation, SimulatedEvaluation):
-            basis = (
-                f"Values are means of {self.evaluation.runs:,} cease-fires at fixed parameters; "
-                "the search selects on their Monte Carlo error too."
-            )
+            basis = f"Values are means of {self.evaluation.runs:,} runs at fixed parameters, with Monte Carlo error."
         else:
             basis = "Values are solved for an optimal violator, in a reduced scenario at fixed parameters."
         notes = [
@@ -113,7 +110,8 @@ class DesignResult(Result):
 
         search, axes = self.search, axes_or_new(ax)
         up, *others = search.question.names
-        across = "war" if "war" in others else others[0]
+        varied = [n for n in others if len({getattr(each.objectives, n) for each in search.everyone}) > 1]
+        across = "war" if "war" in varied else (varied or others)[0]
 
         def places(entries: Sequence[Evaluation]) -> Any:
             return matrix([each.objectives for each in entries], [across, up]).T
@@ -168,11 +166,12 @@ class DesignResult(Result):
 
     def _finding(self) -> str:
         table = self.summary()
-        lower, higher = (
-            listed([SHORT[name] for name in table["objective"][chosen]])
-            for chosen in (table["proposed"] < table["plan"], table["proposed"] > table["plan"])
-        )
-        start = f"The framework proposed out of {len(self.search.everyone):,}"
+        shown = [  # as the table prints them: a difference that rounding hides is not reported
+            (SHORT[name], float(format_objective(name, proposed)) - float(format_objective(name, plan)))
+            for name, plan, proposed in table[["objective", "plan", "proposed"]].itertuples(index=False)
+        ]
+        lower, higher = (listed([name for name, change in shown if sign * change > 0]) for sign in (-1, 1))
+        start = f"Out of {len(self.search.everyone):,} frameworks, the proposed one"
         if not lower:
             return f"{start} improves on the plan in no objective"
         rest = f", but higher {higher}" if higher else ", and is no worse in any objective"
