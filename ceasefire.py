@@ -43,12 +43,15 @@ __version__ = VERSION
 install()
 
 if TYPE_CHECKING:
-    from analysis.evidence.comparison import compare_events
     from analysis.results import Results
+    from api.design import design
+    from api.events import compare_events
     from api.single import Run, build, run
+    from api.solve import solve
     from api.studies import Study
     from api.sweeps import compare, sweep
     from api.talks import TalksResults, talks
+    from api.validate import validate
     from commands.cli import main
     from environment.errors import BadInput, CeasefireError
     from environment.frameworks import Framework
@@ -56,7 +59,7 @@ if TYPE_CHECKING:
 
 __all__ = [
     "BadInput", "CeasefireError", "CeasefireModel", "Framework", "Results", "Run", "Study", "TalksResults", "build",
-    "compare", "compare_events", "main", "run", "sweep", "talks",
+    "compare", "compare_events", "design", "main", "run", "solve", "sweep", "talks", "validate",
 ]  # fmt: skip
 
 _PLACES = {
@@ -70,7 +73,10 @@ _PLACES = {
     "build": "api.single",
     "run": "api.single",
     "Results": "analysis.results",
-    "compare_events": "analysis.evidence.comparison",
+    "compare_events": "api.events",
+    "design": "api.design",
+    "solve": "api.solve",
+    "validate": "api.validate",
     "BadInput": "environment.errors",
     "CeasefireError": "environment.errors",
     "Framework": "environment.frameworks",

@@ -133,7 +133,7 @@ def _share(values: Sequence[bool]) -> dict[str, float]:
 def truces(export: str, runs: int) -> list[dict[str, str]]:
     """What a real export gives for each truce and measure: observed, range of the model and verdict.
 
-    Each row also has the `finding` on its truce: the first line of ``ceasefire validate --events``.
+    Each row also has the `finding` on its truce: the verdict of ``ceasefire validate --events``.
     """
     comparisons = {name: compare_events(export, *days, runs=runs) for name, days in TRUCES.items()}
     return [

@@ -8,9 +8,10 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS, compare_events
+from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS
 from analysis.evidence.direction_result import FILE, DirectionValidation
 from analysis.evidence.pattern_result import PatternValidation
+from api.events import compare_events
 from api.validate import ARMS_AT_ONCE, validate
 from commands.options import check_out
 from commands.workers import shared
@@ -102,17 +103,21 @@ def events_command(
     if signs:
         raise BadInput("--signs", "--signs with --events", "one of them at a time")
     folder = check_out(out)
-    with shared("events", workers) as crew:
+    with shared("events", workers) as pool:
         comparison = compare_events(
             file, start, end, framework or FRAMEWORK, scenario or "baseline", settings, country=country,
-            runs=runs or RUNS, draws=DRAWS if draws is None else draws, seed=seed, mapped=crew.map,
+            runs=runs or RUNS, draws=DRAWS if draws is None else draws, seed=seed, workers=pool.map,
         )  # fmt: skip
     if folder:
         comparison.save(folder)
     if form == "json":
         print(json.dumps(comparison.as_json(), indent=2))
     else:
-        print(comparison)
+        print(
+            comparison.details()
+            if everything
+            else f"{comparison}\n\nAdd --all for every measure and all notes."
+        )
         print(f"Figure and tables: {folder or 'add --out DIR'}")
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import doctest
 import gzip
 import html
 import io
@@ -14,6 +15,7 @@ from pathlib import Path
 import numpy as np
 import pandas as pd
 import pytest
+from matplotlib.figure import Figure
 
 from analysis.evidence.comparison import INSIDE, NO, OUTSIDE, Comparison, compare_tally
 from analysis.evidence.event_columns import CHUNK, GED, GED_WIDTH
@@ -29,8 +31,10 @@ from analysis.evidence.measures import (
     measures,
     standing,
 )
+from api import events as api_events
 from benchmarks.events import ACLED, START, acled, compared, published
 from ceasefire import compare_events
+from environment import frameworks
 from environment.errors import BadInput
 from tests.command_line import ceasefire
 
@@ -308,7 +312,7 @@ def test_one_page_of_a_longer_answer_is_noted(tmp_path):
 
 def test_zero_and_one_are_written_as_people_say_them():
     frame = pd.DataFrame({"date": DAYS, "subtype": "Armed clash", "count": [9] * 25 + [0] + [9] * 14})
-    text = repr(compare_events(frame, START, runs=2, draws=0))
+    text = compare_events(frame, START, runs=2, draws=0).details()
     assert "none in the 14 days before" in text and " 1 day " in text
 
 
@@ -421,13 +425,33 @@ def test_the_command_answers_first_and_writes_the_figure(tmp_path):
     assert len(pd.read_csv(out / "course.csv")) == AFTER
     found = compare_events(EXPORT, START, runs=80, draws=4)
     assert found.as_json() == said
-    lines = repr(found).splitlines()
+    lines = found.details().splitlines()
     assert said["verdict"] == ("outside" if "outside" in verdicts.values() else INSIDE)
     assert lines[0] == f"{said['finding']}." and ("outside" in lines[0]) == (said["verdict"] == "outside")
     assert f"<desc>{said['finding']}. After 30 days" in html.unescape((out / "course.svg").read_text("utf-8"))
     assert any(
         line.startswith(f"Read {len(EXPORT)} events (ACLED), 23 May 2025 to 11 July 2025") for line in lines
     )
+
+
+def test_the_library_takes_a_framework_object_and_keywords_and_plots_its_result():
+    sizes = {"runs": 50, "draws": 0}
+    found = compare_events(EXPORT, START, None, frameworks.load("multi-tier"), reliability=0.9, **sizes)
+    named = compare_events(EXPORT, START, None, "multi-tier", settings={"reliability": 0.9}, **sizes)
+    assert found.as_json() == named.as_json() and found.model["settings"] == {"reliability": 0.9}
+    assert [row[-1] for row in found.answer().rows] == list(found.summary()["verdict"]) != []
+    axes = Figure().subplots()
+    assert found.plot(axes) is axes and " ".join(axes.get_title("left").split()) == found.finding
+    assert list(axes.lines[1].get_ydata()) == list(found.course["observed"])
+    assert doctest.testmod(api_events) == (0, 4)
+
+
+@pytest.mark.parametrize(
+    ("name", "value"), [("start", "June"), ("end", "2025-06-01"), ("runs", 0), ("framework", 3)]
+)
+def test_errors_of_the_library_name_the_argument(name, value):
+    with pytest.raises(BadInput, match=f"^{name}: "):
+        compare_events(EXPORT, **{"start": START, name: value})
 
 
 def test_text_and_figure_name_the_one_measure_that_lies_outside():
@@ -441,7 +465,11 @@ def test_text_and_figure_name_the_one_measure_that_lies_outside():
     found = Comparison(given(EXPORT), START, START + timedelta(27), tally, table, stands, band, model)
     verdict = "This cease-fire lies outside the model's range, with less violence at first."
     figure = html.unescape(found.figure()["course.svg"].decode())
-    assert repr(found).startswith(verdict) and f"<desc>{verdict}" in figure
+    assert (
+        found.answer().sentences[0] == verdict
+        and found.details().startswith(verdict)
+        and f"<desc>{verdict}" in figure
+    )
     assert "Outside the range: level in the first 14 days: just under 20% (model: 20% to 90%)." in figure
 
 
@@ -455,7 +483,9 @@ def test_weekly_counts_late_beginnings_and_too_few_runs_give_no_verdict():
         (EXPORT, START, ": only"),
     ):
         found = compare_events(frame, start, runs=2, draws=0)
-        assert repr(found).startswith("Nothing can be compared") and why in repr(found).splitlines()[0]
+        verdict = found.answer().sentences[0]
+        assert verdict.startswith("Nothing can be compared") and why in verdict
+        assert found.summary().empty and not found.answer().rows
         assert set(found.table["verdict"]) == {NO}
 
 

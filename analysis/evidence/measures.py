@@ -256,7 +256,7 @@ class Batch(NamedTuple):
 
     number: int
     draw: Mapping[str, float]
-    framework: str
+    framework: str | Mapping[str, Any]
     scenario: str
     settings: Mapping[str, Any]
     seed: int

@@ -171,7 +171,9 @@ class PatternValidation(Result):
             "code": CODE,
             "posterior": POSTERIOR.name,
         }
-        (folder / "provenance.json").write_text(json.dumps(provenance, indent=2) + "\n", encoding="utf-8")
+        (folder / "provenance.json").write_text(
+            json.dumps(provenance, indent=2) + "\n", encoding="utf-8", newline="\n"
+        )
 
     def _sizes(self) -> dict[str, Any]:
         return {"runs": self.runs, "draws": self.draws, "seed": self.seed}

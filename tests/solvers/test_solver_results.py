@@ -16,6 +16,7 @@ from api import design, solve
 from environment import frameworks
 from environment.frameworks import DATA
 from tests.command_line import printed
+from tests.test_structure import imports, parsed
 
 COARSE = {
     "opportunities.value_points": 1, "readiness.wear": 0, "readiness.initial": 1, "cohesion.fatigue_highest": 0,
@@ -110,3 +111,16 @@ def test_errors_name_the_argument(function, arguments, message):
 def test_the_docstring_examples_run(module):
     failed, attempted = doctest.testmod(module)
     assert attempted and not failed
+
+
+@pytest.mark.parametrize("command", ["solve", "design", "validate", "predict", "calibrate", "workers"])
+def test_the_command_imports_no_engine_and_no_estimator(command):
+    barred = (
+        "experiments.compiled",
+        "experiments.compose",
+        "experiments.single",
+        "analysis.estimates",
+        "numpy",
+        "scipy",
+    )
+    assert [name for name in imports(parsed(f"commands/{command}.py")) if name.startswith(barred)] == []

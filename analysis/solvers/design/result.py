@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import shlex
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,6 +21,7 @@ from analysis.solvers.design.pipeline import Question, SearchResult
 from analysis.solvers.design.wording import describe_changes
 from environment.formatting import listed
 from environment.frameworks import Framework
+from environment.platforms import shell_join
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -208,4 +208,4 @@ def search_command(question: Question, options: Sequence[str]) -> str:
         words += ["--without", ",".join(q.without)]
     for key, value in q.fixed.items():
         words += ["--set", f"{key}={value}"]
-    return shlex.join([*words, *options])
+    return shell_join([*words, *options])

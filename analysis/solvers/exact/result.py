@@ -180,7 +180,7 @@ def write_framework(folder: Path, solved: SolvedFramework) -> None:
     if solved.game_tree:
         texts[f"{name}-game.efg"] = solved.game_tree
     for file, text in texts.items():
-        (folder / file).write_text(text, encoding="utf-8")
+        (folder / file).write_text(text, encoding="utf-8", newline="\n")
     write_copies([folder / f"{name}-states.csv"])  # copies of the moves would take five seconds a framework
     for file, content in policy_map(solution, solution.joint.world.framework.title).items():
         (figures / f"{name}-{file}").write_bytes(content)

@@ -1,0 +1,43 @@
+"""Time a few runs, to forecast how long a simulation will take on this machine."""
+
+from __future__ import annotations
+
+import pickle
+import time
+
+from experiments.design import Shard
+
+PROBED, PROBE_RUNS = 6, 20
+"""Scenarios, and runs of each, that are timed for a forecast."""
+USUAL_RUNS = 100
+"""Cease-fires under the plan that show how fast this machine is."""
+
+
+def expected_seconds(shards: list[Shard], size: int, seed: int) -> float:
+    """Return the seconds that shards with `size` runs in total take on one core, estimated from a few runs."""
+    from experiments.compiled import simulate_many
+
+    probed = [shard.group.scenario for shard in shards[:: max(1, len(shards) // PROBED)]]
+    simulate_many(probed[0], seed, range(1))  # loads the compiled code
+    first, later = 0.0, 0.0
+    for scenario in probed:
+        own = pickle.loads(pickle.dumps(scenario))  # a fresh copy, which a worker would have to set up
+        begun = time.perf_counter()
+        simulate_many(own, seed, range(1))
+        between = time.perf_counter()
+        simulate_many(own, seed, range(PROBE_RUNS))
+        first, later = first + between - begun, later + time.perf_counter() - between
+    each = later / PROBE_RUNS / len(probed)
+    return max(0.0, first / len(probed) - each) * len(shards) + each * size
+
+
+def slowness(usual: float) -> float:
+    """Return the time of one run on this machine, relative to the `usual` milliseconds on the reference machine."""
+    from experiments.compiled import simulate_many
+    from experiments.scenario import resolve
+
+    scenario = resolve("multi-tier")
+    simulate_many(scenario, 1, range(USUAL_RUNS))  # loads the compiled code
+    begun = time.perf_counter()
+    simulate_many(scenario, 1, range(USUAL_RUNS))
+    return 1000 * (time.perf_counter() - begun) / USUAL_RUNS / usual
