@@ -53,7 +53,8 @@ def signs_command(
     _report(
         result, folder, form, everything, "every test with its outcome", f"Table: {Path(out or '') / FILE}"
     )
-    if names := [f"{row.name} ({row.violator or 'any'})" for row in result.failures.itertuples()]:
+    wrong = result.failures.to_dict("records")
+    if names := [f"{row['name']} ({row['violator'] or 'any'})" for row in wrong]:
         effects = "1 effect is" if len(names) == 1 else f"{len(names)} effects are"
         raise RunFailed(f"{effects} significant in the wrong direction: {', '.join(names)}")
 
