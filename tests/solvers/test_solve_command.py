@@ -9,7 +9,7 @@ import pytest
 from click.testing import Result
 
 from agents.policy import load
-from api import solve
+from analysis.solvers.exact import pipeline
 from environment.frameworks import DATA
 from tests.command_line import ceasefire
 
@@ -35,14 +35,14 @@ def test_solve_writes_the_policy_without_simulating(tmp_path):
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
 def test_interrupted_solve_keeps_finished_frameworks(tmp_path, monkeypatch):
-    real = solve._solved
+    real = pipeline.solve_framework
 
     def stopped(full: Any, *others: Any) -> Any:
         if full.framework.name == "article-5":
             raise KeyboardInterrupt
         return real(full, *others)
 
-    monkeypatch.setattr(solve, "_solved", stopped)
+    monkeypatch.setattr(pipeline, "solve_framework", stopped)
     done = invoke("--framework", "observe-only", "--framework", "article-5", "--out", str(tmp_path))
     assert done.exit_code == 130
     assert json.loads((tmp_path / "observe-only.json").read_text("utf-8"))["framework"] == "observe-only"

@@ -15,7 +15,7 @@ from analysis.solvers.design.evaluation import SimulatedEvaluation
 from api import design, solve
 from environment import frameworks
 from environment.frameworks import DATA
-from tests.command_line import printed
+from tests.command_line import printed, python
 from tests.test_structure import imports, parsed
 
 COARSE = {
@@ -124,3 +124,11 @@ def test_the_command_imports_no_engine_and_no_estimator(command):
         "scipy",
     )
     assert [name for name in imports(parsed(f"commands/{command}.py")) if name.startswith(barred)] == []
+
+
+@pytest.mark.slow
+def test_all_public_names_can_be_imported_without_the_compiler():
+    assert (
+        python("-c", "from ceasefire import *; print(solve.__name__)", CEASEFIRE_PLAIN="1").stdout
+        == "solve\n"
+    )
