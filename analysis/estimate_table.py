@@ -11,7 +11,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import arms_by_point
-from analysis.estimators import Row, difference, level, share_prevented
+from analysis.estimators import Row, difference, level, linear_combination, relative_change, share_prevented
 from analysis.likely import PREVENTED, SPARED, VIOLENCE
 from analysis.quantities import HOLDS, KEPT, LASTS, YEAR, Arm
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
@@ -30,6 +30,8 @@ COMPARED = (HOLDS, LASTS, ATTACKS, WAR, VIOLENCE)
 """The quantities that are listed both as levels and as differences from the baselines."""
 SHARES = {PREVENTED: VIOLENCE, SPARED: ATTACKS}
 """The quantities that are shares of a baseline's amount, and what each is a share of."""
+CHANGES = {f"{key}-change": key for key in (ATTACKS, "shelling", "strikes", "incursions", "lesser")}
+"""The relative changes of yearly rates against a baseline, and the rate of each. `EstimateTable.frame` omits them."""
 WITHOUT_RESPONSE = ("none", OBSERVE_ONLY)
 """Frameworks that bind nobody to respond."""
 COLUMNS = (
@@ -111,7 +113,7 @@ class EstimateTable:
         Parameters
         ----------
         quantity : str
-            A key of `analysis.quantities.QUANTITIES` or of `SHARES`.
+            A key of `analysis.quantities.QUANTITIES`, or one of `SHARES` or `CHANGES`, which need a baseline.
         point : int
             The design point, counted from 0.
         baseline : str, optional
@@ -132,15 +134,25 @@ class EstimateTable:
         if key not in self._rows:  # points that share a baseline share its runs, and so its rows
             if quantity in SHARES:
                 self._rows[key] = share_prevented(SHARES[quantity], arms[arm], arms[baseline])
+            elif quantity in CHANGES:
+                self._rows[key] = relative_change(CHANGES[quantity], arms[arm], arms[baseline])
             elif baseline:
                 self._rows[key] = difference(quantity, arms[arm], arms[baseline])
             else:
                 self._rows[key] = level(quantity, arms[arm])
         return self._rows[key]
 
-    def between(self, quantity: str, point: int, other: int) -> Row:
-        """Estimate a quantity at one design point minus the same quantity at another."""
-        return difference(quantity, self.points[point].arms[OWN], self.points[other].arms[OWN])
+    def between(self, quantity: str, point: int, other: int, baseline: str = "", arm: str = OWN) -> Row:
+        """Estimate a quantity of the catalogue at one design point minus the same quantity at another.
+
+        With a baseline, this is the difference between the two points' differences from it.
+        """
+        first, second = (self.points[each].arms for each in (point, other))
+        if baseline and first[baseline].runs is not second[baseline].runs:
+            return linear_combination(
+                quantity, [first[arm], second[baseline]], [first[baseline], second[arm]]
+            )
+        return difference(quantity, first[arm], second[arm])
 
     @cached_property
     def survival(self) -> str:

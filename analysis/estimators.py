@@ -118,6 +118,12 @@ def share_prevented(key: str, arm: Arm, baseline: Arm) -> Row:
     return _row(found, sets, (-math.inf, 1.0), len(arm))
 
 
+def relative_change(key: str, arm: Arm, baseline: Arm) -> Row:
+    """Estimate a yearly rate in one arm divided by the same rate in a baseline, minus 1. It is at least -1."""
+    fall = share_prevented(key, arm, baseline)
+    return Row(-fall.estimate, -fall.p95, -fall.p05, fall.mc_error, -fall.high, -fall.low, fall.runs)
+
+
 def arm_draws(arm: Arm) -> ArmDraws:
     """Return the means of each parameter set of an arm, in the form that ``likely.json`` stores."""
     means = {}

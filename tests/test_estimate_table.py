@@ -156,3 +156,32 @@ def test_text_of_the_user_stays_text_in_a_notebook() -> None:
 )
 def test_a_share_is_never_rounded_to_certainty(share: float, text: str) -> None:
     assert format_percent(share) == text
+
+
+def test_a_difference_between_points_allows_for_baselines_that_differ() -> None:
+    results = synthetic(RISING)
+    own = results.without_partners
+    other = own.assign(points="2", year_residual=own["year_residual"] - 0.05)
+    table = Results.from_runs(results.study, results.runs, pd.concat([own.assign(points="0 1"), other])).table
+    assert table.between("holds", 2, 1, UKRAINE_ALONE).estimate == pytest.approx(0.1, abs=0.01)
+    assert table.between("holds", 2, 1, MONITORING_ONLY) == table.between("holds", 2, 1)
+
+
+def test_relative_changes_are_clustered_by_block_and_listed_only_on_request() -> None:
+    results = synthetic({0.5: 0.0}, runs=400)
+    runs, ratio = results.runs, np.random.default_rng(2).uniform(0.2, 0.8, 100)
+    yearly = np.where(runs["arm"] == "full", 10 * ratio[runs["parameter_set"]], 10)
+    runs["violations_3"] = yearly * runs["days_survived"] / 365
+    row = results.table.row("strikes-change", 0, MONITORING_ONLY)
+    assert (row.estimate, row.p05, row.p95) == pytest.approx((-0.5, -0.77, -0.23), abs=0.05)
+    assert row.low < row.estimate < row.high
+    assert row.mc_error == pytest.approx(ratio.std() / 10, rel=0.15)  # by run, it would be half as large
+    assert not results.estimates["quantity"].str.startswith("strikes").any()
+
+
+def test_a_relative_change_is_never_below_minus_one_hundred_per_cent() -> None:
+    results, random = synthetic({0.5: 0.0}, runs=40, calibrated=False), np.random.default_rng(1)
+    rates = np.concatenate([random.normal(2.0, 0.5, 40), random.normal(0.1, 1.5, 40)])
+    results.runs[["violations_5", "attacks_residual"]] = np.column_stack([np.ones(80), 1 - rates])
+    row = results.table.row("attacks-change", 0, MONITORING_ONLY)
+    assert row.estimate - 2 * row.mc_error < -1 == row.low
