@@ -271,6 +271,35 @@ def test_the_mediator_finds_out_what_a_party_wants_and_accepts():
     assert ((before >= 0) & (before <= 1 + 1e-6)).all() and ((after >= 0) & (after <= 1 + 1e-6)).all()
 
 
+class Sloped:
+    """Preferences whose gains are straight lines in the disputed area."""
+
+    def __init__(self, start, slope):
+        self.start, self.slope = start, slope
+
+    def gains_of(self, side, area):
+        return self.start[:, side] + self.slope[:, side] * area
+
+
+def test_ruling_out_packages_leaves_every_chance_as_it_is():
+    rng, size = np.random.default_rng(3), 2500
+    start, slope = rng.normal(-1.0, 1.0, (size, 2)), rng.normal(0.0, 2e-4, (size, 2))
+    offsets = [-50.0, *np.zeros(11)]  # under the first hypothesis no package is worth having
+    prior = Prior(Sloped(start + offset + rng.normal(0.0, 0.3, start.shape), slope) for offset in offsets)
+    lazy, full = (Guess(prior.size, exponent=0.5, surprise=0.1) for _ in range(2))
+    for area, share_open in ((3000.0, 1.0), (6000.0, 0.5), (1234.5, 0.01), (0.0, 0.0)):
+        open_packages = rng.random(size) < share_open
+        for guess, gains in ((lazy, prior.lazy_gains(area)), (full, prior.gains(area))):
+            guess.informed(gains[1])
+            guess.look(open_packages)
+            guess.hears(7, False, 0.5)
+        for progress in (0.0, 0.6, 0.95, 1.0):
+            chances = lazy.chances(progress)
+            accepts = prior.gains(area)[1] >= full.insists(progress).astype(np.float32)
+            assert chances.any() and chances == pytest.approx(accepts @ full.posterior, abs=1e-6)
+            assert chances.tobytes() == full.chances(progress).tobytes()
+
+
 def broker(gains, rng, count, doubt):
     """A mediator that learns; its hypotheses are of the right kind, and none is true."""
     prior = Prior([Fixed(gains + rng.normal(0.0, doubt, gains.shape)) for _ in range(count)])
