@@ -17,12 +17,14 @@ import pandas as pd
 import pytest
 from scipy import optimize, stats
 
-from analysis.documents.numbers import Selector, read_numbers
+from analysis.documents.numbers import Selector, read_numbers, round_significant
 from analysis.documents.report.content import content, framework_names
-from analysis.documents.report.report_data import ReportData, report_data
+from analysis.documents.report.main_table import main_tables
+from analysis.documents.report.page_tables import table_files
+from analysis.documents.report.report_data import ReportContext, replay_commands, report_context, sweep_again
 from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
-from analysis.documents.tables import Table, joined
+from analysis.documents.tables import Table, joined, text_table
 from analysis.documents.trace import trace
 from analysis.figures.sweep import draw
 from analysis.figures.talks import talks_words
@@ -32,6 +34,7 @@ from analysis.results_folder import ResultsFolder, open_unchecked
 from environment.compiler.kernel import ROOT
 from experiments.folder import Lease
 from experiments.store import read_manifest
+from experiments.study import load_study, override
 from tests import small_sweep
 from tests.command_line import ceasefire, in_a_process, printed
 from tests.stored_sweeps import digests
@@ -50,7 +53,7 @@ def numbers(folder):
 
 @pytest.fixture
 def data(folder):
-    return report_data(open_unchecked(folder))
+    return report_context(open_unchecked(folder))
 
 
 @pytest.fixture
@@ -74,10 +77,17 @@ def test_deleted_and_rebuilt_in_another_process_every_byte_is_the_same(copy):
         )
 
 
-def test_programs_read_the_tables_of_a_report_by_parameter_and_value(data):
-    for table in (data.primary, data.effects, data.headline):
+def test_the_released_class_has_its_tables_by_parameter_and_value(folder):
+    from analysis.documents.report.report_data import ReportData
+    from analysis.documents.report.report_data import report_data as released
+
+    loaded = released(open_unchecked(folder))
+    data = ReportData(loaded.stored, loaded.runs, loaded.commands, "MIT")
+    for table in (data.results.primary, data.effects, data.headline):
         assert {*table["parameter"]} - {""} == {";".join(data.study.varied())}
-    assert data.distinct_names == {}
+    assert data.distinct_names == {} and data.failed == 0 and len(data.without_partners) == 40
+    assert [*data.gains] == [*data.arms["marginally"]] == [0, 1, 2]
+    assert effect_tables(data)[0].csv() == (folder / "report" / "tables" / "effect.csv").read_text("utf-8")
     assert pickle.loads(pickle.dumps(estimate_effects)) is estimate_effects
 
 
@@ -85,9 +95,19 @@ def test_the_manifest_names_every_file(folder):
     found = digests(folder / "report")
     found.pop("manifest.json")
     assert read_manifest(folder / "report")["files"] == found
-    for stem in ("effect", "incidence", "spread"):
+    for stem in ("estimates", "effect", "incidence", "spread"):
         assert {f"figures/{stem}.{form}" for form in ("svg", "png", "pdf")} <= set(found)
-    for stem in ("effect", "cost", "endings", "effect-days-survived", "design", "single-runs"):
+    for stem in (
+        "estimates",
+        "likely",
+        "gain",
+        "effect",
+        "cost",
+        "endings",
+        "effect-days-survived",
+        "design",
+        "single-runs",
+    ):
         ends = (".csv", ".tex", "-tabular.tex", ".md", ".xlsx", ".dta")
         assert {f"tables/{stem}{end}" for end in ends} <= set(found)
 
@@ -128,8 +148,8 @@ def test_numbers_are_those_of_the_runs_by_another_calculation(folder, numbers, v
     effect = numbers[f"little.effect.{at}"]
     ratio = treated.sum() / control.sum()
     assert effect.value == pytest.approx(1 - ratio, rel=1e-9, abs=1e-12)
-    error = stats.sem((treated - ratio * control) / control.mean())
-    span = reach(ratio * control - treated) * error
+    by_block = (ratio * control - treated).reshape(-1, 4).mean(axis=1)
+    span = reach(by_block) * stats.sem(by_block) / control.mean()
     # Over two months few pairs decide, and then there is no interval.
     assert np.isnan(effect.low) or effect.value - effect.low == pytest.approx(span, rel=1e-6, abs=1e-9)
     parts = [numbers[f"little.{part}.{at}"].value for part in ("general", "immediate", "denial")]
@@ -138,11 +158,11 @@ def test_numbers_are_those_of_the_runs_by_another_calculation(folder, numbers, v
     assert parts[2] == pytest.approx((reviewed.sum() - treated.sum()) / control.sum(), abs=1e-9)
     days = columns(folder, "full", value, DAYS) - columns(folder, "", None, DAYS)
     assert numbers[f"little.days_gained.{at}"].value == pytest.approx(days.mean(), abs=1e-9)
-    for ending in ("collapse", "abrogation", "direct_war", "survived"):
-        share = float(np.mean(columns(folder, "full", value, "ending") == ending))
-        assert numbers[f"little.{ending}.{at}"].value == pytest.approx(share, abs=1e-9)
-        before = float(np.mean(columns(folder, "", None, "ending") == ending))
-        assert numbers[f"little.{ending}_before.{at}"].value == pytest.approx(before, abs=1e-9)
+    for side, holds in (("", f"holds.marginally.{at}"), ("_before", "holds.marginally.observe-only")):
+        endings = ("survived", "collapse", "abrogation", "direct_war")
+        shares = [numbers[f"little.{ending}{side}.{at}"].value for ending in endings]
+        assert sum(shares) == pytest.approx(1) and min(shares) >= 0
+        assert shares[0] == pytest.approx(numbers[f"little.{holds}"].value, abs=1e-6)
     war = columns(folder, "full", value, "war_risk").mean() - columns(folder, "", None, "war_risk").mean()
     assert numbers[f"little.direct_war_risk.{at}"].value == pytest.approx(war, abs=1e-9)
 
@@ -154,8 +174,9 @@ def test_numbers_trace_to_their_runs_and_come_out_again(folder, numbers, every):
         traced = trace(folder / "report", number)
         assert traced.equal and traced.in_file, number.name
         assert traced.shards and not any(shard.fault for shard in traced.shards)
-        if number.name.endswith((".0.41", ".1")) and ".likely-" not in number.name:
-            assert len(traced.shards) - (".gain-" in number.name) == len(traced.scenarios) == 4, number.name
+        if number.name.endswith((".0.41", ".1")):
+            alone = any(table in number.name for table in (".estimate-", ".likely-", ".gain-"))
+            assert len(traced.shards) == len(traced.scenarios) == 4 + alone, number.name
             assert {"full", "observe-only"} <= set(traced.scenarios)
 
 
@@ -196,9 +217,9 @@ def test_numbers_of_a_report_of_an_earlier_release_are_reproduced(folder, number
     source = before.source.replace("reliability=0,", "reliability=1,")
     assert source != before.source
     assert trace(folder / "report", replace(before, same_as="", source=source)).equal
-    usual = ReportData.primary.func  # so few pairs give no interval by themselves
+    usual = Results.primary.func  # so few pairs give no interval by themselves
     with_interval = property(lambda data: usual(data).assign(general_low=-1.0, general_high=2.0))
-    monkeypatch.setattr(ReportData, "primary", with_interval)
+    monkeypatch.setattr(Results, "primary", with_interval)
     for low, high, equal in ((np.nan, np.nan, True), (-1.0, 2.0, True), (-0.5, 2.0, False)):
         part = replace(numbers["little.general.1"], low=low, high=high)
         assert trace(folder / "report", part).equal == equal, low
@@ -224,6 +245,14 @@ def test_tables_are_ascii_and_one_for_a_float_of_the_authors_own_brings_neither_
     assert r"\toprule" in bare and not re.search(r"caption|label|\{table\}", bare)
 
 
+@pytest.mark.parametrize("rows", [1, 41])
+def test_a_table_with_cyrillic_letters_names_the_font_encoding_that_it_needs(rows):
+    for label, needed in (("Київ", True), ("Kyiv", False)):
+        files = table_files(text_table(["place"], "l", [[label]] * rows, "places"), "study")
+        for ending in (".tex", "-tabular.tex"):
+            assert (rb"\usepackage[T2A]{fontenc}" in files[ending].splitlines()[0]) == needed
+
+
 def test_macros_are_letters_and_each_is_its_number(folder, numbers):
     text = (folder / "report" / "numbers.tex").read_text("utf-8")
     defined = re.findall(r"^\\newcommand\{\\([A-Za-z]+)\}\{(.*)\}(?:% (.*))?$", text, re.MULTILINE)
@@ -240,41 +269,105 @@ def test_shares_have_macros_in_per_cent_that_can_be_traced(folder):
         assert "little.effect.1 " in ceasefire("trace", typed, "--report", str(folder)).output
 
 
-# -- who earns the gain ----------------------------------------------------------------------------
+# -- the answer ------------------------------------------------------------------------------------
 
 
-def test_the_report_begins_with_the_best_guess_of_what_partners_add(folder, numbers, data):
+def test_the_report_begins_with_the_answer_table_and_figure_of_the_sweep(folder, numbers, data):
     guesses = Results(folder).likely().query("reliability == 0.41").set_index("quantity")
     for column, key in (("holds_added", "added"), ("gained", "gained"), ("holds", "holds")):
         number = numbers[f"little.likely-{column}.0.41"]
         expected = guesses.loc[key, ["best", "likely_low", "likely_high"]].to_list()
         assert [number.value, number.low, number.high] == pytest.approx(expected, nan_ok=True)
-    text = content(data, [], [])
-    assert text.lead.startswith("In the model, where Ukraine halts violations itself in any case, partners")
-    assert "Against monitors alone the whole plan keeps" in text.lead and text.basis.startswith("Best guess")
+    answer, (table,) = Results(folder).answer(), main_tables(data)
+    assert content(data, [], []).lead == " ".join(answer.sentences) and table.body == answer.rows
+    figure = "figures/estimates.svg"
+    assert (folder / "report" / figure).read_bytes() == (folder / figure).read_bytes()
+    page = (folder / "report" / "report.html").read_text("utf-8")
+    assert re.findall(r' id="((?:table|figure)-[^"]*)"', page)[:2] == ["table-estimates", "figure-estimates"]
+    assert "over calibrated parameter sets" in page and "fixed parameters" not in page
+    assert "little.threshold" not in numbers
 
 
-def test_without_stored_draws_the_answer_says_that_it_is_at_the_default_parameters(folder):
-    stored = open_unchecked(folder)
-    entries = {name: entry for name, entry in stored.entries.items() if name != "likely.json"}
-    text = content(report_data(replace(stored, entries=entries)), [], [])
-    assert text.lead.startswith("In the model at its default parameters, where Ukraine") and not text.basis
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize("fixed", [False, True])
+def test_numbers_json_has_exactly_the_rows_of_the_table_of_estimates(tmp_path, monkeypatch, fixed):
+    monkeypatch.setattr("analysis.documents.report.report_files.has_typst", lambda: False)
+    study = 'name = "tiny"\ntitle = "T"\nquestion = "Q?"\nruns = 80\ndays = 90\n[parameters]\nreliability = [0.5]\n'
+    (tmp_path / "tiny.toml").write_text(study, "utf-8")
+    out, flags = tmp_path / "out", ["--fixed-parameters"] * fixed
+    printed("sweep", str(tmp_path / "tiny.toml"), "--out", str(out), "--workers", "1", *flags)
+    built = write_report(out)
+    numbers = read_numbers(out / "report" / "numbers.json")
+    rows = Results(out).estimates.query("quantity == 'holds'").set_index(["framework", "baseline"])
+    names = {
+        ("monitoring only", ""): ["estimate-holds_monitoring_only", "likely-holds_before.0.5"],
+        ("Ukraine alone", ""): ["estimate-holds_ukraine_alone", "likely-holds_ukraine_acts.0.5"],
+        ("multi-tier", ""): ["estimate-holds.0.5", "likely-holds.0.5"],
+        ("multi-tier", "Ukraine alone"): ["estimate-holds_over_ukraine_alone.0.5", "likely-holds_added.0.5"],
+    }
+    for key, own in names.items():
+        expected = rows.loc[key, ["estimate", *(("low", "high") if fixed else ("p05", "p95"))]].to_numpy(
+            float
+        )
+        assert fixed or not np.isnan(expected).any()
+        for name in own[:1] if fixed else own:
+            number = numbers[f"tiny.{name}"]
+            np.testing.assert_equal(
+                [number.value, number.low, number.high], [*map(round_significant, expected)]
+            )
+            assert trace(built.folder, number).equal
+    assert rows.loc[("multi-tier", "Ukraine alone"), "estimate"] != 0
+    assert ("tiny.threshold" in numbers) == fixed != any(".likely-" in name for name in numbers)
+    kind = "at fixed parameters" if fixed else "calibrated parameter sets"
+    assert all(kind in table.caption for table in built.content.tables)
+    assert all(("--fixed-parameters" in each) == fixed for each in numbers["tiny.estimate-holds.0.5"].replay)
+
+
+def test_the_replay_of_ukraine_alone_gives_its_stored_run(data, numbers):
+    (command,) = numbers["little.estimate-holds_ukraine_alone"].replay
+    words = command.replace("--replication K", "--replication 7").split()[1:]
+    found = json.loads(printed(*words, "--format", "json"))["outcomes"]["violence"]
+    assert found == pytest.approx(data.baseline_runs.set_index("replication")["violence"][7], rel=1e-12)
+
+
+def test_the_command_of_a_built_in_study_repeats_its_horizon_and_its_kind_of_run():
+    study = override(load_study("reliability"), "test", seed=3, runs=8)
+    assert sweep_again(study) == "ceasefire sweep reliability --runs 8 --seed 3"
+    changed = override(study, "test", days=30.0, fixed_parameters=True)
+    assert sweep_again(changed) == f"{sweep_again(study)} --days 30 --fixed-parameters"
+
+
+def test_without_the_design_no_command_is_guessed_for_a_baseline(data, monkeypatch):
+    monkeypatch.setattr("analysis.documents.report.report_data.MOST_RESOLVED", 0)
+    runs = replay_commands(data.stored).runs
+    assert {data.stored.groups[group]["arm"] for group in runs} == {"opportunities", "reviews", "full"}
+    assert runs.items() <= data.commands.runs.items()
 
 
 def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder, numbers):
     rows = (folder / "report" / "tables" / "gain.md").read_text("utf-8").splitlines()[2:]
-    assert [row.split("|")[1].strip() for row in rows] == ["monitors alone", "Ukraine acts", "0", "0.41", "1"]
+    assert [row.split("|")[1].strip() for row in rows] == [
+        "monitoring only",
+        "Ukraine alone",
+        "0",
+        "0.41",
+        "1",
+    ]
     acts, added = numbers["little.gain-holds_ukraine_acts.0"], numbers["little.gain-holds_added.1"]
     assert acts.value == numbers["little.holds.0"].value
     assert added.value == pytest.approx(numbers["little.holds.1"].value - acts.value, abs=1e-8)
-    assert b"Ukraine acts" in (folder / "report" / "figures" / "effect.svg").read_bytes()
+    assert b"Ukraine alone" in (folder / "report" / "figures" / "effect.svg").read_bytes()
 
 
 @pytest.mark.parametrize(
-    ("file", "name"),
-    [("likely.json", "little.likely-holds.0.41"), ("ukraine-acts.parquet", "little.gain-holds_added.0.41")],
+    "name", ["estimate-holds_over_ukraine_alone", "likely-holds_added", "gain-holds_added"]
 )
-def test_trace_checks_the_further_file_that_a_number_rests_on(copy, file, name):
+def test_trace_checks_the_shard_of_ukraine_alone_and_needs_no_derived_file(copy, name):
+    (shard,) = (copy / "baselines").iterdir()
+    file, name = f"baselines/{shard.name}", f"little.{name}.0.41"
+    (copy / "likely.json").unlink()
+    (copy / "ukraine-acts.parquet").unlink()
     done = ceasefire("trace", name, "--report", str(copy))
     assert done.exit_code == 0 and file in done.output and done.output.endswith(": equal\n"), done.output
     (copy / file).write_bytes((copy / file).read_bytes()[:-9])
@@ -305,7 +398,7 @@ def test_the_page_has_no_script_and_words_for_its_pictures(folder):
     text = (folder / "report" / "report.html").read_text("utf-8")
     assert "<script" not in text and "@import" not in text and "url(" not in text
     ids = re.findall(r' id="([^"]*)"', text)
-    assert len(set(ids)) == len(ids) > 0 and len(re.findall(r' alt="[^"]{61,}"', text)) == 3
+    assert len(set(ids)) == len(ids) > 0 and len(re.findall(r' alt="[^"]{61,}"', text)) == 4
     assert "Does 50% of it &amp; more_of_it help, at $0?" in text
     assert "Berkemeier" in text and "tier_2" in text and "The model is not for" in text
 
@@ -322,11 +415,10 @@ def test_the_crate_can_be_read_and_names_every_file_and_every_shard(folder):
         if name not in ("manifest.json", "ro-crate-metadata.json"):
             assert by_id[name]["sha256"] == digest
             assert by_id[name]["wasDerivedFrom"] == {"@id": "#runs"}
-    shards = {entry["sha256"] for entry in said if str(entry.get("name", "")).startswith("runs/")}
-    assert shards == set(digests(folder / "runs").values())
+    shards = {entry["sha256"] for entry in said if str(entry.get("name", "")).endswith(".parquet")}
+    assert shards == {*digests(folder / "runs").values(), *digests(folder / "baselines").values()}
     parts = {by_id[part["@id"]]["name"]: by_id[part["@id"]]["sha256"] for part in by_id["#runs"]["hasPart"]}
-    assert len(parts) == len(shards) + 2 == 12
-    assert all(parts[name] == digests(folder)[name] for name in ("likely.json", "ukraine-acts.parquet"))
+    assert {*parts.values()} == shards and len(parts) == 11
     results = {entry["@id"] for entry in by_id["#report"]["result"]}
     assert {"report.html", "numbers.json", "figures/effect.pdf"} <= results
     references = re.findall(r'\{"@id": "([^"]+)"\}', json.dumps(said))
@@ -347,7 +439,12 @@ def test_a_report_elsewhere_lists_its_files_and_is_not_replaced_once_it_holds_th
     done = ceasefire("report", str(folder), "--out", str(out), "--format", "json")
     assert done.exit_code == 0, done.output
     said = json.loads(done.stdout)
-    assert said["report"] == str(out) and set(said["figures"]) == {"effect", "incidence", "spread"}
+    assert said["report"] == str(out) and set(said["figures"]) == {
+        "estimates",
+        "effect",
+        "incidence",
+        "spread",
+    }
     assert set(said["files"]) == set(digests(out)) == set(digests(folder / "report"))
     assert digests(out) == digests(folder / "report")
     (out / "chapter.tex").write_text("mine", "utf-8")
@@ -409,10 +506,10 @@ def test_an_incomplete_folder_is_refused_unless_partial(copy):
     (copy / "ledger").write_text("".join(line for line in lines if path.name not in line), "utf-8")
     path.unlink()
     done = ceasefire("report", str(copy))
-    assert done.exit_code == 1 and "9 of 10 shards" in done.output and "--partial" in done.output
+    assert done.exit_code == 1 and "10 of 11 shards" in done.output and "--partial" in done.output
     done = ceasefire("report", str(copy), "--partial")
     assert done.exit_code == 0, done.output
-    assert "9 of 10 shards" in (copy / "report" / "report.html").read_text("utf-8")
+    assert "10 of 11 shards" in (copy / "report" / "report.html").read_text("utf-8")
     assert read_manifest(copy / "report") != read_manifest(copy)
 
 
@@ -493,7 +590,7 @@ def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(copy, monkeyp
     monkeypatch.setattr(ResultsFolder, "sampled", True)  # as if the points had been drawn
     built = write_report(copy)
     assert [table.name for table in built.content.tables] == ["effect", "design"]
-    (figure,) = built.content.figures
+    figure, _ = built.content.figures
     assert figure.files["effect.svg"] == (copy / "figures" / "effect.svg").read_bytes()
     name = "little.effect-effect.multi-tier.reliability.0.41.violence"
     traced = trace(copy / "report", built.numbers[name])
@@ -504,11 +601,11 @@ def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(copy, monkeyp
 
 
 def test_every_point_is_followed_for_its_own_days(folder):
-    data = report_data(open_unchecked(folder))
+    data = report_context(open_unchecked(folder))
     varied = {"days": None, "parameters": {"scenario.days": (30.0, 90.0)}}
     other = replace(data.stored, study=data.stored.study.model_copy(update=varied))
     assert data.horizons == [60.0] * 3
-    assert ReportData(other, data.runs, data.commands).horizons == [30.0, 90.0]
+    assert ReportContext(other, data.runs, data.commands).horizons == [30.0, 90.0]
 
 
 def test_frameworks_behind_a_name_are_named(data):
@@ -517,23 +614,23 @@ def test_frameworks_behind_a_name_are_named(data):
     assert framework_names(data.stored.study.model_copy(update=varied)) == ["article-5", "multi-tier"]
 
 
-def effect_table(data: ReportData, rows: pd.DataFrame) -> Table:
+def effect_table(data: ReportContext, rows: pd.DataFrame) -> Table:
     """A table of effects alone."""
     return measured_table(data, rows, columns_of("effect")[:1], name="effect", title="", caption="")
 
 
 def test_values_that_differ_in_signs_only_have_numbers_of_their_own(folder):
-    data = report_data(open_unchecked(folder))
+    data = report_context(open_unchecked(folder))
     names = ("< 24 h", "> 24 h", "later")
     study = data.stored.study.model_copy(update={"parameters": {"delay": names}})
-    rows = joined(data.primary).assign(parameter="delay", value=names)
-    other = ReportData(replace(data.stored, study=study), data.runs, data.commands)
+    rows = joined(data.results.primary).assign(parameter="delay", value=names)
+    other = ReportContext(replace(data.stored, study=study), data.runs, data.commands)
     table = effect_table(other, rows)
     assert [each.name.split(".", 2)[2] for each in table.numbers] == ["24-h-1", "24-h-2", "later"]
 
 
 def test_what_is_said_of_talks_is_held_against_the_same_talks(data):
-    data.__dict__["talks"] = data.primary  # as if they had been talks
+    data.__dict__["talks"] = data.results.primary  # as if they had been talks
     table = effect_tables(data)[0]
     assert "the same talks without guarantees" in table.caption and "observe-only" not in table.caption
     assert all("observe-only" not in number.what for number in table.numbers)
@@ -544,17 +641,17 @@ def test_what_is_said_of_talks_is_held_against_the_same_talks(data):
 
 
 def test_the_command_of_a_trace_can_be_pasted_into_a_shell(data):
-    rows = joined(data.primary).assign(value=["a", "b", "15|50"])
+    rows = joined(data.results.primary).assign(value=["a", "b", "15|50"])
     table = effect_table(data, rows)
     assert "ceasefire trace 'little.effect.15|50'" in dict(content(data, [table], []).again).values()
 
 
 def test_shares_rest_on_the_runs_of_their_own_arm(folder):
-    data = report_data(open_unchecked(folder))
+    data = report_context(open_unchecked(folder))
     lost = (data.runs["arm"] == "full") & (data.runs["replication"] < 10)
     (table,) = (
         each
-        for each in effect_tables(ReportData(data.stored, data.runs[~lost], data.commands))
+        for each in effect_tables(ReportContext(data.stored, data.runs[~lost], data.commands))
         if each.name == "endings"
     )
     assert {number.runs for number in table.numbers if "_before" in number.name} == {40}
@@ -566,7 +663,9 @@ def test_shares_rest_on_the_runs_of_their_own_arm(folder):
 )
 def test_no_name_is_read_as_mathematics(folder, keys, values):
     named = [value.format(r"$\nothing$") for value in values]
-    assert draw(joined(report_data(open_unchecked(folder)).primary).assign(parameter=keys, value=named), "")
+    assert draw(
+        joined(report_context(open_unchecked(folder)).results.primary).assign(parameter=keys, value=named), ""
+    )
 
 
 def test_a_name_that_stands_in_several_reports_is_asked_back_with_where(copy, monkeypatch, tmp_path):

@@ -34,7 +34,7 @@ def test_the_page_asks_nobody_and_can_be_read_by_everybody(
     asked = [url for url in watched.requests if not url.startswith("data:")]
     assert asked == [address] and watched.errors == []
     seen = page.evaluate("[...document.images].map(image => image.complete && image.naturalWidth > 300)")
-    assert seen == [True, True, True]
+    assert seen == [True] * 4
     paper = page.evaluate("getComputedStyle(document.documentElement).backgroundColor")
     assert paper == ("rgb(255, 255, 255)" if scheme == "light" else "rgb(18, 24, 30)")
     context.close()

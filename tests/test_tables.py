@@ -19,7 +19,7 @@ import pytest
 
 from analysis.documents.numbers import Selector, macros, number, numbers_tex
 from analysis.documents.report.page_tables import blocks, latex
-from analysis.documents.report.report_data import report_data
+from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import csv_table
 from analysis.documents.tables import exported, latex_text, markdown_table, text_table, write_copies
 from analysis.results_folder import open_unchecked
@@ -180,7 +180,7 @@ def test_ukrainian_and_russian_tables_compile_with_the_documented_preamble(tmp_p
 
 def test_any_table_of_a_folder_is_reported(stored_sweep):
     text = "outcome,parameter,total,total_low,total_high,rank\nviolence,reliability,0.5,0.4,0.6,1\nviolence,x,,,,2\n"
-    table = csv_table(report_data(open_unchecked(stored_sweep)), "sensitivity.csv", text)
+    table = csv_table(report_context(open_unchecked(stored_sweep)), "sensitivity.csv", text)
     assert table.heads == ("outcome", "parameter", "total", "rank")
     assert [number.name for number in table.numbers] == [
         "little.sensitivity-total.violence.reliability",

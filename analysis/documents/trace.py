@@ -24,8 +24,16 @@ from analysis.documents.paper.paper_numbers import (
 )
 from analysis.documents.paper.plan import LIKELY, PaperResults, load_plan
 from analysis.documents.paper.working_paper import files_of_paper, read_studies, theory_beside
+from analysis.documents.report.main_table import ESTIMATES_FILE, recalculate
 from analysis.documents.report.measured_numbers import DECLARED, OWN
-from analysis.documents.report.report_data import K, ReportData, point_of, replay_commands, report_data
+from analysis.documents.report.report_data import (
+    K,
+    ReportContext,
+    baseline_shards,
+    point_of,
+    replay_commands,
+    report_context,
+)
 from analysis.documents.report.report_tables import (
     GAIN,
     GUESSED,
@@ -39,7 +47,15 @@ from analysis.documents.tables import Table
 from analysis.effects.deterrence import PARTS
 from analysis.results_folder import ResultsFolder, group_of, open_unchecked
 from environment.errors import BadInput, CeasefireError, nearest
-from experiments.folder import LEDGER, RUNS, LedgerEntry, describe_damage, read_ledger, read_provenance
+from experiments.folder import (
+    LEDGER,
+    RUNS,
+    LedgerEntry,
+    describe_damage,
+    is_shard,
+    read_ledger,
+    read_provenance,
+)
 from experiments.identity import SEMANTICS, describe_model_version, is_reproducible
 from experiments.store import REPORT
 
@@ -53,6 +69,8 @@ PAPER = "paper"
 """Folder of a working paper among its results."""
 POINTED = ("effect.csv", "talks.csv")
 """Files of a results folder whose rows are design points."""
+WITH_UKRAINE_ALONE = (ESTIMATES_FILE, *RESTS_ON, f"{OWN}design.csv", f"{OWN}brief.csv")
+"""Tables of a report whose numbers also rest on the runs of Ukraine alone."""
 PACKAGED = (LIKELY, EARLIER)
 """Studies of the paper whose numbers rest on files of the package."""
 
@@ -178,11 +196,11 @@ def trace(report: Path, number: Number) -> Traced:
         allowed = f"a report inside its results folder (no runs are beside {report})"
         raise BadInput("--report", str(report), allowed)
     stored, selector = open_unchecked(folder), Selector.parse(number.source)
-    at_point = selector.file in POINTED or REPORT in selector.file
-    point = point_of(stored, dict(selector.row)) if at_point else None
-    guessed = selector.file == f"{OWN}{GUESSED}.csv"  # rests on its draws, and on no stored run
-    shards, scenarios = ((), {}) if guessed else _runs_behind(stored, point)
-    if (further := RESTS_ON.get(selector.file)) in stored.entries:
+    point, baselines = _point(stored, selector), selector.file in WITH_UKRAINE_ALONE
+    other_runs = _is_of_other_runs(stored, selector)
+    shards, scenarios = ((), {}) if other_runs else _runs_behind(stored, point, baselines)
+    further = RESTS_ON.get(f"{OWN}{GAIN}.csv" if selector.file == ESTIMATES_FILE else selector.file)
+    if further in stored.entries and not baseline_shards(stored):  # model version 7
         shards += _shards(folder, stored.entries, [str(further)])
     if (
         _function(stored, selector) == READ
@@ -193,15 +211,28 @@ def trace(report: Path, number: Number) -> Traced:
     inputs = None
     if not any(shard.fault for shard in shards):
         inputs = (
-            ReportData(stored, pd.DataFrame(), replay_commands(stored))
-            if guessed
-            else report_data(stored, point)
+            ReportContext(stored, pd.DataFrame(), replay_commands(stored))
+            if other_runs
+            else report_context(stored, point, baselines=baselines)
         )
     return Traced(
         number, macros(read_numbers(report / JSON))[number.name], _function(stored, selector), _cell(report, selector),
         shards, scenarios, inputs.commands.sweep if inputs else "", describe_model_version(stored.provenance),
         is_reproducible(stored.provenance), _recalculate(inputs, number) if inputs else None,
     )  # fmt: skip
+
+
+def _point(stored: ResultsFolder, selector: Selector) -> int | None:
+    """Return the design point that a number is about; None if it rests on all runs."""
+    row = dict(selector.row)
+    if selector.file == ESTIMATES_FILE:
+        return int(row["point"])
+    return point_of(stored, row) if selector.file in POINTED or REPORT in selector.file else None
+
+
+def _is_of_other_runs(stored: ResultsFolder, selector: Selector) -> bool:
+    """Return whether a number is a posterior mean that model version 7 stored without its runs."""
+    return selector.file == f"{OWN}{GUESSED}.csv" and stored.study.fixed_parameters
 
 
 def _shards(
@@ -214,25 +245,30 @@ def _shards(
     )
 
 
-def _runs_behind(stored: ResultsFolder, point: int | None) -> tuple[tuple[TracedShard, ...], dict[str, str]]:
+def _runs_behind(
+    stored: ResultsFolder, point: int | None, baselines: bool
+) -> tuple[tuple[TracedShard, ...], dict[str, str]]:
     """The files of runs behind a point, and its scenarios; all of them for an unknown point."""
     try:
         names = stored.shards_of(point)
     except (CeasefireError, StopIteration):  # the very shard that says which comparison arm is damaged
         names = stored.shards_of(None)
+    names += baseline_shards(stored, point) if baselines else []
     shards = _shards(stored.folder, stored.entries, names)
     groups = {group_of(name) for name in names}
     digests = {group["arm"]: group["digest"] for group in stored.groups if group["group"] in groups}
     return shards, digests if point is not None else {}
 
 
-def _recalculate(inputs: ReportData, number: Number) -> Number | None:
+def _recalculate(inputs: ReportContext, number: Number) -> Number | None:
     """The number of the same name, calculated from the stored runs."""
     if number.source.startswith(f"{OWN}brief.csv"):
         from analysis.documents.briefing.measurements import recalculated  # it builds on the report's modules
 
         return recalculated(inputs.stored, number)
-    makers: dict[str, Callable[[ReportData], list[Table]]] = {
+    if number.source.startswith(ESTIMATES_FILE):
+        return recalculate(inputs.results, number)
+    makers: dict[str, Callable[[ReportContext], list[Table]]] = {
         f"{OWN}design.csv": lambda data: [design_table(data)],
         f"{OWN}{GUESSED}.csv": likely_tables,
         f"{OWN}{GAIN}.csv": gain_tables,
@@ -261,7 +297,8 @@ def _cell(report: Path, selector: Selector) -> str:
 def _function(stored: ResultsFolder, selector: Selector) -> str:
     file = Path(selector.file).name
     if selector.file in RESTS_ON:
-        return str(DECLARED["tables"][Path(file).stem]["calculation"])
+        table = "likely-version-7" if _is_of_other_runs(stored, selector) else Path(file).stem
+        return str(DECLARED["tables"][table]["calculation"])
     if stored.sampled and file != "design.csv":
         return READ
     file = next((f"{one}.csv" for one in ("effect", "headline") if file.startswith(f"{one}-")), file)
@@ -298,8 +335,8 @@ def as_text(traced: Traced) -> list[str]:
     """What was traced, in lines for a reader."""
     number = traced.number
     in_file = "the same there" if traced.in_file else f"there it is {traced.cell or 'not to be read'}"
-    guessed = number.source.startswith(f"{OWN}{GUESSED}.csv")
-    unit, stored = ("draws of the posterior", "draws") if guessed else ("replications", "runs")
+    other_runs = [shard.name for shard in traced.shards] == [RESTS_ON[f"{OWN}{GUESSED}.csv"]]
+    unit, stored = ("parameter sets", "means") if other_runs else ("replications", "runs")
     lines = [
         f"{number.name} = {number.text} {number.interval}".rstrip(),
         f"  {number.what}",
@@ -355,7 +392,7 @@ def _trace_paper(folder: Path, number: Number) -> Traced:
     provenance, swept = read_provenance(stored) or {}, study in results.plan.studies
     # An archive may leave runs out.
     entries = read_ledger(stored) if (stored / LEDGER).is_file() and (stored / RUNS).is_dir() else {}
-    shards = _shards(stored, entries, sorted(name for name in entries if name.startswith(RUNS + "/")))
+    shards = _shards(stored, entries, sorted(name for name in entries if is_shard(name)))
     again = None
     if not any(shard.fault for shard in shards):
         again = registry(_study_numbers(results, study) if swept else other_numbers(results)).get(number.name)

@@ -11,20 +11,21 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.documents.printed_answer import WHO_EARLIER, Summary
+from analysis.documents.effect_summary import WHO_EARLIER
 from analysis.documents.rendering import Drawing
-from analysis.documents.report.report_data import ComparedArms, K, ReportData, typical_points
+from analysis.documents.report.report_data import ComparedArms, K, ReportContext, typical_points
 from analysis.documents.report.report_tables import GAIN, GUESSED
-from analysis.documents.shown import guessed
 from analysis.documents.tables import Table, own_name
 from analysis.effects.spread import draw_spread, notable_runs
-from analysis.effects.study_tables import ceasefires_of, difference_table
+from analysis.effects.study_tables import ceasefires_of
+from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
+from analysis.figures.estimates import NAME, draw_estimates
 from analysis.figures.maps import draw_study_maps
 from analysis.figures.survival import draw_incidence
-from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE, draw_study, marks_of
+from analysis.figures.sweep import draw_study, marks_of
 from analysis.figures.talks import draw_talks
 from analysis.quantities import NO_RESIDUALS, describe_key, framework_title, has_residuals
-from analysis.survival.curves import incidence
+from analysis.survival.curves import ending_curves
 from environment import frameworks
 from environment.compiler.kernel import ROOT
 from environment.errors import CeasefireError
@@ -53,7 +54,7 @@ class Content:
     title, question, lead
         The study's, and the answer in at most three sentences.
     basis
-        What its best guesses are over; empty where it has none.
+        The kind and the number of the runs behind the answer; empty for talks and for sampled studies.
     warning
         What a reader must know first; empty where the sweep has ended and the tree was clean.
     design, provenance
@@ -80,13 +81,18 @@ class Content:
     references: Sequence[str]
 
 
-def content(data: ReportData, tables: Sequence[Table], figures: Sequence[Drawing]) -> Content:
+def content(data: ReportContext, tables: Sequence[Table], figures: Sequence[Drawing]) -> Content:
     """Put a report together from its parts."""
     study = data.study
     labels, references = " ".join(mark.label for mark in study.figure.marks), TEXTS["references"]
     works = [*references["always"], *(key for name, key in references["named"].items() if name in labels)]
     usual = figures[0].alt if figures and not data.stored.sampled else TEXTS["sampled"]
-    lead, basis = _answer(data) or (usual, "")
+    lead, basis = usual, ""
+    if data.has_estimates:
+        lead, basis = (
+            " ".join(data.results.answer().sentences),
+            data.caption(interval=f"{data.results.wording.interval_name}s"),
+        )
     return Content(
         title=study.title,
         question=study.question,
@@ -109,43 +115,14 @@ def content(data: ReportData, tables: Sequence[Table], figures: Sequence[Drawing
     )
 
 
-def _answer(data: ReportData) -> tuple[str, str] | None:
-    """The sentences that the sweep printed, and what their best guesses are over.
-
-    They describe today's scenarios, so there are none where those are not the ones that were swept.
-    """
-    stored = data.stored
-    if (
-        stored.sampled
-        or data.talks is not None
-        or data.commands.changed
-        or not is_reproducible(stored.provenance)
-    ):
-        return None
-    summary = Summary(
-        stored.study, data.who_earns, data.effects, gains=data.gains,
-        differences=lambda: difference_table(data.runs, stored.study, data.headline, {}),
-    )  # fmt: skip
-    try:
-        lines = summary.answer()
-        if not summary.numbers or summary.named not in data.gains:
-            return " ".join(lines), ""
-        if not summary.is_guessed:
-            first, *rest = summary.gain(summary.named, guessed(data.gains[summary.named]))
-            lines = [f"In the model, {first}", *rest]
-        return " ".join(lines), summary.varied(summary.named)
-    except (CeasefireError, OSError):  # the scenarios of a large design were not resolved before
-        return None
-
-
-def _warnings(data: ReportData) -> Iterator[str]:
+def _warnings(data: ReportContext) -> Iterator[str]:
     provenance = data.stored.provenance
     if data.stored.missing:
         yield f"This sweep has not ended: {data.stored.missing}. Every number here may change."
     if data.stored.changed:
         yield data.stored.describe_changed()
-    if data.failed:
-        yield f"{data.failed} runs failed and are left out with their pairs."
+    if len(data.failures):
+        yield f"{len(data.failures)} runs failed and are left out with their pairs."
     if data.talks is None and not has_residuals(data.runs):
         yield NO_RESIDUALS
     if (provenance.get("git") or {}).get("dirty"):
@@ -158,13 +135,15 @@ def _warnings(data: ReportData) -> Iterator[str]:
         yield "The scenarios cannot be resolved as they were swept: code, data or a file has changed since."
 
 
-def _design(data: ReportData) -> Iterator[tuple[str, str]]:
+def _design(data: ReportContext) -> Iterator[tuple[str, str]]:
     study = data.study
     talks = study.kind == "talks"
     yield "What a run is", "a course of talks and its truces" if talks else "one cease-fire"
     if not talks:
         first = data.stored.provenance.get("first_scenario") or {}
         yield "About", ceasefires_of(study, first.get("parameters") or {})
+        if not data.stored.sampled:
+            yield "Parameters", TEXTS["parameters"][data.results.basis]
         yield "Framework", "; ".join(_with_title(study, name) for name in framework_names(study))
     days = dict.fromkeys(f"{each:g}" for each in sorted(data.horizons))
     yield "Scenario", f"{study.scenario}, {' or '.join(days)} days"
@@ -201,7 +180,7 @@ def framework_names(study: Study) -> list[str]:
     return list(dict.fromkeys(study.settings_at(row)[0] for row in study.rows()))
 
 
-def _framework(data: ReportData, name: str) -> Framework | None:
+def _framework(data: ReportContext, name: str) -> Framework | None:
     """A framework as it was swept at its first design point; as it is shipped, where that is not known."""
     design = data.commands.design
     if design is not None and data.talks is None:
@@ -214,7 +193,7 @@ def _framework(data: ReportData, name: str) -> Framework | None:
         return None
 
 
-def _provenance(data: ReportData) -> Iterator[tuple[str, str]]:
+def _provenance(data: ReportContext) -> Iterator[tuple[str, str]]:
     provenance, unknown = data.stored.provenance, "not known"
     git, versions = provenance.get("git") or {}, provenance.get("versions") or {}
     machine = [str(value) for value in (provenance.get("machine") or {}).values() if value is not None]
@@ -229,18 +208,21 @@ def _provenance(data: ReportData) -> Iterator[tuple[str, str]]:
     yield "Machine", ", ".join(machine) or unknown
 
 
-def _again(data: ReportData, tables: Sequence[Table]) -> Iterator[tuple[str, str]]:
+def _again(data: ReportContext, tables: Sequence[Table]) -> Iterator[tuple[str, str]]:
     """The commands that reproduce runs and report, and those for the last number of the first table of both arms."""
     if data.commands.sweep:
         yield "The runs", data.commands.sweep
     yield "This report, from the stored runs", data.command
-    yield "Every byte against its ledger", data.commands.report.replace(" report ", " verify ", 1)
+    yield (
+        "A check of every file against its checksum",
+        data.commands.report.replace(" report ", " verify ", 1),
+    )
     tables = [table for table in tables if table.name not in (GUESSED, GAIN)]
     names = {cell.number for table in tables[:1] for row in table.rows[-1:] for cell in row}
     example = next((number for table in tables[:1] for number in table.numbers if number.name in names), None)
     if example is not None:
         trace = shell_join(["ceasefire", "trace", example.name])
-        yield "Where a number comes from, and whether it still holds", trace
+        yield "Where a number comes from, and whether the runs reproduce it", trace
         single = [command for command in example.replay if command.endswith(f"--replication {K}")]
         if single:
             yield "A single run behind it (K: any replication below the number of pairs)", single[-1]
@@ -260,18 +242,18 @@ def reference(key: str) -> str:
 # -- The figures, each with a caption and words for who cannot see it --------------------------------
 
 
-def drawings(data: ReportData) -> list[Drawing]:
+def drawings(data: ReportContext) -> list[Drawing]:
     """All figures that suit a study, the main one first."""
     if data.stored.sampled:
         return list(_stored(data))
     if data.talks is not None:
         figures = [_talks(data, data.talks)]
     else:
-        figures = [_map(data), _effect(data), *_single_points(data)]
+        figures = [*_estimates(data), _map(data), _effect(data), *_single_points(data)]
     return [figure for figure in figures if figure.files]
 
 
-def _stored(data: ReportData) -> Iterator[Drawing]:
+def _stored(data: ReportContext) -> Iterator[Drawing]:
     """The figures that a sampled sweep has drawn itself, as far as they are as the ledger has them."""
     figures: dict[str, dict[str, bytes]] = {}
     for name, entry in sorted(data.stored.entries.items()):
@@ -284,23 +266,32 @@ def _stored(data: ReportData) -> Iterator[Drawing]:
             yield Drawing(stem, data.caption(), files)
 
 
-def _effect(data: ReportData) -> Drawing:
-    study, files = data.study, draw_study(data, data.caption(), data.theory)
+def _estimates(data: ReportContext) -> Iterator[Drawing]:
+    """Yield the main figure of the sweep, which plots the main table."""
+    if data.has_estimates:
+        wording = data.results.wording
+        yield Drawing(NAME, data.caption(interval=f"{wording.interval_name}s"), draw_estimates(wording))
+
+
+def _effect(data: ReportContext) -> Drawing:
+    study, files = data.study, draw_study(data.results, data.caption(), data.theory)
     caption = (
-        f"Outcome: {describe_key(study.outcomes[0])}. Effect = 1 - framework / observe-only, on the same draws; bands "
-        "and bars are its interval."
+        f"Outcome: {describe_key(study.outcomes[0])}. Effect = 1 - framework / monitoring only, on the same "
+        "random numbers."
     )
     return Drawing("effect", data.caption(caption), files)
 
 
-def _map(data: ReportData) -> Drawing:
-    files = draw_study_maps(data, data.caption(), data.theory)
+def _map(data: ReportContext) -> Drawing:
+    files = draw_study_maps(data.results, data.caption(), data.theory)
     return Drawing(
-        "map", data.caption("A cease-fire holds while it is in force; attacks may be halted."), files
+        "map",
+        data.caption("A cease-fire lasts as long as it is in force, even if attacks occur and are halted."),
+        files,
     )
 
 
-def _talks(data: ReportData, table: pd.DataFrame) -> Drawing:
+def _talks(data: ReportContext, table: pd.DataFrame) -> Drawing:
     study = data.study
     caption = (
         "A party accepts a package that it prefers to the war. The worth of packages is simulated once a point; its "
@@ -310,7 +301,7 @@ def _talks(data: ReportData, table: pd.DataFrame) -> Drawing:
     return Drawing("zone", data.caption(caption), files)
 
 
-def _single_points(data: ReportData) -> Iterator[Drawing]:
+def _single_points(data: ReportContext) -> Iterator[Drawing]:
     """How cease-fires end, and how the outcome is spread."""
     points = typical_points(data)
     if points:
@@ -318,41 +309,34 @@ def _single_points(data: ReportData) -> Iterator[Drawing]:
         yield _spread(data, points[-1])
 
 
-def _incidence(data: ReportData, points: Sequence[ComparedArms]) -> Drawing:
+def _incidence(data: ReportContext, points: Sequence[ComparedArms]) -> Drawing:
     horizon = data.horizons[int(points[0].row["point"])]
-    arms = {_label(data, points[0]): points[0].full, MONITORS_ALONE: points[0].control}
-    acts = data.without_partners
-    if acts is not None:
-        point = str(points[0].row["point"])
-        own = acts[acts["points"].isin([text for text in acts["points"].unique() if point in text.split()])]
-        arms |= {UKRAINE_ALONE: own} if len(own) else {}
-    arms |= {_label(data, point): point.full for point in points[1:]}
-    curves = {
-        label: incidence(runs["ending"].astype(str).to_list(), runs["days_survived"].to_numpy(float), horizon)
-        for label, runs in arms.items()
-    }
-    caption = (
-        "Share of cease-fires that have ended so, by day: Aalen-Johansen, every run followed to its ending or to the "
-        "horizon, pointwise intervals. The largest effect, and the median of those against the same arm."
-    )
+    own, *others = (data.results.table.points[int(point.row["point"])].arms for point in points)
+    arms = {_label(data, points[0]): own[OWN]}
+    arms |= {name: own[name] for name in (MONITORING_ONLY, UKRAINE_ALONE) if name in own}
+    arms |= {_label(data, point): other[OWN] for point, other in zip(points[1:], others, strict=True)}
+    curves = {label: ending_curves(arm.runs, horizon) for label, arm in arms.items()}
+    caption = "Cumulative incidence of each ending, with pointwise intervals."
+    if others:
+        caption += " The design points are those with the largest and the median effect."
     return Drawing("incidence", data.caption(caption), draw_incidence(curves, data.caption()))
 
 
-def _spread(data: ReportData, point: ComparedArms) -> Drawing:
+def _spread(data: ReportContext, point: ComparedArms) -> Drawing:
     outcome = data.study.outcomes[0]
     arms = [
         (label, runs[outcome].to_numpy(float))
-        for label, runs in ((_label(data, point), point.full), (MONITORS_ALONE, point.control))
+        for label, runs in ((_label(data, point), point.full), (MONITORING_ONLY, point.control))
     ]
     marked = notable_runs(point.full, point.control, outcome)
-    caption = "Share of runs with at most that, at the point of the median effect; "
+    caption = "Cumulative distribution over runs, at the design point with the median effect; "
     caption += "numbers are single runs, listed below."
     return Drawing(
         "spread", data.caption(caption), draw_spread(arms, marked, describe_key(outcome), data.caption())
     )
 
 
-def _label(data: ReportData, point: ComparedArms) -> str:
+def _label(data: ReportContext, point: ComparedArms) -> str:
     title = data.naming.title_at(int(point.row["point"]))
     if data.study.varied() == ("framework",):
         return title

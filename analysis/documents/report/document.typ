@@ -51,7 +51,7 @@
 }
 #let figure-of(entry) = {
   figure(
-    image(entry.name + ".svg", width: if entry.name in ("effect", "map") { 82% } else { 100% }, alt: entry.title + ". " + entry.alt),
+    image(entry.name + ".svg", width: if entry.name in ("estimates", "effect", "map") { 82% } else { 100% }, alt: entry.title + ". " + entry.alt),
     caption: [#strong(entry.title + ".") #entry.caption],
   )
   v(0.6em)
@@ -71,10 +71,9 @@
 = Results
 #report.lead
 
-#text(size: 8.5pt, fill: luma(60), report.basis)
-
+#for entry in report.tables { if entry.name == "estimates" { table-of(entry) } }
 #for entry in report.figures.slice(0, calc.min(1, report.figures.len())) { figure-of(entry) }
-#for entry in report.tables { if entry.name not in ("design", "failures", "single-runs") { table-of(entry) } }
+#for entry in report.tables { if entry.name not in ("estimates", "design", "failures", "single-runs") { table-of(entry) } }
 #for entry in report.figures.slice(calc.min(1, report.figures.len())) { figure-of(entry) }
 #for entry in report.tables { if entry.name in ("failures", "single-runs") { table-of(entry) } }
 

@@ -17,14 +17,15 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import pandas as pd
 
 from analysis.documents.numbers import Number, Selector, name_of, number, part_of
+from analysis.documents.printed_sweep import describe_incentive
 from analysis.documents.tables import cell, place_columns, places
 from analysis.figures.sweep import MONITORS_ALONE, point_titles
 from analysis.quantities import ENDS, HEADLINE, Quantity, describe_key, describe_period
 from experiments.design import OBSERVE_ONLY
-from experiments.keys import VIOLATORS
+from experiments.keys import LOSS, VIOLATORS
 
 if TYPE_CHECKING:
-    from analysis.effects.study_tables import StudyTables
+    from analysis.results import Results
     from experiments.study import Study
 
 OWN = "report/tables/"
@@ -67,7 +68,7 @@ class Column:
     percent
         Whether it is a share that is shown in per cent, with two decimals fewer.
     likely
-        Whether its interval is a likely range.
+        Whether its interval is the 90% interval over parameter sets.
     group
         Neighbours of one group stay together on a page.
     bare
@@ -124,9 +125,9 @@ class Headline(NamedTuple):
         return f"headline-{self.further}" if self.further else "headline"
 
 
-def headlines(data: StudyTables) -> Iterator[Headline]:
-    """One for every type of violator that was run."""
-    headline = data.headline
+def headlines(data: Results) -> Iterator[Headline]:
+    """Yield survival, attacks, war and violence for every type of violator that was run."""
+    headline = data.levels
     year = describe_period(float(headline["days"].max())) if len(headline) else ""
     for violator in VIOLATORS if len(headline) else ():
         rows = headline[headline["violator"] == violator]
@@ -150,7 +151,7 @@ def beside_observe_only(rows: pd.DataFrame, more: Sequence[str] = ()) -> pd.Data
 
 def _headline_column(measure: Quantity, side: str, year: str) -> Column:
     text, key = measure.words.format(year=year).removeprefix("the "), measure.key + side
-    arm = OBSERVE_ONLY if side else "{framework}"
+    arm = MONITORS_ALONE if side else "{framework}"
     what = f"{text[0].upper()}{text[1:]}, under {arm} ({{at}})"
     head = DECLARED["headline"][measure.key].format(year=year, arm=SIDES[side])
     digits = max(measure.digits, 1 if measure.key == "war" else 0) + (2 if measure.percent else 0)
@@ -257,7 +258,7 @@ class Naming:
             }
             for column in columns:
                 low, high = (row[key] for key in column.interval) if column.interval else (math.nan, math.nan)
-                parts, at = [prefix + column.key, *self._place(row)], [self.place_words(row)]
+                parts, at = [prefix + column.key, *self.place(row)], [self.place_words(row)]
                 former: tuple[str, ...] = ()
                 if column.typed:
                     further, own = f"{violator}-" * bool(violator) + column.key, [row]
@@ -265,8 +266,8 @@ class Naming:
                     if self._is_shared(column):
                         alone = [column.key.removesuffix(BEFORE), row["violator"], OBSERVE_ONLY]
                         parts, at, own = parts[:2] if taken else alone, [], rows
-                    at.append(f"{row['violator']} motivated violator")
-                    former = tuple(name_of(self.name, further, *self._place(each)) for each in own)
+                    at.append(self.incentive(row["violator"]))
+                    former = tuple(name_of(self.name, further, *self.place(each)) for each in own)
                 yield self.number(
                     parts, row[column.key],
                     Selector(file if column.stored else f"{OWN}{table}.csv", tuple(source.items()), column.key),
@@ -285,7 +286,15 @@ class Naming:
         """Whether all rows have the same number in it."""
         return self.one_baseline and column.typed and column.key.endswith(BEFORE)
 
-    def _place(self, row: Row) -> list[str]:
+    def incentive(self, violator: str) -> str:
+        """Return Russia's incentive to attack for a type of violator, such as "calibrated incentive"."""
+        study = self.study
+        if study is None or study.fixed_parameters or study.loss() is not None:
+            return describe_incentive(violator, drawn=False)
+        return describe_incentive(violator, drawn=not {"violator", LOSS} & {*study.varied()})
+
+    def place(self, row: Row) -> list[str]:
+        """Return the parts of a name that say which design point a row is about."""
         return [self.distinct.get(each, each[1]) for each in places(row).items()]
 
     def title_at(self, point: int) -> str:

@@ -35,6 +35,7 @@ MOST_LINES, FRAME_LINES = 38, 4
 """Lines of a float below its caption, and those that the heading and the rules of a block take."""
 SHORT_HEAD = 10
 LONG_WORD = re.compile(r"\S{16,}")
+CYRILLIC = re.compile(r"[\u0400-\u04ff]")
 BETWEEN = "\\par\\medskip\n"
 
 
@@ -170,7 +171,7 @@ def _packed(widths: Sequence[float], groups: Sequence[str], room: float, most: i
 
 def table_files(table: Table, study: str) -> dict[str, bytes]:
     """A table in every form of a report, by the ending of its file's name."""
-    bare = "% needs \\usepackage{booktabs}\n" + BETWEEN.join(map(_tabular, blocks(table)))
+    bare = _with_packages(BETWEEN.join(map(_tabular, blocks(table))), "booktabs")
     texts = {".tex": latex(table, study), f"{BARE}.tex": bare, ".md": table.markdown()}
     return exported(table.frame) | {ending: text.encode() for ending, text in texts.items()}
 
@@ -183,13 +184,19 @@ def latex(table: Table, study: str) -> str:
     small, same = f"\\small\\setlength{{\\tabcolsep}}{{{GAP / 2:g}pt}}\n", "\\addtocounter{table}{-1}\n"
     if len(table.rows) > LONG:
         parts = [_longtable(block, later if k else first) for k, block in enumerate(every)]
-        return f"% needs \\usepackage{{booktabs, longtable}}\n{{{small}{same.join(parts)}}}\n"
+        return _with_packages(f"{{{small}{same.join(parts)}}}\n", "booktabs, longtable")
     floats = [
         f"\\begin{{table}}[htbp]\n{same + later if k else first}\n\\smallskip\\centering{small}"
         f"{BETWEEN.join(map(_tabular, page))}\\end{{table}}\n"
         for k, page in enumerate(_pages(every))
     ]
-    return "% needs \\usepackage{booktabs}\n" + "".join(floats)
+    return _with_packages("".join(floats), "booktabs")
+
+
+def _with_packages(source: str, packages: str) -> str:
+    """Return LaTeX source after a comment that names the packages it needs."""
+    fonts = " \\usepackage[T2A]{fontenc}" if CYRILLIC.search(source) else ""
+    return f"% needs \\usepackage{{{packages}}}{fonts}\n{source}"
 
 
 def _label(name: str, study: str) -> str:

@@ -1,10 +1,11 @@
-"""What a report rests on: the stored runs, what is estimated from them, and the commands that reproduce them."""
+"""The context of a report: its results folder, its `Results`, and the commands that reproduce the runs."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pandas as pd
@@ -12,24 +13,24 @@ import pandas as pd
 from analysis.documents.numbers import Number, Selector
 from analysis.documents.report.measured_numbers import Naming, stored_text
 from analysis.documents.tables import with_cells
-from analysis.effects.study_tables import StudyTables, stored_gains, stored_without_partners
 from analysis.effects.theory import ClosedForms, closed_forms
+from analysis.estimate_table import MONITORING_ONLY, OWN
 from analysis.estimates import CONFIDENCE
-from analysis.likely import Gain
 from analysis.quantities import complete_in_all
+from analysis.results import Results
+from analysis.results_folder import ResultsFolder, group_of, run_columns, ukraine_alone_frame
 from analysis.talks.agreement import talks_rows
 from environment.errors import CeasefireError, RunFailed
+from environment.package_names import former_names
 from environment.platforms import shell_join
-from experiments.design import FULL, OBSERVE_ONLY, Design, build_design, replay, run_again, typed_arm
-from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS
+from experiments.design import OBSERVE_ONLY, Design, build_design, replay, run_again, typed_arm
+from experiments.folder import BASELINES, UKRAINE_ALONE
 from experiments.identity import is_reproducible
+from experiments.parameter_sets import COLUMN as PARAMETER_SET
+from experiments.store import load
 from experiments.study import Study, load_study, override, shipped_studies
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
-
-if TYPE_CHECKING:
-    from analysis.results_folder import ResultsFolder
-
 
 # -- The commands that simulate the runs again -------------------------------------------------------
 
@@ -92,11 +93,14 @@ def sweep_again(study: Study) -> str:
     shipped = load_study(study.name)
     changes: dict[str, Any] = {"seed": study.seed, "precision": study.precision, "runs": study.runs}
     changes["violators"] = study.violators  # further types of violator change no other run
+    changes |= {"days": study.days, "fixed_parameters": study.fixed_parameters or None}
     more = {key: value for key, value in study.settings.items() if shipped.settings.get(key) != value}
     if override(shipped, "shipped study", **changes, settings=more) != study:
         return FROM_FILE
     words = ["ceasefire", "sweep", study.name, "--runs", str(study.runs), "--seed", str(study.seed)]
     words += ["--precision", f"{study.precision:g}"] if study.precision else []
+    words += ["--days", repr(study.days).removesuffix(".0")] if study.days != shipped.days else []
+    words += ["--fixed-parameters"] if study.fixed_parameters != shipped.fixed_parameters else []
     for key, value in more.items():
         words += ["--set", f"{key}={value}"]
     return shell_join(words)
@@ -114,10 +118,10 @@ def _same_design(stored: ResultsFolder) -> Design | None:
 
 
 def _from_study(stored: ResultsFolder) -> Iterator[tuple[int, str]]:
-    """Commands of the framework's arms, from the study alone."""
+    """Yield the commands of the framework's arms. The settings of the baselines do not follow from the study alone."""
     study, rows = stored.study, stored.study.rows()
     for group in stored.groups:
-        if group["arm"].startswith(OBSERVE_ONLY) or group["point"] >= len(rows):
+        if group["arm"].startswith((OBSERVE_ONLY, UKRAINE_ALONE)) or group["point"] >= len(rows):
             continue
         framework, settings = study.settings_at(rows[group["point"]])
         arm, _, violator = group["arm"].partition("-")
@@ -129,8 +133,8 @@ def _from_study(stored: ResultsFolder) -> Iterator[tuple[int, str]]:
 # -- The runs and their estimates --------------------------------------------------------------------
 
 
-class ReportData(StudyTables):
-    """Runs of a results folder and what is calculated from them.
+class ReportContext:
+    """What a report is made from. Its tables and figures select their numbers from `results`.
 
     Parameters
     ----------
@@ -141,14 +145,62 @@ class ReportData(StudyTables):
     commands
         The commands that simulate them again.
     licence
-        Under which the user publishes the report; empty where nothing is said.
+        The licence under which the user publishes the report; empty if none is given.
+    baselines
+        The shards of Ukraine alone to read, as `baseline_shards` names them; all by default.
     """
 
     def __init__(
-        self, stored: ResultsFolder, runs: pd.DataFrame, commands: ReplayCommands, licence: str = ""
+        self,
+        stored: ResultsFolder,
+        runs: pd.DataFrame,
+        commands: ReplayCommands,
+        licence: str = "",
+        baselines: Collection[str] | None = None,
     ) -> None:
-        super().__init__(stored.study, runs)
-        self.stored, self.commands, self.licence = stored, commands, licence
+        self.stored, self.study, self.runs = stored, stored.study, runs
+        self.commands, self.licence = commands, licence
+        self.baseline_shards = baseline_shards(stored) if baselines is None else baselines
+
+    @cached_property
+    def results(self) -> Results:
+        """The results of these runs."""
+        if self.baseline_runs is not None:
+            alone = ukraine_alone_frame(self.baseline_runs, self.study, self.stored.groups)
+        else:  # model version 7 stored the runs of Ukraine alone in one file
+            alone = None if baseline_shards(self.stored) else self.stored.without_partners()
+        return Results.from_runs(self.study, self.runs, alone, self.stored)
+
+    @cached_property
+    def baseline_runs(self) -> pd.DataFrame | None:
+        """The runs in `baseline_shards`, failed ones included; None if there are none."""
+        if not self.baseline_shards:
+            return None
+        shards = {Path(name).stem for name in self.baseline_shards}
+        return load(self.stored.folder, run_columns(self.study, "error", "command"), shards, within=BASELINES)
+
+    @property
+    def calibrated(self) -> bool:
+        """Whether the runs drew calibrated parameter sets."""
+        return PARAMETER_SET in self.runs
+
+    @property
+    def has_estimates(self) -> bool:
+        """Whether the study has a main table: it is a grid of cease-fires, and some point has completed runs."""
+        return self.study.kind != "talks" and not self.stored.sampled and bool(self.results.table.points)
+
+    @property
+    def simulated(self) -> int:
+        """The number of runs in all arms."""
+        return len(self.runs) + sum(self.stored.entries[name]["rows"] for name in self.baseline_shards)
+
+    @cached_property
+    def failures(self) -> pd.DataFrame:
+        """The failed runs of all arms."""
+        parts = [
+            runs[runs["status"] == "failed"] for runs in (self.runs, self.baseline_runs) if runs is not None
+        ]
+        return pd.concat([part for part in parts if len(part)] or parts[:1], ignore_index=True)
 
     @property
     def command(self) -> str:
@@ -159,23 +211,6 @@ class ReportData(StudyTables):
     def done(self) -> pd.DataFrame:
         """The complete runs."""
         return self.runs[self.runs["status"] == "done"]
-
-    @cached_property
-    def without_partners(self) -> pd.DataFrame | None:
-        """The runs in which Ukraine acts alone, for the design points of `runs`; None where the folder has none."""
-        acts = (
-            stored_without_partners(self.stored.folder) if UKRAINE_ACTS_RUNS in self.stored.entries else None
-        )
-        if acts is None:
-            return None
-        here = {str(point) for point in self.done.loc[self.done["arm"] == FULL, "point"].astype(int).unique()}
-        own = {text: " ".join(filter(here.__contains__, text.split())) for text in acts["points"].unique()}
-        return acts.assign(points=acts["points"].map(own))
-
-    @cached_property
-    def gains(self) -> dict[int, Gain]:
-        """By design point what draws of the posterior gave, as far as the folder has them."""
-        return stored_gains(self.stored.folder) if self.stored.has_intact(LIKELY) else {}
 
     @cached_property
     def naming(self) -> Naming:
@@ -189,26 +224,6 @@ class ReportData(StudyTables):
             lambda point, violator: self.commands.single_runs(groups_of(self, point, violator)),
         )  # fmt: skip
 
-    @property
-    def distinct_names(self) -> Mapping[tuple[str, str], str]:
-        """By parameter and value: values that would be equal in the names of numbers, each with a number at its end."""
-        return self.naming.distinct
-
-    @cached_property
-    def primary(self) -> pd.DataFrame:
-        """As of `StudyTables`; programs read this and the next tables by ``parameter`` and ``value``."""
-        return with_cells(super().primary)
-
-    @cached_property
-    def effects(self) -> pd.DataFrame:
-        """The effects on all outcomes."""
-        return with_cells(super().effects)
-
-    @cached_property
-    def headline(self) -> pd.DataFrame:
-        """What is reported first."""
-        return with_cells(super().headline)
-
     @cached_property
     def talks(self) -> pd.DataFrame | None:
         """Rows as `analysis.talks.agreement.talks_rows` gives them, with `point`; None for a study of cease-fires."""
@@ -220,8 +235,8 @@ class ReportData(StudyTables):
 
     @cached_property
     def theory(self) -> ClosedForms | None:
-        """The closed forms, where the scenarios are still those that were swept."""
-        if self.commands.design is None or self.talks is not None or self.stored.sampled:
+        """The closed forms, for runs at fixed parameters whose scenarios are still those that were swept."""
+        if self.calibrated or self.commands.design is None or self.talks is not None or self.stored.sampled:
             return None
         return closed_forms(self.study, self.commands.design.scenarios, self.stored.folder)
 
@@ -230,7 +245,8 @@ class ReportData(StudyTables):
         """Fewest and most paired replications of a design point."""
         if self.stored.sampled:
             return self.study.runs, self.study.runs
-        return int(self.primary["runs"].min()), int(self.primary["runs"].max())
+        runs = self.results.primary["runs"]
+        return int(runs.min()), int(runs.max())
 
     @cached_property
     def horizons(self) -> list[float]:
@@ -244,14 +260,15 @@ class ReportData(StudyTables):
         own = (study.settings_at(row)[1].get(key, usual) for row in study.rows())
         return [float(days if study.days is None else study.days) for days in own]
 
-    def caption(self, more: str = "") -> str:
-        """What the reader of every table and figure must know: runs, interval, seed."""
+    def caption(self, more: str = "", interval: str = "") -> str:
+        """Return `more` followed by the number and kind of the runs, the kind of interval and the seed."""
         study = self.study
-        unit = "courses" if study.kind == "talks" else "paired replications"
+        unit = "runs of the talks" if study.kind == "talks" else "paired replications"
         least, most = self.pairs
         runs = str(most) if least == most else f"{least} to {most}"
-        basis = "" if study.kind == "talks" or self.stored.sampled else " at the default parameters"
-        text = f"Study {study.name}{basis}: {runs} {unit} a point, {CONFIDENCE:.0%} intervals, seed {self.stored.seed}."
+        basis = "" if study.kind == "talks" or self.stored.sampled else f" {self.results.wording.basis_words}"
+        interval = interval or f"{CONFIDENCE:.0%} Monte Carlo intervals"
+        text = f"Study {study.name}: {runs} {unit} per point{basis}, {interval}, seed {self.stored.seed}."
         return f"{more} {text}".strip()
 
     def baseline(self, point: int) -> int:
@@ -268,21 +285,43 @@ class ReportData(StudyTables):
         return self.naming.number(parts, value, source, **fields)
 
 
-def report_data(stored: ResultsFolder, point: int | None = None, licence: str = "") -> ReportData:
-    """Load what is stored, all of it or what one design point needs.
+def report_context(
+    stored: ResultsFolder, point: int | None = None, licence: str = "", *, baselines: bool = True
+) -> ReportContext:
+    """Load the stored runs: all of them, or those of one design point.
 
-    Errors
+    Parameters
+    ----------
+    baselines
+        Whether to read the shards of Ukraine alone.
+
+    Raises
     ------
     RunFailed
-        If no run of the frameworks is complete.
+        If no run under a framework is complete.
     """
-    data = ReportData(stored, stored.runs(point), replay_commands(stored), licence)
+    shards = baseline_shards(stored, point) if baselines else []
+    data = ReportContext(stored, stored.runs(point), replay_commands(stored), licence, shards)
     if not (data.done["arm"] != OBSERVE_ONLY).any():
         raise RunFailed(f"{stored.folder}: no run under a framework is complete, so nothing can be reported")
     return data
 
 
-def groups_of(data: ReportData, point: int, violator: str = "") -> list[int]:
+def ukraine_alone_groups(stored: ResultsFolder, point: int) -> list[int]:
+    """Return the number of the scenario of Ukraine alone that a design point is compared with, if it has one."""
+    return [group["group"] for group in stored.groups if point in group.get("points", ())]
+
+
+def baseline_shards(stored: ResultsFolder, point: int | None = None) -> list[str]:
+    """Return the files in ``baselines/`` behind one design point, or all of them."""
+    names = sorted(name for name in stored.entries if name.startswith(BASELINES + "/"))
+    if point is None:
+        return names
+    groups = ukraine_alone_groups(stored, point)
+    return [name for name in names if group_of(name) in groups]
+
+
+def groups_of(data: ReportContext, point: int, violator: str = "") -> list[int]:
     """Numbers of the scenarios behind a design point: its comparison arm and the full arm.
 
     Parameters
@@ -325,9 +364,9 @@ class ComparedArms:
     control: pd.DataFrame
 
 
-def typical_points(data: ReportData) -> list[ComparedArms]:
+def typical_points(data: ReportContext) -> list[ComparedArms]:
     """The design point with the largest effect and the one with the median effect, on the same comparison arm."""
-    known = data.primary.dropna(subset=["effect"])
+    known = data.results.primary.dropna(subset=["effect"])
     rows = known.sort_values(["effect", "point"], kind="stable").to_dict("records")
     if not rows:
         return []
@@ -336,6 +375,13 @@ def typical_points(data: ReportData) -> list[ComparedArms]:
     same = [row for row in rows if data.baseline(int(row["point"])) == baseline]
     median = same[(len(same) - 1) // 2]
     chosen = [largest, median] if median["point"] != largest["point"] else [largest]
-    own = next(iter(data.arms.values()))
-    compared = (ComparedArms(row, *map(pd.DataFrame, complete_in_all(own[row["point"]]))) for row in chosen)
+    compared = []
+    for row in chosen:
+        arms = data.results.table.points[row["point"]].arms
+        paired = complete_in_all([arms[OWN].runs, arms[MONITORING_ONLY].runs])
+        compared.append(ComparedArms(row, *map(pd.DataFrame, paired)))
     return [arms for arms in compared if len(arms.full)]
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

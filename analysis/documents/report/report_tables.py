@@ -1,4 +1,4 @@
-"""The tables of a report: who earns the gain, what happens, effects, endings, talks, the design, and any other."""
+"""The tables of a report: gains over the baselines, outcomes, effects, endings, talks, the design, and any other."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from analysis.documents.report.measured_numbers import (
     stored_text,
     talks_columns,
 )
-from analysis.documents.report.report_data import ReportData, groups_of, typical_points
+from analysis.documents.report.report_data import ReportContext, groups_of, typical_points
 from analysis.documents.tables import (
     MOST_ROWS,
     Cell,
@@ -39,8 +39,7 @@ from analysis.documents.tables import (
 from analysis.effects import study_tables
 from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
 from analysis.effects.spread import notable_runs
-from analysis.effects.study_tables import rows_of_own_violator
-from analysis.estimates import proportion
+from analysis.effects.study_tables import LIKELY_ROWS, rows_of_own_violator
 from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE
 from analysis.likely import ACTS, ADDED, ALONE, GAINED
 from analysis.quantities import (
@@ -50,18 +49,17 @@ from analysis.quantities import (
     describe_period,
     improvement_sign,
 )
-from analysis.survival.curves import CAUSES, TITLES
+from analysis.survival.curves import CAUSES, TITLES, ending_shares
 from environment.formatting import fixed
 from experiments.design import FULL, OBSERVE_ONLY
-from experiments.folder import LIKELY, RUNS, UKRAINE_ACTS_RUNS
+from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS, is_shard
 from experiments.progress import if_long
 from experiments.scenario import UKRAINE_ACTS
 
-ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "held"}
+ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "survived"}
 NOTE = (
-    "Attacks, violence and the risk of war are counted until the cease-fire ends. The risk of war is the sum of the "
-    "chances run; with monitors alone (observe-only) nobody is bound to answer, so it is 0. Attacks are expanded "
-    "attacks. Violence is that while the cease-fire holds; 100% is open war on the whole line."
+    "Major attacks, violence and the risk of direct war are counted until the cease-fire ends. With monitoring only "
+    "nobody responds, so the risk of direct war is 0. Violence of 100% is open war along the whole line."
 )
 OTHER_TABLES = ("effect.csv", "headline.csv", "talks.csv", "points.csv")
 """Files of a folder that have tables of their own, and the points of a sample, which are settings."""
@@ -72,13 +70,13 @@ DIGITS = 3
 MOST_FAILURES = 20
 
 
-def report_tables(data: ReportData) -> list[Table]:
+def report_tables(data: ReportContext) -> list[Table]:
     """The tables of what was measured, of single runs and of the design."""
     others = filter(None, (single_runs_table(data), failures_table(data)))
     return [*measured_tables(data), *others, design_table(data)]
 
 
-def measured_tables(data: ReportData) -> list[Table]:
+def measured_tables(data: ReportContext) -> list[Table]:
     """The tables whose numbers are calculated from runs or read from the folder's own files."""
     if data.stored.sampled:
         return csv_tables(data)
@@ -113,7 +111,7 @@ def number_table(
     measured
         How many columns hold numbers.
     intervals, likely
-        Whether cells show the intervals, for all columns or for each, and whether these are likely ranges.
+        Whether cells show the intervals, for all columns or for each, and whether they are 90% intervals.
     groups
         As of `Table`.
     about
@@ -139,7 +137,7 @@ def number_table(
 
 
 def measured_table(
-    data: ReportData,
+    data: ReportContext,
     frame: pd.DataFrame,
     columns: Sequence[Column],
     *,
@@ -179,66 +177,92 @@ def measured_table(
     )  # fmt: skip
 
 
-def place_words(data: ReportData, row: Mapping[Any, Any]) -> str:
+def place_words(data: ReportContext, row: Mapping[Any, Any]) -> str:
     """What is varied and its value in words, a framework by its title."""
     return data.naming.place_words(row)
 
 
-# -- who earns the gain: with monitors alone, where Ukraine acts, and at each design point ---------
+# -- survival with monitoring only, with Ukraine alone, and at each design point -------------------
 
 GUESSED, GAIN = "likely", "gain"
-"""Names of the tables of best guesses and of the stored runs."""
+"""Names of the tables with 90% intervals over parameter sets and with Monte Carlo intervals."""
 RESTS_ON = {f"{OWN}{GUESSED}.csv": LIKELY, f"{OWN}{GAIN}.csv": UKRAINE_ACTS_RUNS}
-"""By the file of a table, the file of the results folder that it needs."""
+"""By the file of a table, the further file that it needs in a results folder of model version 7."""
 REFERENCES = {HOLDS + BEFORE: MONITORS_ALONE, HOLDS + study_tables.ACTS: UKRAINE_ALONE}
 """Columns that become the first two rows where all design points share them."""
 GUESSES = {
     HOLDS + BEFORE: HOLDS + ALONE, HOLDS + study_tables.ACTS: HOLDS + ACTS, HOLDS: HOLDS,
     HOLDS + study_tables.ADDED: ADDED, GAINED: GAINED, "war": "war",
 }  # fmt: skip
-"""By column, its key in `analysis.likely.Gain.guesses`."""
+"""By column, its key in `analysis.effects.study_tables.LIKELY_ROWS`."""
 
 
-def likely_tables(data: ReportData) -> list[Table]:
-    """The best guesses of the design points that have them; none where the folder has none."""
+def likely_tables(data: ReportContext) -> list[Table]:
+    """Return the table of posterior means with their 90% intervals in a list; at fixed parameters it is empty.
+
+    Model version 7 stored posterior means from other runs beside its runs at fixed parameters. They keep this table.
+    """
     study, rows = data.study, []
-    values = study.rows() if data.gains else []
-    for point, gain in sorted(data.gains.items()):
-        draws = gain.draws()
+    means = dict(_calibrated_means(data) if data.calibrated else _stored_means(data))
+    values = study.rows() if means else []
+    for point, (runs, estimates) in means.items():
         framework = own_name(study.settings_at(values[point])[0], study)
         place = values[point] | {"framework": framework}
         row: dict[str, Any] = {
             "framework": framework,
             **place_cells({key: stored_text(place[key]) for key in study.varied()}),
             "point": point,
-            "runs": len(gain),
+            "runs": runs,
         }
-        for column, key in GUESSES.items():
-            row |= {
-                column + end: x for end, x in zip(ENDS, (draws.best(key), *draws.range(key)), strict=True)
-            }
+        for column, ends in zip(GUESSES, estimates, strict=True):
+            row |= {column + end: x for end, x in zip(ENDS, ends, strict=True)}
         rows.append(row)
     if not rows:
         return []
-    caption = DECLARED["tables"][GUESSED]["caption"].format(draws=rows[0]["runs"], study=study.name)
-    return [_gain_table(data, GUESSED, pd.DataFrame(rows), caption)]
+    about = DECLARED["tables"][GUESSED if data.calibrated else "likely-version-7"]
+    caption = about["caption"].format(sets=rows[0]["runs"], study=study.name)
+    caption = data.caption(caption, "90% intervals over parameter sets") if data.calibrated else caption
+    return [_gain_table(data, GUESSED, pd.DataFrame(rows), about | {"caption": caption})]
 
 
-def gain_tables(data: ReportData) -> list[Table]:
-    """The same from the stored runs; none where the folder has no runs in which Ukraine acts alone."""
-    if data.without_partners is None or data.who_earns.empty:
+type Means = Iterator[tuple[int, tuple[int, list[tuple[float, ...]]]]]
+"""Design points, each with its sample size and with the mean and the 90% interval of every column of `GUESSES`."""
+
+
+def _calibrated_means(data: ReportContext) -> Means:
+    table, keys = data.results.table, [LIKELY_ROWS[name] for name in GUESSES.values()]
+    for point, at in table.points.items():
+        if UKRAINE_ALONE in at.arms:
+            rows = [table.row(key, point, baseline, arm) for key, baseline, arm in keys]
+            yield point, (min(row.runs for row in rows), [(row.estimate, row.p05, row.p95) for row in rows])
+
+
+def _stored_means(data: ReportContext) -> Means:
+    for point, gain in sorted(data.results.gains.items()):
+        draws = gain.draws()
+        yield point, (len(gain), [(draws.best(key), *draws.range(key)) for key in GUESSES.values()])
+
+
+def gain_tables(data: ReportContext) -> list[Table]:
+    """Return the table of survival with Monte Carlo intervals in a list; it is empty without runs of Ukraine alone."""
+    results = data.results
+    if results.without_partners is None or results.who_earns.empty:
         return []
     rows = beside_observe_only(
-        rows_of_own_violator(data.who_earns, data.study),
+        rows_of_own_violator(results.who_earns, data.study),
         (HOLDS + study_tables.ACTS, HOLDS + study_tables.ADDED),
     )
-    return [_gain_table(data, GAIN, rows, data.caption(DECLARED["tables"][GAIN]["caption"]))]
+    about = DECLARED["tables"][GAIN]
+    texts = {
+        "caption": data.caption(about["caption"]),
+        "basis": about["basis"].format(runs=results.wording.basis_words),
+    }
+    return [_gain_table(data, GAIN, rows, about | texts)]
 
 
-def _gain_table(data: ReportData, name: str, frame: pd.DataFrame, caption: str) -> Table:
+def _gain_table(data: ReportContext, name: str, frame: pd.DataFrame, about: Mapping[str, str]) -> Table:
     periods = {describe_period(data.horizons[point]) for point in frame["point"]}
     period = periods.pop() if len(periods) == 1 else "to the horizon"
-    about = DECLARED["tables"][name]
     columns = [
         replace(each, what=f"{each.what}; {about['basis']}", interval=[each.key + end for end in ENDS[1:]])
         for each in columns_of(GAIN, percent=True, likely=name == GUESSED, digits=2 if name == GUESSED else 3)
@@ -246,7 +270,7 @@ def _gain_table(data: ReportData, name: str, frame: pd.DataFrame, caption: str) 
     ]
     table = measured_table(
         data, frame, columns, prefix=f"{name}-", single_runs=False, name=name,
-        title=about["title"].format(period=period), caption=caption,
+        title=about["title"].format(period=period), caption=about["caption"],
     )  # fmt: skip
     shared = all(frame[key].notna().all() and frame[key].nunique() == 1 for key in REFERENCES)
     if not shared or len(frame) > MOST_ROWS:
@@ -278,12 +302,13 @@ def _with_reference_rows(table: Table, repeated: list[bool]) -> Table:
 # -- what happens ----------------------------------------------------------------------------------
 
 
-def headline_tables(data: ReportData) -> Iterator[Table]:
+def headline_tables(data: ReportContext) -> Iterator[Table]:
     """A table for the study's own violator, then one for every other type that was run."""
-    for each in headlines(data):
+    for each in headlines(data.results):
         columns = [column for column in each.columns if column.key != f"war{BEFORE}"]  # 0 by construction
+        incentive = data.naming.incentive(each.violator)
         yield measured_table(
-            data, each.frame, columns, name=each.table, title=f"What happens: a {each.violator} motivated violator",
+            data, each.frame, columns, name=each.table, title=f"Outcomes: {incentive}",
             caption=data.caption(NOTE), violator=each.further,
         )  # fmt: skip
 
@@ -291,24 +316,26 @@ def headline_tables(data: ReportData) -> Iterator[Table]:
 # -- effects ---------------------------------------------------------------------------------------
 
 
-def effect_tables(data: ReportData) -> list[Table]:
+def effect_tables(data: ReportContext) -> list[Table]:
     """All tables of measured effects, the main one first."""
-    outcomes = data.study.outcomes
+    outcomes, primary = data.study.outcomes, data.results.primary
     if data.talks is not None:
         return [*_other_effects(data, outcomes)]
-    split = "general + immediate + denial = effect." if has_parts(data.primary) else ""
+    split = "General + immediate + denial = effect." if has_parts(primary) else ""
     effect = (
-        f"Outcome: {describe_key(outcomes[0])}. Effect = 1 - mean under the framework / mean under observe-only, on "
-        f"the same draws; {split}"
+        f"Outcome: {describe_key(outcomes[0])}. Effect = 1 - mean under the framework / mean with monitoring only, on "
+        f"the same random numbers. {split}"
     )
-    days = "Days held: mean days to the ending, within the horizon. Added risk: difference of the risks of direct war."
+    days = (
+        "Days in force are counted up to the horizon. The added risk is the difference from monitoring only."
+    )
     return [
         measured_table(
-            data, data.primary, columns_of("effect"), name="effect", title="Deterrence effect and its parts",
-            caption=data.caption(f"{effect.strip()} {missing_interval_note(data.primary)}".strip()),
+            data, primary, columns_of("effect"), name="effect", title="Deterrence effect and its parts",
+            caption=data.caption(f"{effect.strip()} {missing_interval_note(primary, data.calibrated)}".strip()),
         ),
         measured_table(
-            data, data.primary, columns_of("cost"), name="cost", title="Time gained and the added risk of direct war",
+            data, primary, columns_of("cost"), name="cost", title="Time gained and the added risk of direct war",
             caption=data.caption(days),
         ),
         endings_table(data),
@@ -316,11 +343,12 @@ def effect_tables(data: ReportData) -> list[Table]:
     ]  # fmt: skip
 
 
-def _other_effects(data: ReportData, outcomes: Sequence[str]) -> Iterator[Table]:
+def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Table]:
     """The effects on the other outcomes, each a table of its own."""
-    control = "observe-only" if data.talks is None else "the same talks without guarantees on the table"
+    effects = data.results.all_effects
+    control = MONITORS_ALONE if data.talks is None else "the same talks without guarantees on the table"
     for outcome in outcomes:
-        rows, change = data.effects[data.effects["outcome"] == outcome].reset_index(drop=True), "fall"
+        rows, change = effects[effects["outcome"] == outcome].reset_index(drop=True), "fall"
         if rows["effect"].isna().all():
             continue
         columns = columns_of("effect" if data.talks is None else "talks-effect")
@@ -330,15 +358,15 @@ def _other_effects(data: ReportData, outcomes: Sequence[str]) -> Iterator[Table]
             columns = [replace(each, stored=False, what=turned + each.what) for each in columns]
         yield measured_table(
             data, rows, columns, name=f"effect-{outcome.replace('_', '-')}", title=f"Effect on {describe_key(outcome)}",
-            caption=data.caption(f"An effect above 0 is a {change} against {control}, on the same draws."),
+            caption=data.caption(f"An effect above 0 is a {change} against {control}, on the same random numbers."),
             prefix=f"{outcome}-",
         )  # fmt: skip
 
 
-def endings_table(data: ReportData) -> Table:
-    """How cease-fires end: shares under the framework and under observe-only, each with Wilson's interval."""
+def endings_table(data: ReportContext) -> Table:
+    """Return the table of how cease-fires end, under the framework and with monitoring only."""
     columns = []
-    for side, arm in (("", "{framework}"), (BEFORE, "observe-only")):
+    for side, arm in (("", "{framework}"), (BEFORE, MONITORS_ALONE)):
         for ending, title in ENDINGS.items():
             verb = "lasted to the horizon" if ending == "survived" else f"ended in {title}"
             what = f"Share of cease-fires that {verb} under {arm} ({{at}})"
@@ -348,31 +376,33 @@ def endings_table(data: ReportData) -> Table:
                 key, f"{title} (%), {SIDES[side]}", what, 3, interval=interval, runs=f"runs{side}"
             )
             columns.append(replace(column, percent=True, group=SIDES[side]))
-    caption = "Shares of all complete runs within the horizon; "
-    caption += "intervals (Wilson's) are in endings.csv and numbers.json."
+    caption = (
+        "Shares of the completed runs at the horizon; their intervals are in endings.csv and numbers.json."
+    )
     return measured_table(
         data, _shares_of_endings(data), columns, name="endings", title="How cease-fires end",
         caption=data.caption(caption), intervals=False,
     )  # fmt: skip
 
 
-def _shares_of_endings(data: ReportData) -> pd.DataFrame:
+def _shares_of_endings(data: ReportContext) -> pd.DataFrame:
     """One row a design point: the share of each ending in both arms, with its interval."""
-    arms, rows = arms_by_point(data.runs[["status", "arm", "point", "baseline", "ending"]]), []
-    points = data.primary[["framework", *place_columns(data.primary), "point"]].to_dict("records")
+    arms, rows = arms_by_point(data.runs), []
+    primary = data.results.primary
+    points = primary[["framework", *place_columns(primary), "point"]].to_dict("records")
     for row in if_long(points, "counting endings", "point"):
         for side, arm in (("", FULL), (BEFORE, OBSERVE_ONLY)):
-            endings = arms[row["point"]][arm]["ending"]
-            row[f"runs{side}"] = len(endings)
+            runs = arms[row["point"]][arm]
+            row[f"runs{side}"], shares = len(runs["ending"]), ending_shares(runs)
             for ending in ENDINGS:
-                share = proportion(int((endings == ending).sum()), len(endings))
+                share = shares[ending]
                 ends = zip(ENDS, (share.value, share.low, share.high), strict=True)
                 row |= {ending + side + end: value for end, value in ends}
         rows.append(row)
     return pd.DataFrame(rows)
 
 
-def talks_tables(data: ReportData, talks: pd.DataFrame) -> Iterator[Table]:
+def talks_tables(data: ReportContext, talks: pd.DataFrame) -> Iterator[Table]:
     """The tables of a study of talks."""
     for name, about in DECLARED["talks"].items():
         caption = data.caption(about["caption"])
@@ -390,15 +420,15 @@ def talks_tables(data: ReportData, talks: pd.DataFrame) -> Iterator[Table]:
 # -- the design, single runs and failures ----------------------------------------------------------
 
 
-def design_table(data: ReportData) -> Table:
+def design_table(data: ReportContext) -> Table:
     """How much was run: design points, pairs, runs, failures, and the threshold in closed form."""
     unit = "courses" if data.talks is not None else "paired replications"
     values: dict[str, float | None] = {
         "points": len(data.study.rows()),
         "pairs": data.pairs[0],
-        "runs": len(data.runs),
-        "failed": data.failed,
-        "shards": sum(name.startswith(RUNS + "/") for name in data.stored.entries),
+        "runs": data.simulated,
+        "failed": len(data.failures),
+        "shards": sum(is_shard(name) for name in data.stored.entries),
         "seed": float(data.stored.seed),
         "threshold": data.theory.threshold if data.theory else None,
     }
@@ -413,7 +443,7 @@ def design_table(data: ReportData) -> Table:
     )  # fmt: skip
 
 
-def single_runs_table(data: ReportData) -> Table | None:
+def single_runs_table(data: ReportContext) -> Table | None:
     """The single runs that the figure of the spread marks, each with the command that replays it."""
     points = typical_points(data) if data.talks is None and not data.stored.sampled else []
     if not points:
@@ -432,9 +462,9 @@ def single_runs_table(data: ReportData) -> Table | None:
     )  # fmt: skip
 
 
-def failures_table(data: ReportData) -> Table | None:
+def failures_table(data: ReportContext) -> Table | None:
     """The failed runs, the first ones with the command that replays each; None if none failed."""
-    failed = data.runs[data.runs["status"] == "failed"].sort_values(["arm", "point", "replication"])
+    failed = data.failures.sort_values(["arm", "point", "replication"])
     if failed.empty:
         return None
     frame = failed[["arm", "point", "replication", "error", "command"]].astype(object)
@@ -442,7 +472,7 @@ def failures_table(data: ReportData) -> Table | None:
     shown = frame.head(MOST_FAILURES).map(
         lambda value: str(int(value) if isinstance(value, float) else value)
     )
-    caption = f"{len(failed)} of {len(data.runs)} runs failed and are left out with their pairs."
+    caption = f"{len(failed)} of {data.simulated} runs failed and are left out with their pairs."
     rows = shown.to_numpy().tolist()
     table = text_table([*frame], "lllll", rows, "failures", "Failed runs", caption)
     return replace(table, frame=frame)
@@ -451,7 +481,7 @@ def failures_table(data: ReportData) -> Table | None:
 # -- any other table of the folder -----------------------------------------------------------------
 
 
-def csv_tables(data: ReportData) -> list[Table]:
+def csv_tables(data: ReportContext) -> list[Table]:
     """A table for every further file of comma-separated values that is as the sweep wrote it."""
     tables = []
     for name in sorted(data.stored.entries):
@@ -462,7 +492,7 @@ def csv_tables(data: ReportData) -> list[Table]:
     return tables
 
 
-def csv_table(data: ReportData, name: str, text: str) -> Table:
+def csv_table(data: ReportContext, name: str, text: str) -> Table:
     """A table of any file: columns of words at the left, every other cell a number with a name."""
     rows = list(csv.DictReader(io.StringIO(text)))
     every = list(rows[0]) if rows else next(csv.reader(io.StringIO(text)), ["(empty)"])

@@ -1,0 +1,97 @@
+"""The main table of a report: the table that the sweep printed, with a name for each of its numbers."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+
+from analysis.documents.numbers import Number, Selector, round_significant
+from analysis.documents.report.measured_numbers import DECLARED, OWN
+from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
+from analysis.documents.tables import Cell, Table, joined, place_cells
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE, WAR
+from analysis.quantities import HOLDS, YEAR
+from analysis.study_answer import capital
+
+if TYPE_CHECKING:
+    from analysis.results import Results
+
+ESTIMATES = "estimates"
+"""The name of the main table."""
+ESTIMATES_FILE = f"{OWN}{ESTIMATES}.csv"
+KEY = ("point", "arm", "quantity", "baseline")
+"""The columns that identify a row of that file. ``arm`` is empty for the design point's own framework."""
+
+
+def main_tables(data: ReportContext) -> list[Table]:
+    """Return the table of `Results.answer` in a list, which is empty for talks and for sampled studies."""
+    if not data.has_estimates:
+        return []
+    wording, answer = data.results.wording, data.results.answer()
+    rows, records, numbers = [], [], []
+    for line, (label, *texts) in zip(wording.lines, answer.rows, strict=True):
+        cells = [Cell(label)]
+        for text, (_, quantity, baseline, arm) in zip(texts, wording._columns, strict=True):
+            if text == "-":
+                cells.append(Cell(text))
+                continue
+            records.append(_record(data.results, line.point, arm or line.arm, quantity, baseline))
+            decimals = int("." in text.split()[0])
+            numbers.append(_number(data, records[-1], bool(line.arm), 2 + decimals))
+            cells.append(Cell(text, numbers[-1].name))
+        rows.append(tuple(cells))
+    heads = tuple(" ".join(head.split()) for head in answer.heads)
+    return [
+        Table(
+            heads, tuple(rows), "l".ljust(len(heads), "r"), ESTIMATES, capital(wording.finding()),
+            " ".join(answer.notes), joined(pd.DataFrame(records)), tuple(numbers),
+        )
+    ]  # fmt: skip
+
+
+def recalculate(results: Results, number: Number) -> Number:
+    """Return a number of the main table with the value and the interval that `results` give for its row."""
+    key = dict(Selector.parse(number.source).row)
+    row = results.table.row(key["quantity"], int(key["point"]), key["baseline"], key["arm"])
+    value, low, high = map(round_significant, (row.estimate, *results.wording.interval(row)))
+    return replace(number, value=value, low=low, high=high)
+
+
+def _record(results: Results, point: int, arm: str, quantity: str, baseline: str) -> dict[str, Any]:
+    """Return one row of the table of estimates."""
+    at = results.table.points[point]
+    return {
+        "framework": arm or at.framework,
+        **place_cells(at.values),
+        "quantity": quantity,
+        "baseline": baseline,
+        **results.table.row(quantity, point, baseline, arm)._asdict(),
+        "basis": results.basis,
+        "days": min(at.days, YEAR) if quantity == HOLDS else at.days,
+        "point": point,
+        "arm": arm,
+    }
+
+
+def _number(data: ReportContext, record: dict[str, Any], shared: bool, digits: int) -> Number:
+    """Name a row of the table of estimates; `shared` marks a baseline that is the same at all design points."""
+    point, arm, quantity, baseline = (record[name] for name in KEY)
+    naming, wording = data.naming, data.results.wording
+    row = wording.table.row(quantity, point, baseline, arm)
+    name = "_".join(filter(None, (quantity, arm, baseline and f"over {baseline}"))).replace(" ", "_")
+    what = DECLARED[ESTIMATES]["war" if quantity == WAR else "survival"].format(days=record["days"])
+    what += f" with {arm}" if arm else f" under “{naming.title_at(point)}”"
+    what += f", minus that with {baseline}" if baseline else ""
+    what += "" if shared else f" ({naming.place_words(record)})"
+    control, *own = groups_of(data, point)
+    groups = {MONITORING_ONLY: [control], UKRAINE_ALONE: ukraine_alone_groups(data.stored, point), "": own}
+    low, high = wording.interval(row)
+    return data.number(
+        [f"estimate-{name}", *([] if shared else naming.place(record))], row.estimate,
+        Selector(ESTIMATES_FILE, tuple((key, str(record[key])) for key in KEY), "estimate"),
+        low=low, high=high, digits=digits, in_percent=True, runs=row.runs,
+        what=f"{what}; runs {wording.basis_words}, with the {wording.interval_name}",
+        replay=data.commands.single_runs((groups[baseline] if baseline else []) + groups[arm]),
+    )  # fmt: skip
