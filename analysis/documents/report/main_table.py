@@ -25,6 +25,15 @@ KEY = ("point", "arm", "quantity", "baseline")
 """The columns that identify a row of that file. ``arm`` is empty for the design point's own framework."""
 
 
+class MainTable(Table):
+    """A table whose files of data have one row for each number that the page shows."""
+
+    @property
+    def note(self) -> str:
+        """The caption. The page leaves nothing out, although it has fewer rows than the files."""
+        return self.caption
+
+
 def main_tables(data: ReportContext) -> list[Table]:
     """Return the table of `Results.answer` in a list, which is empty for talks and for sampled studies."""
     if not data.has_estimates:
@@ -44,7 +53,7 @@ def main_tables(data: ReportContext) -> list[Table]:
         rows.append(tuple(cells))
     heads = tuple(" ".join(head.split()) for head in answer.heads)
     return [
-        Table(
+        MainTable(
             heads, tuple(rows), "l".ljust(len(heads), "r"), ESTIMATES, capital(wording.finding()),
             " ".join(answer.notes), joined(pd.DataFrame(records)), tuple(numbers),
         )

@@ -221,7 +221,7 @@ def likely_tables(data: ReportContext) -> list[Table]:
         return []
     about = DECLARED["tables"][GUESSED if data.calibrated else "likely-version-7"]
     caption = about["caption"].format(sets=rows[0]["runs"], study=study.name)
-    caption = data.caption(caption, "90% intervals over parameter sets") if data.calibrated else caption
+    caption = data.caption(caption, "90% intervals") if data.calibrated else caption
     return [_gain_table(data, GUESSED, pd.DataFrame(rows), about | {"caption": caption})]
 
 
