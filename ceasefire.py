@@ -1,12 +1,12 @@
-"""Does an agreed, tiered response deter cease-fire violations? A laboratory for the question.
+"""Simulate cease-fires and estimate whether an agreed, tiered response deters violations.
 
 >>> import ceasefire
 >>> one = ceasefire.run(scenario="certain", days=30)  # one cease-fire: .outcomes, .log, .text
->>> results = ceasefire.sweep("reliability", runs=20)  # doctest: +SKIP
->>> results = ceasefire.Results("results/reliability-seed1")  # doctest: +SKIP
+>>> results = ceasefire.compare("multi-tier", reliability=0.6)  # doctest: +SKIP
+>>> results = ceasefire.sweep({"reliability": [0, 0.5, 1]})  # doctest: +SKIP
 
-``CeasefireModel(reliability=0.9)`` is the same cease-fire as a Mesa model. Settings have the keys of
-``ceasefire run --set``.
+Every result prints its answer and has ``summary()`` and ``plot()``. Settings are keywords, with the keys of
+``ceasefire run --set``. ``CeasefireModel(reliability=0.9)`` is one cease-fire as a Mesa model.
 """
 
 from __future__ import annotations

@@ -38,13 +38,18 @@ def _reworded(fault: BadInput) -> BadInput:
     reworded = type(fault)(
         _argument(fault.field) if FLAG.fullmatch(fault.field) or fault.field in ARGUMENTS else fault.field,
         fault.received,
-        re.sub(r"\bengine mesa\b", 'engine="mesa"', "".join(parts)),
+        re.sub(r"\badd (\w+)( mesa)?$", _advice, "".join(parts)),
         where=None if from_flag else fault.where,
         nearest=fault.nearest,
         others=[_reworded(other) for other in fault.others],
     )
     reworded.for_command = fault.for_command or fault
     return reworded
+
+
+def _advice(match: re.Match[str]) -> str:
+    """Turn "add engine mesa" and "add simulated" into the keyword arguments that they stand for."""
+    return f'pass {match[1]}="mesa"' if match[2] else f"pass {match[1]}=True"
 
 
 def _argument(flag: str) -> str:

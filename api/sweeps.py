@@ -194,7 +194,13 @@ def sweep(
             from api.talks import sweep_talks
 
             results: Any = sweep_talks(
-                loaded, out=out, workers=execution.workers, resume=resume, cluster=cluster, engine=engine
+                loaded,
+                out=out,
+                workers=execution.workers,
+                resume=resume,
+                cluster=cluster,
+                engine=engine,
+                progress=progress,
             )
         else:
             job = Sweep(loaded, execution, limited=runs is not None or precision is not None)

@@ -140,7 +140,7 @@ def build_sections(
 
 def _homogeneity(results: Results, outcome: str) -> pd.DataFrame:
     tested = results.same(outcome)
-    return pd.DataFrame([vars(tested)]) if tested.restrictions else pd.DataFrame()
+    return pd.DataFrame([vars(tested)]) if len(results.panel(outcome)) > 1 else pd.DataFrame()
 
 
 def _parts(results: Results) -> pd.DataFrame:
