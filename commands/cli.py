@@ -366,7 +366,7 @@ def effects(**options: Any) -> None:
 )
 @option(
     "--runs",
-    help="Cease-fires for each framework, reliability and type of violator.",
+    help="Most runs per design point. Each study stops at the 400 runs of the published results.",
     type=IntRange(2, 10_000_000),
     default=1000,
 )

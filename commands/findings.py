@@ -8,46 +8,42 @@ from __future__ import annotations
 import hashlib
 import sys
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from analysis import likely
-from analysis.conclusion import conclude
 from analysis.documents.briefing import shipped
 from analysis.documents.findings import (
     HEADLINE_BEGINS,
     HEADLINE_ENDS,
+    PICTURE,
     STUDIES,
     TEXTS,
-    VERSIONS,
-    Versions,
     findings_page,
+    headline_figure,
     sections,
-    versions_figure,
     with_headline,
 )
 from analysis.documents.paper.plan import DRIVERS, SOURCES, TALKS, PaperPlan, PaperResults, load_plan
-from analysis.documents.paper.working_paper import build_paper, build_parts, write_paper
-from analysis.effects.theory import closed_forms
+from analysis.documents.paper.working_paper import Paper, build_paper, build_parts, write_paper
+from api.sweeps import sweep
 from commands.options import check_out
 from commands.paper import make_results, unmade
 from commands.stopping import stoppable
 from commands.workers import announce, format_duration, slowness
-from environment.errors import BadInput, RunFailed
+from environment.errors import BadInput
 from environment.frameworks import shipped as frameworks
 from environment.sources import APART, ROOT, files_digest, rules_digest
-from experiments.design import Design
 from experiments.identity import SEMANTICS
 from experiments.scenario import resolve
-from experiments.study import NESTED, SHIPPED, Study, load_study, override
-from experiments.sweep import design_of, run_sweep
+from experiments.study import NESTED, SHIPPED, load_study, override
+from experiments.sweep import design_of
 from experiments.warmup import warm
 from experiments.workers import processors
 
 FIGURE, PAPER = "reliability.png", "paper.pdf"
-"""Written beside the page; the README shows the figure too."""
+"""Written beside the page."""
 
 
 def findings_command(
@@ -63,37 +59,59 @@ def findings_command(
     page = _page(out)
     front = _readme(readme)
     plan = load_plan()
+    full = plan.studies["frameworks"].runs
+    runs = min(runs, full)  # so that all studies use the same parameter sets
     home = Path(results) if results else Path("results") / f"findings-{runs}-seed{seed}-{basis(plan)}"
-    stored = PaperResults(plan, home, runs if runs < plan.studies["frameworks"].runs else None)
-    studies = {name: override(load_study(name), "command line", runs=runs, seed=seed) for name in STUDIES}
+    stored = PaperResults(plan, home, runs if runs < full else None)
+    studies = {
+        name: override(load_study(_file(plan.studies[name].study)), "command line", runs=runs, seed=seed)
+        for name in STUDIES
+    }
     studies["reliability"] = override(studies["reliability"], "command line", arms=NESTED)
-    designs = {name: design_of(study) for name, study in studies.items()}
     sweeps = {
-        name: partial(_sweep, study, designs[name], home / name, workers) for name, study in studies.items()
+        name: partial(sweep, study, home / name, workers=workers, resume=True)
+        for name, study in studies.items()
     }
     with stoppable(lambda: f"What was finished is kept in {home}; the same command resumes"):
         warm()
         if everything:
             first = [
-                Step(f"ceasefire sweep {name}", stored.seconds(name), sweeps.pop(name))
+                Step(f"ceasefire sweep {plan.studies[name].source}", stored.seconds(name), sweeps.pop(name))
                 for name in STUDIES
                 if not stored.is_stored(name)
             ]
             run_steps([*first, *remaining_steps(stored, workers)], plan.probe_ms, workers)
         else:
-            announce([(designs[name], home / name) for name in STUDIES], seed, workers)
-        for sweep in sweeps.values():
-            sweep()
+            announce([(design_of(study), home / name) for name, study in studies.items()], seed, workers)
+        for simulate in sweeps.values():
+            simulate()
     command = f"ceasefire findings{' --all' if everything else ''} --runs {runs} --seed {seed}"
     paper = build_paper(stored) if everything else build_parts(stored, STUDIES)
     if everything:
         write_paper(paper.files, home / "paper")
-    verdict, versions = _versions()
-    figures = {} if page is None else _figures(page, paper.files, versions)
+    publish(paper, stored if everything else None, command, page, front)
+    if page is not None:
+        print(f"Results folders: {home}")
+
+
+def publish(
+    paper: Paper, stored: PaperResults | None, command: str, page: Path | None, front: tuple[Path, str] | None
+) -> None:
+    """Write the page with its figures, or print it if `page` is None, and put the headline into a README.
+
+    Parameters
+    ----------
+    stored
+        The results behind a whole paper, which is then written beside the page; None if `paper` has only its parts.
+    front
+        The path and the text of the README.
+    """
+    figures = {} if page is None else _figures(page, paper)
     paths = {name: path for name, (path, _) in figures.items()}
-    text = findings_page(paper, command, paths, sections(stored) if everything else [], verdict)
+    more = sections(stored, {TALKS: paper.text("talks")}) if stored else []
+    text = findings_page(paper, command, paths, more)
     if front is not None:
-        front[0].write_text(with_headline(front[1], paper, command, verdict), encoding="utf-8", newline="\n")
+        front[0].write_text(with_headline(front[1], paper, command), encoding="utf-8", newline="\n")
         print(f"Headline figures: {front[0]}", file=sys.stderr)
     if page is None:
         print(text, end="")
@@ -103,27 +121,21 @@ def findings_command(
         (page.parent / path).parent.mkdir(exist_ok=True)
         (page.parent / path).write_bytes(data)
     page.write_text(text, encoding="utf-8", newline="\n")
-    print(f"Findings: {page}\nFigure: {page.parent / FIGURE}\nResults folders: {home}")
-    if everything:
+    print(f"Findings: {page}\nFigure: {page.parent / FIGURE}")
+    if stored:
         (page.parent / PAPER).write_bytes(paper.files[PAPER])
         print(f"Paper: {page.parent / PAPER}")
 
 
-def _versions() -> tuple[str, Versions]:
-    """What the browser page's versions of the model say, and they themselves; none if they are of another model."""
-    from page import answers, document, first_section
-
-    if answers.stale():
-        return "", []
-    versions = document.stored(pattern="answers")["answers"]["grid"]["versions"]
-    return first_section.verdict(versions, " versions of the model"), versions
+def _file(study: str) -> Path:
+    """Return the file of a study as the paper's plan names it."""
+    return SOURCES / study if study.endswith(".toml") else SHIPPED / f"{study}.toml"
 
 
-def _figures(page: Path, files: Mapping[str, bytes], versions: Versions) -> dict[str, tuple[str, bytes]]:
-    """The figures of the page by name: their paths, and their bytes; all but `FIGURE` in a folder named as the page."""
-    if versions:
-        files = {**files, f"figures/{VERSIONS}.png": versions_figure(versions)}
-    names = (VERSIONS, *(finding["figure"] for finding in TEXTS["findings"] if "figure" in finding))
+def _figures(page: Path, paper: Paper) -> dict[str, tuple[str, bytes]]:
+    """Return the path and the bytes of each figure of the page. All but `FIGURE` go into a folder named as the page."""
+    files = {**paper.files, f"figures/{PICTURE}.png": headline_figure(paper.studies["frameworks"])}
+    names = (PICTURE, *(finding["figure"] for finding in TEXTS["findings"] if "figure" in finding))
     return {
         name: (FIGURE if f"{name}.png" == FIGURE else f"{page.stem}/{name}.png", files[f"figures/{name}.png"])
         for name in names
@@ -155,19 +167,6 @@ def _readme(name: str | None) -> tuple[Path, str] | None:
     return path, text
 
 
-def _sweep(study: Study, design: Design, folder: Path, workers: int | None) -> None:
-    """Simulate the runs that a results folder lacks, and write its tables and figures."""
-
-    def finish(folder: Path) -> None:
-        *_, failed = conclude(
-            folder, partial(closed_forms, study, [point.scenario for point in design.points])
-        )
-        if failed:
-            raise RunFailed(f"{failed} runs failed; `ceasefire effects {folder}` shows the rest")
-
-    run_sweep(study, folder, workers=workers, resume=True, finish=finish)
-
-
 TALKS_DATA = ("issues", "red_lines", "talks")
 """Files of `environment/data/` that decide how talks go."""
 TRUSTED = 60.0
@@ -196,7 +195,7 @@ class Step:
 def basis(plan: PaperPlan) -> str:
     """Eight digits for all that published numbers rest on: with another model they are others."""
     names = [*(each.study for each in plan.studies.values()), f"{TALKS}.toml", DRIVERS]
-    files = [SOURCES / name if name.endswith(".toml") else SHIPPED / f"{name}.toml" for name in names]
+    files = [*map(_file, names)]
     files += [path for folder in APART for path in sorted((ROOT / folder).rglob("*.py"))]
     files += [ROOT / "environment" / "data" / f"{name}.toml" for name in TALKS_DATA]
     files += sorted((ROOT / "analysis" / "evidence").glob("*.toml"))
@@ -210,8 +209,6 @@ def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step
     from experiments.talks import shipped as worth
     from page import answers
 
-    if likely.stale():
-        yield Step("python -m analysis.likely", 720, likely.renew)
     if names := shipped.stale():  # in one step, since they share runs
         command = f"python -m analysis.documents.briefing.shipped {' '.join(names)}"
         yield Step(command, 35 * len(names), partial(shipped.main, *names))

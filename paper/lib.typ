@@ -15,7 +15,7 @@
 #let number(name) = data.numbers.at(name, default: (
   text: "–", interval: "", percent: "–", percent_interval: "", what: "", unit: "",
   less_text: "–", less_interval: "", less_percent: "–", less_percent_interval: "",
-  signed_text: "–", signed_percent: "–", percent_low: "–", percent_high: "–",
+  signed_text: "–", signed_percent: "–", percent_low: "–", percent_high: "–", percent_range: "", named_range: "",
 ))
 #let joined(value, interval) = if interval == "" { value } else [#value~#text(size: .92em, interval)]
 
@@ -39,10 +39,14 @@
 // The interval alone, in words: of a share, and of a difference in percentage points.
 #let span(name) = [#number(name).percent_low to #number(name).percent_high%]
 #let spanpts(name) = [#number(name).percent_low to #number(name).percent_high points]
-// A share as so many of a hundred; a best guess with its likely range, so and in per cent.
+// A share in per cent without the sign; a posterior mean with its 90% interval: plain, in per cent, in percentage points; that
+// interval alone, with its name.
 #let hundred(name) = number(name).percent
-#let guess(name) = [#number(name).percent (#number(name).percent_low to #number(name).percent_high)]
-#let guesspct(name) = [#number(name).percent% (#number(name).percent_low to #number(name).percent_high)]
+#let ranged(value, name) = (value + " " + number(name).percent_range).trim()
+#let guess(name) = ranged(number(name).percent, name)
+#let guesspct(name) = ranged(number(name).percent + "%", name)
+#let guesspts(name) = ranged(in-points(number(name).percent), name)
+#let interval(name) = number(name).named_range
 
 #let units = (d: "days", h: "hours", "1/y": "a year")
 #let p(key) = {
@@ -73,6 +77,7 @@
   let scope = (
     n: n, ci: ci, pct: pct, pctci: pctci, pts: pts, less-ci: less-ci, less-pctci: less-pctci, less-pts: less-pts,
     signed: signed, change: change, more: more, span: span, spanpts: spanpts, hundred: hundred, guess: guess, guesspct: guesspct,
+    guesspts: guesspts, interval: interval,
     p: p, ppct: ppct, prange: prange, fw: fw, hours: hours, what: what,
   )
   let body = eval(it.say, mode: "markup", scope: scope)
@@ -105,4 +110,4 @@
   figure(image("/figures/" + name + ".svg", width: width), caption: caption, placement: placement)
 }
 // What the caption of a figure of simulations says: runs, interval, seed.
-#let how(study) = [#n(study + ".pairs") paired cease-fires a point, #data.confidence intervals.]
+#let how(study) = [#n(study + ".pairs") paired runs per point over calibrated parameter sets, with #data.confidence Monte Carlo intervals.]

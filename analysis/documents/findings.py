@@ -1,9 +1,8 @@
 """The current findings as a page of Markdown: a few sentences first, the tables that they rest on folded below.
 
 Every number comes from stored runs, and every sentence is a claim of the paper that its numbers have chosen
-(`paper/claims.toml`): page, README and paper say the same. The studies ``frameworks`` (what is reported first, by
-framework and type of violator) and ``reliability`` (the plan against the reliability of its commitments) are enough
-for a page. Further tables come from the files that one command each left in its folder.
+(`paper/claims.toml`): page, README and paper say the same. The studies ``frameworks`` and ``reliability`` and two small
+ones (`STUDIES`) are enough for a page. Further tables come from the files that other commands have stored.
 """
 
 from __future__ import annotations
@@ -14,28 +13,29 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from operator import itemgetter
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import pandas as pd
-from matplotlib.figure import Figure
 
 from analysis.documents.paper.exhibits import guesses_table, united_states_table, who_earns_table
-from analysis.documents.paper.paper_numbers import main_drivers
+from analysis.documents.paper.paper_numbers import UNITED_STATES, main_drivers
 from analysis.documents.paper.plan import (
     AGREED_PLAN,
     DRIVERS,
+    INCENTIVES,
+    OTHERS,
     SIGNS,
     TALKS,
     VALIDATION,
     PaperResults,
-    StudyRuns,
+    point_at,
+    table_of,
 )
 from analysis.documents.paper.working_paper import Paper
 from analysis.documents.tables import Columns, Row, Table, place_text, places, text_table
 from analysis.effects.deterrence import PARTS
 from analysis.estimates import CONFIDENCE
-from analysis.figures import frame
-from analysis.figures.frame import BLUE, GREEN, RED, caption_below, house_style, rendered
+from analysis.figures.estimates import NAME, draw_estimates
 from analysis.quantities import (
     ENDS,
     HEADLINE,
@@ -46,25 +46,25 @@ from analysis.quantities import (
     describe_period,
     format_measure,
 )
+from analysis.results import Results
 from environment.formatting import between, estimated, fixed, short
-from experiments.design import OBSERVE_ONLY
+from environment.package_names import former_names
+from experiments.design import FULL, OBSERVE_ONLY
 from experiments.identity import SEMANTICS
 from experiments.keys import VIOLATORS
 from experiments.scenario import UKRAINE_ACTS
 
 HEADLINE_BEGINS, HEADLINE_ENDS = "<!-- headline figures -->", "<!-- end of headline figures -->"
 """Marks in a README before and after the answer."""
-STUDIES = ("frameworks", "reliability")
-"""Shipped studies that the page needs."""
+STUDIES = ("frameworks", "reliability", "doubts", UNITED_STATES)
+"""The studies of the paper that the page needs."""
 TEXTS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
+FIXED_INCENTIVES = {"hardly": "low", "marginally": "medium", "strongly": "high"}
 MOST_DRIVERS = 10
 """Parameters of the table of drivers."""
-TABLES = {"who-earns": who_earns_table, "united-states": united_states_table}
-VERSIONS = "versions"
+TABLES = {"who-earns": who_earns_table, UNITED_STATES: united_states_table}
+PICTURE = "headline"
 """Name of the figure that stands below the answer."""
-
-type Versions = Sequence[Mapping[str, float]]
-"""Of each version of the model the shares that hold a year, as ``monitors``, ``acts`` and ``plan``."""
 
 
 def findings_page(
@@ -87,79 +87,58 @@ def findings_page(
     more
         Further sections (`sections`).
     verdict
-        What the versions of the model say, if they are stored.
+        A further sentence for the answer.
     """
     figures = figures or {}
-    frameworks, reliability = (paper.studies[name] for name in STUDIES)
-    days = float(frameworks.headline["days"].max())
+    frameworks, reliability = paper.studies["frameworks"], paper.studies["reliability"]
+    days = float(frameworks.levels["days"].max())
     made = TEXTS["made"].format(
         command=command, version=SEMANTICS, runs=frameworks.study.runs, days=days, seed=frameworks.study.seed,
         confidence=CONFIDENCE,
     )  # fmt: skip
-    losses = ", ".join(f"{loss:g} ({name} motivated)" for name, loss in VIOLATORS.items())
     parts = [
         "# Findings",
         answer(paper, verdict),
-        *([f"![{TEXTS['versions']}]({figures[VERSIONS]})"] if VERSIONS in figures else []),
+        *([f"![{TEXTS[PICTURE]}]({figures[PICTURE]})"] if PICTURE in figures else []),
         made,
         *(part for finding in TEXTS["findings"] for part in _finding(paper, finding, figures)),
         "## Tables",
-        f"{TEXTS['reading']}\n`{AGREED_PLAN}` is the plan, `{OBSERVE_ONLY}` has monitors and no consequences; "
-        "[the guide](guide.md#the-shipped-frameworks) describes each framework.\n"
-        f"An hour of expanded attack that gains 1 costs the violator {losses}.",
+        TEXTS["reading"].format(**VIOLATORS),
         "### Every framework",
-        folded("Best guess (likely range)", guesses_table(paper.numbers).markdown().rstrip()),
-        *_by_framework(frameworks.headline, days),
+        folded("Calibrated incentive, with 90% intervals", guesses_table(paper.numbers).markdown().rstrip()),
+        *_by_framework(frameworks.levels, days),
         "### The effect against reliability",
         TEXTS["effect"].format(days=days),
-        folded_table("Marginally motivated violator", _with_kept(reliability), EFFECT_COLUMNS),
-        "### Reliability and type of violator",
-        "Observe-only has the plan's monitoring here, so its row differs slightly from the tables above. At "
-        "reliability 0 Ukraine acts alone.",
-        *_by_reliability(reliability.headline, days),
+        folded_table("Calibrated incentive", _with_kept(reliability), EFFECT_COLUMNS),
+        "### Reliability and Russia’s incentive",
+        "The first row is monitoring only. At reliability 0, Ukraine is alone.",
+        *_by_reliability(reliability.levels, days),
         *more,
     ]
     return "\n\n".join(parts) + "\n"
 
 
-def _with_kept(stored: StudyRuns) -> list[Row]:
-    """The effects of a study, each with what partners keep at its design point."""
+def _with_kept(stored: Results) -> list[Row]:
+    """Return the effects of a study, each with the share of commitments that partners keep at its design point."""
     return [
-        {**row, **stored.estimate(KEPT, int(row["point"])).columns(KEPT)}
-        for row in stored.table.to_dict("records")
+        {**row, **table_of(stored).row(KEPT, int(row["point"])).monte_carlo.columns(KEPT)}
+        for row in stored.primary.to_dict("records")
     ]
 
 
 def answer(paper: Paper, verdict: str = "") -> str:
-    """What partners add, what the whole plan adds, how sure that is, and the price."""
-    if not paper.text("answer"):  # draws of a changed model are not stored yet
-        return f"**{paper.text('holds')}**"
-    sure = f"{paper.text('answer-likely')} {verdict}".rstrip()
-    return (
-        f"**{paper.text('answer')}** {paper.text('answer-holds')}\n\n{sure}\n\n{paper.text('answer-price')}"
-    )
+    """Return the headline: survival, the partners' contribution, the risk of direct war, and what they assume."""
+    caveats = f"{paper.text('answer-likely')} {verdict}".strip()
+    return f"**{paper.text('answer')}** {paper.text('answer-holds', 'answer-price')}\n\n{caveats}".rstrip()
 
 
-def versions_figure(versions: Versions) -> bytes:
-    """A PNG with a line for each version: from monitors alone, by Ukraine's action, then by the partners'."""
-    rows = pd.DataFrame(versions).sort_values(["monitors", "plan"], ignore_index=True)
-    alone, acts, plan = (100 * rows[arm] for arm in ("monitors", "acts", "plan"))
-    order, worse = rows.index + 1, plan < acts
-    with house_style():
-        figure = Figure(figsize=(9.0, 2.9), layout="constrained")
-        axes = figure.subplots()
-        axes.plot(order, alone, "o", color="black", ms=2.2, label="monitors alone", zorder=3)
-        axes.vlines(order, alone, acts, color=BLUE, lw=0.9, label="if Ukraine also acts")
-        for own, colour, label in ((~worse, GREEN, "what partners add"), (worse, RED, "fewer with partners")):
-            if own.any():
-                axes.vlines(order[own], acts[own], plan[own], color=colour, lw=3, label=label)
-        axes.set(xlim=(0, len(rows) + 1), ylim=(0, 102), xticks=[], ylabel="of 100, hold a year")
-        axes.legend(loc="lower right", frameon=False)
-        better = int((plan > alone).sum())
-        finding = TEXTS["versions_title"].format(better=better, count=len(rows))
-        seen = f"monitors alone: {alone.min():.0f} to {alone.max():.0f}; the plan: {plan.min():.0f} to {plan.max():.0f}"
-        caption_below(figure, TEXTS["versions_note"])
-        return rendered(figure, VERSIONS, frame.headline(figure, finding), seen, ["png"])[f"{VERSIONS}.png"]
+def headline_figure(frameworks: Results) -> bytes:
+    """Return the main figure of ``compare multi-tier`` as a PNG, from the same runs in the study of all frameworks."""
+    runs, plan = frameworks.core_runs, point_at(frameworks, {"framework": AGREED_PLAN}, PICTURE)
+    own = runs[(runs["arm"] == OBSERVE_ONLY) | ((runs["arm"] == FULL) & (runs["point"] == plan))]
+    return draw_estimates(Results.from_runs(frameworks.study, own, frameworks.without_partners).wording)[
+        f"{NAME}.png"
+    ]
 
 
 def _finding(paper: Paper, finding: Mapping[str, Any], figures: Mapping[str, str]) -> list[str]:
@@ -209,7 +188,7 @@ def _by_framework(headline: pd.DataFrame, days: float) -> list[str]:
     )
     return [
         folded_table(
-            f"{str(violator).capitalize()} motivated violator, default parameters",
+            f"{INCENTIVES[str(violator)].capitalize()}, with Monte Carlo intervals",
             part.to_dict("records"),
             columns,
         )
@@ -230,7 +209,7 @@ def _by_reliability(headline: pd.DataFrame, days: float) -> list[str]:
             rows,
             {
                 "reliability": itemgetter("place"),
-                **{f"{name} motivated": partial(_measure_of, measure, name) for name in types},
+                **{INCENTIVES[name]: partial(_measure_of, measure, name) for name in types},
             },
         )
         for measure in HEADLINE
@@ -248,14 +227,21 @@ def _head(measure: Quantity, days: float) -> str:
 # -- sections on the results of other commands -----------------------------------------------------
 
 
-def sections(results: PaperResults) -> list[str]:
-    """A section for each command whose results are stored, with the command as a reader types it."""
-    usual = results.at_default()
-    return [
-        f"{text(results.folder(name))}\n\nFrom `{usual.command(name)}`."
-        for name, text in SECTIONS.items()
-        if results.is_stored(name)
-    ]
+def sections(results: PaperResults, sentences: Mapping[str, str] | None = None) -> list[str]:
+    """Return a section for each stored result, with its command. Those at fixed parameters follow their own heading.
+
+    Parameters
+    ----------
+    sentences
+        By the name of a result, a finding that stands below the heading of its section.
+    """
+    calibrated: list[str] = []
+    at_fixed: list[str] = []
+    for name in filter(results.is_stored, SECTIONS):
+        heading, body = SECTIONS[name](results.folder(name)).split("\n\n", 1)
+        parts = (heading, (sentences or {}).get(name), body, f"From `{results.at_default().command(name)}`.")
+        (at_fixed if name in OTHERS else calibrated).append("\n\n".join(filter(None, parts)))
+    return [*calibrated, *[TEXTS["fixed"]] * bool(at_fixed), *at_fixed]
 
 
 def _study_section(folder: Path, rows: Sequence[Row], columns: Columns, note: str) -> str:
@@ -277,14 +263,14 @@ def _place(key: str, row: Row) -> str:
 def points_section(folder: Path) -> str:
     """How often the cease-fire holds, and expanded attacks a year, at every design point of a study."""
     headline = pd.read_csv(folder / "headline.csv", dtype={"value": str})
-    violators = ", ".join(f"{name} motivated" for name in dict.fromkeys(headline["violator"]))
+    violators = ", ".join(INCENTIVES[name] for name in dict.fromkeys(headline["violator"]))
     days = float(headline["days"].max()) if "days" in headline else YEAR
     columns = {
-        f"holds {describe_period(days)}": partial(_percent, "holds"),
-        "expanded attacks a year": partial(_with_interval, "attacks"),
+        f"lasts {describe_period(days)}": partial(_percent, "holds"),
+        "major attacks per year": partial(_with_interval, "attacks"),
     }
     rows = headline[headline["value"].notna()].to_dict("records")
-    return _study_section(folder, rows, columns, f"Violator: {violators}. {{runs:,}} cease-fires a row.")
+    return _study_section(folder, rows, columns, f"{violators.capitalize()}; {{runs:,}} runs per row.")
 
 
 def talks_section(folder: Path) -> str:
@@ -364,7 +350,7 @@ def signs_section(folder: Path) -> str:
     if wrong:
         columns: Columns = {
             "prediction": itemgetter("name"),
-            "violator": lambda row: f"{row['violator']} motivated",
+            "incentive": lambda row: FIXED_INCENTIVES[row["violator"]],
             "outcome": lambda row: OUTCOMES[row["outcome"]][0],
             "expected": itemgetter("expected"),
             "difference": partial(_estimate, ("difference", "low", "high")),
@@ -406,3 +392,7 @@ SECTIONS = {
     SIGNS: signs_section,
 }
 """In the order of the page, by the name that the paper has for the results."""
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

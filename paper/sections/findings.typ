@@ -5,47 +5,40 @@
 #let lead(body) = strong(body)
 #let change = [_What would change it._]
 
-== Is the gain not Ukraine’s own doing?
+== How much of the gain is Ukraine’s own?
 
 #lead[#claim("earns-lead")] #claim("earns") #claim("holds") @tab-who-earns sets them side by side.
 
-#tabled("who-earns", [Who earns the gain: cease-fires of a hundred that last a year. #how("frameworks")]) <tab-who-earns>
+#tabled("who-earns", [One-year survival by Russia’s incentive to attack: means and #(data.interval)s over calibrated parameter sets, from
+  #n("frameworks.pairs") paired runs. An interval is omitted where the sets differ by less than the noise of their runs.]) <tab-who-earns>
 
 #change #claim("earns-change") #claim("holds-change") #claim("holds-term")
 
-== What is the price?
+== What is the risk of direct war?
 
 #lead[#claim("price-lead")] #claim("price") #claim("price-term")
 
 #change #claim("price-change")
 
-#fig("frameworks", [Cease-fires that hold a year and the risk of direct war a year, by arrangement and type of violator.
+#fig("frameworks", [One-year survival and the risk of direct war per year, by framework and Russia’s incentive to attack.
   #how("frameworks")])
 
 == What if partners do not keep their word?
 
 #lead[#claim("reliability-lead")] #claim("reliability") #claim("reliability-effect")
 
-#fig("reliability", [Cease-fires that hold a year (left) and expanded attacks a year (right) against the reliability of partners, by type of
-  violator. #how("reliability")])
-
-#if there("commitment") [
-  Before a cease-fire come talks. In the model Russia and Ukraine bargain over packages of terms, and each compares a package with the war that
-  would go on. What the package's cease-fire is worth to it is simulated with the model above @raiffa1982 @fearon1995. #claim("talks")
-
-  #fig("commitment", [Left: packages with an agreed response that each party prefers to the war; they include those with Western forces, which
-    Russia refuses. Right: talks that agree at all, and that agree on a response. #n("commitment.runs") talks a point, #data.confidence intervals.])
-]
+#fig("reliability", [One-year survival (left) and major attacks per year (right) against the reliability of partners, by Russia’s
+  incentive to attack. #how("reliability")])
 
 #change #claim("reliability-change")
 
-== What do the United States change?
+== What does the United States change?
 
 #lead[#claim("us-lead")] #claim("us") @tab-united-states has the other readings.
 
 #change #claim("us-change")
 
-#tabled("united-states", columns: (1fr, auto, auto, auto, auto), [What the United States change: best guesses with likely ranges. Changes are against the first row.], size: 8.2pt) <tab-united-states>
+#tabled("united-states", columns: (1fr, auto, auto, auto, auto), [The role of the United States: means and #(data.interval)s over calibrated parameter sets. Changes are against the first row.], size: 8.2pt) <tab-united-states>
 
 == What tires the allies?
 
@@ -53,20 +46,31 @@
 
 #change #claim("allies-change")
 
-== What if Russia signs without meaning it?
+== What if Russia signs in bad faith?
 
 #lead[#claim("month-lead")] #claim("month")
 
 #change #claim("month-change")
 
-== Is a cease-fire that holds quiet?
+== Is a cease-fire that lasts also quiet?
 
 #lead[#claim("quiet-lead")] #claim("quiet") #claim("deadlines-why")
 
 #change #claim("violations-ends") #claim("quiet-change")
 
-#fig("displacement", [How often a violator begins each kind of violation under the plan, relative to monitors alone, by type of violator.
+#fig("displacement", [How often Russia begins each kind of violation under the plan, relative to monitoring only, by its incentive to attack.
   #how("frameworks")])
 
 #fig("deadlines", [Deadlines missed, by reliability and by how verification works. _Quick_: findings take as long as at the lower end of the range,
   #prange("verification.delay_hours") hours; _conclusive_: every attempt succeeds. #how("deadlines")])
+
+#if there("commitment") [
+  == Would the parties agree? Talks at fixed parameters
+
+  Before a cease-fire come talks. In the model Russia and Ukraine bargain over packages of terms, and each compares a package with the war that
+  would go on. What the package's cease-fire is worth to it is simulated with the model above @raiffa1982 @fearon1995, at fixed
+  parameters. #claim("talks")
+
+  #fig("commitment", [Left: packages with an agreed response that each party prefers to the war; they include those with Western forces, which
+    Russia refuses. Right: talks that agree at all, and that agree on a response. #n("commitment.runs") talks per point at fixed parameters, with #data.confidence Monte Carlo intervals.])
+]

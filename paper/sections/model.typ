@@ -6,13 +6,12 @@ The model is agent-based @terhoeven2025 and covers a line of #count("line")~km i
 unless a result says otherwise. This section gives each mechanism with its reason; the repository has the full description by the ODD+D protocol
 @grimm2020 @mueller2013.
 
-== Three arrangements
+== The plan and two baselines
 
-With _monitors alone_ violations are recorded and nobody is bound to act. Ukraine returns fire and may retaliate. Where _Ukraine acts_, its forces also
+With _monitoring only_, violations are recorded and nobody is bound to act. Ukraine returns fire and may retaliate. With _Ukraine alone_, its forces also
 move to halt a confirmed breach, and no partner is bound. _The plan_ adds the coalition and the United States, whose forces build up over the first
-months (the appendix has its clauses). The middle arrangement is needed because Ukraine might halt violations without any plan: only the step
-from there is the work of the partners' promises. Monitors alone name the author of a violation as the plan's commission does, except where whole arrangements
-are compared at the default parameters: there that is left to the parties, as under the Minsk agreements.
+months (the appendix has its clauses). The second baseline is needed because Ukraine might halt violations without any plan: only the step
+from there is the _partners' contribution_. Both baselines identify the perpetrator of a violation as the plan's commission does.
 
 == From a violation to its end
 
@@ -47,14 +46,15 @@ where $S$ is the worth of a violation that has ended and may still be answered, 
 to the violator, the risk of direct war included, and $W$ the value of the best option afterwards: stop, continue or escalate ($W^+$ once that tier has come). Choice is
 quantal response @mckelvey1995 @signorino1999, since governments err: better options are likelier, and none is certain.
 
-A violation also costs what it means to be known as its author, which is how monitors alone restrain, and graver ones forgo a share of the peace. Russia expects
+A violation also costs what it means to be known as its author, which is how monitoring restrains, and graver ones forgo a share of the peace. Russia expects
 Ukraine's retaliation. It knows how much of the force is deployed and when a guarantee lapses, so protection that is still to come makes an attack cheaper now
-@powell2006. Russia may also sign without meaning it, under pressure or for a pause @werner2005; the peace is then worth nothing to it, and only the response
+@powell2006. Russia may also sign in bad faith, under pressure or for a pause @werner2005; the peace is then worth nothing to it, and only the response
 to a war can hold it.
 
-No evidence settles how much an attack tempts Russia. At a typical opportunity an hour of expanded attack gains one unit. It costs a _hardly motivated_ violator
-#data.violators.hardly units, a _marginally motivated_ one #data.violators.marginally and a _strongly motivated_ one #data.violators.strongly. Some opportunities are much
-better than the typical one, so an attack seldom pays for the first, sometimes for the second and often for the third. The first leaves next to nothing to deter, and supports no finding.
+No evidence settles how much an attack tempts Russia. At a typical opportunity an hour of expanded attack, or _major attack_, gains one unit. Its cost is a fitted parameter
+with a median of #data.violators.marginally units, and the main results use this _calibrated incentive_ with its uncertainty. We also set the cost to
+#data.violators.hardly (_low incentive_) and to #data.violators.strongly (_high incentive_). Some opportunities are much better than the typical one, so an attack seldom pays
+with the low incentive and often with the high one. The low incentive leaves next to nothing to deter, and supports no finding.
 
 == How reliable a promise is
 
@@ -74,11 +74,12 @@ Russia is not fooled: it starts from the probability that enough states come in 
 
 == What is measured
 
-Results are about cease-fires that have taken hold, as is the evidence, unless they say otherwise. We report how often one lasts a year, the expanded attacks a year
-while it is in force, and the risk of direct war a year. The _deterrence effect_ is the share of the violence with monitors alone that the plan prevents, summed over
+Results assume that both sides sign in good faith, unless they say otherwise. We report how often a cease-fire lasts a year, the major attacks per year
+while it is in force, and the risk of direct war per year. The _deterrence effect_ is the share of the violence with monitoring only that the plan prevents, summed over
 the line and the year, with open war counted from the day on which a cease-fire ends. Its parts are general deterrence (violations that never begin), immediate
 deterrence (those that stop at a review) and denial, after #cite(<huth1984>, form: "prose").
 
-All comparisons are paired: each arrangement meets the same opportunities and moods @salmon2011. Square brackets are #data.confidence intervals at the default
-parameters, and hold the chance of the simulation alone. The larger doubt is in the _likely range_, in round brackets: the fifth to the ninety-fifth percentile over
-values of the fitted parameters that agree with the evidence, Russia's temptation among them. The mean over these is the _best guess_.
+Unless a section says that its parameters are fixed, runs are spread over _calibrated parameter sets_: posterior draws of the fitted parameters, Russia's
+incentive among them. Each block of four runs uses one set, and an estimate is the mean over all runs. All comparisons are paired: each framework meets the same
+sets, opportunities and moods @salmon2011. Round brackets give the _#(data.interval)_ over the sets, after removing the noise of their runs. Square brackets give the
+#data.confidence _Monte Carlo interval_, clustered by block, which shows only how precisely the runs determine the mean.

@@ -2,14 +2,15 @@
 
 = What the findings rest on <sec-robustness>
 
-Gains, losses and fears are assumptions. @fig-assumptions changes some of them one at a time, and shows what the plan then adds to monitors alone.
+Gains, losses and fears are assumptions. @fig-assumptions changes some of them one at a time, and shows what the plan then adds to monitoring only.
 #claim("robust") #claim("core") The form of the model is an assumption too. #claim("earlier") The supplement lists them.
 
-#fig("assumptions", [What the plan adds to the chance that the cease-fire holds a year, each assumption changed alone to the low or high end of its range. Grey:
-  all as assumed. Open markers: what Ukraine adds by acting alone, simulated for the marginally motivated violator. #how("assumptions")]) <fig-assumptions>
+#fig("assumptions", [What the plan adds to one-year survival, each assumption changed alone to the low or high end of its range. Grey:
+  all as assumed. Open markers: what Ukraine adds by acting alone, simulated for the calibrated incentive. #how("assumptions")]) <fig-assumptions>
 
 #if there("drivers") [
-  @tab-drivers varies the main parameters together over their whole ranges. A total-order index is the share of the variance of #what("drivers.signal")
+  *Sensitivity at fixed parameters.* @tab-drivers varies the main parameters together over their whole ranges, and fixes the others at their defaults.
+  A total-order index is the share of the variance of #what("drivers.signal")
   that a parameter explains alone or with others. #claim("drivers")
 
   #tabled("drivers", [Parameters that explain most of the variance of #what("drivers.signal").], size: 8.3pt) <tab-drivers>

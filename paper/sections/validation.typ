@@ -3,7 +3,7 @@
 = The model against the evidence <sec-validation>
 
 #count("fitted") of the model's #count("parameters") parameters were fitted to cease-fires in which nobody was bound to respond. Nothing that partners
-do was fitted.
+do was fitted. The held-out patterns and the directional tests of this section are run at fixed parameters, with the fitted ones at their defaults.
 
 #if there("validation") [
   *Held out of the fit, but seen before.* The rows of @tab-patterns took no part in the fit. They are no blind test: an earlier version of the model
@@ -44,5 +44,5 @@ do was fitted.
 
 *A test before the fact.* Only events that have not happened yet are beyond tuning. The repository therefore records, with date, model version and checksum, how
 violations should change within a future cease-fire between Russia and Ukraine (#raw("docs/prediction.md")): their level after the first two weeks, their return, their spread,
-the longest quiet and who is accused. #raw("ceasefire predict") compares a file of events with these ranges. They are wide and overlap between monitors alone and the plan, so one
+the longest quiet and who is accused. #raw("ceasefire predict") compares a file of events with these ranges. They are wide and overlap between monitoring only and the plan, so one
 cease-fire can count against the model but says little of whether the plan works.

@@ -14,23 +14,31 @@ from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
 from analysis.documents.numbers import Number, name_of, number_text, printed
-from analysis.documents.paper.claims import ABSENT, HOLDS, Verdict
-from analysis.documents.paper.paper_numbers import PARTNERS_ADD, WORDING, compare_findings, main_drivers
+from analysis.documents.paper.claims import ABSENT, HOLDS, INTERVAL, Verdict, texts_of
+from analysis.documents.paper.paper_numbers import (
+    POSTERIOR,
+    UNITED_STATES,
+    WORDING,
+    compare_findings,
+    main_drivers,
+)
 from analysis.documents.paper.plan import (
     AGREED_PLAN,
     DRIVERS,
-    LIKELY,
+    INCENTIVES,
+    SELECTIONS,
     SIGNS,
     SOURCES,
     TABLED,
     TALKS,
     VALIDATION,
     PaperResults,
-    StudyRuns,
+    point_at,
+    table_of,
 )
 from analysis.documents.tables import Row, Table, cell, joined, text_table
-from analysis.effects.study_tables import ACTS
-from analysis.estimates import Estimate
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimators import Row as EstimateRow
 from analysis.figures.frame import (
     BLUE,
     GREEN,
@@ -42,8 +50,8 @@ from analysis.figures.frame import (
     house_style,
     rendered,
 )
-from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE
-from analysis.quantities import YEAR
+from analysis.quantities import LASTS, YEAR
+from analysis.results import Results
 from environment.formatting import short
 from environment.frameworks import shipped
 from experiments.design import OBSERVE_ONLY
@@ -57,7 +65,7 @@ if TYPE_CHECKING:
 # -- The tables of the paper: rows of texts, written as CSV, as LaTeX (booktabs) and for Typst -
 
 BY_POINT: Mapping[str, Any] = tomllib.loads((SOURCES / "tables.toml").read_text("utf-8"))
-PLAIN = (*TABLED, "attacks", "strength")
+PLAIN = (*TABLED, "attacks")
 """Quantities that are not printed in per cent."""
 MOST_DRIVERS = 12
 """Parameters of the table of what drives the effect."""
@@ -73,7 +81,7 @@ def with_interval(number: Number, percent: bool = False) -> str:
 
 
 def paper_tables(
-    results: PaperResults, studies: Mapping[str, StudyRuns], numbers: Mapping[str, Number]
+    results: PaperResults, studies: Mapping[str, Results], numbers: Mapping[str, Number]
 ) -> dict[str, Table]:
     """Every table but those of the claims and the studies."""
 
@@ -87,7 +95,7 @@ def paper_tables(
     }
     headline = (
         (
-            f"{violator} motivated" * (framework == OBSERVE_ONLY),
+            INCENTIVES[violator] * (framework == OBSERVE_ONLY),
             framework,
             *(text("frameworks", key, violator, framework) for key in reported.values()),
         )
@@ -96,17 +104,23 @@ def paper_tables(
     )
     contrasts = ((name, numbers[name].what, with_interval(numbers[name])) for name in results.plan.contrasts)
     findings = ((each.finding, each.then, each.now, each.verdict) for each in compare_findings(numbers))
+    strengths = (
+        (name.split(".", 2)[2], with_interval(each))
+        for name, each in numbers.items()
+        if name.startswith("reliability.strength.")
+    )
     tables = {
         "who-earns": who_earns_table(numbers),
         "headline": text_table(("violator", "framework", *reported), "lllll", headline),
         "contrasts": text_table(("contrast", "what it is", "value"), "lpl", contrasts),
         "earlier": text_table(("earlier finding", "then", "now", ""), "plll", findings),
         "likely": guesses_table(numbers),
-        "united-states": united_states_table(numbers),
+        UNITED_STATES: united_states_table(numbers),
+        "closed-forms": text_table(("reliability", "R₂ at fixed parameters"), "rl", strengths),
     }
     for name, about in BY_POINT.items():
         if name in studies:
-            places = [[cell(value) for value in row.values()] for row in studies[name].rows()]
+            places = [[cell(value) for value in row.values()] for row in studies[name].study.rows()]
         elif results.is_stored(name):
             places = [[row["value"]] for row in _rows(results.folder(TALKS) / "talks.csv")]
         else:
@@ -120,34 +134,38 @@ def paper_tables(
 
 
 def who_earns_table(numbers: Mapping[str, Number]) -> Table:
-    """Of 100 cease-fires, those that hold a year: best guesses, and by type of violator at the default parameters."""
-    lines = {  # the key of the best guess, and the name in the study of frameworks
-        "monitors alone": ("holds-alone", f"holds.{{}}.{OBSERVE_ONLY}"),
-        "and Ukraine acts": ("holds-ukraine-acts", f"holds.{{}}.{UKRAINE_ACTS}"),
-        "the plan": ("holds", f"holds.{{}}.{AGREED_PLAN}"),
-        "what partners add": ("added", f"{PARTNERS_ADD}.{{}}"),
-        "what the whole plan adds": ("gained", f"held.{{}}.{AGREED_PLAN}"),
+    """Return one-year survival under the plan and its baselines, and their differences, for each incentive."""
+    lines = {
+        f"{MONITORING_ONLY}, %": "holds-alone",
+        f"{UKRAINE_ALONE}, %": "holds-ukraine-acts",
+        "the plan, %": "holds",
+        "partners’ contribution, points": "added",
+        "gain over monitoring only, points": "gained",
     }
+    types = {"marginally": (), "hardly": ("hardly",), "strongly": ("strongly",)}
     rows = (
         [
             label,
-            _guess(numbers, key, AGREED_PLAN),
-            *(with_interval(numbers[f"frameworks.{name.format(each)}"], percent=True) for each in VIOLATORS),
+            *(_posterior(numbers, "frameworks", key, *further, AGREED_PLAN) for further in types.values()),
         ]
-        for label, (key, name) in lines.items()
+        for label, key in lines.items()
     )
-    heads = ("of 100, hold a year", "best guess (likely range)", *(f"{each} motivated" for each in VIOLATORS))
+    heads = (f"one-year survival ({INTERVAL})", *(INCENTIVES[each] for each in types))
     return text_table(heads, "l" * len(heads), rows)
 
 
 def guesses_table(numbers: Mapping[str, Number]) -> Table:
-    """Best guesses with likely ranges by framework: monitors alone, Ukraine acting and the plan first."""
-    columns = {"holds a year, %": "holds", "partners add, points": "added", "direct war a year, %": "war"}
+    """Return the posterior means of every framework with their 90% intervals, the baselines and the plan first."""
+    columns = {
+        "lasts a year, %": "holds",
+        "partners’ contribution, points": "added",
+        "direct war per year, %": "war",
+    }
     unbound = (OBSERVE_ONLY, UKRAINE_ACTS, "none")
     rows = []
     for name in dict.fromkeys((OBSERVE_ONLY, UKRAINE_ACTS, AGREED_PLAN, *shipped())):
         cells = [
-            _guess(numbers, key, name) if key == "holds" or name not in unbound else ""
+            _posterior(numbers, "frameworks", key, name) if key == "holds" or name not in unbound else ""
             for key in columns.values()
         ]
         rows.append([name, *cells])
@@ -155,30 +173,30 @@ def guesses_table(numbers: Mapping[str, Number]) -> Table:
 
 
 def united_states_table(numbers: Mapping[str, Number]) -> Table:
-    """Best guesses with likely ranges for every reading of the part of the United States."""
+    """Return the posterior means for every role of the United States with their 90% intervals."""
     columns = {
-        "holds a year, %": ("holds", ""),
-        "change, points": ("more", ""),
-        "change if attacks often pay": ("more", "-strongly"),
-        "direct war a year, %": ("war", ""),
+        "lasts a year, %": ("holds",),
+        "change, points": ("more",),
+        "change with a high incentive": ("more", "strongly"),
+        "direct war per year, %": ("war",),
     }
     rows = (
         [
             words,
             *(
-                "" if (key, name) == ("more", "agreed") else _guess(numbers, key, f"us-{name}{ending}")
-                for key, ending in columns.values()
+                "" if (key[0], name) == ("more", "agreed") else _posterior(numbers, UNITED_STATES, *key, name)
+                for key in columns.values()
             ),
         ]
-        for name, words in WORDING["united-states"].items()
+        for name, words in WORDING[UNITED_STATES].items()
     )
     return text_table(("the United States", *columns), "pllll", rows)
 
 
-def _guess(numbers: Mapping[str, Number], key: str, case: str) -> str:
-    """``87 (59 to 99)``; a dash where the draws of this model are not stored."""
-    found = numbers.get(name_of(LIKELY, key, case))
-    return "{percent} ({percent_low} to {percent_high})".format(**printed(found)) if found else "–"
+def _posterior(numbers: Mapping[str, Number], study: str, *parts: str) -> str:
+    """Return a posterior mean as ``86 (62 to 96)``; a dash if its study is not stored."""
+    found = numbers.get(name_of(study, POSTERIOR, *parts))
+    return "{percent} {percent_range}".format_map(texts_of(found)).rstrip() if found else "–"
 
 
 def _rows(file: Path) -> list[dict[Any, Any]]:
@@ -256,7 +274,7 @@ KINDS: Mapping[str, str] = {
     "fire-rise": "harassing fire, shelling",
     "strikes-change": "deep strikes",
     "incursions-change": "local incursions",
-    "attacks-change": "expanded attacks",
+    "attacks-change": "major attacks",
 }
 """Kinds of violation: the quantity that says how the rate of each changes, and what it is called."""
 ENDS: Mapping[str, tuple[str, float, str, str]] = {
@@ -266,8 +284,8 @@ ENDS: Mapping[str, tuple[str, float, str, str]] = {
 }
 """By the end of an assumption's name: label, place beside the middle of its line, colour and marker."""
 CHOSEN: Mapping[str, tuple[str, str, str]] = {
-    "observe-only": ("monitors alone", GREY, "o"),
-    "ukraine-acts": ("Ukraine acts", GREEN, "P"),
+    "observe-only": (MONITORING_ONLY, GREY, "o"),
+    "ukraine-acts": (UKRAINE_ALONE, GREEN, "P"),
     "ad-hoc": ("argued after each breach", ORANGE, "D"),
     "multi-tier-europe": ("without the United States", "#56B4E9", "^"),
     "multi-tier": ("the plan", BLUE, "o"),
@@ -276,7 +294,7 @@ CHOSEN: Mapping[str, tuple[str, str, str]] = {
 }
 """Frameworks in the figure: what they are called there, colour and marker; the table has all."""
 REFERENCES: Mapping[str, dict[str, Any]] = {
-    MONITORS_ALONE: {"ls": ":", "lw": 0.9},
+    MONITORING_ONLY: {"ls": ":", "lw": 0.9},
     UKRAINE_ALONE: {"ls": "-", "lw": 0.5},
 }
 """Lines of what a curve is compared with."""
@@ -296,7 +314,7 @@ type Seen = Iterator[str]
 """What is seen in a figure, part by part, for readers who do not see it."""
 
 
-def draw_figures(studies: Mapping[str, StudyRuns], results: PaperResults) -> dict[str, bytes]:
+def draw_figures(studies: Mapping[str, Results], results: PaperResults) -> dict[str, bytes]:
     """Every figure of the paper as SVG, PNG and PDF; of some studies alone, theirs."""
     data: dict[str, Any] = dict(studies)
     if studies.keys() >= results.plan.studies.keys() and results.is_stored(TALKS):
@@ -305,20 +323,20 @@ def draw_figures(studies: Mapping[str, StudyRuns], results: PaperResults) -> dic
     return {name: content for each in files for name, content in each.items()}
 
 
-def _reliability(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
+def _reliability(panels: Sequence[Axes], stored: Results) -> Seen:
     """What is reported first against reliability, a curve for each type of violator, its two references as lines."""
-    measures = {"holds": "cease-fires that hold a year", "attacks": "expanded attacks a year"}
+    measures = {"holds": "one-year survival", "attacks": "major attacks per year"}
     for axes, (measure, label) in zip(panels, measures.items(), strict=True):
         for name, look in VIOLATOR_LINES.items():
-            own = stored.headline[stored.headline["violator"] == name]
+            own = stored.levels[stored.levels["violator"] == name]
             alone = own["arm"] == OBSERVE_ONLY
-            _curve(axes, own[~alone], measure, f"{name} motivated", look)
-            acts = own["point"] == stored.point_at({"reliability": 0.0}, "figure")
+            _curve(axes, own[~alone], measure, INCENTIVES[name], look)
+            acts = own["point"] == point_at(stored, {"reliability": 0.0}, "figure")
             for (words, style), rows in zip(
                 REFERENCES.items(), (own[alone], own[acts & ~alone]), strict=True
             ):
                 level = float(rows.iloc[0][measure])
-                axes.axhline(level, color=look[0], zorder=0, label=f"_{name} motivated, {words}", **style)
+                axes.axhline(level, color=look[0], zorder=0, label=f"_{INCENTIVES[name]}, {words}", **style)
         axes.set(ylabel=label, xlabel="reliability of partners")
     _in_percent(panels[0].yaxis)
     yield from _first_and_last(panels)
@@ -326,30 +344,30 @@ def _reliability(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
         panels[0].plot([], [], color=GREY, label=words, **style)
 
 
-def _displacement(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
+def _displacement(panels: Sequence[Axes], stored: Results) -> Seen:
     """How the plan, and Ukraine acting alone, change the rate of each kind of violation, by type of violator."""
     axes = panels[0]
-    plan, acts = (stored.point_at({"framework": name}, "figure") for name in (AGREED_PLAN, UKRAINE_ACTS))
+    plan, acts = (point_at(stored, {"framework": name}, "figure") for name in (AGREED_PLAN, UKRAINE_ACTS))
     for shift, (name, (colour, _, marker)) in zip((0.25, 0.0, -0.25), VIOLATOR_LINES.items(), strict=True):
         for place, (kind, words) in enumerate(KINDS.items()):
-            change, own = (stored.estimate(kind, point, name) for point in (plan, acts))
-            label = None if place else f"{name} motivated"
+            change, own = (SELECTIONS[kind].row(stored.tables[name], point) for point in (plan, acts))
+            label = None if place else INCENTIVES[name]
             _interval(axes, change, shift - place, colour, 1.2, marker=marker, ms=4.5, label=label)
-            axes.plot([own.value], [shift - place], marker, color=colour, ms=4.5, zorder=1.5, **OPEN)
-            yield f"{words}, {name} motivated: {change.value:+.0%} ({UKRAINE_ALONE} alone: {own.value:+.0%})"
-    axes.plot([], [], "o", color=GREY, ms=4.5, label=f"{UKRAINE_ALONE} alone", **OPEN)
+            axes.plot([own.estimate], [shift - place], marker, color=colour, ms=4.5, zorder=1.5, **OPEN)
+            yield f"{words}, {INCENTIVES[name]}: {change.estimate:+.0%} ({UKRAINE_ALONE}: {own.estimate:+.0%})"
+    axes.plot([], [], "o", color=GREY, ms=4.5, label=UKRAINE_ALONE, **OPEN)
     axes.set_yticks(-np.arange(len(KINDS)), [*KINDS.values()])
     axes.axvline(0, color=GREY, lw=0.8)
-    axes.set(xlim=(-1.05, None), xlabel="change of the rate against monitors alone")
+    axes.set(xlim=(-1.05, None), xlabel="change in the rate, relative to monitoring only")
     axes.grid(axis="y", lw=0.3)
     _in_percent(axes.xaxis)
 
 
-def _deadlines(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
+def _deadlines(panels: Sequence[Axes], stored: Results) -> Seen:
     """Deadlines missed, in two parts: called too late, and called in time but not met."""
-    table = pd.DataFrame(stored.rows()).astype(str)
+    table = pd.DataFrame(stored.study.rows()).astype(str)
     for key in ("missed", "late"):
-        table[key] = [stored.estimate(key, point).value for point in table.index]
+        table[key] = [table_of(stored).row(key, point).estimate for point in table.index]
     for axes, (commitments, rows) in zip(panels, table.groupby("commitments", sort=False), strict=True):
         missed, late = rows["missed"].to_numpy(), (rows["missed"] * rows["late"]).to_numpy()
         places = np.arange(len(rows))[::-1]
@@ -364,17 +382,17 @@ def _deadlines(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
     return (where.format_map(row) for row in table.to_dict("records"))
 
 
-def _assumptions(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
+def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
     """What the plan adds to the chance of holding a year, at either end of each assumption, by type of violator."""
-    names = [cell(row["assumption"]) for row in stored.rows()]
+    names = [cell(row["assumption"]) for row in stored.study.rows()]
     end_of = {name: next(end for end in ENDS if name.endswith(end)) for name in names}
     ranges = [name.removesuffix(" low") for name in names if end_of[name] == " low"]
     lines = {name: -k for k, name in enumerate([*ranges, *(name for name in names[1:] if not end_of[name])])}
     for axes, violator in zip(panels, VIOLATORS, strict=True):
-        gains = {name: stored.estimate("held", point, violator) for point, name in enumerate(names)}
+        gains = {name: SELECTIONS["held"].row(stored.tables[violator], k) for k, name in enumerate(names)}
         assumed = gains[names[0]]
         axes.axvspan(assumed.low, assumed.high, color=GREY, alpha=0.2, lw=0)
-        axes.axvline(assumed.value, color=GREY, lw=0.8)
+        axes.axvline(assumed.estimate, color=GREY, lw=0.8)
         for name in names[1:]:
             _, shift, colour, marker = ENDS[end_of[name]]
             _interval(
@@ -386,7 +404,7 @@ def _assumptions(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
                 marker=marker,
                 ms=3.5,
             )
-        axes.set_title(f"{violator} motivated")
+        axes.set_title(INCENTIVES[violator])
         for point, gain in _own_gains(stored, violator).items():
             if point:
                 end = end_of[names[point]]
@@ -394,28 +412,28 @@ def _assumptions(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
                 axes.plot([gain], [y], ENDS[end][3], color=ENDS[end][2], ms=3.5, zorder=1.5, **OPEN)
             else:
                 axes.axvline(gain, color=GREY, lw=0.8, ls=":")
-                yield f"{violator} motivated, {UKRAINE_ALONE} alone: {gain:.0%} as assumed"
+                yield f"{INCENTIVES[violator]}, {UKRAINE_ALONE}: {gain:.0%} as assumed"
         axes.set_yticks([*lines.values()], [*lines] if axes is panels[0] else [""] * len(lines))
         axes.grid(axis="y", lw=0.3)
         axes.xaxis.set_major_formatter(PercentFormatter(1.0, symbol=""))
-        least, most = (end(gains, key=lambda name: gains[name].value) for end in (min, max))
-        yield f"{violator} motivated: from {gains[least].value:.0%} ({least}) to {gains[most].value:.0%} ({most})"
+        least, most = (end(gains, key=lambda name: gains[name].estimate) for end in (min, max))
+        ends = (f"{gains[name].estimate:.0%} ({name})" for name in (least, most))
+        yield f"{INCENTIVES[violator]}: from {' to '.join(ends)}"
     for label, _, colour, marker in ENDS.values():
         panels[0].plot([], [], marker, color=colour, ms=3.5, label=label)
-    panels[0].plot([], [], "o:", color=GREY, ms=3.5, lw=0.8, label=f"{UKRAINE_ALONE} alone", **OPEN)
+    panels[0].plot([], [], "o:", color=GREY, ms=3.5, lw=0.8, label=UKRAINE_ALONE, **OPEN)
 
 
-def _own_gains(stored: StudyRuns, violator: str) -> dict[int, float]:
+def _own_gains(stored: Results, violator: str) -> dict[int, float]:
     """By design point, what Ukraine acting alone adds to monitors alone; stored for the study's own violator alone."""
-    rows = stored.who_earns[stored.who_earns["violator"] == violator]
-    alone = rows[rows["arm"] == OBSERVE_ONLY].set_index("baseline")["holds"]
-    acts = rows.dropna(subset=f"holds{ACTS}")
-    return dict(zip(acts["point"], acts[f"holds{ACTS}"] - acts["baseline"].map(alone), strict=True))
+    table = stored.tables[violator]
+    rows = {point: table.row(LASTS, point, MONITORING_ONLY, UKRAINE_ALONE) for point in table.points}
+    return {point: row.estimate for point, row in rows.items() if row.is_known}
 
 
-def _frameworks(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
+def _frameworks(panels: Sequence[Axes], stored: Results) -> Seen:
     """The chance of holding a year against the risk of direct war, a panel for each type of violator."""
-    table = stored.headline[stored.headline["arm"] != OBSERVE_ONLY]
+    table = stored.levels[stored.levels["arm"] != OBSERVE_ONLY]
     for axes, violator in zip(panels, VIOLATORS, strict=True):
         rows = table[table["violator"] == violator].set_index("framework")
         for name, (label, colour, marker) in CHOSEN.items():
@@ -424,12 +442,17 @@ def _frameworks(panels: Sequence[Axes], stored: StudyRuns) -> Seen:
             axes.hlines(y, x_low, x_high, color=colour, lw=0.9)
             axes.vlines(x, y_low, y_high, color=colour, lw=0.9)
             axes.plot([x], [y], marker, color=colour, ms=5.5, label=label)
-        axes.set_title(f"{violator} motivated")
+        axes.set_title(INCENTIVES[violator])
         _in_percent(axes.xaxis, axes.yaxis)
-    panels[0].set_ylabel("risk of direct war a year")
-    where = "{name}, {violator} motivated: {holds:.0%} hold, risk {war:.1%}"
+    panels[0].set_ylabel("risk of direct war per year")
+    where = "{name}, {incentive}: {holds:.0%} last, risk {war:.1%}"
     shown = table[table["framework"].isin(CHOSEN)].to_dict("records")
-    return (where.format_map(row | {"name": CHOSEN[row["framework"]][0]}) for row in shown)
+    return (
+        where.format_map(
+            row | {"name": CHOSEN[row["framework"]][0], "incentive": INCENTIVES[row["violator"]]}
+        )
+        for row in shown
+    )
 
 
 def _talks(panels: Sequence[Axes], table: pd.DataFrame) -> Seen:
@@ -446,10 +469,10 @@ def _in_percent(*scales: Any) -> None:
         axis.set_major_formatter(PercentFormatter(1.0, decimals=0))
 
 
-def _interval(axes: Axes, estimate: Estimate, y: float, colour: str, lw: float, **marker: Any) -> None:
+def _interval(axes: Axes, estimate: EstimateRow, y: float, colour: str, lw: float, **marker: Any) -> None:
     """An estimate as a marker on the line of its interval."""
     axes.hlines(y, estimate.low, estimate.high, color=colour, lw=lw)
-    axes.plot([estimate.value], [y], color=colour, ls="none", **marker)
+    axes.plot([estimate.estimate], [y], color=colour, ls="none", **marker)
 
 
 def _curve(axes: Axes, rows: pd.DataFrame, column: str, label: str, look: tuple[str, str, str]) -> None:
@@ -500,7 +523,7 @@ class PaperFigure:
     same_y: bool = False
     one_legend: bool = True
 
-    def render(self, data: StudyRuns | pd.DataFrame) -> dict[str, bytes]:
+    def render(self, data: Results | pd.DataFrame) -> dict[str, bytes]:
         """Its files by name."""
         with house_style():
             figure = Figure(figsize=(7.0, self.height), layout="constrained")
@@ -520,11 +543,11 @@ class PaperFigure:
             return rendered(figure, self.name, self.title, seen)
 
 
-GAINED = "What the plan adds to the chance of holding a year, under other assumptions"
-POINTS = "added chance that the cease-fire holds a year, in percentage points"
+GAINED = "What the plan adds to one-year survival under other assumptions"
+POINTS = "gain in one-year survival over monitoring only, in percentage points"
 FIGURES = (
     PaperFigure(
-        "reliability", "reliability", "Cease-fires that hold, and attacks, against reliability", _reliability, 2
+        "reliability", "reliability", "Survival and major attacks against reliability", _reliability, 2
     ),
     PaperFigure("displacement", "frameworks", "How the plan changes each kind of violation", _displacement, 1, 2.7),
     PaperFigure(
@@ -532,8 +555,8 @@ FIGURES = (
     ),
     PaperFigure("assumptions", "assumptions", GAINED, _assumptions, len(VIOLATORS), 4.4, POINTS),
     PaperFigure(
-        "frameworks", "frameworks", "Cease-fires that hold a year, and the risk of direct war", _frameworks,
-        len(VIOLATORS), below="cease-fires that hold a year", same_y=True,
+        "frameworks", "frameworks", "One-year survival and the risk of direct war", _frameworks,
+        len(VIOLATORS), below="one-year survival", same_y=True,
     ),
     PaperFigure("commitment", TALKS, "Packages preferred to war, and talks that agree", _talks, 2, one_legend=False),
 )  # fmt: skip
