@@ -21,7 +21,7 @@ from environment.sources import ROOT
 
 RESULTS = ("commands", "studies", "validation", "signs", "commitment", "drivers")
 PACKAGE = ("draws", "briefings", "page", "packages")
-"""Steps that only a changed model needs."""
+"""Steps that only a changed model needs. Only checkouts up to model version 7 have ``draws``."""
 SIDES = ("this", "other")
 
 

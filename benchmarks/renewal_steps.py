@@ -16,6 +16,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
+from importlib import import_module
 from importlib.util import find_spec
 from itertools import cycle
 from pathlib import Path
@@ -25,7 +26,6 @@ from unittest.mock import patch
 import numpy as np
 import pandas as pd
 
-from analysis import likely
 from analysis.documents.briefing import cases, shipped
 from analysis.documents.paper.plan import load_plan
 from analysis.evidence import patterns, signs
@@ -48,6 +48,9 @@ SET_UP = 5
 COURSES, WORTH_RUNS = 6, 4
 """Courses of talks that are timed at each design point, and runs behind the worth of a package."""
 PLAN = load_plan()
+CALIBRATED = find_spec("experiments.parameter_sets") is not None
+"""Whether ordinary runs draw parameter sets. Before they did, the posterior had simulations of its own."""
+likely: Any = None if CALIBRATED else import_module("analysis.likely")
 THREE_ARMS = hasattr(likely, "three_arms")
 
 type Cost = tuple[float, float]
@@ -60,6 +63,7 @@ class Work(NamedTuple):
     scenario: Scenario
     runs: float
     prepared: float = 1
+    calibrated: bool = False
 
     @property
     def years(self) -> float:
@@ -87,12 +91,26 @@ def sampled(todo: Iterable[Work]) -> Cost:
             pickle.loads(pickle.dumps(work.scenario)),
             max(2, round(YEARS * work.runs / work.years)),
         )
+        if work.calibrated:
+            rates.append(_seconds_per_run(scenario, number, count) * work.runs / sizes[place])
+            continue
         first, again = (seconds(compiled.packed, each) for each in (replace(scenario), scenario))
         call = seconds(loop.room, compiled.packed(scenario), compiled.AGENDA)
         own = seconds(compiled.results, scenario, 1, range(number * count, (number + 1) * count)) - call
         cost = first + call + (work.prepared - 1) * (again + call) + work.runs * own / count
         rates.append(cost / sizes[place])
     return designing + float(np.mean(rates) * sizes.sum()), sum(each.years for each in every)
+
+
+def _seconds_per_run(scenario: Scenario, number: int, count: int) -> float:
+    """Time whole blocks of calibrated runs, including the set-up of their parameter sets."""
+    from experiments.parameter_sets import BLOCK, over_sets
+
+    count = BLOCK * max(1, count // BLOCK)
+    seconds(over_sets, compiled.results, scenario, 2, range(1))  # what is prepared only once a scenario
+    return (
+        seconds(over_sets, compiled.results, scenario, 1, range(number * count, (number + 1) * count)) / count
+    )
 
 
 def commands() -> Cost:
@@ -113,7 +131,7 @@ def studies() -> Cost:
             study = override(load_study(sweep.source), "benchmark", runs=sweep.runs)
             study = override(study, "benchmark", arms=NESTED) if name == "reliability" else study
             design = design_of(study)
-            yield from (Work(group.scenario, sweep.runs) for group in design.groups)
+            yield from (Work(group.scenario, sweep.runs, calibrated=CALIBRATED) for group in design.groups)
             if THREE_ARMS:
                 yield from _without_partners([point.scenario for point in design.points], sweep.runs)
 
@@ -122,11 +140,11 @@ def studies() -> Cost:
 
 def _without_partners(scenarios: Sequence[Scenario], runs: int) -> list[Work]:
     """What a sweep simulates beside its design."""
-    from analysis.effects.study_tables import MOST_RUNS
     from experiments.scenario import without_partners
 
+    most = import_module("analysis.effects.study_tables").MOST_RUNS
     arms = {arm.digest(): arm for arm in map(without_partners, scenarios)}
-    return [Work(arm, min(runs, MOST_RUNS // len(arms))) for arm in arms.values()]
+    return [Work(arm, min(runs, most // len(arms))) for arm in arms.values()]
 
 
 def drivers() -> Cost:
@@ -228,7 +246,9 @@ def _drawn(scenarios: Iterable[Scenario], size: int) -> dict[str, Work]:
 
 
 def draws() -> Cost:
-    """The stored draws of the posterior."""
+    """The precomputed draws of the posterior, where a checkout has them."""
+    if CALIBRATED:
+        return 0, 0
     return sampled(_drawn(likely.cases().values(), likely.DRAWS).values())
 
 
@@ -245,7 +265,7 @@ def briefings() -> Cost:
             for group in design.groups:
                 if not group.arm.startswith("observe-only") or group.serves(compared):
                     key = group.scenario.digest() if find_spec("experiments.journal") else (name, group.index)
-                    found[key] = Work(group.scenario, shipped.RUNS)
+                    found[key] = Work(group.scenario, shipped.RUNS, calibrated=CALIBRATED)
         yield from found.values()
 
     return sampled(every())
@@ -253,6 +273,8 @@ def briefings() -> Cost:
 
 def page() -> Cost:
     """The answers and pictures of the page, without the few cease-fires that it shows one by one."""
+    if CALIBRATED:  # a tenth of the runs, whose years are not counted
+        return 10 * seconds(answers.answers, answers.RUNS // 10), 0
     asked = [CeasefireRequest.parse(each).resolved for each in answers.questions().values()]
     tempted = [resolve(settings={"violator": kind}) for kind in answers.TEMPTED]
     if not THREE_ARMS:

@@ -18,7 +18,7 @@ if __name__ == "__main__":
 from toy_engines import resolve, simulate  # noqa: E402
 
 from environment.errors import CeasefireError  # noqa: E402
-from experiments.folder import write_atomically  # noqa: E402
+from experiments.folder import run_file, write_atomically  # noqa: E402
 from experiments.many import run_shard  # noqa: E402
 from experiments.study import NESTED, parse_study  # noqa: E402
 from experiments.sweep import run_sweep  # noqa: E402
@@ -53,7 +53,7 @@ def run_here(engine: str, rounds: Any, deliver: Any, **_: Any) -> int:
     for tasks in rounds:
         for task in tasks:
             receipt, data = run_shard(task)
-            write_atomically(Path(task.folder), f"runs/{task.name}.parquet", data)
+            write_atomically(Path(task.folder), run_file(task.name), data)
             deliver(receipt)
     return 0
 

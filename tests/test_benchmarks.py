@@ -309,6 +309,12 @@ def test_the_runs_of_the_renewal_are_counted_from_its_designs(monkeypatch):
     from benchmarks import renewal_steps
 
     monkeypatch.setattr(renewal_steps, "SAMPLE", 1)
-    seconds, years = renewal_steps.draws()
-    stored = json.loads(renewal_steps.likely.FILE.read_text("utf-8"))
-    assert seconds > 0 and years == len(stored["arms"]) * stored["draws"] * stored["runs"]
+    plan = renewal_steps.PLAN.model_copy(
+        update={"studies": {"frameworks": renewal_steps.PLAN.studies["frameworks"]}}
+    )
+    monkeypatch.setattr(renewal_steps, "PLAN", plan)
+    seconds, years = renewal_steps.studies()
+    assert seconds > 0 and years == 400 * (3 * 11 + 1), (
+        "ten frameworks and a baseline by type, and Ukraine alone"
+    )
+    assert renewal_steps.draws() == (0, 0)

@@ -30,17 +30,17 @@ def test_every_claim_has_a_sentence_for_any_numbers(kind):
         text = sentence(claim, found.numbers)
         assert text and not re.search(r"[#@\\{}]|None|nan", text), text
         assert not any('");' in case.say for case in CLAIMS[name].cases), "Typst would swallow the semicolon"
-        assert kind == "unknown" or "n/a" not in text, text
+        assert "n/a" not in text, text
 
 
-HELPS = r"whole plan adds|promises make .* more|partners earn|fewer large attacks|reliable ones help more"
-HARMS = r"fewer cease-fires hold|more frequent under the plan|for the worse|do not hold more|hold fewer"
+HELPS = r"The partners’ contribution is \d|partners earn|fewer major attacks|reliable ones help more"
+HARMS = r"fewer cease-fires last|more frequent under the plan|lower survival|do not raise"
 
 
 @pytest.mark.parametrize(("kind", "right", "wrong"), [("helps", HELPS, HARMS), ("harms", HARMS, HELPS)])
 def test_sentences_follow_the_sign_of_the_results(kind, right, wrong):
     found = made_paper(kind)
-    for name in ("answer", "answer-holds", "earns-lead", "reliability-lead", "quiet-lead"):
+    for name in ("answer-holds", "earns-lead", "reliability-lead", "quiet-lead"):
         text = found.text(name)
         assert re.search(right, text, re.IGNORECASE) and not re.search(wrong, text, re.IGNORECASE), text
 
@@ -48,8 +48,20 @@ def test_sentences_follow_the_sign_of_the_results(kind, right, wrong):
 @pytest.mark.parametrize("kind", ["unclear", "unknown"])
 def test_nothing_is_claimed_that_cannot_be_shown(kind):
     found = made_paper(kind)
-    for name in ("answer", "earns-lead", "reliability-lead", "quiet-lead", "us-lead", "allies-lead"):
+    for name in ("answer-holds", "earns-lead", "reliability-lead", "quiet-lead", "us-lead", "allies-lead"):
         assert re.search(r"\bnot shown\b|\bshown to\b", found.text(name)), found.text(name)
+
+
+def test_the_headline_gives_levels_then_the_contribution_with_its_named_interval():
+    text = made_paper("helps").text("answer", "answer-holds")
+    assert re.fullmatch(
+        r"In the model, 65% .* 65% .* 65% .* 20 percentage points \(90% interval 10 to 30\)\.", text
+    )
+    assert (
+        made_paper("unknown")
+        .text("answer-holds")
+        .endswith("5 percentage points (too few runs for an interval).")
+    )
 
 
 def test_a_conclusion_that_depends_on_an_assumption_names_it():

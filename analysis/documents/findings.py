@@ -32,6 +32,7 @@ from analysis.documents.paper.plan import (
     table_of,
 )
 from analysis.documents.paper.working_paper import Paper
+from analysis.documents.printed_sweep import describe_incentive
 from analysis.documents.tables import Columns, Row, Table, place_text, places, text_table
 from analysis.effects.deterrence import PARTS
 from analysis.estimates import CONFIDENCE
@@ -59,7 +60,6 @@ HEADLINE_BEGINS, HEADLINE_ENDS = "<!-- headline figures -->", "<!-- end of headl
 STUDIES = ("frameworks", "reliability", "doubts", UNITED_STATES)
 """The studies of the paper that the page needs."""
 TEXTS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
-FIXED_INCENTIVES = {"hardly": "low", "marginally": "medium", "strongly": "high"}
 MOST_DRIVERS = 10
 """Parameters of the table of drivers."""
 TABLES = {"who-earns": who_earns_table, UNITED_STATES: united_states_table}
@@ -350,7 +350,7 @@ def signs_section(folder: Path) -> str:
     if wrong:
         columns: Columns = {
             "prediction": itemgetter("name"),
-            "incentive": lambda row: FIXED_INCENTIVES[row["violator"]],
+            "violator": lambda row: describe_incentive(row["violator"], drawn=False),
             "outcome": lambda row: OUTCOMES[row["outcome"]][0],
             "expected": itemgetter("expected"),
             "difference": partial(_estimate, ("difference", "low", "high")),
