@@ -14,12 +14,13 @@ import numpy as np
 from analysis.documents.briefing.briefing_files import page
 from analysis.documents.briefing.shipped import load as stored_briefing
 from analysis.effects.study_tables import rows_of_own_violator
+from analysis.estimate_table import FIXED, MONITORING_ONLY, OWN
+from analysis.estimators import Row, difference
 from analysis.quantities import (
     HEADLINE,
     YEAR,
+    Quantity,
     describe_period,
-    estimate,
-    estimate_change,
     format_quantity,
 )
 from analysis.results import Results
@@ -32,19 +33,20 @@ from environment.parameters import COMBINED, Spec, devices_last, schema
 from environment.sentences import story
 from environment.toml_files import read_text
 from experiments.compiled import run, simulate_many
-from experiments.design import run_again
+from experiments.design import OBSERVE_ONLY, run_again
 from experiments.folder import is_ours
 from experiments.identity import SHORT
 from experiments.keys import LOSS, VIOLATORS, violator_at
-from experiments.scenario import Scenario, shipped, title_and_summary, without_response
-from page.answers import simulate_arms
-from page.request import MOST_DAYS, PLAN, CeasefireRequest, own_framework
+from experiments.parameter_sets import calibrated_digest, ordered_draws
+from experiments.scenario import shipped, title_and_summary
+from page.estimates import RUNS, compared
+from page.request import MOST_DAYS, PLAN, CeasefireRequest, baseline_request, own_framework
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
 
 MOST_PAIRS = 1000
-"""Pairs of one-year cease-fires in a comparison; of longer ones fewer."""
+"""Most years that a comparison simulates per arm."""
 MOST_POINTS, MOST_FOLDERS = 500, 200
 MAIN = (
     "violator", "reliability.coalition", "reliability.usa", "reliability.ukraine", "us.initial_stance",
@@ -81,6 +83,7 @@ def settings() -> dict[str, Any]:
             "range": None if spec.low is None else [spec.low, spec.high],
             "source": f"{spec.status}; {spec.source}",
             "main": spec.key in MAIN,
+            "calibrated": spec.key == "violator" or spec.key in ordered_draws()[0],
         }
         for spec in (combined | devices_last(known) | days).values()
     ]
@@ -112,47 +115,55 @@ def check_framework(data: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def compare(data: Mapping[str, Any]) -> dict[str, Any]:
-    """A beside B on the same random numbers: each quantity with its change, and a cease-fire that ends otherwise.
+    """Compare two settings on the same replications: each quantity, its change, and a run that ends differently.
 
-    Where no A is given it is B with monitors alone.
+    The estimates are those of ``ceasefire compare`` with B's seed. Without an A, B is compared with monitoring only.
     """
-    b = CeasefireRequest.parse(data["b"])
-    scenarios = [
-        CeasefireRequest.parse(data["a"]).resolved if data.get("a") else without_response(b.resolved),
-        b.resolved,
-    ]
-    days = [float(each.values["scenario.days"]) for each in scenarios]
-    count = max(2, int(min(int(data.get("runs", MOST_PAIRS)), MOST_PAIRS * min(1.0, YEAR / max(days)))))
+    b = replace(CeasefireRequest.parse(data["b"]), fixed_parameters=False)
+    a = (
+        replace(CeasefireRequest.parse(data["a"]), seed=b.seed, fixed_parameters=False)
+        if data.get("a")
+        else None
+    )
+    days = [float(each.undrawn.values["scenario.days"]) for each in (a or b, b)]
+    count = max(2, int(min(int(data.get("runs", RUNS)), MOST_PAIRS * min(1.0, YEAR / max(days)))))
 
-    before, after = simulate_arms(scenarios, count, b.seed)
+    known: dict[str, bytes] = {}
+    second = compared(b, count, known, seed=b.seed)
+    first, arm = (compared(a, count, known, seed=b.seed), OWN) if a else (second, MONITORING_ONLY)
+    before, after = first.points[0].arms[arm], second.points[0].arms[OWN]
     rows = [
         {
             "name": quantity.words.format(year=describe_period(min(*days, YEAR))),
-            "a": _written(quantity, estimate(quantity, before)),
-            "b": _written(quantity, estimate(quantity, after)),
-            "change": _written(quantity, estimate_change(quantity, after, before)),
+            "a": _written(quantity, first.row(quantity.key, 0, arm=arm)),
+            "b": _written(quantity, second.row(quantity.key, 0)),
+            "change": _written(quantity, difference(quantity.key, after, before)),
         }
         for quantity in HEADLINE
     ]
-    ends = np.array([np.asarray(each.runs["ending"]) for each in (before, after)])
-    different = np.flatnonzero(ends[0] != ends[1])
+    different = np.flatnonzero(np.asarray(before.runs["ending"]) != np.asarray(after.runs["ending"]))
+    both = (a or baseline_request(b, OBSERVE_ONLY), b)
     return {
         "runs": count,
+        "basis": second.basis,
         "rows": rows,
         "apart": len(different),
         "example": str(different[0]) if len(different) else None,
-        "parting": _first_difference(scenarios, b.seed, int(different[0])) if len(different) else None,
+        "parting": _first_difference(both, int(different[0])) if len(different) else None,
     }
 
 
-def _first_difference(scenarios: Sequence[Scenario], seed: int, replication: int) -> Sequence[str]:
-    """The first events in which the same cease-fire differs, one of each scenario."""
-    both = (story(run(each, seed, replication)[0]) for each in scenarios)
+def _first_difference(requests: Sequence[CeasefireRequest], replication: int) -> Sequence[str]:
+    """Return the first events in which a replication differs between two settings, one event of each."""
+    both = (
+        story(run(replace(each, replication=replication).resolved, each.seed, replication)[0])
+        for each in requests
+    )
     return next(pair for pair in zip_longest(*both, fillvalue="nothing more") if pair[0] != pair[1])
 
 
-def _written(quantity: Any, value: Any) -> str:
-    return format_quantity(quantity, value.value, value.low, value.high)
+def _written(quantity: Quantity, row: Row) -> str:
+    return format_quantity(quantity, row.estimate, row.low, row.high)
 
 
 def log(data: Mapping[str, Any]) -> str:
@@ -239,6 +250,7 @@ def stored(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
         "path": str(folder.relative_to(Path.cwd()) if folder.is_relative_to(Path.cwd()) else folder),
         "varied": ", ".join(results.parameters),
         "runs": len(results.runs),
+        "basis": results.basis,
         "heads": heads,
         "points": points,
         "report": (folder / "report" / "report.html").is_file(),
@@ -248,7 +260,8 @@ def stored(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
 def stored_run(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
     """The request for the first stored run of a design point, or of those that end early.
 
-    If the model has changed since, the command that shows the run with the version that stored it.
+    The request has the folder's kind of run. If the model has changed since, the command that shows the
+    run with the version that stored it is returned instead.
     """
     results = _opened(folder_of(root, data.get("folder")))
     runs, study, point = results.runs, results.study, int(data.get("point", 0))
@@ -263,12 +276,18 @@ def stored_run(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
     row = rows.iloc[0]
     framework, settings = study.settings_at(study.rows()[point])
     days = {} if study.days is None else {"scenario.days": study.days}
-    choice = {"framework": framework, "scenario": study.scenario, "settings": {**settings, **days}}
+    choice: dict[str, Any] = {
+        "framework": framework,
+        "scenario": study.scenario,
+        "settings": {**settings, **days},
+    }
     choice |= {"seed": str(row["seed"]), "replication": str(row["replication"])}
+    choice["fixed_parameters"] = results.basis == FIXED
     request = CeasefireRequest.parse(choice)
     scenario, k = request.resolved, request.replication
+    digest = calibrated_digest(request.undrawn) if request.draws else scenario.digest()
     if (
-        scenario.digest()[:SHORT] != row["scenario"]
+        digest[:SHORT] != row["scenario"]
         or simulate_many(scenario, request.seed, range(k, k + 1))["days_survived"][0] != row["days_survived"]
     ):
         command = f"{run_again(study, framework, settings, request.seed)} --replication {k}"

@@ -1,9 +1,9 @@
-"""The numbers of the page: how often cease-fires hold, under each question, and how sure that is.
+"""The web app's precomputed answers, and the answer for a visitor's own settings.
 
-Each question has its best guesses under ``best``; the arms beside them are at the default parameters, as the
-stored cease-fires that can be watched and a visitor's own settings are. `page.grid` adds the two pictures.
+Every estimate is that of ``ceasefire compare`` with the same settings and its default runs and seed. `page.grid` adds
+the two pictures.
 
-``python -m page.answers [RUNS]`` simulates and stores them; it is part of ``ceasefire findings --all``.
+``python -m page.answers [RUNS]`` regenerates the precomputed answers; it is part of ``ceasefire findings --all``.
 """
 
 from __future__ import annotations
@@ -13,50 +13,47 @@ import json
 import sys
 import tempfile
 from collections import Counter
-from collections.abc import Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 from functools import lru_cache
 from pathlib import Path
-from typing import Any
-
-import numpy as np
+from typing import TYPE_CHECKING, Any
 
 from analysis.atomic_folder import place_whole
-from analysis.documents.shown import WAR
-from analysis.likely import (
-    ADDED,
-    DRAWS,
-    EUROPE,
-    GAINED,
-    UNITED_STATES,
-    Gain,
-    Simulator,
-    stored_draws,
-    three_arms,
-)
-from analysis.likely import RUNS as RUNS_A_DRAW
+from analysis.estimate_table import MONITORING_ONLY, EstimateTable
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.one_run.history import simulate_history
-from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change, partner_tiers
+from analysis.quantities import LASTS, YEAR, describe_period
+from environment.package_names import former_names
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.identity import SEMANTICS
 from experiments.journal import journal
-from experiments.scenario import Scenario
+from experiments.parameter_sets import calibrated_digest, ordered_draws, over_sets, replication_scenario
 from experiments.study import DEFAULT_SEED
-from experiments.workers import processors
 from page.document import DATA
+from page.estimates import RUNS as RUNS
+from page.estimates import (
+    Known,
+    arm_estimates,
+    arms_of,
+    as_json,
+    compared,
+    intervals,
+    main_estimates,
+    yearly_violations,
+)
 from page.first_section import DAYS
-from page.grid import ARMS, Known, grid, likely_ranges, positions
+from page.grid import picture_data, positions
 from page.request import CeasefireRequest, explanation, playback
 from page.texts import VARIANTS, doubts, first_reply, own_reply, reply
 
-RUNS, QUICK = 1000, 400
-"""Cease-fires at the default parameters behind a stored number, and behind one that a visitor waits for."""
-FEWEST = 20
-"""Draws of the posterior at least; fewer runs than `DRAWS` get as many draws as runs."""
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
+
+QUICK = RUNS
+"""Runs per arm for a visitor's own settings."""
 TEMPTED = ("hardly", "strongly")
 LONG_YEARS = 7
 """Years for which a line like that of Minsk is followed: from the first agreement to its end."""
@@ -64,11 +61,6 @@ STORED = 4
 """Cease-fires that the page has ready before its server is."""
 PROBE = 60
 """Cease-fires whose outcomes show whether stored answers are those of this model."""
-KINDS = {"small": (1, 2), "strikes": (3,)}
-"""Levels of the violations that the page counts."""
-
-type Arms = Mapping[str, Arm]
-"""The same cease-fires with the plan, where Ukraine acts alone and with monitors alone, on the same random numbers."""
 
 
 def questions() -> Mapping[str, Mapping[str, Any]]:
@@ -80,8 +72,8 @@ def questions() -> Mapping[str, Mapping[str, Any]]:
         small[f"ladder.{level}.loss"] = float(usual[f"ladder.{level}.loss"]) / 2
     return {
         "plan": {},
-        "us": {"settings": dict(UNITED_STATES["never"][1])},
-        "europe": {"framework": EUROPE},
+        "us": {"settings": {"us.initial_stance": "disengaged", "us.returns_per_year": 0}},
+        "europe": {"framework": "multi-tier-europe"},
         "small": {"settings": small},
         "minsk": {"scenario": "minsk"},
         "kept": {"settings": {"reliability.coalition": 0.9, "reliability.usa": 0.9}},
@@ -91,125 +83,65 @@ def questions() -> Mapping[str, Mapping[str, Any]]:
     }
 
 
-def simulate_arms(scenarios: Sequence[Scenario], runs: int, seed: int = DEFAULT_SEED) -> list[Arm]:
-    """Simulate scenarios beside each other, on the same random numbers."""
-
-    def arm(scenario: Scenario) -> Arm:
-        columns = simulate_many(scenario, seed, range(runs)) | {"replication": np.arange(runs)}
-        return Arm(columns, float(scenario.values["scenario.days"]), partner_tiers(scenario.framework))
-
-    with ThreadPoolExecutor(2) as crew:
-        return list(crew.map(arm, scenarios))
-
-
-def arms(scenario: Scenario, runs: int, known: Known | None = None) -> Arms:
-    """Simulate the arms of a scenario at the default parameters, but for those that are `known` by their digest."""
-    known = {} if known is None else known
-    named = [(each.digest(), each) for each in three_arms(scenario)]
-    missing = {digest: each for digest, each in named if digest not in known}
-    known.update(zip(missing, simulate_arms([*missing.values()], runs), strict=True))
-    return {name: known[digest] for name, (digest, _) in zip(ARMS, named, strict=True)}
-
-
 @lru_cache(maxsize=2)
-def _usual(runs: int) -> Arms:
-    return arms(CeasefireRequest.parse({}).resolved, runs)
-
-
-def _known(runs: int) -> dict[str, Arm]:
-    """The usual arms by their digest: settings that concern partners alone share two of them."""
-    digests = (each.digest() for each in three_arms(CeasefireRequest.parse({}).resolved))
-    return dict(zip(digests, _usual(runs).values(), strict=True))
-
-
-def measure(both: Arms, usual: Arms) -> dict[str, dict[str, Any]]:
-    """Each arm at the default parameters, and how much more often they hold than with the usual settings."""
-    measures = {}
-    for name, arm in both.items():
-        holds, more = estimate(QUANTITIES[HOLDS], arm), estimate_change(QUANTITIES[HOLDS], arm, usual[name])
-        endings = np.asarray(arm.runs["ending"])
-        measures[name] = {
-            "holds": _as_json(holds.value, holds.low, holds.high),
-            "more": _as_json(more.value, more.low, more.high),
-            "attacks": round(estimate(QUANTITIES["attacks"], arm).value, 3),
-            "kept": _as_json(estimate(QUANTITIES[KEPT], arm).value)[0],
-            "endings": {str(ending): int(np.sum(endings == ending)) for ending in np.unique(endings)},
-            **_yearly(arm),
-        }
-    return measures
-
-
-def best_guesses(gain: Gain, usual: Gain) -> dict[str, Any]:
-    """The same as best guesses, with intervals of sampling; differences and the risk of war with likely ranges."""
-    guesses, before, draws = gain.guesses(), usual.guesses(), gain.draws()
-    best: dict[str, Any] = {"draws": len(gain), "runs": len(gain) * RUNS_A_DRAW}
-    for name, end in ARMS.items():
-        holds, more = guesses[HOLDS + end].interval, (guesses[HOLDS + end] - before[HOLDS + end]).interval
-        best[name] = {
-            "holds": _as_json(draws.best(HOLDS + end), max(holds.low, 0.0), min(holds.high, 1.0)),
-            "more": _as_json(more.value, more.low, more.high),
-            "attacks": round(draws.best("attacks" + end), 3),
-        }
-    best["plan"]["kept"] = _as_json(draws.best(KEPT))[0]
-    return best | {key: _as_json(draws.best(key), *draws.range(key)) for key in (ADDED, GAINED, WAR)}
-
-
-def _as_json(*numbers: float) -> list[float | None]:
-    return [round(float(each), 6) if np.isfinite(each) else None for each in numbers]
+def _usual(runs: int) -> tuple[EstimateTable, Mapping[str, bytes]]:
+    """Return the plan's estimates with its usual settings, and its runs, whose baselines many settings share."""
+    known: dict[str, bytes] = {}
+    return compared(CeasefireRequest.parse({}), runs, known), known
 
 
 def quick_answer(data: Mapping[str, Any]) -> dict[str, Any]:
-    """How often cease-fires hold with settings of a visitor's own, and with the usual ones, from fewer runs."""
-    return _quick_answer(
-        json.dumps(replace(CeasefireRequest.parse(data), seed=1, replication=0).as_json()), QUICK
-    )
+    """Return the estimates for a visitor's own settings and for the usual ones, with a text that compares them."""
+    request = replace(CeasefireRequest.parse(data), seed=DEFAULT_SEED, replication=0, fixed_parameters=False)
+    return _quick_answer(json.dumps(request.as_json()), QUICK)
 
 
 @lru_cache(maxsize=64)
 def _quick_answer(request: str, runs: int) -> dict[str, Any]:
-    """A class that opens one link waits for one simulation."""
-    usual = _usual(runs)
-    measures = measure(arms(CeasefireRequest.parse(json.loads(request)).resolved, runs, _known(runs)), usual)
-    before = measure(usual, usual)
-    return {"runs": runs, **measures, "usual": before, "text": own_reply(measures, before)}
+    """Cache answers, so that a class that opens one link waits for one simulation."""
+    asked = CeasefireRequest.parse(json.loads(request))
+    days = float(asked.undrawn.values["scenario.days"])
+    usual, shared = _usual(runs) if days >= YEAR else (None, {})
+    known = dict(shared)
+    usual = usual or compared(CeasefireRequest.parse({}), runs, known, days)
+    own, before = arm_estimates(compared(asked, runs, known), usual), arm_estimates(usual, usual)
+    return {"runs": runs, **own, "usual": before, "text": own_reply(own, before, runs, describe_period(days))}
 
 
 def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
-    """Everything that the page says in numbers; `known` keeps all that is simulated for it with as many runs."""
+    """Return all precomputed numbers with their sentences; `known` keeps what is simulated with this many runs."""
     known = {} if known is None else known
-    simulator = Simulator(min(DRAWS, max(FEWEST, runs)), arms=known)
-    usual, stored = _usual(runs), dict[str, dict[str, Any]]()
-    known.update({digest: arm for digest, arm in _known(runs).items() if digest not in known})
-    plan = simulator.gain(CeasefireRequest.parse({}).resolved)
+    (usual, shared), stored = _usual(runs), dict[str, dict[str, Any]]()
+    known.update({name: shard for name, shard in shared.items() if name not in known})
     for key, question in questions().items():
-        print(f"ceasefire: answers of the page: {key}", file=sys.stderr, flush=True)
-        scenario = CeasefireRequest.parse(question).resolved
-        gain = simulator.gain(scenario)
+        print(f"ceasefire: answers of the web app: {key}", file=sys.stderr, flush=True)
+        table = compared(CeasefireRequest.parse(question), runs, known)
         stored[key] = {
             "asked": question,
-            **measure(arms(scenario, runs, known), usual),
-            "best": best_guesses(gain, plan),
-            "likely": likely_ranges(gain),
+            **arm_estimates(table, usual),
+            "best": main_estimates(table, usual),
+            "likely": intervals(table),
         }
-    long = CeasefireRequest.parse(
-        {"scenario": "minsk", "settings": {"scenario.days": LONG_YEARS * YEAR}}
-    ).resolved
-    full, _, alone = three_arms(long)
-    held = [float(arm.ended("survived").mean()) for arm in simulate_arms([full, alone], max(2, runs // 4))]
-    stored["minsk"]["lasting"] = {"years": LONG_YEARS, "plan": held[0], "monitors": held[1]}
+    long = compared(CeasefireRequest.parse(questions()["minsk"]), runs, known, LONG_YEARS * YEAR)
+    plan, monitors = as_json(long.row(LASTS, 0).estimate, long.row(LASTS, 0, arm=MONITORING_ONLY).estimate)
+    stored["minsk"]["lasting"] = {"years": LONG_YEARS, "plan": plan, "monitors": monitors}
     tempted = {
-        kind: best_guesses(
-            simulator.gain(CeasefireRequest.parse({"settings": {"violator": kind}}).resolved), plan
+        kind: main_estimates(
+            compared(CeasefireRequest.parse({"settings": {"violator": kind}}), runs, known), usual
         )
         for kind in TEMPTED
     }
     numbers = {"model": fingerprint(), "runs": runs, "questions": stored, "tempted": tempted}
-    numbers["date"] = date.today().isoformat()
+    numbers |= {
+        "date": date.today().isoformat(),
+        "basis": usual.basis,
+        "parameter_sets": len(ordered_draws()),
+    }
     for name, count in (("saves", count_saved), ("breaches", count_breaches)):
         if name not in known:
             known[name] = count(runs)
         numbers[name] = known[name]
-    return with_texts(numbers | {"grid": grid(simulator, runs, known)})
+    return with_texts(numbers | {"grid": picture_data(runs, known)})
 
 
 def with_texts(numbers: Mapping[str, Any]) -> dict[str, Any]:
@@ -225,59 +157,48 @@ def with_texts(numbers: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def count_saved(runs: int) -> dict[str, Any]:
-    """Of the cease-fires that end early under the plan, how many each single change saves."""
-    usual = CeasefireRequest.parse({}).resolved
+    """Count the plan's runs that end within a year, and how many of them each single change saves."""
+    usual = CeasefireRequest.parse({}).undrawn
     lost = _replications(runs, held=False)
     tried = {each.key: each.settings for each in counterfactuals(usual)}
     tried["trifle"] = negligible_change(usual)
 
     def saved(settings: Mapping[str, Any]) -> int:
-        scenario = with_settings(usual, settings)
-        again = (simulate_many(scenario, DEFAULT_SEED, range(k, k + 1))["ending"][0] for k in lost)
+        changed = with_settings(usual, settings)
+        again = (over_sets(simulate_many, changed, DEFAULT_SEED, range(k, k + 1))["ending"][0] for k in lost)
         return sum(ending == "survived" for ending in again)
 
-    with ThreadPoolExecutor(processors()) as crew:
-        return {"lost": len(lost), "saved": dict(zip(tried, crew.map(saved, tried.values()), strict=True))}
+    return {"lost": len(lost), "saved": {key: saved(settings) for key, settings in tried.items()}}
 
 
 def count_breaches(runs: int) -> dict[str, Any]:
-    """Under the plan at the default parameters: who breaks cease-fires first, how often and last; deadlines missed."""
-    usual, plan = CeasefireRequest.parse({}).resolved, _usual(runs)["plan"]
+    """Count, in the plan's runs, who violates first and who last, Ukraine's violations, and missed deadlines."""
+    usual, plan = CeasefireRequest.parse({}).undrawn, arms_of(_usual(runs)[0])["plan"]
     month = with_settings(usual, {"scenario.days": DAYS[0]})
-    begun = (simulate_history(month, DEFAULT_SEED, k).violations for k in range(min(runs, QUICK)))
-    fatal = (simulate_history(usual, DEFAULT_SEED, k).fatal for k in _replications(runs, held=False))
+    begun, ended = (
+        [simulate_history(replication_scenario(each, DEFAULT_SEED, k), DEFAULT_SEED, k) for k in numbers]
+        for each, numbers in ((month, range(runs)), (usual, _replications(runs, held=False)))
+    )
     met, missed = (float(plan.column(f"deadlines_{name}").sum()) for name in ("met", "missed"))
     return {
-        "first": Counter(violations[0].side if violations else "nobody" for violations in begun),
-        "fatal": Counter(violation.side if violation else "nobody" for violation in fatal),
-        "ukraine": _yearly(plan, "_ukraine"),
+        "first": Counter(each.violations[0].side if each.violations else "nobody" for each in begun),
+        "fatal": Counter(each.fatal.side if each.fatal else "nobody" for each in ended),
+        "ukraine": yearly_violations(plan, "_ukraine"),
         "missed": round(missed / (met + missed), 4),
     }
 
 
-def _yearly(arm: Arm, side: str = "") -> dict[str, float]:
-    """Violations of each of `KINDS` in a year in force; by Russia, or with the end of Ukraine's columns."""
-    years = float(arm.years.sum())
-    return {
-        kind: round(sum(float(arm.column(f"violations_{k}{side}").sum()) for k in levels) / years, 1)
-        for kind, levels in KINDS.items()
-    }
-
-
 def _replications(runs: int, held: bool) -> list[int]:
-    endings = _usual(runs)["plan"].runs["ending"]
+    endings = arms_of(_usual(runs)[0])["plan"].runs["ending"]
     return [k for k, ending in enumerate(endings) if (ending == "survived") == held]
 
 
 def fingerprint() -> str:
-    """What stored answers and a model have in common: the scenarios, the plan's draws, and how some runs end."""
+    """Return a digest of what precomputed answers depend on: scenarios, parameter sets, and how some runs end."""
     digest = hashlib.sha256(f"{SEMANTICS} {DAYS} {[*positions()]}".encode())
     for request in (*map(CeasefireRequest.parse, questions().values()), *positions().values()):
-        digest.update(request.resolved.digest().encode())
-    usual = CeasefireRequest.parse({}).resolved
-    draws = stored_draws(usual)
-    digest.update(f"{draws.best(HOLDS):.5f}".encode() if draws else b"")
-    runs = simulate_many(usual, DEFAULT_SEED, range(PROBE))
+        digest.update(calibrated_digest(request.undrawn).encode())
+    runs = over_sets(simulate_many, CeasefireRequest.parse({}).undrawn, DEFAULT_SEED, range(PROBE))
     for ending, days in zip(runs["ending"], runs["days_survived"], strict=True):
         digest.update(f"{ending} {days:.3f}\n".encode())
     return digest.hexdigest()[:16]

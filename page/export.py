@@ -27,7 +27,7 @@ STORIES = 16
 MARK = "ceasefire-page.txt"
 """Names the files of an exported page, so that a later export may replace them."""
 LOOKS = {
-    "anyway": ("#b4bfc6", "", "hold in any case"),
+    "anyway": ("#b4bfc6", "", "last in any case"),
     "ukraine": ("#0b66a0", "U", "because Ukraine acts"),
     "partners": ("#0a7a55", "+", "because partners respond"),
     "worse": ("#c03a17", "×", "end by the response"),
@@ -91,8 +91,8 @@ def preview(position: Mapping[str, Any]) -> dict[str, bytes]:
     """``preview.png``: the squares of a position under their numbers, 1200 by 630 pixels."""
     said, ink = scene(position), "#1c2b3b"
     title = (
-        "Of 100 simulated cease-fires in Ukraine, {monitors} hold a year with\n"
-        "monitors alone, {acts} if Ukraine also acts, {plan} with the plan."
+        "Of 100 simulated cease-fires in Ukraine, {monitors} last a year with\n"
+        "monitoring only, {acts} with Ukraine alone, {plan} with the plan."
     ).format(**said)
     with house_style():
         figure = Figure((7.5, 3.9375))
@@ -123,7 +123,7 @@ def preview(position: Mapping[str, Any]) -> dict[str, bytes]:
         axes.text(
             12.7,
             6.9,
-            f"●   {said['dotted']} hold with monitors too",
+            f"●   {said['dotted']} last with monitoring only",
             color=ink,
             size=10,
             va="center_baseline",

@@ -96,10 +96,11 @@ def scene(position: Stored, day: int = YEAR) -> dict[str, Any]:
     likely, asked = position["likely"], position["asked"]["plan"]
 
     def gain(over: str, likely_range: str) -> str:
-        more, unrounded = count["plan"] - count[over], exact["plan"] - exact[over]
-        notes = [f"{fixed(unrounded, 1)} before rounding"] if round(unrounded) != more else []
-        notes += [f"likely range {likely_range}"] if day == YEAR and likely_range else []
-        return f"{abs(more)} {'fewer' if more < 0 else 'more'}" + (f" ({'; '.join(notes)})" if notes else "")
+        """Return a gain, with a decimal where the rounded counts do not differ by the rounded gain."""
+        more = exact["plan"] - exact[over]
+        size = fixed(abs(more), int(round(more) != count["plan"] - count[over]))
+        interval = f" (90% interval {likely_range})" if day == YEAR and likely_range else ""
+        return f"{size} {'fewer' if more < 0 and float(size) else 'more'}{interval}"
 
     ranges = ", ".join(likely[arm] or "not known" for arm in reversed(Square._fields))
     return count | {
@@ -109,9 +110,9 @@ def scene(position: Stored, day: int = YEAR) -> dict[str, Any]:
         "war": position["war"],
         "kept": fixed(SQUARES * position["kept"], 0),
         "unrounded": ", ".join(fixed(exact[arm], 1) for arm in reversed(Square._fields)),
-        "ranges": f"Their likely ranges are {ranges}."
+        "ranges": f"Their 90% intervals over parameter sets are {ranges}."
         if day == YEAR
-        else "Likely ranges are measured for a year only.",
+        else "The 90% intervals over parameter sets are given for one year only.",
         "chance": max(1, position["chance"][k]),
         "chance_added": max(1, position["chance_added"][k]),
         "reversed": position["reversed"][k],
@@ -127,11 +128,11 @@ def scene(position: Stored, day: int = YEAR) -> dict[str, Any]:
     }
 
 
-def verdict(versions: Sequence[Stored], called: str = "") -> str:
-    """How many versions of the model favour the plan, and for how many chance could be the reason."""
+def verdict(versions: Sequence[Stored], called: str = " parameter sets") -> str:
+    """Return sentences on how many parameter sets favour the plan, and in how many the difference is significant."""
     better, worse = (sum(each["clear"] == sign for each in versions) for sign in (1, -1))
     measured = sum(each["plan"] > each["monitors"] for each in versions)
     return (
-        f"In {measured} of {len(versions)}{called} more cease-fires held with the plan than with monitors alone. "
-        f"In {better} the gain is too large to be chance, and in {worse or 'none'} a loss is."
+        f"More cease-fires lasted with the plan than with monitoring only in {measured} of {len(versions)}{called}. "
+        f"The gain is significant in {better}, and a loss in {worse or 'none'}."
     )

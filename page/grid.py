@@ -1,8 +1,7 @@
-"""The numbers of the page's two pictures: 100 cease-fires for each position of its controls, and 100 versions.
+"""Data for the web app's two pictures: 100 cease-fires at each position of the controls, and 100 parameter sets.
 
-A *version* is the model with one draw of the posterior. The shares that hold a year are the best guesses that
-``ceasefire compare`` prints. Further cease-fires of every version are followed for five years. They say how the shares
-go on, and the 100 squares are those of them whose counts equal the shares.
+Survival to one year and to five years is what ``ceasefire compare`` prints for these horizons. Both come from the same
+replications, and the 100 squares are picked among them so that their counts equal the estimates.
 """
 
 from __future__ import annotations
@@ -10,39 +9,42 @@ from __future__ import annotations
 import itertools
 import math
 import sys
-from collections.abc import Mapping, MutableMapping, Sequence
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from numpy.typing import NDArray
 from scipy import optimize, stats
 
-from analysis.documents.shown import WAR, Shown, between_ends
-from analysis.estimates import CONFIDENCE, Floats, ratio_of_means
-from analysis.likely import ACTS, ADDED, ALONE, GAINED, Gain, Guess, Simulator, conditional_draws, three_arms
-from analysis.likely import RUNS as RUNS_A_DRAW
-from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change
+from analysis.estimate_table import WAR
+from analysis.estimates import CONFIDENCE, Floats, Paired
+from analysis.quantities import HOLDS, KEPT, LASTS, QUANTITIES, YEAR, Arm, estimate, estimate_change
 from environment.log import ENDINGS
-from experiments.compiled import packed, promised, simulate_many
-from experiments.scenario import UKRAINE_ACTS, Scenario
+from environment.package_names import former_names
+from experiments.compiled import simulate_many
+from experiments.design import OBSERVE_ONLY
+from experiments.folder import UKRAINE_ALONE
+from experiments.parameter_sets import BLOCK, COLUMN, conditional_draws
+from experiments.scenario import Scenario
 from experiments.study import DEFAULT_SEED
 from experiments.workers import processors
+from page.estimates import ARMS, Known, arms_of, as_json, compared, intervals
 from page.first_section import CONTROLS, DAYS, SQUARES, USUAL
-from page.request import CeasefireRequest, alone
+from page.request import CeasefireRequest, baseline_request
+from page.texts import risk
 
-ARMS = {"plan": "", "acts": ACTS, "monitors": ALONE}
-"""In the order of `analysis.likely.three_arms`, each with what ends the keys of its best guesses."""
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
+
 VERSIONS = 100
 STAGES = (48, 192)
-"""Cease-fires behind a version's line; a version whose gain chance could explain gets the next number, all new."""
+"""Runs behind a parameter set's line. A set whose gain is not significant gets the next number of new runs."""
 WEIGHTS = {"year": 10_000, "other times": 100, "kinds": 1}
 """What a square too many or too few costs when the 100 are picked."""
 
 type Flags = NDArray[np.bool_]
-type Known = MutableMapping[str, Any]
-"""What is simulated already, by a name that says what it is; filled."""
 
 
 def positions() -> dict[str, CeasefireRequest]:
@@ -57,48 +59,27 @@ def positions() -> dict[str, CeasefireRequest]:
     return found
 
 
-def simulate_versions(scenario: Scenario, replications: Mapping[int, range]) -> list[Arm]:
-    """Some cease-fires of some versions, by the place of each among the draws."""
-    draws, odds = conditional_draws(scenario), promised(scenario)
-
-    def arm(place: int) -> Arm:
-        drawn, numbers = replace(scenario, values={**scenario.values, **draws[place]}), replications[place]
-        packed(drawn, odds)
-        columns = simulate_many(drawn, DEFAULT_SEED, numbers) | {"replication": np.array(numbers)}
-        return Arm(columns, float(scenario.values["scenario.days"]))
-
-    with ThreadPoolExecutor(processors()) as crew:
-        return list(crew.map(arm, replications))
+def arm_requests(request: CeasefireRequest) -> dict[str, CeasefireRequest]:
+    """Return the same cease-fire in each arm of its comparison, by the keys of `ARMS`."""
+    baselines = (baseline_request(request, arm) for arm in (UKRAINE_ALONE, OBSERVE_ONLY))
+    return dict(zip(ARMS, (request, *baselines), strict=True))
 
 
-def follow(scenario: Scenario, size: int, runs: int) -> dict[str, NDArray[Any]]:
-    """(versions, runs) by column: the first cease-fires of the best guesses, followed to the last of `DAYS`."""
-    long = replace(scenario, values={**scenario.values, "scenario.days": float(DAYS[-1])})
-    arms = simulate_versions(long, {k: range(k * RUNS_A_DRAW, k * RUNS_A_DRAW + runs) for k in range(size)})
-    names = ("replication", "days_survived", "ending")
-    return {name: np.array([arm.runs[name] for arm in arms]) for name in names}
+def survival_to(day: float, durations: Floats, year: Paired, last: Paired) -> Paired:
+    """Estimate survival to a day from the estimates for a year and for the last of `DAYS`.
 
-
-def lasting(year: Guess, days: Floats, day: float) -> tuple[float, Floats]:
-    """The share that holds until a day, and what each version adds to its error.
-
-    The best guess for a year rests on more runs, so the followed cease-fires only say which part of those that hold
-    a year lasts longer, or which part of the others has ended earlier.
-
-    Parameters
-    ----------
-    days
-        (versions, runs): how long the followed cease-fires lasted.
+    Those two estimates have a variance reduction that exists only at a study's horizon. The fall from one of them to
+    the next is therefore spread over time as the endings are among the runs' `durations`, of shape (runs,).
     """
-    later = day >= YEAR
-    share, part, whole = min(max(year.best, 0.0), 1.0), days >= day, days >= YEAR
-    base, part, whole = (share, part, whole) if later else (1 - share, ~part, ~whole)
-    if not whole.any():
-        return share, year.influence
-    ratio, influence = ratio_of_means(part.mean(1), whole.mean(1))
-    if later:
-        return base * ratio, ratio * year.influence + base * influence
-    return 1 - base * ratio, ratio * year.influence - base * influence
+    certain = Paired(1.0, np.zeros(len(durations)))
+    (start, before), (end, after) = (
+        ((0, certain), (YEAR, year)) if day <= YEAR else ((YEAR, year), (DAYS[-1], last))
+    )
+    ended = (start <= durations) & (durations < end)
+    if day == end or not ended.any():
+        return after if day == end else before
+    part, fall = Paired.ratio(1.0 * (ended & (durations < day)), 1.0 * ended), before - after
+    return before - Paired(part.value * fall.value, part.value * fall.influence + fall.value * part.influence)
 
 
 def pick(features: Flags, counts: Floats, weights: Floats) -> NDArray[np.int64]:
@@ -128,16 +109,16 @@ def pick(features: Flags, counts: Floats, weights: Floats) -> NDArray[np.int64]:
     return np.sort(np.concatenate(picked))
 
 
-def _squares(followed: Sequence[Mapping[str, NDArray[Any]]], shares: Floats) -> list[list[int]]:
-    """Of each square its version and replication, then for each arm its whole days and the number of its ending.
+def _squares(followed: Sequence[Arm], shares: Floats) -> list[list[int]]:
+    """Return each square's parameter set and replication, then its whole days and the index of its ending in each arm.
 
     Parameters
     ----------
     shares
-        (arms, days) that hold.
+        (arms, days): survival.
     """
-    days = np.array([each["days_survived"].ravel() for each in followed])
-    endings = np.array([[*map(ENDINGS.index, each["ending"].ravel())] for each in followed])
+    days = np.array([each.column("days_survived") for each in followed])
+    endings = np.array([[*map(ENDINGS.index, each.runs["ending"])] for each in followed])
     holds = days[:, None] >= np.array(DAYS)[:, None]
     plan, acts, monitors = holds
     # The exceptions keep the shares that they have among all: luck that turns the other way, and direct war.
@@ -149,61 +130,62 @@ def _squares(followed: Sequence[Mapping[str, NDArray[Any]]], shares: Floats) -> 
         np.rint(SQUARES * np.append(shares, rare.mean(1))),
         np.array(times * len(ARMS) + [WEIGHTS["kinds"]] * len(rare), float),
     )
-    numbers = followed[0]["replication"].ravel()
-    columns = [numbers // RUNS_A_DRAW, numbers, *itertools.chain(*zip(days, endings, strict=True))]
+    labels = (np.asarray(followed[0].runs[name]) for name in (COLUMN, "replication"))
+    columns = [*labels, *itertools.chain(*zip(days, endings, strict=True))]
     return list(np.array(columns).astype(int).T[picked].tolist())
 
 
-def likely_ranges(gain: Gain) -> dict[str, str]:
-    """Of each arm, and of what the plan keeps more, so many of 100; empty where it is not known."""
-    keys = {name: HOLDS + end for name, end in ARMS.items()} | {GAINED: GAINED, ADDED: ADDED}
-    draws = gain.draws()
-    return {name: between_ends(HOLDS, *draws.range(key)) for name, key in keys.items()}
+def _margin(share: Paired, arm: Arm) -> int:
+    """Return the half-width of the 95% Monte Carlo interval, rounded up to whole percentage points."""
+    half = stats.norm.ppf((1 + CONFIDENCE) / 2) * share.by_block(arm.blocks).error
+    return math.ceil(SQUARES * np.fmin(half, 1.0))  # a single block has no error estimate
 
 
-def _margin(influence: Floats) -> int:
-    """Half the width of the interval of sampling, so many of 100."""
-    error = influence.std(ddof=1) / math.sqrt(len(influence))
-    return math.ceil(SQUARES * float(stats.norm.ppf((1 + CONFIDENCE) / 2)) * error)
-
-
-def position(request: CeasefireRequest, simulator: Simulator, known: Known) -> dict[str, Any]:
-    """What the page stores of one position; `known` keeps the followed cease-fires of arms that positions share."""
-    gain = simulator.gain(request.resolved)
-    guesses, draws = gain.guesses(), gain.draws()
-    runs = (
-        1 if "violator" in request.settings else 2
-    )  # versions differ more where the temptation is left open
-    followed = []
-    for scenario in three_arms(request.resolved):
-        name = f"followed {scenario.digest()}"
-        if name not in known:
-            known[name] = follow(scenario, len(gain), runs)
-        followed.append(known[name])
-    lasts = [
-        [lasting(guesses[HOLDS + end], each["days_survived"], day) for day in DAYS]
-        for end, each in zip(ARMS.values(), followed, strict=True)
-    ]
-    shares, errors = (np.array([[both[k] for both in arm] for arm in lasts]) for k in (0, 1))
-    plan, _, monitors = (each["days_survived"] for each in followed)
-    watched = replace(request, settings={k: v for k, v in request.settings.items() if k != "reliability"})
-    arms = (request, replace(watched, framework=UKRAINE_ACTS), alone(watched))
+def position_data(request: CeasefireRequest, runs: int, known: Known) -> dict[str, Any]:
+    """Return what the web app stores for one position of its controls."""
+    year, long = compared(request, runs, known), compared(request, runs, known, DAYS[-1])
+    followed, curves = arms_of(long), {}
+    for name, arm in ARMS.items():
+        ends = [
+            replace(
+                Paired.ratio(*QUANTITIES[key].sums(arms_of(table)[name])),
+                value=table.row(key, 0, arm=arm).estimate,
+            )
+            for key, table in ((HOLDS, year), (LASTS, long))
+        ]
+        curves[name] = [survival_to(day, followed[name].column("days_survived"), *ends) for day in DAYS]
+    shares = np.array([[each.value for each in curve] for curve in curves.values()])
+    plan, _, monitors = (each.column("days_survived") for each in followed.values())
+    own, war = followed["plan"], year.row(WAR, 0)
     return {
         "asked": {
             name: {"framework": arm.framework, "settings": arm.settings}
-            for name, arm in zip(ARMS, arms, strict=True)
+            for name, arm in arm_requests(request).items()
         },
-        "runs": len(gain) * RUNS_A_DRAW,
-        "followed": len(gain) * runs,
+        "runs": runs,
+        "followed": runs,
         "reversed": [int(np.sum((plan < day) & (monitors >= day))) for day in DAYS],
-        "shares": dict(zip(ARMS, shares.round(5).tolist(), strict=True)),
-        "chance": [max(map(_margin, errors[:, k])) for k in range(len(DAYS))],
-        "chance_added": [*map(_margin, errors[0] - errors[1])],
-        "likely": likely_ranges(gain),
-        "war": Shown(draws.best(WAR), likely=draws.range(WAR)).cell(WAR),
-        "kept": round(draws.best(KEPT), 3),
-        "squares": _squares(followed, shares),
+        "shares": dict(zip(ARMS, shares.round(6).tolist(), strict=True)),
+        "chance": [max(_margin(each, own) for each in arms) for arms in zip(*curves.values(), strict=True)],
+        "chance_added": [_margin(a - b, own) for a, b in zip(curves["plan"], curves["acts"], strict=True)],
+        "likely": intervals(year),
+        "war": risk(as_json(war.estimate, war.p05, war.p95)),
+        "kept": round(year.row(KEPT, 0).estimate, 3),
+        "squares": _squares([*followed.values()], shares),
     }
+
+
+def simulate_versions(scenario: Scenario, replications: Mapping[int, range]) -> list[Arm]:
+    """Simulate some replications at each of some parameter sets, given by index."""
+    draws = conditional_draws(scenario)
+
+    def arm(index: int) -> Arm:
+        drawn, numbers = replace(scenario, values={**scenario.values, **draws[index]}), replications[index]
+        columns = simulate_many(drawn, DEFAULT_SEED, numbers) | {"replication": np.array(numbers)}
+        return Arm(columns, float(scenario.values["scenario.days"]))
+
+    with ThreadPoolExecutor(processors()) as pool:
+        return list(pool.map(arm, replications))
 
 
 def clear_sign(plan: Arm, monitors: Arm, looks: int) -> int:
@@ -220,9 +202,9 @@ def clear_sign(plan: Arm, monitors: Arm, looks: int) -> int:
 
 
 def versions(size: int, stages: Sequence[int] = STAGES, known: Known | None = None) -> list[dict[str, Any]]:
-    """For the first versions, the shares that hold a year, and the `clear_sign` of the gain over monitors alone."""
+    """Return one-year survival at each of the first parameter sets, and the `clear_sign` of the plan's gain."""
     found: dict[int, dict[str, Any]] = {}
-    scenarios, first = three_arms(positions()[USUAL].resolved), 0
+    scenarios, first = [each.undrawn for each in arm_requests(positions()[USUAL]).values()], 0
     kept = {} if known is None else known
 
     def simulated(scenario: Scenario, numbers: Mapping[int, range]) -> list[Arm]:
@@ -242,12 +224,15 @@ def versions(size: int, stages: Sequence[int] = STAGES, known: Known | None = No
     return [*found.values()]
 
 
-def grid(simulator: Simulator, runs: int, known: Known | None = None) -> dict[str, Any]:
-    """Everything that the two pictures show; a version has no more cease-fires than `runs`."""
+def picture_data(runs: int, known: Known | None = None) -> dict[str, Any]:
+    """Return the data of both pictures. Fewer `runs` than the default also reduce the picture of parameter sets."""
     known = {} if known is None else known
     stored = {}
     for name, request in positions().items():
-        print(f"ceasefire: squares of the page: {name}", file=sys.stderr, flush=True)
-        stored[name] = position(request, simulator, known)
-    lines = versions(min(VERSIONS, simulator.size), [min(runs, each) for each in STAGES], known)
-    return {"days": DAYS, "endings": ENDINGS, "positions": stored, "versions": lines}
+        print(f"ceasefire: squares of the web app: {name}", file=sys.stderr, flush=True)
+        stored[name] = position_data(request, runs, known)
+    if "versions" not in known:
+        known["versions"] = versions(
+            min(VERSIONS, math.ceil(runs / BLOCK)), [min(runs, each) for each in STAGES], known
+        )
+    return {"days": DAYS, "endings": ENDINGS, "positions": stored, "versions": known["versions"]}

@@ -8,13 +8,13 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import combinations
 from typing import Any
 
-from analysis.likely import DRAWS, conditional_draws
 from analysis.one_run.explanation import Rerun, chance_of_holding, counterfactuals, explain_ending
 from analysis.one_run.history import simulate_history
+from api.sweeps import comparison
 from environment import frameworks, tables
 from environment.errors import BadInput, nearest
 from environment.frameworks import Framework
@@ -22,15 +22,16 @@ from environment.log import record
 from environment.parameters import Value, schema
 from experiments.compiled import run, simulate_many
 from experiments.design import OBSERVE_ONLY
+from experiments.parameter_sets import conditional_draws, ordered_draws, over_sets, replication_scenario
 from experiments.scenario import Scenario, resolve, shipped
-from experiments.study import parse_study
+from experiments.study import Study, override
 from experiments.sweep import design_of
 from page.playback import Playback, idle
 
 PLAN, BASELINE = "multi-tier", "baseline"
 MOST_DAYS = 3653.0
 """The longest cease-fire that the page shows."""
-LIMITS = {"seed": 2**64, "replication": 2**32, "version": DRAWS}
+LIMITS = {"seed": 2**64, "replication": 2**32, "version": len(ordered_draws())}
 TRIES, STEP = 2000, 50
 """Cease-fires among which the next one is looked for, and how many are simulated at once."""
 
@@ -50,9 +51,11 @@ class CeasefireRequest:
     settings
         Values by dotted key, as after ``--set``.
     seed, replication
-        The random numbers.
+        They choose the random numbers and the calibrated parameter set.
     version
-        Place of a draw of the posterior, whose values the fitted parameters take; None for their defaults.
+        Index of a parameter set to use in place of the replication's own. Links of release 0.3.0 have one.
+    fixed_parameters
+        Whether to run at the default parameter values, as the rows of some results folders did.
     """
 
     framework: str
@@ -62,6 +65,7 @@ class CeasefireRequest:
     seed: int
     replication: int
     version: int | None = None
+    fixed_parameters: bool = False
 
     @classmethod
     def parse(cls, data: Mapping[str, Any]) -> CeasefireRequest:
@@ -91,7 +95,10 @@ class CeasefireRequest:
             for name, default in (("seed", 1), ("replication", 0))
         ]
         version = None if data.get("version") is None else _whole_number("version", data["version"])
-        return cls(framework, text, scenario, settings, numbers[0], numbers[1], version)
+        fixed = data.get("fixed_parameters", False)
+        if not isinstance(fixed, bool):
+            raise BadInput("fixed_parameters", fixed, "true or false")
+        return cls(framework, text, scenario, settings, numbers[0], numbers[1], version, fixed)
 
     def as_json(self) -> dict[str, Any]:
         """The request as the browser sends it; its own numbers end at 2**53, so these are text."""
@@ -100,23 +107,39 @@ class CeasefireRequest:
 
     @property
     def fitted(self) -> dict[str, float]:
-        """The settings that the version stands for; those of the request go before them."""
-        if self.version is None:
-            return {}
-        return conditional_draws(replace(self, version=None).resolved)[self.version]
+        """The values of the parameter set that `version` names, for the parameters that the request leaves open."""
+        return {} if self.version is None else conditional_draws(self.undrawn)[self.version]
 
     @property
-    def resolved(self) -> Scenario:
-        """The scenario that runs.
+    def draws(self) -> bool:
+        """Whether seed and replication choose the parameter set."""
+        return self.version is None and not self.fixed_parameters
+
+    @property
+    def undrawn(self) -> Scenario:
+        """The scenario before a parameter set is drawn.
 
         Raises
         ------
         BadInput
-            For what does not fit together, and a cease-fire longer than `MOST_DAYS`.
+            If the settings do not fit together, or the horizon exceeds `MOST_DAYS`.
         """
-        return _resolved(
-            self.framework, self.text, self.scenario, json.dumps({**self.fitted, **self.settings})
-        )
+        return _resolved(self.framework, self.text, self.scenario, json.dumps(dict(self.settings)))
+
+    @property
+    def resolved(self) -> Scenario:
+        """The scenario that this cease-fire runs, with its parameter set."""
+        scenario = self.undrawn
+        if self.draws:
+            return replication_scenario(scenario, self.seed, self.replication)
+        return replace(scenario, values={**scenario.values, **self.fitted}, parameter_set=self.version)
+
+    def study(self) -> Study:
+        """Return the study of ``ceasefire compare`` for these settings, without further types of violator."""
+        _ = self.undrawn  # checks the horizon
+        framework = own_framework(self.text) if self.text else self.framework
+        study = comparison((framework,), {**self.fitted, **self.settings}, self.scenario)
+        return override(study, "the web app", violators=())
 
 
 def _whole_number(name: str, value: Any) -> int:
@@ -155,14 +178,16 @@ def own_framework(text: str) -> Framework:
 
 
 def alone(request: CeasefireRequest) -> CeasefireRequest:
-    """The same cease-fire with monitors alone, by settings that the command line takes too."""
+    """Return the same cease-fire with monitoring only, by settings that the command line also takes."""
     if request.text:
-        raise BadInput("framework", "one of your own", "a shipped one; `ceasefire compare FILE` takes any")
-    study = {"title": "page", "question": "page", "parameters": {"framework": [request.framework]}}
-    study |= {"scenario": request.scenario, "settings": dict(request.settings)}
-    groups = design_of(parse_study(study, "the page")).groups
-    control = next(group for group in groups if group.arm == OBSERVE_ONLY)
-    return replace(request, framework=control.framework, settings=control.settings)
+        raise BadInput("framework", "one of your own", "a built-in one; `ceasefire compare FILE` takes any")
+    return baseline_request(request, OBSERVE_ONLY)
+
+
+def baseline_request(request: CeasefireRequest, arm: str) -> CeasefireRequest:
+    """Return the same cease-fire in a baseline of its comparison, given the name that the design has for the arm."""
+    group = next(each for each in design_of(replace(request, version=None).study()).groups if each.arm == arm)
+    return replace(request, framework=group.framework, text="", settings=group.settings)
 
 
 # -- one cease-fire ------------------------------------------------------------------------------------
@@ -176,6 +201,7 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
     return {
         **request.as_json(),
         "fitted": request.fitted,
+        "parameter_set": scenario.parameter_set,
         "title": scenario.framework.title,
         "changed": _counterfactual(request),
         "tiers": [
@@ -190,7 +216,7 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
 
 def _counterfactual(request: CeasefireRequest) -> str:
     """The words of the one or two counterfactuals that the settings make; empty for any others."""
-    usual = replace(request, settings={}).resolved
+    usual = replace(request, settings={}).undrawn
     singles = counterfactuals(usual)
     pairs = (first.together_with(second) for first, second in combinations(singles, 2))
     return next((each.words for each in (*singles, *pairs) if each.settings == request.settings), "")
@@ -210,9 +236,8 @@ def explanation(request: CeasefireRequest) -> dict[str, Any]:
     explained = explain_ending(ceasefire)
     if explained is None:
         return {}
-    usual = (request.framework, request.scenario) == (PLAN, BASELINE) and not (
-        request.text or request.settings or request.fitted
-    )
+    usual = (request.framework, request.scenario) == (PLAN, BASELINE) and request.draws
+    usual = usual and not (request.text or request.settings)
     return {
         "reason": explained.reason,
         "remedy": explained.remedy,
@@ -236,8 +261,13 @@ def next_replication(request: CeasefireRequest, ending: str) -> dict[str, str]:
         Its ``replication``; empty if none of `TRIES` ends so.
     """
     first = request.replication + 1
+    simulate = (
+        partial(over_sets, simulate_many, request.undrawn)
+        if request.draws
+        else partial(simulate_many, request.resolved)
+    )
     for start in range(first, first + TRIES, STEP) if ending else ():
-        endings = simulate_many(request.resolved, request.seed, range(start, start + STEP))["ending"]
+        endings = simulate(request.seed, range(start, start + STEP))["ending"]
         for replication, each in enumerate(endings, start):
             if each == ending or (ending == "lost" and each != "survived"):
                 return {"replication": str(replication)}

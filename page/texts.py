@@ -1,12 +1,10 @@
 """The sentences of the page on its numbers, and its names of places.
 
-Every sentence follows its numbers, whichever way an effect goes and however small. They are best guesses, as
-``ceasefire compare`` prints them, unless it says that they are of the default parameters.
+Every sentence follows its numbers, whichever way an effect goes and however small it is.
 """
 
 from __future__ import annotations
 
-import math
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -20,7 +18,7 @@ VARIANTS = {
 """Questions with two answers, by the button that asks them."""
 MEANING = {
     "us": "The United States never come, nobody replaces them, and Russia knows it.",
-    "europe": "Without the United States: {without_us}.",
+    "europe": "Without the United States: it stays out, and European states take over the last tier.",
     "small": "Scattered fire and shelling bring Russia twice as much and cost it half as much.",
     "minsk": "As on the Donbas line before 2022: a shorter front, poor sight at night, and a truce that wears off.",
     "kept": "The coalition states and the United States each have a reliability of 90%.",
@@ -34,8 +32,10 @@ PLACES = {
     "Vovchansk and Kharkiv border": "on the Kharkiv border",
     "Sumy border": "on the Sumy border",
 }
-ARMS = {"plan": "With the plan", "acts": "Where Ukraine acts alone", "monitors": "With monitors alone"}
-LIKELY = "likely range "
+ARMS = {"plan": "With the plan", "acts": "With Ukraine alone", "monitors": "With monitoring only"}
+INTERVAL = "90% interval "
+SMALL = 0.015
+"""Size of a difference in survival below which it is shown with a decimal."""
 VISIBLE = 0.01
 """Change from which on an answer also names an arm without partners: one square of 100."""
 
@@ -69,64 +69,75 @@ def between(ends: Sequence[float]) -> str:
 
 
 def more(guess: Sequence[float | None], of: str = "", name: str = "") -> str:
-    """A best guess of a difference and the ends of its likely range: ``9 more (0 to 21)``."""
-    from analysis.documents.shown import Shown  # the server shows the page before pandas is loaded
+    """Return a difference in survival, given with the ends of its 90% interval, as ``9 more (0 to 21)``."""
+    value, low, high = guess
+    if not value:
+        return f"no more{of}"
+    digits = int(abs(value) < SMALL)
+    text = f"{fixed(100 * abs(value), digits)} {'more' if value > 0 else 'fewer'}{of}"
+    if low is None or high is None:
+        return text
+    least, most = (fixed(100 * end, digits) for end in ((low, high) if value > 0 else (-high, -low)))
+    if float(least) < 0:
+        return f"{text} ({name}{fixed(-100 * low, digits)} fewer to {fixed(100 * high, digits)} more)"
+    return f"{text} ({name}{least} to {most})"
 
-    best, low, high = (math.nan if each is None else each for each in guess)
-    return Shown(best, likely=(low, high)).more(of, name)
+
+def risk(estimate: Sequence[float | None]) -> str:
+    """Return a risk, given with the ends of its 90% interval, as ``0.7% (0.5 to 2.0)``."""
+    value, low, high = (None if each is None else fixed(100 * each, 1) for each in estimate)
+    shown = "<0.1" if estimate[0] and not float(value or 0) else value
+    return f"{shown}%" + (f" ({low} to {high})" if low != high else "")
 
 
-def moved(name: str, answer: Answer, usual: Answer) -> str:
-    """How often cease-fires hold now, and whether that differs from the usual settings."""
+def moved(name: str, answer: Answer, usual: Answer, period: str = "a year") -> str:
+    """Return a sentence on survival in one arm, and on whether it differs from that with the usual settings."""
     now, before = answer[name]["holds"][0], usual[name]["holds"][0]
     _, low, high = answer[name]["more"]
     if now == before:
-        return f"{ARMS[name]}, {in_hundred(now)} in 100 hold a year, as many as usual."
+        return f"{ARMS[name]}, {in_hundred(now)} in 100 last {period}, as many as usual."
     if low is None or low <= 0 <= high:
         usually = f"no clear difference from the usual {in_hundred(before)}"
-        return f"{ARMS[name]}, about {in_hundred(now)} in 100 hold a year: {usually}."
-    return f"{ARMS[name]}, {in_hundred(now, before)} in 100 hold a year instead of {in_hundred(before, now)}."
+        return f"{ARMS[name]}, about {in_hundred(now)} in 100 last {period}: {usually}."
+    return (
+        f"{ARMS[name]}, {in_hundred(now, before)} in 100 last {period} instead of {in_hundred(before, now)}."
+    )
 
 
-def own_reply(answer: Answer, usual: Answer) -> str:
-    """What comes of a visitor's own settings, against the usual ones; both at the default parameters."""
-    first = "Your settings: a quick estimate at the default parameters, not a best guess."
-    return " ".join([first, *(moved(name, answer, usual) for name in ARMS)])
+def own_reply(answer: Answer, usual: Answer, runs: int | None = None, period: str = "a year") -> str:
+    """Return sentences that compare a visitor's own settings with the usual ones."""
+    size = "" if runs is None else f" ({runs:,} runs each)"
+    first = f"Your settings, simulated just now over calibrated parameter sets{size}."
+    return " ".join([first, *(moved(name, answer, usual, period) for name in ARMS)])
 
 
 def first_reply(best: Answer, often: Answer) -> str:
-    """Who earns the gain, and at what price; `often` has the best guesses where an attack often pays for Russia."""
-    from analysis.documents.shown import ANYWAY, WAR, Shown, capital
-    from analysis.quantities import TAKEN_HOLD
-
-    added = more(best["added"], f" of 100 {TAKEN_HOLD} last a year", LIKELY)
-    war, low, high = (math.nan if each is None else each for each in best["war"])
+    """Return the plan's gains and its risk of direct war; `often` has the estimates for a high incentive to attack."""
+    added = more(best["added"], " of 100 cease-fires last a year than with Ukraine alone", INTERVAL)
     return (
-        f"{capital(ANYWAY)}, the partners' promises make {added}; if an attack often pays for Russia, "
-        f"{more(often['added'])}. Against monitors alone the whole plan keeps {more(best['gained'])}. The price is a "
-        f"risk of direct war with those who respond: {Shown(war, likely=(low, high)).cell(WAR)} a year."
+        f"With the plan, {added}; if Russia's incentive to attack is high, {more(often['added'])}. "
+        f"Compared with monitoring only, {more(best['gained'])} last a year. "
+        f"The risk of direct war between Russia and the partners is {risk(best['war'])} per year."
     )
 
 
 def reply(key: str, answer: Answer, usual: Answer) -> str:
-    """The answer to a question: what its settings mean, then what comes of them.
+    """Return the answer to a question: what its settings mean, then their effect.
 
     Parameters
     ----------
     key
-        Of the question.
+        The question's key.
     answer, usual
-        What is stored for it, and for the plan with its usual settings.
+        The precomputed numbers of the question, and of the plan with its usual settings.
     """
-    from analysis.documents.shown import ANYWAY, WITHOUT_US, capital
-
     best, before = answer["best"], usual["best"]
-    parts = [MEANING[key].format(without_us=WITHOUT_US)]
+    parts = [MEANING[key]]
     if key in ("kept", "broken"):
         kept, usually = (in_hundred(each["plan"]["kept"]) for each in (best, before))
         parts.append(f"They keep {kept} of 100 commitments, usually {usually}.")
     parts.append(
-        f"{capital(ANYWAY)}, the partners' promises make {more(best['added'], ' of 100 last a year', LIKELY)}, "
+        f"The partners' response makes {more(best['added'], ' of 100 last a year', INTERVAL)}, "
         f"usually {more([before['added'][0], None, None])}."
     )
     others = (name for name in ARMS if name != "plan" and abs(best[name]["more"][0]) >= VISIBLE)
@@ -134,55 +145,56 @@ def reply(key: str, answer: Answer, usual: Answer) -> str:
     if key == "small":
         now, was = (each["plan"]["small"] for each in (answer, usual))
         parts.append(
-            f"At the default parameters Russia commits {now:.0f} such small violations a year with the plan, "
-            f"usually {was:.0f}."
+            f"Russia commits {now:.0f} such small violations a year with the plan, usually {was:.0f}."
         )
     if key in ("kept", "broken"):
         now, was = (each["plan"]["attacks"] for each in (best, before))
         parts.append(f"Large attacks a year with the plan: {now:.1f}, usually {was:.1f}.")
     if lasting := answer.get("lasting"):
         parts.append(
-            "Minsk had monitors and no agreed response, so compare it with monitors alone: at the default parameters "
-            f"{in_hundred(lasting['monitors'])} in 100 hold for {lasting['years']} years, and "
+            "Minsk had monitors and no agreed response, so compare it with monitoring only: "
+            f"{in_hundred(lasting['monitors'])} in 100 last {lasting['years']} years, and "
             f"{in_hundred(lasting['plan'])} with the plan. The real one collapsed."
         )
     return " ".join(parts)
 
 
 def doubts(usual: Answer, tempted: Mapping[str, Answer]) -> Sequence[tuple[str, str]]:
-    """How sure the answer is: heads and sentences, the largest doubt first."""
+    """Return a heading and a text for each uncertainty of the answer, the largest first."""
     best = usual["best"]
 
     def kind(name: str) -> str:
         shares = [in_hundred(tempted[name][arm]["holds"][0]) for arm in ARMS]
-        return "{} in 100 hold with the plan, {} where Ukraine acts alone and {} with monitors alone".format(
-            *shares
+        return (
+            "{} in 100 last a year with the plan, {} with Ukraine alone and {} with monitoring only".format(
+                *shares
+            )
         )
 
     return [
         (
-            "Much is not known of the parties",
-            f"The model was run with {best['draws']} sets of values that all fit the evidence, how much an attack "
-            "tempts Russia among them. A best guess is the mean over them, and 9 of 10 lie in its likely range. "
-            "What forces can halt, how reliable partners are and what a question sets is not varied in this.",
+            "Much is not known about the parties",
+            f"The model was run with {best['draws']} calibrated parameter sets, which differ in Russia's incentive to "
+            "attack, among other things. An estimate is the mean over the sets, and 9 of 10 sets lie in its 90% "
+            "interval. The sets do not vary what forces can halt, how reliable partners are, or what a question sets.",
         ),
         (
-            "Nobody can measure how much an attack tempts Russia",
-            f"If it hardly ever pays, {kind('hardly')}. If it often pays, {kind('strongly')}.",
+            "Nobody can measure Russia's incentive to attack",
+            f"If an attack hardly ever pays, {kind('hardly')}. If it often pays, {kind('strongly')}.",
         ),
         (
             "Nobody has measured how far Ukraine alone halts an attack",
             "How Ukraine and its partners share the gain rests on that assumption.",
         ),
         (
-            "Chance",
-            f"Each best guess comes from {best['runs']:,} simulated cease-fires. Chance leaves "
+            "Monte Carlo error",
+            f"Each estimate comes from {best['runs']:,} simulated cease-fires. The 95% Monte Carlo interval is "
             f"{between(best['plan']['holds'][1:])} in 100 with the plan, and {between(best['monitors']['holds'][1:])} "
-            "with monitors alone (95% intervals).",
+            "with monitoring only.",
         ),
         (
-            "Many cease-fires never take hold",
-            "These numbers are about cease-fires that have taken hold: both sides mean them at first. Many agreed "
-            "ones end within a month. Where Russia signs without meaning it, far fewer hold.",
+            "Many cease-fires are not signed in good faith",
+            "These numbers assume that both sides sign in good faith. Many agreed cease-fires end within a month. "
+            "If Russia signs in bad faith, far fewer last.",
         ),
     ]

@@ -17,7 +17,7 @@ from analysis.documents.briefing import shipped
 from analysis.documents.paper.plan import PaperResults, load_plan
 from commands import paper
 from environment.errors import RunFailed
-from experiments import journal
+from experiments import journal, many
 from experiments.scenario import resolve
 from experiments.talks import worth
 from experiments.warmup import warm
@@ -63,7 +63,7 @@ DRAWS = """
 import os, signal, sys
 from pathlib import Path
 from analysis import likely
-from experiments import journal
+from experiments import many, journal
 from experiments.scenario import resolve
 journal.unfinished, likely.FILE = lambda: Path(sys.argv[1]), Path(sys.argv[1], "never.json")
 likely.cases = lambda: {"short": resolve(days=30)}
@@ -119,14 +119,13 @@ def test_stopped_answers_of_the_page_resume_and_are_the_same(tmp_path, monkeypat
     questions, usual = answers.questions(), {grid.USUAL: grid.positions()[grid.USUAL]}
     monkeypatch.setattr(answers, "questions", lambda: {key: questions[key] for key in ("plan", "minsk")})
     monkeypatch.setattr(grid, "positions", lambda: usual)
-    monkeypatch.setattr(answers, "FEWEST", 4)
     monkeypatch.setattr(answers, "with_texts", dict)
     calls_of(monkeypatch, answers, "write_stories", stop_at=1)
     written = []
     monkeypatch.setattr(answers, "write_json", lambda path, content: written.append(repr(content)))
     with pytest.raises(KeyboardInterrupt):
         answers.renew(tmp_path / "data", 4)
-    long = [(likely.Simulator, "_draw_by_draw"), (grid, "simulate_versions"), (answers, "count_saved")]
+    long = [(many, "over_sets"), (grid, "simulate_versions"), (answers, "count_saved")]
     again = [calls_of(monkeypatch, *each) for each in long]
     monkeypatch.setattr(answers, "write_stories", lambda folder, *_, **__: (folder / "runs.json").touch())
     answers.renew(tmp_path / "data", 4)

@@ -258,7 +258,9 @@ def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
     alone, plan = (resolve(name, settings=settings) for name in ("observe-only", "multi-tier"))
     k = next(k for k in replications(alone, "collapse") if run(plan, 1, k)[1]["ending"] == "survived")
     why = explanation(
-        CeasefireRequest.parse({"framework": "observe-only", "settings": settings, "replication": k})
+        CeasefireRequest.parse(
+            {"framework": "observe-only", "settings": settings, "replication": k, "fixed_parameters": True}
+        )
     )
     assert why["saved"] == "plan" and why["remedy"].startswith("With the agreed plan it holds")
     held = [simulate_many(each, 1, range(200))["ending"].count("survived") / 2 for each in (alone, plan)]

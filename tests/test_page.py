@@ -11,6 +11,7 @@ from urllib.parse import quote
 
 import pytest
 
+from experiments.parameter_sets import set_index
 from page.export import write_page
 from tests.browsers import PATIENCE, hosted, open_page
 from tests.page_server import ROOT, Served
@@ -69,9 +70,11 @@ def test_the_squares_are_the_numbers_and_a_link_shows_the_same(opened: Page) -> 
 
 def test_a_square_can_be_watched_to_the_end_that_it_names(opened: Page) -> None:
     opened.locator("#hundred [data-kind=partners]").last.click()
-    day = re.search(r"Where Ukraine acts alone it .* on day (\d+)", opened.inner_text("#square"))
-    opened.get_by_label("Watch it: Where Ukraine acts alone").click()
-    opened.wait_for_selector("#which:has-text('in version')")
+    day = re.search(r"With Ukraine alone it .* on day (\d+)", opened.inner_text("#square"))
+    opened.get_by_label("Watch it: With Ukraine alone").click()
+    named = re.search(r"Cease-fire (\d+), (parameter set \d+)", opened.inner_text("#square"))
+    assert named
+    opened.wait_for_selector(f"#which:has-text('replication {named[1]}, {named[2]})')")
     opened.locator("#hour").press("End")
     assert day and opened.input_value("#day") == day[1]
     opened.wait_for_selector("#why:has-text('Why did it')")
@@ -90,7 +93,7 @@ def test_a_question_is_answered_by_a_click_and_back_returns(opened: Page) -> Non
     first = opened.inner_text("#reply")
     for question in opened.locator("[data-q]").all():
         question.click()
-        assert "in 100 hold a year" in opened.inner_text("#reply")
+        assert "in 100 last a year" in opened.inner_text("#reply")
         question.click()
         assert opened.inner_text("#reply") == first
     opened.click("[data-q=us]")
@@ -115,7 +118,7 @@ def test_values_of_a_link_are_brought_into_their_range(context: BrowserContext, 
     )
     page = open_page(context.new_page(), f"{served.address}#{wrong}")
     assert "five years" in page.inner_text("#answer-title") and page.get_by_label("90%").is_checked()
-    assert "with reliability.usa = 1," in page.inner_text("#which") and "run=1-0&hour=480" in page.url
+    assert "with reliability.usa = 1 (" in page.inner_text("#which") and "run=1-0&hour=480" in page.url
     assert all(name in page.inner_text("#notice") for name in ("day", "tempted", "nothing", "framework"))
 
 
@@ -124,9 +127,9 @@ def test_own_settings_reach_a_friend_as_one_file(opened: Page, tmp_path: Path) -
     opened.click('a[href="#analysts"]')
     opened.get_by_label("Search settings").fill("violator")
     opened.get_by_label("how strongly an attack tempts").select_option("strongly")
-    opened.get_by_role("button", name="How often does it hold?").click()
+    opened.get_by_role("button", name="How often does it last?").click()
     opened.wait_for_selector("[data-part=settings] [role=status]:has-text(': about')")  # how long it takes
-    opened.wait_for_selector("#reply:has-text('not a best guess')")
+    opened.wait_for_selector("#reply:has-text('simulated just now')")
     opened.get_by_role("button", name="Run this cease-fire").click()
     opened.wait_for_selector("#which:has-text('violator = strongly')")
     opened.locator("[data-share]").first.click()
@@ -159,9 +162,27 @@ def test_a_link_of_the_earlier_page_opens_the_nearest_view(context: BrowserConte
     page = open_page(context.new_page(), f"{served.address}#view={quote(json.dumps(view))}")
     compared = page.locator("[data-part=compare]")
     compared.get_by_text("verification.delay_hours=6").wait_for(timeout=PATIENCE)
-    page.get_by_role("button", name="Compare monitors alone with B").click()
+    page.get_by_role("button", name="Compare monitoring only with B").click()
     compared.get_by_text("the risk of direct war a year").wait_for(timeout=PATIENCE)
     assert "run=7-3" in page.url and "hour=48" in page.url and "view=" not in page.url
+
+
+@pytest.mark.parametrize(
+    ("address", "words", "flag"),
+    [
+        ("run=1-357", f"replication 357, parameter set {set_index(1, 357)})", False),
+        ("run=1-1600&cease-fire=" + quote('{"version":200}'), "replication 1600, parameter set 200)", True),
+        ("run=1-357&cease-fire=" + quote('{"fixed_parameters":true}'), "357, fixed parameters)", True),
+    ],
+    ids=["calibrated", "version", "fixed"],
+)
+def test_a_link_to_a_run_names_its_parameters(
+    context: BrowserContext, served: Served, address: str, words: str, flag: bool
+) -> None:
+    page = open_page(context.new_page(), f"{served.address}#{address}&part=settings")
+    assert words in page.inner_text("#which") and not page.inner_text("#notice")
+    page.wait_for_selector("#command:has-text('ceasefire run')")
+    assert ("--fixed-parameters" in page.inner_text("#command")) == flag
 
 
 def test_a_link_to_a_rerun_opens_from_an_export(context: BrowserContext, exported: str) -> None:

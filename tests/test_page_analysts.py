@@ -6,10 +6,16 @@ from pathlib import Path
 
 import pytest
 
+from analysis.results import Results
+from api.in_memory import results_in_memory
+from api.running import configured
+from api.single import run
+from api.sweeps import comparison, sweep
 from environment.errors import BadInput
-from experiments.scenario import without_response
+from experiments.parameter_sets import ordered_draws, set_index
+from experiments.scenario import resolve, without_response
 from page import analysts
-from page.request import CeasefireRequest, alone
+from page.request import CeasefireRequest, alone, explanation, next_replication, playback
 
 
 def test_monitors_alone_are_settings_that_the_command_line_takes() -> None:
@@ -48,8 +54,8 @@ def test_a_stored_run_can_be_watched(stored_sweep: Path) -> None:
     assert name in analysts.folders(root)
     found = analysts.stored(root, {"folder": name})
     assert found["points"] and found["runs"]
-    run = analysts.stored_run(root, {"folder": name, "point": 0})
-    assert "words" not in run and CeasefireRequest.parse(run).resolved
+    asked = analysts.stored_run(root, {"folder": name, "point": 0})
+    assert "words" not in asked and CeasefireRequest.parse(asked).resolved
     with pytest.raises(BadInput, match="one of the list"):
         analysts.stored(root, {"folder": "../" + name})
 
@@ -57,8 +63,73 @@ def test_a_stored_run_can_be_watched(stored_sweep: Path) -> None:
 def test_the_type_of_violator_is_among_the_settings() -> None:
     spec = next(each for each in analysts.settings()["parameters"] if each["key"] == "violator")
     asked = [CeasefireRequest.parse({"settings": {"violator": kind}}) for kind in spec["choices"]]
-    digests = dict(zip(spec["choices"], (each.resolved.digest() for each in asked), strict=True))
+    digests = dict(zip(spec["choices"], (each.undrawn.digest() for each in asked), strict=True))
     assert (
         len({*digests.values()}) == 3
-        and digests[spec["value"]] == CeasefireRequest.parse({}).resolved.digest()
+        and digests[spec["value"]] == CeasefireRequest.parse({}).undrawn.digest()
     )
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("fixed", [False, True])
+def test_a_stored_row_replays_with_its_folders_kind_of_run(tmp_path: Path, fixed: bool) -> None:
+    results = sweep(
+        {"reliability": [0.1]},
+        tmp_path / "own",
+        runs=12,
+        seed=3,
+        violator="strongly",
+        fixed_parameters=fixed,
+        workers=1,
+    )
+    assert isinstance(results, Results)
+    found = analysts.stored(tmp_path, {"folder": "own"})
+    assert found["basis"] == ("fixed" if fixed else "calibrated")
+    assert found["points"][0]["holds"].startswith(f"{100 * results.table.row('holds', 0).estimate:.0f}%")
+    story = playback(
+        CeasefireRequest.parse(analysts.stored_run(tmp_path, {"folder": "own", "ending": "lost"}))
+    )
+    row = results.runs.query(f"arm == 'full' and replication == {story['replication']}").iloc[0]
+    assert story["days"] == round(row["days_survived"], 2) < 365
+    assert story["parameter_set"] == row.get("parameter_set")
+
+
+def test_two_settings_have_the_numbers_of_compare() -> None:
+    settings = {"violator": "strongly", "scenario.days": 90.0}
+    found = analysts.compare({"b": {"settings": settings, "seed": 2}, "runs": 12})["rows"][0]
+    results = results_in_memory(configured(comparison((), settings), runs=12, seed=2))
+    monitors, _, plan = results.answer().rows
+    assert [found["a"].split()[0], found["b"].split()[0]] == [monitors[1], plan[1]]
+
+
+@pytest.mark.parametrize("fixed", [False, True])
+def test_seed_and_replication_identify_the_cease_fire_of_run(fixed: bool) -> None:
+    asked = {"seed": 4, "settings": {"violator": "strongly"}, "fixed_parameters": fixed}
+    asked |= next_replication(CeasefireRequest.parse(asked), "lost")
+    request = CeasefireRequest.parse(asked)
+    story, k = playback(request), request.replication
+    outcomes = run(seed=4, replication=k, violator="strongly", fixed_parameters=fixed).outcomes
+    assert story["days"] == round(outcomes["days_survived"], 2) < 365
+    assert story["parameter_set"] == (None if fixed else set_index(4, k))
+
+
+def test_a_rerun_that_is_watched_ends_as_the_explanation_says() -> None:
+    settings = {"violator": "strongly", "scenario.days": 90}
+    asked = {
+        "settings": settings,
+        **next_replication(CeasefireRequest.parse({"settings": settings}), "collapse"),
+    }
+    for rerun in explanation(CeasefireRequest.parse(asked))["reruns"]:
+        assert (
+            not rerun["settings"].keys() & ordered_draws()[0].keys()
+        )  # these would move the other parameters
+        story = playback(CeasefireRequest.parse({**asked, "settings": settings | rerun["settings"]}))
+        assert (story["ending"] == "survived") == rerun["held"]
+
+
+def test_a_link_that_names_a_parameter_set_keeps_it() -> None:
+    request = CeasefireRequest.parse({"version": 2, "replication": 16, "settings": {"scenario.days": 5}})
+    assert request.resolved.values == resolve(settings=ordered_draws()[2], days=5).values
+    assert playback(request)["parameter_set"] == 2
+    with pytest.raises(BadInput, match="true or false"):
+        CeasefireRequest.parse({"fixed_parameters": "no"})

@@ -4,18 +4,22 @@ from __future__ import annotations
 
 import json
 import re
+from pathlib import Path
 from typing import Any
 
 import pytest
 
-from analysis.documents.printed_answer import Summary
-from analysis.documents.shown import WITHOUT_US
-from analysis.likely import ACTS, ALONE, EUROPE, stored_draws, stored_gain
-from experiments.sweep import compare_study, scenario_at
+from analysis.estimate_table import UKRAINE_ALONE
+from analysis.results import Results
+from api.in_memory import results_in_memory
+from api.running import configured
+from api.sweeps import compare, comparison
 from page.answers import DATA, fingerprint, questions, quick_answer, with_texts
 from page.document import served_page
-from page.request import CeasefireRequest
-from page.texts import ARMS, VARIANTS, in_hundred, more, moved, reply
+from page.estimates import ARMS as TABLE_ARMS
+from page.first_section import USUAL as USUAL_POSITION
+from page.first_section import scene
+from page.texts import ARMS, VARIANTS, in_hundred, more, moved, reply, risk
 
 
 def answer(now: float, more: tuple[float, float | None, float | None]) -> dict[str, Any]:
@@ -32,9 +36,9 @@ USUAL = answer(0.9, (0.0, 0.0, 0.0))
 @pytest.mark.parametrize(
     ("now", "more", "words"),
     [
-        (0.8, (-0.1, -0.12, -0.08), "80 in 100 hold a year instead of 90"),
-        (0.95, (0.05, 0.03, 0.07), "95 in 100 hold a year instead of 90"),
-        (0.902, (0.002, 0.001, 0.003), "90.2 in 100 hold a year instead of 90.0"),
+        (0.8, (-0.1, -0.12, -0.08), "80 in 100 last a year instead of 90"),
+        (0.95, (0.05, 0.03, 0.07), "95 in 100 last a year instead of 90"),
+        (0.902, (0.002, 0.001, 0.003), "90.2 in 100 last a year instead of 90.0"),
         (0.91, (0.01, -0.01, 0.03), "no clear difference from the usual 90"),
         (0.91, (0.01, None, None), "no clear difference from the usual 90"),
         (0.9, (0.0, 0.0, 0.0), "as many as usual"),
@@ -64,31 +68,44 @@ def stored() -> dict[str, Any]:
 def test_a_difference_shows_its_direction_and_no_unknown_range() -> None:
     assert more([-0.05, -0.1, -0.02]) == "5 fewer (2 to 10)"
     assert more([0.09, None, None]) == "9 more"
+    assert more([0.01, -0.02, 0.04]) == "1.0 more (2.0 fewer to 4.0 more)"
+    assert [risk([0.007, 0.005, 0.02]), risk([0.0002, None, None])] == ["0.7% (0.5 to 2.0)", "<0.1%"]
 
 
 def test_stored_sentences_follow_from_the_stored_numbers(stored: dict[str, Any]) -> None:
     assert json.loads(json.dumps(with_texts(stored))) == stored
 
 
-@pytest.mark.parametrize("key", ["plan", "us", "europe"])
-def test_the_numbers_on_top_are_the_best_guesses(stored: dict[str, Any], key: str) -> None:
-    draws, best = (
-        stored_draws(CeasefireRequest.parse(questions()[key]).resolved),
-        stored["questions"][key]["best"],
-    )
-    assert draws is not None
-    for name, end in (("plan", ""), ("acts", ACTS), ("monitors", ALONE)):
-        assert best[name]["holds"][0] == pytest.approx(draws.best("holds" + end), abs=1e-6)
+@pytest.mark.slow
+def test_the_headline_is_what_compare_prints(stored: dict[str, Any], tmp_path: Path) -> None:
+    results = compare("multi-tier", out=tmp_path / "results", workers=1, progress=False)
+    assert isinstance(results, Results)
+    answer, said = stored["questions"]["plan"], scene(stored["grid"]["positions"][USUAL_POSITION])
+    for name, arm in TABLE_ARMS.items():
+        row = results.table.row("holds", 0, arm=arm)
+        assert answer[name]["holds"] == answer["best"][name]["holds"]
+        assert answer[name]["holds"] == pytest.approx([row.estimate, row.low, row.high], abs=1e-6)
+    added = results.table.row("holds", 0, UKRAINE_ALONE)
+    assert answer["best"]["added"] == pytest.approx([added.estimate, added.p05, added.p95], abs=1e-6)
+    monitors, acts, plan = results.answer().rows
+    assert [row[1] for row in (monitors, acts, plan)] == [
+        f"{said[arm]}% ({answer['likely'][arm]})" for arm in ("monitors", "acts", "plan")
+    ]
+    assert plan[2].endswith(f"({answer['likely']['added']})") and answer["likely"]["added"] in said["added"]
+    assert plan[3] == said["war"] and said["war"] in answer["text"]
 
 
-def test_the_first_sentence_is_that_of_compare(stored: dict[str, Any]) -> None:
-    study = compare_study(["multi-tier"])
-    gain = stored_gain(scenario_at(study, 0))
-    assert gain is not None
-    first, _, price = Summary(study, gains={0: gain}).answer()
-    text = stored["questions"]["plan"]["text"]
-    assert text.lower().startswith(first.lower().removeprefix("in the model, ").removesuffix("."))
-    assert text.endswith(price)
+def test_questions_and_positions_with_the_same_settings_agree(stored: dict[str, Any]) -> None:
+    answers, positions = stored["questions"], stored["grid"]["positions"]
+    year = stored["grid"]["days"].index(365)
+    for best, name in (
+        (answers["europe"]["best"], "open 0.41 without"),
+        (answers["kept"]["best"], "open 0.9 agreed"),
+        (stored["tempted"]["strongly"], "strongly 0.41 agreed"),
+    ):
+        assert [best[arm]["holds"][0] for arm in ARMS] == pytest.approx(
+            [positions[name]["shares"][arm][year] for arm in ARMS], abs=2e-6
+        )
 
 
 def test_without_the_united_states_is_said_of_the_european_framework_alone(stored: dict[str, Any]) -> None:
@@ -96,14 +113,26 @@ def test_without_the_united_states_is_said_of_the_european_framework_alone(store
     assert [key for key in answers if "without the united states" in answers[key]["text"].lower()] == [
         "europe"
     ]
-    assert answers["europe"]["asked"] == {"framework": EUROPE} and WITHOUT_US in answers["europe"]["text"]
+    assert answers["europe"]["asked"] == {"framework": "multi-tier-europe"}
+    assert "European states take over" in answers["europe"]["text"]
     assert "nobody replaces them" in answers["us"]["text"]
 
 
-def test_own_settings_are_compared_at_the_default_parameters(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_own_settings_give_the_numbers_of_compare(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("page.answers.QUICK", 8)
+    settings = {"violator": "strongly", "reliability": 0.9, "scenario.days": 120}
+    found = quick_answer({"settings": settings, "seed": 5, "fixed_parameters": True})
+    results = results_in_memory(configured(comparison((), settings), runs=8))
+    for name, arm in TABLE_ARMS.items():
+        assert found[name]["holds"][0] == pytest.approx(
+            results.table.row("holds", 0, arm=arm).estimate, abs=1e-6
+        )
+    assert "calibrated" in found["text"] and "last 120 days" in found["text"]
+
+
+def test_unreliable_partners_leave_ukraine_alone(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("page.answers.QUICK", 8)
     found = quick_answer({"settings": {"reliability": 0}})
-    assert "best" not in found and "at the default parameters" in found["text"]
     assert found["plan"]["holds"] == found["acts"]["holds"] == found["usual"]["acts"]["holds"]
 
 

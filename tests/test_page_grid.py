@@ -9,15 +9,17 @@ from html import unescape
 import numpy as np
 import pytest
 
-from analysis.likely import Guess, Simulator, stored_draws, three_arms
+from analysis.estimates import Paired
 from analysis.quantities import Arm
+from api.in_memory import results_in_memory
+from api.running import configured
+from api.sweeps import comparison
 from environment.log import ENDINGS
-from experiments.compiled import simulate_many
-from experiments.scenario import resolve
+from experiments.parameter_sets import set_index
 from page import grid
 from page.document import findings_page, served_page, single_file, stored
 from page.first_section import DAYS, KINDS, USUAL, YEAR, scene, verdict
-from page.request import CeasefireRequest
+from page.request import CeasefireRequest, playback
 
 
 @pytest.fixture(scope="module")
@@ -40,44 +42,59 @@ def test_every_count_is_its_share_at_every_position_and_time(positions):
                 assert abs(said[arm] - round(100 * shares[k])) <= rare, (name, day, arm)
 
 
-@pytest.mark.parametrize("name", [USUAL, "strongly 0.41 agreed", "open 0.41 without", "open 0.6 agreed"])
-def test_a_year_has_the_best_guesses_of_the_command_that_the_page_names(positions, name):
-    said = scene(positions[name], YEAR)
-    _, _, framework, *flags = shlex.split(said["command"])
-    draws = stored_draws(resolve(framework, settings=dict(flag.split("=") for flag in flags[1::2])))
-    for arm, end in grid.ARMS.items():
-        assert said[arm] == round(100 * draws.best("holds" + end))
-    assert "{:.0f} to {:.0f}".format(*(100 * end for end in draws.range("added"))) in said["added"]
+def test_a_gain_is_the_estimate_and_never_a_difference_of_rounded_counts(positions):
+    for position in positions.values():
+        said, year = (
+            scene(position),
+            {arm: shares[DAYS.index(YEAR)] for arm, shares in position["shares"].items()},
+        )
+        for gain, baseline in (("added", "acts"), ("gained", "monitors")):
+            assert float(said[gain].split()[0]) == pytest.approx(
+                100 * abs(year["plan"] - year[baseline]), abs=0.5
+            )
+
+
+def test_the_page_names_the_command_of_each_position(positions):
+    for name, request in grid.positions().items():
+        _, _, framework, *flags = shlex.split(scene(positions[name])["command"])
+        assert framework == request.framework
+        assert flags[1::2] == [f"{key}={value}" for key, value in request.settings.items()]
 
 
 @pytest.mark.parametrize("name", [USUAL, "strongly 0.9 without"])
 def test_a_square_ends_as_stored_when_it_is_watched(positions, name):
     """Also a probe: stored squares of another model fail here."""
     position = positions[name]
-    for version, replication, *ends in [each for each in position["squares"] if each[2] < 2 * YEAR][:3]:
+    for index, replication, *ends in [each for each in position["squares"] if each[2] < 2 * YEAR][:3]:
         for arm, day, ending in zip(grid.ARMS, ends[::2], ends[1::2], strict=True):
             asked = position["asked"][arm]
             settings = asked["settings"] | {"scenario.days": min(day + 1, DAYS[-1])}
-            request = CeasefireRequest.parse({**asked, "settings": settings, "version": version})
-            run = simulate_many(request.resolved, 1, range(replication, replication + 1))
-            assert (int(run["days_survived"][0]), run["ending"][0]) == (day, ENDINGS[ending])
+            run = playback(
+                CeasefireRequest.parse({**asked, "settings": settings, "replication": replication})
+            )
+            assert run["parameter_set"] == index == set_index(1, replication)
+            assert day <= run["days"] <= day + 1 and run["ending"] == ENDINGS[ending]
 
 
-def test_a_small_grid_can_be_simulated():
+@pytest.mark.slow
+def test_a_position_has_the_survival_of_compare_at_one_year_and_at_five():
     request = grid.positions()["strongly 0.2 agreed"]
-    position = grid.position(request, Simulator(4, 2, progress=lambda done, of: None), {})
-    watched = [CeasefireRequest.parse(asked).resolved.digest() for asked in position["asked"].values()]
-    assert watched == [each.digest() for each in three_arms(request.resolved)]
+    position = grid.position_data(request, 8, {})
+    table = results_in_memory(configured(comparison((), request.settings), runs=8, days=DAYS[-1])).table
+    for name, arm in grid.ARMS.items():
+        shares = [position["shares"][name][DAYS.index(day)] for day in (YEAR, DAYS[-1])]
+        assert shares == pytest.approx(
+            [table.row(key, 0, arm=arm).estimate for key in ("holds", "lasts")], abs=1e-6
+        )
     assert sum(scene(position)[kind] for kind in KINDS) == 100
     assert [(each["runs"], each["clear"]) for each in grid.versions(2, [2, 3])] == [(3, 0), (3, 0)]
 
 
-def test_other_times_continue_the_best_guess_for_a_year():
-    year = Guess.mean(np.full((2, 4), 0.6))
-    days = np.array([[10.0], [200.0], [400.0], [1825.0]])
-    assert [grid.lasting(year, days, day)[0] for day in (5, 30, 365, 730)] == pytest.approx(
-        [1, 0.8, 0.6, 0.3]
-    )
+def test_survival_at_other_times_follows_the_endings():
+    year, last = (Paired(share, np.zeros(5)) for share in (0.6, 0.3))
+    durations = np.array([10.0, 200.0, 400.0, 800.0, 1825.0])
+    found = [grid.survival_to(day, durations, year, last).value for day in (5, 30, 365, 730, 1825)]
+    assert found == pytest.approx([1, 0.8, 0.6, 0.45, 0.3])
 
 
 def test_the_weightier_count_is_met_where_both_cannot_be():
@@ -103,6 +120,7 @@ def test_the_numbers_and_squares_stand_in_the_html(positions):
     assert re.findall(r"\d+", title) == [str(n) for n in (100, said["monitors"], said["acts"], said["plan"])]
     squares = re.findall(r'data-kind="(\w+)"', page.partition('id="hundred"')[2].partition("</div>")[0])
     assert [squares.count(kind) for kind in KINDS] == [said[kind] for kind in KINDS]
+    assert "precomputed" in page.partition('id="answer"')[2].partition("</section>")[0]
     assert re.findall(r"(\d+) hours", re.search(r'class="lead">(.*?)</p>', page)[1]) == ["24", "72"]
     assert "Financial Times" in page and "Paris Declaration: Robust" in unescape(page)
 

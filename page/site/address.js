@@ -2,8 +2,8 @@
 
 import { all, json } from "./dom.js";
 
-export const USUAL = { framework: "multi-tier", scenario: "baseline", text: "", settings: {}, version: null };
-const [{ grid, questions }, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
+export const USUAL = { framework: "multi-tier", scenario: "baseline", text: "", settings: {}, version: null, fixed_parameters: false };
+const [{ grid, questions, parameter_sets: sets }, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
 const CONTROLS = all("#beliefs fieldset");
 export const OPENING = { seed: "1", replication: stories[0].run.split("-")[1] };
 const PLAIN = { ...Object.fromEntries(CONTROLS.map((each) => [each.name, each.dataset.usual])), day: 365, square: null, q: "plan", part: "" };
@@ -67,7 +67,8 @@ export async function read(address) {
         scenario: among("scenario", found.scenario, Object.keys(scenarios), USUAL.scenario),
         text: String(found.text),
         settings: Object.fromEntries(settings.filter(([, value]) => value !== undefined)),
-        version: found.version === null ? null : Math.round(within("version", found.version, 0, questions.plan.best.draws - 1, 0)),
+        version: found.version === null ? null : Math.round(within("version", found.version, 0, sets - 1, 0)),
+        fixed_parameters: kept("fixed_parameters", found.fixed_parameters, found.fixed_parameters === true),
       };
     } catch {
       mended.add(name);

@@ -3,6 +3,10 @@
 import { USUAL, one } from "./address.js";
 import { $, api, files, json, link, make, save, waiting } from "./dom.js";
 
+const BASES = {
+  calibrated: "These runs use the calibrated parameter sets.",
+  fixed: "These runs use fixed parameters, so their numbers cannot be compared with the calibrated ones on the rest of this page.",
+};
 const quoted = (text) => (/^[\w./:=,+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 const table = (head, rows) => make("div", { className: "table", tabIndex: 0 }, make("table", {},
   make("thead", {}, make("tr", {}, ...head.map((textContent) => make("th", { textContent, scope: "col" })))),
@@ -29,6 +33,7 @@ export function analysts({ watch, ask, place }) {
   let beside = null; // what it is compared with: the usual plan where nothing else was kept
   const drawn = {};
   const asked = (choice = mine) => ({ ...one(choice), seed: run?.seed ?? "1", replication: run?.replication ?? "0" });
+  const calibrated = (choice) => one({ ...choice, fixed_parameters: false }); // estimates are never at fixed parameters
   const part = (name) => $(`[data-part="${name}"]`);
 
   const busy = (name, work, word) => waiting($("[role=status]", part(name)), work, word);
@@ -40,22 +45,25 @@ export function analysts({ watch, ask, place }) {
     return [...words, ...Object.entries(choice.settings).flatMap(([key, value]) => ["--set", `${key}=${value}`])].map(quoted).join(" ");
   }
   function commands() {
-    $("#command").textContent = `ceasefire run ${flags(mine)} --seed ${run.seed} --replication ${run.replication}\n`
-      + `ceasefire compare ${flags(mine).replace("--framework ", "")} --runs 1000 --seed 1`;
+    $("#command").textContent = `ceasefire run ${flags(mine)} --seed ${run.seed} --replication ${run.replication}${mine.fixed_parameters ? " --fixed-parameters" : ""}\n`
+      + `ceasefire compare ${flags(mine).replace("--framework ", "")}`;
   }
   function field(spec) {
     const { key, value, unit, meaning, range, choices, allowed, min, max, source } = spec;
-    const input = choices.length ? make("select", {}, ...choices.map((textContent) => make("option", { textContent })))
-      : make("input", { type: "number", min: min ?? "", max: max ?? "", step: "any" });
-    input.value = mine.settings[key] ?? value;
+    const drawn = spec.calibrated && !mine.fixed_parameters; // then any value, even the default, replaces the drawn one
+    const usual = drawn ? "" : String(value);
+    const options = [...(drawn ? [["", "calibrated"]] : []), ...choices.map((each) => [each, each])];
+    const input = choices.length ? make("select", {}, ...options.map(([each, textContent]) => make("option", { value: each, textContent })))
+      : make("input", { type: "number", min: min ?? "", max: max ?? "", step: "any", placeholder: drawn ? "calibrated" : "" });
+    input.value = mine.settings[key] ?? usual;
     const evidence = range ? ` · evidence ${range[0]} to ${range[1]}` : "";
     const item = make("label", {}, make("b", { textContent: `${group(key)}: ${meaning.replace(", or FILE.py:CLASS", "")}` }), input,
-      make("small", { textContent: `${key} · ${unit} · usual ${value}${evidence}`, title: `${source}. Allowed: ${allowed}` }));
+      make("small", { textContent: `${key} · ${unit} · ${drawn ? "default" : "usual"} ${value}${evidence}`, title: `${source}. Allowed: ${allowed}` }));
     const mark = () => { item.className = key in mine.settings ? "changed" : ""; };
     input.onchange = () => {
       if (!input.reportValidity()) return;
-      if (input.value === "") input.value = value;
-      if (input.value === String(value)) delete mine.settings[key];
+      if (input.value === "") input.value = usual;
+      if (input.value === usual) delete mine.settings[key];
       else mine.settings[key] = choices.length ? input.value : Number(input.value);
       if (key === "violator") delete mine.settings["ladder.expanded_attack.loss"]; // it would go before the type
       mark();
@@ -84,7 +92,7 @@ export function analysts({ watch, ask, place }) {
       search, make("div", { className: "fields", id: "fields" }),
       row(
         button("Run this cease-fire", () => busy("settings", async () => { await watch(chosen()); return "It is above."; })),
-        button("How often does it hold?", () => busy("settings", async () => { await ask(one(mine)); return "The answer is above, under “What if”."; })),
+        button("How often does it last?", () => busy("settings", async () => { await ask(calibrated(mine)); return "The answer is above, under “What if”."; })),
         button("Usual settings", () => { mine = one({}); settings(); })),
       make("p", { textContent: "The same on the command line:" }), make("pre", { id: "command", tabIndex: 0 }));
     fields();
@@ -98,7 +106,7 @@ export function analysts({ watch, ask, place }) {
     return [law, ...(choice.scenario === USUAL.scenario ? [] : [choice.scenario]), ...set].join(", ");
   }
   function compare() {
-    const [a, b] = [beside ?? one({}), mine];
+    const [a, b] = [beside ?? one({}), mine].map(calibrated);
     const result = make("div");
     const both = async (alone) => {
       const found = await api("compare", { a: alone ? null : asked(a), b: asked(b) });
@@ -110,7 +118,7 @@ export function analysts({ watch, ask, place }) {
           ". Until then their course is the same:"),
         make("ul", {}, ...found.parting.map((line, k) => make("li", { textContent: `${"AB"[k]}: ${line.trim()}` })))] : [];
       result.replaceChildren(
-        table([`${found.runs} cease-fires each, at the default parameters`, `A: ${alone ? "monitors alone" : words(a)}`, `B: ${words(b)}`, "B less A, paired"], rows),
+        table([`${found.runs} calibrated runs each, seed ${run.seed} [95% Monte Carlo interval]`, `A: ${alone ? "monitoring only" : words(a)}`, `B: ${words(b)}`, "B less A, paired"], rows),
         make("p", { textContent: `${found.apart} of ${found.runs} end differently.` }), ...parting,
         row(button("Download (CSV)", () => save("comparison.csv", [["quantity", "a", "b", "change"], ...rows]
           .map((line) => line.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(",")).join("\n")))));
@@ -119,7 +127,7 @@ export function analysts({ watch, ask, place }) {
       make("p", {}, make("b", { textContent: "A: " }), words(a)), make("p", {}, make("b", { textContent: "B, from the form: " }), words(b)),
       row(
         button("Compare A with B", () => busy("compare", () => both(false))),
-        button("Compare monitors alone with B", () => busy("compare", () => both(true))),
+        button("Compare monitoring only with B", () => busy("compare", () => both(true))),
         button("Keep B as A", () => { beside = one(mine); place("compare", beside); compare(); })),
       result);
   }
@@ -157,7 +165,7 @@ export function analysts({ watch, ask, place }) {
       const report = found.report ? [make("a", { href: `results/${encodeURIComponent(folder)}/report/report.html`, target: "_blank", textContent: "Open its report" })] : [];
       box.replaceChildren(
         make("h4", { textContent: found.title }), make("p", { textContent: `${found.question} ${found.runs.toLocaleString("en")} runs. ${found.made}` }),
-        make("p", { textContent: "These numbers are at the default parameters, unless the study sets them: they are not best guesses. Square brackets are 95% intervals." }),
+        make("p", { textContent: `${BASES[found.basis]} Square brackets are 95% Monte Carlo intervals.` }),
         table([found.varied, ...keys.map((key) => found.heads[key]), "Watch"], found.points.map((point) => [point.values, ...keys.map((key) => point[key] ?? "-"),
           row(link("a run", () => replay(point.point, {})), link("one that ends early", () => replay(point.point, { ending: "lost" })))])),
         ...report, make("pre", { tabIndex: 0, textContent: `ceasefire effects ${quoted(found.path)}\nceasefire report ${quoted(found.path)}` }));
@@ -213,7 +221,7 @@ export function analysts({ watch, ask, place }) {
     /** What is watched now: the form begins with it. */
     follow(view, found) {
       run = found;
-      mine = one({ ...view, version: null, settings: { ...found.fitted, ...view.settings } });
+      mine = one({ ...view, version: null, fixed_parameters: view.fixed_parameters || view.version !== null, settings: { ...found.fitted, ...view.settings } });
       if (drawn.settings) fill("settings");
     },
     /** Open a part. */

@@ -3,7 +3,7 @@
 import { $, all, files, link, make } from "./dom.js";
 
 const KINDS = all("[data-words]").map((each) => each.dataset.words);
-const ARMS = [["monitors", 6, "With monitors alone"], ["acts", 4, "Where Ukraine acts alone"], ["plan", 2, "With the plan"]]; // and their place in a square
+const ARMS = [["monitors", 6, "With monitoring only"], ["acts", 4, "With Ukraine alone"], ["plan", 2, "With the plan"]]; // and their place in a square
 const ENDS = { collapse: "collapses", abrogation: "is renounced", direct_war: "ends in direct war" };
 const YEAR = 365;
 
@@ -40,16 +40,16 @@ export function hundred({ positions, days, endings }, scenes, view, { changed, w
 
   /** What becomes of one cease-fire in each of the three ways. */
   function course(square) {
-    const [version, replication] = square;
+    const [parameterSet, replication] = square;
     const ways = ARMS.map(([arm, at, title]) => {
       const [day, ending] = [square[at], ENDS[endings[square[at + 1]]]];
       const { framework, settings } = positions[name()].asked[arm];
       const horizon = ending ? YEAR * Math.ceil((day + 1) / YEAR) : Math.max(YEAR, view.day);
-      const choice = { framework, settings: { ...settings, "scenario.days": horizon }, version, replication: String(replication) };
-      return make("li", {}, `${title} it ${ending ? `${ending} on day ${day}` : "holds all five years"}. `,
+      const choice = { framework, settings: { ...settings, "scenario.days": horizon }, replication: String(replication) };
+      return make("li", {}, `${title} it ${ending ? `${ending} on day ${day}` : "lasts all five years"}. `,
         files ? "" : link("Watch it", () => watch(choice), { ariaLabel: `Watch it: ${title}` }));
     });
-    return [make("b", { textContent: `Cease-fire ${replication}, in version ${version + 1} of the model` }), make("ul", {}, ...ways)];
+    return [make("b", { textContent: `Cease-fire ${replication}, parameter set ${parameterSet}` }), make("ul", {}, ...ways)];
   }
 
   function set(choice) {

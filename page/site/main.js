@@ -98,7 +98,7 @@ function watch(choice) {
 }
 
 const ENDS = {
-  survived: ["holds", "hold"], collapse: ["collapses", "collapse"], direct_war: ["ends in direct war", "end in direct war"],
+  survived: ["lasts", "last"], collapse: ["collapses", "collapse"], direct_war: ["ends in direct war", "end in direct war"],
   abrogation: ["is renounced", "end"],
 };
 
@@ -112,11 +112,11 @@ function setting() {
 }
 
 function which() {
-  const model = view.version === null ? "at the default parameters" : `in version ${view.version + 1} of the model`;
-  const words = run.changed ? `The same cease-fire if ${run.changed}` : `${usual() ? "With the plan" : run.title + setting()}, simulated ${model}`;
-  const picked = stored(view) === stories[0].run ? " It was picked for its events; most hold." : "";
+  const model = run.parameter_set === null ? "fixed parameters" : `parameter set ${run.parameter_set}`;
+  const words = run.changed ? `The same cease-fire if ${run.changed}` : `${usual() ? "With the plan" : run.title + setting()}`;
+  const picked = stored(view) === stories[0].run ? " It was picked for its events; most last a year." : "";
   const back = link("Back to the plan with its usual settings", () => { Object.assign(view, one({})); open("push"); });
-  $("#which").replaceChildren(`${words}. This one ${ENDS[run.ending][0]}.${picked} `, usual() ? "" : back);
+  $("#which").replaceChildren(`${words} (seed ${run.seed}, replication ${run.replication}, ${model}). This one ${ENDS[run.ending][0]}.${picked} `, usual() ? "" : back);
 }
 
 // ------------------------------------------------------------ why it ended
@@ -134,7 +134,7 @@ async function why() {
   const { lost, saved } = data.saves;
   const held = reruns.filter((each) => each.held);
   const count = held.length ? `${held.length} of ${reruns.length} single changes would have saved it.` : "See what was tried.";
-  const rule = `One course is no rule: of ${data.runs.toLocaleString("en")} cease-fires at the default parameters ${lost} end early`
+  const rule = `This is one run. Of ${data.runs.toLocaleString("en")} precomputed runs of the plan, ${lost} end within a year`
     + `${named in saved ? `, and that change saves ${saved[named]} of them` : ""}.`;
   box.replaceChildren(
     make("b", { textContent: `Why did it ${ENDS[run.ending][1]}? ` }), `${reason} ${remedy} ${chance || (usual() ? rule : "")} `,
@@ -151,10 +151,11 @@ async function why() {
     return item;
   });
   $("#saves").replaceChildren(
-    make("h3", { textContent: "Would this cease-fire have held?" }), make("ul", {}, ...rows),
-    make("small", { textContent: "The same cease-fire is run again on the same random numbers with one thing changed at a time, and with two where one is not enough. "
-      + `Of ${data.runs.toLocaleString("en")} cease-fires with the plan at the default parameters ${lost} end early: so many of them each change saves. `
-      + `Luck alone can save one, since all that follows a change differs: a change too small to matter saves ${saved.trifle} of ${lost}.` }));
+    make("h3", { textContent: "Would this cease-fire have lasted?" }), make("ul", {}, ...rows),
+    make("small", { textContent: "The same cease-fire is run again with the same parameters and random numbers, with one thing changed at a time, and with two where one is not enough. "
+      + (usual() ? `The counts are over the ${lost} of ${data.runs.toLocaleString("en")} precomputed runs of the plan that end within a year. `
+        + `Luck alone can save one, since all that follows a change differs: a change too small to matter saves ${saved.trifle} of ${lost}.`
+        : "Luck alone can save it, since all that follows a change differs.") }));
 }
 
 // ------------------------------------------------------------ another one

@@ -104,7 +104,7 @@ function tiers(run, breach, t) {
     item.append(make("p", { textContent: text }));
     return item;
   }));
-  if (!items.length) list.append(make("li", {}, make("h3", { textContent: "Monitors alone" }), make("p", { textContent: "Nobody is bound to respond." })));
+  if (!items.length) list.append(make("li", {}, make("h3", { textContent: "Monitoring only" }), make("p", { textContent: "Nobody is bound to respond." })));
 }
 
 // ---------------------------------------------------------------- time line and chart
