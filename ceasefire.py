@@ -44,6 +44,7 @@ install()
 
 if TYPE_CHECKING:
     from analysis.results import Results
+    from api.briefings import brief
     from api.design import design
     from api.events import compare_events
     from api.single import Run, build, run
@@ -58,11 +59,12 @@ if TYPE_CHECKING:
     from environment.model import CeasefireModel
 
 __all__ = [
-    "BadInput", "CeasefireError", "CeasefireModel", "Framework", "Results", "Run", "Study", "TalksResults", "build",
-    "compare", "compare_events", "design", "main", "run", "solve", "sweep", "talks", "validate",
+    "BadInput", "CeasefireError", "CeasefireModel", "Framework", "Results", "Run", "Study", "TalksResults", "brief",
+    "build", "compare", "compare_events", "design", "main", "run", "solve", "sweep", "talks", "validate",
 ]  # fmt: skip
 
 _PLACES = {
+    "brief": "api.briefings",
     "compare": "api.sweeps",
     "sweep": "api.sweeps",
     "Study": "api.studies",

@@ -19,7 +19,7 @@ from analysis.talks.agreement import talks_rows
 
 if TYPE_CHECKING:
     from analysis.documents.briefing.answers import Briefing
-    from analysis.documents.briefing.measurements import Assessment
+    from analysis.documents.briefing.assessment_file import Assessment
     from analysis.effects.theory import ClosedForms
     from experiments.scenario import Scenario
     from experiments.study import Study
@@ -86,9 +86,10 @@ def second_tier(study: Study, theory: ClosedForms) -> list[tuple[float, float]]:
 
 def assess(scenario: Scenario) -> Assessment:
     """Best guesses and loopholes of a scenario."""
-    from analysis.documents.briefing.shipped import assessed
+    from analysis.documents.briefing import shipped
 
-    return assessed(scenario)
+    found: Assessment = shipped.assessed(scenario)
+    return found
 
 
 def text_of(made: Briefing) -> str:

@@ -384,13 +384,20 @@ def findings(**options: Any) -> None:
 @click.argument("names", nargs=-1, metavar="[FRAMEWORK ...]")
 @option(
     "--runs",
-    help="Cease-fires for each case and type of violator.",
+    help="Runs for each case and incentive. The headline equals that of `compare` with as many runs.",
     type=IntRange(20, 10_000_000),
-    default=600,
+    default=400,
 )
 @option(
     "--full",
     help="Add the years of a guarantee's term, the worth of each part, and debated variants. Says how long it takes.",
+    is_flag=True,
+)
+@fixed_parameters_option
+@option(
+    "--all",
+    "everything",
+    help="Also print the five answers, every incentive and the loopholes.",
     is_flag=True,
 )
 @option("--out", help="Copy the briefing into this folder too.", metavar="DIR")
@@ -403,7 +410,7 @@ def brief(**options: Any) -> None:
     """Write a briefing that answers what officials ask.
 
     Will anyone respond, what is a breach, what may forces do, what does it cost, could it become war?
-    FRAMEWORK is a shipped name or a TOML file; the default is the agreed plan. Runs are stored and reused.
+    FRAMEWORK is a built-in name or a TOML file; the default is the plan. Runs are stored and reused.
     """
     from commands.brief import brief_command
 

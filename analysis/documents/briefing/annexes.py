@@ -30,7 +30,7 @@ from analysis.documents.briefing.cases import (
     measures_of,
     study_of,
 )
-from analysis.documents.briefing.measurements import CHANGE, SHARE, Measurements
+from analysis.documents.briefing.measurements import CHANGE, SHARE, Selection
 from analysis.quantities import HOLDS
 from environment import frameworks
 from environment.frameworks import Framework
@@ -115,43 +115,46 @@ def _other_clauses(framework: Framework, table: str) -> Cases:
 
 
 ANNEXES = {
-    "term": (_term, 0.2),
+    "term": (_term, 0.3),
     "parts": (_parts, 1.0),
     "variants": (_variants, 1.0),
-    "shares": (lambda framework: coalitions(measures_of(framework), FIELDS), 0.3),
+    "shares": (lambda framework: coalitions(measures_of(framework), FIELDS), 0.45),
 }
 """By key, as in answers.toml: the cases of a framework, and the share of the briefing's runs that each takes."""
 
 
-def annex_studies(framework: str, settings: Mapping[str, Any], runs: int, seed: int) -> dict[str, Study]:
-    """The studies of the annexes by key; none for a framework that calls no partner."""
+def annex_studies(
+    framework: str, settings: Mapping[str, Any], runs: int, seed: int, fixed_parameters: bool = False
+) -> dict[str, Study]:
+    """Return the studies of the annexes by key; none for a framework that calls no partner."""
     law = frameworks.load(framework)
     if not partner_tiers(law):
         return {}
     return {
         key: study_of(
             key, f"{law.title}: {WORDS['annex'][key]['title']}", framework, cases(law), settings,
-            max(20, round(share * runs)), seed, ("strongly",),
+            max(20, round(share * runs)), seed, ("strongly",), fixed_parameters,
         )
         for key, (cases, share) in ANNEXES.items()
     }  # fmt: skip
 
 
-def annex_table(key: str, measured: Measurements) -> NumberTable:
+def annex_table(key: str, measured: Selection) -> NumberTable:
     """The table of an annex; its words stand under its key in answers.toml."""
     words, study = WORDS["annex"][key], measured.study
     columns: Mapping[str, str] = words["columns"]
     shown = [violator for violator in SHOWN if violator in measured.violators] or measured.violators
-    heads = [words["first"], *(f"{name}, {violator}" for violator in shown for name in columns.values())]
+    heads = [
+        words["first"],
+        *(f"{name}, {measured.incentive(kind)}" for kind in shown for name in columns.values()),
+    ]
     if key == "shares":
-        measures = dict.fromkeys(
-            case for quantity, _, case in measured.estimates if quantity.startswith(SHARE)
-        )
+        measures = dict.fromkeys(case for quantity, _, case in measured.rows if quantity.startswith(SHARE))
         names = {measure: load_measures()[measure].words for measure in measures}
     else:
         names = {case: THOUSANDS.sub(",", case) for case in study.named[CASE]}
     if key == "term":
-        names[AGREED] = "1 year"
+        del names[AGREED]  # the briefing itself gives the first year, from more runs
 
     def cell(quantity: str, violator: str, case: str) -> str:
         changed = key in ("parts", "variants") and case != AGREED
@@ -170,27 +173,28 @@ def annex_table(key: str, measured: Measurements) -> NumberTable:
     ]
     if key in ("parts", "variants"):
         texts.insert(0, largest_effects(measured, shown[0], names))
-    runs = f"Each row rests on {study.runs:,} simulated cease-fires for each kind of violator."
-    dash = " A dash: too few runs differ for an interval." if any("-" in row for row in rows) else ""
+    runs = f"Each row rests on {study.runs:,} runs for each incentive."
+    dash = (
+        " A dash means that the runs are too few for an interval." if any("-" in row for row in rows) else ""
+    )
     return NumberTable(key, words["title"], [*texts, runs + dash], heads, rows)
 
 
-def largest_effects(measured: Measurements, violator: str, names: Mapping[str, str]) -> str:
-    """Which change surely moves the chance that the cease-fire holds most, and which lowers the risk of war most."""
+def largest_effects(measured: Selection, violator: str, names: Mapping[str, str]) -> str:
+    """Return sentences on the change that moves survival most, and on the one that lowers the risk of war most."""
     holds, war = (
         {case: measured.get(f"{CHANGE}-{quantity}", violator, case) for case in names if case != AGREED}
         for quantity in (HOLDS, "war")
     )
     sure = [case for case, each in holds.items() if side(each, 0.0) in (ABOVE, BELOW)]
     lower = [case for case, each in war.items() if side(each, 0.0) == BELOW]
-    first = (
-        f"No change surely moves the chance that the cease-fire holds for a {violator} motivated violator."
-    )
+    incentive = measured.incentive(violator)
+    first = f"With the {incentive}, no change moves one-year survival beyond Monte Carlo error."
     if sure:
         most = max(sure, key=lambda case: abs(holds[case].value))
         effect = effect_on_holding(measured, violator, most)
-        first = f"Largest change for a {violator} motivated violator: {names[most]}. Then {effect}."
-    second = "None of the changes surely lowers the risk of direct war."
+        first = f"Largest change with the {incentive}: {names[most]}. Then {effect}."
+    second = "None of the changes clearly lowers the risk of direct war."
     if lower:
         least = min(lower, key=lambda case: war[case].value)
         by, effect = (

@@ -1,8 +1,7 @@
 """The text of a briefing: five questions that officials ask, answered from the numbers by the words of answers.toml.
 
-Intervals decide which sentence is used, so other numbers give another sentence. A number in a text is a mark with its
-name (`Measurements.mark`), which `analysis.documents.briefing.briefing_files` prints with its interval. Those are
-of the default parameters; the first sentences and the first table have best guesses, as ``ceasefire compare`` has.
+Intervals decide which sentence is used. A number in a text is a placeholder with its name (`Selection.mark`), which
+`analysis.documents.briefing.briefing_files` prints with its interval. All numbers come from one study's runs.
 """
 
 from __future__ import annotations
@@ -14,40 +13,35 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
-from analysis.documents.briefing.cases import AGREED, RELIABILITIES, changes_of, reliable
+from analysis.documents.briefing.assessment_file import Assessment
+from analysis.documents.briefing.cases import AGREED, PLAN, RELIABILITIES, changes_of, reliable
 from analysis.documents.briefing.measurements import (
+    ADDED,
+    BASELINES,
     CHANGE,
     GAINED,
+    PREVENTED,
     REACH,
     REACH_KEPT,
     SPARED,
-    Assessment,
-    Measurements,
+    Selection,
     scenario_of,
 )
-from analysis.documents.shown import (
-    LIKELY,
-    WAR,
-    Shown,
-    added_sentence,
-    instead,
-    of_100,
-    price_sentence,
-    whole_sentence,
-)
+from analysis.estimate_table import ATTACKS, WAR
 from analysis.estimates import Estimate
-from analysis.likely import ACTS, ADDED, ALONE, PLAN, STRONGLY, fixed_keys, ordered_draws, stored_gain
-from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEARLY, describe_ceasefires
+from analysis.estimators import FEWEST_RUNS, FEWEST_SETS, Row
+from analysis.quantities import HOLDS, KEPT, QUANTITIES, UNMEANT, YEARLY
+from analysis.study_answer import format_points
 from environment.compiled_scenario import RUSSIA
 from environment.formatting import listed
 from environment.framework_text import STATES, clauses
 from environment.frameworks import Tier
 from environment.parameters import level_names, load_measures, schema
 from experiments.design import OBSERVE_ONLY
-from experiments.engines import custom_parties
-from experiments.keys import LOSS, describe_violator
+from experiments.keys import LOSS
+from experiments.parameter_sets import BLOCK, fixed_keys, ordered_draws
 from experiments.scenario import UKRAINE_ACTS, Scenario, partner_tiers
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
@@ -56,10 +50,24 @@ ABOVE, BELOW, UNCLEAR, UNKNOWN = "above", "below", "unclear", "unknown"
 NONE, IMPOSSIBLE = "none", "impossible"
 """An event that no run had, and one that no run can have."""
 FIRE = "fire"
-LEVELS = {1: "harassing fire", 2: "shelling", 3: "a deep strike", 4: "an incursion", 5: "an expanded attack"}
+LEVELS = {1: "harassing fire", 2: "shelling", 3: "a deep strike", 4: "an incursion", 5: "a major attack"}
 BLANK = re.compile(r"\{([^{}]+)\}")
-CASES = {"alone": OBSERVE_ONLY, "half": "half", "few": reliable(RELIABILITIES[0]), "all": reliable(1.0)}
+CASES = {
+    "alone": OBSERVE_ONLY, "ukraine": UKRAINE_ACTS, "half": "half", "few": reliable(RELIABILITIES[0]),
+    "all": reliable(1.0),
+}  # fmt: skip
 """What may follow a quantity in a text, and the case that it stands for."""
+POSTERIOR_MEANS = {
+    **{
+        name + end: (name, case)
+        for end, case in (("", AGREED), ("-ukraine-acts", UKRAINE_ACTS), ("-alone", OBSERVE_ONLY))
+        for name in (HOLDS, ATTACKS, WAR)
+    },
+    **{name: (name, AGREED) for name in (KEPT, GAINED, ADDED, PREVENTED, SPARED)},
+    "own": (GAINED, UKRAINE_ACTS),
+    "prevented-ukraine-acts": (PREVENTED, UKRAINE_ACTS),
+}
+"""The keys of ``best_guesses`` in the JSON output, each with its quantity and case."""
 MOST_CHANGES = 2
 """Most changes that an answer names."""
 DECISIONS = {
@@ -70,6 +78,13 @@ DECISIONS = {
     "lead": "{lead} decides",
 }
 """Who decides that a tier acts."""
+
+
+class PosteriorMean(NamedTuple):
+    """A posterior mean with its 90% interval over parameter sets."""
+
+    value: float
+    likely: tuple[float, float]
 
 
 @dataclass(frozen=True)
@@ -120,6 +135,13 @@ def side(estimate: Estimate, mark: float) -> str:
     return ABOVE if estimate.low > mark else BELOW if estimate.high < mark else UNCLEAR
 
 
+def widest(row: Row) -> Estimate:
+    """Return an estimate whose interval covers both the Monte Carlo interval and the one over parameter sets."""
+    if math.isnan(row.p05) or math.isnan(row.low):
+        return row.monte_carlo
+    return Estimate(row.estimate, min(row.low, row.p05), max(row.high, row.p95), row.mc_error)
+
+
 def ruled_out(scenario: Scenario) -> set[str]:
     """Return which of exchanges of fire (`FIRE`) and direct war (`WAR`) no run of a scenario can have."""
     world = scenario.world
@@ -131,15 +153,15 @@ def ruled_out(scenario: Scenario) -> set[str]:
     return set() if risky and float(scenario.values["war.per_exchange"]) > 0 else {WAR}
 
 
-def effect_on_holding(measured: Measurements, violator: str, case: str) -> str:
-    """What a change does to the chance that the cease-fire holds, as a clause."""
-    quantity, what = f"{CHANGE}-{HOLDS}", "the chance that the cease-fire holds"
+def effect_on_holding(measured: Selection, violator: str, case: str) -> str:
+    """Return the effect of a change on one-year survival, as a clause."""
+    quantity, what = f"{CHANGE}-{HOLDS}", "one-year survival"
     where = side(measured.get(quantity, violator, case), 0.0)
     if where == UNKNOWN:
         return f"the effect on {what} cannot be estimated from these runs"
     verb = {ABOVE: "rises", BELOW: "falls"}.get(where)
     if verb is None:
-        return f"the effect on {what} lies within sampling error"
+        return f"the effect on {what} is within Monte Carlo error"
     return f"{what} {verb} by {measured.mark(quantity, violator, case)}"
 
 
@@ -151,85 +173,90 @@ class Briefing:
     measured
         Its numbers.
     assessment
-        Its best guesses, and which loopholes the framework leaves.
+        The loopholes that the framework leaves.
     """
 
-    def __init__(self, measured: Measurements, assessment: Assessment | None = None) -> None:
+    def __init__(self, measured: Selection, assessment: Assessment | None = None) -> None:
         self.measured, self.assessment = measured, assessment or Assessment()
         self.scenario = scenario_of(measured.study)
         self.framework = self.scenario.framework
         self.violators = measured.violators
         self.main = "marginally" if "marginally" in self.violators else self.violators[0]
         self.partners = partner_tiers(self.framework)
-        self.guesses = self.assessment.guesses
+        self.calibrated = not measured.study.fixed_parameters
+        self.subject = "the plan" if self.framework.name == PLAN else "this framework"
         self.ruled_out = ruled_out(self.scenario)
+
+    @property
+    def guesses(self) -> dict[str, PosteriorMean]:
+        """The posterior means of the headline, by the keys of `POSTERIOR_MEANS`; empty at fixed parameters."""
+        rows = {
+            key: self.measured.row(name, self.main, case) for key, (name, case) in POSTERIOR_MEANS.items()
+        }
+        means = {key: PosteriorMean(row.estimate, (row.p05, row.p95)) for key, row in rows.items()}
+        return means if self.calibrated else {}
 
     @cached_property
     def lead(self) -> list[str]:
-        """What partners add, what the framework achieves, what it risks and what that rests on."""
+        """What the framework achieves, what partners add, what it risks, and what that rests on."""
+        words, both = WORDS["lead"], self._is_known(HOLDS, UKRAINE_ACTS)
         if self.partners:
-            last = self.filled(WORDS["lead"]["rests"][self.needed_reliability()])
-        else:
-            last = f"What would change it: at the default parameters, {self.largest_changes(HOLDS)}"
-        *achieves, risks = self._best_guesses() if self.guesses else self._at_defaults()
-        if self.partners and WAR in self.ruled_out:
-            risks = WORDS["lead"]["no_risk"]
-        elif not self.partners and FIRE not in self.ruled_out:  # forces on the line, which no tier calls
-            risks = self.filled(WORDS["lead"]["risks"])
-        return [*achieves, risks, last]
-
-    def _at_defaults(self) -> list[str]:
-        """The first sentences from the stored runs, where there are no best guesses."""
-        words = WORDS["lead"]
-        texts = [words["without"]["achieves"], words["without"]["risks"]]
-        if self.partners:
-            texts = [words["holds"][side(self.measured.get(GAINED, self.main), 0.0)], words["risks"]]
-        return [*map(self.filled, texts)]
-
-    def _best_guesses(self) -> list[str]:
-        """The first sentences, in the words of ``ceasefire compare``."""
-        guesses, words = self.guesses, WORDS["lead"]["best"]
-        of = f" of 100 {describe_ceasefires(self.scenario.values)} last a year"
-        if self.partners:
-            subject = "the plan" if self.framework.name == PLAN else "this framework"
-            often = (
-                None
-                if LOSS in fixed_keys(self.scenario)
-                else stored_gain(scenario_of(self.measured.study, STRONGLY))
-            )
-            return [
-                words["added"]
-                + added_sentence(self.scenario, guesses, of, subject, "the partners' promises", often),
-                words["whole"] + whole_sentence(guesses, subject),
-                words["price"] + price_sentence(guesses),
-            ]
-        blanks = {
-            "both": instead(guesses[HOLDS], guesses[HOLDS + ALONE]),
-            "attacks": guesses["attacks"].cell("attacks"),
-            "gained": guesses[GAINED].more(of, LIKELY),
-            "holds": f"{of_100(guesses[HOLDS].value)}{of}{guesses[HOLDS].doubt(name=LIKELY)}",
-        }
+            first = [words["achieves"], words["added"]] if both else [words["achieves_one_baseline"]]
+            risks = words["no_risk" if WAR in self.ruled_out else "risks"]
+            return [*map(self.filled, (*first, risks, words["rests"][self.needed_reliability()]))]
+        first = words["without"]["watched" if self._is_baseline(OBSERVE_ONLY) else "achieves"]
+        risks = words["without"]["risks"] if FIRE in self.ruled_out else words["risks"]  # forces on the line
         return [
-            words[key].format(**blanks)
-            for key in ("alone" if guesses[GAINED].value else "watched", "unanswered")
+            self.filled(first),
+            self.filled(risks),
+            f"What would change it: {self.largest_changes(HOLDS)}",
         ]
+
+    def _is_baseline(self, case: str) -> bool:
+        """Return whether the framework is itself one of the two baselines."""
+        gain = self.measured.row(GAINED if case == OBSERVE_ONLY else ADDED, self.main)
+        return self.framework.name == case and gain.estimate == 0
+
+    @property
+    def basis_note(self) -> str:
+        """A sentence on the kind and the number of runs, and on what the brackets mean."""
+        study, words = self.measured.study, WORDS["sure"]
+        sets = min(math.ceil(study.runs / BLOCK), len(ordered_draws()))
+        kind = "fixed" if not self.calibrated else "sets" if study.runs // BLOCK >= FEWEST_SETS else "few"
+        size = f"{'precomputed, ' * self.measured.precomputed}{study.runs:,} runs each, seed {self.measured.seed}"
+        return str(words[kind].format(sets=sets, size=size, fewest=FEWEST_RUNS))
+
+    @property
+    def error_note(self) -> str:
+        """A sentence on the Monte Carlo errors of the first table. At fixed parameters its brackets show them."""
+        errors = [self.measured.row(HOLDS, self.main, case).mc_error for case in self.arms.values()]
+        known, added = [error for error in errors if error > 0], self.measured.row(ADDED, self.main).mc_error
+        if not self.calibrated or not known:
+            return ""
+        more = (
+            f" and {format_points(added, 1)} in the partners' contribution"
+            if self.partners and added > 0
+            else ""
+        )
+        return f"Monte Carlo standard error: up to {format_points(max(known), 1)} points in survival{more}."
 
     @property
     def sure(self) -> str:
-        """What the best guesses are over, and what is not varied in them."""
-        words, draws = WORDS["sure"], self.assessment.draws
-        if draws is None or not self.guesses:
-            return str(words["custom" if custom_parties(self.scenario.values) else "unknown"])
-        fixed = fixed_keys(self.scenario)
-        tempted = words["set" if LOSS in fixed else "open"].format(describe_violator(self.scenario.values))
-        texts = [
-            words["varied"].format(
-                draws=len(draws), keys=len(ordered_draws()[0]) - len(fixed), tempted=tempted
+        """How sure the numbers are: their intervals, what was varied, and what was assumed."""
+        words, fixed = WORDS["sure"], fixed_keys(self.scenario)
+        texts = ["How sure that is:", self.basis_note[0].lower() + self.basis_note[1:], self.error_note]
+        if self.calibrated:
+            incentive = words["set" if LOSS in fixed else "open"].format(self.measured.incentive(self.main))
+            texts.append(
+                words["varied"].format(keys=len(ordered_draws()[0]) - len(fixed), incentive=incentive)
             )
-        ]
-        if any(math.isnan(self.guesses[key].likely[0]) for key in (ADDED, GAINED, HOLDS, WAR)):
-            texts.append(words["noise"])
-        return " ".join([*texts, *([words["sharing"]] if self.partners else [])])
+        return " ".join(filter(None, [*texts, words["sharing"] if self.partners else ""]))
+
+    @property
+    def assumptions(self) -> str:
+        """A note on the good faith of the parties."""
+        faith = WORDS["sure"]["faith"].get(f"{float(self.scenario.values[UNMEANT]):g}")
+        return f"{faith or WORDS['sure']['faith']['other']} This is not a forecast."
 
     def needed_reliability(self) -> str:
         """What is known of the reliability that halves attacks: the key of its sentence."""
@@ -267,7 +294,7 @@ class Briefing:
     def _verdict(self, question: Mapping[str, Any]) -> str:
         """Return the sentences that answer a question, claiming no more than the runs show."""
         quantity, says = question["quantity"], question["says"]
-        estimate = self.measured.get(quantity, self.main)
+        estimate = widest(self.measured.row(quantity, self.main))
         if quantity in self.ruled_out:
             text = says[IMPOSSIBLE]
         elif "peaceful" in question and not self.armed_measures():
@@ -284,16 +311,16 @@ class Briefing:
         quantity = str(question["instead"])
         text = str(WORDS["instead"][quantity])
         others = [
-            f"for a {violator} motivated one {self.filled(text, violator)}"
+            f"with a {self.measured.incentive(violator)}, {self.filled(text, violator)}"
             for violator in self.violators
             if violator != self.main
         ]
         own = "acts to halt violations" if self.framework.tiers else "defends itself as before the cease-fire"
-        depends = f"{'; '.join(others)}." if others else "Only one kind was simulated."
+        depends = f"{'; '.join(others)}." if others else "Only one incentive was simulated."
         return AnsweredQuestion(
             question["key"],
             question["question"],
-            f"{question['without']} At the default parameters {self.filled(text)}.",
+            f"{question['without']} In the model, {self.filled(text)}.",
             [],
             depends[0].upper() + depends[1:],
             f"Ukraine {own}, and nobody else is bound to act.",
@@ -304,7 +331,10 @@ class Briefing:
     def filled(self, text: str, violator: str = "") -> str:
         """A text of answers.toml with its blanks filled."""
         main = violator or self.main
-        known = {"violator": main, "ceasefires": describe_ceasefires(self.scenario.values)}
+        known = {
+            "subject": self.subject,
+            "model": "the model" + " at fixed parameters" * (not self.calibrated),
+        }
 
         def fill(blank: re.Match[str]) -> str:
             name, _, more = blank[1].partition(":")
@@ -312,7 +342,7 @@ class Briefing:
                 return known[name]
             if name == "times":
                 return self.frequency(more)
-            return self.measured.mark(name, main, CASES.get(more, AGREED))
+            return self.measured.mark(name, main, CASES.get(more, AGREED), "=" * (more == "signed"))
 
         return BLANK.sub(fill, text)
 
@@ -327,39 +357,40 @@ class Briefing:
     def dependence(self, quantity: str, mark: float, words: Mapping[str, str]) -> str:
         """On which kind of violator a conclusion depends: types agree whose intervals lie on the same side."""
         if len(self.violators) == 1:
-            return f"Only a {self.main} motivated violator was simulated."
+            return f"Only the {self.measured.incentive(self.main)} was simulated."
         sides: dict[str, list[str]] = {}
         for violator in self.violators:
             where = (
                 IMPOSSIBLE
                 if quantity in self.ruled_out
-                else side(self.measured.get(quantity, violator), mark)
+                else side(widest(self.measured.row(quantity, violator)), mark)
             )
-            sides.setdefault(where, []).append(violator)
+            sides.setdefault(where, []).append(self.measured.incentive(violator).split()[0])
         if len(sides) == 1:
-            return f"The conclusion is the same for all kinds of violator: {words[next(iter(sides))]}."
-        parts = [
-            f"{words[each]} if Russia is {listed(types, 'or')} motivated" for each, types in sides.items()
-        ]
+            return f"The conclusion is the same for every incentive: {words[next(iter(sides))]}."
+        parts = [f"with a {listed(types, 'or')} incentive, {words[each]}" for each, types in sides.items()]
         start = (
-            "The conclusion depends on the violator"
+            "The conclusion depends on Russia's incentive"
             if {ABOVE, BELOW} <= sides.keys()
-            else "By kind of violator"
+            else "By incentive"
         )
         return f"{start}: {'; '.join(parts)}."
 
     def largest_changes(self, quantity: str) -> str:
         """The changes tried that surely move a quantity most, each with what it does to the cease-fire."""
-        tried, subject = changes_of(self.framework), QUANTITIES[quantity].words.format(year="a year")
+        tried = changes_of(self.framework)
+        subject = (
+            "one-year survival" if quantity == HOLDS else QUANTITIES[quantity].words.format(year="a year")
+        )
         moved = {case: self.measured.get(f"{CHANGE}-{quantity}", self.main, case) for case in tried}
         sure = [case for case, each in moved.items() if side(each, 0.0) in (ABOVE, BELOW)]
         if quantity not in self.ruled_out and all(side(each, 0.0) == UNKNOWN for each in moved.values()):
             return f"these runs are too few to tell whether any of the {len(tried)} changes tried moves {subject}."
         if not sure:
-            return f"none of the {len(tried)} changes tried moves {subject} beyond sampling error."
+            return f"none of the {len(tried)} changes tried moves {subject} beyond Monte Carlo error."
         largest = sorted(sure, key=lambda case: -abs(moved[case].value))[:MOST_CHANGES]
         these = "these have the largest effects" if len(largest) > 1 else "only this one has an effect"
-        texts = [f"of {len(tried)} changes tried, {these} beyond sampling error."]
+        texts = [f"of {len(tried)} changes tried, {these} beyond Monte Carlo error."]
         for case in largest:
             verb = "rises" if moved[case].value > 0 else "falls"
             by = self.measured.mark(f"{CHANGE}-{quantity}", self.main, case)
@@ -432,50 +463,42 @@ class Briefing:
 
     # -- the numbers in a table ----------------------------------------------------------------------
 
-    def best_table(self) -> NumberTable | None:
-        """Monitors alone, Ukraine acting alone and the framework, as best guesses; None without them."""
-        if not self.guesses:
-            return None
-        ends = {"monitors alone": ALONE, "Ukraine acts": ACTS}
-        name = self.framework.name
-        if name not in (OBSERVE_ONLY, UKRAINE_ACTS) or self.guesses[GAINED].value * self.guesses[ADDED].value:
-            ends["the plan" if name == PLAN else "this framework"] = ""
-        keys = {
-            HOLDS: "holds a year",
-            ADDED: "partners add",
-            "attacks": "attacks a year",
-            WAR: "direct war a year",
-        }
-        if not self.partners:
-            del keys[ADDED]
+    @cached_property
+    def arms(self) -> dict[str, str]:
+        """The rows of the first table, each with its case: the baselines that were run, then the framework."""
+        cases = {label: case for case, label in BASELINES.items() if self._is_known(HOLDS, case)}
+        return cases if any(map(self._is_baseline, BASELINES)) else cases | {self.subject: AGREED}
+
+    def best_table(self) -> NumberTable:
+        """Return the first table: monitoring only, Ukraine alone and the framework."""
+        heads = dict(WORDS["first_table"])
+        if not self.partners or not self._is_known(ADDED):
+            del heads[ADDED]
         rows = [
-            [label, *(self.guesses.get(key + end, Shown()).cell(key) for key in keys)]
-            for label, end in ends.items()
+            [label, *(self._cell(name, self.main, case) for name in heads)]
+            for label, case in self.arms.items()
         ]
-        return NumberTable(
-            "best", "Who earns the gain", [], ["best guess (likely range)", *keys.values()], rows
-        )
+        return NumberTable("best", "Survival and risk", [], ["", *heads.values()], rows)
+
+    def _cell(self, quantity: str, violator: str, case: str) -> str:
+        row = self.measured.row(quantity, violator, case)
+        if not row.is_known or (quantity == WAR and case != AGREED and row.estimate == 0):
+            return "-"
+        if quantity in self.ruled_out and case == AGREED:
+            return "0"  # exactly, so without an interval
+        return self.measured.mark(quantity, violator, case, "+" if quantity == ADDED else "=")
 
     def table(self) -> NumberTable:
         """What is measured, a row a quantity and a column a type of violator; unknown quantities are left out."""
         rows = []
         for name in YEARLY:
-            head = QUANTITIES[name].head.format(year="a year")
-            for case, text in ((AGREED, head), (OBSERVE_ONLY, f"{head}, monitors alone")):
-                cells = [
-                    "-"
-                    if math.isnan(self.measured.get(name, violator, case).value)
-                    else self.measured.mark(name, violator, case, "=")
-                    for violator in self.violators
-                ]
-                if name in self.ruled_out and self.partners and case == AGREED:
-                    cells = ["0"] * len(cells)  # exactly, so without an interval
-                if {*cells} != {"-"} and (
-                    case == AGREED or self.framework.tiers
-                ):  # else it is its own control
+            head = WORDS["first_table"].get(name, QUANTITIES[name].head).replace("\n", " ")
+            for case, text in ((AGREED, head), (OBSERVE_ONLY, f"{head}, monitoring only")):
+                cells = [self._cell(name, violator, case) for violator in self.violators]
+                if {*cells} != {"-"} and (case == AGREED or self.framework.tiers):
                     rows.append([text, *cells])
-        heads = ["an attack tempts Russia", *self.violators]
-        return NumberTable("types", "At the default parameters", [], heads, rows)
+        heads = ["", *map(self.measured.incentive, self.violators)]
+        return NumberTable("types", "By Russia's incentive to attack", [], heads, rows)
 
 
 def _measures(tier: Tier) -> list[str]:

@@ -38,8 +38,9 @@
 #show title: it => block(below: 0.5em, text(size: 17pt, weight: "bold", briefing.title))
 #title()
 #block(below: 0.9em, text(size: 11pt, fill: luma(60), briefing.summary))
+#if briefing.precomputed != "" { par(text(fill: luma(80), briefing.precomputed)) }
 #for body in briefing.lead { list.item(body) }
-#if briefing.best != none { numbers(briefing.best) }
+#numbers(briefing.best)
 #heading(level: 1, briefing.types.title)
 #text(size: 8.5pt, fill: luma(80), briefing.reading)
 #numbers(briefing.types)
@@ -56,12 +57,12 @@
     par(strong(answer.answer))
     if answer.facts.len() > 0 { par(answer.facts.join(" ")) }
   })
-  pairs((("Holds if", answer.condition), ("Violators", answer.depends), ("What would change it", answer.change)))
+  pairs((("Assumes that", answer.condition), ("Russia's incentive", answer.depends), ("What would change it", answer.change)))
 }
 #if briefing.loopholes.len() > 0 {
   block(above: 1.2em, breakable: false, {
     heading(level: 1, "Which loopholes are left?")
-    par[A violator who knows every rule and makes the most of them uses these:]
+    par(briefing.solved)
     for body in briefing.loopholes { list.item(body) }
   })
 }

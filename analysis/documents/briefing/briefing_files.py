@@ -12,18 +12,20 @@ from typing import Any
 
 import numpy as np
 from markupsafe import Markup
+from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from analysis.documents.briefing.annexes import annex_table
 from analysis.documents.briefing.answers import WORDS, Briefing, NumberTable
+from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import RELIABLE, reliable
 from analysis.documents.briefing.measurements import (
     FILE,
     HALF_WORDS,
+    POSTERIOR,
     REACH,
     SPARED,
-    Assessment,
-    Measurements,
+    Selection,
     brief_csv,
     measured,
     replays_of,
@@ -34,7 +36,8 @@ from analysis.documents.report.report_files import place_report
 from analysis.estimates import CONFIDENCE
 from analysis.figures.frame import GREY, VIOLATOR_LINES, house_style, label_ends, rendered
 from analysis.results_folder import ResultsFolder, open_unchecked
-from environment.formatting import between
+from analysis.study_answer import format_percent
+from environment.formatting import between, fixed
 from experiments.folder import ASSESSMENT
 from experiments.identity import SEMANTICS
 from experiments.store import REPORT
@@ -42,7 +45,7 @@ from experiments.store import REPORT
 HTML, PDF = "brief.html", "brief.pdf"
 HERE = Path(__file__).parent
 MARK = re.compile(r"\[\[(\S+?)(?: ([+=]))?\]\]")
-"""A number in a text, as `Measurements.mark` writes it."""
+"""A number in a text, as `Selection.mark` writes it."""
 
 
 @dataclass(frozen=True)
@@ -81,12 +84,12 @@ def write_briefing(folder: Path, annexes: Mapping[str, Path]) -> BriefingFiles:
         place_report(annex, _number_files(measurements.numbers))
         tables.append(annex_table(key, measurements))
         numbers |= measurements.numbers
-    files = briefing_files(briefing, tables, numbers)
+    files = briefing_files(briefing, tables, numbers, model=stored.provenance.get("semantics", SEMANTICS))
     place_report(stored, files)
     return BriefingFiles(folder / REPORT, briefing, tables, numbers, files)
 
 
-def _measured(stored: ResultsFolder) -> Measurements:
+def _measured(stored: ResultsFolder) -> Selection:
     return replace(measured(stored), replays=replays_of(stored))
 
 
@@ -95,7 +98,10 @@ def _number_files(numbers: Mapping[str, Number]) -> dict[str, bytes]:
 
 
 def briefing_files(
-    briefing: Briefing, annexes: Sequence[NumberTable] = (), numbers: Mapping[str, Number] | None = None
+    briefing: Briefing,
+    annexes: Sequence[NumberTable] = (),
+    numbers: Mapping[str, Number] | None = None,
+    model: int = SEMANTICS,
 ) -> dict[str, bytes]:
     """Every file by name; without the PDF where Typst is not installed.
 
@@ -103,14 +109,16 @@ def briefing_files(
     ----------
     numbers
         Those of the briefing and its annexes; of the briefing alone by default.
+    model
+        The model version that made the runs.
     """
     own = briefing.measured.numbers
     numbers = own if numbers is None else numbers
-    files = {HTML: page(briefing, annexes, numbers).encode(), **_number_files(own)}
+    files = {HTML: page(briefing, annexes, numbers, model=model).encode(), **_number_files(own)}
     if has_typst():
         figures = drawings(briefing)
         about = {each.name: {"title": each.title, "alt": each.alt} for each in figures}
-        texts = with_numbers(content(briefing, annexes), numbers) | {"figures": about}
+        texts = with_numbers(content(briefing, annexes, model), numbers) | {"figures": about}
         files[PDF] = pdf_document(HERE / "brief.typ", texts, figures)
     return files
 
@@ -120,6 +128,7 @@ def page(
     annexes: Sequence[NumberTable] = (),
     numbers: Mapping[str, Number] | None = None,
     command: str = "",
+    model: int = SEMANTICS,
 ) -> str:
     """The text of brief.html.
 
@@ -129,34 +138,43 @@ def page(
         Stores the runs behind it; empty where they are stored.
     """
     filters = {"numbers": partial(_html, numbers=numbers or briefing.measured.numbers)}
-    texts = content(briefing, annexes)
+    texts = content(briefing, annexes, model)
     figures = {each.name: each for each in drawings(briefing)}
     return html_page(HERE / "brief.html.j2", filters, **texts, figures=figures, command=command)
 
 
-def content(briefing: Briefing, annexes: Sequence[NumberTable] = ()) -> dict[str, Any]:
-    """What both templates are filled with, numbers still as marks."""
-    words, study = WORDS["page"], briefing.measured.study
+def content(
+    briefing: Briefing, annexes: Sequence[NumberTable] = (), model: int = SEMANTICS
+) -> dict[str, Any]:
+    """Return the texts and tables of both templates, with placeholders for the numbers."""
+    words, selection = WORDS["page"], briefing.measured
     blanks = {
-        "runs": study.runs,
-        "model": SEMANTICS,
-        "seed": briefing.measured.seed,
+        "runs": selection.study.runs,
+        "model": model,
+        "seed": selection.seed,
         "confidence": CONFIDENCE,
+        "incentive": selection.incentive(briefing.main),
     }
-    kinds = "several" if len(briefing.violators) > 1 else "single"
-    reading, best = " ".join(words[key] for key in ("defaults", kinds, "reading")), briefing.best_table()
+    reading = " ".join(
+        words[key] for key in ("several" if len(briefing.violators) > 1 else "single", "reading")
+    )
+    first, *notes = words["notes"]
+    notes = [first, words["calibrated" if briefing.calibrated else "fixed"], *notes]
+    best = briefing.best_table()
     return {
         "title": briefing.framework.title,
         "summary": briefing.framework.summary,
-        "lead": [*briefing.lead, briefing.sure],
-        "best": asdict(best) if best else None,
+        "precomputed": words["precomputed"].format(**blanks) if selection.precomputed else "",
+        "lead": [*briefing.lead, f"{briefing.sure} {briefing.assumptions}"],
+        "best": asdict(best) | {"heads": [head.replace("\n", " ") for head in best.heads]},
+        "solved": words["loopholes"],
         "types": asdict(briefing.table()),
         "loopholes": list(briefing.assessment.loopholes or ()),
         "answers": [asdict(answer) for answer in briefing.answers],
         "parts": [asdict(table) for table in annexes],
-        "reading": reading.format(main=briefing.main, **blanks),
+        "reading": reading.format(**blanks),
         "curve": words["curve"],
-        "notes": [note.format(**blanks) for note in words["notes"]],
+        "notes": [note.format(**blanks) for note in notes],
     }
 
 
@@ -186,17 +204,24 @@ def _printed(mark: re.Match[str], numbers: Mapping[str, Number]) -> str:
     number = numbers.get(name)
     if number is None:
         return "an unknown number"
-    interval = number.interval
-    if form is None and number.value < 0:
-        interval = between(-number.high, -number.low, number.digits)
-    text = number.text if form else number.text.removeprefix("-")
-    if form == "+":  # its column says the unit
-        return f"{'+' if number.value > 0 else ''}{text} {_joined(interval)}"
-    if form is None and number.value != 0 and not text.strip("0."):
-        text = f"less than {10**-number.digits:.{number.digits}f}"
-    percent = number.unit == "%"
-    parts = (text + "%" * percent, _joined(interval) if form else interval, "" if percent else number.unit)
-    return " ".join(filter(None, parts))
+    turned = form is None and number.value < 0
+    value, low, high = (
+        (-number.value, -number.high, -number.low) if turned else (number.value, number.low, number.high)
+    )
+    digits, percent = number.digits, number.unit == "%"
+    interval = between(low, high, digits)
+    if name.split(".")[1].startswith(POSTERIOR):
+        interval = "" if low == high else f"({fixed(low, digits)} to {fixed(high, digits)})"
+    text = format_percent(value / 100, digits) if percent else fixed(value, digits)
+    if form == "+":  # its column gives the unit
+        return f"{'+' * (value > 0)}{fixed(value, digits)} {_joined(interval)}".rstrip()
+    if form is None and value != 0 and not text.strip("0."):
+        text = f"<{10**-digits:.{digits}f}"
+    if form is None:
+        text = text.replace("<", "less than ").replace(">", "more than ")
+    return " ".join(
+        filter(None, (text, "" if percent else number.unit, _joined(interval) if form else interval))
+    )
 
 
 def _joined(interval: str) -> str:
@@ -208,46 +233,47 @@ def _joined(interval: str) -> str:
 
 
 def drawings(briefing: Briefing) -> list[Drawing]:
-    """The attacks that a framework prevents, by how reliable partners are; nothing where it calls none."""
-    measured, main = briefing.measured, briefing.main
-    if not any((SPARED, violator, reliable(1.0)) in measured.estimates for violator in briefing.violators):
+    """Draw the attacks prevented against the partners' reliability; nothing if the framework binds no partner."""
+    if not any(
+        (SPARED, violator, reliable(1.0)) in briefing.measured.rows for violator in briefing.violators
+    ):
         return []
     with house_style():
         figure = Figure(figsize=(6.6, 1.9), layout="constrained")
-        axes = figure.subplots()
-        seen, ends, lowest = [], [], 0.0
-        for violator in briefing.violators:
-            estimates = {value: measured.get(SPARED, violator, case) for case, value in RELIABLE.items()}
-            points = [
-                (value, each.value, each.low, each.high)
-                for value, each in estimates.items()
-                if not math.isnan(each.value)
-            ]
-            if not points:
-                continue
-            colour, line, marker = VIOLATOR_LINES[violator]
-            x, middle, low, high = 100 * np.array(points).T
-            axes.fill_between(x, low, high, color=colour, alpha=0.15, lw=0)
-            axes.plot(x, middle, color=colour, marker=marker, ls=line, ms=3.5, lw=1.3, clip_on=False)
-            ends.append((x[-1], middle[-1], f"{violator} tempted", colour))
-            lowest = min(lowest, 10 * math.floor(middle.min() / 10))
-            seen.append(
-                f"{violator} tempted: from {middle[0]:.0f}% at {x[0]:.0f} to {middle[-1]:.0f}% at {x[-1]:.0f}"
-            )
-        axes.axhline(50, color=GREY, lw=0.8, ls=":")
-        axes.annotate(
-            "half", (100, 50), (-2, -9), textcoords="offset points", color=GREY, fontsize=7, ha="right"
-        )
-        axes.set_ylim(lowest, 100)
-        axes.set_xlim(0, 100)
-        axes.set_xlabel("reliability of partners (%)")
-        axes.set_ylabel("attacks prevented (%)")
-        title = _finding(
-            measured.get(REACH, main, HALF_WORDS).value, measured.get(SPARED, main, reliable(1.0)).value
-        )
-        axes.set_title(title)
-        label_ends(axes, ends, 0.09)
-        return [Drawing("reliability", "", rendered(figure, "reliability", title, "; ".join(seen), ("svg",)))]
+        title, description = plot_reliability(briefing, figure.subplots())
+        return [Drawing("reliability", "", rendered(figure, "reliability", title, description, ("svg",)))]
+
+
+def plot_reliability(briefing: Briefing, axes: Axes) -> tuple[str, str]:
+    """Plot the attacks prevented against the partners' reliability, and return the title and a description."""
+    selection, main = briefing.measured, briefing.main
+    seen, ends, lowest = [], [], 0.0
+    for violator in briefing.violators:
+        rows = {value: selection.row(SPARED, violator, case) for case, value in RELIABLE.items()}
+        points = [(value, row.estimate, row.low, row.high) for value, row in rows.items() if row.is_known]
+        if not points:
+            continue
+        (colour, line, marker), label = VIOLATOR_LINES[violator], selection.incentive(violator)
+        x, middle, low, high = 100 * np.array(points).T
+        axes.fill_between(x, low, high, color=colour, alpha=0.15, lw=0)
+        axes.plot(x, middle, color=colour, marker=marker, ls=line, ms=3.5, lw=1.3, clip_on=False)
+        ends.append((x[-1], middle[-1], label, colour))
+        lowest = min(lowest, 10 * math.floor(middle.min() / 10))
+        seen.append(f"{label}: from {middle[0]:.0f}% at {x[0]:.0f} to {middle[-1]:.0f}% at {x[-1]:.0f}")
+    axes.axhline(50, color=GREY, lw=0.8, ls=":")
+    axes.annotate("half", (100, 50), (-2, -9), textcoords="offset points", color=GREY, fontsize=7, ha="right")
+    axes.set(
+        xlim=(0, 100),
+        ylim=(lowest, 100),
+        xlabel="reliability of partners (%)",
+        ylabel="attacks prevented (%)",
+    )
+    title = _finding(
+        selection.get(REACH, main, HALF_WORDS).value, selection.get(SPARED, main, reliable(1.0)).value
+    )
+    axes.set_title(title)
+    label_ends(axes, ends, 0.09)
+    return title, "; ".join(seen)
 
 
 def _finding(half: float, most: float) -> str:

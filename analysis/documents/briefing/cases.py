@@ -12,7 +12,7 @@ from typing import Any
 
 import numpy as np
 
-from analysis.estimates import NOTHING, Estimate, Floats, Paired, t_estimate
+from analysis.estimates import NOTHING, Blocks, Estimate, Floats, Paired, t_estimate
 from environment import frameworks
 from environment.errors import BadInput
 from environment.frameworks import Framework
@@ -25,7 +25,7 @@ AGREED = "as agreed"
 PLAN = "multi-tier"
 RELIABILITIES = (0.05, 0.15, 0.3, 0.45, 0.6, 0.8, 1.0)
 FURTHER = ("hardly", "strongly")
-"""Types of violator beside the scenario's own, which is marginally motivated."""
+"""Types of violator beside the scenario's own, whose incentive to attack is calibrated."""
 HORIZON = "scenario.days"
 ONLY_RESPONDERS = ("measures", "us", "war", "beliefs.credibility")
 """Settings that cannot reach a cease-fire in which nobody responds, so that cases share their observe-only."""
@@ -78,17 +78,19 @@ def measures_of(framework: Framework) -> list[str]:
     return list(dict.fromkeys(name for tier in framework.tiers for name in tier.measures.Russia.value))
 
 
-def brief_study(framework: str, settings: Mapping[str, Any], runs: int, seed: int) -> Study:
-    """The study behind a briefing.
+def brief_study(
+    framework: str, settings: Mapping[str, Any], runs: int, seed: int, fixed_parameters: bool = False
+) -> Study:
+    """Return the study behind a briefing. Its first case has the runs and the baselines of ``ceasefire compare``.
 
     Parameters
     ----------
     framework
-        A shipped name or a TOML file.
+        A built-in name or a TOML file.
     settings
         By dotted key; they apply in every case that does not change them.
 
-    Errors
+    Raises
     ------
     BadInput
         For a framework or a setting that cannot be used.
@@ -101,7 +103,7 @@ def brief_study(framework: str, settings: Mapping[str, Any], runs: int, seed: in
     if partner_tiers(law):
         cases |= {case: {"reliability": value} for case, value in RELIABLE.items()}
     cases |= {name: dict(change.settings) for name, change in changes_of(law).items()}
-    return study_of("", law.title, framework, cases, settings, runs, seed)
+    return study_of("", law.title, framework, cases, settings, runs, seed, FURTHER, fixed_parameters)
 
 
 def study_of(
@@ -113,6 +115,7 @@ def study_of(
     runs: int,
     seed: int,
     violators: Sequence[str] = FURTHER,
+    fixed_parameters: bool = False,
 ) -> Study:
     """A study of named cases of a framework, ``brief-FRAMEWORK`` or ``brief-FRAMEWORK-PART``.
 
@@ -132,6 +135,9 @@ def study_of(
         "framework": framework,
         "runs": runs,
         "seed": seed,
+        "fixed_parameters": fixed_parameters,
+        # As in `compare`, a framework without tiers is compared with the plan's monitoring.
+        "comparison": "same-monitoring" if frameworks.load(framework).tiers else "shared",
         "violators": list(violators),
         "framework_settings": [*FRAMEWORK_SETTINGS, *ONLY_RESPONDERS],
         "settings": {key: value for key, value in settings.items() if key not in moved},
@@ -194,8 +200,10 @@ def coalitions(names: Sequence[str], fields: Sequence[str]) -> Cases:
     return cases
 
 
-def shapley(outcomes: Mapping[str, Floats], measures: int, relative: bool) -> Iterator[Estimate]:
-    """The Shapley value of every measure, in order.
+def shapley(
+    outcomes: Mapping[str, Floats], measures: int, relative: bool, blocks: Blocks = None
+) -> Iterator[Estimate]:
+    """Yield the Shapley value of every measure, in order.
 
     Parameters
     ----------
@@ -203,8 +211,10 @@ def shapley(outcomes: Mapping[str, Floats], measures: int, relative: bool) -> It
         By case: (n,) of the same replications.
     relative
         Whether values are falls relative to the mean without any measure, or plain rises.
+    blocks
+        (n,): the block of each replication, by which errors are clustered; None at fixed parameters.
     """
-    none = Paired.mean(outcomes[coalition((), measures)])
+    none = Paired.mean(outcomes[coalition((), measures)]).by_block(blocks)
     steps: dict[int, list[Floats]] = {place: [] for place in range(measures)}
     for order in orders(measures):
         for size, place in enumerate(order):
@@ -212,7 +222,8 @@ def shapley(outcomes: Mapping[str, Floats], measures: int, relative: bool) -> It
             steps[place].append(after - before)
     for place in range(measures):
         added = np.array(steps[place])
-        share, pairs = Paired.mean(added.mean(axis=0)), added.mean(axis=1).reshape(PAIRS, 2).mean(axis=1)
+        share = Paired.mean(added.mean(axis=0)).by_block(blocks)
+        pairs = added.mean(axis=1).reshape(PAIRS, 2).mean(axis=1)
         if not relative:
             yield _with_interval(share, pairs)
         else:
@@ -222,6 +233,8 @@ def shapley(outcomes: Mapping[str, Floats], measures: int, relative: bool) -> It
 def _with_interval(share: Paired, pairs: Floats) -> Estimate:
     """Both errors added up, with the degrees of freedom of Welch and Satterthwaite."""
     value = float(share.value)
+    if share.too_few_blocks:
+        return Estimate(value, math.nan, math.nan, math.nan)
     parts = [(float(np.var(each, ddof=1)) / len(each), len(each) - 1) for each in (share.influence, pairs)]
     variance = sum(part for part, _ in parts)
     if not variance > 0:

@@ -1,16 +1,19 @@
-"""The numbers of a briefing: those of its runs, its best guesses, and the loopholes that are left."""
+"""Select the numbers of a briefing from the results of its study.
+
+Each case is a design point, and each type of violator has its own table in `Results.tables`. Levels and differences
+from the baselines are rows of these tables. The reliability that halves attacks, simultaneous intervals of changes and
+Shapley values are computed from the same arms, with errors clustered by block.
+"""
 
 from __future__ import annotations
 
-import json
 import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Self
 
-import numpy as np
 import pandas as pd
 
 from analysis.documents.briefing.cases import (
@@ -26,30 +29,30 @@ from analysis.documents.briefing.cases import (
 )
 from analysis.documents.numbers import Number, Selector, name_of, number, registry
 from analysis.documents.report.report_data import K, replay_commands
-from analysis.documents.shown import Shown, shown_draws
 from analysis.documents.tables import csv_text
-from analysis.effects.reach import ATTACKS, REACHED, ResponseCurve, find_target_value, response_curve
-from analysis.effects.study_tables import own_violator, typed_arms
-from analysis.estimates import FEW, NOTHING, Estimate
-from analysis.likely import ADDED, DRAWS, PosteriorDraws, Simulator, stored_gain
+from analysis.effects.reach import ATTACKS, REACHED, find_target_value, response_curve
+from analysis.effects.study_tables import own_violator
+from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
+from analysis.estimates import Estimate
+from analysis.estimators import Row, level
 from analysis.quantities import (
     HOLDS,
     QUANTITIES,
     QUANTITY_COLUMNS,
     TERM,
-    YEAR,
     YEARLY,
     Arm,
     compensated,
-    estimate,
     estimate_change,
     war_risk,
 )
-from environment.errors import BadInput
+from analysis.results import Results
+from environment.frameworks import Framework
+from environment.package_names import former_names
 from experiments.design import OBSERVE_ONLY
-from experiments.engines import custom_parties
-from experiments.keys import VIOLATORS
-from experiments.scenario import Scenario, partner_tiers, resolve
+from experiments.keys import LOSS, VIOLATORS
+from experiments.parameter_sets import fixed_keys
+from experiments.scenario import UKRAINE_ACTS, Scenario, partner_tiers, resolve
 from experiments.store import load
 from experiments.study import DEFAULT_SEED, Study
 
@@ -58,230 +61,274 @@ if TYPE_CHECKING:
 
 
 FILE = "tables/brief.csv"
-"""Where the numbers stand in the folder of a briefing."""
-CHANGE, GAINED, SPARED, REACH, SHARE = "change", "gained", "spared", "reach", "share"
-"""Quantities beside those of `analysis.quantities`, or what their names begin with."""
+"""The table of numbers in the report folder of a briefing."""
+CHANGE, GAINED, ADDED, PREVENTED, SPARED = "change", "gained", "added", "prevented", "spared"
+REACH, SHARE = "reach", "share"
 REACH_KEPT = f"{REACH}-kept"
+POSTERIOR = "posterior-"
+"""Prefix of the numbers whose interval is the 90% interval over parameter sets. Others have the Monte Carlo one."""
 HALF, HALF_WORDS = 0.5, "half"
-WITHOUT_RESPONSE = ("holds", "attacks", "confirmed")
-"""Quantities that mean something where nobody is bound to respond."""
+BASELINES = {OBSERVE_ONLY: MONITORING_ONLY, UKRAINE_ACTS: UKRAINE_ALONE}
+"""The arm of each baseline, by the name that takes the place of a case in its numbers."""
+OF_BASELINES = (HOLDS, ATTACKS, WAR, "confirmed")
+OF_CALLS = ("comes", "calls")
+"""Quantities that depend on which tiers call partners."""
+GAINS = {
+    (GAINED, AGREED): (HOLDS, MONITORING_ONLY, OWN),
+    (ADDED, AGREED): (HOLDS, UKRAINE_ALONE, OWN),
+    (GAINED, UKRAINE_ACTS): (HOLDS, MONITORING_ONLY, UKRAINE_ALONE),
+    (PREVENTED, AGREED): (PREVENTED, MONITORING_ONLY, OWN),
+    (PREVENTED, UKRAINE_ACTS): (PREVENTED, MONITORING_ONLY, UKRAINE_ALONE),
+    (SPARED, AGREED): (SPARED, MONITORING_ONLY, OWN),
+}
+"""The quantity, baseline and arm in the table of estimates of each comparison with a baseline."""
 KEYS = ("quantity", "violator", "case", "setting")
-"""Columns of brief.csv that say what a number is: `setting` names what it is the effect of."""
+"""Columns of brief.csv that identify a number; `setting` names what it is the effect of."""
 MEANINGS = {
-    REACH: "Reliability from which on expanded attacks a year fall by half, in per cent",
+    REACH: "Reliability at which major attacks per year fall by half, in per cent",
     REACH_KEPT: "Share of their commitments that partners keep at that reliability, in per cent",
-    SPARED: "Expanded attacks a year that the framework prevents, {case}",
-    GAINED: "Chance that the cease-fire holds, framework less observe-only",
+    SPARED: "Share of major attacks that are prevented, compared with monitoring only, {case}",
+    PREVENTED: "Share of violence that is prevented, compared with monitoring only, {case}",
+    GAINED: "Gain in one-year survival over monitoring only, {case}",
+    ADDED: "Partners' contribution: gain in one-year survival over Ukraine alone",
     f"{SHARE}-violence": "Shapley value of {case} in the fall in violence, share of that without any measure",
     f"{SHARE}-war": "Shapley value of {case} in the risk of direct war",
 }
-"""What a number is, for readers who see it without the briefing; other quantities have words of their own."""
+"""Descriptions of the quantities that `analysis.quantities` does not list."""
+INCENTIVES = {"hardly": "low", "marginally": "medium", "strongly": "high"}
+SMALL = 0.015
+"""Gains in survival below this size are printed with a decimal."""
 
-type Estimates = dict[tuple[str, str, str], Estimate]
-"""By quantity, type of violator and case."""
+type Key = tuple[str, str, str]
+"""Quantity, type of violator and case."""
+type Selected = Iterator[tuple[str, str, Row]]
+"""Quantity, case and row."""
 
 
 @dataclass(frozen=True)
-class Measurements:
-    """The estimates that the text of a briefing or an annex rests on.
+class Selection:
+    """The rows of a study's estimates that a briefing or an annex cites.
 
     Parameters
     ----------
-    study
-        Whose cases were simulated; its name begins those of the numbers.
-    estimates
+    study : Study
+        The study of the cases. Its name begins the name of every number.
+    rows : mapping
         By quantity, type of violator and case.
-    replays
-        By type of violator and case: the command that replays one run; empty where runs are not stored.
+    replays : mapping, optional
+        The command that replays one run, by type of violator and case. Empty if the runs are not stored.
+    precomputed : bool, default False
+        Whether the rows were read from the package.
     """
 
     study: Study
-    estimates: Estimates
+    rows: Mapping[Key, Row]
     replays: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    precomputed: bool = False
+
+    @classmethod
+    def from_results(cls, results: Results) -> Self:
+        """Select the rows from results whose runs have the columns `QUANTITY_COLUMNS`."""
+        study, framework = results.study, scenario_of(results.study).framework
+        rows = {
+            (quantity, violator, case): row
+            for violator in VIOLATORS
+            if violator in results.tables
+            for quantity, case, row in _select(study, framework, results.tables[violator])
+        }
+        return cls(study, rows)
 
     @property
     def violators(self) -> list[str]:
         """The types of violator, in order."""
-        return list(dict.fromkeys(violator for _, violator, _ in self.estimates))
+        return list(dict.fromkeys(violator for _, violator, _ in self.rows))
 
     @property
     def seed(self) -> int:
         """The seed of the runs."""
         return DEFAULT_SEED if self.study.seed is None else self.study.seed
 
+    @property
+    def estimates(self) -> dict[Key, Estimate]:
+        """Every row as an estimate with its Monte Carlo interval."""
+        return {key: row.monte_carlo for key, row in self.rows.items()}
+
+    def row(self, quantity: str, violator: str, case: str = AGREED) -> Row:
+        """Return a row; all NaN if the runs do not give it."""
+        return self.rows.get((quantity, violator, case), Row())
+
     def get(self, quantity: str, violator: str, case: str = AGREED) -> Estimate:
-        """An estimate; nan where there is none."""
-        return self.estimates.get((quantity, violator, case), NOTHING)
+        """Return an estimate with its Monte Carlo interval."""
+        return self.row(quantity, violator, case).monte_carlo
+
+    def incentive(self, violator: str) -> str:
+        """Return a type of violator in words, such as "high incentive"."""
+        drawn = self._draws_incentive and violator == own_violator(self.study.loss())
+        return f"{'calibrated' if drawn else INCENTIVES[violator]} incentive"
+
+    @cached_property
+    def _draws_incentive(self) -> bool:
+        return not self.study.fixed_parameters and LOSS not in fixed_keys(scenario_of(self.study))
 
     def mark(self, quantity: str, violator: str, case: str = AGREED, form: str = "") -> str:
-        """A number as it stands in a text until the text is printed.
+        """Return the placeholder of a number in a text. It has the 90% interval if the row has one.
 
         Parameters
         ----------
         form
-            ``=`` in a table, ``+`` in a table of changes, which show their sign.
+            ``=`` in a table, or ``+`` in a table of changes, which show their sign.
         """
-        name = name_of(self.study.name, quantity, violator, case)
+        prefix = "" if math.isnan(self.row(quantity, violator, case).p05) else POSTERIOR
+        name = name_of(self.study.name, prefix + quantity, violator, case)
         return f"[[{name} {form}]]" if form else f"[[{name}]]"
 
     @cached_property
     def numbers(self) -> dict[str, Number]:
-        """The known estimates as numbers by name."""
-        known = ((key, each) for key, each in self.estimates.items() if not math.isnan(each.value))
-        return registry(self._number(*key, each) for key, each in known)
+        """The known rows as numbers by name."""
+        known = [(key, row) for key, row in self.rows.items() if row.is_known]
+        return registry(
+            [self._number(*key, row) for key, row in known]
+            + [self._number(*key, row, POSTERIOR) for key, row in known if not math.isnan(row.p05)]
+        )
 
-    def _number(self, quantity: str, violator: str, case: str, each: Estimate) -> Number:
-        kind = quantity.removeprefix(f"{CHANGE}-")
-        measured = QUANTITIES.get(HOLDS if kind == GAINED else kind)
+    def _number(self, quantity: str, violator: str, case: str, row: Row, prefix: str = "") -> Number:
+        measured = QUANTITIES.get(quantity.removeprefix(f"{CHANGE}-"))
         percent = measured is None or measured.percent
-        digits = 0 if measured is None else measured.digits
-        digits = 2 if quantity == f"{SHARE}-war" else digits
-        digits = max(1, digits) if quantity.startswith((CHANGE, SHARE)) else digits
-        value, low, high = (end * (100 if percent else 1) for end in (each.value, each.low, each.high))
-        unit = "percentage points" if quantity.startswith((CHANGE, GAINED)) else "%"
+        ends = (row.estimate, row.p05, row.p95) if prefix else (row.estimate, row.low, row.high)
+        value, low, high = (end * (100 if percent else 1) for end in ends)
+        unit = "percentage points" if quantity.startswith((CHANGE, GAINED, ADDED)) else "%"
         column = "setting" if quantity.startswith((CHANGE, REACH, SHARE)) else "case"
-        row = (("quantity", quantity), ("violator", violator), (column, case))
+        place = (("quantity", prefix + quantity), ("violator", violator), (column, case))
+        what = f"{_meaning(quantity, case)}, {self.incentive(violator)}, "
+        what += "at fixed parameters" if self.study.fixed_parameters else "over calibrated parameter sets"
         replay = self.replays.get((violator, case))
         return number(
-            name_of(self.study.name, quantity, violator, case), value, low=low, high=high, digits=digits,
-            unit=unit if percent else "", what=_meaning(quantity, violator, case), seed=self.seed, runs=self.study.runs,
-            source=str(Selector(f"report/{FILE}", row, "value")), replay=(replay,) if replay else (),
+            name_of(self.study.name, prefix + quantity, violator, case), value, low=low, high=high,
+            digits=_digits(quantity, row), unit=unit if percent else "", seed=self.seed, runs=self.study.runs,
+            what=what + ", with the 90% interval over the sets" * bool(prefix),
+            source=str(Selector(f"report/{FILE}", place, "value")), replay=(replay,) if replay else (),
         )  # fmt: skip
 
 
-def _meaning(quantity: str, violator: str, case: str) -> str:
-    kind = quantity.removeprefix(f"{CHANGE}-")
+def _digits(quantity: str, row: Row) -> int:
+    """Return the decimals of a number. The headline has those of ``ceasefire compare``."""
+    if quantity in (GAINED, ADDED):
+        return int(0 < abs(row.estimate) < SMALL)
+    if quantity == WAR:
+        return 1
+    measured = QUANTITIES.get(quantity.removeprefix(f"{CHANGE}-").removeprefix(f"{SHARE}-"))
+    return max(measured.digits if measured else 0, int(quantity.startswith((CHANGE, SHARE))))
+
+
+def _meaning(quantity: str, case: str) -> str:
+    case, kind = BASELINES.get(case, case), quantity.removeprefix(f"{CHANGE}-")
     if quantity in MEANINGS:
-        text = MEANINGS[quantity].format(case=case)
-    else:
-        words = QUANTITIES[kind].words.format(year="a year")
-        changed = kind != quantity
-        text = (
-            f"Change in {words}, {case} less as agreed"
-            if changed
-            else f"{words[0].upper()}{words[1:]}, {case}"
-        )
-    return f"{text}, {violator} motivated violator"
+        return MEANINGS[quantity].format(case=case)
+    words = QUANTITIES[kind].words.format(year="a year")
+    if kind != quantity:
+        return f"Change in {words}, {case} minus as agreed"
+    return f"{words[0].upper()}{words[1:]}, {case}"
 
 
 def scenario_of(study: Study, more: Mapping[str, Any] | None = None) -> Scenario:
-    """What a briefing is about: the framework with the settings that all its cases share, and some more."""
+    """Return the scenario of a briefing as agreed, with further settings if any are given."""
     framework, settings = study.settings_at({CASE: AGREED})
     law, patch = (study.files.get(name, name) for name in (framework, study.scenario))
     return resolve(framework=law, scenario=patch, settings={**settings, **(more or {})}, days=study.days)
 
 
-def measured(stored: ResultsFolder, point: int | None = None) -> Measurements:
-    """The measurements of a stored study, or those that the runs behind one design point give."""
+# -- Rows of one type of violator --------------------------------------------------------------------
+
+
+def _select(study: Study, framework: Framework, table: EstimateTable) -> Selected:
+    points = {str(point.values[CASE]): number for number, point in table.points.items()}
+    cases = study.named[CASE]
+    if any(COALITION.fullmatch(case) for case in cases):
+        arms = {case: table.points[point].arms[OWN] for case, point in points.items()}
+        yield from _shares(arms, measures_of(framework))
+    elif len({settings.get("scenario.days") for settings in cases.values()}) > 1:
+        yield from ((name, case, table.row(name, point)) for case, point in points.items() for name in TERM)
+    else:
+        called = partner_tiers(framework)
+        arms = {case: replace(table.points[k].arms[OWN], partners=called) for case, k in points.items()}
+        if AGREED in points:
+            yield from _as_agreed(table, points[AGREED], arms[AGREED])
+            tried = [case for case in changes_of(framework) if case in cases]
+            yield from _changes(arms, tried or [case for case in cases if case != AGREED])
+        yield from _over_reliability(table, {case: points[case] for case in RELIABLE if case in points})
+
+
+def _as_agreed(table: EstimateTable, point: int, arm: Arm) -> Selected:
+    """Yield the levels under the framework and its baselines, and the gains over the baselines."""
+    for name in YEARLY:
+        needs_tiers = name in OF_CALLS or (QUANTITIES[name].of_partners and not arm.partners)
+        yield name, AGREED, level(name, arm) if needs_tiers else table.row(name, point)
+    for case, baseline in BASELINES.items():
+        yield from ((name, case, table.row(name, point, arm=baseline)) for name in OF_BASELINES)
+    for (name, case), (quantity, baseline, own) in GAINS.items():
+        yield name, case, table.row(quantity, point, baseline, own)
+
+
+def _changes(arms: Mapping[str, Arm], changes: Sequence[str]) -> Selected:
+    """Yield the effect of each change, with Monte Carlo intervals that hold simultaneously (Bonferroni)."""
+    for case in (case for case in changes if case in arms):
+        for name in YEARLY:
+            change = estimate_change(QUANTITIES[name], arms[case], arms[AGREED], len(changes))
+            yield f"{CHANGE}-{name}", case, as_row(change)
+
+
+def _over_reliability(table: EstimateTable, points: Mapping[str, int]) -> Selected:
+    """Yield the share of attacks prevented at each reliability, and the reliability at which it reaches half."""
+    arms = {case: table.points[point].arms for case, point in points.items()}
+    arms = {case: own for case, own in arms.items() if len(own[MONITORING_ONLY])}
+    for case in arms:  # the curve and its crossing are shown with the same kind of interval
+        yield SPARED, case, as_row(table.row(SPARED, points[case], MONITORING_ONLY).monte_carlo)
+    if len(arms) < 2:
+        return
+    tested = [(RELIABLE[case], own[OWN].runs, own[MONITORING_ONLY].runs) for case, own in arms.items()]
+    curve = response_curve(tested, ATTACKS)
+    reached = find_target_value(curve, HALF)
+    if reached.status == REACHED:  # open ends of its interval become the ends of the range
+        ends = reached.value, max(reached.low, RELIABILITIES[0]), min(reached.high, 1.0)
+        yield REACH, HALF_WORDS, Row(ends[0], low=ends[1], high=ends[2])
+        kept, low, high = map(curve.kept_at, ends)
+        yield REACH_KEPT, HALF_WORDS, Row(kept, low=low, high=high)
+
+
+def _shares(arms: Mapping[str, Arm], measures: Sequence[str]) -> Selected:
+    """Yield each measure's share in the fall in violence and in the risk of direct war; needs every coalition."""
+    if len(arms) < len(coalitions(measures, ())):
+        return
+    violence = {case: compensated(arm.runs, "violence") for case, arm in arms.items()}
+    war = {case: war_risk(arm.runs).values for case, arm in arms.items()}
+    for name, outcomes in (("violence", violence), (WAR, war)):
+        shares = shapley(outcomes, len(measures), name == "violence", arms[AGREED].blocks)
+        for measure, share in zip(measures, shares, strict=True):
+            yield f"{SHARE}-{name}", measure, as_row(share)
+
+
+def as_row(estimate: Estimate) -> Row:
+    """Return a row that has only the Monte Carlo uncertainty of an estimate."""
+    return Row(estimate.value, mc_error=estimate.error, low=estimate.low, high=estimate.high)
+
+
+# -- Stored briefings --------------------------------------------------------------------------------
+
+
+def stored_results(stored: ResultsFolder, point: int | None = None) -> Results:
+    """Return the results of a briefing's folder, or of one design point, with the columns that a briefing needs."""
     names = {Path(name).stem for name in stored.shards_of(point)}
     runs = load(stored.folder, (*QUANTITY_COLUMNS, CASE), names, categories=True)
-    return Measurements(stored.study, estimates_of(stored.study, runs[runs["status"] == "done"]))
+    return Results.from_runs(stored.study, runs, stored.without_partners(), stored)
 
 
-def estimates_of(study: Study, runs: pd.DataFrame) -> Estimates:
-    """The estimates that completed runs of a briefing's study give.
-
-    Parameters
-    ----------
-    runs
-        A row a run: `CASE`, and `QUANTITY_COLUMNS` as far as the runs have them.
-    """
-    framework = scenario_of(study).framework
-    settings = {case: study.settings_at({CASE: case})[1] for case in study.named[CASE]}
-    days = {case: float(own.get("scenario.days", study.days or YEAR)) for case, own in settings.items()}
-    changes = [case for case in changes_of(framework) if case in days] or [
-        case for case in days if case != AGREED
-    ]
-    order = [*VIOLATORS]
-    estimates: Estimates = {}
-    for violator, control, full in sorted(
-        typed_arms(runs, study.loss()), key=lambda arms: order.index(arms[0])
-    ):
-        treated, alone = _arms(runs, control, full, days, partner_tiers(framework))
-        if any(COALITION.fullmatch(case) for case in days):
-            rows = _shares(treated, measures_of(framework))
-        elif len(set(days.values())) > 1:
-            rows = (
-                (name, case, estimate(QUANTITIES[name], arm))
-                for case, arm in treated.items()
-                for name in TERM
-            )
-        else:
-            rows = _in_a_year(treated, alone, changes)
-        estimates |= {(quantity, violator, case): each for quantity, case, each in rows}
-    return estimates
-
-
-def _arms(
-    runs: pd.DataFrame, control: str, full: str, days: Mapping[str, float], called: Sequence[int]
-) -> tuple[dict[str, Arm], dict[str, Arm]]:
-    """By case: the arm under the framework and its observe-only."""
-    controls = dict(iter(runs[runs["arm"] == control].sort_values("replication").groupby("baseline")))
-    treated, alone = {}, {}
-    for case, rows in runs[runs["arm"] == full].sort_values("replication").groupby(CASE, observed=True):
-        treated[str(case)] = Arm(rows, days[str(case)], called)
-        if (baseline := rows["baseline"].iloc[0]) in controls:
-            alone[str(case)] = Arm(controls[baseline], days[str(case)], called)
-    return treated, alone
-
-
-def _shares(treated: Mapping[str, Arm], measures: Sequence[str]) -> Iterator[tuple[str, str, Estimate]]:
-    """What each measure adds to the fall in violence and to the risk of direct war; needs every coalition."""
-    if len(treated) < len(coalitions(measures, ())):
-        return
-    violence = {case: compensated(arm.frame, "violence") for case, arm in treated.items()}
-    war = {case: war_risk(arm.frame).values for case, arm in treated.items()}
-    for name, outcomes in (("violence", violence), ("war", war)):
-        shares = shapley(outcomes, len(measures), relative=name == "violence")
-        yield from (
-            (f"{SHARE}-{name}", measure, share) for measure, share in zip(measures, shares, strict=True)
-        )
-
-
-def _in_a_year(
-    treated: Mapping[str, Arm], alone: Mapping[str, Arm], changes: Sequence[str]
-) -> Iterator[tuple[str, str, Estimate]]:
-    """Levels as agreed and with monitors alone, what each change moves, and attacks prevented by reliability."""
-    if AGREED in treated:
-        agreed = treated[AGREED]
-        yield from ((name, AGREED, estimate(QUANTITIES[name], agreed)) for name in YEARLY)
-        if AGREED in alone:
-            control = alone[AGREED]
-            yield from (
-                (name, OBSERVE_ONLY, estimate(QUANTITIES[name], control)) for name in WITHOUT_RESPONSE
-            )
-            yield GAINED, AGREED, estimate_change(QUANTITIES[HOLDS], agreed, control)
-        for case in (case for case in changes if case in treated):
-            for name in YEARLY:
-                yield (
-                    f"{CHANGE}-{name}",
-                    case,
-                    estimate_change(QUANTITIES[name], treated[case], agreed, len(changes)),
-                )
-    cases = [case for case in RELIABLE if case in treated and case in alone]
-    if cases:
-        curve = response_curve(
-            [(RELIABLE[case], treated[case].frame, alone[case].frame) for case in cases], ATTACKS
-        )
-        yield from ((SPARED, case, each) for case, each in zip(cases, _improvements(curve), strict=True))
-        reached = find_target_value(curve, HALF)
-        if len(cases) > 1 and reached.status == REACHED:  # open ends of its interval are those of the range
-            low, high = max(reached.low, RELIABILITIES[0]), min(reached.high, 1.0)
-            yield REACH, HALF_WORDS, Estimate(reached.value, low, high, math.nan)
-            kept, least, most = map(curve.kept_at, (reached.value, low, high))
-            yield REACH_KEPT, HALF_WORDS, Estimate(kept, least, most, math.nan)
-
-
-def _improvements(curve: ResponseCurve) -> Iterator[Estimate]:
-    """The improvement at every value; without an interval where few replications decide or no attack is left."""
-    found = replace(curve.paired(), most=1.0)
-    few = ~(found.deciding >= FEW) | ~curve.amount.any(axis=0)
-    for value, low, high in zip(found.value, *np.where(few, math.nan, found.interval()), strict=True):
-        yield Estimate(float(value), float(low), float(high), math.nan)
+def measured(stored: ResultsFolder, point: int | None = None) -> Selection:
+    """Select the rows of a stored briefing, or those that the runs of one design point give."""
+    return Selection.from_results(stored_results(stored, point))
 
 
 def brief_csv(numbers: Mapping[str, Number]) -> str:
-    """The text of brief.csv: what each number is, its value, interval and runs."""
+    """Return the text of brief.csv: each number with its place, value, interval and runs."""
     rows = []
     for each in numbers.values():
         place = dict(Selector.parse(each.source).row)
@@ -291,7 +338,7 @@ def brief_csv(numbers: Mapping[str, Number]) -> str:
 
 
 def replays_of(stored: ResultsFolder) -> dict[tuple[str, str], str]:
-    """By type of violator and case, the command that replays one run."""
+    """Return the command that replays one run, by type of violator and case."""
     commands, cases = replay_commands(stored).runs, [str(row[CASE]) for row in stored.study.rows()]
     own = own_violator(stored.study.loss())
     return {
@@ -305,87 +352,12 @@ def replays_of(stored: ResultsFolder) -> dict[tuple[str, str], str]:
 
 
 def recalculated(stored: ResultsFolder, number: Number) -> Number | None:
-    """A number of a briefing calculated from the stored runs behind it."""
+    """Compute a number of a briefing again from the stored runs behind it."""
     case = dict(Selector.parse(number.source).row).get("case")
+    case = AGREED if case in BASELINES else case
     cases = [str(row[CASE]) for row in stored.study.rows()]
     return measured(stored, cases.index(case) if case in cases else None).numbers.get(number.name)
 
 
-# -- Best guesses and loopholes ----------------------------------------------------------------------
-
-MARK = "Loophole: "
-
-
-@dataclass(frozen=True)
-class Assessment:
-    """How sure a briefing is, and what an optimal violator would make of the framework.
-
-    Parameters
-    ----------
-    draws
-        Of the posterior; None where they were not simulated.
-    loopholes
-        In sentences; None where the framework was not solved.
-    """
-
-    draws: PosteriorDraws | None = None
-    loopholes: Sequence[str] | None = None
-
-    @property
-    def guesses(self) -> dict[str, Shown]:
-        """By the keys of `analysis.likely.Gain.guesses`; none from earlier versions, which stored ranges alone."""
-        draws = self.draws
-        if draws is None or ADDED not in draws.values:
-            return {}
-        return shown_draws(draws)
-
-    def as_json(self) -> dict[str, Any]:
-        """As plain values, from which `read` makes the same again."""
-        return {"draws": self.draws and self.draws.as_json(), "loopholes": self.loopholes}
-
-    @classmethod
-    def read(cls, text: str) -> Assessment:
-        """From the text of its file."""
-        values: Mapping[str, Any] = json.loads(text)
-        return cls(values["draws"] and PosteriorDraws.read(values["draws"]), values["loopholes"])
-
-
-def _own_clauses(scenario: Scenario) -> bool:
-    """As in ``ceasefire compare``, a framework without tiers stands beside the plan's monitors, if unchanged."""
-    return bool(scenario.framework.tiers) or any(key.startswith("framework.") for key in scenario.settings)
-
-
-def known_draws(scenario: Scenario) -> PosteriorDraws | None:
-    """The draws of a scenario that are part of the package."""
-    gain = stored_gain(scenario, _own_clauses(scenario))
-    return gain.draws() if gain else None
-
-
-def posterior_draws(scenario: Scenario, size: int = DRAWS) -> PosteriorDraws | None:
-    """All stored draws of a scenario, or `size` simulated ones; None for a party in plain Python."""
-    if custom_parties(scenario.values):
-        return None
-    return known_draws(scenario) or Simulator(size).gain(scenario, _own_clauses(scenario)).draws()
-
-
-def loopholes(scenario: Scenario) -> list[str] | None:
-    """How an optimal violator gets round a framework, in sentences; None where it cannot be solved exactly."""
-    from analysis.solvers.exact.iteration import NotSolved
-    from analysis.solvers.exact.solution import solve
-    from analysis.solvers.exact.solution_text import policy_sentences
-    from experiments.compose import compose
-    from experiments.reduced import reduced
-
-    try:
-        small = reduced(scenario.framework, _own(scenario))
-        solution = solve(small.world, compose(small, keep_log=False).parties.responders, coarse=True)
-        texts = policy_sentences(solution)
-    except (BadInput, NotSolved):
-        return None
-    ways = [text.removeprefix(MARK) for text in texts if text.startswith(MARK)]
-    return [way[0].upper() + way[1:] for way in ways]
-
-
-def _own(scenario: Scenario) -> dict[str, Any]:
-    """What a scenario sets besides its framework."""
-    return {key: value for key, value in scenario.settings.items() if not key.startswith("framework.")}
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

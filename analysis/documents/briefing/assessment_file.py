@@ -1,0 +1,37 @@
+"""The file ``assessment.json`` of a briefing's results folder."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Self
+
+from analysis.likely import PosteriorDraws
+
+
+@dataclass(frozen=True)
+class Assessment:
+    """The loopholes of a framework, and the estimates of each parameter set.
+
+    Parameters
+    ----------
+    draws : PosteriorDraws, optional
+        The estimates of each parameter set, for scripts that read the file. The briefing does not use them. They come
+        from the stored runs; model version 7 and earlier simulated them separately.
+    loopholes : sequence of str, optional
+        How an optimal violator evades the framework; None if the framework cannot be solved exactly.
+    """
+
+    draws: PosteriorDraws | None = None
+    loopholes: Sequence[str] | None = None
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the content of the file as plain values."""
+        return {"draws": self.draws and self.draws.as_json(), "loopholes": self.loopholes}
+
+    @classmethod
+    def read(cls, text: str) -> Self:
+        """Return the assessment in the text of a file."""
+        values: Mapping[str, Any] = json.loads(text)
+        return cls(values["draws"] and PosteriorDraws.read(values["draws"]), values["loopholes"])

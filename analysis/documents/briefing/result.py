@@ -1,0 +1,129 @@
+"""A written briefing as the result of `ceasefire.brief`: its short answer, its full text and its JSON."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+
+from analysis.answer import Answer, Result, axes_or_new
+from analysis.documents.briefing.answers import WORDS, NumberTable
+from analysis.documents.briefing.briefing_files import (
+    HTML,
+    PDF,
+    BriefingFiles,
+    plot_reliability,
+    with_numbers,
+)
+from analysis.documents.briefing.measurements import ADDED, brief_csv
+from analysis.documents.numbers import JSON, finite, numbers_json
+from analysis.documents.tables import text_table
+from analysis.estimate_table import ATTACKS, WAR
+from analysis.one_run.summary import wrapped
+from analysis.quantities import HOLDS
+from analysis.study_answer import capital
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+
+class BriefingResult(Result, BriefingFiles):
+    """A briefing that was written. Print the object for its headline.
+
+    Attributes
+    ----------
+    folder : Path
+        The folder with ``brief.html`` and ``brief.pdf``. Its parent holds the runs.
+    numbers : dict
+        Every number of the briefing and its annexes, by name.
+    """
+
+    def answer(self) -> Answer:
+        """Return the headline: the first sentences and the first table of the briefing."""
+        briefing, table = self.briefing, self.briefing.best_table()
+        sentences = [capital(text.partition(": ")[2]) for text in briefing.lead[:-1]]
+        return Answer(
+            f"{briefing.framework.title}: what does it achieve, and what does it risk?",
+            with_numbers(sentences, self.numbers),
+            table.heads,
+            with_numbers(table.rows, self.numbers),
+            [*filter(None, (briefing.basis_note, briefing.error_note)), briefing.assumptions],
+        )
+
+    def summary(self) -> pd.DataFrame:
+        """Return the first table: survival with its interval, the partners' contribution, attacks and direct war."""
+        briefing, rows = self.briefing, {}
+        for label, case in briefing.arms.items():
+            survival, added, attacks, war = (
+                briefing.measured.row(name, briefing.main, case) for name in (HOLDS, ADDED, ATTACKS, WAR)
+            )
+            ends = ("p05", "p95") if briefing.calibrated else ("low", "high")
+            rows[label] = {"survival": survival.estimate, **{end: getattr(survival, end) for end in ends}}
+            rows[label] |= {"contribution": added.estimate, ATTACKS: attacks.estimate, WAR: war.estimate}
+        return pd.DataFrame.from_dict(rows, orient="index")
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the attacks prevented against the partners' reliability, and return the Matplotlib axes.
+
+        For a framework that binds no partner, plot the survival of the first table instead.
+        """
+        axes = axes_or_new(ax)
+        if self.briefing.partners:
+            plot_reliability(self.briefing, axes)
+            return axes
+        survival, low, high = 100 * self.summary().iloc[:, :3].to_numpy().T
+        labels = [*self.briefing.arms]
+        axes.hlines(labels, low, high, lw=5, alpha=0.3)
+        axes.plot(survival, labels, "o")
+        axes.set(xlim=(0, 100), xlabel="One-year survival (%)", ylim=(len(labels) - 0.5, -0.5))
+        axes.set_title(f"{survival[-1]:.0f}% of cease-fires last a year with {labels[-1]}")
+        return axes
+
+    def details(self) -> str:
+        """Return the rest of the briefing as text: the table by incentive, the five answers and the loopholes."""
+        briefing, table = self.briefing, self.briefing.table()
+        lines = [briefing.lead[-1], briefing.sure, "", f"{table.title}:"]
+        text = [*self._wrapped(lines), *self._table(table)]
+        for answer in briefing.answers:
+            text += self._wrapped(["", answer.question, f"  {answer.answer}"])
+        if found := briefing.assessment.loopholes:
+            head = f"Which loopholes are left? {WORDS['page']['loopholes']}"
+            text += self._wrapped(["", head, *(f"  {each}" for each in found)])
+        return "\n".join(text)
+
+    def _wrapped(self, lines: list[str]) -> list[str]:
+        return [piece for line in lines for piece in wrapped(with_numbers(line, self.numbers))]
+
+    def _table(self, table: NumberTable) -> list[str]:
+        return text_table(table.heads, "l", with_numbers(table.rows, self.numbers)).text("plain").splitlines()
+
+    def as_json(self) -> dict[str, Any]:
+        """Return the texts and the numbers as plain JSON values."""
+        briefing = self.briefing
+        texts = {
+            "framework": briefing.measured.study.framework,
+            "folder": str(self.folder.parent),
+            "basis": "calibrated" if briefing.calibrated else "fixed",
+            "lead": briefing.lead,
+            "likely": briefing.sure,
+            "loopholes": briefing.assessment.loopholes,
+            "answers": [vars(answer) for answer in briefing.answers],
+            "annexes": [vars(table) for table in self.annexes],
+        }
+        numbers = {name: number.as_json() for name, number in self.numbers.items()}
+        means = {
+            key: {"best": finite(value), "likely_low": finite(low), "likely_high": finite(high)}
+            for key, (value, (low, high)) in briefing.guesses.items()
+        }
+        return {**with_numbers(texts, self.numbers), "numbers": numbers, "best_guesses": means}
+
+    def save(self, folder: str | Path) -> Path:
+        """Copy the page, the PDF and the numbers into a folder, and return its path."""
+        target = Path(folder)
+        target.mkdir(parents=True, exist_ok=True)
+        files = {name: self.files[name] for name in (HTML, PDF) if name in self.files}
+        files |= {JSON: numbers_json(self.numbers).encode(), "numbers.csv": brief_csv(self.numbers).encode()}
+        for name, data in files.items():
+            (target / name).write_bytes(data)
+        return target
