@@ -1,4 +1,4 @@
-"""Briefings and annexes from invented numbers, which choose their sentences; Shapley values; shipped briefings."""
+"""Briefings and annexes from invented numbers, which choose their sentences; Shapley values; precomputed briefings."""
 
 from __future__ import annotations
 
@@ -6,16 +6,18 @@ import html
 import json
 import math
 import re
+from collections import Counter
 from collections.abc import Mapping
 from typing import Any
 
 import numpy as np
 import pytest
 
-from analysis.documents.briefing import shipped
+from analysis.documents.briefing import measurements, shipped
 from analysis.documents.briefing.annexes import annex_studies, annex_table
 from analysis.documents.briefing.answers import ABOVE, BELOW, UNCLEAR, UNKNOWN, WORDS, Briefing, side
-from analysis.documents.briefing.briefing_files import briefing_files, with_numbers
+from analysis.documents.briefing.assessment_file import Assessment
+from analysis.documents.briefing.briefing_files import briefing_files, page, with_numbers
 from analysis.documents.briefing.cases import (
     AGREED,
     CHANGES,
@@ -26,57 +28,61 @@ from analysis.documents.briefing.cases import (
     reliable,
     shapley,
 )
-from analysis.documents.briefing.measurements import (
-    CHANGE,
-    REACH,
-    SPARED,
-    Assessment,
-    Estimates,
-    Measurements,
-    loopholes,
-)
-from analysis.documents.printed_answer import Summary
-from analysis.effects.study_tables import has_own_clauses
+from analysis.documents.briefing.measurements import ADDED, CHANGE, REACH, SPARED, Key, Selection
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimates import Estimate
-from analysis.likely import ACTS, ADDED, ALONE, GAINED, PosteriorDraws, ordered_draws, stored_gain
+from analysis.estimators import Row
+from analysis.likely import PosteriorDraws
 from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change
+from api.briefings import loopholes
+from api.in_memory import results_in_memory
+from api.precomputed_briefings import cited_groups, simulate
 from environment import frameworks
 from experiments.compiled import simulate_many
 from experiments.design import OBSERVE_ONLY
 from experiments.identity import SEMANTICS
 from experiments.keys import VIOLATORS
-from experiments.scenario import resolve
-from experiments.sweep import compare_study, scenario_at
+from experiments.parameter_sets import ordered_draws, over_sets
+from experiments.scenario import UKRAINE_ACTS, resolve
+from experiments.sweep import compare_study, design_of
 from tests.test_headline import runs_of
 
 TYPES = tuple(VIOLATORS)
 USUAL = {
     "holds": (0.9, 0.88, 0.92), "attacks": (0.4, 0.3, 0.5), "comes": (0.6, 0.55, 0.65), "calls": (12.0, 11.0, 13.0),
     "confirmed": (0.6, 0.55, 0.65), "wrong": (0.1, 0.08, 0.12), "fire": (0.5, 0.4, 0.6), "cost": (30.0, 28.0, 32.0),
-    "war": (0.002, 0.001, 0.003), "gained": (0.2, 0.15, 0.25),
+    "war": (0.002, 0.001, 0.003), "gained": (0.2, 0.15, 0.25), "added": (0.1, 0.08, 0.12),
 }  # fmt: skip
+
+
+def row_of(value: float, low: float, high: float, p05: float = math.nan, p95: float = math.nan) -> Row:
+    return Row(value, p05, p95, 0.01, low, high)
 
 
 def briefing_of(
     framework: str = "multi-tier",
     settings: Mapping[str, Any] | None = None,
     assessment: Assessment | None = None,
+    fixed_parameters: bool = False,
     **changes: Any,
 ) -> Briefing:
-    """A briefing from invented numbers: usual ones, or `changes` by quantity, or by quantity and type of violator."""
-    estimates: Estimates = {}
+    """Return a briefing with invented numbers; `changes` replaces them by quantity, or by quantity and violator."""
+    rows: dict[Key, Row] = {}
     for violator in TYPES:
         for name, usual in USUAL.items():
-            ends = changes.get(f"{name}_{violator}", changes.get(name, usual))
-            estimates[name, violator, AGREED] = Estimate(*ends, 0.1)
-        estimates["holds", violator, OBSERVE_ONLY] = Estimate(0.7, 0.65, 0.75, 0.1)
-        estimates[REACH, violator, "half"] = Estimate(*changes.get("reach", (0.27, 0.21, 0.36)), math.nan)
+            rows[name, violator, AGREED] = row_of(
+                *changes.get(f"{name}_{violator}", changes.get(name, usual))
+            )
+        rows["holds", violator, OBSERVE_ONLY] = row_of(0.7, 0.65, 0.75)
+        rows["holds", violator, UKRAINE_ACTS] = row_of(0.8, 0.75, 0.85)
+        rows[REACH, violator, "half"] = row_of(*changes.get("reach", (0.27, 0.21, 0.36)))
         for value, ends in changes.get("spared", {}).items():
-            estimates[SPARED, violator, reliable(value)] = Estimate(*ends, math.nan)
+            rows[SPARED, violator, reliable(value)] = row_of(*ends)
         for name in ("war", "holds"):
             for case, ends in changes.get(f"{name}_changes", {}).items():
-                estimates[f"{CHANGE}-{name}", violator, case] = Estimate(*ends, 0.1)
-    return Briefing(Measurements(brief_study(framework, settings or {}, 50, 1), estimates), assessment)
+                rows[f"{CHANGE}-{name}", violator, case] = row_of(*ends)
+    study = brief_study(framework, settings or {}, 400, 1, fixed_parameters)
+    return Briefing(Selection(study, rows), assessment)
 
 
 def answer_to(key: str, **given: Any) -> Any:
@@ -86,80 +92,111 @@ def answer_to(key: str, **given: Any) -> Any:
 def page_of(assessment: Assessment | None, monkeypatch: pytest.MonkeyPatch) -> str:
     """The page of a briefing, made where Typst is not installed."""
     monkeypatch.setattr("analysis.documents.briefing.briefing_files.has_typst", lambda: False)
-    files = briefing_files(briefing_of(assessment=assessment))
+    files = briefing_files(briefing_of(assessment=assessment, **OVER_SETS))
     assert set(files) == {"brief.html", "numbers.json", "numbers.tex", "tables/brief.csv"}
     return html.unescape(files["brief.html"].decode())
 
 
-def invented_draws(error: float = 0.0) -> PosteriorDraws:
-    """Draws of which the best guesses differ from the stored runs of `briefing_of`."""
-    share = np.linspace(0, 1, 101)
-    arms = {"": 0.5 + share / 2, ACTS: 0.5 + 0.3 * share, ALONE: 0.5 + 0.1 * share}
-    values = {HOLDS + end: held for end, held in arms.items()}
-    values |= {key + end: 0 * share for key in ("attacks", "war") for end in arms}
-    values |= {"war": share / 50, ADDED: arms[""] - arms[ACTS], GAINED: arms[""] - arms[ALONE]}
-    return PosteriorDraws(values, dict.fromkeys(values, error))
-
-
+OVER_SETS = {
+    "holds": (0.9, 0.88, 0.92, 0.6, 0.99), "added": (0.1, 0.08, 0.12, 0.01, 0.19),
+    "war": (0.007, 0.006, 0.008, 0.001, 0.019),
+}  # fmt: skip
 STRONGLY = {"violator": "strongly"}
 
 
-def test_a_page_needs_no_pdf_and_says_how_sure_it_is(monkeypatch):
-    page = page_of(Assessment(invented_draws(), ["Wait for a quiet day."]), monkeypatch)
-    assert "over 101 sets of values" in page and "75% (52 to 98)" in page
-    assert page.index("Ukraine acts") < page.index("At the default parameters") < page.index("90% [88")
-    assert "Which loopholes are left?" in page and "Wait for a quiet day." in page
-    assert "an unknown number" not in page and "[[" not in page
-    plain = page_of(None, monkeypatch)
-    assert "likely ranges are not known" in plain and "loopholes" not in plain
+def printed_lead(briefing: Briefing) -> list[str]:
+    return with_numbers(briefing.lead, briefing.measured.numbers)
 
 
-def test_the_first_sentences_give_the_partners_the_whole_plan_and_the_price():
-    made = briefing_of(settings=STRONGLY, assessment=Assessment(invented_draws()))
-    added, whole, price, rests = made.lead
-    assert "in any case, the partners' promises make 10 more of 100" in added
-    assert added.endswith("(likely range 1 to 19).")
-    assert whole.endswith("the whole plan keeps 20 more (2 to 38): 75 instead of 55.")
-    assert price.endswith("1.0% (0.1 to 1.9) a year.")
-    assert "at the default parameters" in rests
-    rows = [(row[0], row[1][:3]) for row in made.best_table().rows]
-    assert rows == [("monitors alone", "55%"), ("Ukraine acts", "65%"), ("the plan", "75%")]
+def test_a_page_needs_no_pdf_and_shows_one_kind_of_run(monkeypatch):
+    text = page_of(Assessment(None, ["Wait for a quiet day."]), monkeypatch)
+    assert "over 100 calibrated parameter sets" in text and "90% (60 to 99)" in text
+    assert "90% [88" not in text and "default parameters" not in text and "precomputed" not in text
+    assert "Which loopholes are left?" in text and "Wait for a quiet day." in text
+    assert "an unknown number" not in text and "[[" not in text
+    assert "loopholes" not in page_of(None, monkeypatch)
 
 
-def test_the_words_of_a_likely_range_say_what_is_varied():
-    usual, strong = (
-        briefing_of(settings=settings, assessment=Assessment(invented_draws())).sure
-        for settings in ({}, STRONGLY)
+def test_the_first_sentences_give_the_levels_the_contribution_and_the_risk():
+    made = briefing_of(**OVER_SETS)
+    achieves, added, risk, _ = printed_lead(made)
+    assert "90% (60 to 99) of cease-fires last a year under the plan, compared with 80%" in achieves
+    assert added.endswith("is 10 percentage points (1 to 19).") and risk.endswith("0.7% (0.1 to 1.9) a year.")
+    rows = with_numbers(made.best_table().rows, made.measured.numbers)
+    assert [(row[0], row[1][:3]) for row in rows] == [
+        ("monitoring only", "70%"), ("Ukraine alone", "80%"), ("the plan", "90%"),
+    ]  # fmt: skip
+    assert made.guesses["added"] == (0.1, (0.01, 0.19))
+
+
+def test_a_negative_contribution_keeps_its_sign():
+    added = printed_lead(briefing_of(added=(-0.012, -0.02, -0.004, -0.05, 0.01)))[1]
+    assert added.endswith("is -1.2 percentage points (-5.0 to 1.0).")
+
+
+def test_a_briefing_says_what_was_varied():
+    usual, strong, fixed = (
+        briefing_of(**given) for given in ({}, {"settings": STRONGLY}, {"fixed_parameters": True})
     )
-    fitted = len(ordered_draws()[0])
-    assert f"{fitted} fitted" in usual and "tempts Russia among them" in usual
-    assert f"{fitted - 1} fitted" in strong and "strongly motivated violator in all" in strong
+    size = len(ordered_draws()[0])
+    assert f"{size} calibrated parameters, including Russia's incentive" in usual.sure
+    assert f"{size - 1} calibrated parameters" in strong.sure
+    assert "at fixed parameters" in fixed.sure and "at fixed parameters" in fixed.lead[0]
+    assert "calibrated" not in fixed.sure + str(fixed.table()) and not fixed.guesses
+    assert (usual.table().heads[2], fixed.table().heads[2]) == ("calibrated incentive", "medium incentive")
 
 
-def test_a_range_that_is_not_known_is_left_out():
-    made = briefing_of(settings=STRONGLY, assessment=Assessment(invented_draws(error=1.0)))
-    assert made.lead[0].endswith("last a year.") and "has no range" in made.sure
-    assert not re.search(r"\bnan\b|n/a", str([made.lead, made.best_table()]))
+def test_a_number_without_an_interval_over_sets_shows_its_monte_carlo_interval():
+    made = briefing_of()
+    assert "90% [88, 92]" in printed_lead(made)[0] and "Square brackets are" in made.basis_note
+    assert not re.search(r"\bnan\b|n/a", str(printed_lead(made)))
 
 
-def test_an_assessment_of_an_earlier_version_opens_without_best_guesses(monkeypatch):
-    draws = {key: {"values": [0.2, 0.5, 0.9], "error": 0.01} for key in (HOLDS, HOLDS + ALONE, GAINED)}
-    page = page_of(Assessment.read(json.dumps({"draws": draws, "loopholes": ["One."]})), monkeypatch)
-    assert "What it achieves: at the default parameters" in page and "One." in page
-    assert "(likely range" not in page and "an unknown number" not in page
+def test_an_interval_that_was_stretched_to_reach_its_estimate_is_not_shown():
+    stretched, usual = (briefing_of(fire=(0.5, 0.4, 0.6, low, 0.7)) for low in (0.5, 0.2))
+    assert "0.50 [0.40, 0.60] times" in printed_answers(stretched)["forces"]
+    assert "0.50 (0.20 to 0.70) times" in printed_answers(usual)["forces"]
 
 
-@pytest.mark.parametrize("name", frameworks.shipped())
-def test_a_shipped_briefing_has_the_best_guesses_of_compare(name):
-    made, study = shipped.load(name), compare_study([name])
-    gain = stored_gain(scenario_at(study, 0), has_own_clauses(study, [scenario_at(study, 0)]))
-    assert made and gain
-    printed = " ".join(Summary(study, gains={0: gain}).answer())
-    numbers = re.findall(
-        r"[\d.]+(?:%| more| fewer) \([^)]*\)|\d+ instead of \d+|\(likely range [^)]*\)", printed
+def test_a_conclusion_must_hold_over_the_parameter_sets_too():
+    assert "less than 1 in 100." in answer_to("war", war=(0.007, 0.006, 0.008, 0.005, 0.009)).answer
+    assert "cannot tell" in answer_to("war", **OVER_SETS).answer
+
+
+def test_the_draws_in_an_assessment_are_not_shown(monkeypatch):
+    draws = {key: {"values": [0.2, 0.5, 0.9], "error": 0.01} for key in (HOLDS, "holds-alone", "gained")}
+    text = page_of(Assessment.read(json.dumps({"draws": draws, "loopholes": ["One."]})), monkeypatch)
+    assert "One." in text and text == page_of(Assessment(None, ["One."]), monkeypatch)
+
+
+@pytest.mark.slow
+def test_a_precomputed_briefing_has_the_headline_of_compare():
+    made, study = (
+        shipped.load("multi-tier"),
+        compare_study(["multi-tier"]).model_copy(update={"violators": ()}),
     )
-    assert all(made.guesses[HOLDS + end].value == gain.draws().best(HOLDS + end) for end in ("", ACTS, ALONE))
-    assert not made.partners or (len(numbers) >= 4 and all(each in " ".join(made.lead) for each in numbers))
+    table = results_in_memory(study).table
+    expected = {
+        "holds": table.row(HOLDS, 0),
+        "holds-alone": table.row(HOLDS, 0, arm=MONITORING_ONLY),
+        "holds-ukraine-acts": table.row(HOLDS, 0, arm=UKRAINE_ALONE),
+        ADDED: table.row(HOLDS, 0, UKRAINE_ALONE),
+        "war": table.row("war", 0),
+    }
+    for key, row in expected.items():
+        assert (made.guesses[key].value, *made.guesses[key].likely) == pytest.approx(row[:3], rel=1e-9)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["article-5", "none", "ukraine-acts"])
+def test_a_briefing_has_the_three_arms_of_compare(name):
+    def arms(study):
+        design = design_of(study)
+        return {group.arm: group.recipe.digest for group in design.groups if group.serves(design.points[:1])}
+
+    study = brief_study(name, {}, 400, 1).model_copy(update={"violators": ()})
+    comparison = compare_study([name]).model_copy(update={"violators": ()})
+    assert arms(study) == arms(comparison) and len(arms(study)) == 3
 
 
 def test_loopholes_of_what_cannot_be_solved_are_not_known():
@@ -195,7 +232,7 @@ def test_every_answer_has_a_number():
             assert "[[" in text or "would change" in text, text
 
 
-def test_changes_named_are_the_largest_beyond_sampling_error():
+def test_changes_named_are_the_largest_beyond_monte_carlo_error():
     sure = {"slow response": (0.001, 0.0005, 0.002), "half believed": (-0.004, -0.005, -0.003)}
     unsure = {"war likelier": (0.1, -0.1, 0.3)}
     text = answer_to("war", war_changes=sure | unsure).change
@@ -235,20 +272,20 @@ SAFER = {"war_changes": {"repeated breaches": (-0.003, -0.004, -0.002)}}
     [
         ({"framework": "observe-only"}, "respond", "answer", "No state but Ukraine is bound to respond."),
         ({"framework": "observe-only"}, "war", "answer", "no other state is drawn in"),
-        ({}, "war", "depends", "the same for all kinds of violator: the risk is below 1% a year."),
-        (RISKY, "war", "depends", "below 1% a year if Russia is hardly or marginally motivated"),
-        (RISKY, "war", "depends", "above 1% a year if Russia is strongly motivated"),
+        ({}, "war", "depends", "the same for every incentive: the risk is below 1% a year."),
+        (RISKY, "war", "depends", "with a low or calibrated incentive, the risk is below 1%"),
+        (RISKY, "war", "depends", "with a high incentive, the risk is above 1%"),
         (
             SAFER | {"holds_changes": {"repeated breaches": (-0.1, -0.2, -0.05)}},
             "war",
             "change",
-            "holds falls by",
+            "one-year survival falls by",
         ),
         (
             SAFER | {"holds_changes": {"repeated breaches": (-0.1, -0.2, 0.1)}},
             "war",
             "change",
-            "lies within sampling",
+            "is within Monte Carlo",
         ),
         ({}, "breach", "facts", "A day of shelling or worse reaches that mark; harassing fire alone"),
         (
@@ -298,9 +335,9 @@ def test_forces_that_may_not_fight_have_no_risk_of_war(tmp_path):
     answers = printed_answers(made)
     assert answers["war"].startswith("Not in the model") and answers["forces"].startswith("They do not fight")
     assert (
-        made.answers[-1].depends.endswith("there is no risk.") and "cannot lead to direct war" in made.lead[1]
+        made.answers[-1].depends.endswith("there is no risk.") and "cannot lead to direct war" in made.lead[2]
     )
-    assert ["direct war a year", "0", "0", "0"] in made.table().rows
+    assert ["risk of direct war per year", "0", "0", "0"] in made.table().rows
 
 
 @pytest.mark.parametrize(
@@ -326,7 +363,7 @@ def test_what_a_briefing_rules_out_is_what_no_run_has(framework, settings, expec
 
 def test_a_possible_event_that_no_run_had_gets_an_upper_limit():
     answers = printed_answers(briefing_of(**NOT_SEEN))
-    assert "only its upper limit is known: 0.00% [0.00, 1.80]" in answers["war"]
+    assert "only its upper limit is known: 0.0% [0.0, 1.8]" in answers["war"]
     assert "no exchange of fire occurred in these runs" in answers["forces"]
 
 
@@ -339,8 +376,8 @@ def test_a_wide_interval_is_not_reported_as_close_to_the_mark(question):
 
 
 def test_an_undecided_type_of_violator_does_not_show_that_the_conclusion_depends_on_it():
-    assert answer_to("war", war_strongly=(0.008, 0.002, 0.02)).depends.startswith("By kind of violator")
-    assert answer_to("war", **RISKY).depends.startswith("The conclusion depends on the violator")
+    assert answer_to("war", war_strongly=(0.008, 0.002, 0.02)).depends.startswith("By incentive")
+    assert answer_to("war", **RISKY).depends.startswith("The conclusion depends on Russia's incentive")
 
 
 def test_sentences_stay_true_for_missing_tiny_and_negative_numbers():
@@ -353,20 +390,20 @@ def test_sentences_stay_true_for_missing_tiny_and_negative_numbers():
     )
     answers = printed_answers(made)
     assert answers["breach"].endswith("of those examined are confirmed.")
-    assert "the risk is less than 0.01%" in answers["war"]
+    assert "the risk is less than 0.1%" in answers["war"]
     assert with_numbers(made.lead[-1], made.measured.numbers).endswith("attacks rose by 20% [10, 30].")
     assert made.answers[-1].change.startswith("these runs are too few to tell")
 
 
 def test_fire_is_exchanged_only_where_a_tier_is_triggered():
     first = answer_to("forces").facts[0]
-    assert "coordinated strikes" in first and "in answer to an expanded attack by" in first
+    assert "coordinated strikes" in first and "in answer to a major attack by" in first
 
 
 def test_every_blank_in_the_words_is_a_quantity_or_known():
-    text = str(WORDS | {"page": "", "sure": "", "lead": WORDS["lead"] | {"best": ""}})
+    text = str(WORDS | {"page": "", "sure": ""})
     names = {name.partition(":")[0] for name in re.findall(r"\{([a-z][a-z.: -]*)\}", text)}
-    known = {"reach-kept", "ceasefires", "violator", "times", "reach", "spared", "strength", "build-up"}
+    known = {"reach-kept", "model", "subject", "added", "times", "reach", "spared", "strength", "build-up"}
     assert names <= {*QUANTITIES, *known}
 
 
@@ -408,13 +445,11 @@ NO_INTERVAL = (0.01, math.nan, math.nan)
 
 def printed_annex(held: dict[str, Any], war: dict[str, Any]) -> tuple[str, dict[str, list[str]]]:
     """The annex on parts as printed, from changes by case in the chance of holding and the risk of war."""
-    estimates: Estimates = {
-        (name, "marginally", AGREED): Estimate(0.5, 0.4, 0.6, 0.1) for name in ("holds", "war")
-    }
+    rows = {(name, "marginally", AGREED): row_of(0.5, 0.4, 0.6) for name in ("holds", "war")}
     for name, changes in (("holds", held), ("war", war)):
         for case, ends in changes.items():
-            estimates[f"{CHANGE}-{name}", "marginally", case] = Estimate(*ends, 0.1)
-    measured = Measurements(annex_studies("multi-tier", {}, 100, 1)["parts"], estimates)
+            rows[f"{CHANGE}-{name}", "marginally", case] = row_of(*ends)
+    measured = Selection(annex_studies("multi-tier", {}, 100, 1)["parts"], rows)
     printed = with_numbers(vars(annex_table("parts", measured)), measured.numbers)
     cells = {
         name: [cell.replace("\N{NO-BREAK SPACE}", " ") for cell in cells] for name, *cells in printed["rows"]
@@ -434,10 +469,18 @@ def test_changes_show_their_sign_and_unknown_ones_a_dash():
 @pytest.mark.parametrize(
     ("held", "war", "expected"),
     [
-        ((-0.1, -0.2, -0.05), NO_INTERVAL, "holds falls by 10.0 [5.0, 20.0] percentage points. None of the"),
-        ((0.1, 0.05, 0.2), (-0.01, -0.02, -0.005), "with this: without tier 2, by 1.00 [0.50, 2.00]"),
-        ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), "holds lies within"),
-        ((-0.1, -0.2, 0.1), NO_INTERVAL, "No change surely moves the chance"),
+        (
+            (-0.1, -0.2, -0.05),
+            NO_INTERVAL,
+            "survival falls by 10.0 percentage points [5.0, 20.0]. None of the",
+        ),
+        (
+            (0.1, 0.05, 0.2),
+            (-0.01, -0.02, -0.005),
+            "with this: without tier 2, by 1.00 percentage points [0.50, 2.00]",
+        ),
+        ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), "survival is within"),
+        ((-0.1, -0.2, 0.1), NO_INTERVAL, "no change moves one-year survival"),
     ],
 )
 def test_the_first_sentence_of_an_annex_follows_its_numbers(held, war, expected):
@@ -484,7 +527,19 @@ def test_two_measures_that_work_only_together_share_equally_within_the_error_of_
     assert found[2].value == 0
 
 
-# -- briefings of the package ----------------------------------------------------------------------
+def test_errors_of_shares_are_clustered_by_block():
+    gain = np.repeat(np.random.default_rng(1).normal(1.0, 0.5, 100), 4)  # the same within a block
+    outcomes = game(lambda members: gain * (0 in members), 2)
+    independent, clustered, few = (
+        next(shapley(outcomes, 2, False, blocks))
+        for blocks in (None, np.arange(400) // 4, np.arange(400) // 80)
+    )
+    assert clustered.value == independent.value
+    assert clustered.error == pytest.approx(2 * independent.error, rel=0.01)
+    assert math.isnan(few.low)
+
+
+# -- precomputed briefings -------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize("name", frameworks.shipped())
@@ -497,13 +552,43 @@ def test_every_shipped_framework_has_a_briefing_of_this_model(name):
     assert (data["semantics"], data["scenarios"]) == (SEMANTICS, shipped.scenarios_digest(study)), again
     texts = str(with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers))
     assert len(made.answers) == 5 and "unknown number" not in texts and "[[" not in texts
+    assert (data["runs"], data["seed"]) == (400, 1) and "precomputed" in made.sure
 
 
+@pytest.mark.usefixtures("unrendered")
+def test_a_precomputed_page_says_so():
+    assert "This briefing is precomputed, from 400 runs" in page(shipped.load("none"))
+
+
+def test_a_precomputed_briefing_simulates_only_the_arms_that_it_cites():
+    arms = Counter(group.arm for group in cited_groups(design_of(brief_study("none", {}, 20, 1))))
+    further = {f"{arm}-{kind}": 1 for arm in ("full", OBSERVE_ONLY) for kind in ("hardly", "strongly")}
+    assert arms == {"full": 4, OBSERVE_ONLY: 1, UKRAINE_ACTS: 1, **further}
+
+
+@pytest.mark.slow
 def test_a_briefing_has_the_numbers_of_its_runs():
-    measured = shipped.simulate(brief_study("observe-only", {}, 20, 1))
-    runs = simulate_many(resolve("observe-only"), 1, range(20))
-    expected = estimate(QUANTITIES[HOLDS], Arm({**runs, "replication": np.arange(20)}))
+    measured = simulate(brief_study("observe-only", {}, 8, 1))
+    runs = over_sets(simulate_many, resolve("observe-only"), 1, range(8))
+    expected = estimate(QUANTITIES[HOLDS], Arm({**runs, "replication": np.arange(8)}))
     assert measured.get(HOLDS, "marginally", AGREED).value == pytest.approx(expected.value)
+
+
+def test_the_released_classes_and_functions_still_work(monkeypatch):
+    study, key = brief_study("observe-only", {}, 20, 1), (HOLDS, "marginally", AGREED)
+    old = measurements.Measurements(study, {key: Estimate(0.9, 0.8, 0.95, 0.1)})
+    assert old.get(*key) == old.estimates[key] == Estimate(0.9, 0.8, 0.95, 0.1)
+    assert "90% [80, 95]" in printed_lead(Briefing(old))[0]
+
+    runs = runs_of(("full", OBSERVE_ONLY)).assign(case=AGREED).drop(columns=["point", "status"])
+    expected = estimate(QUANTITIES[HOLDS], Arm(runs[runs["arm"] == "full"]))
+    assert measurements.estimates_of(study, runs)[key] == expected
+
+    draws = PosteriorDraws({ADDED: np.linspace(0, 0.2, 101)}, {ADDED: 0.0})
+    monkeypatch.setattr("compat.briefing.known_draws", lambda _: draws)
+    assessment = shipped.assessed(resolve("multi-tier"))
+    assert assessment.loopholes == shipped.load("multi-tier").assessment.loopholes
+    assert assessment.guesses[ADDED].value == pytest.approx(0.1) and shipped.simulate is simulate
 
 
 @pytest.mark.usefixtures("unrendered")

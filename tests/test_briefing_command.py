@@ -5,16 +5,23 @@ from __future__ import annotations
 import html
 import json
 import re
+import tarfile
 from pathlib import Path
 
 import pytest
 
 from analysis.documents.briefing.annexes import ANNEXES, annex_studies
+from analysis.documents.briefing.briefing_files import write_briefing
 from analysis.documents.briefing.cases import brief_study
-from analysis.documents.briefing.shipped import simulate
-from analysis.quantities import partner_tiers
+from analysis.documents.numbers import read_numbers
+from api.briefings import brief
+from api.in_memory import results_in_memory
+from api.precomputed_briefings import simulate
+from api.sweeps import comparison
+from environment.errors import BadInput
 from environment.frameworks import load, shipped
 from experiments.folder import ASSESSMENT, store_file
+from experiments.scenario import partner_tiers
 from experiments.sweep import design_of
 from tests.command_line import ceasefire
 
@@ -24,9 +31,7 @@ FRAMEWORKS = Path(__file__).parents[1] / "environment" / "data" / "frameworks"
 @pytest.fixture(autouse=True)
 def _solved(monkeypatch):
     """Solving a framework takes a minute, and has tests of its own."""
-    monkeypatch.setattr(
-        "analysis.documents.briefing.shipped.loopholes", lambda _: ["Stay below the threshold."]
-    )
+    monkeypatch.setattr("api.briefings.loopholes", lambda _: ["Stay below the threshold."])
 
 
 @pytest.fixture(scope="module")
@@ -40,7 +45,7 @@ def test_a_briefing_is_written_traced_and_reused(place, monkeypatch):
     assert first.exit_code == 0, first.output
     assert "Simulating" in first.stderr
     (said,) = json.loads(first.stdout)
-    assert said["loopholes"] and "sets of values" in said["likely"]
+    assert said["loopholes"] and "too few for an interval over parameter sets" in said["likely"]
     page = (place / "out" / "brief.html").read_text("utf-8")
     assert all(answer["question"] in page for answer in said["answers"])
     assert (
@@ -64,11 +69,12 @@ def test_a_briefing_is_written_traced_and_reused(place, monkeypatch):
 
     earlier = {"draws": {"holds": {"values": [0.5, 0.9], "error": 0.01}}, "loopholes": ["Known before."]}
     store_file(Path(said["folder"]), ASSESSMENT, json.dumps(earlier).encode())
-    again = ceasefire("brief", "--runs", "20")
-    assert again.exit_code == 0 and "Simulating" not in again.stderr
-    assert f"make {round(100 * said['best_guesses']['added']['best'])} more of 100" in " ".join(
-        again.stdout.split()
-    )
+    short = ceasefire("brief", "--runs", "20")
+    assert short.exit_code == 0 and "Simulating" not in short.stderr
+    assert f"{round(100 * said['best_guesses']['holds']['best'])}% of cease-fires last a year" in short.stdout
+    assert len(short.stdout.splitlines()) < 25 and said["answers"][0]["question"] not in short.stdout
+    again = ceasefire("brief", "--runs", "20", "--all")
+    assert all(answer["question"] in again.stdout for answer in said["answers"])
     assert "Known before." in again.stdout and ceasefire("verify", said["folder"]).exit_code == 0
 
 
@@ -77,16 +83,89 @@ def test_a_simulation_that_stores_nothing_gives_the_same_numbers(place, monkeypa
     (said,) = json.loads(ceasefire("brief", "observe-only", "--runs", "20", "--format", "json").stdout)
     made = simulate(brief_study("observe-only", {}, 20, 1)).numbers
     simulated = {name: number.as_json() for name, number in made.items()}
-    assert simulated == {name: number | {"replay": []} for name, number in said["numbers"].items()}
+    assert (
+        simulated.items() <= {name: each | {"replay": []} for name, each in said["numbers"].items()}.items()
+    )
+    assert all(
+        ".change-" in name and ".marginally." not in name
+        for name in said["numbers"].keys() - simulated.keys()
+    )
+
+
+@pytest.mark.parametrize(("runs", "fixed"), [(80, False), (20, True)])
+def test_the_headline_equals_that_of_compare(runs, fixed, place, monkeypatch):
+    monkeypatch.chdir(place)
+    monkeypatch.setattr(
+        "analysis.documents.briefing.cases.CHANGES", {}
+    )  # leaves out the arms of other sentences
+    monkeypatch.setattr("analysis.documents.briefing.cases.RELIABLE", {})
+    words = (
+        "--runs",
+        str(runs),
+        "--seed",
+        "3",
+        "--set",
+        "violator=strongly",
+        *["--fixed-parameters"] * fixed,
+    )
+    (said,) = json.loads(ceasefire("brief", *words, "--format", "json").stdout)
+    ours = brief(runs=runs, seed=3, violator="strongly", fixed_parameters=fixed)
+    study = comparison(("multi-tier",), {"violator": "strongly"})
+    theirs = results_in_memory(study.model_copy(update={"runs": runs, "seed": 3, "fixed_parameters": fixed}))
+
+    expected = theirs.summary()
+    assert ours.summary()[expected.columns].set_axis(expected.index).equals(expected)
+    cells = [[cell.replace("\N{NO-BREAK SPACE}", " ") for cell in row] for row in ours.answer().rows]
+    assert [[row[1], row[2], row[4]] for row in cells] == [row[1:] for row in theirs.answer().rows]
+    assert said["basis"] == theirs.basis and Path(said["folder"]) == ours.folder.parent
+
+    draws = json.loads((ours.folder.parent / ASSESSMENT).read_text("utf-8"))["draws"]
+    if fixed:
+        assert said["best_guesses"] == {} and draws is None
+        return
+    for row in theirs.likely().itertuples():
+        means = said["best_guesses"][row.quantity]
+        assert means["best"] == row.best and draws[row.quantity]["best"] == pytest.approx(row.best, rel=1e-5)
+    traced = ceasefire(
+        "trace", "brief-multi-tier.posterior-added.strongly.as-agreed", "--report", said["folder"]
+    )
+    assert traced.output.endswith(": equal\n"), traced.output
+
+
+def test_the_library_names_a_wrong_argument():
+    with pytest.raises(BadInput, match="runs"):
+        brief(runs=5)
+    with pytest.raises(BadInput, match="a year") as raised:
+        brief(settings={"scenario.days": 30})
+    assert "--set" not in str(raised.value)
+
+
+def test_a_briefing_of_model_version_7_opens_with_its_numbers(tmp_path):
+    with tarfile.open(Path(__file__).parent / "released" / "0.3.0" / "briefing.tar.xz") as archive:
+        archive.extractall(tmp_path, filter="data")
+    folder = tmp_path / "briefing"
+    before = read_numbers(folder / "report" / "numbers.json")
+    traced = ceasefire("trace", "brief-ukraine-acts.holds.marginally.as-agreed", "--report", str(folder))
+    assert traced.output.endswith(": equal\n"), traced.output
+
+    written = write_briefing(folder, {})
+    for name, old in before.items():
+        new = written.numbers[name]
+        assert (new.value, new.low, new.high) == pytest.approx((old.value, old.low, old.high), nan_ok=True), (
+            name
+        )
+    page = written.files["brief.html"].decode()
+    assert "at fixed parameters" in page and "model version 7" in page and "calibrated" not in page
 
 
 def test_another_setting_gives_another_answer(place, monkeypatch):
     monkeypatch.chdir(place)
-    kept = ceasefire("brief", "--runs", "20", "--set", "reliability=0.95").stdout
-    broken = ceasefire("brief", "--runs", "20", "--set", "reliability=0.1").stdout
+    words = ("--runs", "20", "--fixed-parameters", "--all", "--set")
+    kept = ceasefire("brief", *words, "reliability=0.95").stdout
+    broken = ceasefire("brief", *words, "reliability=0.1").stdout
     assert "More often than not: partners answer" in kept
     assert "Not reliably: partners answer only" in broken
-    assert "over 20 sets of values" in " ".join(kept.split())
+    assert "at fixed parameters (20 runs each" in " ".join(kept.split())
 
 
 @pytest.mark.parametrize(

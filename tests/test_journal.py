@@ -17,7 +17,7 @@ from analysis.documents.briefing import shipped
 from analysis.documents.paper.plan import PaperResults, load_plan
 from commands import paper
 from environment.errors import RunFailed
-from experiments import journal, many
+from experiments import in_memory, journal, many
 from experiments.scenario import resolve
 from experiments.talks import worth
 from experiments.warmup import warm
@@ -97,21 +97,21 @@ def test_killed_draws_resume_and_give_the_same_file(kept, tmp_path, monkeypatch,
 
 @pytest.mark.slow
 def test_a_stopped_briefing_resumes_and_gives_the_same_file(tmp_path, monkeypatch):
-    for name, value in (
-        ("RUNS", 3),
-        ("FOLDER", tmp_path),
-        ("loopholes", lambda _: []),
-        ("processors", lambda: 1),
-    ):
-        monkeypatch.setattr(shipped, name, value)
-    arms = calls_of(monkeypatch, shipped, "simulate_many", stop_at=4)
+    monkeypatch.setattr(shipped, "RUNS", 3)
+    monkeypatch.setattr(shipped, "FOLDER", tmp_path)
+    monkeypatch.setattr("api.precomputed_briefings.loopholes", lambda _: [])
+    monkeypatch.setattr(in_memory, "processors", lambda: 1)
+    tasks = calls_of(monkeypatch, in_memory, "run_shard", stop_at=4)
     with pytest.raises(KeyboardInterrupt):
         shipped.main("none")
-    stopped = len(arms)
+    stopped = len(tasks)
     shipped.main("none")
-    resumed, text = len(arms) - stopped, (tmp_path / "none.json").read_text()
+    resumed, text = len(tasks), (tmp_path / "none.json").read_text()
     shipped.main("none")
-    assert len(arms) - stopped - resumed == resumed + 3 and (tmp_path / "none.json").read_text() == text
+    after_stop, anew = (
+        sum(not task.earlier for task in part) for part in (tasks[stopped:resumed], tasks[resumed:])
+    )
+    assert after_stop <= anew - 3 and (tmp_path / "none.json").read_text() == text
 
 
 @pytest.mark.slow

@@ -224,7 +224,15 @@ class Briefing:
         sets = min(math.ceil(study.runs / BLOCK), len(ordered_draws()))
         kind = "fixed" if not self.calibrated else "sets" if study.runs // BLOCK >= FEWEST_SETS else "few"
         size = f"{'precomputed, ' * self.measured.precomputed}{study.runs:,} runs each, seed {self.measured.seed}"
-        return str(words[kind].format(sets=sets, size=size, fewest=FEWEST_RUNS))
+        rows = (
+            self.measured.row(name, self.main, case)
+            for case in self.arms.values()
+            for name in WORDS["first_table"]
+        )
+        square = self.calibrated and any(
+            math.isnan(row.p05) and row.estimate != 0 and row.low < row.high for row in rows
+        )
+        return str(words[kind].format(sets=sets, size=size, fewest=FEWEST_RUNS) + words["square"] * square)
 
     @property
     def error_note(self) -> str:
@@ -342,7 +350,7 @@ class Briefing:
                 return known[name]
             if name == "times":
                 return self.frequency(more)
-            return self.measured.mark(name, main, CASES.get(more, AGREED), "=" * (more == "signed"))
+            return self.measured.mark(name, main, CASES.get(more, AGREED), "-" * (more == "signed"))
 
         return BLANK.sub(fill, text)
 

@@ -44,7 +44,7 @@ from experiments.store import REPORT
 
 HTML, PDF = "brief.html", "brief.pdf"
 HERE = Path(__file__).parent
-MARK = re.compile(r"\[\[(\S+?)(?: ([+=]))?\]\]")
+MARK = re.compile(r"\[\[(\S+?)(?: ([-+=]))?\]\]")
 """A number in a text, as `Selection.mark` writes it."""
 
 
@@ -217,10 +217,10 @@ def _printed(mark: re.Match[str], numbers: Mapping[str, Number]) -> str:
         return f"{'+' * (value > 0)}{fixed(value, digits)} {_joined(interval)}".rstrip()
     if form is None and value != 0 and not text.strip("0."):
         text = f"<{10**-digits:.{digits}f}"
-    if form is None:
+    if form != "=":
         text = text.replace("<", "less than ").replace(">", "more than ")
     return " ".join(
-        filter(None, (text, "" if percent else number.unit, _joined(interval) if form else interval))
+        filter(None, (text, "" if percent else number.unit, _joined(interval) if form == "=" else interval))
     )
 
 

@@ -32,11 +32,12 @@ from analysis.documents.report.report_data import K, replay_commands
 from analysis.documents.tables import csv_text
 from analysis.effects.reach import ATTACKS, REACHED, find_target_value, response_curve
 from analysis.effects.study_tables import own_violator
-from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
+from analysis.estimate_table import COMPARED, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
 from analysis.estimates import Estimate
 from analysis.estimators import Row, level
 from analysis.quantities import (
     HOLDS,
+    KEPT,
     QUANTITIES,
     QUANTITY_COLUMNS,
     TERM,
@@ -154,8 +155,16 @@ class Selection:
         return {key: row.monte_carlo for key, row in self.rows.items()}
 
     def row(self, quantity: str, violator: str, case: str = AGREED) -> Row:
-        """Return a row; all NaN if the runs do not give it."""
-        return self.rows.get((quantity, violator, case), Row())
+        """Return a row; all NaN if the runs do not give it.
+
+        A 90% interval that ends at the estimate was stretched to reach it, because a few noisy sets dominate the mean.
+        It is left out, except where ``ceasefire compare`` gives it.
+        """
+        row = self.rows.get((quantity, violator, case), Row())
+        stretched = (
+            quantity not in (*COMPARED, KEPT) and row.p05 < row.p95 and row.estimate in (row.p05, row.p95)
+        )
+        return row._replace(p05=math.nan, p95=math.nan) if stretched and quantity in QUANTITIES else row
 
     def get(self, quantity: str, violator: str, case: str = AGREED) -> Estimate:
         """Return an estimate with its Monte Carlo interval."""
@@ -176,7 +185,7 @@ class Selection:
         Parameters
         ----------
         form
-            ``=`` in a table, or ``+`` in a table of changes, which show their sign.
+            ``=`` in a table, ``+`` in a table of changes, or ``-`` in a sentence whose verb does not give the sign.
         """
         prefix = "" if math.isnan(self.row(quantity, violator, case).p05) else POSTERIOR
         name = name_of(self.study.name, prefix + quantity, violator, case)
@@ -185,7 +194,7 @@ class Selection:
     @cached_property
     def numbers(self) -> dict[str, Number]:
         """The known rows as numbers by name."""
-        known = [(key, row) for key, row in self.rows.items() if row.is_known]
+        known = [(key, row) for key in self.rows if (row := self.row(*key)).is_known]
         return registry(
             [self._number(*key, row) for key, row in known]
             + [self._number(*key, row, POSTERIOR) for key, row in known if not math.isnan(row.p05)]
