@@ -83,7 +83,7 @@ def test_the_released_class_has_its_tables_by_parameter_and_value(folder):
 
     loaded = released(open_unchecked(folder))
     data = ReportData(loaded.stored, loaded.runs, loaded.commands, "MIT")
-    for table in (data.results.primary, data.effects, data.headline):
+    for table in (data.primary, data.effects, data.headline):
         assert {*table["parameter"]} - {""} == {";".join(data.study.varied())}
     assert data.distinct_names == {} and data.failed == 0 and len(data.without_partners) == 40
     assert [*data.gains] == [*data.arms["marginally"]] == [0, 1, 2]
@@ -188,6 +188,9 @@ def test_every_number_is_in_a_table_under_its_name(folder, numbers):
             assert float(selector.find(csv.DictReader(opened))) == number.value
         shown = re.search(rf'title="{re.escape(number.same_as or name)}">([^<]*)<', page)[1]
         scale = 100 if number.in_percent else 1
+        if bound := re.match(r"&([gl])t;([\d.]+)%", shown):  # the main table never rounds to 0% or 100%
+            assert (scale * number.value > float(bound[2])) == (bound[1] == "g"), name
+            shown = str(scale * number.value) + shown[bound.end() :]
         for text, value in zip(
             re.findall(r"-?[\d.]+", shown), (number.value, number.low, number.high), strict=False
         ):
@@ -280,7 +283,7 @@ def test_the_report_begins_with_the_answer_table_and_figure_of_the_sweep(folder,
         assert [number.value, number.low, number.high] == pytest.approx(expected, nan_ok=True)
     answer, (table,) = Results(folder).answer(), main_tables(data)
     assert content(data, [], []).lead == " ".join(answer.sentences) and table.body == answer.rows
-    assert table.note == " ".join(answer.notes)
+    assert table.note.endswith(" ".join(answer.notes))
     figure = "figures/estimates.svg"
     assert (folder / "report" / figure).read_bytes() == (folder / figure).read_bytes()
     page = (folder / "report" / "report.html").read_text("utf-8")
