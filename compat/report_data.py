@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from analysis.results_folder import ResultsFolder
 
 
-class ReportData(ReportContext, StudyTables):
+class ReportData(ReportContext, StudyTables):  # type: ignore[override]
     """The context of a report with its tables as attributes; use `ReportContext.results` instead."""
 
     def __init__(

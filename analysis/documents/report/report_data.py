@@ -165,6 +165,7 @@ class ReportContext:
     @cached_property
     def results(self) -> Results:
         """The results of these runs."""
+        alone: pd.DataFrame | None
         if self.baseline_runs is not None:
             alone = ukraine_alone_frame(self.baseline_runs, self.study, self.stored.groups)
         else:  # model version 7 stored the runs of Ukraine alone in one file
@@ -192,7 +193,7 @@ class ReportContext:
     @property
     def simulated(self) -> int:
         """The number of runs in all arms."""
-        return len(self.runs) + sum(self.stored.entries[name]["rows"] for name in self.baseline_shards)
+        return len(self.runs) + sum(int(self.stored.entries[name]["rows"]) for name in self.baseline_shards)
 
     @cached_property
     def failures(self) -> pd.DataFrame:
