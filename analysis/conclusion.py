@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.documents.tables import csv_text, with_cells
 from analysis.effects.contrasts import compare_alternatives, named_pair
 from analysis.effects.deterrence import effect_file, replications_text
 from analysis.effects.panel import build_panel
@@ -22,10 +21,11 @@ from analysis.figures.sweep import draw_study
 from analysis.results import Results
 from analysis.results_folder import open_unchecked
 from analysis.stored_tables import refuse_all_failed, store_table
+from analysis.tables import csv_text, with_cells
 from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS, store_file, store_files
 
 if TYPE_CHECKING:
-    from analysis.effects.theory import ClosedForms
+    from analysis.solvers.closed_forms import ClosedForms
     from experiments.study import Study
 
 HEADLINE = "headline.csv"

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pandas as pd
 
-from analysis.documents.tables import csv_text, with_parameters
 from analysis.effects.study_tables import beside
+from analysis.tables import csv_text, with_parameters
 from environment.errors import RunFailed
 from experiments.folder import BASELINES, store_file
 from experiments.store import load

@@ -69,9 +69,9 @@ class StudyAnswer:
         """Return the question, the answer in sentences, the main table and the notes."""
         if not self.table.points:
             return Answer(self.study.question, ["Too few runs were completed for an answer."])
-        heads = [self.first_heading, *(head for head, *_ in self._columns)]
+        heads = [self.first_heading, *(head for head, *_ in self.columns)]
         rows = [
-            [line.label, *(self._cell(line, *column[1:]) for column in self._columns)] for line in self.lines
+            [line.label, *(self._cell(line, *column[1:]) for column in self.columns)] for line in self.lines
         ]
         return Answer(self.study.question, self.sentences(), heads, rows, self.notes())
 
@@ -172,7 +172,7 @@ class StudyAnswer:
         return special.get(self.period) or f"{self.period.split()[0]}-day survival"
 
     @cached_property
-    def _columns(self) -> list[tuple[str, str, str, str]]:
+    def columns(self) -> list[tuple[str, str, str, str]]:
         """The heading, quantity, baseline and arm of each column of numbers."""
         key = self.table.survival
         columns = [(f"lasts\n{self.period}", key, "", OWN)]
@@ -403,7 +403,7 @@ class StudyAnswer:
         rows = (
             self.row(line._replace(arm=arm or line.arm), quantity, baseline)
             for line in self.lines
-            for _, quantity, baseline, arm in self._columns
+            for _, quantity, baseline, arm in self.columns
         )
         return not any(
             row.is_known and row.estimate != 0 and math.isnan(self.interval(row)[0]) for row in rows

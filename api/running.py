@@ -12,9 +12,9 @@ from environment.errors import BadInput, CeasefireError, nearest
 from experiments.study import DEFAULT_SEED, NESTED, Study, override, stored_study, with_stored_files
 
 if TYPE_CHECKING:
-    from analysis.effects.theory import ClosedForms
     from analysis.results import Results
     from analysis.sensitivity.sampled_results import SampledResults
+    from analysis.solvers.closed_forms import ClosedForms
 
 PRECISION_LIMIT = 1_000_000
 """Runs per design point at which a sweep gives up on its precision, unless it was given a number of runs."""
@@ -137,7 +137,7 @@ class Sweep:
         self.closed_forms = cache(self._closed_forms)
 
     def _closed_forms(self) -> ClosedForms:
-        from analysis.effects.theory import closed_forms  # not needed for the answer
+        from analysis.solvers.closed_forms import closed_forms  # not needed for the answer
 
         return closed_forms(self.study, self.design.scenarios, self.folder)
 

@@ -22,9 +22,9 @@ def calibrate_command(
     """Calibrate and print the result. The parameters are the options of ``ceasefire calibrate``."""
     folder = check_out(out)
     check_installed("calibration needs emcee and scikit-learn", "calibration", "emcee", "sklearn")
-    from analysis.documents.tables import write_copies
     from analysis.evidence.calibration.answer import calibration_answer
     from analysis.evidence.calibration.report import report_figures, report_json, report_tables, report_text
+    from analysis.tables import write_copies
     from api.calibration import SETS_AT_ONCE, fit_parameters
 
     with shared("calibrate", workers) as pool:

@@ -10,7 +10,6 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from analysis.documents.tables import text_table
 from analysis.evidence.comparison import date_text
 from analysis.evidence.prediction import (
     FILE,
@@ -26,6 +25,7 @@ from analysis.evidence.prediction import (
     case_of,
     stored,
 )
+from analysis.tables import text_table
 from api.prediction import BATCHES_AT_ONCE, observe_file, simulate_prediction
 from commands.options import check_out
 from commands.workers import shared

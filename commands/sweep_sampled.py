@@ -9,9 +9,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from analysis.documents.printed_sweep import effect_table
-from analysis.documents.tables import json_rows
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
+from analysis.tables import json_rows
 from environment.package_names import former_names
 
 if not TYPE_CHECKING:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
-from analysis.documents.tables import json_rows
+from analysis.tables import json_rows
 from analysis.talks.agreement import format_talks
 from analysis.talks.negotiation import about
 from api.talks import Negotiation, TalksResults, sweep_talks, talks

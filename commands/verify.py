@@ -13,7 +13,7 @@ from experiments.folder import read_provenance
 from experiments.identity import describe_model_version
 
 if TYPE_CHECKING:
-    from analysis.documents.numbers import Number
+    from analysis.named_numbers import Number
     from experiments.store import Report
 
 
@@ -119,8 +119,8 @@ def _as_list(number: str, matches: Sequence[tuple[Path, Number]]) -> str:
 
 def _find(number: str, report: str | None) -> list[tuple[Path, Number]]:
     """The numbers that may be meant, each with its report."""
-    from analysis.documents.numbers import JSON, read_numbers
     from analysis.documents.trace import candidates, reports_under, unknown_number
+    from analysis.named_numbers import JSON, read_numbers
 
     if report is not None:
         places = reports_under([Path(report)])

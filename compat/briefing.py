@@ -57,7 +57,7 @@ def _own_clauses(scenario: Scenario) -> bool:
 
 def known_draws(scenario: Scenario) -> PosteriorDraws | None:
     """Return the precomputed posterior draws of a scenario, if the package has them."""
-    from analysis.likely import stored_gain
+    from compat.likely import stored_gain
 
     gain = stored_gain(scenario, _own_clauses(scenario))
     return gain.draws() if gain else None
@@ -65,7 +65,7 @@ def known_draws(scenario: Scenario) -> PosteriorDraws | None:
 
 def posterior_draws(scenario: Scenario, size: int = DRAWS) -> PosteriorDraws | None:
     """Return the precomputed draws of a scenario, or simulate `size` draws; None for a party written in Python."""
-    from analysis.likely import Simulator
+    from compat.likely import Simulator
 
     if custom_parties(scenario.values):
         return None

@@ -10,9 +10,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from analysis.estimates import Floats, Paired
-from analysis.likely import ACTS, ADDED, ALONE, GAINED, RUNS, Gain, Guess, Simulator, three_arms
+from analysis.likely import ACTS, ADDED, ALONE, GAINED, Gain, Guess
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change, partner_tiers
 from analysis.study_answer import format_points
+from compat.likely import RUNS, Simulator, three_arms
 from experiments.compiled import simulate_many
 from experiments.parameter_sets import BLOCK
 from experiments.scenario import Scenario

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import math
 
-from analysis.documents.numbers import Number, number
 from analysis.documents.paper.claims import judge, load_claims
 from analysis.documents.paper.plan import SOURCES
 from analysis.documents.paper.working_paper import Paper
+from analysis.named_numbers import Number, number
 
 KINDS = {"helps": (0.1, 0.2, 0.3), "harms": (-0.3, -0.2, -0.1), "unclear": (-0.1, 0.02, 0.14)}
 KINDS |= {"unknown": (math.nan, 0.05, math.nan)}

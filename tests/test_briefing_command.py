@@ -13,7 +13,7 @@ import pytest
 from analysis.documents.briefing.annexes import ANNEXES, annex_studies
 from analysis.documents.briefing.briefing_files import write_briefing
 from analysis.documents.briefing.cases import brief_study
-from analysis.documents.numbers import read_numbers
+from analysis.named_numbers import read_numbers
 from api.briefings import brief
 from api.in_memory import results_in_memory
 from api.precomputed_briefings import simulate

@@ -5,7 +5,6 @@ import re
 
 import pytest
 
-from analysis.documents.numbers import number
 from analysis.documents.paper.claims import HOLDS, Claim, is_true, judge, refuse_unsupported, sentence
 from analysis.documents.paper.paper_numbers import (
     DEPENDS,
@@ -17,6 +16,7 @@ from analysis.documents.paper.paper_numbers import (
     compare_findings,
     verdict,
 )
+from analysis.named_numbers import number
 from environment.errors import BadInput
 from tests.made_numbers import CLAIMS, KINDS, made_numbers, made_paper
 

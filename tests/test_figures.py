@@ -13,7 +13,6 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.effects.spread import NotableRun, draw_spread, empirical_distribution, notable_runs
-from analysis.effects.theory import map_thresholds, reliability_threshold
 from analysis.figures import sweep
 from analysis.figures.frame import house_style, rendered, words_in
 from analysis.figures.maps import (
@@ -26,6 +25,7 @@ from analysis.figures.maps import (
     undecided,
 )
 from analysis.results import Results
+from analysis.solvers.closed_forms import map_thresholds, reliability_threshold
 from commands.sweep_results import Estimates
 from experiments.scenario import resolve
 from experiments.study import parse_study

@@ -25,8 +25,8 @@ from analysis.documents.findings import (
     talks_section,
     with_headline,
 )
-from analysis.documents.numbers import number
 from analysis.documents.paper.plan import AGREED_PLAN, OTHERS, PaperResults, load_plan
+from analysis.named_numbers import number
 from analysis.results import Results
 from api.sweeps import comparison
 from commands import findings, paper

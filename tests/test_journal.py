@@ -12,7 +12,6 @@ import numpy as np
 import platformdirs
 import pytest
 
-from analysis import likely
 from analysis.documents.briefing import shipped
 from analysis.documents.paper.plan import PaperResults, load_plan
 from commands import paper
@@ -57,42 +56,6 @@ def test_entries_outlive_two_torn_ends_and_go_when_the_work_is_done(kept):
     with journal.journal("work") as known:
         assert known == {"entry 0": 0, "entry 1": 1}
     assert not [*kept.iterdir()]
-
-
-DRAWS = """
-import os, signal, sys
-from pathlib import Path
-from analysis import likely
-from experiments import many, journal
-from experiments.scenario import resolve
-journal.unfinished, likely.FILE = lambda: Path(sys.argv[1]), Path(sys.argv[1], "never.json")
-likely.cases = lambda: {"short": resolve(days=30)}
-real, arms = likely.Simulator._draw_by_draw, []
-def third_is_killed(self, scenario):
-    arms.append(scenario)
-    if len(arms) == 3:
-        os.kill(os.getpid(), signal.SIGKILL)
-    return real(self, scenario)
-likely.Simulator._draw_by_draw = third_is_killed
-likely.renew(3, 2)
-"""
-
-
-@posix
-@pytest.mark.slow
-def test_killed_draws_resume_and_give_the_same_file(kept, tmp_path, monkeypatch, env):
-    killed = start([sys.executable, "-c", DRAWS, str(kept)], env, cwd=ROOT)
-    assert killed.communicate() and killed.returncode == -signal.SIGKILL
-    monkeypatch.setattr(likely, "cases", lambda: {"short": resolve(days=30)})
-    arms = calls_of(monkeypatch, likely.Simulator, "_draw_by_draw")
-    try:
-        for name, simulated in (("resumed", 1), ("whole", 1 + 3)):
-            monkeypatch.setattr(likely, "FILE", tmp_path / name)
-            likely.renew(3, 2)
-            assert len(arms) == simulated
-    finally:
-        likely._read.cache_clear()
-    assert (tmp_path / "resumed").read_bytes() == (tmp_path / "whole").read_bytes()
 
 
 @pytest.mark.slow

@@ -1,8 +1,6 @@
-"""The likely range: what draws of the posterior say of an answer, and that the stored ones are of this model."""
+"""The 90% interval over parameter sets, and the released simulator of posterior means."""
 
-import json
 from dataclasses import replace
-from pathlib import Path
 
 import numpy as np
 import pandas as pd
@@ -10,12 +8,10 @@ import pytest
 
 from analysis import likely
 from analysis.likely import (
-    ACTS,
     ADDED,
     ALONE,
     GAINED,
     PREVENTED,
-    ArmDraws,
     Guess,
     PosteriorDraws,
     Simulator,
@@ -25,12 +21,9 @@ from analysis.likely import (
 )
 from analysis.quantities import HOLDS
 from experiments.compiled import promised
-from experiments.identity import SEMANTICS
 from experiments.keys import LOSS
 from experiments.sampling import draws
 from experiments.scenario import resolve
-
-PAGE = Path(__file__).parents[1] / "docs" / "findings.md"
 
 
 def test_a_range_is_that_of_the_draws_where_each_is_exact():
@@ -82,25 +75,30 @@ def test_arms_that_scenarios_share_are_simulated_once():
     assert len(heard) == 8 and absent.best(ADDED) == 0 and absent.range(ADDED) == (0, 0)
 
 
-def test_stored_draws_are_those_that_a_simulation_gives():
-    stored = likely.stored_gain(resolve())
-    simulated = ArmDraws.of([*Simulator(3)._draw_by_draw(resolve())])
-    for name, means in stored.full.first(3).means.items():
-        assert simulated.means[name] == pytest.approx(means, rel=0.02, abs=1e-3), name
+def test_the_released_simulator_gives_the_estimates_of_compare():
+    from api.in_memory import results_in_memory
+    from api.studies import as_study
+
+    table = results_in_memory(as_study({"frameworks": ["multi-tier"], "runs": 12, "days": 90})).table
+    found = Simulator(3).gain(resolve(days=90)).draws()
+    assert found.best(HOLDS + ALONE) == pytest.approx(
+        table.row(HOLDS, 0, arm="monitoring only").estimate, abs=1e-3
+    )
+    assert found.best(ADDED) == pytest.approx(table.row(HOLDS, 0, "Ukraine alone").estimate, abs=1e-3)
+    assert found.best(ADDED) > 0.005 and likely.stale() == []
 
 
-def test_no_best_guess_lies_outside_its_range():
-    for scenario in likely.cases().values():
-        found = likely.stored_draws(scenario)
-        for key in found.values:
-            low, high = found.range(key)
-            assert np.isnan(low) or low <= found.best(key) <= high, key
+def test_the_released_summary_and_guesser_still_print_an_answer():
+    from analysis.documents.printed_answer import Summary
+    from commands.sweep_likely import Guesser
 
+    from commands.options import Options
+    from experiments.sweep import compare_study
 
-def test_the_gain_is_shared_between_ukraine_and_its_partners():
-    found = likely.stored_draws(resolve())
-    assert found.best(HOLDS + ALONE) < found.best(HOLDS + ACTS) < found.best(HOLDS)
-    assert found.best(ADDED) == pytest.approx(found.best(HOLDS) - found.best(HOLDS + ACTS))
+    study = compare_study(["multi-tier"], {"scenario.days": 10}).model_copy(update={"runs": 20})
+    guesser = Guesser(study, Options(), ("compare", "multi-tier"))
+    guesser.guess_all()
+    assert "last 10 days" in " ".join(Summary(study, gains=guesser.gains).answer())
 
 
 def test_few_draws_span_the_temptation_of_the_whole_posterior():
@@ -131,28 +129,4 @@ def test_other_fitted_parameters_move_with_one_that_is_set_as_the_evidence_ties_
 
 def test_a_default_that_is_set_is_not_varied():
     usual = resolve(settings={"violator": "marginally"})
-    assert LOSS not in conditional_draws(usual)[0] and likely.stored_draws(usual) is None
-
-
-def test_stored_draws_are_read_back_and_those_of_another_model_are_not(tmp_path, monkeypatch):
-    scenario = resolve("multi-tier", days=30)
-    monkeypatch.setattr(likely, "FILE", tmp_path / "likely.json")
-    monkeypatch.setattr(likely, "cases", lambda: {"short": scenario})
-    likely._read.cache_clear()
-    try:
-        assert likely.stored_draws(scenario) is None and likely.stale() == ["short"]
-        likely.renew(size=3, runs=2)
-        found = likely.stored_draws(scenario)
-        assert found is not None and len(found) == 3 and not likely.stale()
-        data = json.loads(likely.FILE.read_text("utf-8"))
-        likely.FILE.write_text(json.dumps(data | {"semantics": SEMANTICS + 1}))
-        likely._read.cache_clear()
-        assert likely.stored_draws(scenario) is None
-    finally:
-        likely._read.cache_clear()
-
-
-def test_published_numbers_have_their_likely_ranges():
-    if f"model version {SEMANTICS}" not in PAGE.read_text("utf-8"):
-        pytest.skip("the numbers of this model are not published yet; `ceasefire findings --all` makes them")
-    assert not likely.stale(), "run `python -m analysis.likely`"
+    assert LOSS not in conditional_draws(usual)[0]

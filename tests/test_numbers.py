@@ -9,7 +9,7 @@ from dataclasses import replace
 
 import pytest
 
-from analysis.documents.numbers import (
+from analysis.named_numbers import (
     NAME,
     Number,
     Selector,

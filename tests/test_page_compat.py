@@ -5,7 +5,8 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from analysis.likely import Guess, Simulator
+from analysis.likely import Guess
+from compat.likely import Simulator
 from experiments.compiled import simulate_many
 from experiments.scenario import resolve
 from page import answers, grid

@@ -17,20 +17,20 @@ import pandas as pd
 import pytest
 from scipy import optimize, stats
 
-from analysis.documents.numbers import Selector, read_numbers, round_significant
 from analysis.documents.report.content import content, framework_names
 from analysis.documents.report.main_table import main_tables
 from analysis.documents.report.page_tables import table_files
 from analysis.documents.report.report_data import ReportContext, replay_commands, report_context, sweep_again
 from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
-from analysis.documents.tables import Table, joined, text_table
 from analysis.documents.trace import trace
 from analysis.figures.sweep import draw
 from analysis.figures.talks import talks_words
-from analysis.former import estimate_effects
+from analysis.named_numbers import Selector, read_numbers, round_significant
 from analysis.results import Results
 from analysis.results_folder import ResultsFolder, open_unchecked
+from analysis.tables import Table, joined, text_table
+from compat.analysis_functions import estimate_effects
 from environment.compiler.kernel import ROOT
 from experiments.folder import Lease
 from experiments.store import read_manifest

@@ -14,9 +14,9 @@ import pandas as pd
 import pytest
 from click.testing import Result
 
-from analysis.documents.tables import csv_text, with_parameters
 from analysis.effects.deterrence import estimate_effects, relative_fall
 from analysis.results import FIGURES, Results
+from analysis.tables import csv_text, with_parameters
 from environment.errors import BadInput, CeasefireError
 from experiments.compiled import simulate_many
 from experiments.folder import store_file

@@ -10,11 +10,11 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.likely import ordered_draws
 from commands.sweep import sweep_command
 from environment.errors import BadInput
 from environment.parameters import level_names, schema
 from experiments import sampling as posterior
+from experiments.parameter_sets import ordered_draws
 from experiments.plan import points_csv, read_points, study_toml
 from experiments.sampling import Sample, draw, prior_draws, signed, uncertain
 from experiments.store import inspect_folder

@@ -16,9 +16,9 @@ import pyarrow.parquet as pq
 import pytest
 from toy_engines import Scenario, resolve, simulate_at_once
 
-from analysis.documents.numbers import Selector
 from analysis.documents.printed_sweep import effect_table
-from analysis.documents.tables import varied
+from analysis.named_numbers import Selector
+from analysis.tables import varied
 from commands.sweep_results import NarrowEnough, conclude
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
 from experiments.folder import (

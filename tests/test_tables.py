@@ -17,12 +17,12 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.documents.numbers import Selector, macros, number, numbers_tex
 from analysis.documents.report.page_tables import blocks, latex
 from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import csv_table
-from analysis.documents.tables import exported, latex_text, markdown_table, text_table, write_copies
+from analysis.named_numbers import Selector, macros, number, numbers_tex
 from analysis.results_folder import open_unchecked
+from analysis.tables import exported, latex_text, markdown_table, text_table, write_copies
 from tests.conftest import IN_CI
 
 FRAME = pd.DataFrame(

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 
 from agents.reliability import tier_probabilities
-from analysis.effects.theory import (
+from analysis.solvers.closed_forms import (
     advantage_of_persisting,
     critical_values,
     reliability_threshold,

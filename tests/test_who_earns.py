@@ -12,10 +12,10 @@ import pytest
 
 from analysis import likely
 from analysis.documents import printed_changes
-from analysis.documents.printed_answer import Summary
-from analysis.documents.shown import Shown
 from analysis.likely import ADDED, GAINED
 from analysis.results import Results
+from compat.printed_answer import Summary
+from compat.shown import Shown
 from environment.sources import ROOT
 from experiments.compiled import simulate_many
 from experiments.scenario import is_left_to_ukraine, resolve, without_partners

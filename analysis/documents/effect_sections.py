@@ -18,7 +18,6 @@ import pandas as pd
 from analysis.documents.printed_sweep import (
     headline_note,
 )
-from analysis.documents.tables import Columns, Row, Table, cell, json_rows, narrow_head
 from analysis.effects.contrasts import CONTROL, MOST_PERMUTED, MOST_POINTS, PAIRS
 from analysis.effects.deterrence import as_improvements, has_parts
 from analysis.effects.reach import describe_target, reach_sentence
@@ -35,6 +34,7 @@ from analysis.quantities import (
 )
 from analysis.study_answer import format_points
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
+from analysis.tables import Columns, Row, Table, cell, json_rows, narrow_head
 from environment.formatting import fixed
 from environment.package_names import former_names
 

@@ -33,7 +33,6 @@ from analysis.documents.paper.plan import (
 )
 from analysis.documents.paper.working_paper import Paper
 from analysis.documents.printed_sweep import describe_incentive
-from analysis.documents.tables import Columns, Row, Table, place_text, places, text_table
 from analysis.effects.deterrence import PARTS
 from analysis.estimates import CONFIDENCE
 from analysis.figures.estimates import NAME, draw_estimates
@@ -48,6 +47,7 @@ from analysis.quantities import (
     format_measure,
 )
 from analysis.results import Results
+from analysis.tables import Columns, Row, Table, place_text, places, text_table
 from environment.formatting import between, estimated, fixed, short
 from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY

@@ -13,7 +13,6 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from analysis.documents.numbers import ENDINGS, JSON, Number, Selector, macros, read_numbers, registry
 from analysis.documents.paper.paper_numbers import (
     EARLIER,
     closed_forms,
@@ -43,9 +42,10 @@ from analysis.documents.report.report_tables import (
     likely_tables,
     measured_tables,
 )
-from analysis.documents.tables import Table
 from analysis.effects.deterrence import PARTS
+from analysis.named_numbers import ENDINGS, JSON, Number, Selector, macros, read_numbers, registry
 from analysis.results_folder import ResultsFolder, group_of, open_unchecked
+from analysis.tables import Table
 from environment.errors import BadInput, CeasefireError, nearest
 from experiments.folder import (
     LEDGER,

@@ -19,7 +19,6 @@ import numpy as np
 import pandas as pd
 from scipy import special
 
-from analysis.documents.tables import csv_text, joined, place_cells
 from analysis.estimates import (
     CONFIDENCE,
     FEW,
@@ -45,6 +44,7 @@ from analysis.quantities import (
     select_runs,
     war_risk,
 )
+from analysis.tables import csv_text, joined, place_cells
 from environment.errors import BadInput, nearest
 from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY
@@ -219,7 +219,7 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     runs
         Runs as `experiments.store.load` gives them.
     parameters
-        The parameters varied; each has a column (`analysis.documents.tables.place_cells`).
+        The parameters varied; each has a column (`analysis.tables.place_cells`).
     outcomes
         The primary one first. An effect above 0 is a fall.
 

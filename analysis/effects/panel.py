@@ -15,7 +15,6 @@ import numpy as np
 import pandas as pd
 from scipy import special
 
-from analysis.documents.tables import cell
 from analysis.effects.deterrence import DIRECT_WAR, arms_by_point
 from analysis.estimates import (
     CONFIDENCE,
@@ -36,6 +35,7 @@ from analysis.quantities import (
     has_residuals,
     war_risk,
 )
+from analysis.tables import cell
 from environment.errors import BadInput, nearest
 from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY

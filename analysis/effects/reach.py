@@ -17,7 +17,6 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.documents.tables import cell
 from analysis.effects.deterrence import arms_by_point
 from analysis.effects.study_tables import typed_arms
 from analysis.estimates import CONFIDENCE, Blocks, Floats, Paired, block_sums
@@ -34,6 +33,7 @@ from analysis.quantities import (
     format_parameter,
     improvement_sign,
 )
+from analysis.tables import cell
 from environment.parameters import schema
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.keys import LOSS, VIOLATORS

@@ -14,7 +14,6 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis import likely
-from analysis.documents.tables import cell, place_cells
 from analysis.effects.deterrence import arms_by_point, as_improvements, effect_on
 from analysis.estimate_table import (
     CALIBRATED,
@@ -38,6 +37,7 @@ from analysis.quantities import (
     describe_ceasefires,
     improvement_sign,
 )
+from analysis.tables import cell, place_cells
 from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS

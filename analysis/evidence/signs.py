@@ -27,10 +27,10 @@ import pandas as pd
 from scipy import stats
 from statsmodels.stats.multitest import multipletests
 
-from analysis.documents.tables import text_table
 from analysis.estimates import FEW, Estimate, Floats, Paired
 from analysis.estimates import NOTHING as NONE
 from analysis.quantities import YEAR
+from analysis.tables import text_table
 from environment.errors import BadInput, nearest
 from environment.formatting import fixed
 from environment.parameters import COMBINED, schema

@@ -16,7 +16,6 @@ from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 from matplotlib.ticker import PercentFormatter
 
-from analysis.documents.tables import varied
 from analysis.effects.contrasts import OPEN, REVERSED
 from analysis.effects.study_tables import ACTS, ADDED, rows_of_own_violator
 from analysis.figures.frame import (
@@ -47,6 +46,7 @@ from analysis.quantities import (
     describe_period,
     format_parameter,
 )
+from analysis.tables import varied
 from environment.formatting import fixed
 from experiments.design import FULL
 
@@ -54,7 +54,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
 
-    from analysis.effects.theory import ClosedForms
+    from analysis.solvers.closed_forms import ClosedForms
     from experiments.study import Study
 
     type Floats = NDArray[np.float64]

@@ -12,7 +12,6 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.documents.tables import AT, own_name, place_text, places, varied, with_cells
 from analysis.effects.deterrence import PARTS, as_improvements, has_parts, missing_interval_note
 from analysis.figures.frame import (
     BLUE,
@@ -36,6 +35,7 @@ from analysis.quantities import (
     improvement_sign,
     is_reliability,
 )
+from analysis.tables import AT, own_name, place_text, places, varied, with_cells
 from environment.formatting import estimated, fixed
 from experiments.design import OBSERVE_ONLY
 from experiments.scenario import UKRAINE_ACTS
@@ -44,7 +44,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from numpy.typing import NDArray
 
-    from analysis.effects.theory import ClosedForms
+    from analysis.solvers.closed_forms import ClosedForms
     from experiments.study import Study
 
 SPLIT = (("general", BLUE, "o"), ("immediate", ORANGE, "s"), ("denial", GREEN, "D"))

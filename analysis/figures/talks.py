@@ -15,7 +15,6 @@ from matplotlib.ticker import PercentFormatter
 
 from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
 from agents.talks.preferences import REFUSED
-from analysis.documents.tables import varied
 from analysis.figures.frame import (
     BLUE,
     GREEN,
@@ -29,6 +28,7 @@ from analysis.figures.frame import (
 )
 from analysis.figures.sweep import Line, at_words
 from analysis.quantities import is_reliability
+from analysis.tables import varied
 from analysis.talks.agreement import PAIRED
 from analysis.talks.negotiation import POINTS, solutions
 from environment.formatting import estimated

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.documents.tables import csv_text, with_cells
 from analysis.effects.deterrence import effect_file
 from analysis.figures.sweep import marks_of
 from analysis.results_folder import run_columns
@@ -36,6 +35,7 @@ from analysis.sensitivity.regions import (
     reversals_table,
 )
 from analysis.stored_tables import store_table, stored_runs
+from analysis.tables import csv_text, with_cells
 from experiments.folder import store_file
 from experiments.plan import read_points
 from experiments.study import Study, stored_study

@@ -11,12 +11,12 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.documents.tables import Table
 from analysis.estimates import CONFIDENCE, mean_estimate
 from analysis.figures.frame import BLUE, GREEN, GREY, ORANGE, RED, captioned, house_style, panels, plain
 from analysis.quantities import describe_key
 from analysis.sensitivity.indices import LEAST_ROWS, SobolIndices, elementary, screening, sobol_indices
 from analysis.sensitivity.outputs import EFFECT, FALL, QUANTITIES, WAR, Outputs, grid_text
+from analysis.tables import Table
 from environment.formatting import estimated
 
 if TYPE_CHECKING:

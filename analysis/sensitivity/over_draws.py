@@ -17,7 +17,6 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from analysis.documents.tables import place_columns, place_text, varied
 from analysis.effects.deterrence import effect_rows
 from analysis.estimates import (
     CONFIDENCE,
@@ -32,6 +31,7 @@ from analysis.figures.frame import BLUE, GREY, ORANGE, RED, captioned, house_sty
 from analysis.figures.sweep import Line, at_words, numeric_names
 from analysis.quantities import RESIDUALS, compensated, complete_in_all, describe_key, war_risk
 from analysis.sensitivity.outputs import DRAWS, EFFECT, WAR, Outputs
+from analysis.tables import place_columns, place_text, varied
 from environment.formatting import estimated
 from environment.package_names import former_names
 from experiments.design import OBSERVE_ONLY

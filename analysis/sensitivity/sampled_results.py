@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
-from analysis.documents.tables import places
 from analysis.figures.frame import BLUE, GREY, plain
 from analysis.quantities import BLOCK_COLUMN, describe_key
 from analysis.results import Results
@@ -18,6 +17,7 @@ from analysis.results_folder import open_unchecked, run_columns
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.drivers import main_quantity
 from analysis.sensitivity.outputs import QUANTITIES
+from analysis.tables import places
 from environment.formatting import fixed
 from experiments.design import OBSERVE_ONLY
 from experiments.parameter_sets import COLUMN as PARAMETER_SET

@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from agents.talks.bargaining import solve, zone
 from agents.talks.preferences import REFUSED, Preferences
-from analysis.documents.numbers import finite
+from analysis.named_numbers import finite
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.package_names import former_names
 from environment.parameters import Value

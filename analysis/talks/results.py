@@ -182,8 +182,8 @@ class TalksResults(Result):
         self.study, self.table, self.failed = concluded or self._read()
 
     def _read(self) -> tuple[Study, pd.DataFrame, int]:
-        from analysis.documents.tables import with_cells
         from analysis.results_folder import open_results
+        from analysis.tables import with_cells
         from analysis.talks.conclusion import stored_talks
 
         study = open_results(self.folder).study
@@ -206,7 +206,7 @@ class TalksResults(Result):
 
         The columns are the swept parameters, ``quantity``, ``estimate``, ``low`` and ``high``.
         """
-        from analysis.documents.tables import varied
+        from analysis.tables import varied
 
         table = self.table
         parts = [
@@ -227,7 +227,7 @@ class TalksResults(Result):
 
     def answer(self) -> Answer:
         """Return how often talks agree and how many packages each side accepts, by design point."""
-        from analysis.documents.tables import place_text, varied
+        from analysis.tables import place_text, varied
 
         sentences = [f"Across the design points, {self._finding}."]
         if self.table["accepts_ukraine_with_response"].notna().any():

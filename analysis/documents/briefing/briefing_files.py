@@ -30,11 +30,11 @@ from analysis.documents.briefing.measurements import (
     measured,
     replays_of,
 )
-from analysis.documents.numbers import Number, number_files
 from analysis.documents.rendering import Drawing, has_typst, html_page, pdf_document
 from analysis.documents.report.report_files import place_report
 from analysis.estimates import CONFIDENCE
 from analysis.figures.frame import GREY, VIOLATOR_LINES, house_style, label_ends, rendered
+from analysis.named_numbers import Number, number_files
 from analysis.results_folder import ResultsFolder, open_unchecked
 from analysis.study_answer import format_percent
 from environment.formatting import between, fixed

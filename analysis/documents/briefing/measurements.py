@@ -27,14 +27,13 @@ from analysis.documents.briefing.cases import (
     measures_of,
     shapley,
 )
-from analysis.documents.numbers import Number, Selector, name_of, number, registry
 from analysis.documents.report.report_data import K, replay_commands
-from analysis.documents.tables import csv_text
 from analysis.effects.reach import ATTACKS, REACHED, find_target_value, response_curve
 from analysis.effects.study_tables import own_violator
 from analysis.estimate_table import COMPARED, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
 from analysis.estimates import Estimate
 from analysis.estimators import Row, level
+from analysis.named_numbers import Number, Selector, name_of, number, registry
 from analysis.quantities import (
     HOLDS,
     KEPT,
@@ -48,6 +47,7 @@ from analysis.quantities import (
     war_risk,
 )
 from analysis.results import Results
+from analysis.tables import csv_text
 from environment.frameworks import Framework
 from environment.package_names import former_names
 from experiments.design import OBSERVE_ONLY

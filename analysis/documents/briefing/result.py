@@ -17,12 +17,12 @@ from analysis.documents.briefing.briefing_files import (
     with_numbers,
 )
 from analysis.documents.briefing.measurements import ADDED, brief_csv
-from analysis.documents.numbers import JSON, finite, numbers_json
-from analysis.documents.tables import text_table
 from analysis.estimate_table import ATTACKS, WAR
+from analysis.named_numbers import JSON, finite, numbers_json
 from analysis.one_run.summary import wrapped
 from analysis.quantities import HOLDS
 from analysis.study_answer import capital
+from analysis.tables import text_table
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

@@ -16,8 +16,8 @@ from analysis.documents.briefing.answers import Briefing
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import brief_study
 from analysis.documents.briefing.measurements import Selection
-from analysis.documents.numbers import round_significant
 from analysis.estimators import Row
+from analysis.named_numbers import round_significant
 from environment import frameworks
 from environment.package_names import former_names
 from experiments.identity import SEMANTICS

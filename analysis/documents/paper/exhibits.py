@@ -13,7 +13,6 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from analysis.documents.numbers import Number, name_of, number_text, printed
 from analysis.documents.paper.claims import ABSENT, HOLDS, INTERVAL, Verdict, texts_of
 from analysis.documents.paper.paper_numbers import (
     POSTERIOR,
@@ -36,7 +35,6 @@ from analysis.documents.paper.plan import (
     point_at,
     table_of,
 )
-from analysis.documents.tables import Row, Table, cell, joined, text_table
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimators import Row as EstimateRow
 from analysis.figures.frame import (
@@ -50,8 +48,10 @@ from analysis.figures.frame import (
     house_style,
     rendered,
 )
+from analysis.named_numbers import Number, name_of, number_text, printed
 from analysis.quantities import LASTS, YEAR
 from analysis.results import Results
+from analysis.tables import Row, Table, cell, joined, text_table
 from environment.formatting import short
 from environment.frameworks import shipped
 from experiments.design import OBSERVE_ONLY

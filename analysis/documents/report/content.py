@@ -15,7 +15,6 @@ from analysis.documents.effect_summary import WHO_EARLIER
 from analysis.documents.rendering import Drawing
 from analysis.documents.report.report_data import ComparedArms, K, ReportContext, typical_points
 from analysis.documents.report.report_tables import GAIN, GUESSED
-from analysis.documents.tables import Table, own_name
 from analysis.effects.spread import draw_spread, notable_runs
 from analysis.effects.study_tables import ceasefires_of
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
@@ -26,6 +25,7 @@ from analysis.figures.sweep import draw_study, marks_of
 from analysis.figures.talks import draw_talks
 from analysis.quantities import NO_RESIDUALS, describe_key, framework_title, has_residuals
 from analysis.survival.curves import ending_curves
+from analysis.tables import Table, own_name
 from environment import frameworks
 from environment.compiler.kernel import ROOT
 from environment.errors import CeasefireError

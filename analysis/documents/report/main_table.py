@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.documents.numbers import Number, Selector, round_significant
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
-from analysis.documents.tables import Cell, Table, joined, place_cells
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE, WAR
+from analysis.named_numbers import Number, Selector, round_significant
 from analysis.quantities import HOLDS, YEAR
 from analysis.study_answer import capital
+from analysis.tables import Cell, Table, joined, place_cells
 
 if TYPE_CHECKING:
     from analysis.results import Results
@@ -42,7 +42,7 @@ def main_tables(data: ReportContext) -> list[Table]:
     rows, records, numbers = [], [], []
     for line, (label, *texts) in zip(wording.lines, answer.rows, strict=True):
         cells = [Cell(label)]
-        for text, (_, quantity, baseline, arm) in zip(texts, wording._columns, strict=True):
+        for text, (_, quantity, baseline, arm) in zip(texts, wording.columns, strict=True):
             if text == "-":
                 cells.append(Cell(text))
                 continue

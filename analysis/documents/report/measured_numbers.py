@@ -1,7 +1,7 @@
 """The numbers of a study with their names: its report and the working paper both take them from here.
 
 A name is STUDY.QUANTITY.PLACE, with the type of violator before the place in what is reported first. Names that earlier
-releases gave a number stay with it as `analysis.documents.numbers.Number.former`.
+releases gave a number stay with it as `analysis.named_numbers.Number.former`.
 """
 
 from __future__ import annotations
@@ -16,11 +16,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.documents.numbers import Number, Selector, name_of, number, part_of
 from analysis.documents.printed_sweep import describe_incentive
-from analysis.documents.tables import cell, place_columns, places
 from analysis.figures.sweep import MONITORS_ALONE, point_titles
+from analysis.named_numbers import Number, Selector, name_of, number, part_of
 from analysis.quantities import ENDS, HEADLINE, Quantity, describe_key, describe_period
+from analysis.tables import cell, place_columns, places
 from experiments.design import OBSERVE_ONLY
 from experiments.keys import LOSS, VIOLATORS
 

@@ -9,9 +9,9 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import groupby
 
-from analysis.documents.numbers import SCOPE
-from analysis.documents.tables import Cell, Table, exported, latex_text
 from analysis.figures.sweep import MONITORS_ALONE
+from analysis.named_numbers import SCOPE
+from analysis.tables import Cell, Table, exported, latex_text
 
 BARE = "-tabular"
 """Ends the name of a table of LaTeX that has neither caption nor label."""

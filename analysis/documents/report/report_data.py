@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.documents.numbers import Number, Selector
 from analysis.documents.report.measured_numbers import Naming, stored_text
-from analysis.documents.tables import with_cells
-from analysis.effects.theory import ClosedForms, closed_forms
 from analysis.estimate_table import MONITORING_ONLY, OWN
 from analysis.estimates import CONFIDENCE
+from analysis.named_numbers import Number, Selector
 from analysis.quantities import complete_in_all
 from analysis.results import Results
 from analysis.results_folder import ResultsFolder, group_of, run_columns, ukraine_alone_frame
+from analysis.solvers.closed_forms import ClosedForms, closed_forms
+from analysis.tables import with_cells
 from analysis.talks.agreement import talks_rows
 from environment.errors import CeasefireError, RunFailed
 from environment.package_names import former_names

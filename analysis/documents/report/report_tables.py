@@ -11,7 +11,6 @@ from typing import Any
 
 import pandas as pd
 
-from analysis.documents.numbers import NUMERAL, Number, Selector, part_of
 from analysis.documents.report.measured_numbers import (
     BEFORE,
     DECLARED,
@@ -26,7 +25,22 @@ from analysis.documents.report.measured_numbers import (
     talks_columns,
 )
 from analysis.documents.report.report_data import ReportContext, groups_of, typical_points
-from analysis.documents.tables import (
+from analysis.effects import study_tables
+from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
+from analysis.effects.spread import notable_runs
+from analysis.effects.study_tables import LIKELY_ROWS, rows_of_own_violator
+from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE
+from analysis.likely import ACTS, ADDED, ALONE, GAINED
+from analysis.named_numbers import NUMERAL, Number, Selector, part_of
+from analysis.quantities import (
+    ENDS,
+    HOLDS,
+    describe_key,
+    describe_period,
+    improvement_sign,
+)
+from analysis.survival.curves import CAUSES, TITLES, ending_shares
+from analysis.tables import (
     MOST_ROWS,
     Cell,
     Table,
@@ -36,20 +50,6 @@ from analysis.documents.tables import (
     place_columns,
     text_table,
 )
-from analysis.effects import study_tables
-from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
-from analysis.effects.spread import notable_runs
-from analysis.effects.study_tables import LIKELY_ROWS, rows_of_own_violator
-from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE
-from analysis.likely import ACTS, ADDED, ALONE, GAINED
-from analysis.quantities import (
-    ENDS,
-    HOLDS,
-    describe_key,
-    describe_period,
-    improvement_sign,
-)
-from analysis.survival.curves import CAUSES, TITLES, ending_shares
 from environment.formatting import fixed
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS, is_shard

@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
-from analysis.documents.tables import write_copies
 from analysis.solvers.design import files
 from analysis.solvers.design.design_text import SHORT, as_text
 from analysis.solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
@@ -19,6 +18,7 @@ from analysis.solvers.design.improve import POSTERIOR
 from analysis.solvers.design.objectives import NAMES, Evaluation, format_objective, matrix, settings
 from analysis.solvers.design.pipeline import Question, SearchResult
 from analysis.solvers.design.wording import describe_changes
+from analysis.tables import write_copies
 from environment.formatting import listed
 from environment.frameworks import Framework
 from environment.platforms import shell_join

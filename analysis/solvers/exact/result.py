@@ -12,7 +12,6 @@ import pandas as pd
 
 from agents.policy import save
 from analysis.answer import Answer, Result
-from analysis.documents.tables import write_copies
 from analysis.solvers.exact.policy_trace import PolicyReader
 from analysis.solvers.exact.solution import as_arrays, moves_csv, states_csv
 from analysis.solvers.exact.solution_text import (
@@ -22,6 +21,7 @@ from analysis.solvers.exact.solution_text import (
     level_name,
     policy_sentences,
 )
+from analysis.tables import write_copies
 from environment.formatting import fixed, listed
 
 if TYPE_CHECKING:

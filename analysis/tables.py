@@ -17,8 +17,7 @@ import numpy as np
 import pandas as pd
 from tabulate import tabulate
 
-from analysis.documents.numbers import Number, finite
-from environment.package_names import former_names
+from analysis.named_numbers import Number, finite
 
 if TYPE_CHECKING:
     from experiments.study import Study
@@ -427,6 +426,3 @@ def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
     return pd.concat(
         [table, *(frame[frame.columns.difference(table.columns, sort=False)] for frame in more)], axis=1
     )
-
-
-__getattr__ = former_names(__name__)

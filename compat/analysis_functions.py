@@ -10,17 +10,18 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 
-from analysis.documents.tables import csv_text, joined, with_parameters
 from analysis.effects import deterrence
-from analysis.effects.study_tables import StudyTables, headline_rows
+from analysis.effects.study_tables import headline_rows
 from analysis.estimates import CONFIDENCE, FEW, Estimate, Floats, Paired
 from analysis.sensitivity.over_draws import band_rows, pooled_rows
+from analysis.tables import csv_text, joined, with_parameters
 from analysis.talks.agreement import talks_rows
+from compat.study_tables import StudyTables
 
 if TYPE_CHECKING:
     from analysis.documents.briefing.answers import Briefing
     from analysis.documents.briefing.assessment_file import Assessment
-    from analysis.effects.theory import ClosedForms
+    from analysis.solvers.closed_forms import ClosedForms
     from experiments.scenario import Scenario
     from experiments.study import Study
 
@@ -75,7 +76,7 @@ def study_headline(runs: pd.DataFrame, study: Study) -> pd.DataFrame:
 
 
 def csv_with_parameters(text: str, study: Study) -> str:
-    """`analysis.documents.tables.with_parameters` for the text of a file."""
+    """`analysis.tables.with_parameters` for the text of a file."""
     return csv_text(with_parameters(pd.read_csv(io.StringIO(text), dtype=str, keep_default_na=False), study))
 
 

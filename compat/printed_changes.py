@@ -1,4 +1,4 @@
-"""What a changed assumption does to the answer of a comparison, and which assumptions move it most."""
+"""The printed changes of release 0.3.0, for programs that import them; use `analysis.changes` instead."""
 
 from __future__ import annotations
 
@@ -6,45 +6,22 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from analysis.documents.numbers import finite
-from analysis.documents.printed_answer import Summary
+from analysis.changes import CANDIDATES
 from analysis.documents.printed_sweep import wrapped
-from analysis.documents.shown import ANYWAY, WAR, Shown, capital, from_to, guessed, signed
-from analysis.documents.tables import cell, text_table
 from analysis.estimates import CONFIDENCE
-from analysis.likely import ADDED, LEVELS, ArmDraws, Gain, Guess, fixed_keys, ordered_draws
+from analysis.likely import ADDED, LEVELS, ArmDraws, Gain, Guess
+from analysis.named_numbers import finite
 from analysis.quantities import HOLDS
+from analysis.tables import cell, text_table
+from compat.printed_answer import Summary
+from compat.shown import ANYWAY, WAR, Shown, capital, from_to, guessed, signed
 from environment import frameworks
 from environment.parameters import expanded, schema
 from experiments.keys import describe_violator
+from experiments.parameter_sets import fixed_keys, ordered_draws
 from experiments.scenario import Scenario
 
 MOST = 5
-CANDIDATES: Mapping[str, tuple[str, Sequence[Any]]] = {
-    "reliability": ("reliability of partners", (0.22, 0.745)),
-    "measures.denial": ("what forces halt", (0.3, 3.0)),
-    "measures.punishment": ("what measures cost Russia", (0.3, 3.0)),
-    "halting.local_in_attack": ("Ukraine's action against an attack", ()),
-    "payoff.direct_war": ("Russia's fear of direct war", ()),
-    "payoff.beside_incursion": ("worth of land grabs", ()),
-    "war.per_exchange": ("chance of war an exchange of fire", ()),
-    "response.preagreed_mean_hours": ("hours until partners arrive", ()),
-    "response.war_fear": ("partners' fear of war", ()),
-    "verification.success": ("chance of proof", ()),
-    "verification.delay_hours": ("hours until proof", ()),
-    "endings.collapse_hours": ("hours of attack until collapse", ()),
-    "opportunities.value_sigma": ("spread of temptations", ()),
-    "us.initial_stance": ("United States at first", ("disengaged", "committed")),
-}
-"""Assumptions that no evidence fits and that sweeps found to matter: words, and ends where not those of its range."""
-
-
-def candidates(scenario: Scenario) -> Iterator[dict[str, Any]]:
-    """Each candidate at either end, unless the scenario is there already."""
-    for key, (_, ends) in CANDIDATES.items():
-        for end in ends or (schema()[key].low, schema()[key].high):
-            if any(scenario.values[name] != value for name, value in expanded({key: end}).items()):
-                yield {key: end}
 
 
 @dataclass(frozen=True)

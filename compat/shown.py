@@ -1,7 +1,4 @@
-"""A number with how sure it is, and the sentences about the answer that commands, the briefing and the page share.
-
-Likely ranges stand in round brackets, intervals of sampling in square ones.
-"""
+"""The number formats and sentences of release 0.3.0, for programs that import them; see `analysis.study_answer`."""
 
 from __future__ import annotations
 

@@ -20,7 +20,6 @@ from agents.reliability import full_probabilities
 from agents.weighing import OWN, Beliefs
 from analysis.quantities import RELIABILITY, varies_reliability
 from environment.compiled_scenario import MAX_TIERS, RUSSIA, World
-from environment.package_names import former_names
 from environment.parameters import patched
 from environment.parties import Situation
 from environment.rules.draws import HOUR
@@ -329,6 +328,3 @@ def map_thresholds(study: Study, scenarios: Sequence[Scenario]) -> dict[int, flo
     for value, index in todo:
         last = known[value] = reliability_threshold(scenarios[index], last)
     return {index: known[repr(row[other])] for index, row in enumerate(study.rows())}
-
-
-__getattr__ = former_names(__name__)

@@ -1,8 +1,4 @@
-"""The first screen of a sweep or a comparison: the answer in three sentences, one table, and how to read it.
-
-Where every design point was simulated over draws of the posterior, its numbers are best guesses with likely ranges in
-round brackets. Otherwise they are those of the stored runs at the default parameters, with intervals in square ones.
-"""
+"""The printed answer of release 0.3.0, for programs that import it; use `analysis.results.Results.answer` instead."""
 
 from __future__ import annotations
 
@@ -15,7 +11,29 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.documents.printed_sweep import change_word, strongest_and_weakest, wrapped
-from analysis.documents.shown import (
+from analysis.effects import study_tables
+from analysis.effects.deterrence import as_improvements
+from analysis.effects.reach import ATTACKS, reach_sentence
+from analysis.effects.study_tables import own_violator, rows_of_own_violator
+from analysis.estimates import CONFIDENCE
+from analysis.likely import ACTS, ADDED, ALONE, GAINED, LEVELS, PREVENTED, VIOLENCE, Gain
+from analysis.quantities import (
+    ENDS,
+    HOLDS,
+    KEPT,
+    RELIABILITY,
+    TAKEN_HOLD,
+    YEAR,
+    describe_ceasefires,
+    describe_key,
+    describe_period,
+    format_parameter,
+    is_reliability,
+    varies_reliability,
+)
+from analysis.tables import cell, text_table
+from compat.likely import EUROPE, PLAN
+from compat.shown import (
     LIKELY,
     OFTEN,
     WAR,
@@ -33,44 +51,10 @@ from analysis.documents.shown import (
     signed,
     whole_sentence,
 )
-from analysis.documents.tables import cell, text_table
-from analysis.effects import study_tables
-from analysis.effects.deterrence import as_improvements
-from analysis.effects.reach import ATTACKS, reach_sentence
-from analysis.effects.study_tables import own_violator, rows_of_own_violator
-from analysis.estimates import CONFIDENCE
-from analysis.likely import (
-    ACTS,
-    ADDED,
-    ALONE,
-    EUROPE,
-    GAINED,
-    LEVELS,
-    PLAN,
-    PREVENTED,
-    VIOLENCE,
-    Gain,
-    fixed_keys,
-    ordered_draws,
-)
-from analysis.quantities import (
-    ENDS,
-    HOLDS,
-    KEPT,
-    RELIABILITY,
-    TAKEN_HOLD,
-    YEAR,
-    describe_ceasefires,
-    describe_key,
-    describe_period,
-    format_parameter,
-    is_reliability,
-    varies_reliability,
-)
-from environment.package_names import former_names
 from environment.parameters import PARTNERS, defaults
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.keys import LOSS, describe_violator
+from experiments.parameter_sets import fixed_keys, ordered_draws
 from experiments.scenario import UKRAINE_ACTS, Scenario, is_left_to_ukraine, partner_tiers
 from experiments.sweep import scenario_at
 
@@ -515,7 +499,3 @@ def _value(key: str, value: object) -> str:
     if is_reliability(key) and isinstance(value, int | float):
         return format_parameter(key, value)
     return cell(value)
-
-
-if not TYPE_CHECKING:
-    __getattr__ = former_names(__name__)

@@ -1,4 +1,4 @@
-"""Which design points of a sweep get a best guess and a likely range, when, and what is asked of them."""
+"""The simulation of a sweep's posterior means in release 0.3.0; a sweep's own runs now give them."""
 
 from __future__ import annotations
 
@@ -8,15 +8,17 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from analysis.documents.printed_answer import MOST_ROWS, Summary
-from analysis.documents.printed_changes import Change, assumption_lines, candidates, change_lines, ranked
 from analysis.documents.printed_sweep import wrapped
-from analysis.documents.shown import guessed
-from analysis.effects.study_tables import has_own_clauses
-from analysis.likely import DRAWS, SHARING, STRONGLY, Gain, Simulator, three_arms
+from analysis.likely import Gain
 from analysis.quantities import YEAR
+from api.changes import candidates
 from commands.options import Options, offered
 from commands.stopping import PART
+from compat.likely import DRAWS, SHARING, STRONGLY, Simulator, three_arms
+from compat.printed_answer import MOST_ROWS, Summary
+from compat.printed_changes import Change, assumption_lines, change_lines, ranked
+from compat.shown import guessed
+from compat.study_tables import has_own_clauses
 from environment.errors import BadInput
 from environment.parameters import expanded
 from experiments.engines import custom_parties
