@@ -11,7 +11,15 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import pandas as pd
 
 from analysis.answer import Answer
-from analysis.estimate_table import CALIBRATED, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
+from analysis.estimate_table import (
+    CALIBRATED,
+    MONITORING_ONLY,
+    OWN,
+    UKRAINE_ALONE,
+    WAR,
+    WITHOUT_RESPONSE,
+    EstimateTable,
+)
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS, Row
 from analysis.quantities import (
     BLOCK_COLUMN,
@@ -106,8 +114,10 @@ class StudyAnswer:
         return "over calibrated parameter sets" if self.calibrated else "at fixed parameters"
 
     def row(self, line: Line, quantity: str, baseline: str = "") -> Row:
-        """Select the estimate of a line of the table. A baseline has no difference from a baseline."""
-        return Row() if line.arm and baseline else self.table.row(quantity, line.point, baseline, line.arm)
+        """Select the estimate of a line of the table. Baselines, and frameworks without a response, show no gain."""
+        if baseline and (line.arm or (baseline == UKRAINE_ALONE and not self._has_contribution(line.point))):
+            return Row()
+        return self.table.row(quantity, line.point, baseline, line.arm)
 
     def interval(self, row: Row) -> tuple[float, float]:
         """Return the one interval that is shown: over parameter sets or, at fixed parameters, the Monte Carlo one."""
@@ -249,7 +259,8 @@ class StudyAnswer:
         return format_percent(self._survival(point, arm))
 
     def _has_contribution(self, point: int) -> bool:
-        return UKRAINE_ALONE in self.table.points[point].arms
+        at = self.table.points[point]
+        return UKRAINE_ALONE in at.arms and at.framework not in WITHOUT_RESPONSE
 
     def sentences(self) -> list[str]:
         """Return the answer in at most three sentences."""
@@ -383,7 +394,7 @@ class StudyAnswer:
         arms = [point.arms[OWN] for point in self.table.points.values()]
         least, most = min(map(len, arms)), max(map(len, arms))
         runs = f"{least:,}" if least == most else f"{least:,} to {most:,}"
-        size = f"{runs} runs each, seed {self.study.seed}"
+        size = f"{runs} runs, seed {self.study.seed}"
         if len(arms) > MOST_ROWS:
             size += f"; the table has the {MOST_ROWS // 2} best and worst of {len(arms):,} design points"
         brackets = "Brackets" if self._has_all_intervals else "Brackets, where runs suffice"

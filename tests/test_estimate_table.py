@@ -128,7 +128,7 @@ def test_the_finding_claims_a_trend_only_where_the_runs_show_one(
 def test_too_few_runs_for_an_interval_are_named() -> None:
     results = synthetic(RISING, runs=40)
     assert results.estimates["p05"].isna().all()
-    assert "Too few runs for an interval (40 runs each, seed 1); it takes at least 80 runs." in repr(results)
+    assert "Too few runs for an interval (40 runs, seed 1); it takes at least 80 runs." in repr(results)
 
 
 def test_fixed_parameters_are_named_and_have_no_interval_over_sets() -> None:

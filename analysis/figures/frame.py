@@ -24,8 +24,8 @@ from matplotlib.figure import Figure, SubFigure
 from experiments.progress import MANY, if_long
 
 BLUE, ORANGE, GREEN, RED, PURPLE, GREY = "#0072B2", "#E69F00", "#009E73", "#D55E00", "#CC79A7", "#666666"
-ARMS = ((BLUE, "-", "o"), (RED, "--", "s"), (GREEN, "-.", "D"))
-"""Colour, line and marker of arms side by side: the framework, observe-only, another framework."""
+ARMS = ((BLUE, "-", "o"), (GREY, "--", "s"), (GREEN, "-.", "D"))
+"""Colour, line and marker of arms side by side: the framework, monitoring only, another framework."""
 VIOLATOR_LINES = {
     "hardly": (GREEN, "-.", "D"), "marginally": (BLUE, "-", "o"), "strongly": (RED, "--", "s"),
 }  # fmt: skip
