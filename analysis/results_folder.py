@@ -220,9 +220,8 @@ def open_results(
     if report.being_written:
         raise FolderInUse(describe_holder(folder))
     faults = [fault for fault in report.faults if _matters(fault)]
-    copies = (
-        {UKRAINE_ACTS_RUNS} if (folder / BASELINES).is_dir() else set()
-    )  # model version 7 had no other runs
+    # In model version 7 this file had the only runs of Ukraine alone. Beside baselines/ it is a copy.
+    copies = {UKRAINE_ACTS_RUNS} if (folder / BASELINES).is_dir() else set()
     needed = [fault for fault in faults if not is_derived(fault.file) and fault.file not in copies]
     _refuse_damage(folder, faults if strict else needed)
     stored = open_unchecked(folder, _describe_missing(folder, report, partial, runs_alone))

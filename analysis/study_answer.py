@@ -34,6 +34,7 @@ from analysis.quantities import (
 )
 from environment.formatting import fixed
 from environment.parameters import defaults, expanded
+from environment.plain_values import plain
 from experiments.parameter_sets import COLUMN
 
 if TYPE_CHECKING:
@@ -165,7 +166,7 @@ class StudyAnswer:
 
     def _key(self, point: int) -> Any:
         values = [*self.table.points[point].values.values()]
-        return values[0] if len(values) == 1 else self.label(point)
+        return plain(values[0]) if len(values) == 1 else self.label(point)
 
     @cached_property
     def period(self) -> str:

@@ -15,6 +15,7 @@ from analysis.stored_tables import first_failure
 from api.running import Execution, Sweep
 from environment.errors import BadInput, RunFailed
 from environment.parameters import expanded, schema
+from experiments.design import MOST_WITH_UKRAINE_ALONE
 from experiments.scenario import Scenario
 from experiments.study import Study, parse_study
 from experiments.sweep import scenario_at
@@ -44,10 +45,12 @@ def changed_study(
     if changes and assumptions:
         raise BadInput("--assumptions", "given", "either --assumptions or --change")
     tried = [dict(changes)] if changes else [*candidates(scenario_at(study, 0))]
+    if (most := MOST_WITH_UKRAINE_ALONE // len(tried)) < study.size():
+        allowed = f"a comparison of at most {most} of the {study.size()} frameworks"
+        raise BadInput("--assumptions" if assumptions else "--change", "given", allowed)
     named = {}
-    for number, own in enumerate(
-        tried
-    ):  # a key that stands for several, as reliability does, replaces them all
+    for number, own in enumerate(tried):
+        # A key that stands for several, as reliability does, replaces them all.
         named[str(number)] = {key: x for key, x in study.settings.items() if key not in expanded(own)} | own
     fields = study.model_dump(exclude={"precision"}, exclude_none=True, mode="json")
     fields |= {"named": {CHANGE: named}, "settings": {}, "violators": [], "arms": ["full"]}

@@ -212,19 +212,19 @@ class Study(_Strict):
         loss = expanded(usual).get(LOSS)
         return float(loss) if isinstance(loss, int | float) else None
 
-    def further_violators(self) -> tuple[str, ...]:
-        """Types of violator that are run beside the study's own; none where the study chooses the type itself."""
+    def sets_violator(self) -> bool:
+        """Return whether the study sets or varies Russia's incentive to attack."""
         chosen = (
             *self.settings,
             *self.varied(),
             *(key for names in self.named.values() for own in names.values() for key in own),
             *(key for lists in self.together.values() for key in lists),
         )
-        return (
-            ()
-            if self.sample or any(key == "violator" or within(LOSS, [key]) for key in chosen)
-            else self.violators
-        )
+        return any(key == "violator" or within(LOSS, [key]) for key in chosen)
+
+    def further_violators(self) -> tuple[str, ...]:
+        """Types of violator that are run beside the study's own; none where the study chooses the type itself."""
+        return () if self.sample or self.sets_violator() else self.violators
 
     def size(self) -> int:
         """Number of design points."""

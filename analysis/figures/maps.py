@@ -226,8 +226,8 @@ def _held_words(held: pd.DataFrame, charts: Sequence[Map]) -> tuple[str, str, st
     period = periods.pop() if len(periods) == 1 else "to the horizon"
     arms = {
         "effect": "under the framework",
-        "alone": "with monitors alone",
-        "acts": "where Ukraine acts alone",
+        "alone": "with monitoring only",
+        "acts": "with Ukraine alone",
     }
     spans = [
         f"{_span(held[key].to_numpy(float))}% {arm}" for key, arm in arms.items() if held[key].notna().any()

@@ -448,7 +448,7 @@ def finding(rows: pd.DataFrame) -> str:
     least, most = ordered[0], ordered[-1]
     text = f"{what[0].upper()}{what[1:]}: {most['effect']:.0f}% {at(most)}"
     if _shared_acts(rows):
-        return f"{text}, {fixed(most[ACTS[0]], 0)}% where Ukraine acts alone"
+        return f"{text}, {fixed(most[ACTS[0]], 0)}% with Ukraine alone"
     return text if len(ordered) == 1 else f"{text}, {least['effect']:.0f}% {at(least)}"
 
 

@@ -12,7 +12,7 @@ import pandas as pd
 
 from analysis.effects.deterrence import effect_file
 from analysis.figures.sweep import marks_of
-from analysis.results_folder import run_columns
+from analysis.results_folder import open_unchecked, run_columns
 from analysis.sensitivity.drivers import (
     draw_drivers,
     draw_screening,
@@ -65,6 +65,7 @@ def conclude_sampled(folder: Path) -> Concluded:
     study = stored_study(folder)
     assert study.sample is not None
     runs, failed = stored_runs(folder, run_columns(study))
+    failed += open_unchecked(folder).failed_baselines
     points, grid, keys = pd.DataFrame(read_points(folder)), study.grid(), list(study.parameters)
     drawn = [key for key in study.varied() if key not in keys]
     results = outputs(runs, points, grid, drawn, study.outcomes[0])
