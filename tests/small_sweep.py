@@ -60,9 +60,12 @@ def run_here(engine: str, rounds: Any, deliver: Any, **_: Any) -> int:
 
 def _conclude(folder: Path) -> None:
     """Write the tables, and a file in place of the figure, which would take longer to draw than all runs."""
-    from commands.sweep_results import conclude
+    from analysis.conclusion import conclude
 
-    with patch("analysis.figures.sweep.draw", return_value={"effect.svg": b"<svg/>"}):
+    with (
+        patch("analysis.figures.sweep.draw", return_value={"effect.svg": b"<svg/>"}),
+        patch("analysis.conclusion.draw_estimates", return_value={}),
+    ):
         conclude(folder)
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import os
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -45,6 +45,8 @@ outcomes = ["violence"]
 [parameters]
 reliability = [0.2, 0.9]
 """
+CALIBRATED_STUDY = COMMAND_STUDY.replace("days = 2", "days = 120").replace("runs = 12", "runs = 80")
+"""Long enough for cease-fires to end, and with enough parameter sets for 90% intervals."""
 GRID: dict[str, Any] = {
     "name": "little",
     "title": "A little study",
@@ -111,14 +113,37 @@ def digests(folder: Path) -> dict[str, str]:
 
 
 def stored(folder: Path) -> dict[str, str]:
-    """The digests of what is promised byte for byte: the runs and `effect.csv`."""
-    paths = [*sorted(folder.glob("runs/*")), folder / "effect.csv"]
-    return {path.name: hashlib.sha256(path.read_bytes()).hexdigest() for path in paths}
+    """Return the digests of the files that are reproduced byte for byte: all shards and the tables of estimates."""
+    optional = [folder / name for name in ("headline.csv", "likely.json", "ukraine-acts.parquet")]
+    paths = [*folder.glob("runs/*"), *folder.glob("baselines/*"), folder / "effect.csv"]
+    return {
+        path.relative_to(folder).as_posix(): hashlib.sha256(path.read_bytes()).hexdigest()
+        for path in sorted([*paths, *filter(Path.exists, optional)])
+    }
+
+
+def count_shards(names: Iterable[str]) -> int:
+    """Return the number of shards among the files that `stored` lists."""
+    return sum(name.startswith(("runs/", "baselines/")) for name in names)
+
+
+def assert_same_calibrated_results(folder: Path, other: Path) -> None:
+    """Assert that two folders of `CALIBRATED_STUDY` have the same bytes and the same estimates, intervals included."""
+    from analysis.results import Results
+
+    assert stored(folder) == stored(other)
+    assert {"headline.csv", "likely.json", "baselines/000007-ukraine-acts-00000000.parquet"} <= {
+        *stored(folder)
+    }
+    estimates = Results(folder).estimates
+    assert estimates.equals(Results(other).estimates)
+    survival = estimates.query("quantity == 'holds'")
+    assert (survival["p05"] < survival["p95"]).any() and (survival["low"] < survival["high"]).any()
 
 
 def shards_in(folder: Path) -> set[str]:
     """The shards that the ledger of a running sweep names."""
-    from experiments.folder import scan_ledger
+    from experiments.folder import is_shard, scan_ledger
 
     entries = scan_ledger(folder).entries if (folder / "ledger").is_file() else ()
-    return {name for name in entries if name.startswith("runs/")}
+    return {name for name in entries if is_shard(name)}

@@ -120,7 +120,7 @@ def test_the_shipped_study_resolves_and_every_assumption_changes_something():
 def test_a_fresh_folder_of_alternatives_is_whole(tmp_path):
     (tmp_path / "study.toml").write_text(STUDY)
     folder = tmp_path / "out"
-    text = printed("sweep", str(tmp_path / "study.toml"), "--out", str(folder))
+    text = printed("sweep", str(tmp_path / "study.toml"), "--out", str(folder), "--all")
     assert "against 'plain'" in text and "violator by reason" in text
     printed("verify", str(folder))
     rows = pd.read_csv(folder / "alternatives.csv")

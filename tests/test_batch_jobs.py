@@ -33,7 +33,8 @@ def sweep(folder, out, *words, source=ROOT):
 
 
 def stored(folder):
-    return {path.name: path.read_bytes() for path in (*folder.glob("runs/*"), *folder.glob("*.csv"))}
+    patterns = ("runs/*", "baselines/*", "*.csv", "*.parquet", "likely.json")
+    return {path.name: path.read_bytes() for pattern in patterns for path in folder.glob(pattern)}
 
 
 @pytest.mark.usefixtures("unrendered")

@@ -22,11 +22,19 @@ from small_sweep import STUDY, sweep
 from toy_engines import BAD, poison, poison_for_all, simulate_at_once
 
 from environment.errors import BadInput, CeasefireError, RunFailed
+from environment.package_names import FOLDERS
 from experiments.cluster import GREETING, _greeted, connected
 from experiments.store import inspect_folder
 from experiments.study import Study, override
 from tests.command_line import printed
-from tests.stored_sweeps import COMMAND_STUDY, shards_in, stored
+from tests.stored_sweeps import (
+    CALIBRATED_STUDY,
+    COMMAND_STUDY,
+    assert_same_calibrated_results,
+    count_shards,
+    shards_in,
+    stored,
+)
 
 pytestmark = pytest.mark.skipif(os.name != "posix", reason="signals to a process group")
 
@@ -73,13 +81,13 @@ def test_a_cluster_leaves_the_same_bytes(tmp_path, two, whole, engine):
 @pytest.mark.parametrize("engine", ["compiled", pytest.param("mesa", marks=pytest.mark.long)])
 @pytest.mark.usefixtures("unrendered")
 def test_the_command_leaves_the_same_bytes_on_one_worker_under_a_nanny_and_here(tmp_path, env, engine):
-    (tmp_path / "study.toml").write_text(COMMAND_STUDY)
+    (tmp_path / "study.toml").write_text(CALIBRATED_STUDY)
     words = ("sweep", str(tmp_path / "study.toml"), "--engine", engine, "--out")
     with cluster(tmp_path, env) as one:
         one.hire(nanny=True)
         far = printed(*words, str(tmp_path / "far"), "--cluster", one.address)
     assert far.replace("far", "here") == printed(*words, str(tmp_path / "here"), "--workers", "2")
-    assert stored(tmp_path / "far") == stored(tmp_path / "here")
+    assert_same_calibrated_results(tmp_path / "far", tmp_path / "here")
 
 
 def test_a_cluster_resumes_after_an_edit_that_changes_no_run(tmp_path, two, monkeypatch):
@@ -155,7 +163,7 @@ def test_a_scheduler_that_is_killed_ends_the_sweep_which_goes_on_here(tmp_path, 
         with pytest.raises(RunFailed, match=f"the connection to the scheduler at {doomed.address} is lost"):
             sweep(folder, cluster=doomed.address, workers=None)
         killer.join()
-    assert nothing_left(folder) and 0 < len(shards_in(folder)) < len(whole) - 1
+    assert nothing_left(folder) and 0 < len(shards_in(folder)) < count_shards(whole)
     assert stored(sweep(folder, resume=True)) == whole
 
 
@@ -181,7 +189,7 @@ def test_the_command_says_how_to_go_on_and_an_interrupt_ends_it_with_130(tmp_pat
 def other_version(room: Path) -> Path:
     """A copy of the repository in which a rule is another."""
     copy = room / "copy"
-    for name in ("environment", "agents", "experiments", "analysis", "commands"):
+    for name in FOLDERS:
         shutil.copytree(ROOT / name, copy / name, ignore=shutil.ignore_patterns("__pycache__"))
     shutil.copy(ROOT / "ceasefire.py", copy)
     shutil.copytree(ROOT / "tests", copy / "tests", ignore=shutil.ignore_patterns("__pycache__"))

@@ -12,8 +12,8 @@ import pytest
 from small_sweep import STUDY
 from toy_engines import resolve, simulate_at_once
 
-from commands.sweep import USUAL_OUTCOMES
-from commands.sweep_results import Estimates, conclude
+from analysis.conclusion import Draft, conclude
+from api.running import USUAL_OUTCOMES
 from experiments.design import build_design
 from experiments.folder import read_ledger
 from experiments.many import run_shard
@@ -48,6 +48,10 @@ def crew(monkeypatch):
     monkeypatch.setattr(
         "analysis.figures.sweep.draw", lambda table, *_, **__: {"effect.svg": table.to_csv().encode()}
     )
+    monkeypatch.setattr(
+        "analysis.conclusion.draw_estimates",
+        lambda wording: {"estimates.svg": wording.answer().text().encode()},
+    )
     return crew
 
 
@@ -55,14 +59,14 @@ def test_files_made_early_are_those_of_the_whole_sweep(crew, tmp_path):
     own = []
 
     def first(folder, shards):
-        own.append(Estimates(folder, shards))
+        own.append(Draft(folder, shards))
         crew.released.set()
 
     early = read_ledger(
         sweep(tmp_path / "early", first=first, finish=lambda folder: conclude(folder, early=own[0]))
     )
     late = read_ledger(sweep(tmp_path / "late", finish=conclude))
-    assert set(own[0].runs["arm"]) == {"observe-only", "full"}
+    assert set(own[0].results.runs["arm"]) == {"observe-only", "full"}
     assert {name for name in late if late[name] != early[name]} <= {"provenance.json"}
 
 

@@ -17,7 +17,7 @@ from processes import ROOT, finish, mounted, small_sweep
 from small_sweep import STUDY, run_here, sweep
 from toy_engines import constant_share, noisy_share, resolve, simulate_at_once
 
-from commands.sweep_results import NarrowEnough
+from analysis.stopping_rule import NarrowEnough
 from commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
 from experiments.folder import Lease, _check, ledger_line, store_file
@@ -320,7 +320,7 @@ def test_resume_restores_an_empty_provenance(copy, whole, text):
     assert_resumed(copy, whole, workers=1)
 
 
-@pytest.mark.parametrize("room", [".tmp", "runs", "failures", "quarantine", "figures"])
+@pytest.mark.parametrize("room", [".tmp", "runs", "baselines", "failures", "quarantine", "figures"])
 @pytest.mark.parametrize("what", ["a link", "a file"])
 def test_a_subfolder_that_is_a_link_or_a_file_is_rejected(copy, room, what):
     outside = copy.parent / "outside"
@@ -570,7 +570,7 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
 def test_the_command_stops_by_precision_and_says_so(tmp_path):
     # Chosen so that enough pairs decide in one row and not in the other.
     chances = ("--seed", "5", "--set", "opportunities.russia_per_day=0.06")
-    limits = ("--precision", "9", "--runs", "1000")
+    limits = ("--precision", "9", "--runs", "1000", "--fixed-parameters")
     text = printed(*command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances)[2:])
     assert "Each row stopped once its interval was at most 9 wide, checked after 200 pairs" in text
     assert "At the limit of 1000 pairs 1 row is still wider or without an interval" in text
@@ -578,4 +578,4 @@ def test_the_command_stops_by_precision_and_says_so(tmp_path):
     assert sizes.min() == 800 and sizes.max() == 1000, (
         "a row without an interval goes on, the other one stops"
     )
-    assert "800 to 1000 paired replications per row" in text
+    assert "800 to 1,000 runs each" in " ".join(text.split())

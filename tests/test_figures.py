@@ -12,6 +12,7 @@ import pandas as pd
 import pytest
 from matplotlib.figure import Figure
 
+from analysis.conclusion import Draft
 from analysis.effects.spread import NotableRun, draw_spread, empirical_distribution, notable_runs
 from analysis.figures import sweep
 from analysis.figures.frame import house_style, rendered, words_in
@@ -26,7 +27,6 @@ from analysis.figures.maps import (
 )
 from analysis.results import Results
 from analysis.solvers.closed_forms import map_thresholds, reliability_threshold
-from commands.sweep_results import Estimates
 from experiments.scenario import resolve
 from experiments.study import parse_study
 from experiments.sweep import compare_study, design_of
@@ -135,14 +135,15 @@ def test_the_map_of_a_sweep_draws_the_cease_fires_that_hold(stored_grid):
     assert maps(held)[0].effect.T.ravel().tolist() == headline.query("arm == 'full'")["holds"].tolist()
     title, seen = words_in(draw_maps(results.effects(), "c", held=held)["map.svg"])
     assert title.startswith("Of 100 cease-fires, raising reliability from 0% to 50%")
-    assert "hold 60 days" in title and "with monitors alone" in seen and "Ukraine" not in seen
+    assert "hold 60 days" in title and "with monitoring only" in seen and "Ukraine" not in seen
 
 
 @pytest.mark.slow
 def test_a_sweep_of_two_numbers_stores_that_map(stored_grid, monkeypatch):
     monkeypatch.setattr("analysis.figures.sweep.draw", lambda *_, **__: {})
-    title, seen = words_in(Estimates(stored_grid).files["figures/map.svg"])
-    assert title.startswith("Of 100 cease-fires") and "where Ukraine acts alone" in seen
+    monkeypatch.setattr("analysis.conclusion.draw_estimates", lambda wording: {})
+    title, seen = words_in(Draft(stored_grid).files["figures/map.svg"])
+    assert title.startswith("Of 100 cease-fires") and "with Ukraine alone" in seen
 
 
 def test_a_gap_in_a_map_stays_a_gap():
@@ -220,13 +221,18 @@ def labels(figure):
 
 
 def reference(figure):
-    return [line for axes in figure.axes for line in axes.get_lines() if line.get_label() == "Ukraine acts"]
+    return [line for axes in figure.axes for line in axes.get_lines() if line.get_label() == "Ukraine alone"]
 
 
 def test_ukraine_acting_is_the_second_row_once(drawn):
     figure, title = drawn(with_acts("framework", ["multi-tier", "ukraine-acts", "article-5"], 0.3))
-    assert labels(figure) == ["monitors alone", "Ukraine acts", "The 24 h / 72 h plan", "One collective tier"]
-    assert title.endswith("30% where Ukraine acts alone")
+    assert labels(figure) == [
+        "monitoring only",
+        "Ukraine alone",
+        "The 24 h / 72 h plan",
+        "One collective tier",
+    ]
+    assert title.endswith("30% with Ukraine alone")
 
 
 def test_each_row_has_its_own_mark_where_points_differ_in_what_ukraine_achieves(drawn):

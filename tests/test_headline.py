@@ -93,8 +93,15 @@ def test_every_type_of_violator_has_the_framework_beside_observe_only():
         ("marginally", "observe-only"), ("marginally", "full"), ("strongly", "observe-only"), ("strongly", "full"),
     ]  # fmt: skip
     text = headline_lines(table)
-    assert text.index("marginally motivated") < text.index("strongly motivated")
+    assert text.index("medium incentive") < text.index("high incentive")
     assert "50% [15, 85]" in text
+
+
+def test_the_main_arm_has_the_calibrated_incentive_unless_the_study_sets_one():
+    table = headline_table(runs_of(ARMS[:2]), ["reliability"])
+    for settings, name in (({}, "calibrated incentive"), ({"violator": "marginally"}, "medium incentive")):
+        study = parse_study({"parameters": {"reliability": [0.5]}, "settings": settings}, "test")
+        assert name in headline_lines(table, study.fixed_parameters, study.sets_violator())
 
 
 def test_a_folder_without_some_columns_shows_what_it_has(tmp_path):
@@ -113,7 +120,8 @@ def test_a_shorter_horizon_is_not_called_a_year():
 def test_a_study_runs_further_violators_after_everything_else():
     raw = {"parameters": {"reliability": [0.2, 0.8]}}
     plain = design_of(parse_study(raw, "test")).groups
-    typed = design_of(parse_study(raw | {"violators": ["strongly"]}, "test")).groups
+    design = design_of(parse_study(raw | {"violators": ["strongly"]}, "test"))
+    typed = [shard.group for shard in design.shards()]
     assert [group.scenario.digest() for group in typed[: len(plain)]] == [g.scenario.digest() for g in plain]
     added = typed[len(plain) :]
     assert [group.arm for group in added] == ["observe-only-strongly", "full-strongly", "full-strongly"]
@@ -175,4 +183,4 @@ def test_a_violator_stays_of_its_type_where_an_attack_forgoes_more(beside):
 def test_observe_only_has_one_row_where_it_is_compared_itself(tmp_path):
     words = ("--runs", "4", "--set", "scenario.days=30", "--workers", "1", "--out", str(tmp_path))
     table = table_in(printed("compare", "observe-only", "none", *words), "framework")
-    assert [*table] == ["monitors alone", "Ukraine acts", "none"]
+    assert [*table] == ["monitoring only", "Ukraine alone", "observe-only", "none"]

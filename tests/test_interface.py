@@ -36,8 +36,8 @@ def test_a_wrong_key_is_named_with_the_nearest():
             function(seed=-1)
     with pytest.raises(ceasefire.BadInput, match="did you mean 'compiled'"):
         ceasefire.run(engine="compile")
-    with pytest.raises(ceasefire.BadInput, match="ceasefire sweep commitment"):
-        ceasefire.sweep("commitment")
+    with pytest.raises(ceasefire.BadInput, match="did you mean 'commitment'"):
+        ceasefire.sweep("comitment")
 
 
 def test_both_engines_give_the_same_log():

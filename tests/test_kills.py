@@ -22,7 +22,13 @@ from experiments.folder import read_ledger
 from experiments.plan import _git
 from experiments.store import inspect_folder
 from tests.command_line import ceasefire
-from tests.stored_sweeps import COMMAND_STUDY, shards_in, stored
+from tests.stored_sweeps import (
+    CALIBRATED_STUDY,
+    assert_same_calibrated_results,
+    count_shards,
+    shards_in,
+    stored,
+)
 
 pytestmark = pytest.mark.skipif(os.name != "posix", reason="signals to a process group")
 SECONDS = 1.5  # about how long the small sweep runs once it has begun
@@ -40,7 +46,7 @@ def kill_and_go_on(tmp_path: Path, env: dict[str, str], whole: dict[str, str], k
     while done < kills:
         folder = tmp_path / f"out{number}"
         number += 1
-        while len(shards_in(folder)) < len(whole) - 1 and done < kills:
+        while len(shards_in(folder)) < count_shards(whole) and done < kills:
             before = shards_in(folder)
             process = start(small_sweep(folder, "resume", "bare", *draw.choice([[], ["many"]])), env)
             if draw.random() < 0.8:  # the others are killed while they start
@@ -48,7 +54,7 @@ def kill_and_go_on(tmp_path: Path, env: dict[str, str], whole: dict[str, str], k
             if (
                 draw.random() < 0.5
             ):  # by the work that is done, so that a slow machine is killed half done as well
-                enough = min(len(before) + draw.randint(1, 4), len(whole) - 2)
+                enough = min(len(before) + draw.randint(1, 4), count_shards(whole) - 1)
                 await_that(
                     lambda here=folder, least=enough: len(shards_in(here)) >= least, "nothing was stored"
                 )
@@ -56,7 +62,7 @@ def kill_and_go_on(tmp_path: Path, env: dict[str, str], whole: dict[str, str], k
             kill_group(process)
             done += 1
             assert before <= shards_in(folder)
-            partly += 0 < len(shards_in(folder)) < len(whole) - 1
+            partly += 0 < len(shards_in(folder)) < count_shards(whole)
             if shards_in(folder):
                 assert {f.what for f in inspect_folder(folder).faults} <= {
                     "is not in the ledger", "its last line is cut short",
@@ -79,7 +85,7 @@ def test_killed_at_many_random_instants_and_gone_on_with_it_is_the_same(tmp_path
 
 @pytest.mark.parametrize("kills", [2, pytest.param(20, marks=pytest.mark.long)])
 def test_the_command_killed_and_resumed_leaves_the_same_bytes(tmp_path, env, kills):
-    (tmp_path / "study.toml").write_text(COMMAND_STUDY)
+    (tmp_path / "study.toml").write_text(CALIBRATED_STUDY)
 
     def words(folder: Path, *more: str) -> list[str]:
         return ["sweep", str(tmp_path / "study.toml"), "--workers", "2", "--out", str(folder), *more]
@@ -91,13 +97,13 @@ def test_the_command_killed_and_resumed_leaves_the_same_bytes(tmp_path, env, kil
         process = start([*program, *words(folder, "--resume")], env)
         await_that(lambda: (folder / "study.toml").is_file(), "the sweep did not begin")
         count = len(shards_in(folder))
-        if draw.random() < 0.7 and count < 7:
+        if draw.random() < 0.7 and count < 8:
             await_that(lambda least=count: len(shards_in(folder)) > least, "nothing was stored")
         time.sleep(draw.uniform(0, 0.5))
         kill_group(process)
     last = finish([*program, *words(folder, "--resume")], env)
     assert last.returncode == 0, last.stderr
-    assert stored(folder) == stored(tmp_path / "whole")
+    assert_same_calibrated_results(folder, tmp_path / "whole")
     checked = ceasefire("verify", str(folder), "--format", "json")
     assert (checked.exit_code, json.loads(checked.stdout)["verdict"]) == (0, "whole")
 

@@ -23,7 +23,8 @@ from experiments.design import replay
 from experiments.study import load_study
 from experiments.sweep import design_of
 from tests.command_line import printed
-from tests.stored_sweeps import rendering_nothing
+from tests.stored_sweeps import rendering_nothing, stored
+from tests.test_copied_folders import released
 
 RUNS, SEED, DAYS = 80, 3, 120
 SIZE = ("--runs", str(RUNS), "--seed", str(SEED), "--workers", "1")
@@ -127,6 +128,58 @@ def test_mesas_batch_run_over_seeds_agrees_with_compare(compared: Results) -> No
     estimate, *_, error = holds(compared.estimates)
     assert len(lasted) == 200 and not lasted.all()
     assert abs(lasted.mean() - estimate) < 2.5 * np.hypot(error, lasted.std() / np.sqrt(len(lasted)))
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_a_calibrated_folder_grows_and_is_joined_from_parts_to_the_same_bytes(tmp_path: Path) -> None:
+    def swept(out: str, levels: list[float], runs: int, *more: str) -> Path:
+        (tmp_path / "study.toml").write_text(f"days = 30\nruns = {runs}\nparameters.reliability = {levels}\n")
+        printed("sweep", "study.toml", "--workers", "1", "--out", out, *more, cwd=tmp_path)
+        return tmp_path / out
+
+    whole = stored(swept("whole", [0.2, 0.9], 10))
+    swept("grown", [0.9], 6)  # it ends in the middle of a block
+    assert stored(swept("grown", [0.2, 0.9], 10, "--resume")) == whole
+    assert any((swept("parts", [0.2, 0.9], 10, "--part", "2/2") / "parts/2-of-2/baselines").iterdir())
+    assert stored(swept("parts", [0.2, 0.9], 10, "--resume")) == whole
+    for out in ("grown", "parts"):
+        printed("verify", out, cwd=tmp_path)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_a_precision_gives_the_baselines_as_many_runs_as_the_framework(tmp_path: Path) -> None:
+    results = ceasefire.sweep(
+        {"reliability": [0.9]}, tmp_path, precision=1e-4, runs=220, days=20, workers=1, progress=False
+    )
+    assert set(results.estimates["runs"]) == {220}
+    assert len([*(tmp_path / "baselines").iterdir()]) == 2, "one shard for each round"
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize("method", ["latin-hypercube", "morris", "posterior"])
+def test_a_sampled_study_prints_summarises_and_plots_the_same_numbers(method: str, tmp_path: Path) -> None:
+    keys = {} if method == "posterior" else {"keys": {"reliability": [0.0, 1.0], "war.intensity": "evidence"}}
+    grid = {"parameters": {"reliability": [0.0, 0.9]}} if method == "posterior" else {}
+    study = {"sample": {"method": method, "size": 4, **keys}, **grid}
+    results = ceasefire.sweep(study, tmp_path, runs=4, days=120, workers=1, progress=False)
+    first = results.summary().iloc[:, 0]
+    assert first.notna().all() and len(first) == len(results.answer().rows)
+    assert results.answer().rows[-1][1] in (f"{first.iloc[-1]:.2f}", f"{first.iloc[-1]:.0%}")
+    drawn = [np.ravel(line.get_data()) for line in results.plot(Figure().subplots()).lines]
+    assert first.iloc[-1] in np.concatenate(drawn)
+    if method == "posterior":
+        assert results.summary().loc[0.0, "contribution"] == 0
+        assert set(results.pooled.estimates["runs"]) == {16}
+
+
+def test_resuming_a_folder_of_an_earlier_model_version_names_the_version(tmp_path: Path) -> None:
+    folder = released("semantics-7", tmp_path)
+    study = load_study(folder / "study.toml").model_copy(update={"fixed_parameters": False})
+    with pytest.raises(BadInput, match=r"^semantics: .* another version of the model made"):
+        ceasefire.sweep(study, folder, resume=True, progress=False)
 
 
 def in_memory(**fields: object) -> Results:

@@ -11,7 +11,6 @@ from experiments.study import stored_study
 from tests.command_line import ceasefire
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unrendered")]
-STUDY = 'name = "mine"\ntitle = "Mine"\nquestion = "?"\n[parameters]\nreliability = [0.2, 0.9]\n'
 SET = "--set scenario.days=5 --set us.lean=0.3"
 
 
@@ -27,15 +26,11 @@ def offers(folder, command):
     [
         (f"run --framework 'my plan.toml' --scenario minsk {SET}", ["--runs", "2"]),
         (f"run --framework 'my plan.toml' --scenario minsk --events {SET}", ["--runs", "2"]),
-        (f"compare 'my plan.toml' --scenario minsk --runs 2 --workers 1 {SET}", []),
-        (f"compare 'my plan.toml' --scenario minsk --runs 2 --workers 1 --posterior 2 {SET}", []),
-        (f"sweep 'my study.toml' --runs 2 --workers 1 {SET}", []),
     ],
 )
 def test_an_offered_command_keeps_the_files_and_settings_of_the_user(tmp_path, command, more):
     ceasefire("frameworks", "new", "mine", cwd=tmp_path)
     (tmp_path / "mine.toml").rename(tmp_path / "my plan.toml")
-    (tmp_path / "my study.toml").write_text('framework = "my plan.toml"\nscenario = "minsk"\n' + STUDY)
     (words,) = offers(tmp_path, command)
     done = ceasefire(*words, *more, "--workers", "1", "--out", "again", cwd=tmp_path)
     assert done.exit_code == 0, done.output

@@ -5,6 +5,7 @@ import json
 import math
 from datetime import date, datetime, timedelta
 from pathlib import Path
+from types import SimpleNamespace
 
 import numpy as np
 import pandas as pd
@@ -145,12 +146,15 @@ def test_talks_take_a_row_and_numpy_seeds():
 
 
 def test_a_sweep_takes_its_arguments_from_a_row(monkeypatch, tmp_path):
-    monkeypatch.setattr("commands.sweep._run", lambda study, options, typed: (study, options))
-    monkeypatch.setattr("commands.interface.Results", lambda received: received)
+    def received(study, execution, limited):
+        results = SimpleNamespace(study=study, workers=execution.workers, folder=execution.out, failed=0)
+        return SimpleNamespace(run=lambda: results)
+
+    monkeypatch.setattr("api.sweeps.Sweep", received)
     counts = pd.Series({"runs": 2.0, "seed": 3.0, "workers": 1.0})
-    study, options = ceasefire.sweep("reliability", tmp_path, ROW.iloc[1:2], **counts)
-    assert repr((options.runs, options.seed, options.workers)) == "(2, 3, 1)"
-    assert study.settings["verification.delay_hours"] == 6
+    results = ceasefire.sweep("reliability", tmp_path, ROW.iloc[1:2], **counts)
+    assert repr((results.study.runs, results.study.seed, results.workers)) == "(2, 3, 1)"
+    assert results.study.settings["verification.delay_hours"] == 6
 
 
 def test_compare_events_takes_timestamps_rows_and_numpy_counts():
@@ -170,7 +174,11 @@ def test_methods_of_results_take_numpy_values(monkeypatch):
     results = object.__new__(ceasefire.Results)
     results.study, results._provenance = parse_study({"parameters": {"reliability": [0.1, 0.9]}}, "test"), {}
     monkeypatch.setattr("analysis.results.is_reproducible", lambda provenance: True)
-    monkeypatch.setattr("analysis.results.simulate_restraint", lambda scenario, seed, runs: (scenario, runs))
+    results.core_runs = pd.DataFrame()
+    monkeypatch.setattr(
+        "experiments.restraint_runs.restraint_logs", lambda scenario, seed, runs, **_: (scenario, runs)
+    )
+    monkeypatch.setattr("analysis.results.restraint_from_logs", lambda *logs: logs)
     scenario, runs = results.restraint(np.float64(1), np.float64(4))
     assert repr((scenario.settings["reliability"], runs)) == "(0.9, 4)"
     with pytest.raises(BadInput, match=r"target: got 1\.1;"):

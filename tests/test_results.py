@@ -104,8 +104,9 @@ def test_old_columns_of_a_file_stay_and_new_ones_follow():
 
 
 def test_it_shows_itself(results):
-    assert "A little study" in repr(results) and "reliability" in repr(results)
-    assert results._repr_html_().startswith("<table>") and "Does it read back?" in results._repr_html_()
+    for shown in (repr(results), results._repr_html_()):
+        assert "Does it read back?" in shown and "reliability" in shown
+    assert results._repr_html_().count("<tr>") == 1 + 4
 
 
 @pytest.mark.slow

@@ -15,6 +15,7 @@ from analysis.effects.reach import reach_sentence
 from analysis.figures import sweep as drawing
 from analysis.quantities import HEADLINE, QUANTITIES, format_quantity
 from analysis.results import Results
+from analysis.study_answer import format_percent
 from page.analysts import stored
 from tests.command_line import printed, table_in
 
@@ -41,7 +42,8 @@ class Swept:
             return {}
 
         patched.setattr(drawing, "rendered", watched)
-        self.printed = printed("sweep", str(place / "same.toml"), "--out", str(self.folder), "--workers", "1")
+        words = ("--out", str(self.folder), "--workers", "1", "--all")
+        self.printed = printed("sweep", str(place / "same.toml"), *words)
         self.results = Results(self.folder)
         own = self.results.headline()
         self.own = own[(own["violator"] == "marginally") & (own["arm"] == "full")].set_index("reliability")
@@ -74,15 +76,13 @@ def test_files_frames_and_the_report_hold_the_same_numbers(swept):
 
 def test_printed_tables_show_the_studys_own_violator(swept):
     effect = swept.results.effects().set_index("reliability")
-    _, *first = table_in(swept.printed, "reliability").values()
-    summary = table_in(printed("effects", str(swept.folder)), "reliability").values()
-    for point, *rows in zip(POINTS, first, summary, strict=True):
-        holds = format_quantity(
-            QUANTITIES["holds"], *swept.own.loc[point, ["holds", "holds_low", "holds_high"]]
-        )
-        for row in rows:
-            assert row["holds 150 days"] == holds
-            assert row["violence prevented"] == percent(*effect.loc[point, ["effect", "low", "high"]])
+    _, _, *first = table_in(swept.printed, "partners' reliability").values()
+    summary = table_in(printed("effects", str(swept.folder)), "partners' reliability").values()
+    for point, in_sweep, in_effects in zip(POINTS, first, summary, strict=True):
+        holds, low, high = swept.own.loc[point, ["holds", "holds_low", "holds_high"]]
+        assert in_sweep["lasts 150 days"] == format_percent(holds)
+        assert in_effects["lasts 150 days"] == f"{format_percent(holds)} [{100 * low:.0f}, {100 * high:.0f}]"
+        assert in_effects["violence prevented"] == percent(*effect.loc[point, ["effect", "low", "high"]])
 
 
 def test_the_threshold_is_one_number(swept):

@@ -199,14 +199,15 @@ def test_the_points_are_stored_and_read_without_drawing_them(tmp_path):
 def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_path, monkeypatch, capsys):
     file = tmp_path / "posterior.csv"
     file.write_text("reliability.tier_2,war.intensity\n" + "".join(f"0.3,{1 + k / 10}\n" for k in range(8)))
-    ordered_draws()  # best guesses keep the shipped draws
+    ordered_draws()  # cached now, so that later tests get the built-in draws
     monkeypatch.setattr(posterior, "POSTERIOR", file)
     posterior._drawn.cache_clear()
     out = tmp_path / "out"
     short = {"scenario.days": 60.0}
     sweep_command("us-backing", posterior=6, runs=4, out=out, workers=1, settings=short, everything=True)
     said = capsys.readouterr().out
-    assert said.startswith("In the model, at the best of 12 settings") and "likely range" in said
+    assert said.split("\n\n")[1].startswith("In the model, 60-day survival")
+    assert "Too few runs for an interval (24 runs each, seed 1); it takes at least 20 parameter sets" in said
     assert "intervals count draws as clusters" in said
     effect, over = pd.read_csv(out / "effect.csv"), pd.read_csv(out / "over-sample.csv")
     assert len(over) == 12 and set(over["draws"]) <= {0, 1, 2, 3, 4, 5, 6} and set(effect["runs"]) == {24}

@@ -106,4 +106,4 @@ def test_an_interrupted_sweep_stops_cleanly(tmp_path, env):
     assert "Traceback" not in errors and "interrupted" in errors
     assert f"ceasefire sweep reliability --out {out} --runs 400 --resume" in errors
     ledger = (out / "ledger").read_text()
-    assert all(path.name in ledger for path in out.glob("runs/*.parquet"))
+    assert all(path.name in ledger for path in (*out.glob("runs/*"), *out.glob("baselines/*")))

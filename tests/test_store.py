@@ -16,10 +16,11 @@ import pyarrow.parquet as pq
 import pytest
 from toy_engines import Scenario, resolve, simulate_at_once
 
+from analysis.conclusion import conclude
 from analysis.documents.printed_sweep import effect_table
 from analysis.named_numbers import Selector
+from analysis.stopping_rule import NarrowEnough
 from analysis.tables import varied
-from commands.sweep_results import NarrowEnough, conclude
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
 from experiments.folder import (
     Lease,
@@ -61,7 +62,7 @@ def folder(tmp_path_factory):
 
 def test_the_folder_holds_what_is_promised(folder):
     assert {path.name for path in folder.iterdir()} == {
-        *("study.toml", "provenance.json", "ledger", "runs", ".tmp", "failures")
+        *("study.toml", "provenance.json", "ledger", "runs", "baselines", ".tmp", "failures")
     }
     assert list((folder / ".tmp").iterdir()) == []
     assert {path.suffix for path in folder.glob("runs/*")} == {".parquet"}
@@ -303,8 +304,8 @@ def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
 
 def test_the_seed_of_a_study_file_counts_unless_another_is_given(tmp_path, monkeypatch):
     seeds = []
-    monkeypatch.setattr("commands.sweep._run", lambda study, given, _: seeds.append((study.seed, given.seed)))
+    monkeypatch.setattr("commands.sweep._grid", lambda job, *_: seeds.append(job.study.seed))
     (tmp_path / "study.toml").write_text("seed = 7\nparameters.reliability = [0.5]\n")
     for words in ([], ["--seed", "9"]):
         printed("sweep", str(tmp_path / "study.toml"), *words)
-    assert seeds == [(7, None), (7, 9)]
+    assert seeds == [7, 9]

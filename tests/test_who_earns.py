@@ -4,22 +4,21 @@ from __future__ import annotations
 
 import json
 import re
-import shlex
 
 import numpy as np
 import pandas as pd
 import pytest
 
-from analysis import likely
-from analysis.documents import printed_changes
-from analysis.likely import ADDED, GAINED
+from analysis.changes import CANDIDATES
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.results import Results
-from compat.printed_answer import Summary
+from api.changes import candidates
+from api.sweeps import comparison
 from compat.shown import Shown
-from environment.sources import ROOT
 from experiments.compiled import simulate_many
+from experiments.parameter_sets import fixed_keys
 from experiments.scenario import is_left_to_ukraine, resolve, without_partners
-from experiments.sweep import compare_study
+from experiments.sweep import design_of
 from tests.command_line import ceasefire, printed, table_in
 
 pytestmark = pytest.mark.usefixtures("unrendered")
@@ -57,8 +56,10 @@ def test_the_plan_without_its_partners_is_the_shipped_framework():
 
 
 def test_a_clause_that_the_user_sets_holds_for_all_three_arms():
-    scenario = resolve("observe-only", settings={"framework.monitoring.coverage_multiplier": 0.5})
-    arms = likely.three_arms(scenario, own_clauses=False)
+    study = comparison(("observe-only",), {"framework.monitoring.coverage_multiplier": 0.5})
+    groups = design_of(study.model_copy(update={"violators": ()})).groups
+    assert [group.arm for group in groups] == ["observe-only", "full", "ukraine-acts"]
+    arms = [group.scenario for group in groups]
     assert [each.framework.monitoring.coverage_multiplier.value for each in arms] == [0.5] * 3
 
 
@@ -75,19 +76,14 @@ def test_a_force_on_the_line_or_a_tier_that_comes_is_more_than_ukraine_alone(fra
     assert not is_left_to_ukraine(resolve(framework, settings={**settings, "reliability": 0}))
 
 
-def test_the_first_lines_have_the_numbers_of_the_readme():
-    gain = likely.stored_gain(resolve())
-    partners, whole, _ = Summary(compare_study(["multi-tier"]), gains={0: gain}).answer()
-    readme = (ROOT / "README.md").read_text("utf-8")
-    added, gained = (round(100 * gain.draws().best(key)) for key in (ADDED, GAINED))
-    assert f"promises make {added} more of 100" in partners and f"promises make {added} more" in readme
-    assert f"keeps {gained} more" in whole and f"whole plan adds {gained}:" in readme
-
-
-def test_the_doubt_of_fewer_counts_the_same_way():
+def test_the_released_formatter_words_a_negative_difference_as_fewer():
     assert Shown(-0.04, (-0.05, -0.03), (-0.1, 0.01)).more() == "4 fewer [3, 5] (10 fewer to 1 more)"
     assert Shown(-0.04, likely=(-0.1, -0.01)).more() == "4 fewer (1 to 10)"
     assert Shown(0.004, (0.001, 0.007)).more() == "0.4 more [0.1, 0.7]"
+
+
+def in_one_line(text):
+    return " ".join(text.split())
 
 
 @pytest.fixture(scope="module")
@@ -98,19 +94,15 @@ def swept(tmp_path_factory):
 
 
 @pytest.mark.slow
-def test_a_sweep_answers_at_once_and_gives_the_best_guess_of_its_point_afterwards(swept):
+def test_a_sweep_prints_the_estimates_of_its_stored_runs(swept):
     place, text = swept
-    assert text.startswith("In the model at its default parameters, where Ukraine halts violations itself")
-    *references, _ = table_in(text, "reliability")
-    assert references == ["monitors alone", "Ukraine acts"]
-    after = " ".join(text[text.index("As a best guess") :].split())
-    assert "17 fitted parameters" in after and "strongly motivated violator in all" in after
-    guess = Results(place / "out").likely().set_index("quantity")
-    named = guess[guess["reliability"] == 0.9]
+    assert [*table_in(text, "partners' reliability")] == [MONITORING_ONLY, UKRAINE_ALONE, "0%", "90%"]
+    means = Results(place / "out").likely().query("reliability == 0.9").set_index("quantity")["best"]
     assert (
-        f": {100 * named.loc['holds', 'best']:.0f} instead of {100 * named.loc['holds-alone', 'best']:.0f}"
-        in after
-    )
+        f"At 90% reliability, {means['holds']:.0%} of cease-fires last 60 days, "
+        f"compared with {means['holds-alone']:.0%} with monitoring only"
+    ) in in_one_line(text)
+    assert "Too few runs for an interval (20 runs each, seed 1)" in text
 
 
 @pytest.mark.slow
@@ -142,38 +134,41 @@ def test_runs_without_partners_are_the_same_whether_a_point_has_them_or_not(swep
 def test_damaged_runs_without_partners_are_named(swept, tmp_path):
     import shutil
 
-    shutil.copytree(swept[0] / "out", tmp_path / "out")
-    (tmp_path / "out" / "ukraine-acts.parquet").write_bytes(b"torn")
+    out = shutil.copytree(swept[0] / "out", tmp_path / "out")
+    (out / "ukraine-acts.parquet").write_bytes(b"torn")
     done = ceasefire("effects", "out", cwd=tmp_path)
-    assert done.exit_code == 1 and "damaged: ukraine-acts.parquet" in done.output
+    assert done.exit_code == 0 and "are not used: ukraine-acts.parquet" in done.stderr
+    assert Results(out).estimates.equals(Results(swept[0] / "out").estimates)
+    [shard] = (out / "baselines").iterdir()
+    shard.write_bytes(b"torn")
+    done = ceasefire("effects", "out", cwd=tmp_path)
+    assert done.exit_code == 1 and f"damaged: baselines/{shard.name}" in done.output
 
 
 @pytest.mark.slow
 def test_two_frameworks_give_their_difference_first_and_everywhere_the_same(tmp_path):
-    words = "compare multi-tier multi-tier-europe --runs 4 --workers 1 --out out"
-    text = printed(*words.split(), cwd=tmp_path)
-    rows = Results(tmp_path / "out").differences().set_index("quantity")
-    best, low, high, least, most = (
-        round(100 * rows.loc["holds", name])
-        for name in ("best", "best_low", "best_high", "likely_low", "likely_high")
+    (tmp_path / "two.toml").write_text('frameworks = ["multi-tier", "multi-tier-europe"]\nruns = 160\n')
+    text = printed("sweep", "two.toml", "--workers", "1", "--out", "out", cwd=tmp_path)
+    row = Results(tmp_path / "out").differences().set_index("quantity").loc["holds"]
+    best, least, most = (round(100 * row[name]) for name in ("best", "likely_low", "likely_high"))
+    answer = in_one_line(text.split("\n\n")[1])
+    assert (
+        f"The difference between the two is {best} percentage points (90% interval {least} to {most})"
+        in answer
     )
-    first = " ".join(text.split("\n\n")[0].split())
-    assert first.startswith(
-        f"In the model, if the United States stay out and European states answer the last tier, {best} fewer"
-    )
-    assert f"[{low}, {high}] (likely range {least} to {most})" in first
-    assert len(re.findall(r"\.(?: |$)", first)) == 3
+    assert len(re.findall(r"\.(?: |$)", answer)) == 3
     holds = {
-        name: int(row["holds a year"].partition("%")[0]) for name, row in table_in(text, "framework").items()
+        name: int(row["lasts a year"].partition("%")[0]) for name, row in table_in(text, "framework").items()
     }
-    assert holds["monitors alone"] < holds["Ukraine acts"] < holds["multi-tier-europe"] < holds["multi-tier"]
+    assert holds[MONITORING_ONLY] < holds[UKRAINE_ALONE] < holds["multi-tier-europe"] < holds["multi-tier"]
     pairs = printed("effects", "out", "--section", "pairs", cwd=tmp_path)
-    assert pairs.index(f"{least} to {most}") < pairs.index("AMONG EACH OTHER")
+    ends = f"{100 * row['likely_low']:.1f} to {100 * row['likely_high']:.1f}"
+    assert pairs.index(ends) < pairs.index("AMONG EACH OTHER")
 
 
 @pytest.mark.slow
 def test_a_changed_assumption_is_set_against_the_same_draws(tmp_path):
-    words = ("compare", "multi-tier", "--runs", "4", *SHORT, "--change")
+    words = ("compare", "multi-tier", "--runs", "12", *SHORT, "--change")
     said = json.loads(
         printed(
             *words, "reliability=0", "--set", "reliability.coalition=0.8", "--format", "json", cwd=tmp_path
@@ -183,22 +178,35 @@ def test_a_changed_assumption_is_set_against_the_same_draws(tmp_path):
     assert rows["added"]["after"] == 0 < rows["added"]["before"]
     assert rows["holds"]["change"] == pytest.approx(-rows["added"]["before"])
     text = " ".join(printed(*words, "response.preagreed_mean_hours=12", cwd=tmp_path).split())
-    assert "is 12 instead of 12, no more of 100" in text
+    assert re.search(r"goes from ([\d.]+) to \1 percentage points, a change of 0\.0\b", text), text
 
 
 @pytest.mark.slow
-def test_assumptions_are_ranked_and_the_offered_command_runs(tmp_path, monkeypatch):
-    candidates = {
-        "war.per_exchange": ("chance of war", ()),
-        "reliability": ("reliability of partners", (0, 1)),
-    }
-    monkeypatch.setattr(printed_changes, "CANDIDATES", candidates)
-    text = printed("compare", "multi-tier", "--runs", "4", *SHORT, "--assumptions", cwd=tmp_path)
-    assert "Reliability of partners moves it most" in text
-    assert text.index("(reliability)") < text.index("(war.per_exchange)")
-    (command,) = re.findall(r"ceasefire (compare .*)", text)
-    again = " ".join(printed(*shlex.split(command), cwd=tmp_path).split())
-    assert again.startswith("In the model, if reliability is") and "last 60 days" in again
+def test_a_change_is_applied_to_each_of_two_frameworks(tmp_path):
+    words = ("compare", "multi-tier", "ad-hoc", "--runs", "12", *SHORT, "--format", "json")
+    changed = json.loads(printed(*words, "--change", "reliability=0.9", cwd=tmp_path))
+    direct = json.loads(printed(*words, "--set", "reliability=0.9", cwd=tmp_path))
+    for when, said in (("before", changed), ("after", direct)):
+        expected = [row["best"] for row in said["likely"] if row["quantity"] == "holds"]
+        assert expected[0] != expected[1]
+        assert [row[when] for row in changed["changes"] if row["quantity"] == "holds"] == pytest.approx(
+            expected
+        )
+
+
+@pytest.mark.slow
+def test_assumptions_are_ranked_and_each_can_be_repeated_as_a_change(tmp_path, monkeypatch):
+    two = {"war.per_exchange": ("chance of war", ()), "reliability": ("reliability of partners", (0, 1))}
+    for module in ("analysis.changes", "api.changes"):
+        monkeypatch.setattr(f"{module}.CANDIDATES", two)
+    words = ("compare", "multi-tier", "--runs", "12", *SHORT)
+    text = in_one_line(printed(*words, "--assumptions", cwd=tmp_path))
+    assert text.index("partners reliability 0%") < text.index("chance of war war.per_exchange")
+    [(percent, change)] = re.findall(
+        r"most is “reliability of partners”: at (\d+)% it changes by (\S+)", text
+    )
+    again = in_one_line(printed(*words, "--change", f"reliability={int(percent) / 100}", cwd=tmp_path))
+    assert f"a change of {change}" in again and "60-day survival" in again
 
 
 @pytest.mark.slow
@@ -211,22 +219,29 @@ def test_a_change_of_what_was_not_set_or_of_the_horizon_or_the_violator_is_worde
     )
     words = [word for change in changes for word in ("--change", change)]
     text = " ".join(printed("compare", "multi-tier", "--runs", "4", *SHORT, *words, cwd=tmp_path).split())
-    assert "quorum is 0.8 instead of not set" in text and "those that a row sets stay as set" in text
-    assert "last 60 days" not in text and "after 60 days" not in text
+    assert text.startswith(f"What if {' and '.join(changes).replace('=', ' = ')}?")
+    assert "survival to the horizon" in text and "60-day" not in text and "60 days" not in text
 
 
-def test_effects_repeats_the_answer_of_a_comparison_without_draws(tmp_path):
+def test_effects_repeats_the_answer_of_a_comparison(tmp_path):
     text = printed("compare", "multi-tier", "none", "--runs", "6", *SHORT, "--out", "out", cwd=tmp_path)
-    answer = text.split("\n\n")[0].split()
-    assert "in place of the plan" in " ".join(answer)
-    assert printed("effects", "out", cwd=tmp_path).split()[: len(answer)] == answer
+    answer = in_one_line(text).partition(". ")[0]
+    assert "under the plan" in answer and "with Ukraine alone" in answer
+    assert in_one_line(printed("effects", "out", cwd=tmp_path)).startswith(answer)
+
+
+def test_too_many_changed_frameworks_are_refused_before_anything_is_written(tmp_path, monkeypatch):
+    monkeypatch.setattr("api.changes.MOST_WITH_UKRAINE_ALONE", 40)
+    done = ceasefire("compare", "multi-tier", "ad-hoc", "--assumptions", cwd=tmp_path)
+    assert done.exit_code == 2 and "at most 1 of the 2 frameworks" in done.output
+    assert not [*tmp_path.iterdir()]
 
 
 def test_every_candidate_is_a_setting_with_two_ends_that_is_not_fitted():
-    tried = [*printed_changes.candidates(resolve())]
-    assert {key for each in tried for key in each} == set(printed_changes.CANDIDATES)
+    tried = [*candidates(resolve())]
+    assert {key for each in tried for key in each} == set(CANDIDATES)
     for settings in tried:
-        assert not likely.fixed_keys(resolve(settings=settings)), settings
+        assert not fixed_keys(resolve(settings=settings)), settings
 
 
 @pytest.mark.parametrize(
@@ -236,6 +251,7 @@ def test_every_candidate_is_a_setting_with_two_ends_that_is_not_fitted():
         (("--change", "reliability"), "--change"),
         (("--change", "reliability=2"), "--change"),
         (("--change", "reliability=1", "--assumptions"), "either"),
+        (("--change", "reliability=1", "--posterior", "2"), "without --change"),
     ],
 )
 def test_a_change_that_cannot_be_made_is_refused_before_anything_is_written(words, expected, tmp_path):
