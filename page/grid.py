@@ -78,7 +78,7 @@ def survival_to(day: float, durations: Floats, year: Paired, last: Paired) -> Pa
     ended = (start <= durations) & (durations < end)
     if day == end or not ended.any():
         return after if day == end else before
-    part, fall = Paired.ratio(1.0 * (ended & (durations < day)), 1.0 * ended), before - after
+    part, fall = Paired.ratio((ended & (durations < day)).astype(float), ended.astype(float)), before - after
     return before - Paired(part.value * fall.value, part.value * fall.influence + fall.value * part.influence)
 
 
@@ -138,7 +138,7 @@ def _squares(followed: Sequence[Arm], shares: Floats) -> list[list[int]]:
 def _margin(share: Paired, arm: Arm) -> int:
     """Return the half-width of the 95% Monte Carlo interval, rounded up to whole percentage points."""
     half = stats.norm.ppf((1 + CONFIDENCE) / 2) * share.by_block(arm.blocks).error
-    return math.ceil(SQUARES * np.fmin(half, 1.0))  # a single block has no error estimate
+    return math.ceil(SQUARES * float(np.fmin(half, 1.0)))  # a single block has no error estimate
 
 
 def position_data(request: CeasefireRequest, runs: int, known: Known) -> dict[str, Any]:
