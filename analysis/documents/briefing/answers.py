@@ -254,6 +254,7 @@ class Briefing:
         words, fixed = WORDS["sure"], fixed_keys(self.scenario)
         texts = ["How sure that is:", self.basis_note[0].lower() + self.basis_note[1:], self.error_note]
         if self.calibrated:
+            texts[1] = texts[1].removesuffix(words["square"]) + words["square"]
             incentive = words["set" if LOSS in fixed else "open"].format(self.measured.incentive(self.main))
             texts.append(
                 words["varied"].format(keys=len(ordered_draws()[0]) - len(fixed), incentive=incentive)
@@ -486,7 +487,7 @@ class Briefing:
             [label, *(self._cell(name, self.main, case) for name in heads)]
             for label, case in self.arms.items()
         ]
-        return NumberTable("best", "Survival and risk", [], ["", *heads.values()], rows)
+        return NumberTable("best", "Survival and risk", [], ["framework", *heads.values()], rows)
 
     def _cell(self, quantity: str, violator: str, case: str) -> str:
         row = self.measured.row(quantity, violator, case)
@@ -505,7 +506,7 @@ class Briefing:
                 cells = [self._cell(name, violator, case) for violator in self.violators]
                 if {*cells} != {"-"} and (case == AGREED or self.framework.tiers):
                     rows.append([text, *cells])
-        heads = ["", *map(self.measured.incentive, self.violators)]
+        heads = ["quantity", *map(self.measured.incentive, self.violators)]
         return NumberTable("types", "By Russia's incentive to attack", [], heads, rows)
 
 

@@ -1,11 +1,11 @@
 // The PDF of a briefing. Everything in it comes from data.json; nothing is fetched and no date is taken.
 #let briefing = json("data.json")
 #set document(title: briefing.title + ": a briefing", date: none, author: "Ceasefire")
-#set text(font: "Libertinus Serif", size: 9pt, lang: "en")
+#set text(font: "Libertinus Serif", size: 8.7pt, lang: "en")
 #set par(justify: false, leading: 0.56em, spacing: 0.75em)
 #set page(
   paper: "a4",
-  margin: (x: 1.9cm, top: 1.5cm, bottom: 1.6cm),
+  margin: (x: 1.6cm, top: 1.3cm, bottom: 1.6cm),
   footer: context [
     #set text(size: 8pt, fill: luma(90))
     #briefing.title: a briefing #h(1fr) #counter(page).display("1 / 1", both: true)
@@ -57,7 +57,7 @@
     par(strong(answer.answer))
     if answer.facts.len() > 0 { par(answer.facts.join(" ")) }
   })
-  pairs((("Assumes that", answer.condition), ("Russia's incentive", answer.depends), ("What would change it", answer.change)))
+  pairs((("Assumes that", answer.condition), ("Robustness", answer.depends), ("What would change it", answer.change)))
 }
 #if briefing.loopholes.len() > 0 {
   block(above: 1.2em, breakable: false, {

@@ -32,7 +32,6 @@ from analysis.documents.briefing.measurements import (
 )
 from analysis.documents.rendering import Drawing, has_typst, html_page, pdf_document
 from analysis.documents.report.report_files import place_report
-from analysis.estimates import CONFIDENCE
 from analysis.figures.frame import GREY, VIOLATOR_LINES, house_style, label_ends, rendered
 from analysis.named_numbers import Number, number_files
 from analysis.results_folder import ResultsFolder, open_unchecked
@@ -152,7 +151,6 @@ def content(
         "runs": selection.study.runs,
         "model": model,
         "seed": selection.seed,
-        "confidence": CONFIDENCE,
         "incentive": selection.incentive(briefing.main),
     }
     reading = " ".join(
