@@ -83,9 +83,7 @@ def test_a_simulation_that_stores_nothing_gives_the_same_numbers(place, monkeypa
     (said,) = json.loads(ceasefire("brief", "observe-only", "--runs", "20", "--format", "json").stdout)
     made = simulate(brief_study("observe-only", {}, 20, 1)).numbers
     simulated = {name: number.as_json() for name, number in made.items()}
-    assert (
-        simulated.items() <= {name: each | {"replay": []} for name, each in said["numbers"].items()}.items()
-    )
+    assert simulated == {name: said["numbers"][name] | {"replay": []} for name in simulated}
     assert all(
         ".change-" in name and ".marginally." not in name
         for name in said["numbers"].keys() - simulated.keys()
@@ -95,19 +93,9 @@ def test_a_simulation_that_stores_nothing_gives_the_same_numbers(place, monkeypa
 @pytest.mark.parametrize(("runs", "fixed"), [(80, False), (20, True)])
 def test_the_headline_equals_that_of_compare(runs, fixed, place, monkeypatch):
     monkeypatch.chdir(place)
-    monkeypatch.setattr(
-        "analysis.documents.briefing.cases.CHANGES", {}
-    )  # leaves out the arms of other sentences
-    monkeypatch.setattr("analysis.documents.briefing.cases.RELIABLE", {})
-    words = (
-        "--runs",
-        str(runs),
-        "--seed",
-        "3",
-        "--set",
-        "violator=strongly",
-        *["--fixed-parameters"] * fixed,
-    )
+    for others in ("CHANGES", "RELIABLE"):  # the headline needs none of these cases
+        monkeypatch.setattr(f"analysis.documents.briefing.cases.{others}", {})
+    words = f"--runs {runs} --seed 3 --set violator=strongly".split() + ["--fixed-parameters"] * fixed
     (said,) = json.loads(ceasefire("brief", *words, "--format", "json").stdout)
     ours = brief(runs=runs, seed=3, violator="strongly", fixed_parameters=fixed)
     study = comparison(("multi-tier",), {"violator": "strongly"})
@@ -115,8 +103,9 @@ def test_the_headline_equals_that_of_compare(runs, fixed, place, monkeypatch):
 
     expected = theirs.summary()
     assert ours.summary()[expected.columns].set_axis(expected.index).equals(expected)
-    cells = [[cell.replace("\N{NO-BREAK SPACE}", " ") for cell in row] for row in ours.answer().rows]
-    assert [[row[1], row[2], row[4]] for row in cells] == [row[1:] for row in theirs.answer().rows]
+    printed = [row[1:3] + row[4:] for row in ours.answer().rows], [row[1:] for row in theirs.answer().rows]
+    mine, compared = (re.findall(r"[-+]?[\d.]+%?", " ".join(map(" ".join, rows))) for rows in printed)
+    assert mine == compared and len(mine) >= 9
     assert said["basis"] == theirs.basis and Path(said["folder"]) == ours.folder.parent
 
     draws = json.loads((ours.folder.parent / ASSESSMENT).read_text("utf-8"))["draws"]

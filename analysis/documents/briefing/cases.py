@@ -97,7 +97,7 @@ def brief_study(
     """
     if HORIZON in settings:
         allowed = "no other horizon than a year, which the sentences are about"
-        raise BadInput(f"--set {HORIZON}", settings[HORIZON], allowed)
+        raise BadInput(HORIZON, settings[HORIZON], allowed)
     law = frameworks.load(framework)
     cases: Cases = {AGREED: {}}
     if partner_tiers(law):
