@@ -578,4 +578,4 @@ def test_the_command_stops_by_precision_and_says_so(tmp_path):
     assert sizes.min() == 800 and sizes.max() == 1000, (
         "a row without an interval goes on, the other one stops"
     )
-    assert "800 to 1,000 runs each" in " ".join(text.split())
+    assert "(800 to 1,000 runs, seed 5)" in " ".join(text.split())
