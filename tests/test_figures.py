@@ -130,6 +130,7 @@ def test_the_title_says_what_each_parameter_does(shares, first, second):
 @pytest.mark.slow
 def test_the_map_of_a_sweep_draws_the_cease_fires_that_hold(stored_grid):
     results = Results(stored_grid)
+    results.without_partners = None  # as in an old folder; the next test has these runs
     headline = results.headline()
     held = held_table(headline, results.study)
     assert maps(held)[0].effect.T.ravel().tolist() == headline.query("arm == 'full'")["holds"].tolist()
