@@ -423,7 +423,8 @@ class StudyAnswer:
 
     def _error_note(self) -> str:
         """Return the largest Monte Carlo errors of the table. At fixed parameters its brackets show them."""
-        key, parts = self.table.survival, []
+        key = self.table.survival
+        parts: list[str] = []
         for name, baseline in (("survival", ""), (f"the {CONTRIBUTION}", UKRAINE_ALONE)):
             errors = [error for line in self.lines if (error := self.row(line, key, baseline).mc_error) > 0]
             if errors and self.calibrated:
