@@ -584,7 +584,7 @@ def test_the_released_classes_and_functions_still_work(monkeypatch):
     expected = estimate(QUANTITIES[HOLDS], Arm(runs[runs["arm"] == "full"]))
     assert measurements.estimates_of(study, runs)[key] == expected
 
-    draws = PosteriorDraws({ADDED: np.linspace(0, 0.2, 101)}, {ADDED: 0.0})
+    draws = PosteriorDraws(dict.fromkeys((HOLDS, ADDED), np.linspace(0, 0.2, 101)), {HOLDS: 0.0, ADDED: 0.0})
     monkeypatch.setattr("compat.briefing.known_draws", lambda _: draws)
     assessment = shipped.assessed(resolve("multi-tier"))
     assert assessment.loopholes == shipped.load("multi-tier").assessment.loopholes

@@ -71,7 +71,7 @@ POSTERIOR = "posterior-"
 HALF, HALF_WORDS = 0.5, "half"
 BASELINES = {OBSERVE_ONLY: MONITORING_ONLY, UKRAINE_ACTS: UKRAINE_ALONE}
 """The arm of each baseline, by the name that takes the place of a case in its numbers."""
-OF_BASELINES = (HOLDS, ATTACKS, WAR, "confirmed")
+OF_BASELINES = {OBSERVE_ONLY: (HOLDS, ATTACKS, WAR, "confirmed"), UKRAINE_ACTS: (HOLDS, ATTACKS, WAR)}
 OF_CALLS = ("comes", "calls")
 """Quantities that depend on which tiers call partners."""
 GAINS = {
@@ -273,7 +273,7 @@ def _as_agreed(table: EstimateTable, point: int, arm: Arm) -> Selected:
         needs_tiers = name in OF_CALLS or (QUANTITIES[name].of_partners and not arm.partners)
         yield name, AGREED, level(name, arm) if needs_tiers else table.row(name, point)
     for case, baseline in BASELINES.items():
-        yield from ((name, case, table.row(name, point, arm=baseline)) for name in OF_BASELINES)
+        yield from ((name, case, table.row(name, point, arm=baseline)) for name in OF_BASELINES[case])
     for (name, case), (quantity, baseline, own) in GAINS.items():
         yield name, case, table.row(quantity, point, baseline, own)
 
