@@ -403,12 +403,9 @@ class StudyAnswer:
             return f"{brackets}: 95% Monte Carlo intervals at fixed parameters ({size})."
         sets = min(len({*arm.runs[COLUMN]}) for arm in arms)
         if sets < FEWEST_SETS:
-            needed = (
-                f"{FEWEST_SETS} parameter sets" if BLOCK_COLUMN in arms[0].runs else f"{FEWEST_RUNS} runs"
-            )
-            return f"Too few runs for an interval ({size}); it takes at least {needed}."
-        kind = "calibrated parameter sets" if self._has_all_intervals else "parameter sets"
-        return f"{brackets}: 90% intervals over {sets} {kind} ({size})."
+            needed = f"{FEWEST_SETS} sets" if BLOCK_COLUMN in arms[0].runs else FEWEST_RUNS
+            return f"Too few runs for an interval over calibrated parameter sets ({size}); it takes {needed}."
+        return f"{brackets}: 90% intervals over {sets} calibrated parameter sets ({size})."
 
     @cached_property
     def _has_all_intervals(self) -> bool:

@@ -117,24 +117,11 @@ def check_out(out: str | None, results: Path | None = None) -> Path | None:
 
 
 def check_installed(what: str, extra: str, *libraries: str) -> None:
-    """Fail with exit code 2 and the command that installs what is missing.
+    """Call `api.extras.check_installed` with the command that is running."""
+    from api import extras
+    from environment.errors import as_typed
 
-    Parameters
-    ----------
-    what
-        What needs the libraries; also the sentence that the message begins with.
-    extra
-        The extra that has them.
-    """
-    from importlib.util import find_spec
-
-    from environment.errors import CeasefireError, as_typed, how_to_install
-
-    for name in libraries:
-        if find_spec(name) is None:
-            fault = CeasefireError(f"{what}: {how_to_install(extra, as_typed())}. Missing: {name}")
-            fault.exit_code = 2
-            raise fault
+    extras.check_installed(what, extra, *libraries, command=as_typed())
 
 
 setting = option(

@@ -33,7 +33,11 @@ class Measurements(Selection):
 def estimates_of(study: Study, runs: pd.DataFrame) -> Estimates:
     """Return the estimates that the completed runs of a briefing's study give."""
     points = {row["case"]: point for point, row in enumerate(study.rows())}
-    implied = {"status": "done", "framework": study.framework, "point": runs["case"].map(points)}
+    implied: dict[str, Any] = {
+        "status": "done",
+        "framework": study.framework,
+        "point": runs["case"].map(points),
+    }
     whole = runs.assign(**{name: column for name, column in implied.items() if name not in runs})
     whole = whole.sort_values("replication", kind="stable")
     return Selection.from_results(Results.from_runs(study, whole)).estimates

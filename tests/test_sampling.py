@@ -207,7 +207,10 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_pat
     sweep_command("us-backing", posterior=6, runs=4, out=out, workers=1, settings=short, everything=True)
     said = capsys.readouterr().out
     assert said.split("\n\n")[1].startswith("In the model, 60-day survival")
-    assert "Too few runs for an interval (24 runs, seed 1); it takes at least 20 parameter sets" in said
+    assert (
+        "Too few runs for an interval over calibrated parameter sets (24 runs, seed 1); it takes 20 sets"
+        in said
+    )
     assert "intervals count draws as clusters" in said
     effect, over = pd.read_csv(out / "effect.csv"), pd.read_csv(out / "over-sample.csv")
     assert len(over) == 12 and set(over["draws"]) <= {0, 1, 2, 3, 4, 5, 6} and set(effect["runs"]) == {24}

@@ -102,7 +102,7 @@ def test_a_sweep_prints_the_estimates_of_its_stored_runs(swept):
         f"At 90% reliability, {means['holds']:.0%} of cease-fires last 60 days, "
         f"compared with {means['holds-alone']:.0%} with monitoring only"
     ) in in_one_line(text)
-    assert "Too few runs for an interval (20 runs, seed 1)" in text
+    assert "Too few runs for an interval over calibrated parameter sets (20 runs, seed 1)" in text
 
 
 @pytest.mark.slow

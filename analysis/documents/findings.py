@@ -32,7 +32,6 @@ from analysis.documents.paper.plan import (
     table_of,
 )
 from analysis.documents.paper.working_paper import Paper
-from analysis.documents.printed_sweep import describe_incentive
 from analysis.effects.deterrence import PARTS
 from analysis.estimates import CONFIDENCE
 from analysis.figures.estimates import NAME, draw_estimates
@@ -43,6 +42,7 @@ from analysis.quantities import (
     QUANTITIES,
     YEAR,
     Quantity,
+    describe_incentive,
     describe_period,
     format_measure,
 )

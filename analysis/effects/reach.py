@@ -29,6 +29,7 @@ from analysis.quantities import (
     blocks_of,
     compensated,
     complete_in_all,
+    describe_incentive,
     describe_key,
     format_parameter,
     improvement_sign,
@@ -381,9 +382,10 @@ def describe_target(target: float) -> str:
     return "by half" if math.isclose(target, HALF) else f"by {100 * target:g}%"
 
 
-def reach_lines(table: pd.DataFrame) -> list[str]:
-    """All rows as lines, each with its type of violator."""
-    return [f"- {row['violator']} motivated: {reach_sentence(row)}" for row in table.to_dict("records")]
+def reach_lines(table: pd.DataFrame, drawn: bool = False) -> list[str]:
+    """Return each row as a line, with its incentive to attack; `drawn` if the main arm's is calibrated."""
+    rows = table.to_dict("records")
+    return [f"- {describe_incentive(row['violator'], drawn)}: {reach_sentence(row)}" for row in rows]
 
 
 def _plain(parameter: str) -> str:

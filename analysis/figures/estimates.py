@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from matplotlib.figure import Figure
@@ -90,10 +90,8 @@ def _plot_curves(answer: StudyAnswer, axes: Axes) -> None:
 
 
 def _plot_lines(answer: StudyAnswer, axes: Axes) -> None:
-    key, beside = (
-        answer.table.survival,
-        {"transform": axes.get_yaxis_transform(), "va": "center", "fontsize": 8.5},
-    )
+    key = answer.table.survival
+    beside: dict[str, Any] = {"transform": axes.get_yaxis_transform(), "va": "center", "fontsize": 8.5}
     for y, line in enumerate(answer.lines):
         row, colour = answer.row(line, key), COLOURS[line.arm]
         axes.hlines(y, *answer.interval(row), color=colour, lw=5, alpha=0.3)

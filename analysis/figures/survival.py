@@ -209,7 +209,7 @@ def draw_hazards(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
         )
         ending = "any ending" if causes[0] == "any" else TITLES[causes[0]]
         least = first.iloc[int(first["ratio"].to_numpy(float).argmin())]
-        title = f"Endings are rarest at {least['arm']}: {least['ratio']:.2g} times as frequent as with monitors alone"
+        title = f"Endings are rarest at {least['arm']}: {least['ratio']:.2g} times as frequent as with monitoring only"
         return captioned(figure, "hazards", title, f"Of {ending}. {seen}.", note, CAPTION_WIDTH)
 
 

@@ -100,7 +100,7 @@ class SampledResults(Result):
         if self._quantity:
             table, key = self.sensitivity, MEASURES[self._sample.method][0]
             rows = table[(table["outcome"] == self._quantity) & (table["at"] == table["at"].iloc[0])]
-            ranked = rows.set_index("parameter")[[key, f"{key}_low", f"{key}_high"]]
+            ranked: pd.DataFrame = rows.set_index("parameter")[[key, f"{key}_low", f"{key}_high"]]
             return ranked.set_axis(["estimate", "low", "high"], axis=1)
         over = self.concluded.over
         labels = [", ".join(places(row).values()) or "all points" for row in over.to_dict("records")]

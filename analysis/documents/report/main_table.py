@@ -53,8 +53,6 @@ def main_tables(data: ReportContext) -> list[Table]:
         rows.append(tuple(cells))
     heads = tuple(" ".join(head.split()) for head in answer.heads)
     notes = " ".join(answer.notes)
-    if wording.calibrated and "calibrated" not in notes:  # the notes omit the word when intervals are missing
-        notes = f"Runs {wording.basis_words}. {notes}"
     return [
         MainTable(
             heads, tuple(rows), "l".ljust(len(heads), "r"), ESTIMATES, capital(wording.finding()),

@@ -16,10 +16,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.documents.printed_sweep import describe_incentive
 from analysis.figures.sweep import MONITORS_ALONE, point_titles
 from analysis.named_numbers import Number, Selector, name_of, number, part_of
-from analysis.quantities import ENDS, HEADLINE, Quantity, describe_key, describe_period
+from analysis.quantities import ENDS, HEADLINE, Quantity, describe_incentive, describe_key, describe_period
 from analysis.tables import cell, place_columns, places
 from experiments.design import OBSERVE_ONLY
 from experiments.keys import LOSS, VIOLATORS
