@@ -22,7 +22,7 @@ from analysis.estimate_table import CALIBRATED
 from analysis.likely import PosteriorDraws
 from analysis.results_folder import open_unchecked, run_columns
 from api.errors import names_arguments
-from api.sweeps import _settings
+from api.inputs import merged_settings, name_or_path
 from environment.errors import BadInput, RunFailed
 from environment.plain_values import plain_arguments, whole_number
 from experiments.engines import DEFAULT_ENGINE, custom_parties, engine_path, engine_rules_digest
@@ -91,10 +91,10 @@ def brief(
     >>> ceasefire.brief(reliability=0.6).summary().index.tolist()  # doctest: +SKIP
     ['monitoring only', 'Ukraine alone', 'the plan']
     """
-    given = _settings(settings, keywords)
+    name, given = name_or_path("framework", framework), merged_settings(settings, keywords)
     runs, seed = whole_number("runs", runs, least=FEWEST_RUNS), whole_number("seed", seed, 64)
     workers = None if workers is None else whole_number("workers", workers, least=1)
-    study, annexes = briefing_studies(str(framework), given, runs, seed, fixed_parameters, full)
+    study, annexes = briefing_studies(name, given, runs, seed, fixed_parameters, full)
     return briefing(study, annexes, workers, progress)
 
 

@@ -560,6 +560,11 @@ def test_a_precomputed_page_says_so():
     assert "This briefing is precomputed, from 400 runs" in page(shipped.load("none"))
 
 
+def test_monitoring_only_is_not_compared_with_itself():
+    assert "compared with" not in shipped.load("observe-only").lead[0]
+    assert "compared with" in shipped.load("none").lead[0]
+
+
 def test_a_precomputed_briefing_simulates_only_the_arms_that_it_cites():
     arms = Counter(group.arm for group in cited_groups(design_of(brief_study("none", {}, 20, 1))))
     further = {f"{arm}-{kind}": 1 for arm in ("full", OBSERVE_ONLY) for kind in ("hardly", "strongly")}

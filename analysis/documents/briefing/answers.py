@@ -204,7 +204,8 @@ class Briefing:
             first = [words["achieves"], words["added"]] if both else [words["achieves_one_baseline"]]
             risks = words["no_risk" if WAR in self.ruled_out else "risks"]
             return [*map(self.filled, (*first, risks, words["rests"][self.needed_reliability()]))]
-        first = words["without"]["watched" if self._is_baseline(OBSERVE_ONLY) else "achieves"]
+        same = format_points(abs(self.measured.row(GAINED, self.main).estimate), 1) == "0.0"
+        first = words["without"]["watched" if same and self.framework.name == OBSERVE_ONLY else "achieves"]
         risks = words["without"]["risks"] if FIRE in self.ruled_out else words["risks"]  # forces on the line
         return [
             self.filled(first),
