@@ -64,6 +64,13 @@ def test_the_headline_gives_levels_then_the_contribution_with_its_named_interval
     )
 
 
+def test_a_loss_on_average_is_stated_even_if_some_parameter_sets_lack_it():
+    numbers = made_numbers("unclear") | {
+        "united-states.never": number("united-states.never", -0.07, low=-0.09, high=-0.05)
+    }
+    assert "fewer cease-fires last a year on average" in sentence(judge(CLAIMS, numbers)["us-lead"], numbers)
+
+
 def test_a_conclusion_that_depends_on_an_assumption_names_it():
     numbers = made_numbers("helps") | {
         "margins.proof-apart": number("margins.proof-apart", -0.2, low=-0.3, high=-0.1),

@@ -1,8 +1,8 @@
 """The current findings as a page of Markdown: a few sentences first, the tables that they rest on folded below.
 
 Every number comes from stored runs, and every sentence is a claim of the paper that its numbers have chosen
-(`paper/claims.toml`): page, README and paper say the same. The studies ``frameworks`` and ``reliability`` and two small
-ones (`STUDIES`) are enough for a page. Further tables come from the files that other commands have stored.
+(`paper/claims.toml`): page, README and paper say the same. The four `STUDIES` are enough for a page.
+Further tables come from the files that other commands have stored.
 """
 
 from __future__ import annotations

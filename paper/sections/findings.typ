@@ -10,7 +10,7 @@
 #lead[#claim("earns-lead")] #claim("earns") #claim("holds") @tab-who-earns sets them side by side.
 
 #tabled("who-earns", [One-year survival by Russia’s incentive to attack: means and #(data.interval)s over calibrated parameter sets, from
-  #n("frameworks.pairs") paired runs. An interval is omitted where the sets differ by less than the noise of their runs.]) <tab-who-earns>
+  #n("frameworks.pairs") paired runs. An interval is omitted where the sets differ by less than the noise of their runs. Differences are taken before rounding.]) <tab-who-earns>
 
 #change #claim("earns-change") #claim("holds-change") #claim("holds-term")
 
