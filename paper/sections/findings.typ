@@ -38,7 +38,7 @@
 
 #change #claim("us-change")
 
-#tabled("united-states", columns: (1fr, auto, auto, auto, auto), [The role of the United States: means and #(data.interval)s over calibrated parameter sets. Changes are against the first row.], size: 8.2pt) <tab-united-states>
+#tabled("united-states", columns: (1fr, auto, auto, auto, auto), [The role of the United States: means and #(data.interval)s over calibrated parameter sets. Changes are against the first row. Intervals are omitted as in @tab-who-earns.], size: 8.2pt) <tab-united-states>
 
 == What tires the allies?
 
@@ -62,7 +62,7 @@
   #how("frameworks")])
 
 #fig("deadlines", [Deadlines missed, by reliability and by how verification works. _Quick_: findings take as long as at the lower end of the range,
-  #prange("verification.delay_hours") hours; _conclusive_: every attempt succeeds. #how("deadlines")])
+  #prange("verification.delay_hours") hours; _conclusive_: every attempt succeeds. Means of #n("deadlines.pairs") runs per bar over calibrated parameter sets.])
 
 #if there("commitment") [
   == Would the parties agree? Talks at fixed parameters

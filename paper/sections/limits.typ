@@ -23,7 +23,7 @@ record, on which the tiring of allies rests, and what American backing is worth 
 *The parties are simple.* Nobody probes a promise in order to learn, nobody plans a pause in order to regroup, and states have no publics. Russia overrates the chance that a
 breach is confirmed. The length of the line changes the violations recorded, and by default not the opportunities to attack.
 
-*War spreads only through those who respond.* Monitoring only therefore carries no risk of direct war in the model, whatever follows the end of a cease-fire.
+*War spreads only through those who respond.* With monitoring only, the model therefore has no risk of direct war, whatever follows the end of a cease-fire.
 
 *The text of the plan is not public.* Several of its clauses are known from press reports, which differ. The American guarantee was unsigned when this paper was written.
 

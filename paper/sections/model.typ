@@ -18,7 +18,7 @@ from there is the _partners' contribution_. Both baselines identify the perpetra
 *Violations have levels,* since a violator that is kept from one may turn to another. Opportunities arise along the line, more often where an army is
 locally superior and rested. At each, Russia complies or orders harassing fire, sustained shelling, a deep strike, a local incursion or an expanded attack.
 Ukraine chooses among the first three. An order for an attack keeps #ppct("payoff.beside_attack") of what fire alone would have been worth, and one for an incursion
-#ppct("payoff.beside_incursion"). Without the latter, limited land grabs would hardly occur, though they are common @altman2017. Units of both sides also fire
+#ppct("payoff.beside_incursion"). Without the latter, limited land grabs would be rare, though they are common @altman2017. Units of both sides also fire
 without orders, so that not every incident shows an intention.
 
 *Responders act on findings,* never on what happened, since the author of a violation can be in doubt. Monitors detect a violation with a chance that depends on

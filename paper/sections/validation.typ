@@ -3,7 +3,7 @@
 = The model against the evidence <sec-validation>
 
 #count("fitted") of the model's #count("parameters") parameters were fitted to cease-fires in which nobody was bound to respond. Nothing that partners
-do was fitted. The held-out patterns and the directional tests of this section are run at fixed parameters, with the fitted ones at their defaults.
+do was fitted. The held-out patterns and the directional tests of this section keep the fitted parameters fixed at their defaults.
 
 #if there("validation") [
   *Held out of the fit, but seen before.* The rows of @tab-patterns took no part in the fit. They are no blind test: an earlier version of the model

@@ -375,7 +375,7 @@ def _deadlines(panels: Sequence[Axes], stored: Results) -> Seen:
         rest: dict[str, Any] = {"color": ORANGE, "hatch": "//", "edgecolor": "white", "lw": 0}
         axes.barh(places, missed - late, 0.6, late, label="called in time, not met", **rest)
         axes.set_yticks(places, rows["verification"].to_list())
-        axes.set_title(f"commitments {commitments}")
+        axes.set(title=f"commitments {commitments}", xlim=(0, 1.05 * table["missed"].max()))
         _in_percent(axes.xaxis)
     panels[0].set_ylabel("verification")
     where = "commitments {commitments}, verification {verification}: {missed:.0%}"
@@ -415,7 +415,7 @@ def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
                 yield f"{INCENTIVES[violator]}, {UKRAINE_ALONE}: {gain:.0%} as assumed"
         axes.set_yticks([*lines.values()], [*lines] if axes is panels[0] else [""] * len(lines))
         axes.grid(axis="y", lw=0.3)
-        axes.xaxis.set_major_formatter(PercentFormatter(1.0, symbol=""))
+        axes.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0, symbol=""))
         least, most = (end(gains, key=lambda name: gains[name].estimate) for end in (min, max))
         ends = (f"{gains[name].estimate:.0%} ({name})" for name in (least, most))
         yield f"{INCENTIVES[violator]}: from {' to '.join(ends)}"
