@@ -107,9 +107,10 @@ def _seconds_per_run(scenario: Scenario, number: int, count: int) -> float:
     from experiments.parameter_sets import BLOCK, over_sets
 
     count = BLOCK * max(1, count // BLOCK)
-    seconds(over_sets, compiled.results, scenario, 2, range(1))  # what is prepared only once a scenario
+    seconds(over_sets, compiled.simulate_many, scenario, 2, range(1))  # what is prepared only once a scenario
     return (
-        seconds(over_sets, compiled.results, scenario, 1, range(number * count, (number + 1) * count)) / count
+        seconds(over_sets, compiled.simulate_many, scenario, 1, range(number * count, (number + 1) * count))
+        / count
     )
 
 
