@@ -26,9 +26,10 @@ from analysis.documents.findings import (
     with_headline,
 )
 from analysis.documents.paper.plan import AGREED_PLAN, OTHERS, PaperResults, load_plan
+from analysis.estimate_table import UKRAINE_ALONE
 from analysis.named_numbers import number
 from analysis.results import Results
-from api.sweeps import comparison
+from api.sweeps import compare, comparison
 from commands import findings, paper
 from commands.findings import Step, basis, remaining_steps, run_steps
 from commands.workers import format_duration
@@ -275,3 +276,16 @@ def test_a_step_without_results_ends_the_renewal_and_is_named(results, monkeypat
     monkeypatch.setattr(paper, "run_part", lambda words, workers: 1)
     with pytest.raises(RunFailed, match=r"ceasefire sweep paper/term.toml .* ended with exit code 1"):
         paper.make_results(results, "term", None)
+
+
+@pytest.mark.slow
+def test_the_published_headline_is_what_compare_prints(tmp_path):
+    results = compare("multi-tier", out=tmp_path / "results", workers=1, progress=False)
+    monitoring, alone, plan = (row[1].split()[0] for row in results.answer().rows)
+    added = results.table.row("holds", 0, UKRAINE_ALONE)
+    mean, low, high = (round(100 * value) for value in (added.estimate, added.p05, added.p95))
+    for name in ("README.md", "docs/findings.md"):
+        text = " ".join((ROOT / name).read_text("utf-8").split())
+        assert f"{plan} of cease-fires last a year under the plan, compared with {alone} if" in text
+        assert f"and {monitoring} with monitoring only" in text
+        assert f"{mean} percentage points (90% interval {low} to {high})" in text
