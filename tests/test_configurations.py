@@ -56,6 +56,7 @@ def test_seeds_replications_and_horizons_reach_their_bounds():
 @pytest.mark.parametrize("number", [0, 4, 8])
 def test_a_configuration_written_out_is_the_same_scenario(number, tmp_path):
     words = shlex.split(replay(number, tmp_path))
+    words.remove("--fixed-parameters")
     told = dict(zip(words[2::2], words[3::2], strict=True))
     again = resolve(told["--framework"], told["--scenario"], {}, float(told["--days"]))
     given = configuration(number)

@@ -101,10 +101,10 @@ def test_blocks_have_five_columns_at_most_and_every_number_once(labels, measured
     assert shown == whole.body[-1][labels:]
 
 
-def test_monitors_alone_are_a_row_only_where_all_points_share_them():
-    heads = ("r", "held, monitors alone", "held, framework", "war")
+def test_monitoring_only_is_a_row_only_where_all_points_share_it():
+    heads = ("r", "held, monitoring only", "held, framework", "war")
     (shared,) = blocks(text_table(heads, "lrrr", [("0", "68", "83", "0"), ("1", "68", "92", "2")]))
-    assert shared.rows == [["monitors alone", "68", ""], ["0", "83", "0"], ["1", "92", "2"]]
+    assert shared.rows == [["monitoring only", "68", ""], ["0", "83", "0"], ["1", "92", "2"]]
     (own,) = blocks(text_table(heads, "lrrr", [("0", "68", "83", "0"), ("1", "28", "92", "2")]))
     assert [row[1] for row in own.rows] == ["68", "28"]
 

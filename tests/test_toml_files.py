@@ -341,7 +341,7 @@ def test_a_study_needs_no_more_than_its_design(tmp_path):
     (tmp_path / "Été 2026 (2).toml").write_text("parameters.reliability = [0.2, 0.5]\n")
     study = load_study(tmp_path / "Été 2026 (2).toml")
     assert study.name == study.title == "t-2026-2"
-    assert study.question == "How does the deterrence effect depend on reliability?"
+    assert study.question == "How does cease-fire survival depend on reliability?"
 
 
 def test_the_name_of_a_scenario_is_a_text(tmp_path):

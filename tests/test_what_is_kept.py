@@ -84,5 +84,5 @@ def test_an_answer_says_which_cease_fires_it_is_about(unmeant, words):
 def test_the_first_month_is_not_called_a_year_or_said_to_have_taken_hold(tmp_path):
     done = ceasefire("sweep", "first-month", "--runs", "10", "--out", "out", "--workers", "1", cwd=tmp_path)
     said = " ".join(done.stdout.split())
-    assert "last 30 days" in said and "without meaning them" in said
-    assert "last a year" not in said and "taken hold" not in said
+    assert "last 30 days" in said and "Russia signs in bad faith." in said
+    assert "last a year" not in said and "good faith" not in said
