@@ -263,10 +263,12 @@ def briefings() -> Cost:
             compared = [
                 at for at in design.points if at.values[cases.CASE] in (cases.AGREED, *cases.RELIABLE)
             ]
-            for group in design.groups:
-                if not group.arm.startswith("observe-only") or group.serves(compared):
-                    key = group.scenario.digest() if find_spec("experiments.journal") else (name, group.index)
-                    found[key] = Work(group.scenario, shipped.RUNS, calibrated=CALIBRATED)
+            cited = [g for g in design.groups if not g.arm.startswith("observe-only") or g.serves(compared)]
+            if CALIBRATED:
+                cited = list(import_module("api.precomputed_briefings").cited_groups(design))
+            for group in cited:
+                key = group.scenario.digest() if find_spec("experiments.journal") else (name, group.index)
+                found[key] = Work(group.scenario, shipped.RUNS, calibrated=CALIBRATED)
         yield from found.values()
 
     return sampled(every())

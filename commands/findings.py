@@ -211,9 +211,9 @@ def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step
 
     if names := shipped.stale():  # in one step, since they share runs
         command = f"python -m analysis.documents.briefing.shipped {' '.join(names)}"
-        yield Step(command, 35 * len(names), partial(shipped.main, *names))
+        yield Step(command, 50 * len(names), partial(shipped.main, *names))
     if answers.stale():
-        yield Step("python -m page.answers", 790, answers.renew)
+        yield Step("python -m page.answers", 240, answers.renew)
     if worth.stale():
         yield Step("python -m experiments.talks.shipped", 570, partial(worth.renew, workers))
     for name in unmade(results):

@@ -96,7 +96,7 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     known, name = table[table["effect"].notna()], describe_key(outcome)
     if known.empty:
         return f"The effect on {name} is unknown, because there was none with monitoring only."
-    point = int(known.index[known["effect"].to_numpy().argmax()])
+    point = int(known.index[int(known["effect"].to_numpy().argmax())])
     best: Any = known.loc[point]
     sign = 1 if best["effect"] > 0 else -1
     size = percent(sign * best["effect"], *sorted((sign * best["low"], sign * best["high"])))
