@@ -22,6 +22,7 @@ COARSE = {
     "opportunities.value_points": 1, "readiness.wear": 0, "readiness.initial": 1, "cohesion.fatigue_highest": 0,
 }  # fmt: skip
 SEARCH = {"budget": 2, "simulated": True, "runs": 2, "days": 30, "workers": 1}
+needs_pymoo = pytest.mark.slow  # the quick tests run without the extra "design"
 
 
 @pytest.fixture
@@ -68,6 +69,7 @@ def test_design_shows_the_numbers_of_its_json_and_the_command_prints_the_same(ca
     assert printed(*words.split(), "--set", "scenario.days=30").startswith(f"{result}\n\nAdd --all")
 
 
+@needs_pymoo
 def test_an_interrupted_search_raises_with_its_results_so_far(monkeypatch):
     evaluate, left = SimulatedEvaluation.__call__, iter(range(len(frameworks.shipped()) + 1))
 
@@ -91,12 +93,12 @@ def test_an_interrupted_search_raises_with_its_results_so_far(monkeypatch):
         ("solve", {"framework": []}, "^framework: "),
         ("solve", {"framework": ["article-5", "article-5"]}, "^framework: .*each name once"),
         ("solve", {"reliabilty": 0.5}, "^reliabilty: .*did you mean 'reliability'"),
-        ("design", {"tiers": 7}, "^tiers: "),
-        ("design", {"budget": 1}, "^budget: "),
-        ("design", {"objectives": ["war"]}, "^objectives: "),
-        ("design", {"without": ["nothing"]}, "^without: "),
-        ("design", {"scenario": "minsk", "workers": 1}, "^scenario: "),
-        ("design", {"framework.us.participates": False}, "^settings: "),
+        pytest.param("design", {"tiers": 7}, "^tiers: ", marks=needs_pymoo),
+        pytest.param("design", {"budget": 1}, "^budget: ", marks=needs_pymoo),
+        pytest.param("design", {"objectives": ["war"]}, "^objectives: ", marks=needs_pymoo),
+        pytest.param("design", {"without": ["nothing"]}, "^without: ", marks=needs_pymoo),
+        pytest.param("design", {"scenario": "minsk", "workers": 1}, "^scenario: ", marks=needs_pymoo),
+        pytest.param("design", {"framework.us.participates": False}, "^settings: ", marks=needs_pymoo),
     ],
 )
 def test_errors_name_the_argument(function, arguments, message):
