@@ -20,6 +20,7 @@ from analysis.effects.contrasts import (
 )
 from analysis.effects.panel import Panel
 from analysis.figures.maps import draw_alternatives
+from commands.sweep_results import ALTERNATIVES, alternatives_text
 from experiments.design import build_design
 from experiments.scenario import resolve, without_response
 from experiments.study import load_study
@@ -96,6 +97,12 @@ def test_the_sentences_say_where_a_finding_falls(table):
     assert "stands under 0 of 2 others" in better and "reversed under other (-0.20)" in better
     assert "cannot be told under doubtful" in better
     assert "not distinguishable from 0" in idle and "; distinguishable from 0 under other (+0.10)" in idle
+
+
+def test_a_stored_table_without_intervals_says_that_the_runs_are_too_few(table, tmp_path):
+    compared = compare_alternatives(table, "violence").assign(change_low=np.nan, change_high=np.nan)
+    compared.to_csv(tmp_path / ALTERNATIVES, index=False)
+    assert alternatives_text(tmp_path, "violence").count("too few runs for an interval") == 2
 
 
 @pytest.mark.slow

@@ -499,6 +499,9 @@ def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[st
     lines = []
     for case, rows in table[table[second] != plain].groupby(second, sort=False):
         here, others = rows[rows[first] == reference].iloc[0], rows[rows[first] != reference]
+        if pd.isna(here["change_low"]):
+            lines.append(f"{case}: too few runs for an interval of the effect on {outcome}.")
+            continue
         interval = f"[{here['change_low']:+.2f}, {here['change_high']:+.2f}]"
         finding = f"{case}: effect on {outcome} {here['change']:+.2f} {interval}"
         if here["finding"] == NOTHING:
