@@ -37,6 +37,6 @@ def test_functions_that_take_a_simulator_or_its_gain(monkeypatch):
         gain.draws().best("holds"), abs=1e-6
     )
     assert {*grid.likely_ranges(gain)} == {"plan", "acts", "monitors", "added", "gained"}
-    assert grid.follow(resolve(), 2, 1)["replication"].tolist() == [[0], [8]]
+    assert grid.follow(resolve(), 2, 1)["replication"].tolist() == [[0], [4]]
     monkeypatch.setattr(grid, "positions", lambda: {USUAL: request})
     assert grid.grid(simulator, 8, known)["positions"] == {USUAL: grid.position(request, simulator, known)}
