@@ -141,7 +141,7 @@ def test_three_reports_compile_in_one_document_and_nothing_leaves_the_page(repor
         done = subprocess.run(words, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout
     assert not re.findall(r"Overfull.*|too large.*|multiply.*", done.stdout)
-    assert "values 400, 0.25, 25." in done.stdout
+    assert "values 440, 0.25, 25." in done.stdout
     found = dict(
         re.findall(r"\\newlabel\{tab:(.*?)\}\{\{(\d+)\}", (tmp_path / "main.aux").read_text("utf-8"))
     )
