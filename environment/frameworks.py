@@ -11,7 +11,7 @@ import itertools
 import json
 import os
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from types import MappingProxyType
 from typing import Annotated, Any, Literal, Self, get_args
@@ -463,7 +463,8 @@ class Framework(Table):
             f"calls {', '.join(tier.called.value)}; decision {tier.decision.value}"
             for key, tier in zip(TIER_KEYS, self.tiers, strict=False)
         ]
-        return "\n".join([f"Framework {self.name!r}: {self.title}", *(lines or ["  no agreed response"])])
+        heading = f"Framework {self.name!r}: {self.title}"
+        return "\n".join([heading, *(lines or ["  no agreed response"]), *caveats([self.name])])
 
     __str__ = __repr__
 
@@ -641,6 +642,7 @@ __all__ = [
     "Ranged",
     "Sourced",
     "Tier",
+    "caveats",
     "from_mapping",
     "from_text",
     "leaves",
@@ -650,6 +652,32 @@ __all__ = [
     "shipped",
     "to_mapping",
 ]
+
+
+CAVEATS: Mapping[str, str] = MappingProxyType(
+    {
+        "article-5": (
+            "article-5 lacks Ukraine's local action and answers any deep strike with strikes. "
+            "For a fair comparison with the plan, use collective-defence."
+        )
+    }
+)
+
+
+def caveats(names: Iterable[object]) -> list[str]:
+    """Return the notes that every output must carry if it shows frameworks with these names.
+
+    The notes depend only on the names, so they also apply to results stored by earlier versions.
+
+    Examples
+    --------
+    >>> caveats(["multi-tier", "collective-defence"])
+    []
+    >>> len(caveats(["multi-tier", "article-5"]))
+    1
+    """
+    shown = {str(name) for name in names}
+    return [note for name, note in CAVEATS.items() if name in shown]
 
 
 @functools.cache
