@@ -6,17 +6,16 @@ Plain Python: the compiled loop uses none of it.
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from environment import tables
 from environment.basics import Class
-from environment.compiled_scenario import AUTOMATIC, LEAD, RUSSIA, SIDES
+from environment.compiled_scenario import MAX_TIERS, SIDES
 from environment.errors import BadInput
-from environment.log import FIRST_STATE, STANCES, Event, Row
+from environment.log import FIRST_STATE, OPTIONS, Event, Row, record
 from environment.questions import CAST, in_python
 from environment.rules.draws import DAY, HOUR
-from environment.rules.tiers import risk_of_joining
+from environment.sentences import CHOICES, reason_phrases
 from environment.state import ORDERED, RETALIATION
 
 if TYPE_CHECKING:
@@ -29,8 +28,6 @@ RESPONSES = SENDS, DELIVERED, DECLINES, BLOCKED, IDLE
 """What a state may be doing; of its answers to several calls the earliest in this order comes first."""
 TAKES_PART = "takes part"
 """What a third party is doing."""
-NOTABLE = 0.2
-"""Log-odds from which a term of a state's decision (R13) is named as a reason."""
 
 
 class Activity(NamedTuple):
@@ -45,6 +42,7 @@ class Activity(NamedTuple):
     level: int | None = None  # of a violation, 1 to 5
     tier: int | None = None  # 1 for the first
     strength: float | None = None  # points that it has delivered (R15)
+    option: str | None = None  # that a partner chose: decline, support or force (R13)
 
 
 class Snapshot:
@@ -64,14 +62,19 @@ class Snapshot:
         self._slots = {serial: slot for slot, serial in enumerate(cases.serial) if serial}
         self._calls: dict[tuple[int, int], Row] = {}  # by case and tier
         self._answers: dict[tuple[int, int, int], Row] = {}  # by case, tier and state: its last row
+        self._choices: dict[tuple[int, int, int], Row] = {}  # likewise: the option that it chose
         first = min((cases.clock[slot] for slot in self._slots.values()), default=model.now + 1)
         for row in self.log[bisect_left(self.log, first, key=lambda row: row.time) :]:
             if row.event == Event.TIER_OPENED and row.case in self._slots:
                 self._calls[row.case, row.tier] = row
+            elif row.event == Event.OPTION_CHOSEN:
+                self._choices[row.case, row.tier, row.actor - FIRST_STATE] = row
             elif row.event in (Event.RESPONSE_DECIDED, Event.RESPONSE_ARRIVED):
                 self._answers[row.case, row.tier, row.actor - FIRST_STATE] = row
         coming = model.agenda.waiting(Class.ARRIVE) if self._calls and not model.over else []
-        self._due = {(entry.mark, entry.detail + 1, entry.actor): entry.time / HOUR for entry in coming}
+        self._due = {
+            (entry.mark, entry.detail % MAX_TIERS + 1, entry.actor): entry.time / HOUR for entry in coming
+        }
 
     def of(self, party: Any) -> list[Activity]:
         """All that a party is doing, the foremost first."""
@@ -166,74 +169,37 @@ class Snapshot:
             return called._replace(
                 why=f"The state that leads the tier ({lead}) declined, so it was not asked."
             )
+        why, chosen = self._explanation(index, call), self._choices.get(key)
+        called = called._replace(option=OPTIONS[int(chosen.x)] if chosen else None)
         if last.event == Event.RESPONSE_ARRIVED:
-            why = "It honoured the call."
             if self.state.cases.withheld[slot][k]:
                 why += " The violation is over, so local action is withheld."
             return called._replace(what=DELIVERED, why=why, since=last.time / HOUR, strength=last.x)
         if not last.x:
-            return called._replace(what=DECLINES, why=self._refusal(index, call, last))
+            return called._replace(what=DECLINES, why=why)
         if not self.state.cases.committed[slot][k]:
             return called._replace(why="It was willing, but too few others were for the tier's quorum.")
-        return called._replace(what=SENDS, why="It honours the call.", until=self._due.get(key))
+        return called._replace(what=SENDS, why=why, until=self._due.get(key))
 
-    def _refusal(self, index: int, call: Row, answer: Row) -> str:
-        """Why a state declined. The decision is a draw, so reasons only lower its chance."""
-        k, needed = call.tier - 1, self.world.p.response_posterior_to_act
-        automatic = self.world.tiers.decision[k] == AUTOMATIC
-        if not automatic and call.y < needed:
+    def _explanation(self, index: int, call: Row) -> str:
+        """Describe a state's choice at a call, with its logged reasons."""
+        row = self._choices.get((call.case, call.tier, index))
+        if row is None:  # Ukraine's own forces
+            if self._answers[call.case, call.tier, index].event == Event.RESPONSE_ARRIVED:
+                return "It honoured the call."
+            if self._answers[call.case, call.tier, index].x:
+                return "It honours the call."
+            reliability = self.world.reliability[call.tier - 1][index]
+            return f"Its answer is a matter of chance, at a reliability of {reliability:.0%}."
+        event = record(row)
+        if "weak_evidence" in event["reasons"]:
+            needed = self.world.p.response_posterior_to_act
             return f"The evidence is too weak: {call.y:.0%} sure, and states act from {needed:.0%}."
+        choice = f"It {CHOICES[event['option']]}"
         if in_python(self.model.parties.responders[index], CAST["states"]):
-            return "It decides by a rule of the user's own."
-        why = f"Its answer is a matter of chance, at a reliability of {self.world.reliability[k][index]:.0%}."
-        terms = [] if automatic else sorted(self._terms(index, call, answer))
-        against = [words for shift, words in terms if shift <= -NOTABLE]
-        return f"{why} What lowered the chance: {', '.join(against)}." if against else why
-
-    def _terms(self, index: int, call: Row, answer: Row) -> Iterator[tuple[float, str]]:
-        """Terms of `agents.coalition.chance` in log-odds, as far as they can be recovered after the call.
-
-        The week's mood and Ukraine's standing at the call are not kept, and the day's background is today's.
-        """
-        world, p, k, side = self.world, self.world.p, call.tier - 1, self._accused(call)
-        member: Any = self.model.parties.responders[index]
-        severity = min(1.0, world.level["severity"][call.level] + self.state.observed[call.sector])
-        yield p.cohesion_will * member.base_will, "its low political will"
-        yield -p.cohesion_exposure * member.base_exposure, "its exposure to Russia"
-        yield p.cohesion_solidarity * (answer.z - self._expected_share(index, call)), "the refusals of others"
-        yield p.response_severity * (severity - p.response_severity_reference), "a minor breach"
-        yield -p.response_doubt * (1.0 - call.y), "doubt about the evidence"
-        if index == world.ukraine_state:
-            return
-        if member.tired_at * HOUR <= call.time:  # a later delivery has overwritten what it was
-            yield -p.cohesion_fatigue * member.fatigue_at(call.time / HOUR), "fatigue"
-        if side == RUSSIA:
-            weight, days = float(world.tiers.war_weight[side, k, call.level]), p.planning_tail_hours / 24.0
-            risk = risk_of_joining(p.war_per_exchange, weight, severity, days)
-            yield -p.response_war_fear * risk, "the risk of direct war"
-        if not world.us_backs or self._stance(call.time) == "disengaged":
-            if index != world.usa:
-                yield -p.response_backing * member.reference_backing, "the lack of US backing"
-            elif self._stance(call.time) != "committed":
-                yield -p.us_stance_effect, "its disengagement"
-
-    def _expected_share(self, index: int, call: Row) -> float:
-        """Share of the called weight that was expected of those who decide before a state."""
-        world, k, side = self.world, call.tier - 1, self._accused(call)
-        called = world.tiers.called[side][k]
-        lead = world.tiers.lead[k] if world.tiers.decision[k] == LEAD else None
-        before = called[: called.index(index)]
-        expected = sum(world.weight[i] * (1.0 if i == lead else world.reliability[k][i]) for i in before)
-        return float(expected / world.tiers.weight[side][k])
-
-    def _stance(self, time: int) -> str:
-        """Stance of the United States at an earlier instant."""
-        if not self.state.stance_changes:
-            return STANCES[self.state.stance]
-        changes = (
-            row for row in reversed(self.log) if row.event == Event.STANCE_CHANGES and row.time <= time
-        )
-        return next((STANCES[int(row.x)] for row in changes), str(self.world.p.us_initial_stance))
+            return f"{choice}. It decides by a rule of the user's own."
+        reasons = f": {'; '.join(reason_phrases(event))}" if event["reasons"] else ""
+        return f"{choice}{reasons}. Its probability of responding was {row.y:.0%}."
 
 
 def _day(row: Row) -> str:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Iterator
-from enum import IntEnum
+from enum import IntEnum, IntFlag, auto
 from typing import Any, NamedTuple
 
 from environment import tables
@@ -60,6 +60,7 @@ class Event(IntEnum):
     ENDING = 36
     FRAMEWORK_LAPSES = 37
     WAR_ANSWERED = 38
+    OPTION_CHOSEN = 39
     TALKS_BEGIN = 40
     FRONT_MOVES = 41
     SESSION_OPENS = 42
@@ -72,11 +73,34 @@ class Event(IntEnum):
     RETURN_CONSIDERED = 49
     WAR_GOES_ON = 50
     WAR_ENDS = 51
+    SELF_DEFENCE = 52
+    REVALUED = 53
+
+
+class Reason(IntFlag):
+    """Circumstances that weighed towards the option that a state chose (R13); logged by name, in lower case."""
+
+    WEAK_EVIDENCE = auto()
+    PLEDGE = auto()
+    LEAD = auto()
+    NO_COMBAT_MEASURES = auto()
+    WILL = auto()
+    EXPOSURE = auto()
+    OTHERS = auto()
+    SEVERITY = auto()
+    RECORD = auto()
+    DOUBT = auto()
+    FATIGUE = auto()
+    WAR_RISK = auto()
+    OPEN_WAR = auto()
+    US_BACKING = auto()
 
 
 ENDINGS = ("survived", "collapse", "abrogation", "direct_war")
 SOURCES = ("ordered", "unauthorised", "retaliation")
 ANSWERS = ("stop", "persist", "escalate")
+OPTIONS = ("decline", "support", "force")
+REASONS = "reasons"
 STANCES = ("disengaged", "conditional", "committed")
 OUTCOMES = ("no", "yes")
 TALKS_ENDINGS = ("agreement", "deadline", "walkout", "breakdown", "horizon", "exhaustion")
@@ -100,7 +124,10 @@ EXTRAS: dict[Event, tuple[tuple[str, tuple[str, ...] | None], ...]] = {
     Event.DISMISSED: (("posterior", None), ("ordered", None), ("attempt", None)),
     Event.TIER_OPENED: (("late", OUTCOMES), ("posterior", None)),
     Event.RESPONSE_DECIDED: (("honoured", OUTCOMES), ("strength", None), ("share", None)),
-    Event.RESPONSE_ARRIVED: (("strength", None), ("arrived", None)),
+    Event.OPTION_CHOSEN: (("option", OPTIONS), ("probability", None), (REASONS, None)),
+    Event.SELF_DEFENCE: (("acts", OUTCOMES),),
+    Event.REVALUED: (("value", None), ("before", None)),
+    Event.RESPONSE_ARRIVED: (("strength", None), ("arrived", None), ("fights", OUTCOMES)),
     Event.TIER_DELIVERED: (("strength", None), ("late", OUTCOMES)),
     Event.DEADLINE_MISSED: (("strength", None),),
     Event.RESPONSE_FAILED: (("strength", None),),
@@ -203,6 +230,8 @@ def record(row: Row) -> dict[str, Any]:
 def _field(name: str, value: float) -> Any:
     if name == PACKAGE:
         return package_words(int(value))
+    if name == REASONS:
+        return [str(reason.name).lower() for reason in Reason(int(value))]
     if name == ISSUE:
         return issues()[int(value)].name if value >= 0.0 else None
     return _number(value)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any
 
@@ -165,6 +166,66 @@ def _decided(e: Told) -> str:
     return f"{who(e['actor'])} {verb} at tier {e['tier']}"
 
 
+CHOICES = {"decline": "declines", "support": "supports without combat", "force": "uses force"}
+"""Verb phrase for each option of a state."""
+AGAINST = {
+    "weak_evidence": "the evidence is too weak",
+    "pledge": "its pledge rules out troops",
+    "lead": "the lead state does not use force",
+    "no_combat_measures": "the tier provides for no combat",
+    "will": "its political will is low",
+    "exposure": "it is exposed to Russia",
+    "others": "others have declined",
+    "severity": "the breach is minor",
+    "doubt": "it doubts the evidence",
+    "fatigue": "it is fatigued",
+    "war_risk": "it fears direct war",
+    "open_war": "it would join an open war",
+    "us_backing": "the United States gives little backing",
+}
+"""Words for the reasons of a state that declines or stops short of force."""
+IN_FAVOUR = {
+    "will": "its political will is high",
+    "exposure": "it is far from Russia",
+    "others": "others have committed",
+    "severity": "the breach is severe",
+    "record": "earlier breaches are on record",
+    "us_backing": "the United States is committed",
+}
+"""Words for the reasons of a state that uses force."""
+
+
+def reason_phrases(event: Mapping[str, Any]) -> list[str]:
+    """Return the reasons of an ``option_chosen`` event as clauses, such as "it fears direct war"."""
+    words = IN_FAVOUR if event["option"] == "force" else AGAINST
+    return [words.get(reason, reason.replace("_", " ")) for reason in event["reasons"]]
+
+
+def _chosen(e: Told) -> str:
+    reasons = f": {'; '.join(reason_phrases(e))}" if e["reasons"] else ""
+    return f"{who(e['actor'])} {CHOICES[e['option']]} at tier {e['tier']}{reasons}"
+
+
+def _self_defence(e: Told) -> str:
+    verb = (
+        "counter the attack at once, in self-defence"
+        if e["acts"] == "yes"
+        else "cannot yet counter the attack"
+    )
+    return f"Ukraine's forces in the {e['sector']} sector {verb}"
+
+
+def _revalued(e: Told) -> str:
+    rises = e["value"] > e["before"]
+    if e["level"] == len(level_names()):
+        what = (
+            f"attack in the {e['sector']} sector is going {'better' if rises else 'worse'} than it expected"
+        )
+    else:
+        what = f"incursion in the {e['sector']} sector {'has opened a gap' if rises else 'now faces the partners'}"
+    return f"Russia's {what} (value {e['before']:.2f} to {e['value']:.2f})"
+
+
 def _delivered(e: Told) -> str:
     late = ", after its deadline" if e["late"] == "yes" else ""
     detail = f"the required strength is there ({_percent(e['strength'])} of that called)"
@@ -265,12 +326,17 @@ DESCRIPTIONS: dict[str, Callable[[Told], str]] = {
     "case_joined": lambda e: f"incident {e['evidence']} joins case {e['case']} against {e['actor']}",
     "tier_opened": _opened,
     "response_decided": _decided,
+    "option_chosen": _chosen,
+    "self_defence": _self_defence,
+    "revalued": _revalued,
     "response_arrived": lambda e: f"the response of {who(e['actor'])} arrives at tier {e['tier']}",
     "warning_delivered": lambda e: f"the warning is delivered (tier {e['tier']})",
     "tier_delivered": _delivered,
     "deadline_missed": _missed,
     "deadline_cancelled": lambda e: f"the deadline of tier {e['tier']} is cancelled",
-    "response_failed": lambda e: f"the time allowed to tier {e['tier']} after it was called has run out",
+    "response_failed": lambda e: (
+        f"no substantial force has come at tier {e['tier']}, and none is expected now"
+    ),
     "review": _review,
     "reply": _reply,
     "case_closed": lambda e: f"case {e['case']} closes after the quiet hours",
@@ -322,10 +388,19 @@ QUIET = {"background", "strategic_review", "opportunity", "recorded", "response_
 
 
 def _roll_call(calls: list[Told]) -> str:
-    """Who honoured a tier, in one line."""
-    honour = [who(e["actor"]) for e in calls if e["honoured"] == "yes"]
-    names = f": {', '.join(honour)}" if honour else ""
-    return _line(calls[0], f"{len(honour)} of {len(calls)} called honour tier {calls[0]['tier']}{names}")
+    """Summarise the states' answers to one call in a line, with the most frequent reasons against."""
+    chosen = [e for e in calls if e["event"] == "option_chosen"]
+    if len(chosen) <= 1:
+        return _line(calls[0], _chosen(chosen[0]) if chosen else _decided(calls[0]))
+    parts = []
+    for option, verb in (("force", "using force"), ("support", "supporting without combat")):
+        if names := [who(e["actor"]) for e in chosen if e["option"] == option]:
+            parts.append(f"{verb}: {', '.join(names)}")
+    declined = [e for e in chosen if e["option"] == "decline"]
+    if common := Counter(reason for e in declined for reason in reason_phrases(e)).most_common(2):
+        parts.append("main reasons for declining: " + ", ".join(f'"{reason}" ({n})' for reason, n in common))
+    count = f"{len(chosen) - len(declined)} of {len(chosen)} partners respond at tier {calls[0]['tier']}"
+    return _line(calls[0], "; ".join([count, *parts]))
 
 
 def story(rows: Iterable[Row], everything: bool = False) -> Iterator[str]:
@@ -352,22 +427,16 @@ def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[t
             began = event["t"]
         if "round" in event and event["event"] != "agreement":
             event = retelling.changed(event)
-        if (
-            not everything
-            and event["event"] == "response_decided"
-            and (not calls or _same_call(calls[0], event))
-        ):
-            calls.append(event)
-            continue
-        if calls:
-            yield calls[0], _roll_call(calls) if len(calls) > 1 else _line(calls[0], _decided(calls[0]))
+        is_answer = not everything and event["event"] in ("response_decided", "option_chosen")
+        if calls and not (is_answer and _same_call(calls[0], event)):
+            yield calls[0], _roll_call(calls)
             calls = []
-        if not everything and event["event"] == "response_decided":
+        if is_answer:
             calls.append(event)
         elif everything or event["event"] not in QUIET or event.get("abrogates") == "yes":
             yield event, _line(event, DESCRIPTIONS[event["event"]](event | {"began": began}))
     if calls:
-        yield calls[0], _roll_call(calls) if len(calls) > 1 else _line(calls[0], _decided(calls[0]))
+        yield calls[0], _roll_call(calls)
 
 
 told = describe_events

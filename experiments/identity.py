@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-SEMANTICS = 8
+SEMANTICS = 9
 UKRAINE_APART = 6  # version from which `reliability` leaves out Ukraine's own
 LIBRARIES = ("numba", "numpy", "pyarrow")  # that the bytes of a shard depend on
 SHORT = 16  # hexadecimal digits of a scenario's digest in a row

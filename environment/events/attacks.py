@@ -1,0 +1,76 @@
+"""Russia's ground operations: how their value changes as they go on, and Ukraine's self-defence (R03, R17)."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from environment.basics import draw, note
+from environment.compiled_scenario import FIRST_TIER_CLAUSE, RUSSIA, UKRAINE
+from environment.compiler.kernel import compiled
+from environment.events.responses import retime
+from environment.log import Event
+from environment.outcomes import book, surprise_residual
+from environment.rules import draws
+from environment.rules.draws import DAY, address
+from environment.rules.incidents import grown_value, opportunity_value
+from environment.rules.slow import GROUND_FIGHTING
+from environment.state import ATTACK, in_force, slot_of
+
+SELF_DEFENCE, REVALUED = int(Event.SELF_DEFENCE), int(Event.REVALUED)
+
+
+@compiled
+def defend(world: Any, state: Any, sector: int) -> None:
+    """Start Ukraine's local action against a major attack without waiting for the inquiry (R17).
+
+    This needs a framework in force that provides for local action. Ukraine acts with its reliability at that tier.
+    """
+    k = world.k_defence
+    if k < 0 or not world.binds[RUSSIA] or not in_force(state):
+        return
+    u, _ = draw(state, draws.SELF_DEFENCE, sector, address(state.v_origin[sector], 0))
+    acts = u < state.members[world.ukraine_state].reliability[k]
+    clause, answer = FIRST_TIER_CLAUSE + k, 1.0 if acts else 0.0
+    note(state, SELF_DEFENCE, UKRAINE, sector, ATTACK, -1, -1, -1, clause, -1, answer, 0.0, 0.0)
+    if acts:
+        state.v_defended[sector] = 1
+        retime(world, state, RUSSIA, sector)
+
+
+@compiled
+def revalue(world: Any, state: Any, sector: int) -> None:
+    """Update the value of an incursion or a major attack that has lasted a day, before Russia reviews it (R03).
+
+    An incursion gains value unless partners have arrived. A major attack turns out better or worse than expected,
+    with the tempo of its advance. Discrete values (`opportunities.value_points`) stay as they are, because solved
+    policies know no others.
+    """
+    level, before = state.v_level[sector], state.v_value[sector]
+    if level < GROUND_FIGHTING or world.opportunities_value_points > 0:
+        return
+    if state.now - state.v_reached[sector, level] < DAY or state.v_revalued[sector]:
+        return
+    if level == ATTACK:
+        state.v_revalued[sector] = 1
+        value = opportunity_value(before, 1.0, world.opportunities_surprise, state.v_ground[sector])
+        surprise_residual(world, state, sector, value)
+    else:
+        value = grown_value(
+            state.v_first_value[sector], world.opportunities_opening, _help(world, state, sector)
+        )
+    if value != before:
+        book(world, state, RUSSIA, sector)  # the hours so far count at the earlier value
+        state.v_value[sector] = value
+        note(state, REVALUED, RUSSIA, sector, level, -1, -1, -1, -1, -1, value, before, 0.0)
+
+
+@compiled
+def _help(world: Any, state: Any, sector: int) -> float:
+    """Return the partners' strongest response in a sector, as a share of a substantial force (0 to 1)."""
+    case, found = slot_of(world, RUSSIA, sector), 0.0
+    if not world.physical or state.c_serial[case] == 0:
+        return found
+    for k in range(world.tiers):
+        if world.k_partners[k]:
+            found = max(found, state.c_arrived[case, k] / (world.k_counts[k] * world.k_weight[RUSSIA, k]))
+    return min(1.0, found)
