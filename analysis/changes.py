@@ -182,7 +182,7 @@ class ChangeResults(Result):
         ]  # fmt: skip
         heads = ["framework", name, f"{CONTRIBUTION},\npercentage points", "risk of direct war\nper year"]
         error = f"Monte Carlo standard error of the change: {format_points(moved.mc_error, 1)} points."
-        notes = [wording.basis_note(), *[error] * (moved.mc_error >= 0)]
+        notes = [wording.basis_note(), *[error] * (moved.mc_error >= 0), *self.results.study.caveats()]
         return Answer(f"What if {_describe(self.changes[0])}?", sentences, heads, rows, notes)
 
     def _levels(self, key: str, point: int, baseline: str = "") -> tuple[Row, Row]:
@@ -210,6 +210,7 @@ class ChangeResults(Result):
             f"{len(by_key)} uncalibrated assumptions were each set to a low and a high value.",
             f"Changes are in percentage points ± their Monte Carlo standard error ({self._moves[largest].runs} runs "
             f"{wording.basis_words}).",
+            *self.results.study.caveats(),
         ]
         heads = ["assumption", "key", "change at one value", "at the other"]
         return Answer("Which assumptions move the answer most?", sentences, heads, rows, notes)

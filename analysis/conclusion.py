@@ -69,7 +69,7 @@ class Draft:
             f"{replications_text(study, results.primary)} runs per point "
             f"{results.wording.basis_words}, "
             f"{CONFIDENCE:.0%} Monte Carlo intervals, seed {study.seed}."
-        )
+        ) + "".join(f" {caveat}" for caveat in study.caveats())
         caption = f"{about} Outcome: {study.outcomes[0]}; effect = 1 - framework / monitoring only. {basis}"
         figures = draw_estimates(results.wording) if results.table.points else {}
         figures |= draw_study(results, caption, drawn) | draw_study_maps(results, f"{about} {basis}", drawn)

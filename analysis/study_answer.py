@@ -387,8 +387,9 @@ class StudyAnswer:
     # -- the notes -----------------------------------------------------------------------------------
 
     def notes(self) -> list[str]:
-        """Return what the reader of the table must know, in at most three notes."""
-        return [note for note in (self.basis_note(), self._error_note(), self._assumption_note()) if note]
+        """Return what the reader of the table must know: at most three notes, and any caveat on a framework."""
+        notes = (self.basis_note(), self._error_note(), self._assumption_note())
+        return [*filter(None, notes), *self.study.caveats()]
 
     def basis_note(self) -> str:
         """Return a sentence on the kind and the number of runs, and on what the brackets mean."""

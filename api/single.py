@@ -20,6 +20,7 @@ from analysis.one_run.summary import (
 )
 from api.errors import names_arguments
 from environment.errors import BadInput, nearest
+from environment.frameworks import caveats
 from environment.log import Row, record
 from environment.outcomes import Outcome
 from environment.plain_values import plain_arguments, plain_settings, whole_number
@@ -84,7 +85,8 @@ class Run(Result):
     @property
     def text(self) -> str:
         """The events in plain English, followed by the outcomes."""
-        return "\n".join([*story(self.rows, False), "", outcome_lines(self.outcomes)])
+        notes = caveats([self.scenario.framework.name])
+        return "\n".join([*story(self.rows, False), "", outcome_lines(self.outcomes), *notes])
 
     @cached_property
     def history(self) -> CeasefireHistory:
@@ -130,6 +132,7 @@ class Run(Result):
             [
                 describe_run(self.history),
                 "All rows share parameters and random numbers. Use `ceasefire.compare` to estimate probabilities.",
+                *caveats([self.scenario.framework.name]),
             ],
         )
 

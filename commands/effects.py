@@ -31,6 +31,7 @@ def _sheets(results: Results, sections: Sequence[Section]) -> dict[str, pd.DataF
     import pandas as pd
 
     about = [("study", results.study.title, results.study.question), ("made by", results.made_by, "")]
+    about += [("caveat", caveat, "") for caveat in results.study.caveats()]
     about += [(section.name, section.title, section.note) for section in sections]
     sheets = {section.name: section.frame for section in sections}
     return {"about": pd.DataFrame(about, columns=["sheet", "title", "how to read it"])} | sheets
@@ -71,6 +72,7 @@ def effects_command(
         about = {
             "made_by": results.made_by,
             "basis": results.basis,
+            "caveats": results.study.caveats(),
             "estimates": json_rows(results.estimates),
         }
         tables = {section.name: section.records() for section in sections}
@@ -82,7 +84,9 @@ def effects_command(
             f"More, one at a time or with --all: {again} --section NAME", f"  {', '.join(SECTIONS)}", sep="\n"
         )
     else:
-        print(results.study.title, results.study.question, results.made_by, sep="\n")
+        print(
+            results.study.title, results.study.question, results.made_by, *results.study.caveats(), sep="\n"
+        )
         print(f"All numbers are from runs {results.wording.basis_words}.")
         if results.failed:
             print(f"{results.failed} runs failed; comparisons leave their replications out at every point.")

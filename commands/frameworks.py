@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 from environment import tables
 from environment.errors import BadInput, ManyFaults
-from environment.framework_text import describe
-from environment.frameworks import Framework, from_text, leaves, load, load_measures, schema, shipped
+from environment.framework_text import WIDTH, describe
+from environment.frameworks import Framework, caveats, from_text, leaves, load, load_measures, schema, shipped
 from environment.sourced import table_of
 from environment.toml_files import is_toml
 from experiments.plan import toml_value
@@ -28,7 +29,8 @@ def list_command() -> None:
     """Print the shipped frameworks, a line each."""
     for name in shipped():
         print(f"{name:<20} {_load(name, {}).title}")
-    print("\nceasefire frameworks show NAME says one in plain English, clause by clause.")
+    print("", *(textwrap.fill(caveat, WIDTH) for caveat in caveats(shipped())), sep="\n")
+    print("ceasefire frameworks show NAME describes one in plain English, clause by clause.")
 
 
 def show_command(name: str, settings: Mapping[str, Any]) -> None:
@@ -71,6 +73,8 @@ def new_command(name: str, source: str) -> None:
     except FileExistsError:
         raise BadInput("NAME", name, f"a new file ({path} exists; nothing was written)") from None
     print(f"{path}: written. Change it, then: ceasefire frameworks check {path}")
+    for caveat in caveats([source]):
+        print(textwrap.fill(caveat, WIDTH))
 
 
 HEAD = """\

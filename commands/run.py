@@ -13,6 +13,7 @@ from analysis.one_run.summary import describe_parameters, outcome_lines, summary
 from analysis.quantities import HEADLINE, describe_period, format_quantity, single_run_values
 from api.single import run
 from commands.options import offered
+from environment.frameworks import caveats
 from environment.log import write
 from environment.outcomes import Outcome
 from environment.package_names import former_names
@@ -71,9 +72,12 @@ def run_command(
             name: single_run_values(arm, float(resolved.values["scenario.days"]))
             for name, arm in arms.items()
         }
-        print(json.dumps(as_json | {"headline": first}, indent=2))
+        print(
+            json.dumps(as_json | {"headline": first, "caveats": caveats([resolved.framework.name])}, indent=2)
+        )
         return
-    print(f"{resolved.framework.title}, scenario {resolved.name}, seed {seed}, replication {replication}\n")
+    heading = f"{resolved.framework.title}, scenario {resolved.name}, seed {seed}, replication {replication}"
+    print(heading, *caveats([resolved.framework.name]), "", sep="\n")
     for line in story(rows, everything):
         print(line)
     print("\n" + headline_lines(resolved, arms, chances) + "\n")

@@ -37,7 +37,13 @@ def band_line(row: Mapping[Any, Any]) -> str:
 def sampled_json(concluded: Concluded, folder: Path) -> dict[str, Any]:
     """Return what ``--format json`` prints."""
     study = concluded.study
-    head = {"study": study.name, "folder": str(folder), "seed": study.seed, "runs": study.runs}
+    head: dict[str, Any] = {
+        "study": study.name,
+        "folder": str(folder),
+        "seed": study.seed,
+        "runs": study.runs,
+    }
+    head["caveats"] = study.caveats()
     return head | {"failed": concluded.failed, "told": concluded.lines, "rows": json_rows(concluded.over)}
 
 

@@ -114,7 +114,7 @@ def versions_figure(versions: Sequence[Mapping[str, float]]) -> bytes:
         )
         axes.set(ylim=(0, 102), xticks=[], ylabel="one-year survival, %")
         axes.legend(loc="lower right", frameon=False)
-        title = f"The plan raises survival in {(full > alone).sum()} of {len(rows)} parameter sets"
+        title = f"One-year survival in {len(rows)} parameter sets"
         seen = f"monitoring only: {alone.min():.0f} to {alone.max():.0f}; "
         seen += f"the plan: {full.min():.0f} to {full.max():.0f}"
         return rendered(figure, "versions", headline(figure, title), seen, ["png"])["versions.png"]

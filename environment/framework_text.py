@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from environment.formatting import listed
-from environment.frameworks import TIER_KEYS, Framework, Sourced, Tier, leaves, load_measures, schema
+from environment.frameworks import TIER_KEYS, Framework, Sourced, Tier, caveats, leaves, load_measures, schema
 
 WIDTH = 100
 STATES = {
@@ -52,7 +52,11 @@ def describe(framework: Framework) -> str:
     """A framework for reading: numbered clauses, each value with its status, and the list of sources."""
     sources: dict[str, int] = {}
     values = {key: leaf for key, leaf in leaves(framework).items() if not _is_unbound(key, leaf)}
-    parts = [f"{framework.name}: {framework.title}", _filled(framework.summary), ""]
+    parts = [
+        f"{framework.name}: {framework.title}",
+        *map(_filled, [framework.summary, *caveats([framework.name])]),
+        "",
+    ]
     for number, clause in enumerate(clauses(framework), start=1):
         head = f"{number:>2}. "
         text = f"[{clause.id}] {clause.sentence}"

@@ -13,6 +13,7 @@ from pydantic_core import PydanticCustomError
 
 from environment.errors import BadInput, nearest
 from environment.formatting import NAME
+from environment.frameworks import caveats
 from environment.parameters import expanded
 from experiments.keys import BESIDE, LOSS, VIOLATORS
 from experiments.sampling import Sample, draw, within
@@ -179,6 +180,10 @@ class Study(_Strict):
         for key, value in values.items():
             settings |= self.meant(key, value)
         return str(settings.pop("framework")), settings
+
+    def caveats(self) -> list[str]:
+        """Return the notes that outputs must carry about the frameworks of the design points."""
+        return caveats({self.settings_at(row)[0] for row in self.rows()})
 
     def meant(self, key: str, value: Value) -> dict[str, Any]:
         """The settings that a value of a parameter stands for."""

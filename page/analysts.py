@@ -91,6 +91,7 @@ def settings() -> dict[str, Any]:
     return {
         "parameters": specs,
         "frameworks": laws,
+        "caveats": {name: frameworks.caveats([name]) for name in laws},
         "scenarios": {name: title_and_summary(name)[0] for name in shipped()},
     }
 
@@ -247,6 +248,7 @@ def stored(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
         "title": results.study.title,
         "question": results.study.question,
         "made": str(results.made_by),
+        "caveats": results.study.caveats(),
         "path": str(folder.relative_to(Path.cwd()) if folder.is_relative_to(Path.cwd()) else folder),
         "varied": ", ".join(results.parameters),
         "runs": len(results.runs),

@@ -25,6 +25,7 @@ from analysis.estimate_table import MONITORING_ONLY, EstimateTable
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.one_run.history import simulate_history
 from analysis.quantities import LASTS, YEAR, describe_period
+from environment.frameworks import caveats
 from environment.package_names import former_names
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
@@ -105,7 +106,8 @@ def _quick_answer(request: str, runs: int) -> dict[str, Any]:
     known = dict(shared)
     usual = usual or compared(CeasefireRequest.parse({}), runs, known, days)
     own, before = arm_estimates(compared(asked, runs, known), usual), arm_estimates(usual, usual)
-    return {"runs": runs, **own, "usual": before, "text": own_reply(own, before, runs, describe_period(days))}
+    text = [own_reply(own, before, runs, describe_period(days)), *caveats([asked.undrawn.framework.name])]
+    return {"runs": runs, **own, "usual": before, "text": " ".join(text)}
 
 
 def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:

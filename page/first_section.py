@@ -46,7 +46,7 @@ CONTROLS = {
         Option("0.6", "60%", {"reliability": 0.6}),
         Option("0.9", "90%", {"reliability": 0.9}),
     )),
-    "us": Control("Do the United States take part?", "agreed", (
+    "us": Control("Does the United States take part?", "agreed", (
         Option("agreed", "as agreed"),
         Option("without", "without the United States", framework="multi-tier-europe"),
     )),
@@ -129,10 +129,12 @@ def scene(position: Stored, day: int = YEAR) -> dict[str, Any]:
 
 
 def verdict(versions: Sequence[Stored], called: str = " parameter sets") -> str:
-    """Return sentences on how many parameter sets favour the plan, and in how many the difference is significant."""
-    better, worse = (sum(each["clear"] == sign for each in versions) for sign in (1, -1))
-    measured = sum(each["plan"] > each["monitors"] for each in versions)
+    """Return a sentence on the range of one-year survival over the parameter sets, with and without the plan."""
+
+    def span(arm: str) -> str:
+        return " to ".join(fixed(SQUARES * end(each[arm] for each in versions), 0) for end in (min, max))
+
     return (
-        f"More cease-fires lasted with the plan than with monitoring only in {measured} of {len(versions)}{called}. "
-        f"The gain is significant in {better}, and a loss in {worse or 'none'}."
+        f"Across the {len(versions)}{called}, {span('monitors')} of 100 cease-fires lasted a year with monitoring "
+        f"only, and {span('plan')} with the plan."
     )

@@ -13,6 +13,7 @@ from agents.doing import BLOCKED, COMPLIES, DECLINES, DELIVERED, IDLE, SENDS, VI
 from analysis.one_run.history import DEEP_STRIKES
 from environment import tables
 from environment.compiled_scenario import SIDES
+from environment.frameworks import caveats
 from environment.log import FIRST_STATE, Event, record
 from environment.model import CeasefireModel
 from environment.parameters import load_measures
@@ -71,6 +72,7 @@ def _heading(model: CeasefireModel, now: float) -> str:
     if {"seed": model.live.seed, "replication": model.live.replication} == PICKED:
         note = "A simulated cease-fire, picked for its events under the opening settings. So early an attack is rare."
     note += " Fixed parameters." if model.parameter_set is None else f" Parameter set {model.parameter_set}."
+    note = " ".join([note, *caveats([model.world.framework.name])])
     ending = ENDINGS[str(model.outcomes()["ending"])][0].format(days=now / 24) if model.over else ""
     ending = ending and f'<p class="ending">{ending}</p>'
     return f'<div class="when"><h2>Day {day + 1}, hour {hour}</h2><p class="quiet">{note}</p>{ending}</div>'

@@ -203,6 +203,7 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
         "fitted": request.fitted,
         "parameter_set": scenario.parameter_set,
         "title": scenario.framework.title,
+        "caveats": frameworks.caveats([scenario.framework.name]),
         "changed": _counterfactual(request),
         "tiers": [
             {"name": tier.name, "due": tier.deadline_hours.value, "idle": idle(tier)} for tier in tiers

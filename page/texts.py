@@ -11,13 +11,13 @@ from typing import Any
 from environment.formatting import fixed
 
 VARIANTS = {
-    "us": [["us", "nobody replaces them"], ["europe", "European states replace them"]],
+    "us": [["us", "nobody replaces it"], ["europe", "European states replace it"]],
     "kept": [["kept", "reliable partners"], ["broken", "unreliable partners"]],
     "cautious": [["cautious", "more cautious"], ["hawkish", "more combative"]],
 }
 """Questions with two answers, by the button that asks them."""
 MEANING = {
-    "us": "The United States never come, nobody replaces them, and Russia knows it.",
+    "us": "The United States never takes part, nobody replaces it, and Russia knows it.",
     "europe": "Without the United States: it stays out, and European states take over the last tier.",
     "small": "Scattered fire and shelling bring Russia twice as much and cost it half as much.",
     "minsk": "As on the Donbas line before 2022: a shorter front, poor sight at night, and a truce that wears off.",

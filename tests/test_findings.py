@@ -87,11 +87,11 @@ def test_findings_and_figures_without_results_are_left_out():
     assert "![" not in page() and "](findings/frameworks.png)" in page(frameworks="findings/frameworks.png")
 
 
-def test_the_released_picture_of_parameter_sets_counts_those_in_which_the_plan_gains():
+def test_the_released_picture_of_parameter_sets_gives_the_range_of_survival():
     shares = [(0.2, 0.4, 0.6), (0.9, 0.95, 0.85), (0.5, 0.7, 0.6)]
     versions = [dict(zip(("monitors", "acts", "plan"), each, strict=True)) for each in shares]
     with Image.open(io.BytesIO(findings_document.versions_figure(versions))) as picture:
-        assert picture.info["Title"].endswith("in 2 of 3 parameter sets")
+        assert picture.info["Title"] == "One-year survival in 3 parameter sets"
         assert picture.info["Description"] == "monitoring only: 20 to 90; the plan: 60 to 85"
 
 

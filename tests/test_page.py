@@ -106,8 +106,8 @@ def test_a_link_to_the_united_states_opens_the_reading_it_always_had(
     context: BrowserContext, served: Served
 ) -> None:
     page = open_page(context.new_page(), f"{served.address}#q=us")
-    assert "never come, nobody replaces them" in page.inner_text("#reply p")
-    page.get_by_role("button", name="European states replace them").click()
+    assert "never takes part, nobody replaces it" in page.inner_text("#reply p")
+    page.get_by_role("button", name="European states replace it").click()
     assert page.inner_text("#reply p").startswith("Without the United States") and "q=europe" in page.url
 
 

@@ -115,7 +115,7 @@ def test_without_the_united_states_is_said_of_the_european_framework_alone(store
     ]
     assert answers["europe"]["asked"] == {"framework": "multi-tier-europe"}
     assert "European states take over" in answers["europe"]["text"]
-    assert "nobody replaces them" in answers["us"]["text"]
+    assert "nobody replaces it" in answers["us"]["text"]
 
 
 def test_own_settings_give_the_numbers_of_compare(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -103,10 +103,12 @@ def test_the_weightier_count_is_met_where_both_cannot_be():
     assert (len(set(picked)), first[picked].sum()) == (100, 50)
 
 
-def test_a_gain_within_chance_does_not_count_for_the_plan():
-    words = verdict([{"clear": k, "plan": 0.6 + k / 5, "monitors": 0.5} for k in (1, 1, 0, -1)])
-    assert re.findall(r"\d+", words) == ["3", "4", "2", "1"]
+def test_the_sentence_on_parameter_sets_gives_ranges_and_counts_no_votes():
+    words = verdict([{"plan": 0.6 + k / 5, "monitors": 0.5 + k / 10} for k in (1, 1, 0, -1)])
+    assert re.findall(r"\d+", words) == ["4", "40", "60", "100", "40", "80"]
 
+
+def test_a_gain_within_chance_does_not_count_for_the_plan():
     def arm(held):
         days = np.where(np.arange(200) < held, 365.0, 9.0)
         return Arm({"days_survived": days, "ending": ["collapse"] * 200, "replication": np.arange(200)})

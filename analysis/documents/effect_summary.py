@@ -89,6 +89,7 @@ def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: fl
         f"Brackets: {CONFIDENCE:.0%} Monte Carlo intervals from {runs} runs per row {results.wording.basis_words}.",
         _precision_note(results, table, outcome, width),
         " ".join([results.made_by, *cautions]),
+        *results.study.caveats(),
     ]
 
 

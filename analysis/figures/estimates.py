@@ -50,6 +50,7 @@ def plot_estimates(answer: StudyAnswer, axes: Axes) -> Axes:
     note = textwrap.wrap(basis, 92)
     if answer.interval(answer.table.row(answer.table.survival, answer.named))[0] >= 0:
         note.append("All arms use the same random numbers, so intervals can overlap despite a clear gain.")
+    note += [line for caveat in answer.study.caveats() for line in textwrap.wrap(caveat, 72)]
     axes.annotate("\n".join(note), (0, 1), (0, 8), "axes fraction", "offset points", fontsize=8, color=GREY)
     title = textwrap.fill(plain(capital(answer.finding())), 64)
     axes.set_title(title, loc="left", fontweight="bold", fontsize=11, pad=14 + 10 * len(note))

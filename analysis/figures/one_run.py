@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 from analysis.figures.frame import BLUE, GREY, ORANGE, plain
 from analysis.one_run.history import CeasefireHistory
 from analysis.quantities import VIOLATION_NAMES
+from environment.frameworks import caveats
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -33,7 +34,8 @@ def plot_violations(ax: Axes, ceasefire: CeasefireHistory, title: str) -> Axes:
         ax.axvspan(ceasefire.days, horizon, color=GREY, alpha=0.12, linewidth=0)
     ax.set_yticks(range(1, len(VIOLATION_NAMES) + 1), VIOLATION_NAMES)
     ax.set(xlim=(0, horizon), ylim=(0.5, len(VIOLATION_NAMES) + 0.5))
-    ax.set_xlabel("Days since the cease-fire took effect")
+    notes = (textwrap.fill(caveat, 72) for caveat in caveats([ceasefire.scenario.framework.name]))
+    ax.set_xlabel("\n".join(["Days since the cease-fire took effect", *notes]))
     ax.set_title(textwrap.fill(plain(title), 64), loc="left", fontsize=10, fontweight="bold")
     ax.spines[["top", "right"]].set_visible(False)
     return ax

@@ -101,7 +101,7 @@ def _caption(study: Study, sample: Sample) -> str:
     return (
         f"{study.title}: {study.question} Outcome: {study.outcomes[0]}; {sample.method} sample of {size}, {study.runs} "
         f"paired replications a point; seed {study.seed}."
-    )
+    ) + "".join(f" {caveat}" for caveat in study.caveats())
 
 
 def _drivers(folder: Path, sample: Sample, results: list[Outputs], caption: str) -> list[str]:

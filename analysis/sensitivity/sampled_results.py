@@ -143,6 +143,7 @@ class SampledResults(Result):
             f"seed {self.study.seed}. Low and high: 95% Monte Carlo interval.",
             "Parameters that are not sampled are fixed at their defaults."
             + f" The table has the first {MOST_ROWS} of {len(table)} rows." * (len(table) > MOST_ROWS),
+            *self.study.caveats(),
         ]
         heads = [str(table.index.name), self._measure, "low", "high"]
         return Answer(self.study.question, [f"{self._finding()}."], heads, rows, notes)

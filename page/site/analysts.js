@@ -77,6 +77,9 @@ export function analysts({ watch, ask, place }) {
     const found = known.parameters.filter((s) => (wanted ? `${s.key} ${s.meaning}`.toLowerCase().includes(wanted) : s.main || s.key in mine.settings));
     $("#fields").replaceChildren(...found.slice(0, 60).map(field), ...(found.length ? [] : ["No setting has this word."]));
   }
+  /** A paragraph for each caveat on the built-in frameworks among some choices. */
+  const caveats = (...choices) => [...new Set(choices.flatMap(({ framework, text }) => (text ? [] : known.caveats[framework])))]
+    .map((textContent) => make("p", { className: "caveat", textContent }));
   function settings() {
     const names = (kind) => Object.entries(known[kind]);
     const search = make("input", { type: "search", placeholder: `Search all ${known.parameters.length} settings`, ariaLabel: "Search settings", oninput: () => fields(search.value) });
@@ -89,7 +92,7 @@ export function analysts({ watch, ask, place }) {
     $("#form").replaceChildren(
       make("div", { className: "fields" }, ...[["Framework", laws], ["Scenario", grounds], ["Seed", seed], ["Replication", number]]
         .map(([name, input]) => make("label", {}, make("b", { textContent: name }), input))),
-      search, make("div", { className: "fields", id: "fields" }),
+      ...caveats(mine), search, make("div", { className: "fields", id: "fields" }),
       row(
         button("Run this cease-fire", () => busy("settings", async () => { await watch(chosen()); return "It is above."; })),
         button("How often does it last?", () => busy("settings", async () => { await ask(calibrated(mine)); return "The answer is above, under “What if”."; })),
@@ -124,7 +127,7 @@ export function analysts({ watch, ask, place }) {
           .map((line) => line.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(",")).join("\n")))));
     };
     part("compare").lastChild.replaceChildren(
-      make("p", {}, make("b", { textContent: "A: " }), words(a)), make("p", {}, make("b", { textContent: "B, from the form: " }), words(b)),
+      make("p", {}, make("b", { textContent: "A: " }), words(a)), make("p", {}, make("b", { textContent: "B, from the form: " }), words(b)), ...caveats(a, b),
       row(
         button("Compare A with B", () => busy("compare", () => both(false))),
         button("Compare monitoring only with B", () => busy("compare", () => both(true))),
@@ -164,7 +167,7 @@ export function analysts({ watch, ask, place }) {
       const keys = Object.keys(found.heads);
       const report = found.report ? [make("a", { href: `results/${encodeURIComponent(folder)}/report/report.html`, target: "_blank", textContent: "Open its report" })] : [];
       box.replaceChildren(
-        make("h4", { textContent: found.title }), make("p", { textContent: `${found.question} ${found.runs.toLocaleString("en")} runs. ${found.made}` }),
+        make("h4", { textContent: found.title }), make("p", { textContent: `${found.question} ${found.runs.toLocaleString("en")} runs. ${found.made} ${found.caveats.join(" ")}` }),
         make("p", { textContent: `${BASES[found.basis]} Square brackets are 95% Monte Carlo intervals.` }),
         table([found.varied, ...keys.map((key) => found.heads[key]), "Watch"], found.points.map((point) => [point.values, ...keys.map((key) => point[key] ?? "-"),
           row(link("a run", () => replay(point.point, {})), link("one that ends early", () => replay(point.point, { ending: "lost" })))])),
@@ -180,7 +183,8 @@ export function analysts({ watch, ask, place }) {
     const links = Object.entries(known.frameworks).map(([name, textContent]) => make("li", {}, "documents" in document.documentElement.dataset
       ? make("a", { href: `briefing/${name}.html`, target: "_blank", textContent }) : `${textContent}: ceasefire brief ${name}`));
     part("briefing").lastChild.replaceChildren(make("p", { textContent: "Who responds, what counts as a breach, what forces may do, what it costs, and whether it could become war:" }),
-      make("ul", {}, ...links), make("p", { textContent: "For a framework of your own:" }), make("pre", { tabIndex: 0, textContent: "ceasefire brief FILE.toml" }));
+      make("ul", {}, ...links), ...caveats(...Object.keys(known.frameworks).map((framework) => ({ framework }))),
+      make("p", { textContent: "For a framework of your own:" }), make("pre", { tabIndex: 0, textContent: "ceasefire brief FILE.toml" }));
   }
   function talks() {
     const course = make("pre", { tabIndex: 0 });

@@ -116,7 +116,7 @@ function which() {
   const words = run.changed ? `The same cease-fire if ${run.changed}` : `${usual() ? "With the plan" : run.title + setting()}`;
   const picked = stored(view) === stories[0].run ? " It was picked for its events; most last a year." : "";
   const back = link("Back to the plan with its usual settings", () => { Object.assign(view, one({})); open("push"); });
-  $("#which").replaceChildren(`${words} (seed ${run.seed}, replication ${run.replication}, ${model}). This one ${ENDS[run.ending][0]}.${picked} `, usual() ? "" : back);
+  $("#which").replaceChildren(`${words} (seed ${run.seed}, replication ${run.replication}, ${model}). This one ${ENDS[run.ending][0]}.${picked} `, ...(run.caveats ?? []).map((caveat) => `${caveat} `), usual() ? "" : back);
 }
 
 // ------------------------------------------------------------ why it ended

@@ -161,7 +161,7 @@ def content(
     best = briefing.best_table()
     return {
         "title": briefing.framework.title,
-        "summary": briefing.framework.summary,
+        "summary": " ".join([briefing.framework.summary, *selection.study.caveats()]),
         "precomputed": words["precomputed"].format(**blanks) if selection.precomputed else "",
         "lead": [*briefing.lead, f"{briefing.sure} {briefing.assumptions}"],
         "best": asdict(best) | {"heads": [head.replace("\n", " ") for head in best.heads]},

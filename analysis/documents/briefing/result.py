@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import textwrap
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -48,7 +49,11 @@ class BriefingResult(Result, BriefingFiles):
             with_numbers(sentences, self.numbers),
             table.heads,
             with_numbers(table.rows, self.numbers),
-            [*filter(None, (briefing.basis_note, briefing.error_note)), briefing.assumptions],
+            [
+                *filter(None, (briefing.basis_note, briefing.error_note)),
+                briefing.assumptions,
+                *briefing.measured.study.caveats(),
+            ],
         )
 
     def summary(self) -> pd.DataFrame:
@@ -71,6 +76,8 @@ class BriefingResult(Result, BriefingFiles):
         axes = axes_or_new(ax)
         if self.briefing.partners:
             plot_reliability(self.briefing, axes)
+            notes = (textwrap.fill(caveat, 72) for caveat in self.briefing.measured.study.caveats())
+            axes.set_xlabel("\n".join([axes.get_xlabel(), *notes]))
             return axes
         survival, low, high = 100 * self.summary().iloc[:, :3].to_numpy().T
         labels = [*self.briefing.arms]
@@ -105,6 +112,7 @@ class BriefingResult(Result, BriefingFiles):
             "framework": briefing.measured.study.framework,
             "folder": str(self.folder.parent),
             "basis": "calibrated" if briefing.calibrated else "fixed",
+            "caveats": briefing.measured.study.caveats(),
             "lead": briefing.lead,
             "likely": briefing.sure,
             "loopholes": briefing.assessment.loopholes,

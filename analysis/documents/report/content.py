@@ -117,6 +117,7 @@ def content(data: ReportContext, tables: Sequence[Table], figures: Sequence[Draw
 
 def _warnings(data: ReportContext) -> Iterator[str]:
     provenance = data.stored.provenance
+    yield from frameworks.caveats(framework_names(data.study))
     if data.stored.missing:
         yield f"This sweep has not ended: {data.stored.missing}. Every number here may change."
     if data.stored.changed:

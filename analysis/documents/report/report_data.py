@@ -270,7 +270,11 @@ class ReportContext:
         basis = "" if study.kind == "talks" or self.stored.sampled else f" {self.results.wording.basis_words}"
         interval = interval or f"{CONFIDENCE:.0%} Monte Carlo intervals"
         text = f"Study {study.name}: {runs} {unit} per point{basis}, {interval}, seed {self.stored.seed}."
-        return f"{more} {text}".strip()
+        return " ".join([more, text, *self._caveats]).strip()
+
+    @cached_property
+    def _caveats(self) -> list[str]:
+        return self.study.caveats()
 
     def baseline(self, point: int) -> int:
         """Number of the observe-only arm that a design point is compared with."""

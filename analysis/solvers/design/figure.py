@@ -15,6 +15,7 @@ from analysis.figures.frame import BLUE, GREY, RED, house_style, plain, rendered
 from analysis.solvers.design.labels import place_labels
 from analysis.solvers.design.objectives import Evaluation, front, matrix
 from analysis.solvers.design.pipeline import SearchResult
+from environment.frameworks import caveats
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -70,8 +71,9 @@ def draw(result: SearchResult, evaluated: str) -> dict[str, bytes]:
         _steps(axes, result.everyone)
         _axes(figure, axes, scale)
         figure.legend(loc="outside upper left", ncols=5, frameon=False, handletextpad=0.2)
-        figure.supxlabel(_caption(result, evaluated, beyond), fontsize=7, ha="left", x=0.01, color=GREY)
         names = [each.framework.name for each in named]
+        caption = _caption(result, " ".join([evaluated, *caveats(names)]), beyond)
+        figure.supxlabel(caption, fontsize=7, ha="left", x=0.01, color=GREY)
         place_labels(figure, axes, _places([*named, result.best[0]]), [*names, "proposed"], _places(drawn))
         seen = "; ".join(
             f"{name}: value to the violator {up:.0f}, risk of direct war {across:.1%}"

@@ -17,6 +17,7 @@ from analysis.figures.frame import BLUE, GREY, RED, house_style, rendered
 from analysis.solvers.exact.policy_trace import BELOW, DISMISSED, OPEN, UNSEEN, VERIFIED, PolicyReader
 from analysis.solvers.exact.solution import Solution
 from environment import tables
+from environment.frameworks import caveats
 from environment.parties import ESCALATE, PERSIST, STOP
 
 WIDTH, CAPTION_WIDTH = 7.4, 112
@@ -92,6 +93,7 @@ def policy_map(solution: Solution, title: str) -> dict[str, bytes]:
             f"{solution.exploitability:.0f} [{low:.0f}, {high:.0f}] units of utility a year (bounds of the solution), "
             "the other sector quiet, fatigue and US stance as at the start."
         )
+        caption = " ".join([caption, *caveats([solution.joint.world.framework.name])])
         figure.supxlabel(textwrap.fill(caption, CAPTION_WIDTH), fontsize=8, x=0.01, ha="left")
         return rendered(figure, "policy", f"What the best violator does under {title}", caption)
 
@@ -165,6 +167,7 @@ def by_framework(
             "Value of each framework to the violator who does best against it, in the reduced scenario of two sectors, "
             "with the bounds of the solution; squares: what the shipped quantal rule earns there by simulation."
         )
+        caption = " ".join([caption, *caveats(names)])
         figure.supxlabel(textwrap.fill(caption, CAPTION_WIDTH), fontsize=8, x=0.01, ha="left")
         seen = "; ".join(f"{name}: {rows[name][0]:.0f}" for name in names)
         return rendered(

@@ -23,6 +23,7 @@ from analysis.solvers.exact.solution_text import (
 )
 from analysis.tables import write_copies
 from environment.formatting import fixed, listed
+from environment.frameworks import caveats
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -74,7 +75,7 @@ class SolveResult(Result):
             [f"{self._finding()}.", *(_behaviour(first) if len(self.solved) == 1 else ())],
             heads,
             [_cells(each) for each in self.solved],
-            notes,
+            [*notes, *caveats(each.framework for each in self.solved)],
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:
@@ -99,9 +100,8 @@ class SolveResult(Result):
         for row, each in enumerate(self.solved):
             label_row(axes, row, f"{fixed(each.solution.exploitability, 1)} ({_reduction(each)} less)", BLUE)
         axes.set_xlim(0, 1.2 * max(table["high"].max(), table["monitoring_only"].max()))
-        return finish(
-            axes, self._finding(), "Gain in utility a year, with the solver's bounds (fixed parameters)"
-        )
+        label = "Gain in utility a year, with the solver's bounds (fixed parameters)"
+        return finish(axes, self._finding(), ". ".join([label, *caveats(table["framework"])]))
 
     def details(self) -> str:
         """Return the full report: the policy in words, loopholes, simulated checks and assumptions."""

@@ -23,6 +23,7 @@ from analysis.solvers.exact.responses import shared_reliability
 from analysis.solvers.exact.solution import Solution
 from environment import tables
 from environment.formatting import listed
+from environment.frameworks import caveats
 from environment.parameters import level_names
 from environment.parties import ESCALATE, PERSIST, STOP
 
@@ -354,6 +355,7 @@ def as_text(solved: SolvedFramework) -> str:
         f"{solved.framework}: {solution.exploitability:.1f} [{low:.1f}, {high:.1f}] units of utility a year "
         f"to the best violator (bounds of the solution)",
         f"  under observe-only {solved.observed.exploitability:.1f}: the framework takes {away:.0%} of it away",
+        *caveats([solved.framework]),
         "",
         f"Policy of the optimal violator, from the start ({_start(solution)})",
         *(f"  {sentence}" for sentence in policy_sentences(solved.solution)),
