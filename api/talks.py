@@ -46,6 +46,9 @@ def talks(
 ) -> Negotiation:
     """Simulate one negotiation between Russia and Ukraine, and the cease-fires that follow it.
 
+    By default the guarantee is given: Ukraine and its partners have agreed the plan, and the other issues, Western
+    troops among them, are negotiated. ``talks.guarantee="negotiated"`` puts the guarantee on the table too.
+
     The parties value each package of terms by simulated cease-fires at fixed parameters. These values are precomputed
     for the default settings. For other settings they are simulated once, which can take minutes, and then cached.
 
@@ -56,7 +59,7 @@ def talks(
     settings : mapping, optional
         Parameters of the talks and of the cease-fires by key, such as ``{"talks.protocol": "alternating"}``.
     without_guarantees : bool
-        Take every guarantee with an agreed response off the table.
+        Negotiate with no guarantee, whether given or on the table.
     days : float, optional
         The simulated period in days. The default is three years.
     seed, replication : int
@@ -80,7 +83,7 @@ def talks(
     Examples
     --------
     >>> import ceasefire
-    >>> small = {"talks.on_the_table": "guarantee", "table.guarantee": "observe-only|multi-tier", "worth.runs": 8}
+    >>> small = {"talks.on_the_table": "deployment", "worth.runs": 8}
     >>> negotiation = ceasefire.talks(settings=small, days=60, progress=False)
     >>> negotiation.summary().columns.tolist(), negotiation.package_values
     (['Russia', 'Ukraine', 'both'], 'simulated')

@@ -11,16 +11,17 @@ import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
 from analysis.tables import json_rows
 from analysis.talks.agreement import format_talks
-from analysis.talks.negotiation import about
+from analysis.talks.negotiation import about, assumption_notes
 from api.talks import Negotiation, TalksResults, sweep_talks, talks
 from commands.options import Options, check_out
 from commands.stopping import resumable, stoppable
+from environment.frameworks import caveats
 from environment.log import write
 from environment.package_names import former_names
 from environment.talks.packages import schema
 from experiments.keys import explain_parameters, meanings_of
 from experiments.study import Study
-from experiments.talks.setting import explained
+from experiments.talks.setting import explained, guarantees_of
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
@@ -68,7 +69,9 @@ def _write_figure(result: Negotiation, folder: Path) -> None:
     from analysis.figures.talks import draw_talks_space, talks_space
 
     folder.mkdir(parents=True, exist_ok=True)
-    caption = f"First talks of {result.identity}. {about(result.setting)}."
+    caption = " ".join(
+        [f"First talks of {result.identity}. {about(result.setting)}.", *assumption_notes(result.setting)]
+    )
     for name, content in draw_talks_space(talks_space(result.setting, result.course), caption).items():
         (folder / name).write_bytes(content)
 
@@ -100,7 +103,12 @@ def print_talks_sweep(results: TalksResults, form: str, everything: bool) -> Non
     study, folder = results.study, results.folder
     if form == "json":
         head = {"study": study.name, "folder": str(folder), "seed": study.seed, "runs": study.runs}
-        print(json.dumps(head | {"failed": results.failed, "rows": json_rows(results.table)}, indent=2))
+        rest = {
+            "failed": results.failed,
+            "notes": caveats(guarantees_of(study)),
+            "rows": json_rows(results.table),
+        }
+        print(json.dumps(head | rest, indent=2))
     elif form == "text":
         if results.failed:
             print(first_failure(folder), end="\n\n")

@@ -70,7 +70,7 @@ def test_a_negotiation_is_told_with_its_zone_and_its_solutions():
 
 
 def test_the_issues_on_the_table_are_counted_and_not_those_that_follow_them():
-    for on_the_table, count in (("guarantee", 1), ("guarantee term term", 2), ("all", 10)):
+    for on_the_table, count in (("guarantee", 1), ("guarantee term term", 2), ("all", 8)):
         assert open_issues(resolve_talks(settings={"talks.on_the_table": on_the_table})) == count
 
 
@@ -278,7 +278,7 @@ def test_a_study_that_cannot_be_run_is_refused(change, words, said, tmp_path):
     assert not (tmp_path / "out").exists()
 
 
-@pytest.mark.parametrize("name", ["commitment", "term", "conditionality", "two-sided"])
+@pytest.mark.parametrize("name", ["commitment", "red-lines", "term", "conditionality", "two-sided"])
 def test_the_shipped_studies_of_the_talks_can_be_resolved(name):
     study = load_study(name)
     assert study.kind == "talks" and set(study.outcomes) <= set(OUTCOMES) and study.arms == ("full",)

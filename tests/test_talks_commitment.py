@@ -42,6 +42,7 @@ def degenerate(hazard: float, **talks: Any) -> Setting:
     settings = NOTHING | {
         "abrogation.peace_russia": math.log(1.0 / chance - 1.0),  # logit of the chance of a day
         "talks.on_the_table": "line",
+        "talks.given_framework": "observe-only",
         "talks.uncertainty": "none",
         "worth.runs": RUNS,
         **GIVES_WAY,

@@ -9,13 +9,14 @@ import pytest
 
 from environment import frameworks
 from environment.errors import BadInput
-from environment.parameters import DATA
+from environment.parameters import DATA, load_measures
 from environment.parameters import schema as ceasefire_schema
 from environment.talks import packages as parameters
 from environment.talks.packages import (
     PARTIES,
     Space,
     code_of,
+    issue_of,
     issues,
     options_of,
     package_words,
@@ -97,7 +98,11 @@ def test_every_party_has_a_stake_of_every_option_and_a_cost_of_its_red_lines():
 def test_the_whole_space_is_what_goes_together_and_nothing_else():
     every = Space(np.indices([len(issue.options) for issue in issues()], np.int8).reshape(len(NAMES), -1).T)
     clashes = [every.has({name: (o.name,)}) & ~every.has(o.needs) for name, o in OPTIONS if o.needs]
-    assert np.array_equal(space().choices, every.choices[~np.any(clashes, axis=0)])
+    coherent = ~np.any(clashes, axis=0)
+    named = space(narrowed=(("guarantee", "|".join(o.name for o in issue_of("guarantee").options)),))
+    assert np.array_equal(named.codes, np.sort(every.codes[coherent]))
+    usual = coherent & ~every.has({"guarantee": ("article-5",)})
+    assert np.array_equal(space().codes, np.sort(every.codes[usual]))
     assert 40_000 < space().size < every.size
 
 
@@ -111,13 +116,24 @@ def test_codes_are_numbers_of_packages_and_come_back():
         assert code_of(words) == code and space().place(code) == place
 
 
+def test_released_package_codes_keep_their_meaning():
+    """Released codes count in mixed radix over the options that there were, six of them guarantees."""
+    sizes = (3, 6, 6, 3, 3, 3, 3, 3, 2, 2)
+    for code in range(0, int(np.prod(sizes)), 97):
+        places = zip(issues(), np.unravel_index(code, sizes), strict=True)
+        words = {issue.name: issue.options[k].name for issue, k in places}
+        assert package_words(code) == words and code_of(words) == code
+    assert code_of({"guarantee": "article-5"}) == 5 * np.prod(sizes[2:])
+    assert code_of({"guarantee": "collective-defence"}) >= np.prod(sizes)
+
+
 def tabled(on_the_table, shown, **narrowed):
     """The packages of a table, by their options of the issues shown."""
     packages = map(package_words, space(on_the_table, tuple(narrowed.items())).codes)
     return sorted(" ".join(package[issue] for issue in shown.split()) for package in packages)
 
 
-RESPONDING = ["ad-hoc", "article-5", "multi-tier", "multi-tier-europe"]
+RESPONDING = ["ad-hoc", "collective-defence", "multi-tier", "multi-tier-europe"]
 
 
 def test_a_closed_issue_is_settled_by_its_first_option_that_is_left_and_goes_with_the_rest():
@@ -149,6 +165,12 @@ def test_narrowing_an_issue_takes_no_package_off_the_table_in_which_it_makes_no_
         ({"table.lines": "zone"}, ("table.lines", "did you mean 'table.line'")),
         ({"framework.binds": "Russia"}, ("framework.binds", "the terms agreed decide the framework")),
         ({"talks.protocol": "mediation"}, ("talks.protocol", "did you mean 'mediated'", "alternating")),
+        (
+            {"talks.guarantee": "given", "table.term": "50"},
+            ("talks.guarantee", "table.term=50", "on the table"),
+        ),
+        ({"talks.given_term": 50, "talks.guarantee": "negotiated"}, ("talks.given_term", "on the table")),
+        ({"talks.given_framework": "multi-teir"}, ("talks.given_framework", "did you mean 'multi-tier'")),
         ({"worth.years": 6.0}, ("worth.years", "at most 5")),
     ],
 )
@@ -177,6 +199,7 @@ def scenario_of(**words: str) -> Scenario:
         ("forward-tripwire", {"deployment": "forward"}),
         ("two-sided", {"binding": "two-sided"}),
         ("article-5", {"guarantee": "article-5"}),
+        ("collective-defence", {"guarantee": "collective-defence"}),
         ("ad-hoc", {"guarantee": "ad-hoc"}),
         ("multi-tier-europe", {"guarantee": "multi-tier-europe"}),
     ],
@@ -213,19 +236,21 @@ def test_an_option_changes_what_its_data_say_and_nothing_else(issue, option):
         assert after[key] == pytest.approx(min(spec.max, max(spec.min, before[key] * factor)), rel=1e-15)
 
 
-def test_no_forces_means_no_force_on_land_in_any_tier():
+def test_no_forces_removes_every_measure_that_needs_deployed_forces():
+    deployed = {name for name, measure in load_measures().items() if measure.deployed.value}
+    assert set(issue_of("deployment").options[0].without) == deployed
     rear, none = (scenario_of(**(PLAN | {"deployment": where})) for where in ("rear", "none"))
     here, there = flat(rear), flat(none)
     changed = {key for key in here if here[key] != there[key]}
     assert changed and all(key.endswith("measures.Russia") for key in changed)
     for key in changed:
-        assert [m for m in here[key] if m != "reassurance_force_land"] == list(there[key])
+        assert [m for m in here[key] if m not in deployed] == list(there[key])
     measures = [m for tier in none.framework.tiers for m in tier.measures.Russia.value]
     assert "reassurance_force_land" not in measures and "military_support" in measures
 
 
 def test_binding_both_sides_adds_consequences_for_ukraine_alone():
-    for guarantee in ("ad-hoc", "multi-tier", "multi-tier-europe", "article-5"):
+    for guarantee in ("ad-hoc", "multi-tier", "multi-tier-europe", "article-5", "collective-defence"):
         words = {"guarantee": guarantee, "term": "30"}
         here, there = flat(scenario_of(**words)), flat(scenario_of(**words, binding="two-sided"))
         changed = {key for key in there if here.get(key) != there[key]}

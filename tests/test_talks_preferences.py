@@ -41,7 +41,7 @@ PACKAGES: list[Words] = [
 
 
 def values(settings: dict[str, Any]) -> dict[str, Any]:
-    return shipped(GIVES_WAY | settings)
+    return shipped(GIVES_WAY | {"talks.guarantee": "negotiated"} | settings)
 
 
 def space_with(packages: list[Words]) -> Space:
@@ -286,7 +286,9 @@ def test_the_united_states_withholds_its_part_and_may_tie_it_to_donbas():
     assert names(left, "guarantee") == {"observe-only", "none", "multi-tier-europe"}
     assert names(left, "monitoring") == {"observers", "joint"} and names(left, "line") == names(~left, "line")
     tied = admitted_by_us(VETOED, better, "donbas")
-    ruled_out = VETOED.has({"line": ("current",), "guarantee": ("ad-hoc", "multi-tier", "article-5")})
+    ruled_out = VETOED.has(
+        {"line": ("current",), "guarantee": ("ad-hoc", "multi-tier", "collective-defence")}
+    )
     assert np.array_equal(~tied, ruled_out)
     assert not (admitted_by_us(VETOED, worse, "donbas") & ~left).any()
 

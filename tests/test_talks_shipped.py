@@ -77,7 +77,7 @@ def test_shipped_summaries_equal_those_of_all_their_runs():
     setting = resolve_talks()
     seed, runs = setting.values["worth.seed"], setting.values["worth.runs"]
     fresh = Worth(setting, lambda scenario: simulate_runs(scenario, seed, range(runs)))
-    for place, trust, batch in ((40, 1.0, None), (40, 1.0, 3), (-1, 0.5, None)):
+    for place, trust, batch in ((25, 1.0, None), (25, 1.0, 3), (-1, 0.5, None)):
         entry = fresh.codes[place], fresh.times[0], trust, batch
         found = shipped._row(shipped.find(fresh.key(*entry)))
         assert found == pytest.approx(shipped._row(fresh.summary(*entry)), rel=1e-9)

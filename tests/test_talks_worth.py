@@ -395,8 +395,8 @@ def test_a_folder_that_cannot_be_written_costs_time_and_nothing_else(counted, ow
     assert np.array_equal(fetched(), first) and len(counted) == 2
 
 
-def test_a_whole_table_takes_some_130_cease_fires():
+def test_a_table_with_the_guarantee_on_it_takes_some_130_cease_fires():
     simulate = Reliable()
-    worth = Worth(resolve_talks(), simulate)
+    worth = Worth(resolve_talks(settings={"talks.guarantee": "negotiated"}), simulate)
     assert worth.table().shape == (4, space().size, len(FEATURES))
     assert 120 <= len(simulate.asked) <= 140

@@ -29,7 +29,7 @@ from analysis.figures.frame import (
 from analysis.figures.sweep import Line, at_words
 from analysis.quantities import is_reliability
 from analysis.tables import varied
-from analysis.talks.agreement import PAIRED
+from analysis.talks.agreement import PAIRED, WITH_TROOPS
 from analysis.talks.negotiation import POINTS, solutions
 from environment.formatting import estimated
 from environment.log import Event, Row, actor_name
@@ -43,6 +43,9 @@ if TYPE_CHECKING:
 
 WIDTH, HEIGHT = 10.0, 5.2
 CAPTION_WIDTH, LABEL_WIDTH = 128, 16
+ROW_HEIGHT = 2.6
+DASHES = ("-", "--", ":")
+"""Line styles of the series in a study with a second parameter; with more values the axis lists every point."""
 NO_BREAK = "\N{NON-BREAKING HYPHEN}"
 
 
@@ -65,20 +68,25 @@ def draw_talks(
     dict
         ``zone.svg``, ``zone.png`` and ``zone.pdf`` as bytes.
     """
-    values, x, numeric = _positions(table)
+    series = _series(table)
     with house_style():
-        figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")
+        figure = Figure(figsize=(WIDTH, HEIGHT + ROW_HEIGHT * (len(series) - 1)), layout="constrained")
         halves: Any = figure.subfigures(1, 2)
         for half, drawn in zip(halves, (_acceptance, _agreement), strict=True):
-            axes = half.subplots()
-            drawn(axes, x, table, numeric)
-            half.legend(loc="outside lower center", ncols=2, columnspacing=1.0, fontsize=7.5)
-            axes.set_xlabel(plain(x_label) or ", ".join(values.columns))
-            axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
-            axes.grid(axis="y", alpha=0.25, linewidth=0.6)
-            if numeric:
-                _mark(axes, marks, named=drawn is _agreement)
-            _ticks(axes, values, x, numeric)
+            panels = half.subplots(len(series), squeeze=False)[:, 0]
+            for axes, (name, rows, values) in zip(panels, series, strict=True):
+                x, numeric = _positions(values)
+                drawn(axes, x, rows, numeric)
+                if name:
+                    axes.set_title(f"{axes.get_title()}\n{plain(f'{varied(table).columns[1]}: {name}')}")
+                axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+                axes.grid(axis="y", alpha=0.25, linewidth=0.6)
+                if numeric:
+                    _mark(axes, marks, named=drawn is _agreement and axes is panels[-1])
+                _ticks(axes, values, x, numeric)
+            panels[-1].set_xlabel(plain(x_label) or ", ".join(values.columns))
+            keys = panels[0].get_legend_handles_labels()
+            half.legend(*keys, loc="outside lower center", ncols=2, columnspacing=1.0, fontsize=7.5)
         return captioned(
             figure, "zone", _finding(table), talks_words(table), plain(caption), CAPTION_WIDTH, 7.5
         )
@@ -86,17 +94,19 @@ def draw_talks(
 
 def plot_agreement(ax: Axes, table: pd.DataFrame, title: str, x_label: str = "") -> Axes:
     """Plot the share of talks that agree and of packages that each side accepts, with 95% intervals; return `ax`."""
-    values, x, numeric = _positions(table)
     ends = []
-    for name, label, colour, marker in (
-        ("agreed", "talks that agree", GREEN, "D"),
-        ("accepts_russia_with_response", "packages Russia accepts", ORANGE, "s"),
-        ("accepts_ukraine_with_response", "packages Ukraine accepts", BLUE, "o"),
-    ):
+    for dashes, (which, rows, values) in zip(DASHES, _series(table), strict=False):
+        x, numeric = _positions(values)
         order = np.argsort(x, kind="stable")
-        _band(ax, x[order], table.iloc[order], name, label, colour, marker, numeric)
-        if not np.isnan(last := float(table[name].iloc[order[-1]])):
-            ends.append((float(x.max()), last, label, colour))
+        for name, what, colour, marker in (
+            ("agreed", "talks that agree", GREEN, "D"),
+            ("accepts_russia_with_response", "packages Russia accepts", ORANGE, "s"),
+            ("accepts_ukraine_with_response", "packages Ukraine accepts", BLUE, "o"),
+        ):
+            label = plain(f"{what} ({which})") if which else what
+            _band(ax, x[order], rows.iloc[order], name, label, colour, marker, numeric, dashes)
+            if not np.isnan(last := float(rows[name].iloc[order[-1]])):
+                ends.append((float(x.max()), last, label, colour))
     ax.set_ylim(-0.02, 1.02)
     label_ends(ax, ends)
     _ticks(ax, values, x, numeric)
@@ -112,12 +122,25 @@ def _title(ax: Axes, title: str) -> None:
     ax.spines[["top", "right"]].set_visible(False)
 
 
-def _positions(table: pd.DataFrame) -> tuple[pd.DataFrame, Floats, bool]:
-    """Return the swept values, their horizontal positions, and whether they are values of one numeric parameter."""
+def _series(table: pd.DataFrame) -> list[tuple[str, pd.DataFrame, pd.DataFrame]]:
+    """Return the name, rows and swept values of each series.
+
+    A numeric parameter crossed with a few values of a second one gives a series for each of these values. Any other
+    design is one series without a name.
+    """
     values = varied(table)
+    if len(values.columns) == 2 and _positions(values.iloc[:, :1])[1]:
+        groups = values.groupby(values.columns[1], sort=False).indices
+        if len(groups) <= len(DASHES):
+            return [(str(name), table.iloc[at], values.iloc[at, :1]) for name, at in groups.items()]
+    return [("", table, values)]
+
+
+def _positions(values: pd.DataFrame) -> tuple[Floats, bool]:
+    """Return the horizontal positions of swept values, and whether they are values of one numeric parameter."""
     numbers = pd.to_numeric(values.iloc[:, 0], errors="coerce").to_numpy(float)
     numeric = len(values.columns) == 1 and not np.isnan(numbers).any()
-    return values, numbers if numeric else np.arange(len(table), dtype=float), numeric
+    return numbers if numeric else np.arange(len(values), dtype=float), numeric
 
 
 def _ticks(axes: Axes, values: pd.DataFrame, x: Floats, numeric: bool) -> None:
@@ -161,21 +184,25 @@ def _acceptance(axes: Axes, x: Floats, table: pd.DataFrame, joined: bool) -> Non
     ):
         _band(axes, x, table, f"{name}_with_response", label, colour, marker, joined)
         axes.plot(x, table[f"{name}_without_response"].to_numpy(float), color=colour, **_thin(joined))
-    axes.plot([], [], color=GREY, label="the same without a response", **_thin(joined))
+    if table["zone_without_response"].notna().any():
+        axes.plot([], [], color=GREY, label="the same without a response", **_thin(joined))
     axes.set_ylim(0.0, 1.02)
     axes.set_title("Share of packages with a response preferred to war")
 
 
 def _agreement(axes: Axes, x: Floats, table: pd.DataFrame, joined: bool) -> None:
-    """How many talks agree, and how many could."""
+    """How many talks agree, and how many could. Where every package has a response, troops are shown instead."""
+    terms = ("agreed_with_response", "talks that agree on a response to breaches")
+    if table["zone_without_response"].isna().all():
+        terms = (WITH_TROOPS, "talks that agree on Western troops")
     for name, label, colour, marker in (
         ("agreed", "talks that agree", BLUE, "o"),
-        ("agreed_with_response", "talks that agree on a response to breaches", PURPLE, "^"),
+        (*terms, PURPLE, "^"),
         ("zone_exists", "talks that have a zone of agreement", GREEN, "D"),
     ):
         _band(axes, x, table, name, label, colour, marker, joined)
     without = (table["agreed"] - table[PAIRED]).to_numpy(float)
-    axes.plot(x, without, color=BLUE, label="agree, no guarantee on the table", **_thin(joined))
+    axes.plot(x, without, color=BLUE, label="agree without any guarantee", **_thin(joined))
     axes.set_ylim(0.0, 1.02)
     axes.set_title("Share of talks")
 
@@ -188,13 +215,21 @@ def _thin(joined: bool) -> dict[str, Any]:
 
 
 def _band(
-    axes: Axes, x: Floats, table: pd.DataFrame, name: str, label: str, colour: str, marker: str, joined: bool
+    axes: Axes,
+    x: Floats,
+    table: pd.DataFrame,
+    name: str,
+    label: str,
+    colour: str,
+    marker: str,
+    joined: bool,
+    dashes: str = "-",
 ) -> None:
     middle, low, high = (table[key].to_numpy(float) for key in (name, f"{name}_low", f"{name}_high"))
     reach = np.abs(np.vstack([middle - low, high - middle]))
     axes.errorbar(
         x, middle, yerr=np.nan_to_num(reach), color=colour, marker=marker, markersize=4.5, linewidth=1.4, capsize=2,
-        linestyle="-" if joined else "", label=label,
+        linestyle=dashes if joined else "", label=label,
     )  # fmt: skip
 
 

@@ -10,10 +10,12 @@ from analysis.stored_tables import first_failure, store_table, stored_runs
 from analysis.tables import with_cells
 from analysis.talks.agreement import talks_rows
 from environment.errors import RunFailed
+from environment.frameworks import caveats
 from environment.talks.packages import schema
 from experiments.design import OBSERVE_ONLY
 from experiments.folder import store_file
 from experiments.study import Study, stored_study
+from experiments.talks.setting import guarantees_of
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -49,6 +51,7 @@ def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
         f"seed {study.seed}. A party accepts a package that it prefers to the war. The worth of packages is simulated "
         f"once a point ({_worth_runs(study)} runs a cease-fire); its own error is not in the intervals."
     )
+    caption = " ".join([caption, *caveats(guarantees_of(study))])
     for name, data in draw_talks(table, caption, study.figure.x_label, marks_of(study)).items():
         store_file(folder, f"figures/{name}", data)
     return study, with_cells(table), failed

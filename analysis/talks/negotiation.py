@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 from agents.talks.bargaining import solve, zone
 from agents.talks.preferences import REFUSED, Preferences
 from analysis.named_numbers import finite
+from environment.frameworks import caveats
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.package_names import former_names
 from environment.parameters import Value
@@ -21,15 +22,20 @@ from environment.sentences import TOLD_TALKS, package_sentence, story
 from environment.talks.model import AGREED
 from environment.talks.packages import (
     ALL,
+    GIVEN_ISSUES,
     OPEN,
     PARTIES,
     PRINCIPALS,
+    READING,
     RUSSIA,
+    TROOPS,
     UKRAINE,
     Space,
+    is_given,
     issue_of,
     issues,
     package_words,
+    red_lines,
 )
 from experiments.talks.course import Course, Meeting
 from experiments.talks.engine import admitted, course_outcomes, in_zone, room, share, zone_outcomes
@@ -39,6 +45,8 @@ from experiments.talks.worth import Worth
 # -- The answer: what was agreed, who gave up what, and what the plan changes ------------------------
 
 type Bools = NDArray[np.bool_]
+type Group = tuple[Meeting, Bools]
+"""Talks, and (P,) some of their packages."""
 
 PLAN = "multi-tier"
 REASONS = {
@@ -119,18 +127,83 @@ def same_terms(space: Space) -> tuple[Bools, Bools]:
     return plan & np.isin(terms, terms[monitors]), monitors & np.isin(terms, terms[plan])
 
 
+def without_given_guarantee(setting: Setting, worth: Worth, course: Course) -> Meeting | None:
+    """Return the start of the first talks as it would be with monitoring only; None if no guarantee is given."""
+    if not is_given(setting.values) or not worth.responds.any():
+        return None
+    other = worth.without_guarantees
+    values = replace(setting, values=course.values).without_guarantees().values
+    gains = Preferences(other.setting.space, values, other.table()).gains(
+        float(values["forecast.donetsk_km2"])
+    )
+    unvetoed = admitted(other.setting, gains)
+    return replace(course.meetings[0], agreed=-1, gains=gains, final=gains, open=unvetoed, left=unvetoed)
+
+
+def guarantee_groups(
+    space: Space, first: Meeting, control: Meeting | None = None
+) -> tuple[Group, Group] | None:
+    """Return the packages with the guarantee and with monitoring only, on the same other terms; None if there are none.
+
+    Parameters
+    ----------
+    control
+        The result of `without_given_guarantee`. Without it, the plan is compared within the same talks.
+    """
+    if control is None:
+        plan, monitors = same_terms(space)
+    else:
+        plan = ~space.has(TROOPS) & space.has({"binding": ("one-sided",)})
+        monitors = np.ones(len(control.open), np.bool_)
+    return ((first, plan), (control or first, monitors)) if plan.any() else None
+
+
+def troop_groups(space: Space, first: Meeting) -> tuple[Group, Group] | None:
+    """Return the packages with a guarantee that have Western troops and that have none; None unless there are both."""
+    troops = space.has(TROOPS)
+    none = space.has({"guarantee": RESPONDING}) & ~troops
+    return ((first, troops), (first, none)) if troops.any() and none.any() else None
+
+
+def assumption_notes(setting: Setting) -> list[str]:
+    """Return one note on what is assumed rather than found, or nothing: Russia's refusals and a framework's caveat."""
+    space = setting.space
+    preferences = Preferences(space, setting.values, np.empty(0))
+    crossed = [line for line in red_lines() if line.party == PARTIES[RUSSIA] and space.has(line.when).any()]
+    refused = [line for line in crossed if preferences.refuses(line)]
+    notes = caveats(guarantees_on(space))
+    if refused:
+        ruled_out = np.any([space.has(line.when) for line in refused], axis=0)
+        notes.insert(
+            0,
+            f"Russia's red lines rule out {_percent(float(ruled_out.mean()))} of the packages by assumption; "
+            "talks.red_lines=cost makes them negotiable.",
+        )
+    return [" ".join(notes)] if notes else []
+
+
+def guarantees_on(space: Space) -> list[str]:
+    """Return the names of the guarantees that occur in some package."""
+    names = (option.name for option in issue_of("guarantee").options)
+    return [name for name in names if space.has({"guarantee": (name,)}).any()]
+
+
 def acceptance(talks: Meeting, among: Bools) -> dict[str, float]:
     """Shares of some packages that each side prefers to war when talks begin, and both without a veto."""
     sides = {PARTIES[side]: share(talks.gains[:, side] >= 0.0, among) for side in PRINCIPALS}
     return sides | {"both": share(zone(talks.gains[:, PRINCIPALS]) & talks.open, among)}
 
 
-def answer_sentences(space: Space, course: Course) -> list[str]:
-    """Three sentences: the ending, the concessions (or how far apart the sides were), and the plan's effect."""
+def answer_sentences(space: Space, course: Course, control: Meeting | None = None) -> list[str]:
+    """Return three sentences: the ending, the concessions (or the distance), and the guarantee's effect.
+
+    Where a guarantee is given, `control` is the result of `without_given_guarantee`.
+    """
     talks, first = settled(course), course.meetings[0]
+    effect = _plan_effect(space, first) if control is None else _given_effect(space, first, control)
     if talks is None:
-        return [_failure(course), _distance(first), _plan_effect(space, first)]
-    return [_agreement(space, course, talks), _concessions(space, talks), _plan_effect(space, first)]
+        return [_failure(course), _distance(first), effect]
+    return [_agreement(space, course, talks, control is not None), _concessions(space, talks), effect]
 
 
 def terms_rows(space: Space, course: Course) -> list[tuple[str, str, str]]:
@@ -158,20 +231,24 @@ def terms_table(space: Space, course: Course) -> Iterator[str]:
         yield from (f"  {title:<{width}}  {who:<8}  {label}" for title, who, label in rows)
 
 
-def answer_json(space: Space, course: Course) -> dict[str, Any]:
+def answer_json(space: Space, course: Course, control: Meeting | None = None) -> dict[str, Any]:
     """The answer as plain JSON values.
 
     Returns
     -------
     dict
         ``answer`` (the sentences), ``agreement`` (of the first talks that agreed, or null: ``talks``, counted from 1,
-        ``day``, ``package``, ``concessions`` by side) and ``acceptance_on_same_terms``
-        (``plan`` and ``monitors_only``, each as of `acceptance`; null unless both are on the table).
+        ``day``, ``package``, ``concessions`` by side), ``acceptance_on_same_terms`` (``plan``, which is the given
+        guarantee if there is one, and ``monitors_only``) and ``acceptance_by_troops`` (``troops`` and ``none``).
+        Shares are those of `acceptance`, and a comparison that the talks do not allow is null.
     """
-    talks, (plan, monitors) = settled(course), same_terms(space)
-    first = course.meetings[0]
+    talks, first = settled(course), course.meetings[0]
+
+    def shares(groups: tuple[Group, Group] | None, *names: str) -> dict[str, dict[str, float]] | None:
+        return groups and {name: acceptance(*group) for name, group in zip(names, groups, strict=True)}
+
     return {
-        "answer": answer_sentences(space, course),
+        "answer": answer_sentences(space, course, control),
         "agreement": talks
         and {
             "talks": _number(course, talks),
@@ -181,25 +258,25 @@ def answer_json(space: Space, course: Course) -> dict[str, Any]:
                 PARTIES[side]: [vars(each) for each in concessions(space, talks, side)] for side in PRINCIPALS
             },
         },
-        "acceptance_on_same_terms": (
-            {"plan": acceptance(first, plan), "monitors_only": acceptance(first, monitors)}
-            if plan.any()
-            else None
-        ),
+        "acceptance_on_same_terms": shares(guarantee_groups(space, first, control), "plan", "monitors_only"),
+        "acceptance_by_troops": shares(troop_groups(space, first), "troops", "none"),
     }
 
 
-def _agreement(space: Space, course: Course, talks: Meeting) -> str:
+def _guarantee(words: Mapping[str, str]) -> str:
+    term = f" for {_label('term', words['term'])}" if words["guarantee"] in RESPONDING else ""
+    return _label("guarantee", words["guarantee"]) + term
+
+
+def _agreement(space: Space, course: Course, talks: Meeting, given: bool) -> str:
     words = package_words(int(space.codes[talks.agreed]))
-    guarantee = _label("guarantee", words["guarantee"])
-    if words["guarantee"] in RESPONDING:
-        guarantee += f" for {_label('term', words['term'])}"
+    security = _label("deployment", words["deployment"]) if given else _guarantee(words)
     number = _number(course, talks)
     rounds = _count(sum(each.rounds for each in course.meetings[:number]), "round")
     again = f" in {number} attempts" if number > 1 else ""
     return (
         f"In this simulated negotiation Russia and Ukraine agree after {rounds}{again} on "
-        f"{_label('line', words['line'])}, with {guarantee}; {_sequel(course)}."
+        f"{_label('line', words['line'])}, with {security}; {_sequel(course)}."
     )
 
 
@@ -263,6 +340,15 @@ def _plan_effect(space: Space, talks: Meeting) -> str:
         return f"{which} package on the table has a response to violations, so these talks cannot show its effect."
     lead = "With a response to violations instead of none"
     return _comparison(lead, acceptance(talks, responds), acceptance(talks, ~responds))
+
+
+def _given_effect(space: Space, talks: Meeting, control: Meeting) -> str:
+    given = f"Ukraine and its partners have already agreed {_guarantee(package_words(int(space.codes[0])))}"
+    groups = guarantee_groups(space, talks, control)
+    if groups is None:
+        return f"{given}."
+    lead = f"{given}; compared with monitoring only on the same terms"
+    return _comparison(lead, acceptance(*groups[0]), acceptance(*groups[1]))
 
 
 def _comparison(lead: str, after: Mapping[str, float], before: Mapping[str, float]) -> str:
@@ -337,12 +423,13 @@ def course_lines(
     heading
         A line between the answer and the rounds.
     """
-    yield from answer_sentences(setting.space, course)
+    yield from answer_sentences(setting.space, course, without_given_guarantee(setting, worth, course))
     yield from terms_table(setting.space, course)
     yield ""
     if heading:
         yield heading
     yield about(setting)
+    yield from assumption_notes(setting)
     yield ""
     yield from talks_story(course.rows, everything)
     yield ""
@@ -366,13 +453,16 @@ def _zone_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]
     outcomes = zone_outcomes(course.meetings[0], worth.responds)
     error = zone_error(setting, worth, course.values)
     yield "Zone of agreement when the talks begin (share of the packages on the table that each prefers to war)"
-    yield f"  {'':<34}{'Russia':>9}{'Ukraine':>9}{'both, no veto':>15}{'room':>8}"
+    yield f"  {'':<36}{'Russia':>9}{'Ukraine':>9}{'both, no veto':>15}{'room':>8}"
     yield _zone_line("with a response to breaches", outcomes, "_with_response")
-    yield _zone_line("without one", outcomes, "_without_response")
+    if not worth.responds.all():
+        yield _zone_line("without one", outcomes, "_without_response")
     yield _zone_line(
-        "with one, red lines absolute", with_absolute_red_lines(setting, worth, course), "_with_response"
+        "with a response, red lines absolute",
+        with_absolute_red_lines(setting, worth, course),
+        "_with_response",
     )
-    yield from _same_terms_lines(setting, course.meetings[0])
+    yield from _group_lines(setting, worth, course)
     yield (
         f"  whole zone {_table_share(float(outcomes['zone']))} (Monte-Carlo error {error:.1%}, "
         f"{setting.values['worth.runs']} simulated runs a cease-fire)"
@@ -380,24 +470,31 @@ def _zone_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]
     yield "  room: the greatest gain over war that both can have at once, in war-years; below 0 there is no zone"
 
 
-def _same_terms_lines(setting: Setting, first: Meeting) -> Iterator[str]:
-    """The rows that the answer compares."""
-    names = ("the plan, other terms the same", "monitors only, the same terms")
-    for name, among in zip(names, same_terms(setting.space), strict=True):
-        if among.any():
-            shares = acceptance(first, among)
+def _group_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]:
+    """Yield the rows that compare the guarantee with monitoring only, and Western troops with none."""
+    first, control = course.meetings[0], without_given_guarantee(setting, worth, course)
+    subject = "the plan" if control is None else "the guarantee"
+    comparisons = {
+        (f"{subject}, other terms the same", "monitors only, the same terms"): guarantee_groups(
+            setting.space, first, control
+        ),
+        ("with Western troops", "with a response but no troops"): troop_groups(setting.space, first),
+    }
+    for names, groups in comparisons.items():
+        for name, (talks, among) in zip(names, groups or (), strict=False):
+            shares = acceptance(talks, among)
             cells = {
                 "accepts_russia": shares["Russia"],
                 "accepts_ukraine": shares["Ukraine"],
                 "zone": shares["both"],
             }
-            yield _zone_line(name, cells | {"room": room(first.gains, first.open & among)}, "")
+            yield _zone_line(name, cells | {"room": room(talks.gains, talks.open & among)}, "")
 
 
 def _zone_line(name: str, outcomes: Mapping[str, Any], key: str) -> str:
     cells = [outcomes[f"accepts_russia{key}"], outcomes[f"accepts_ukraine{key}"], outcomes[f"zone{key}"]]
     shown = "".join(f"{_table_share(cell):>{width}}" for cell, width in zip(cells, (9, 9, 15), strict=True))
-    return f"  {name:<34}{shown}{_room(outcomes[f'room{key}'])}"
+    return f"  {name:<36}{shown}{_room(outcomes[f'room{key}'])}"
 
 
 def _room(value: float) -> str:
@@ -438,7 +535,8 @@ def about(setting: Setting) -> str:
 def open_issues(setting: Setting) -> int:
     """How many issues are named as open; one that merely follows another is not."""
     named = str(setting.values[OPEN])
-    return len(issues()) if named == ALL else len(set(named.split()))
+    given = len(GIVEN_ISSUES) if is_given(setting.values) else 0
+    return len(issues()) - given if named == ALL else len(set(named.split()))
 
 
 def agreement_reason(talks: Meeting) -> str:
@@ -460,7 +558,7 @@ def course_json(
     dict
         ``agreed, package`` (option by issue, or null), ``rounds, zone`` (``size``: packages in it, ``share`` of those
         on the table, with and without a response), ``solutions`` (package and gains), ``distances``, ``truces``
-        and all ``outcomes``; then the keys of `answer_json`.
+        and all ``outcomes``; ``guarantee`` (``given`` or ``negotiated``) and ``notes``; then the keys of `answer_json`.
     """
     first = course.meetings[0]
     outcomes = course_outcomes(setting, worth, course)
@@ -487,7 +585,9 @@ def course_json(
             for truce in course.truces
         ],
         "outcomes": {key: finite(value) for key, value in outcomes.items()},
-        **answer_json(setting.space, course),
+        "guarantee": setting.values[READING],
+        "notes": assumption_notes(setting),
+        **answer_json(setting.space, course, without_given_guarantee(setting, worth, course)),
     }
 
 

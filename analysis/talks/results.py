@@ -14,23 +14,28 @@ import pandas as pd
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.talks.agreement import PAIRED, talks_rows
 from analysis.talks.negotiation import (
+    PLAN,
     acceptance,
     answer_sentences,
+    assumption_notes,
     course_json,
     course_lines,
-    same_terms,
+    guarantee_groups,
     terms_rows,
+    troop_groups,
+    without_given_guarantee,
     zone_error,
 )
 from environment.errors import BadInput
 from environment.formatting import estimated
+from environment.frameworks import caveats
 from environment.log import record
 from environment.outcomes import Outcome
 from environment.toml_files import user_path
 from experiments.study import Study
-from experiments.talks.course import Course
+from experiments.talks.course import Course, Meeting
 from experiments.talks.engine import course_outcomes
-from experiments.talks.setting import Setting
+from experiments.talks.setting import Setting, guarantees_of
 from experiments.talks.worth import Worth
 
 if TYPE_CHECKING:
@@ -66,6 +71,10 @@ class Negotiation(Result):
     def outcomes(self) -> Mapping[str, Outcome]:
         """Every outcome by name, such as ``agreed``, as a study of talks stores them."""
         return course_outcomes(self.setting, self.worth, self.course)
+
+    @cached_property
+    def _control(self) -> Meeting | None:
+        return without_given_guarantee(self.setting, self.worth, self.course)
 
     @property
     def terms(self) -> pd.DataFrame:
@@ -105,13 +114,18 @@ class Negotiation(Result):
     def summary(self) -> pd.DataFrame:
         """Return the shares of packages that ``Russia``, ``Ukraine`` and ``both`` prefer to war when talks begin.
 
-        ``both`` leaves out vetoed packages. The rows are all packages, and those with the plan and with monitoring
-        only whose other terms are the same.
+        ``both`` leaves out vetoed packages. The rows are all packages; those with the plan (or another given guarantee)
+        and with monitoring only whose other terms are the same; and those with and without Western troops.
         """
-        first = self.course.meetings[0]
-        plan, monitoring = same_terms(self.setting.space)
-        groups = {"all": np.ones_like(plan), "with the plan": plan, "with monitoring only": monitoring}
-        shares = {name: acceptance(first, among) for name, among in groups.items() if among.any()}
+        first, space = self.course.meetings[0], self.setting.space
+        subject = "the plan" if space.has({"guarantee": (PLAN,)}).any() else "the guarantee"
+        comparisons = {
+            (f"with {subject}", "with monitoring only"): guarantee_groups(space, first, self._control),
+            ("with Western troops", "with a guarantee but no troops"): troop_groups(space, first),
+        }
+        shares = {"all": acceptance(first, np.ones(space.size, np.bool_))}
+        for names, groups in comparisons.items():
+            shares |= {name: acceptance(*group) for name, group in zip(names, groups or (), strict=False)}
         return pd.DataFrame.from_dict(shares, orient="index").rename_axis("packages")
 
     def answer(self) -> Answer:
@@ -125,14 +139,14 @@ class Negotiation(Result):
         error = zone_error(self.setting, self.worth, self.course.values)
         return Answer(
             "Do Russia and Ukraine agree on a cease-fire, and on what terms?",
-            answer_sentences(self.setting.space, self.course),
+            answer_sentences(self.setting.space, self.course, self._control),
             heads,
             rows,
             [
                 f"{table['both'].iloc[0]:.1%} of {self.setting.space.size:,} packages suit both sides "
                 f"(Monte Carlo error {100 * error:.1f} percentage points).",
-                self.basis,
-                f"One simulated negotiation: {self.identity}.",
+                *assumption_notes(self.setting),
+                f"{self.basis} One simulated negotiation: {self.identity}.",
             ],
         )
 
@@ -235,6 +249,7 @@ class TalksResults(Result):
                 f"Ukraine prefers {self._span('accepts_ukraine_with_response')} of the packages with an agreed "
                 f"response to war, and Russia {self._span('accepts_russia_with_response')}."
             )
+        sentences += caveats(guarantees_of(self.study))
         return Answer(
             self.study.question or self.study.title,
             sentences,

@@ -34,8 +34,9 @@ AGAINST_RUSSIA, AGAINST_UKRAINE = "carried.", "carried.against_ukraine."
 
 @dataclass
 class Memory:
-    """Remembered deliveries and failures by tier, in observations, fading with the beliefs' half-life (R25).
+    """Remembered deliveries, failures and delays by tier, fading with the beliefs' half-life (R25).
 
+    Deliveries and failures are in observations. A delay is in hours later than promised, and may be negative.
     It starts empty; what is remembered of tier k is applied to tier k of whatever framework comes next.
     """
 
@@ -59,7 +60,7 @@ class Memory:
     def settings(self) -> dict[str, float | str]:
         """What a cease-fire starts with."""
         stance = {"us.initial_stance": self.stance} if self.stance else {}
-        return {key: count for key, count in self.counts.items() if count > 0.0} | stance
+        return {key: count for key, count in self.counts.items() if count != 0.0} | stance
 
     def learn(self, scenario: Scenario, outcomes: dict[str, Outcome], code: int, ended: int) -> None:
         """Take in what a truce showed; tiers that it did not have fade.
@@ -79,7 +80,7 @@ class Memory:
         tiers = scenario.world.tiers
         for tier in range(1, tiers.size + 1):
             for side, prefix in (("", AGAINST_RUSSIA), ("_ukraine", AGAINST_UKRAINE)):
-                for what in ("kept", "failed"):
+                for what in ("kept", "failed", "delay"):
                     name = f"remembered_{what}_{tier}{side}"
                     if name in outcomes:  # a side that is not bound has none
                         self.counts[f"{prefix}{what}.tier_{tier}"] = float(outcomes[name])

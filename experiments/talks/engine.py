@@ -15,7 +15,7 @@ from environment.outcomes import Outcome
 from environment.plain_values import whole_number
 from environment.rules.draws import DAY
 from environment.talks.model import AGREED
-from environment.talks.packages import EUROPE, PRINCIPALS, RUSSIA, UKRAINE, US, issues, options_of
+from environment.talks.packages import EUROPE, PRINCIPALS, RUSSIA, UKRAINE, US, is_given, issues, options_of
 from experiments.scenario import Scenario
 from experiments.talks import shipped
 from experiments.talks.course import Course, Meeting, unfold
@@ -49,9 +49,9 @@ def room(gains: Floats, among: Bools) -> float:
 
 def admitted(setting: Setting, gains: Floats) -> Bools:
     """(P,): packages that nobody consulted vetoes; gains (P, 4)."""
-    space = setting.space
-    by_us = admitted_by_us(space, gains[:, US], setting.values["talks.conditionality"])
-    return np.asarray(by_us & admitted_by_europe(space, gains[:, EUROPE]))
+    space, given = setting.space, is_given(setting.values)
+    by_us = admitted_by_us(space, gains[:, US], setting.values["talks.conditionality"], given)
+    return np.asarray(by_us & admitted_by_europe(space, gains[:, EUROPE], given))
 
 
 def in_zone(setting: Setting, gains: Floats) -> Bools:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Any
 
@@ -18,11 +18,28 @@ from environment.parameters import COMBINED, Value, patched
 from environment.parameters import schema as ceasefire_schema
 from environment.parameters import schema as schema_of_talks
 from environment.plain_values import plain_arguments, plain_settings
-from environment.talks.packages import Option, Space, issue_of, issues, options_of, schema, space, values
+from environment.talks.packages import (
+    ALL,
+    GIVEN_FRAMEWORK,
+    GIVEN_ISSUES,
+    GIVEN_TERM,
+    READING,
+    Option,
+    Space,
+    is_given,
+    issue_of,
+    issues,
+    options_of,
+    schema,
+    space,
+    values,
+)
 from experiments.engines import custom_parties
 from experiments.scenario import Scenario, resolve
 
-if not TYPE_CHECKING:
+if TYPE_CHECKING:
+    from experiments.study import Study
+else:
     __getattr__ = former_names(__name__)
 
 RESPONDING = tuple(
@@ -51,7 +68,7 @@ class Setting:
     fixed
         Those of them that were set, and are therefore not drawn.
     guarantees
-        Whether guarantees with a response are on the table at all.
+        Whether a guarantee with a response is given or on the table at all.
     """
 
     scenario: str
@@ -74,6 +91,11 @@ class Setting:
     def space(self) -> Space:
         """The packages on the table: without guarantees, only those under which nobody is bound to respond."""
         return space_of(self.values, self.guarantees)
+
+    def without_guarantees(self) -> Setting:
+        """Return the same talks with no guarantee, whether given or on the table."""
+        none_given = {GIVEN_FRAMEWORK: WITHOUT_GUARANTEE} if is_given(self.values) else {}
+        return replace(self, values={**self.values, **none_given}, guarantees=False)
 
     def canonical(self) -> dict[str, Any]:
         """The setting fully resolved, as plain JSON values."""
@@ -104,8 +126,12 @@ def space_of(values: Mapping[str, Value], guarantees: bool = True) -> Space:
     BadInput
         An unknown issue or option, or nothing left without a response where no guarantee is on the table.
     """
-    narrowed = tuple((issue.name, str(values[f"table.{issue.name}"])) for issue in issues())
-    found = space(str(values["talks.on_the_table"]), narrowed)
+    narrowed = {issue.name: str(values[f"table.{issue.name}"]) for issue in issues()}
+    if is_given(values):
+        narrowed |= {issue: str(values[key]) for issue, key in GIVEN_ISSUES.items()}
+        if not guarantees:
+            narrowed["guarantee"] = WITHOUT_GUARANTEE
+    found = space(str(values["talks.on_the_table"]), tuple(narrowed.items()))
     return found if guarantees else _without_response(found)
 
 
@@ -137,7 +163,7 @@ def resolve_talks(
     Parameters
     ----------
     framework
-        ``observe-only`` takes all guarantees off the table; any other leaves them on it.
+        ``observe-only`` gives talks without any guarantee; any other name leaves the guarantee to the settings.
     scenario
         Of the cease-fires.
     settings
@@ -178,12 +204,26 @@ def resolve_talks(
     space_of(found, framework != WITHOUT_GUARANTEE)
     _check_clock(found)
     fixed = frozenset(schema()) if found["talks.uncertainty"] == "none" else frozenset(ours)
-    return Setting(scenario, theirs, found, fixed, framework != WITHOUT_GUARANTEE)
+    setting = Setting(scenario, theirs, found, fixed)
+    return setting.without_guarantees() if framework == WITHOUT_GUARANTEE else setting
+
+
+def guarantees_of(study: Study) -> list[str]:
+    """Return the guarantees that a study of talks names as given or as options, each once.
+
+    A design point that names none has the default of ``talks.given_framework``, unless it negotiates all options.
+    """
+    names: list[str] = []
+    for row in study.rows():
+        settings = study.settings_at(row)[1]
+        usual = ALL if settings.get(READING) == "negotiated" else schema()[GIVEN_FRAMEWORK].value
+        names += str(settings.get("table.guarantee", settings.get(GIVEN_FRAMEWORK, usual))).split("|")
+    return [name for name in dict.fromkeys(names) if name != ALL]
 
 
 def _as_text(key: str, value: Any) -> Any:
     """Options that look like numbers, as a study file may have them, are names all the same."""
-    if key.startswith("table.") and isinstance(value, int | float):
+    if (key.startswith("table.") or key == GIVEN_TERM) and isinstance(value, int | float):
         return str(as_kind(int, value))
     return value
 
