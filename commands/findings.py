@@ -108,7 +108,7 @@ def publish(
     """
     figures = {} if page is None else _figures(page, paper)
     paths = {name: path for name, (path, _) in figures.items()}
-    more = sections(stored, {TALKS: paper.text("talks")}) if stored else []
+    more = sections(stored, {TALKS: "\n\n".join(map(paper.text, TALKS_CLAIMS))}) if stored else []
     text = findings_page(paper, command, paths, more)
     if front is not None:
         front[0].write_text(with_headline(front[1], paper, command), encoding="utf-8", newline="\n")
@@ -167,6 +167,7 @@ def _readme(name: str | None) -> tuple[Path, str] | None:
     return path, text
 
 
+TALKS_CLAIMS = ("talks", "talks-red-lines", "talks-agreement", "talks-troops")
 TALKS_DATA = ("issues", "red_lines", "talks")
 """Files of `environment/data/` that decide how talks go."""
 TRUSTED = 60.0

@@ -340,6 +340,30 @@ def test_tiers_that_a_truce_did_not_have_fade_once_and_a_truce_without_tiers_wip
     assert memory.code == 3
 
 
+def test_remembered_delays_of_either_sign_fade_and_reach_the_next_truce():
+    setting, code = (
+        setting_of(SHORT),
+        code_of({"guarantee": "multi-tier", "term": "15", "binding": "two-sided"}),
+    )
+    first = ceasefire(setting, code)
+    delays = {"remembered_delay_2": 40.0, "remembered_delay_3": -12.0, "remembered_delay_2_ukraine": 6.0}
+    memory = Memory()
+    memory.learn(first, {"stance_at_end": 1, **delays}, code, 0)
+    memory.fade(round(first.values["beliefs.half_life_days"] * DAY))
+    second = ceasefire(setting, code, memory.settings())
+    expected = np.array([[0.0, 20.0, -6.0], [0.0, 3.0, 0.0]])
+    assert np.asarray(second.world.carried_delay)[:, :3] == pytest.approx(expected)
+
+
+def test_the_delays_that_a_simulated_truce_ends_with_are_remembered():
+    code = code_of({"guarantee": "multi-tier", "term": "15", "deployment": "rear"})
+    truce = ceasefire(setting_of(SHORT), code, {"scenario.days": 30.0, "carried.delay.tier_3": 50.0})
+    _, outcomes = TRUCES["compiled"](truce, 1, 0, False)
+    memory = Memory()
+    memory.learn(truce, outcomes, code, 30 * DAY)
+    assert 0.0 < memory.settings()["carried.delay.tier_3"] == outcomes["remembered_delay_3"] < 50.0
+
+
 # -- land, power, and the war's own end ------------------------------------------------------------
 
 

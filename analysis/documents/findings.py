@@ -278,13 +278,14 @@ def talks_section(folder: Path) -> str:
     rows = pd.read_csv(folder / "talks.csv", dtype={"value": str}).to_dict("records")
     columns = {
         "first talks agree": partial(_percent, "agreed"),
-        "agree on a response": partial(_percent, "agreed_with_response"),
+        "agree on troops": partial(_percent, "agreed_with_troops"),
         "Ukraine accepts": partial(_percent, "accepts_ukraine_with_response"),
         "Russia accepts": partial(_percent, "accepts_russia_with_response"),
         "both accept": partial(_percent, "zone_with_response"),
     }
     note = (
-        "*Accepts*: share of the packages with a response to breaches that a party prefers to the war that goes on. "
+        "*Accepts*: share of the packages that a party prefers to continued war. "
+        "*Flexible*: `talks.red_lines=cost` and `weight.russia.aims=0`. "
         "{runs:,} negotiations a row."
     )
     return _study_section(folder, rows, columns, note)

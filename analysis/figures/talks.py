@@ -78,7 +78,9 @@ def draw_talks(
                 x, numeric = _positions(values)
                 drawn(axes, x, rows, numeric)
                 if name:
-                    axes.set_title(f"{axes.get_title()}\n{plain(f'{varied(table).columns[1]}: {name}')}")
+                    axes.set_title(
+                        f"{axes.get_title('left')}\n{plain(f'{varied(table).columns[1]}: {name}')}"
+                    )
                 axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
                 axes.grid(axis="y", alpha=0.25, linewidth=0.6)
                 if numeric:

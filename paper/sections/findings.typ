@@ -67,10 +67,14 @@
 #if there("commitment") [
   == Would the parties agree? Talks at fixed parameters
 
-  Before a cease-fire come talks. In the model Russia and Ukraine bargain over packages of terms, and each compares a package with the war that
-  would go on. What the package's cease-fire is worth to it is simulated with the model above @raiffa1982 @fearon1995, at fixed
-  parameters. #claim("talks")
+  Ukraine and its partners agree the guarantee without Russia, so the model takes the plan as given. Russia and Ukraine negotiate the line, Western
+  troops in Ukraine, the size of Ukraine's army, reconstruction, sanctions and the sequence. Each compares a package of terms with continued war, which
+  postpones the guarantee but does not prevent it @raiffa1982 @fearon1995. The cease-fire that a package sets up is simulated with the model above, at
+  fixed parameters. What the terms and continued war are worth to each party is assumed. #claim("talks")
 
-  #fig("commitment", [Left: packages with an agreed response that each party prefers to the war; they include those with Western forces, which
-    Russia refuses. Right: talks that agree at all, and that agree on a response. #n("commitment.runs") talks per point at fixed parameters, with #data.confidence Monte Carlo intervals.])
+  #claim("talks-red-lines") #claim("talks-agreement") #claim("talks-troops")
+
+  #fig("commitment", [Talks under a given guarantee. Left: packages that each party prefers to continued war; a firm Russia refuses most of them by
+    assumption. Right: talks that agree, and that agree on Western troops. #n("commitment.runs") talks per point at fixed parameters, with
+    #data.confidence Monte Carlo intervals, which omit the error of the simulated package values.])
 ]

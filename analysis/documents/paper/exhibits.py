@@ -51,7 +51,7 @@ from analysis.figures.frame import (
 from analysis.named_numbers import Number, name_of, number_text, printed
 from analysis.quantities import LASTS, YEAR
 from analysis.results import Results
-from analysis.tables import Row, Table, cell, joined, text_table
+from analysis.tables import JOIN, Row, Table, cell, joined, text_table, varied
 from environment.formatting import short
 from environment.frameworks import shipped
 from experiments.design import OBSERVE_ONLY
@@ -122,7 +122,7 @@ def paper_tables(
         if name in studies:
             places = [[cell(value) for value in row.values()] for row in studies[name].study.rows()]
         elif results.is_stored(name):
-            places = [[row["value"]] for row in _rows(results.folder(TALKS) / "talks.csv")]
+            places = [row["value"].split(JOIN) for row in _rows(results.folder(TALKS) / "talks.csv")]
         else:
             continue
         keys = [key.split(".") for key in about["columns"].values()]
@@ -302,13 +302,14 @@ OPEN: Mapping[str, Any] = {"mfc": "white", "mew": 0.8}
 """The markers of Ukraine acting alone."""
 PREFERRED = "packages preferred to the war"
 TALKED = (
-    (0, PREFERRED, "accepts_ukraine_with_response", "Ukraine", (BLUE, "-", "o")),
-    (0, PREFERRED, "accepts_russia_with_response", "Russia", (ORANGE, "--", "s")),
-    (0, PREFERRED, "zone_with_response", "both, without a veto", (GREEN, "-.", "D")),
-    (1, "talks", "agreed", "agree", (BLUE, "-", "o")),
-    (1, "talks", "agreed_with_response", "agree on a response", (PURPLE, "--", "^")),
+    (0, PREFERRED, "accepts_ukraine_with_response", "firm", "Ukraine", (BLUE, "-", "o")),
+    (0, PREFERRED, "accepts_russia_with_response", "firm", "firm Russia", (ORANGE, "-", "s")),
+    (0, PREFERRED, "accepts_russia_with_response", "flexible", "flexible Russia", (ORANGE, "--", "^")),
+    (1, "talks that agree", "agreed", "firm", "firm Russia", (GREEN, "-", "s")),
+    (1, "talks that agree", "agreed", "flexible", "flexible Russia", (GREEN, "--", "^")),
+    (1, "talks that agree", "agreed_with_troops", "flexible", "on troops (flexible)", (PURPLE, "--", "D")),
 )
-"""Curves of the figure of the talks: panel, its label, column, name and look."""
+"""Curves of the figure of the talks: panel, its label, column, Russia's stance, name and look."""
 
 type Seen = Iterator[str]
 """What is seen in a figure, part by part, for readers who do not see it."""
@@ -456,9 +457,11 @@ def _frameworks(panels: Sequence[Axes], stored: Results) -> Seen:
 
 
 def _talks(panels: Sequence[Axes], table: pd.DataFrame) -> Seen:
-    """Who prefers packages with a response to the war, and how many talks agree, against reliability."""
-    for panel, y_label, column, label, look in TALKED:
-        _curve(panels[panel], table, column, label, look)
+    """Plot the packages that each side accepts and the talks that agree, by reliability and Russia's stance."""
+    where = varied(table)
+    table = joined(table).assign(value=where["reliability"].to_numpy())
+    for panel, y_label, column, stance, label, look in TALKED:
+        _curve(panels[panel], table[where["russia"].to_numpy() == stance], column, label, look)
         panels[panel].set(ylabel=y_label, ylim=(0, 1), xlabel="reliability of partners")
         _in_percent(panels[panel].yaxis)
     return _first_and_last(panels)

@@ -35,6 +35,7 @@ from environment.platforms import shell_join
 from experiments.copied_files import original_bytes
 from experiments.identity import UKRAINE_APART, describe_model_version, is_reproducible
 from experiments.study import Study
+from experiments.talks.setting import guarantees_of
 
 TEXTS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 MOST_VALUES = 12
@@ -175,9 +176,9 @@ def _values(values: Sequence[Any], sampled: bool) -> str:
 
 
 def framework_names(study: Study) -> list[str]:
-    """The frameworks of a study, each once; for talks, the guarantees that may be on the table."""
+    """The frameworks of a study, each once; for talks, the guarantees that are given or named as options."""
     if study.kind == "talks":
-        return str(study.settings.get("table.guarantee", "")).split("|") if study.settings else []
+        return guarantees_of(study)
     return list(dict.fromkeys(study.settings_at(row)[0] for row in study.rows()))
 
 

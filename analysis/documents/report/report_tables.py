@@ -346,7 +346,7 @@ def effect_tables(data: ReportContext) -> list[Table]:
 def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Table]:
     """The effects on the other outcomes, each a table of its own."""
     effects = data.results.all_effects
-    control = MONITORS_ALONE if data.talks is None else "the same talks without guarantees on the table"
+    control = MONITORS_ALONE if data.talks is None else "the same talks without any guarantee"
     for outcome in outcomes:
         rows, change = effects[effects["outcome"] == outcome].reset_index(drop=True), "fall"
         if rows["effect"].isna().all():
