@@ -65,7 +65,7 @@ class Snapshot:
         self._choices: dict[tuple[int, int, int], Row] = {}  # likewise: the option that it chose
         first = min((cases.clock[slot] for slot in self._slots.values()), default=model.now + 1)
         for row in self.log[bisect_left(self.log, first, key=lambda row: row.time) :]:
-            if row.event == Event.TIER_OPENED and row.case in self._slots:
+            if row.event in (Event.TIER_OPENED, Event.TIER_CALLED_AGAIN) and row.case in self._slots:
                 self._calls[row.case, row.tier] = row
             elif row.event == Event.OPTION_CHOSEN:
                 self._choices[row.case, row.tier, row.actor - FIRST_STATE] = row

@@ -75,6 +75,7 @@ class Event(IntEnum):
     WAR_ENDS = 51
     SELF_DEFENCE = 52
     REVALUED = 53
+    TIER_CALLED_AGAIN = 60
 
 
 class Reason(IntFlag):

@@ -198,6 +198,8 @@ IN_FAVOUR = {
 def reason_phrases(event: Mapping[str, Any]) -> list[str]:
     """Return the reasons of an ``option_chosen`` event as clauses, such as "it fears direct war"."""
     words = IN_FAVOUR if event["option"] == "force" else AGAINST
+    if event["actor"] == "United States":
+        words = words | {"us_backing": "it is committed" if words is IN_FAVOUR else "it is disengaged"}
     return [words.get(reason, reason.replace("_", " ")) for reason in event["reasons"]]
 
 
@@ -210,7 +212,7 @@ def _self_defence(e: Told) -> str:
     verb = (
         "counter the attack at once, in self-defence"
         if e["acts"] == "yes"
-        else "cannot yet counter the attack"
+        else "are not ready to counter the attack"
     )
     return f"Ukraine's forces in the {e['sector']} sector {verb}"
 
@@ -279,9 +281,7 @@ def _reply(e: Told) -> str:
 
 
 def _missed(e: Told) -> str:
-    return (
-        f"the deadline of tier {e['tier']} passes with {_percent(e['strength'])} of the called strength there"
-    )
+    return f"tier {e['tier']} has missed its deadline, with {_percent(e['strength'])} of the called strength in place"
 
 
 def _strategic(e: Told) -> str:
@@ -325,6 +325,9 @@ DESCRIPTIONS: dict[str, Callable[[Told], str]] = {
     "case_opened": lambda e: f"case {e['case']} against {e['actor']} opens in the {e['sector']} sector",
     "case_joined": lambda e: f"incident {e['evidence']} joins case {e['case']} against {e['actor']}",
     "tier_opened": _opened,
+    "tier_called_again": lambda e: (
+        f"tier {e['tier']} is called again, because the breach is now a major attack"
+    ),
     "response_decided": _decided,
     "option_chosen": _chosen,
     "self_defence": _self_defence,

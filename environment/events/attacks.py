@@ -14,7 +14,7 @@ from environment.rules import draws
 from environment.rules.draws import DAY, address
 from environment.rules.incidents import grown_value, opportunity_value
 from environment.rules.slow import GROUND_FIGHTING
-from environment.state import ATTACK, in_force, slot_of
+from environment.state import ATTACK, WAITING, in_force, slot_of
 
 SELF_DEFENCE, REVALUED = int(Event.SELF_DEFENCE), int(Event.REVALUED)
 
@@ -23,13 +23,20 @@ SELF_DEFENCE, REVALUED = int(Event.SELF_DEFENCE), int(Event.REVALUED)
 def defend(world: Any, state: Any, sector: int) -> None:
     """Start Ukraine's local action against a major attack without waiting for the inquiry (R17).
 
-    This needs a framework in force that provides for local action. Ukraine acts with its reliability at that tier.
+    This needs a framework in force that provides for local action. Ukraine acts with its reliability at that tier,
+    and always if it has already responded in the sector's case.
     """
     k = world.k_defence
     if k < 0 or not world.binds[RUSSIA] or not in_force(state):
         return
     u, _ = draw(state, draws.SELF_DEFENCE, sector, address(state.v_origin[sector], 0))
-    acts = u < state.members[world.ukraine_state].reliability[k]
+    case = slot_of(world, RUSSIA, sector)
+    engaged = (
+        state.c_serial[case] > 0
+        and state.c_status[case, k] != WAITING
+        and state.sent[case, k, world.ukraine_state]
+    )
+    acts = engaged or u < state.members[world.ukraine_state].reliability[k]
     clause, answer = FIRST_TIER_CLAUSE + k, 1.0 if acts else 0.0
     note(state, SELF_DEFENCE, UKRAINE, sector, ATTACK, -1, -1, -1, clause, -1, answer, 0.0, 0.0)
     if acts:
