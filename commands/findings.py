@@ -216,7 +216,7 @@ def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step
     if answers.stale():
         yield Step("python -m page.answers", 240, answers.renew)
     if worth.stale():
-        yield Step("python -m experiments.talks.shipped", 570, partial(worth.renew, workers))
+        yield Step("python -m experiments.talks.shipped", 160, partial(worth.renew, workers))
     for name in unmade(results):
         if name not in STUDIES:
             do = partial(make_results, results, name, workers)

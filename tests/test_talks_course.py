@@ -291,7 +291,7 @@ def test_trust_follows_from_what_is_remembered_when_they_ask_themselves_whether_
     settings = REMEMBERING | {"talks.breakdown_per_year": 12.0}  # some talks must fail after a truce
     worth = worth_of(setting_of(settings))
     checked = after_failure = 0
-    for replication in range(600):
+    for replication in range(2000):
         if checked >= 5 and after_failure >= 1:
             break
         found = told(settings, 1, replication, False, scenarios := [])

@@ -18,7 +18,7 @@ weapons are left out.
 
 *The evidence is thin.* The model is checked against few cease-fires, nearly all of which had lasted a month, and the comparison with armed forces was no blind test. What is said of
 cease-fires signed in bad faith rests on an assumed worth of war. Three sizes were chosen with results in view: what an incursion keeps of the worth of fire, the limit of the
-record, on which the tiring of allies rests, and what American backing is worth to Ukraine. Russia's refusal of Western forces in the talks is put in, not found.
+record, on which the tiring of allies rests, and what American backing is worth to Ukraine. Russia's red lines in the talks are assumed, not found.
 
 *The parties are simple.* Nobody probes a promise in order to learn, nobody plans a pause in order to regroup, and states have no publics. Russia overrates the chance that a
 breach is confirmed. The length of the line changes the violations recorded, and by default not the opportunities to attack.
