@@ -16,9 +16,12 @@ from analysis.solvers.closed_forms import (
 )
 from environment.compiled_scenario import RUSSIA
 from experiments.compose import compose
+from experiments.reduced import ALL_FIGHT
 from experiments.scenario import resolve
 
 PLAIN = {
+    **ALL_FIGHT,
+    "beliefs.delay_discount": 0.1,
     "rules.russia": "rational",
     "ladder.arm": "full",
     "halting.by_ukraine": 0.0,
@@ -34,15 +37,15 @@ def test_the_last_rung_is_mgt_less_p_c_where_nothing_halts(per_exchange):
     """After the last tier is called (72 h) come reviews at 96 and 120 h and the tail: 24 + 24 + 48 h of m - 2 each."""
     scenario = resolve("multi-tier", settings=PLAIN | {"reliability": 0.5, "war.per_exchange": per_exchange})
     russia = compose(scenario, keep_log=False).parties.leaderships[RUSSIA]
-    p = russia.expects(2, 0.0, 1.0, True)
-    cost = scenario.world.tiers.punishment[RUSSIA, 2]
-    strength = tier_probabilities(scenario.world).strength
+    odds = tier_probabilities(scenario.world)
+    p, strength = odds.full[2] * 0.9**2, odds.strength  # its deadline is two days after its call
+    cost = scenario.world.tiers.punishment[RUSSIA, 2] * strength[2]
     weight = scenario.world.tiers.war_weight[RUSSIA, :, 5]
     forces, strikes = (per_exchange * weight[k] * strength[k] for k in (1, 2))
     war = scenario.world.p.payoff_direct_war
     for m in (2.5, 3.0, 5.0):
         tiers = scenario.world.tiers
-        denial = tiers.denial[RUSSIA] - np.array(tiers.not_in_attack[RUSSIA])
+        denial = (tiers.denial[RUSSIA] - np.array(tiers.not_in_attack[RUSSIA]))[:3] * strength
         eta = denial.sum() / scenario.world.level["resistance"][5]
         slowed = (denial[0] + denial[1]) / scenario.world.level["resistance"][5]
         after, without = (

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 from scipy.optimize import brentq
 from scipy.special import ndtr
 
-from agents.choice import by_gravity
+from agents.choice import by_gravity, promptness
 from agents.ladder import due_on_clock
 from agents.leadership import Leadership
 from agents.reliability import full_probabilities
@@ -41,7 +41,9 @@ if TYPE_CHECKING:
 # above which it carries on; the log-normal distribution of values then gives, in closed form, the share of the
 # opportunities that would be carried through if nobody answered and that are now broken off. The threshold r*
 # is the reliability at which that share is one half. (That an attack of a day or two pays below the last tier
-# is another matter: it is the loophole of a ladder, and the simulation shows what it costs.)
+# is another matter: it is the loophole of a ladder, and the simulation shows what it costs.) As in the simulation,
+# the violator expects measures in proportion to the force that arrives and fights, and discounts for delay. The value
+# of the attack is the one at its launch (`opportunities.surprise` is left out).
 
 EXPANDED = 5
 HALF = 0.5
@@ -56,8 +58,9 @@ class StandaloneRussia:
 
     table, place = Leadership.table, RUSSIA
     record, shown = Leadership.record, Leadership.shown
-    expects, review_values, weighs_review = (
-        Leadership.expects,
+    cost, expected_delay, review_values, weighs_review = (
+        Leadership.cost,
+        Leadership.expected_delay,
         Leadership.review_values,
         Leadership.weighs_review,
     )
@@ -108,8 +111,11 @@ def advantage_of_persisting(russia: Any, sector: int, value: float) -> float:
         stop, persist, _ = russia.review_values(situation)
         return float(persist - stop)
 
-    p = by_gravity(russia.expects(last, 0.0, 1.0, True), float(russia.record["graver"][last, EXPANDED]))
-    cost = float(tiers.punishment[RUSSIA, last])
+    believed = russia.beliefs.expected(last, 0.0, 1.0, True)
+    late = tiers.opens[last] / HOUR + russia.expected_delay(last, 0.0) - hours
+    p = by_gravity(believed, float(russia.record["graver"][last, EXPANDED]))
+    p *= promptness(late, russia.world.p.beliefs_delay_discount)
+    cost = russia.cost(last)
     kind = russia.record["kinds"][0]
     risk, war = float(kind["plan"]["risk"][last, EXPANDED]), float(kind["war"])
     # Not max(0, V) in the second branch: the sign is the same, and at p = 0 it still says where V turns positive.
@@ -237,7 +243,7 @@ def threshold_sentence(scenario: Scenario, threshold: float | None) -> str:
 
 
 def tier_probabilities(scenario: Scenario) -> tuple[float, ...]:
-    """R_k of every tier: probability that its required strength arrives in time, at full deployment."""
+    """R_k of every tier: probability that a substantial force arrives in time, at full deployment."""
     return promised(scenario)[RUSSIA].full
 
 

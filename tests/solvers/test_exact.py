@@ -16,10 +16,10 @@ import pytest
 from agents.choice import decision_rules
 from agents.policy import load, save
 from agents.reliability import tier_probabilities
-from analysis.solvers.exact.chain import HIGHEST
+from analysis.solvers.exact.chain import HIGHEST, SectorState, Unit, UnitState
 from analysis.solvers.exact.iteration import Policy, iterate
 from analysis.solvers.exact.joint import COMPONENTS, Joint, build
-from analysis.solvers.exact.responses import shared_reliability
+from analysis.solvers.exact.responses import outcomes, shared_reliability
 from analysis.solvers.exact.slow import slow_states
 from analysis.solvers.exact.solution import Solution, as_arrays, moves_csv, solve, states_csv
 from analysis.solvers.exact.solution_text import policy_sentences
@@ -28,7 +28,7 @@ from environment.frameworks import shipped
 from environment.parties import STOP
 from experiments.compiled import results, run
 from experiments.compose import compose
-from experiments.reduced import reduced
+from experiments.reduced import ALL_FIGHT, reduced
 from experiments.scenario import Scenario, resolve
 from tests.command_line import printed
 
@@ -394,7 +394,7 @@ def test_a_policy_that_is_no_file_or_no_policy_is_refused(tmp_path):
 def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery_under_every_stance(stance):
     """Reliability is that of the reference state; those who act as one need their own where the US departs from it."""
     settings = {"us.initial_stance": stance, "reliability.tier_2": 0.22}
-    full, small = (f("multi-tier", settings=settings).world for f in (resolve, reduced))
+    full, small = (f("multi-tier", settings=settings | ALL_FIGHT).world for f in (resolve, reduced))
     assert tier_probabilities(small).full[1:] == pytest.approx(tier_probabilities(full).full[1:])
     if stance == "conditional":
         assert shared_reliability(small, 1) == pytest.approx(tier_probabilities(full).full[1])
@@ -404,7 +404,14 @@ def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery_under_every_sta
 @pytest.mark.parametrize(
     ("settings", "words"),
     [
-        ({"background.russia_per_day": 3.0}, "it freezes this one"),
+        ({"background.russia_per_day": 3.0}, "only 0.0 with the exact solver"),
+        ({"response.fights": 0.8}, "only 1.0 with the exact solver"),
+        ({"response.fights_no_troops": 0.0}, "only 1.0 with the exact solver"),
+        ({"response.fights_usa": 0.6}, "only 1.0 with the exact solver"),
+        ({"verification.continues": 1}, "only 0 with the exact solver"),
+        ({"opportunities.opening": 0.5}, "only 0.0 with the exact solver"),
+        ({"opportunities.surprise": 0.45}, "only 0.0 with the exact solver"),
+        ({"reliability.ukraine": 0.5, "halting.self_defence": 1}, "takes self-defence as certain"),
         ({"framework.case.quiet_hours": 30.0}, "a whole multiple of 24 h"),
         ({"framework.breach.counts": "repeated"}, "keeps no count"),
         ({"cohesion.fatigue_grain": 0.0}, "a grain above 0"),
@@ -425,6 +432,28 @@ def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery_under_every_sta
 def test_what_the_reduced_scenario_cannot_hold_is_refused(settings, words):
     with pytest.raises(BadInput, match=words):
         reduced("multi-tier", settings)
+
+
+def test_a_frozen_parameter_may_be_set_to_its_frozen_value():
+    given = {"response.fights": "1", "verification.continues": 0, "rules.ukraine": "persist"}
+    assert reduced("multi-tier", given).values == reduced("multi-tier").values
+
+
+@pytest.mark.parametrize(("reliability", "defends"), [(0.95, True), (0.5, False), (0.0, False)])
+def test_self_defence_meets_a_major_attack_before_any_case_only_if_it_is_certain(reliability, defends):
+    world = reduced("multi-tier", {"reliability.ukraine": reliability}).world
+    unit, quiet = Unit(world, (3,)), UnitState((SectorState(),))
+    local = world.values["measures.local_action.denial"] * world.p.halting_local_in_attack
+    assert unit.denial(quiet, HIGHEST) == pytest.approx(local if defends else 0.0)
+    assert unit.denial(quiet, HIGHEST - 1) == 0.0
+    assert world.p.halting_self_defence == (reliability != 0.5)
+
+
+def test_followers_exchange_fire_only_once_the_lead_has_arrived():
+    world = reduced("multi-tier").world
+    each, led = (max(outcomes(world, k), key=lambda outcome: outcome.share) for k in (1, 2))
+    assert world.p.beliefs_force_that_counts <= each.first < 0.5
+    assert (led.by, led.first) == (world.usa, 1.0)  # it is the last to arrive within a tick
 
 
 @pytest.mark.slow

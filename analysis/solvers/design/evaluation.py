@@ -111,7 +111,9 @@ class ExactEvaluation:
         return (
             "Evaluated exactly: against the violator who does best, in the reduced scenario of two sectors at one "
             "value of an opportunity, full readiness, no fatigue, the US as at the start, the case of a sector without "
-            "violation taken as closed; amounts discounted, a year. The solution's bounds are "
+            "violation taken as closed; amounts discounted, a year. Every state that responds uses force, inquiries "
+            "can fail, and incursions gain no value. This violator knows when forces really arrive, so deadlines "
+            "have no effect here; use --simulated to compare them. The solution's bounds are "
             f"{widths['violence']:g} line-days, {widths['war']:g} of a chance of direct war and {widths['cost']:g} "
             "units of effort wide: smaller differences say nothing."
         )

@@ -74,6 +74,7 @@ class CalledStates:
     alone: bool
     without_us: str
     words: str
+    strength: float = 1.0  # the tier's `required_strength`; it affects only the record, so it is not searched
 
 
 @cache
@@ -98,6 +99,7 @@ def called_options() -> Mapping[str, CalledStates]:
             alone=table.get("alone", False),
             without_us=table.get("without_us", name),
             words=table["words"],
+            strength=table["strength"],
         )
     return options
 
@@ -205,10 +207,8 @@ def _alone(part: Point, us: bool, by_name: Mapping[str, Variable]) -> Point:
     if not us:
         fit["called"] = called_options()[str(fit["called"])].without_us
     who = called_options()[str(fit["called"])]
-    if who.alone:
-        fit["strength"] = by_name["tier_1.strength"].default
-        if fit["decision"] in ("quorum", "lead"):  # one state can neither outvote nor lead itself
-            fit["decision"] = "each"
+    if who.alone and fit["decision"] in ("quorum", "lead"):  # one state can neither outvote nor lead itself
+        fit["decision"] = "each"
     if fit["decision"] != "quorum":
         fit["quorum"] = by_name["tier_1.quorum"].default
     known = [name for name in measures() if f"measure.{name}" in fit]
@@ -360,7 +360,7 @@ def _near(variable: Variable, value: Any) -> Value:
 
 def _tier_point(by_name: Mapping[str, Variable], tier: str, values: Mapping[str, Any]) -> Point:
     point: Point = {}
-    for name in ("trigger", "opens", "decision", "quorum", "strength", "preparation"):
+    for name in ("trigger", "opens", "decision", "quorum", "preparation"):
         key = f"{tier}.{data()['tier'][name]['key']}"
         if key in values:
             point[f"{tier}.{name}"] = _near(by_name[f"{tier}.{name}"], values[key])
@@ -388,7 +388,7 @@ def _tier(tier: str, fit: Point, tick: float, source: str) -> dict[str, Any]:
         "called": list(who.states),
         "decision": decision,
         "preparation": fit[f"{tier}.preparation"],
-        "required_strength": 1.0 if who.alone else fit[f"{tier}.strength"],
+        "required_strength": who.strength,
     }
     if decision == "quorum":
         values["quorum"] = fit[f"{tier}.quorum"]

@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from agents.policy import COMING, THERE, case_key, mixed, sector_key, tier_key
-from analysis.solvers.exact.responses import Outcome, outcomes
+from analysis.solvers.exact.responses import Outcome, outcomes, shared_reliability
 from environment.compiled_scenario import RUSSIA, World
 from environment.parties import ESCALATE, STOP
 from environment.rules.draws import lasting, normal
@@ -114,6 +114,8 @@ class Unit:
         self.cap = max([0, *self.opens])
         self.outcomes: list[list[Outcome]] = [outcomes(world, k) for k in range(world.tiers.size)]
         self.delay = [self._delay(k) for k in range(world.tiers.size)]
+        # Ukraine's self-defence is certain or absent in a reduced scenario.
+        self.defends = self.tiers.defence >= 0 and shared_reliability(world, self.tiers.defence) >= 1.0
 
     def _delay(self, tier: int) -> int:
         least, _ = self.world.delay(tier, self.tiers.called[RUSSIA][tier][0])
@@ -129,13 +131,16 @@ class Unit:
         """Hazard of halting that measures in force add against a level, per hour at resistance 1."""
         world = self.world
         total = world.p.tripwire_denial if world.on_line else 0.0
+        defended = level >= ATTACK and self.defends
+        if defended:
+            total += self.tiers.defence_denial
         if state.case is None:
             return float(total)
         for k, tier in enumerate(state.case.tiers):
             if tier.stage == THERE:
                 share = self.outcomes[k][tier.outcome].share
                 force = float(self.tiers.denial[RUSSIA, k])
-                if tier.withheld:
+                if tier.withheld or (defended and k == self.tiers.defence):
                     force -= self.tiers.local_denial[RUSSIA][k]
                 elif level >= ATTACK:
                     force -= self.tiers.not_in_attack[RUSSIA][k]
@@ -211,6 +216,12 @@ class Unit:
         """Chance that an exchange of fire becomes direct war (R18)."""
         severity = self.world.level["severity"][level]
         return float(war_probability(self.world.p.war_per_exchange, weight, strength, severity))
+
+    def _exchange(self, k: int, strength: float, level: int) -> float:
+        """Return the probability of direct war in one exchange with a tier; 0 if it has no combat measures."""
+        if not self.tiers.kinetic[RUSSIA][k]:
+            return 0.0
+        return self.war(self.tiers.war_weight[RUSSIA, k, level], strength, level)
 
     # -- the ledger and the case -------------------------------------------------------------------
 
@@ -402,17 +413,17 @@ class Unit:
                 continue
             outcome = self.outcomes[k][tier.outcome]
             tiers[k] = tier._replace(stage=THERE, left=0)
-            cost += survives * self.tiers.cost[RUSSIA][k] * outcome.share
-            if not outcome.delivered:
-                continue
-            utility -= survives * float(self.tiers.punishment[RUSSIA, k])
-            wears += bool(self.tiers.partners[k])
-            if i >= 0:
+            wears += outcome.delivered and self.tiers.partners[k]
+            risk = 0.0
+            if outcome.delivered and i >= 0:
                 fresh.append(k)
-                level = state.sectors[i].level
-                risk = self.war(self.tiers.war_weight[RUSSIA, k, level], outcome.first, level)
-                utility += survives * risk * world.p.payoff_direct_war
-                survives *= 1.0 - risk
+                risk = self._exchange(k, outcome.first, state.sectors[i].level)
+            # Each state's measures are paid for as it arrives; a direct war ends the run before the rest have.
+            paid = survives * (outcome.share - risk * (outcome.share - outcome.first))
+            cost += paid * self.tiers.cost[RUSSIA][k]
+            utility -= paid * float(self.tiers.punishment[RUSSIA, k])
+            utility += survives * risk * world.p.payoff_direct_war
+            survives *= 1.0 - risk
         arrived = state._replace(case=case._replace(tiers=tuple(tiers)))
         return [
             (calls, Review(s, tuple(fresh)), wears, utility, survives, cost)
@@ -434,7 +445,7 @@ class Unit:
         for k in self._engaged(node, s.level):
             tier = node.state.case.tiers[k] if node.state.case else TierState()
             share = min(1.0, self.outcomes[k][tier.outcome].share)
-            risk = self.war(self.tiers.war_weight[RUSSIA, k, s.level], share, s.level)
+            risk = self._exchange(k, share, s.level)
             utility += survives * risk * self.world.p.payoff_direct_war
             survives *= 1.0 - risk
         return self._reviewed(state, utility, survives)

@@ -62,7 +62,8 @@ class SolveResult(Result):
         heads = ["Framework", "Gain\n(solver's bounds)", "Gain with\nmonitoring only", "Reduction"]
         notes = [
             "Gains are in utility a year, solved for a reduced scenario of two sectors at fixed parameters.",
-            "This violator sees every commitment as it is made, so no other violator can gain more.",
+            "There, all who respond use force, inquiries can fail, incursions gain no value, and no violator can "
+            "gain more than this one.",
         ]
         if first.simulated:
             heads.append("Simulated gain\n(95% interval)")

@@ -19,6 +19,7 @@ from analysis.solvers.exact.solution_text import SimulationCheck
 from analysis.solvers.games.ceasefire_game import shipped_stakes
 from environment.parameters import defaults
 from experiments.compiled import results, simulate_many
+from experiments.reduced import ALL_FIGHT
 from experiments.scenario import Scenario, resolve
 
 NORMAL = 1.959963984540054  # two-sided 95%
@@ -32,6 +33,8 @@ ELSEWHERE: dict[str, tuple[str, ...]] = {
     "monitors watch by night as they do": ("monitoring.night",),
     "a change is seen after a delay": ("monitoring.watch_delay_hours",),
     "opportunities of any value": ("opportunities.value_points",),
+    "partners may support without combat": tuple(ALL_FIGHT),
+    "inquiries into ground attacks continue": ("verification.continues",),
     "Russia violates in both sectors at once": ("opportunities.at_once",),
     "unauthorised fire goes on": ("background.russia_per_day", "background.ukraine_per_day"),
 }

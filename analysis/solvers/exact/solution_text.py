@@ -26,6 +26,7 @@ from environment.formatting import listed
 from environment.frameworks import caveats
 from environment.parameters import level_names
 from environment.parties import ESCALATE, PERSIST, STOP
+from experiments.reduced import SELF_DEFENCE
 
 # -- Simulated checks of a solution -----------------------------------------------------------------
 
@@ -305,6 +306,7 @@ def as_json(solved: SolvedFramework) -> dict[str, Any]:
             "payoff_direct_war": joint.world.p.payoff_direct_war,
             "delivery": list(solved.reliability),
             "scenario": solved.digest,
+            "switches": {key: value for key, (value, _) in _switches(solved.solution).items()},
         },
     }
     if solved.simulated is not None:
@@ -374,13 +376,34 @@ def as_text(solved: SolvedFramework) -> str:
         f"  {' and '.join(_sectors(solution))}, ticks of {p.time_tick_hours:g} h, {_values(joint.points)} of an "
         f"opportunity, one violation at a time; {joint.size:,} states, "
         f"{solution.result.ticks} ticks of value iteration",
-        f"  delivered in time, as computed for all states: {odds}; they decide in step",
+        f"  a substantial force arrives in time, as computed for all states: {odds}; they decide in step",
         f"  utility discounted by {solution.rate:g} a year; collapse pays {p.payoff_collapse:g} x m, direct war "
         f"{p.payoff_direct_war:g}; no abrogation, no unauthorised fire, no mistaken attribution",
-        "  Without effect here: the threshold of attribution, who attributes (but for success), the record, the ramp.",
-        "  The violator sees the ledger and every commitment as it is made: the value is the most that can be had.",
+        *(f"  {text} ({key}={value:g})" for key, (value, text) in _switches(solution).items()),
+        "  Without effect here: the threshold of attribution, who attributes (but for success), the record, the ramp,",
+        "  deadlines, required strengths and expected hours. This violator knows when forces really arrive.",
+        "  It sees the evidence and every commitment as it is made, so no violator can gain more in this scenario.",
     ]
     return "\n".join(lines)
+
+
+SWITCHES = {
+    "response.fights": "every coalition state that responds uses force",
+    "response.fights_no_troops": "so do states whose pledges rule out troops",
+    "response.fights_usa": "so does the United States",
+    "verification.continues": "inquiries into incursions and major attacks can fail",
+    "opportunities.opening": "an unanswered incursion gains no value",
+    "opportunities.surprise": "a major attack is worth what Russia expected",
+}
+"""Mechanisms of the full model that the reduced scenario switches off, and what holds instead."""
+
+
+def _switches(solution: Solution) -> dict[str, tuple[float, str]]:
+    """Return the value and the description of each switch under which a solution holds."""
+    world, texts = solution.joint.world, dict(SWITCHES)
+    if not world.values[SELF_DEFENCE]:
+        texts[SELF_DEFENCE] = "Ukraine's local action waits for the inquiry, even against a major attack"
+    return {key: (float(world.values[key]), text) for key, text in texts.items()}
 
 
 def _odds(k: int, computed: float, used: float) -> str:

@@ -8,7 +8,10 @@ promise. What is honoured arrives in time or not, costs Russia its punishment, a
 may, if force is exchanged, end in direct war. All of it is public but the coalition's type.
 
 The violator's side is that of the perceived ladder (R19), with the same rules and numbers: against a
-coalition that honours each tier with a given chance its best answer is worth what `ladder_values` says.
+coalition that honours each tier with a given chance its best answer is worth what `ladder_values` says, if
+`beliefs.delay_discount` is 0. The game has true probabilities of arrival, so it has no such discount. Where a tier
+is honoured, every state responds, and the expected share of them uses force. Ukraine's self-defence is certain, not a
+move. The value of a violation does not change while it lasts.
 """
 
 from __future__ import annotations
@@ -24,6 +27,7 @@ import numpy as np
 from pydantic import ValidationError
 
 from agents.choice import decision_rules
+from agents.expected_response import expected_defence, fighting_shares
 from agents.ladder import DAY_HOURS, boundaries, confirmed_by, plan_end, stage_hours
 from agents.leadership import tabulate
 from analysis.solvers.games.tree import Game, Node, Number, end, move, nature
@@ -112,6 +116,7 @@ class CaseParameters:
     success: float  # h after which an expanded attack has ended the cease-fire
     base: float  # 1/h, hazard of halting without any tier at resistance 1
     war: float  # utility of direct war to Russia
+    defence: float = 0.0  # 1/h, what Ukraine's self-defence adds to `base` against an expanded attack
 
     def due_hours(self, tier: int) -> float:
         """Hours since the breach at which a tier falls due."""
@@ -147,7 +152,8 @@ def case_parameters(
     BadInput
         Levels that are none.
     """
-    world, stakes = scenario.world, stakes or shipped_stakes()
+    scenario = _all_respond(scenario)
+    world, stakes, odds = scenario.world, stakes or shipped_stakes(), promised(scenario)[RUSSIA]
     if (
         not levels
         or levels != tuple(range(levels[0], levels[-1] + 1))
@@ -155,7 +161,7 @@ def case_parameters(
     ):
         raise BadInput("levels", levels, "ascending levels without a gap from 1 to 5, e.g. (4, 5)")
     at = int(np.argmax(world.salience)) if sector is None else sector
-    table = tabulate(world, RUSSIA, decision_rules()["rational"], promised(scenario)[RUSSIA])
+    table = tabulate(world, RUSSIA, decision_rules()["rational"], odds)
     ends = plan_end(table.plan[0])
     value = opportunity_value(
         world.salience[at],
@@ -165,17 +171,19 @@ def case_parameters(
     )
     times, due = _stages(world, table.plan, reviews)
     tiers, n = world.tiers, world.tiers.size
+    idle = 1.0 - fighting_shares(world, RUSSIA)
+    effort = (np.array(tiers.cost[RUSSIA]) - np.array(tiers.force_cost[RUSSIA]) * idle)[:n]
     return CaseParameters(
         levels=levels,
         times=times,
         due=due,
         trigger=tuple(int(t) for t in tiers.trigger[:n]),
-        arrives=_arrives(scenario),
+        arrives=tuple(1.0 if p >= SURE else p for p in odds.full),
         punishment=tuple(map(float, table.cost[:n])),
-        effort=tuple(tiers.cost[RUSSIA][:n]),
+        effort=tuple((effort * odds.strength).tolist()),
         risk=tuple(tuple(row) for row in table.risk[:n].tolist()),
-        denial=tuple(map(float, tiers.denial[RUSSIA][:n])),
-        local=tuple(tiers.not_in_attack[RUSSIA][:n]),
+        denial=tuple(map(float, table.denial[:n])),
+        local=tuple(map(float, table.local[:n])),
         flow=tuple((value * world.ladder["gain"] - world.ladder["loss"]).tolist()),
         known=tuple(table.known[at].tolist()),
         forgone=tuple((table.forgone + table.tripwire_cost).tolist()),
@@ -189,14 +197,14 @@ def case_parameters(
         success=float(table.plan["success"][0]),
         base=float(table.base[at] + table.tripwire_denial),
         war=float(world.p.payoff_direct_war),
+        defence=expected_defence(world, RUSSIA),
     )
 
 
-def _arrives(scenario: Scenario) -> tuple[float, ...]:
-    """Probability that each tier's required strength arrives in time if every state called honours its commitment."""
+def _all_respond(scenario: Scenario) -> Scenario:
+    """Return the scenario at reliability 1: in the game, the coalition's own move decides whether states respond."""
     values = patched(scenario.values, {"reliability": 1.0, "reliability.ukraine": 1.0})
-    sure = promised(Scenario(scenario.name, scenario.framework, scenario.settings, values))[RUSSIA].full
-    return tuple(1.0 if p >= SURE else p for p in sure)
+    return Scenario(scenario.name, scenario.framework, scenario.settings, values)
 
 
 def _stages(world: World, plan: Any, reviews: bool) -> tuple[tuple[float, ...], tuple[int, ...]]:
@@ -295,7 +303,7 @@ class _TreeBuilder:
         case, level = self.case, state.level
         denial = sum(case.denial[k] for k in sorted(state.delivered))
         if level == EXPANDED_LEVEL:
-            denial -= sum(case.local[k] for k in sorted(state.delivered))
+            denial += case.defence - sum(case.local[k] for k in sorted(state.delivered))
         goes, stays = stage_hours(halting_rate(case.base, 1.0, denial, case.resistance[level]), hours)
         risk = (
             sum(case.risk[k][level] for k in sorted(state.delivered)) / DAY_HOURS
