@@ -827,3 +827,18 @@ def test_p106_nobody_answers_a_renunciation_where_promises_do_not_hold_in_open_w
     run = play(**RENOUNCED, response__to_war=0)
     assert run.outcomes["ending"] == "abrogation" and run.times(Event.ENDING) == hours(240)
     assert not run.find(Event.WAR_ANSWERED) and run.outcomes["answers"] == 0
+
+
+UNHALTED = {"halting__protected_hours": 0, "halting__by_ukraine": 0, "measures__denial": 0}
+"""A major attack is never halted, so the cease-fire collapses after `endings.collapse_hours`."""
+
+
+def test_p107_partners_are_asked_after_a_collapse_for_which_no_case_was_open():
+    run = play(begins(1), verification__success=0, **UNHALTED)
+    assert run.outcomes["ending"] == "collapse" and not run.find(Event.CASE_OPENED)
+    assert [row.tier for row in run.find(Event.WAR_ANSWERED)] == [2, 3]
+
+
+def test_p108_an_inquiry_whose_signals_say_nothing_ends_with_the_attack():
+    run = play(begins(1), ceases(5), verification__quality=0, verification__delay_hours=10)
+    assert len(run.find(Event.DISMISSED)) == 1 and not run.find(Event.INCONCLUSIVE)
