@@ -11,9 +11,17 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import arms_by_point
-from analysis.estimators import Row, difference, level, linear_combination, relative_change, share_prevented
+from analysis.estimators import (
+    Row,
+    difference,
+    level,
+    linear_combination,
+    relative_change,
+    share_prevented,
+    split_gain,
+)
 from analysis.likely import PREVENTED, SPARED, VIOLENCE
-from analysis.quantities import HOLDS, KEPT, LASTS, YEAR, Arm
+from analysis.quantities import CHOICES, COURSES, HOLDS, KEPT, LASTS, QUIET, YEAR, Arm
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.parameter_sets import COLUMN
 from experiments.progress import if_long
@@ -26,12 +34,14 @@ OWN, MONITORING_ONLY, UKRAINE_ALONE = "", "monitoring only", "Ukraine alone"
 CALIBRATED, FIXED = "calibrated", "fixed"
 """Values of the column ``basis``: runs over the calibrated parameter sets, or at fixed parameters."""
 ATTACKS, WAR = "attacks", "war"
-COMPARED = (HOLDS, LASTS, ATTACKS, WAR, VIOLENCE)
+COMPARED = (HOLDS, LASTS, QUIET, ATTACKS, WAR, VIOLENCE)
 """The quantities that are listed both as levels and as differences from the baselines."""
 SHARES = {PREVENTED: VIOLENCE, SPARED: ATTACKS}
 """The quantities that are shares of a baseline's amount, and what each is a share of."""
 CHANGES = {f"{key}-change": key for key in (ATTACKS, "shelling", "strikes", "incursions", "lesser")}
 """The relative changes of yearly rates against a baseline, and the rate of each. `EstimateTable.frame` omits them."""
+SPLIT = ("deterred", "halted", "deterred-share")
+"""The parts of a gain in survival to the horizon, in the order of `analysis.estimators.split_gain`."""
 WITHOUT_RESPONSE = ("none", OBSERVE_ONLY)
 """Frameworks that bind nobody to respond."""
 COLUMNS = (
@@ -113,7 +123,8 @@ class EstimateTable:
         Parameters
         ----------
         quantity : str
-            A key of `analysis.quantities.QUANTITIES`, or one of `SHARES` or `CHANGES`, which need a baseline.
+            A key of `analysis.quantities.QUANTITIES`, or one of `SHARES`, `CHANGES` or `SPLIT`, which need a
+            baseline.
         point : int
             The design point, counted from 0.
         baseline : str, optional
@@ -136,6 +147,8 @@ class EstimateTable:
                 self._rows[key] = share_prevented(SHARES[quantity], arms[arm], arms[baseline])
             elif quantity in CHANGES:
                 self._rows[key] = relative_change(CHANGES[quantity], arms[arm], arms[baseline])
+            elif quantity in SPLIT:
+                self._rows[key] = split_gain(arms[arm], arms[baseline])[SPLIT.index(quantity)]
             elif baseline:
                 self._rows[key] = difference(quantity, arms[arm], arms[baseline])
             else:
@@ -192,8 +205,9 @@ class EstimateTable:
         compared = [key for key in COMPARED if key != LASTS or self.survival == LASTS]
         arms = (MONITORING_ONLY, UKRAINE_ALONE, OWN)
         for place, arm in enumerate(arms):
-            yield from ((arm, key, "") for key in (*compared, "intensity", KEPT))
+            yield from ((arm, key, "") for key in (*compared, "intensity", KEPT, *CHOICES, *COURSES))
             yield from ((arm, key, baseline) for baseline in arms[:place] for key in (*compared, *SHARES))
+        yield from ((OWN, key, UKRAINE_ALONE) for key in SPLIT)
 
 
 def _points(

@@ -8,7 +8,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from analysis.quantities import HEADLINE_COLUMNS, KEPT, QUANTITIES, YEAR_RESIDUAL
+from analysis.quantities import CHOICES, COURSES, HEADLINE_COLUMNS, KEPT, QUANTITIES, YEAR_RESIDUAL
 from analysis.quantities import RESIDUAL_COLUMNS as RESIDUALS
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
@@ -144,7 +144,10 @@ class ResultsFolder:
     def _baselines(self) -> pd.DataFrame | None:
         if not any(name.startswith(BASELINES + "/") for name in self.entries):
             return None
-        return load(self.folder, run_columns(self.study), within=BASELINES)
+        varied = {*self.study.varied()}  # hundreds in a sampled study, and not needed here
+        return load(
+            self.folder, [name for name in run_columns(self.study) if name not in varied], within=BASELINES
+        )
 
 
 def ukraine_alone_frame(
@@ -174,7 +177,8 @@ def run_columns(study: Study, *more: str) -> tuple[str, ...]:
     needed = (
         *FIXED,
         *HEADLINE_COLUMNS,
-        *QUANTITIES[KEPT].columns,
+        *(name for key in (KEPT, *CHOICES, *COURSES) for name in QUANTITIES[key].columns),
+        "abrogated_by",
         *RESIDUALS,
         YEAR_RESIDUAL,
         PARAMETER_SET,

@@ -46,6 +46,7 @@ MOST_ROWS = 12
 CLEAR = 2.0
 """Number of Monte Carlo standard errors that a difference must exceed to be stated as a rise or a fall."""
 CONTRIBUTION = "partners' contribution"
+CALIBRATED_SETS = "calibrated parameter sets"
 
 
 class Line(NamedTuple):
@@ -68,11 +69,14 @@ class StudyAnswer:
         Its estimates.
     defaults : mapping, optional
         The parameter values of its first scenario, as the results folder records them.
+    sets : str, optional
+        What its parameter sets are called.
     """
 
     study: Study
     table: EstimateTable
     defaults: Mapping[str, Any] | None = None
+    sets: str = CALIBRATED_SETS
 
     def answer(self) -> Answer:
         """Return the question, the answer in sentences, the main table and the notes."""
@@ -112,7 +116,7 @@ class StudyAnswer:
     @property
     def basis_words(self) -> str:
         """The kind of the runs, as it follows the word "runs" in a sentence."""
-        return "over calibrated parameter sets" if self.calibrated else "at fixed parameters"
+        return f"over {self.sets}" if self.calibrated else "at fixed parameters"
 
     def row(self, line: Line, quantity: str, baseline: str = "") -> Row:
         """Select the estimate of a line of the table. Baselines, and frameworks without a response, show no gain."""
@@ -405,8 +409,8 @@ class StudyAnswer:
         sets = min(len({*arm.runs[COLUMN]}) for arm in arms)
         if sets < FEWEST_SETS:
             needed = f"{FEWEST_SETS} sets" if BLOCK_COLUMN in arms[0].runs else FEWEST_RUNS
-            return f"Too few runs for an interval over calibrated parameter sets ({size}); it takes {needed}."
-        return f"{brackets}: 90% intervals over {sets} calibrated parameter sets ({size})."
+            return f"Too few runs for an interval over {self.sets} ({size}); it takes {needed}."
+        return f"{brackets}: 90% intervals over {sets} {self.sets} ({size})."
 
     @cached_property
     def _has_all_intervals(self) -> bool:

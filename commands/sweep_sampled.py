@@ -8,13 +8,17 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from analysis.documents.printed_details import detail_tables, harm_tables
 from analysis.documents.printed_sweep import effect_table
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
 from analysis.tables import json_rows
 from environment.package_names import former_names
 
-if not TYPE_CHECKING:
+if TYPE_CHECKING:
+    from analysis.sensitivity.sampled_results import SampledResults
+    from analysis.sensitivity.uncertainty import Uncertainty
+else:
     __getattr__ = former_names(__name__)
 
 
@@ -45,6 +49,25 @@ def sampled_json(concluded: Concluded, folder: Path) -> dict[str, Any]:
     }
     head["caveats"] = study.caveats()
     return head | {"failed": concluded.failed, "told": concluded.lines, "rows": json_rows(concluded.over)}
+
+
+def uncertainty_json(uncertainty: Uncertainty | None) -> dict[str, list[dict[str, Any]]]:
+    """Return what a study of all assumptions adds to the JSON output."""
+    if uncertainty is None:
+        return {}
+    tables = {
+        "uncertainty": uncertainty.table,
+        "harm_endings": uncertainty.endings,
+        "harm_parameters": uncertainty.markers,
+    }
+    return {name: json_rows(table) for name, table in tables.items()}
+
+
+def print_details(results: SampledResults) -> None:
+    """Print the further tables of a study whose points are complete parameter sets."""
+    texts = [*harm_tables(results.uncertainty)] if results.uncertainty else []
+    for text in (*texts, *(detail_tables(results.pooled.wording) if results.pooled else ())):
+        print(text, "", sep="\n")
 
 
 def print_sampled(

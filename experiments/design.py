@@ -19,7 +19,7 @@ from environment.platforms import shell_join
 from experiments.folder import UKRAINE_ALONE
 from experiments.parameter_sets import calibrated_digest
 from experiments.progress import if_long
-from experiments.sampling import check_digest
+from experiments.sampling import OVER_SETS, check_digest
 from experiments.study import NESTED, Study, Value
 from experiments.study_model import named
 
@@ -286,7 +286,7 @@ def _recipe(study: Study, resolve: Resolver, framework: str, settings: dict[str,
 
 def has_ukraine_alone(study: Study) -> bool:
     """Return whether a study is run with the baseline of Ukraine alone. Sensitivity designs and huge grids are not."""
-    over_sets = study.sample is None or study.sample.method == "posterior"
+    over_sets = study.sample is None or study.sample.method in OVER_SETS
     return study.kind == "ceasefire" and over_sets and len(study.grid()) <= MOST_WITH_UKRAINE_ALONE
 
 

@@ -148,7 +148,7 @@ def describe_holder(folder: Path) -> str:
 LEDGER = "ledger"
 TABLES = (
     "points", "headline", "effect", "talks", "sensitivity", "interactions", "regions", "reversals", "over-sample",
-    "alternatives", "thresholds",
+    "alternatives", "thresholds", "uncertainty", "harm-endings", "harm-parameters",
 )  # fmt: skip
 """Tables that a sweep may leave beside its runs, each a file of comma-separated values."""
 ASSESSMENT = "assessment.json"

@@ -14,7 +14,7 @@ import math
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
-from itertools import pairwise
+from itertools import cycle, pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 from warnings import catch_warnings, filterwarnings
@@ -25,6 +25,7 @@ from pydantic import BaseModel, ConfigDict, Field
 from environment.errors import BadInput, nearest, notice
 from environment.parameters import DATA, Spec, check, expanded, level_names
 from experiments.keys import schema
+from experiments.priors import keys as calibrated_keys
 
 # -- The stored posterior: draws of a scenario's parameters that the calibration left, one a line
 
@@ -95,12 +96,16 @@ def _draw(keys: list[str], line: list[str], where: str) -> dict[str, float]:
 MOST_SAMPLED = 100_000
 LARGEST_SEED = 2**32 - 1
 EVIDENCE = "evidence"
+ASSUMPTIONS = "assumptions"
+"""The method that varies everything: a posterior draw joined with a Latin hypercube over the other ranges."""
+OVER_SETS = ("posterior", ASSUMPTIONS)
+"""The methods whose points are complete parameter sets, so that their runs are pooled like those of any sweep."""
 ORDERED_FIELDS = ("gain", "loss", "severity")
 """Fields of the violation ladder that keep their order by level however they are drawn."""
 SETTING = {"scenario.days", "entry.term_days", "entry.signature_day", "script.level", "truce.unmeant"}
 """What is chosen, not uncertain."""
 
-type Method = Literal["latin-hypercube", "sobol", "morris", "posterior"]
+type Method = Literal["latin-hypercube", "sobol", "morris", "posterior", "assumptions"]
 type Span = tuple[Any, ...]
 """Two numbers are the ends of a range; texts or switches are choices, each as likely."""
 
@@ -114,9 +119,10 @@ class Sample(BaseModel):
         How points are drawn.
     size
         Points of a Latin hypercube; rows of the two base matrices of Sobol; trajectories of Morris;
-        draws of the posterior.
+        draws of the posterior; parameter sets with all assumptions varied.
     keys
-        The keys that are drawn, each with its range or its choices; empty for the posterior.
+        The keys that are drawn, each with its range or its choices; empty for the posterior. For
+        `ASSUMPTIONS` the default is every parameter that has a range and is not calibrated.
     second_order
         Sobol: whether pairs are looked at too, for twice the points.
     levels
@@ -177,6 +183,8 @@ def read_sample(raw: Mapping[str, Any], where: str) -> dict[str, Any]:
         For a key or a range that cannot be used.
     """
     ranges = raw.get("keys", {})
+    if raw.get("method") == ASSUMPTIONS and not ranges:
+        ranges = [key for key in uncertain() if key not in calibrated_keys()]
     if ranges == EVIDENCE:
         ranges = dict.fromkeys(uncertain(), EVIDENCE)
     elif isinstance(ranges, list) and all(isinstance(key, str) for key in ranges):
@@ -320,7 +328,10 @@ def _drawn(text: str) -> Drawn:
         return Drawn(points, [*range(len(points))], [DRAW] * len(points))
     unit = unit_points(sample)
     rows = [index // sample.row_length() for index in range(len(unit))]
-    return Drawn(scaled(unit, sample.keys), rows, _moved(sample, unit))
+    points = scaled(unit, sample.keys)
+    if sample.method == ASSUMPTIONS:
+        points = [fitted | point for fitted, point in zip(cycle(spaced_draws(sample.size)), points)]
+    return Drawn(points, rows, _moved(sample, unit))
 
 
 def unit_points(sample: Sample) -> Floats:
@@ -393,7 +404,7 @@ def _moved(sample: Sample, unit: Floats) -> list[str]:
     if sample.method == "sobol":
         pairs = [f"BA:{key}" for key in keys] if sample.second_order else []
         return ["A", *(f"AB:{key}" for key in keys), *pairs, "B"] * sample.size
-    if sample.method == "latin-hypercube":
+    if sample.method != "morris":
         return [DRAW] * len(unit)
     steps = np.diff(unit.reshape(sample.size, -1, len(keys)), axis=1)
     return [move for each in steps for move in (START, *_steps(each, keys))]

@@ -16,7 +16,7 @@ from environment.formatting import NAME
 from environment.frameworks import caveats
 from environment.parameters import expanded
 from experiments.keys import BESIDE, LOSS, VIOLATORS
-from experiments.sampling import Sample, draw, within
+from experiments.sampling import ASSUMPTIONS, OVER_SETS, Sample, draw, within
 from experiments.study_toml import MOST_RUNS
 
 DEFAULT_SEED = 1
@@ -30,7 +30,7 @@ FRAMEWORK_SETTINGS = ("reliability", "cohesion", "response")
 
 LITERALS = (
     "opportunities", "reviews", "full", "same-monitoring", "shared", "observe-only", "ceasefire", "talks",
-    "latin-hypercube", "sobol", "morris", "posterior", *VIOLATORS,
+    "latin-hypercube", "sobol", "morris", "posterior", ASSUMPTIONS, *VIOLATORS,
 )  # fmt: skip
 
 NUMBERS: dict[str, type] = {"days": float, "runs": int, "seed": int, "precision": float}
@@ -243,13 +243,16 @@ class Study(_Strict):
         return point // (len(self.grid()) * self.sample.row_length()) * self.runs
 
     def _sampled(self) -> list[dict[str, Value]]:
-        """The sampled points; what the study itself sets is left out of the posterior's."""
+        """The sampled points; what the study itself sets is left out of complete parameter sets."""
         assert self.sample is not None
         points = draw(self.sample).points
-        if self.sample.method != "posterior":
+        if self.sample.method not in OVER_SETS:
             return points
-        names = (*self.settings, *self.parameters)
-        return [{key: value for key, value in point.items() if not within(key, names)} for point in points]
+        names = (*self.settings, *expanded(self.settings), *self.parameters)
+        free = [key for key in points[0] if not within(key, names)]
+        return (
+            points if len(free) == len(points[0]) else [{key: point[key] for key in free} for point in points]
+        )
 
 
 # -- Checks that involve several fields of a study ---------------------------------------------
@@ -353,12 +356,13 @@ def check_sampled(study: Study, sample: Sample, where: str) -> None:
     if sample.size * study.runs > MOST_REPLICATIONS:
         allowed = f"at most {MOST_REPLICATIONS:,} replications, each row of the sample with its own"
         raise BadInput("sample.size", sample.size, allowed, where=where)
+    if sample.method == ASSUMPTIONS and (study.parameters or study.arms != ("full",)):
+        allowed = "a study of one framework and setting, without 'parameters' and nested arms"
+        raise BadInput("sample.method", sample.method, allowed, where=where)
     for key in sample.keys:
         if _overlapping([key], [other for other in sample.keys if other != key]):
             raise BadInput(f"sample.keys.{key}", key, "keys of which none is a part of another", where=where)
-        if within(key, (*study.settings, *study.parameters)) or any(
-            within(other, [key]) for other in (*study.settings, *study.parameters)
-        ):
+        if sample.method != ASSUMPTIONS and _overlapping([key], (*study.settings, *study.parameters)):
             raise BadInput(f"sample.keys.{key}", key, "a key that the study does not itself set", where=where)
 
 

@@ -12,6 +12,7 @@ import pandas as pd
 
 from analysis.effects.deterrence import effect_file
 from analysis.figures.sweep import marks_of
+from analysis.results import Results
 from analysis.results_folder import open_unchecked, run_columns
 from analysis.sensitivity.drivers import (
     draw_drivers,
@@ -36,8 +37,9 @@ from analysis.sensitivity.regions import (
 )
 from analysis.stored_tables import store_table, stored_runs
 from analysis.tables import csv_text, with_cells
-from experiments.folder import store_file
+from experiments.folder import store_file, store_files
 from experiments.plan import read_points
+from experiments.sampling import ASSUMPTIONS
 from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:
@@ -54,20 +56,25 @@ class Concluded:
     over: pd.DataFrame
     failed: int
     lines: list[str]
+    pooled: Results | None = None
 
 
 def conclude_sampled(folder: Path) -> Concluded:
     """Write the tables and figures of a sampled study from its stored runs.
 
     effect.csv and over-sample.csv always (the effect over all draws, one row a grid value); sensitivity.csv and, for
-    pairs, interactions.csv of Sobol and Morris; regions.csv and reversals.csv of a hypercube.
+    pairs, interactions.csv of Sobol and Morris; regions.csv and reversals.csv of a hypercube; uncertainty.csv,
+    harm-endings.csv and harm-parameters.csv where all assumptions are varied.
     """
     study = stored_study(folder)
     assert study.sample is not None
-    runs, failed = stored_runs(folder, run_columns(study))
-    failed += open_unchecked(folder).failed_baselines
     points, grid, keys = pd.DataFrame(read_points(folder)), study.grid(), list(study.parameters)
     drawn = [key for key in study.varied() if key not in keys]
+    unread = {*drawn} if study.sample.method == ASSUMPTIONS else set()  # hundreds, and points.csv has them
+    drawn = [key for key in drawn if key not in unread]
+    runs, failed = stored_runs(folder, [name for name in run_columns(study) if name not in unread])
+    stored = open_unchecked(folder)
+    failed += stored.failed_baselines
     results = outputs(runs, points, grid, drawn, study.outcomes[0])
     table = pooled_rows(runs, points, len(grid), keys, study.outcomes, study.runs)
     over = band_rows(results, table, study.outcomes[0])
@@ -80,7 +87,10 @@ def conclude_sampled(folder: Path) -> Concluded:
         lines = _drivers(folder, study.sample, results, caption)
     elif study.sample.method == "latin-hypercube":
         lines = _regions(folder, results)
-    return Concluded(study, with_cells(table), with_cells(over), failed, lines)
+    pooled = Results.from_sample(stored) if study.sample.method == ASSUMPTIONS else None
+    if pooled and pooled.uncertainty:
+        store_files(folder, pooled.uncertainty.files())
+    return Concluded(study, with_cells(table), with_cells(over), failed, lines, pooled)
 
 
 def _write(folder: Path, name: str, table: pd.DataFrame) -> None:

@@ -11,20 +11,20 @@ import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.figures.frame import BLUE, GREY, plain
-from analysis.quantities import BLOCK_COLUMN, describe_key
+from analysis.quantities import describe_key
 from analysis.results import Results
-from analysis.results_folder import open_unchecked, run_columns
+from analysis.results_folder import open_unchecked
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.drivers import main_quantity
 from analysis.sensitivity.outputs import QUANTITIES
 from analysis.tables import places
 from environment.formatting import fixed
-from experiments.design import OBSERVE_ONLY
-from experiments.parameter_sets import COLUMN as PARAMETER_SET
-from experiments.store import load
+from experiments.sampling import OVER_SETS
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
+
+    from analysis.sensitivity.uncertainty import Uncertainty
 
 MOST_ROWS = 10
 MEASURES = {
@@ -62,32 +62,15 @@ class SampledResults(Result):
 
     @cached_property
     def pooled(self) -> Results | None:
-        """For a sample of the posterior, the results of the study's grid with each draw as a parameter set."""
-        if self._sample.method != "posterior":
+        """For a sample of complete parameter sets, the results of the study's grid over those sets."""
+        if self._sample.method not in OVER_SETS:
             return None
-        study, size = self.study, len(self.study.grid())
-        runs = load(self.folder, run_columns(study))
-        own = runs[runs["arm"] != OBSERVE_ONLY].assign(point=lambda rows: rows["point"] % size)
-        used = {point: tuple(sorted({*rows})) for point, rows in own.groupby("point")["baseline"]}
-        numbers = {baselines: number for number, baselines in enumerate(dict.fromkeys(used.values()))}
-        controls = runs[runs["arm"] == OBSERVE_ONLY]
-        parts = [controls[controls["baseline"].isin(each)].assign(baseline=k) for each, k in numbers.items()]
-        parts.append(
-            own.assign(baseline=own["point"].map({point: numbers[each] for point, each in used.items()}))
-        )
-        stored = open_unchecked(self.folder)
-        acts = stored.without_partners()
-        if acts is not None:
-            acts["points"] = acts["points"].map(
-                lambda text: " ".join(str(int(k) % size) for k in text.split())
-            )
-            acts = self._by_draw(acts)
-        grid = study.model_copy(update={"sample": None, "violators": ()})
-        return Results.from_runs(grid, self._by_draw(pd.concat(parts, ignore_index=True)), acts, stored)
+        return self.concluded.pooled or Results.from_sample(open_unchecked(self.folder))
 
-    def _by_draw(self, runs: pd.DataFrame) -> pd.DataFrame:
-        draw = runs["replication"] // self.study.runs
-        return runs.assign(**{PARAMETER_SET: draw, BLOCK_COLUMN: draw})
+    @property
+    def uncertainty(self) -> Uncertainty | None:
+        """The spread over all assumptions, and where the partners do harm; None unless the study varied them all."""
+        return self.pooled.uncertainty if self.pooled else None
 
     def summary(self) -> pd.DataFrame:
         """Return the main table.

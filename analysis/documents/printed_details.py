@@ -1,0 +1,106 @@
+"""The further tables of a study's estimates that ``--all`` prints: quiet cease-fires, choices, attacks and harm."""
+
+from __future__ import annotations
+
+import math
+import textwrap
+from collections.abc import Iterator, Sequence
+
+from analysis.answer import WIDTH
+from analysis.estimate_table import UKRAINE_ALONE
+from analysis.quantities import CHOICES, OPTIONS, QUIET, QUIET_BELOW
+from analysis.sensitivity.harm import ENDINGS
+from analysis.sensitivity.uncertainty import Uncertainty
+from analysis.study_answer import Line, StudyAnswer, format_percent, format_points
+from analysis.tables import text_table
+
+type Column = tuple[str, str, str]
+"""A heading, a quantity and its baseline."""
+MOST_MARKERS = 8
+
+
+def detail_tables(answer: StudyAnswer) -> Iterator[str]:
+    """Yield each table as text, for the lines of the main table. One for which the runs lack the columns is omitted."""
+    if not answer.table.points:
+        return
+    survival = answer.table.survival
+    yield from _table(
+        answer,
+        f"Cease-fires that last {answer.period} and are quiet",
+        f"Quiet: violence averages less than {QUIET_BELOW:.0%} of open war.",
+        [("lasts", survival, ""), ("lasts and is quiet", QUIET, "")],
+    )
+    heads = [f"{who}:\n{option}" for who in ("all partners", "United States") for option in OPTIONS]
+    yield from _table(
+        answer,
+        "What partners choose when they are asked to respond to a Russian breach",
+        "Shares of all choices. Support is without combat.",
+        [(head, key, "") for head, key in zip(heads, CHOICES, strict=True)],
+    )
+    yield from _table(
+        answer,
+        "Major attacks, and the parts of the partners' contribution to survival",
+        "Halting: an attack ends the cease-fire less often than with Ukraine alone. Deterrence: the rest, which is "
+        "fewer attacks, net of direct war and renunciation.",
+        [
+            ("attacks that grew from\na lesser breach", "grown", ""),
+            ("attacks that\nRussia calls off", "called-off", ""),
+            ("deterrence,\npercentage points", "deterred", UKRAINE_ALONE),
+            ("halting,\npercentage points", "halted", UKRAINE_ALONE),
+        ],
+    )
+
+
+def harm_tables(uncertainty: Uncertainty) -> Iterator[str]:
+    """Yield the tables on the parameter sets in which the partners do harm; none if there is no such set."""
+    if len(uncertainty.endings):
+        heads = [
+            "ending",
+            "framework",
+            UKRAINE_ALONE,
+            "difference, points\n[95% Monte Carlo interval]",
+            "median day",
+        ]
+        rows = [
+            [
+                ENDINGS[row["ending"]],
+                format_percent(row["plan"]),
+                format_percent(row["ukraine_alone"]),
+                format_points(row["difference"], signed=True) + _brackets(row["low"], row["high"], 0),
+                "-" if math.isnan(row["median_day"]) else f"{row['median_day']:.0f}",
+            ]
+            for row in uncertainty.endings.to_dict("records")
+        ]
+        yield f"How cease-fires end where the partners do harm\n\n{text_table(heads, 'l', rows).text()}"
+    if len(uncertainty.markers):
+        heads = ["parameter", "mean in\nharmful sets", "mean in\nall sets", "z", "significant\n(Bonferroni)"]
+        rows = [
+            [key, f"{in_harm:.3g}", f"{mean:.3g}", f"{z:.1f}", "yes" if clear else "no"]
+            for key, in_harm, mean, _, z, clear in uncertainty.markers.head(MOST_MARKERS).itertuples(
+                index=False
+            )
+        ]
+        yield f"The parameters that differ most in the harmful sets\n\n{text_table(heads, 'lr', rows).text()}"
+
+
+def _table(answer: StudyAnswer, title: str, note: str, columns: Sequence[Column]) -> Iterator[str]:
+    known = [each for each in columns if any(answer.row(line, *each[1:]).is_known for line in answer.lines)]
+    lines = [line for line in answer.lines if any(answer.row(line, *each[1:]).is_known for each in known)]
+    if lines:
+        rows = [[line.label, *(_cell(answer, line, column) for column in known)] for line in lines]
+        table = text_table([answer.first_heading, *(head for head, *_ in known)], "l", rows)
+        note = textwrap.fill(f"{note} Brackets: 95% Monte Carlo intervals.", WIDTH)
+        yield "\n".join([title, note, "", table.text()])
+
+
+def _cell(answer: StudyAnswer, line: Line, column: Column) -> str:
+    _, quantity, baseline = column
+    row, digits = answer.row(line, quantity, baseline), int(bool(baseline))
+    if not row.is_known:
+        return "-"
+    value = format_points(row.estimate, digits, signed=True) if baseline else format_percent(row.estimate)
+    return value + _brackets(row.low, row.high, digits)
+
+
+def _brackets(low: float, high: float, digits: int) -> str:
+    return f" [{format_points(low, digits)}, {format_points(high, digits)}]" if low < high else ""

@@ -1,0 +1,36 @@
+"""Pool the runs of a sampled study, so that each sampled point counts as a parameter set of one design point."""
+
+from __future__ import annotations
+
+import pandas as pd
+
+from analysis.quantities import BLOCK_COLUMN
+from analysis.results_folder import ResultsFolder, run_columns
+from experiments.design import OBSERVE_ONLY
+from experiments.parameter_sets import COLUMN as PARAMETER_SET
+from experiments.store import load
+from experiments.study import Study
+
+
+def pool_sample(stored: ResultsFolder) -> tuple[Study, pd.DataFrame, pd.DataFrame | None]:
+    """Return the study's grid without its sample, the runs of that grid, and the runs of Ukraine alone."""
+    grid = stored.study.model_copy(update={"sample": None, "violators": ()})
+    size, runs = len(grid.grid()), load(stored.folder, run_columns(grid))
+    own = runs[runs["arm"] != OBSERVE_ONLY].assign(point=lambda rows: rows["point"] % size)
+    used = {point: tuple(sorted({*rows})) for point, rows in own.groupby("point")["baseline"]}
+    numbers = {baselines: number for number, baselines in enumerate(dict.fromkeys(used.values()))}
+    controls = runs[runs["arm"] == OBSERVE_ONLY]
+    parts = [controls[controls["baseline"].isin(each)].assign(baseline=k) for each, k in numbers.items()]
+    parts.append(
+        own.assign(baseline=own["point"].map({point: numbers[each] for point, each in used.items()}))
+    )
+    acts = stored.without_partners()
+    if acts is not None:
+        acts["points"] = acts["points"].map(lambda text: " ".join(str(int(k) % size) for k in text.split()))
+        acts = _by_draw(acts, grid.runs)
+    return grid, _by_draw(pd.concat(parts, ignore_index=True), grid.runs), acts
+
+
+def _by_draw(runs: pd.DataFrame, each: int) -> pd.DataFrame:
+    draw = runs["replication"] // each
+    return runs.assign(**{PARAMETER_SET: draw, BLOCK_COLUMN: draw})

@@ -1,0 +1,244 @@
+"""The result of a study in which all assumptions are varied: its spread, and where the partners do harm."""
+
+from __future__ import annotations
+
+import math
+import textwrap
+from dataclasses import replace
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+import numpy as np
+import pandas as pd
+from matplotlib.figure import Figure
+
+from analysis.answer import Answer, Result, axes_or_new
+from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
+from analysis.estimates import rate
+from analysis.estimators import FEWEST_SETS, difference, level, set_draws
+from analysis.figures.frame import BLUE, GREY, RED, house_style, plain, rendered
+from analysis.quantities import HOLDS, Arm, complete_in_all
+from analysis.sensitivity.harm import (
+    ENDINGS,
+    MARGIN,
+    RENOUNCED,
+    contribution_draws,
+    harm_endings,
+    harm_markers,
+)
+from analysis.study_answer import CONTRIBUTION, StudyAnswer, capital, format_percent, format_points
+from analysis.tables import csv_text
+from experiments.parameter_sets import COLUMN
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+NAME = "uncertainty"
+SIZE = (7.4, 4.4)
+ROWS = {
+    "contribution": (f"{CONTRIBUTION}, points", HOLDS, OWN, UKRAINE_ALONE),
+    "gain": ("gain over monitoring only, points", HOLDS, OWN, MONITORING_ONLY),
+    "war": ("risk of direct war per year", WAR, OWN, ""),
+    "holds": ("survival under the framework", HOLDS, OWN, ""),
+    "holds-ukraine-alone": ("survival with Ukraine alone", HOLDS, UKRAINE_ALONE, ""),
+    "holds-monitoring-only": ("survival with monitoring only", HOLDS, MONITORING_ONLY, ""),
+}
+"""The label, quantity, arm and baseline of each row that has a spread over parameter sets."""
+MOST_MARKERS = 3
+"""Parameters that the short answer names."""
+
+
+class Uncertainty(Result):
+    """The results of ``ceasefire sweep all-assumptions``. Print the object for the short answer.
+
+    `Results.uncertainty` returns one.
+
+    Parameters
+    ----------
+    wording : StudyAnswer
+        The estimates of a single design point whose parameter sets are the sampled points.
+    parameters : pandas.DataFrame
+        The varied parameters, indexed by the number of the set.
+    deployment_days : float, optional
+        Days until half of the partners' force is deployed, for the sentence on renunciation.
+
+    Attributes
+    ----------
+    table, endings, markers : pandas.DataFrame
+        The contents of ``uncertainty.csv``, ``harm-endings.csv`` and ``harm-parameters.csv``.
+    """
+
+    def __init__(self, wording: StudyAnswer, parameters: pd.DataFrame, deployment_days: float = 0.0) -> None:
+        self._wording, self._parameters, self._deployment_days = wording, parameters, deployment_days
+        arms = wording.table.points[0].arms
+        common = complete_in_all([arm.runs for arm in arms.values()])
+        self._arms: dict[str, Arm] = {
+            name: replace(arm, runs=runs) for (name, arm), runs in zip(arms.items(), common, strict=True)
+        }
+
+    @cached_property
+    def _draws(self) -> pd.DataFrame:
+        return contribution_draws(self._arms[OWN], self._arms[UKRAINE_ALONE])
+
+    @cached_property
+    def table(self) -> pd.DataFrame:
+        """The mean of each quantity with its 95% Monte Carlo interval, and its percentiles over parameter sets.
+
+        The percentiles are those of the sets' true values, without the noise of their runs. The rows ``harm`` and
+        ``help`` are the shares of sets in which the partners lower or raise survival by more than `MARGIN`.
+        """
+        rows = []
+        for name, (_, key, arm, baseline) in ROWS.items():
+            own, others = self._arms[arm], [self._arms[baseline]] if baseline else []
+            row = difference(key, own, *others) if others else level(key, own)
+            draws = set_draws(key, [own], others)
+            median = np.clip(np.nanmedian(draws), row.p05, row.p95) if draws.size else math.nan
+            rows.append((name, row.estimate, row.low, row.high, median, row.p05, row.p95))
+        for name, beyond in (("harm", self._draws < -MARGIN), ("help", self._draws > MARGIN)):
+            chances = beyond.mean().to_numpy(float)
+            share = rate(chances, np.ones(len(chances))).within(0.0, 1.0)
+            rows.append((name, share.value, share.low, share.high, math.nan, math.nan, math.nan))
+        table = pd.DataFrame(rows, columns=["quantity", "mean", "low", "high", "median", "p05", "p95"])
+        return table.assign(sets=len({*self._arms[OWN].runs[COLUMN]}), runs=len(self._arms[OWN]))
+
+    @cached_property
+    def endings(self) -> pd.DataFrame:
+        """How cease-fires end in the harmful sets (`analysis.sensitivity.harm.harm_endings`)."""
+        return harm_endings(self._arms[OWN], self._arms[UKRAINE_ALONE])
+
+    @cached_property
+    def markers(self) -> pd.DataFrame:
+        """The parameters that mark the harmful sets, strongest first (`analysis.sensitivity.harm.harm_markers`)."""
+        harm = (self._draws < -MARGIN).mean()
+        return harm_markers(harm.to_numpy(float), self._parameters.loc[harm.index])
+
+    def summary(self) -> pd.DataFrame:
+        """Return `table`, indexed by quantity."""
+        return self.table.set_index("quantity").drop(columns=["sets", "runs"])
+
+    def files(self) -> dict[str, bytes]:
+        """Return the tables and the figure by their names in a results folder."""
+        tables = {NAME: self.table, "harm-endings": self.endings, "harm-parameters": self.markers}
+        files = {f"{name}.csv": csv_text(table).encode() for name, table in tables.items()}
+        if self._draws.empty:
+            return files
+        with house_style():
+            figure = Figure(SIZE, layout="constrained")
+            self.plot(figure.subplots())
+            drawn = rendered(figure, NAME, capital(self._finding()), " ".join(self.answer().sentences))
+        return files | {f"figures/{name}": data for name, data in drawn.items()}
+
+    # -- the answer ----------------------------------------------------------------------------------
+
+    def answer(self) -> Answer:
+        """Return the short answer that the result prints."""
+        study, (sets, runs) = self._wording.study, self.table.loc[0, ["sets", "runs"]]
+        heads = ["", "mean (95% Monte\nCarlo interval)", "median", "5th to 95th\npercentile"]
+        rows = [[label, *self._cells(name)] for name, (label, *_) in ROWS.items()]
+        size = f"{sets:,} parameter sets, {runs:,} runs per arm, seed {study.seed}"
+        if self._draws.empty:
+            needed = f"These runs are too few for a spread: it takes {FEWEST_SETS} parameter sets with 2 runs each."
+            return Answer(study.question, [needed], heads, rows, [f"{size}."])
+        notes = [
+            f"{size}. Percentiles are over sets, with noise removed.",
+            f"{self._parameters.shape[1]} parameters vary: calibrated ones by the posterior, others evenly over their "
+            "assumed ranges.",
+            "The framework's clauses and the model's rules do not vary. This is not a forecast.",
+        ]
+        sentences = [f"In the model, {self._finding()}.", self._harm_sentence(), self._cause_sentence()]
+        return Answer(study.question, [*filter(None, sentences)], heads, rows, notes)
+
+    def _cells(self, name: str) -> list[str]:
+        row, digits = self.summary().loc[name], int(name == WAR)
+
+        def value(column: str) -> str:
+            if math.isnan(row[column]):
+                return "-"
+            return format_points(row[column], 1) if ROWS[name][3] else format_percent(row[column], digits)
+
+        def span(low: str, high: str, places: int) -> str:
+            return " to ".join(
+                format_points(row[end], places) for end in (low, high) if not math.isnan(row[end])
+            )
+
+        interval = span("low", "high", int(bool(digits or ROWS[name][3])))
+        return [
+            value("mean") + f" ({interval})" * bool(interval),
+            value("median"),
+            span("p05", "p95", digits) or "-",
+        ]
+
+    def _finding(self) -> str:
+        mean, median, p05, p95 = map(
+            format_points, self.summary().loc["contribution"][["mean", "median", "p05", "p95"]]
+        )
+        return (
+            f"the partners add {mean} percentage points to {self._survival} on average "
+            f"(median {median}, 90% interval {p05} to {p95})"
+        )
+
+    @property
+    def _survival(self) -> str:
+        return self._wording.survival_name if self._wording.table.survival == HOLDS else "one-year survival"
+
+    def _harm_sentence(self) -> str:
+        harm, helped = (self.summary().loc[name] for name in ("harm", "help"))
+        interval = (
+            f" (95% Monte Carlo interval {format_points(harm['low'])} to {format_points(harm['high'])})"
+        )
+        return (
+            f"They raise it by more than {format_points(MARGIN)} points in {format_percent(helped['mean'])} of the "
+            f"parameter sets, and lower it by as much in {format_percent(harm['mean'])}"
+            f"{interval * (not math.isnan(harm['low']))}."
+        )
+
+    def _cause_sentence(self) -> str:
+        """Name the ending that the partners make most clearly more frequent, and the parameters that mark harm."""
+        parts, worse = [], self.endings.query("ending != 'survived' and low > 0")
+        if len(worse):
+            row = worse.sort_values("difference").iloc[-1]
+            text = (
+                f"{ENDINGS[row['ending']]} rises most, from {format_percent(row['ukraine_alone'])} to "
+                f"{format_percent(row['plan'])} of cease-fires"
+            )
+            if row["ending"] == RENOUNCED and row["median_day"] < self._deployment_days:
+                text += f", typically on day {row['median_day']:.0f}, before half of the force has arrived"
+            parts.append(text)
+        clear = self.markers[self.markers["clear"].astype(bool)].head(MOST_MARKERS)
+        if len(clear):
+            names = (
+                f"{'high' if z > 0 else 'low'} {key}"
+                for key, z in zip(clear["parameter"], clear["z"], strict=True)
+            )
+            parts.append(f"the sets are marked by {', '.join(names)}")
+        return f"Where they do harm, {'; '.join(parts)}." if parts else ""
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the partners' contribution by percentile of the parameter sets, and return the Matplotlib axes."""
+        axes = axes_or_new(ax, SIZE)
+        axes.set(xlabel="Percentile of the parameter sets, Monte Carlo noise removed", xlim=(0, 100))
+        axes.set_ylabel(f"{capital(CONTRIBUTION)}, percentage points")
+        axes.spines[["top", "right"]].set_visible(False)
+        axes.axhline(0, color=GREY, lw=0.8)
+        if self._draws.empty:
+            return axes
+        summary, x = self.summary(), np.linspace(1, 99, 393)
+        y = 100 * np.percentile(self._draws.to_numpy(), x).clip(-1, 1)
+        axes.plot(x, y, color=BLUE, lw=2)
+        for name, beyond, colour, words, place in (
+            ("harm", y < -100 * MARGIN, RED, "lower", {"x": 0.14, "y": 0.03}),
+            ("help", y > 100 * MARGIN, BLUE, "higher", {"x": 0.88, "y": 0.9, "ha": "right"}),
+        ):
+            axes.fill_between(x, 0, y, where=beyond.tolist(), color=colour, alpha=0.2, lw=0)
+            share = format_percent(summary["mean"][name])
+            text = f"Survival more than {format_points(MARGIN)} points {words}: {share} of sets"
+            axes.text(s=text, color=colour, transform=axes.transAxes, **place)
+        for percentile, column in ((5, "p05"), (50, "median"), (95, "p95")):
+            value = summary[column]["contribution"]
+            axes.plot(percentile, 100 * value, "o", color=BLUE)
+            label = format_points(value, signed=True)
+            offset = (12, -12) if percentile == 5 else (-12, 6)
+            axes.annotate(label, (percentile, 100 * value), offset, textcoords="offset points", ha="center")
+        title = textwrap.fill(plain(f"With all assumptions varied, {self._finding()}"), 72)
+        axes.set_title(title, loc="left", fontweight="bold", fontsize=11)
+        return axes
