@@ -62,6 +62,7 @@ BRITTLE = SHORT | {
 """Truces that do not last."""
 DISTRUST = SHORT | {
     "table.guarantee": "article-5",
+    "table.deployment": "rear",
     "reliability": 0.5,
     "beliefs.strength": 1.0,
     "beliefs.half_life_days": 2000.0,
@@ -218,8 +219,11 @@ def test_a_party_that_trusts_no_more_breaks_off():
     """Ukraine, to whom terms with a cost for good are worth it while promises are believed."""
     settings = DISTRUST | {
         "table.line": "current", "talks.uncertainty": "none", "forecast.shift": 0.0, "worth.runs": 128,
-        "stakes.line.current.russia": 1.0, "stakes.line.current.ukraine": -0.06,
+        "stakes.line.current.russia": 1.0, "stakes.line.current.ukraine": 0.0,
     }  # fmt: skip
+    free = setting_of(settings)
+    gain = Preferences(free.space, free.values, worth_of(free).table()).gains(5500.0)[0, 1]
+    settings["stakes.line.current.ukraine"] = 0.03 - float(gain)  # just worth it at full trust
     found = _search(settings, lambda c: c.broken_off_by == 1 and c.trusts[-1] < 1.0)
     setting = setting_of(settings)
     believed, trusting = (
@@ -291,7 +295,7 @@ def test_trust_follows_from_what_is_remembered_when_they_ask_themselves_whether_
     settings = REMEMBERING | {"talks.breakdown_per_year": 12.0}  # some talks must fail after a truce
     worth = worth_of(setting_of(settings))
     checked = after_failure = 0
-    for replication in range(2000):
+    for replication in range(600):
         if checked >= 5 and after_failure >= 1:
             break
         found = told(settings, 1, replication, False, scenarios := [])
@@ -396,7 +400,7 @@ def test_a_truce_leaves_a_shift_of_power_that_grows_with_its_length(army, factor
         "forecast.regrouping_days": 100.0, "stakes.guarantee.multi-tier.ukraine": 20.0, "abrogation.peace_russia": 15.0,
     }  # fmt: skip
     lengths, several = set(), 0
-    for found in (told(settings, 4, replication, False) for replication in range(16)):
+    for found in (told(settings, 4, replication, False) for replication in range(32)):
         quiet = sum(truce.days for truce in found.truces)
         assert found.front.shift == pytest.approx(0.1 * factor * (1.0 - 0.5 ** (quiet / 100.0)))
         lengths |= {round(truce.days) for truce in found.truces}
