@@ -75,6 +75,9 @@ class Event(IntEnum):
     WAR_ENDS = 51
     SELF_DEFENCE = 52
     REVALUED = 53
+    STATE_WITHDRAWS = 54
+    STANCE_FIXED = 55
+    RELIABILITY_CHANGES = 56
     TIER_CALLED_AGAIN = 60
 
 
@@ -141,6 +144,8 @@ EXTRAS: dict[Event, tuple[tuple[str, tuple[str, ...] | None], ...]] = {
     Event.RECOMMITMENT: (("former", None),),
     Event.RELAPSE: (("days", None), ("week", None)),
     Event.STANCE_CHANGES: (("stance", STANCES),),
+    Event.STANCE_FIXED: (("stance", STANCES),),
+    Event.RELIABILITY_CHANGES: (("reliability", None), ("public", OUTCOMES)),
     Event.STRATEGIC_REVIEW: (("abrogates", OUTCOMES),),
     Event.ENDING: (("ending", ENDINGS),),
     Event.TALKS_BEGIN: (("talks", None),),

@@ -289,6 +289,18 @@ def _strategic(e: Told) -> str:
     return f"{e['actor']} reviews the cease-fire and {answer}"
 
 
+def _withdraws(e: Told) -> str:
+    if e["actor"] == "United States":
+        return "the United States withdraws: it no longer responds, leads, backs the coalition or supports the monitors"
+    return f"{who(e['actor'])} withdraws and no longer responds"
+
+
+def _reliability_changes(e: Told) -> str:
+    whose = who(e["actor"]) if e["actor"] else "every coalition state"
+    hidden = "" if e["public"] == "yes" else ", unknown to Russia and Ukraine"
+    return f"the reliability of {whose} changes to {_percent(e['reliability'])}{hidden}"
+
+
 def _exchange(e: Told) -> str:
     chance = f"{e['chance']:.3f}" if e["chance"] >= 0.0005 or not e["chance"] else "below 0.001"
     result = "and it becomes direct war" if e["war"] == "yes" else f"(chance of direct war {chance})"
@@ -360,6 +372,9 @@ DESCRIPTIONS: dict[str, Callable[[Told], str]] = {
     ),
     "relapse": lambda e: f"recorded violations are back near their former level after {e['days']:.0f} days",
     "stance_changes": lambda e: f"the United States is now {e['stance']}",
+    "stance_fixed": lambda e: f"the United States takes a lasting stance: {e['stance']}",
+    "state_withdraws": _withdraws,
+    "reliability_changes": _reliability_changes,
     "framework_in_force": lambda e: "the framework enters into force",
     "framework_lapses": lambda e: "the framework lapses: its term has run out",
     "strategic_review": _strategic,

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 
 from environment.errors import CeasefireError
 from environment.platforms import shell_join
+from experiments import what_ifs
 from experiments.folder import UKRAINE_ALONE
 from experiments.parameter_sets import calibrated_digest
 from experiments.progress import if_long
@@ -377,7 +378,9 @@ class _Controls:
 
     def for_framework(self, framework: str, settings: dict[str, Any]) -> tuple[Recipe, dict[str, Any]]:
         """The comparison arm of a framework with these settings, and its own settings."""
-        shared = {key: value for key, value in settings.items() if not self._dropped(key)}
+        shared = {
+            key: value for key, value in what_ifs.for_baseline(settings).items() if not self._dropped(key)
+        }
         name = repr((framework if self._strip else "", shared))
         if name not in self._known:
             self._known[name] = self._make(framework, shared)

@@ -12,6 +12,7 @@ from environment.formatting import as_kind, meant
 from environment.frameworks import Framework
 from environment.parameters import ATTACK_LOSS, BESIDE, VIOLATORS, Spec, Value, attack_losses
 from environment.sourced import table_of
+from experiments import what_ifs
 
 
 def schema() -> Mapping[str, Spec]:
@@ -23,8 +24,10 @@ def schema() -> Mapping[str, Spec]:
 
 def patched(base: Mapping[str, Value], changes: Mapping[str, Any], where: str | None) -> dict[str, Value]:
     """Values with changes applied, as `environment.parameters.patched`; errors suggest what was meant."""
+    optional = what_ifs.checked({key: changes[key] for key in changes if what_ifs.is_what_if(key)}, where)
     try:
-        return parameters.patched(base, changes, where)
+        usual = {key: value for key, value in changes.items() if not what_ifs.is_what_if(key)}
+        return parameters.patched(base, usual, where) | optional
     except BadInput as fault:
         spec = parameters.schema().get(fault.field)
         if spec or fault.field in parameters.COMBINED:
@@ -39,6 +42,10 @@ def nearest_key(key: str) -> str | None:
     law = [f"framework.{name}" for name in frameworks.schema()]
     if f"framework.{key}" in law:
         return f"framework.{key}"
+    if what_ifs.spec_of(f"state.{key}"):
+        return f"state.{key}"
+    if key.startswith("states.") and what_ifs.spec_of(single := key.replace("states.", "state.", 1)):
+        return single
     names = ["reliability", *parameters.schema(), *law]
     return next((name for name in names if name.endswith(f".{key}")), None) or nearest(key, names)
 
@@ -48,7 +55,7 @@ def unquote_number(key: str, value: Any) -> Any:
     if not isinstance(value, str):
         return value
     specs = parameters.schema()
-    spec = specs.get(
+    spec = what_ifs.spec_of(key) or specs.get(
         next(name for name in specs if name.startswith("reliability.")) if key == "reliability" else key
     )
     leaf = frameworks.schema().get(key.removeprefix("framework.")) if key.startswith("framework.") else None

@@ -23,6 +23,7 @@ from environment.frameworks import Framework
 from environment.parameters import COMBINED, PARTNERS, Value, defaults, expanded, schema
 from environment.plain_values import plain, plain_settings
 from environment.toml_files import is_toml, read_toml, user_path
+from experiments import what_ifs
 from experiments.keys import nearest_key, patched
 
 if TYPE_CHECKING:
@@ -151,6 +152,7 @@ def resolve(
         changes["scenario.days"] = days
     law = _read_framework(plain(framework), own[0] | requested[0])
     _check_hours(law, values)
+    what_ifs.check_together(values)
     return Scenario(name, law, changes, values, tuple(expanded(own[1])))
 
 
@@ -230,7 +232,9 @@ def without_partners(scenario: Scenario, own_clauses: bool = True) -> Scenario:
     }
     usual = {key: value for key, value in defaults().items() if key.startswith(OF_PARTNERS)}
     framework = _shipped_law(UKRAINE_ACTS, _Patch.from_changes(kept))
-    return replace(scenario, framework=framework, values=_without_arm(scenario.values) | usual)
+    return replace(
+        scenario, framework=framework, values=what_ifs.for_baseline(_without_arm(scenario.values)) | usual
+    )
 
 
 def settings_without_partners(
@@ -245,7 +249,9 @@ def settings_without_partners(
     """
     unused = ("framework.", "ladder.arm", *OF_PARTNERS)
     kept = {
-        key: value for key, value in settings.items() if key != "reliability" and not key.startswith(unused)
+        key: value
+        for key, value in what_ifs.for_baseline(settings).items()
+        if key != "reliability" and not key.startswith(unused)
     }
     usual = frameworks.leaves(_shipped_law(UKRAINE_ACTS, _Patch.from_changes({})))
     wanted = frameworks.leaves(without_partners(scenario, own_clauses).framework)
@@ -280,7 +286,7 @@ def is_left_to_ukraine(scenario: Scenario) -> bool:
         return False
     later = {state for tier in law.tiers[1:] for state in tier.called.value}
     absent = all(float(scenario.values[key]) <= 0 for key in CHANCES) and not later & {"ukraine", "UKR"}
-    return not later or absent
+    return not later or (absent and not what_ifs.sets_reliability(scenario.values))
 
 
 def _without_arm(values: Mapping[str, Value]) -> dict[str, Value]:
@@ -363,6 +369,8 @@ def explain(key: str) -> str:
     specs = schema()
     if key in specs:
         return specs[key].sentence()
+    if what_ifs.is_what_if(f"{key}."):
+        return what_ifs.explain(key)
     under = [k for k in specs if k.startswith(f"{key}.")]
     if under or key in COMBINED:
         head = [f"{key}\n  {COMBINED[key]}"] if key in COMBINED else []

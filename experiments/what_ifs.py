@@ -1,0 +1,232 @@
+"""Check and explain the settings for single states (``state.*``) and the scheduled changes (``schedule.*``).
+
+They are not in the parameter schema, so they appear in a scenario's values, digest and outputs only when they are
+given. `environment.what_ifs` reads them for the engines.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from environment import tables
+from environment.errors import BadInput, nearest
+from environment.parameters import Spec, Value, check, schema
+from environment.what_ifs import GROUPS, PREFIXES, SCHEDULE, STANCE, STATE, WITHDRAWAL, read_what_ifs
+
+STANCES = ("disengaged", "conditional", "committed")
+LAST_DAY = 36525
+MOST_STRENGTH = 200
+MOST_DAYS = 24
+"""Days with scheduled changes in one scenario. Expectations are computed anew for each."""
+NAME = re.compile(r"[A-Za-z0-9_-]{1,32}")
+
+
+def _spec(key: str, example: Value, unit: str, meaning: str, **bounds: Any) -> Spec:
+    return Spec(key, example, unit, "assumed", "the user's what-if", meaning, **bounds)
+
+
+def _probability(key: str, meaning: str) -> Spec:
+    return _spec(key, 0.5, "probability", meaning, min=0.0, max=1.0)
+
+
+PATTERNS = {
+    spec.key: spec
+    for spec in (
+        _probability(
+            "state.STATE.reliability", "reliability of one state, in place of that of its group or of a tier"
+        ),
+        _spec(
+            "state.STATE.strength", 1, "points",
+            "strength that one state sends if it responds (Germany has 25, the United States 100)",
+            min=1, max=MOST_STRENGTH,
+        ),
+        _spec("state.STATE.takes_part", 1, "yes/no", "0: the state has withdrawn from the start", min=0, max=1),
+        _spec(
+            "state.STATE.withdrawal_day", 0, "day",
+            "day on which the state withdraws for good; the United States also ends its backing and monitoring",
+            min=0, max=LAST_DAY,
+        ),
+        _spec("schedule.NAME.day", 0, "day", "day on which the changes called NAME take effect", min=0, max=LAST_DAY),
+        _spec(
+            "schedule.NAME.us.stance", STANCES[0], "choice",
+            "stance that the United States takes on that day and then keeps", choices=STANCES,
+        ),
+        _probability("schedule.NAME.reliability", "reliability of all partners from that day on"),
+        _probability("schedule.NAME.reliability.coalition", "reliability of the coalition states from that day on"),
+        _probability("schedule.NAME.reliability.usa", "reliability of the United States from that day on"),
+        _probability("schedule.NAME.state.STATE.reliability", "reliability of one state from that day on"),
+        _spec(
+            "schedule.NAME.public", 1, "yes/no",
+            "0: Russia and Ukraine do not know of the change in reliability; they are told by default", min=0, max=1,
+        ),
+    )
+}  # fmt: skip
+"""The forms of key. STATE is the code or name of a partner, and NAME is any label that the user chooses."""
+WORDS = {"true": 1, "yes": 1, "false": 0, "no": 0}
+
+
+def is_what_if(key: object) -> bool:
+    """Return whether a key belongs to the settings for single states or to the scheduled changes."""
+    return isinstance(key, str) and key.startswith(PREFIXES) and key not in schema()
+
+
+def spec_of(key: str) -> Spec | None:
+    """Return the type and bounds of a what-if setting, or None if `key` is not a valid one."""
+    try:
+        return replace(_parsed(key, None, None)[1], key=key) if is_what_if(key) else None
+    except BadInput:
+        return None
+
+
+def checked(settings: Mapping[str, Any], where: str | None = None) -> dict[str, Value]:
+    """Return what-if settings with checked values, and with states named by their codes.
+
+    Raises
+    ------
+    BadInput
+        If a key, state or value is not allowed. The message suggests the nearest valid name.
+
+    Examples
+    --------
+    >>> checked({"state.Germany.takes_part": "no"})
+    {'state.DEU.takes_part': 0}
+    """
+    found = {}
+    for key, given in settings.items():
+        canonical, spec = _parsed(key, given, where)
+        value = WORDS.get(str(given).lower(), given) if spec.unit == "yes/no" else given
+        found[canonical] = check(key, value, where, {key: replace(spec, key=key)})
+    return found
+
+
+def _parsed(key: str, given: Any, where: str | None) -> tuple[str, Spec]:
+    """Return a key with the state's code in place of its name, and the specification of its form."""
+    parts = key.split(".")
+    form, canonical = [*parts], [*parts]
+    if key.startswith(SCHEDULE):
+        form[1] = "NAME"
+    at = 1 if key.startswith(STATE) else 3 if parts[2:3] == ["state"] and len(parts) > 3 else 0
+    if at:
+        form[at] = "STATE"
+    if (spec := PATTERNS.get(".".join(form))) is None:
+        forms = [each for each in PATTERNS if each.startswith(parts[0])]
+        own = [each.replace("NAME", parts[1]).replace("STATE", parts[at] if at else "DEU") for each in forms]
+        guess = nearest(key, own) if len(parts) > 2 else None
+        raise BadInput(key, given, f"a key of the form {', '.join(forms)}", where=where, nearest=guess)
+    if key.startswith(SCHEDULE) and not NAME.fullmatch(parts[1]):
+        raise BadInput(
+            key, parts[1], "a label of up to 32 letters, digits, hyphens and underscores", where=where
+        )
+    if at:
+        canonical[at] = _code(key, parts[at], where)
+    return ".".join(canonical), spec
+
+
+def _code(key: str, name: str, where: str | None) -> str:
+    """Return the code of a partner that is given by its code or its name."""
+    states = tables.states()
+    codes = {text.casefold(): state.iso3 for state in states for text in (state.iso3, state.name)}
+    codes |= tables.OTHER_NAMES | {"turkiye": "TUR"}
+    folded = re.sub("[-_]", " ", name).casefold()
+    code = codes.get(folded)
+    if code == "UKR":
+        raise BadInput(
+            key, name, "one of Ukraine's partners; for its own forces set reliability.ukraine", where=where
+        )
+    if code is None:
+        partners = {state.iso3: state.name for state in states if state.group != "ukraine"}
+        guess = partners.get(codes.get(nearest(folded, codes) or "", ""))
+        raise BadInput(
+            key, name, f"the name or code of a partner: {', '.join(partners)}", where=where, nearest=guess
+        )
+    return code
+
+
+def check_together(values: Mapping[str, Value]) -> None:
+    """Raise `BadInput` if the what-if settings among a scenario's values are incomplete or contradict each other."""
+    if len(values) == len(schema()):
+        return
+    for key, value in values.items():
+        if is_what_if(key) and key.startswith(SCHEDULE):
+            _, name, field = key.split(".", 2)
+            if f"{SCHEDULE}{name}.day" not in values:
+                raise BadInput(key, value, f"a change with a day: also set {SCHEDULE}{name}.day")
+            if field == STANCE and not values.get(f"{SCHEDULE}{name}.public", 1):
+                allowed = (
+                    "1 for a change of stance, which is always public; give hidden changes another label"
+                )
+                raise BadInput(f"{SCHEDULE}{name}.public", 0, allowed)
+    what_ifs, usa = read_what_ifs(values), tables.members(("usa",))
+    withdrawals = (each.day for each in what_ifs.changes if each.kind == WITHDRAWAL and each.states == usa)
+    gone = next(withdrawals, LAST_DAY + 1) if what_ifs.weights[usa[0]] else 0
+    seen: dict[tuple[Any, ...], Value] = {}
+    for change in what_ifs.changes:
+        if change.kind == STANCE and change.day >= gone and change.value != STANCES[0]:
+            allowed = f"a stance before day {gone}, on which the United States withdraws for good"
+            raise BadInput(f"schedule (day {change.day})", change.value, allowed)
+        if seen.setdefault(change[:3], change.value) != change.value:
+            values_given = [seen[change[:3]], change.value]
+            raise BadInput(
+                f"schedule (day {change.day})", values_given, f"one value of {change.kind} for a day"
+            )
+    if (days := len({change.day for change in what_ifs.changes})) > MOST_DAYS:
+        raise BadInput("schedule", f"changes on {days} days", f"changes on at most {MOST_DAYS} days")
+
+
+def _field(key: str) -> str:
+    return key.split(".", 2)[-1]
+
+
+def _reaches_monitors(key: str) -> bool:
+    """Return whether a what-if setting can disengage the United States, which then withholds its monitoring."""
+    if key.startswith(SCHEDULE):
+        return _field(key) in (STANCE, "day")
+    canonical = _parsed(key, None, None)[0]
+    return canonical in ("state.USA.takes_part", "state.USA.withdrawal_day")
+
+
+def for_baseline[T](settings: Mapping[str, T]) -> dict[str, T]:
+    """Return settings without the what-ifs that cannot affect an arm in which no partner is bound.
+
+    A withdrawal or a change of stance by the United States stays, because it changes monitoring in every arm alike.
+    Invalid keys stay too, so that they are reported.
+    """
+    dropped = {key for key in settings if spec_of(key) and not _reaches_monitors(key)}
+    for name in {key.split(".")[1] for key in dropped if key.startswith(SCHEDULE)}:
+        if f"{SCHEDULE}{name}.{STANCE}" not in settings:
+            dropped.add(f"{SCHEDULE}{name}.day")
+    return {key: value for key, value in settings.items() if key not in dropped}
+
+
+def sets_reliability(values: Mapping[str, Value]) -> bool:
+    """Return whether a what-if gives any partner a reliability above 0."""
+    return any(
+        is_what_if(key) and (key.endswith(".reliability") or _field(key) in GROUPS) and float(value) > 0
+        for key, value in values.items()
+    )
+
+
+def refuse_what_ifs(values: Mapping[str, Any], by: str, where: str | None = None) -> None:
+    """Raise `BadInput` if there is a what-if among some settings or values.
+
+    Parameters
+    ----------
+    by : str
+        What cannot use them, and why, such as "the exact solver treats all partners alike".
+    """
+    for key, value in values.items():
+        if is_what_if(key):
+            allowed = f"no state.* or schedule.* settings, because {by}; run, compare and sweep accept them"
+            raise BadInput(key, value, allowed, where=where)
+
+
+def explain(key: str) -> str:
+    """Describe a what-if setting, or all forms of key that begin as `key` does."""
+    spec = spec_of(key)
+    specs = [spec] if spec else [each for each in PATTERNS.values() if each.key.startswith(key.split(".")[0])]
+    lines = [f"{each.key} ({each.unit})\n  {each.meaning}\n  allowed: {each.allowed}" for each in specs]
+    legend = "STATE is the code or name of a partner, such as DEU or Germany. NAME is any label."
+    return "\n".join(lines if spec else [*lines, legend])
