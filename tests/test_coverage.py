@@ -16,6 +16,7 @@ import pytest
 
 from analysis.effects.deterrence import effect_on
 from analysis.estimates import Estimate
+from analysis.estimators import difference, level
 from analysis.quantities import (
     HOLDS,
     QUANTITIES,
@@ -109,6 +110,26 @@ def test_intervals_cover_the_truth_at_fixed_parameters() -> None:
     studies = (random.integers(size, size=RUNS) for _ in range(2000))
     for name, (covered, _) in coverage(pool, studies, False).items():
         assert 0.93 <= covered <= 0.97, name
+
+
+@pytest.mark.long
+def test_the_90_percent_intervals_hold_most_parameter_sets() -> None:
+    """The truth of a set is the mean of its 120 runs, whose noise is about a tenth of the variance between sets."""
+    sets, each, random = 200, 120, np.random.default_rng(1)
+    pool = calibrated_pool(sets, each)
+    plan, alone = (QUANTITIES[HOLDS].amount(Arm(runs)) for runs in pool[:2])
+    truth = np.reshape([plan, plan - alone, pool[0]["war_risk"]], (3, sets, each)).mean(2)
+    labels, inside = {"replication": np.arange(RUNS), COLUMN: np.arange(RUNS) // BLOCK}, []
+    for _ in range(80):
+        rows = each * ((random.integers(sets) + labels[COLUMN]) % sets) + random.integers(each, size=RUNS)
+        first, second = (Arm({**select_runs(runs, rows), **labels}) for runs in pool[:2])
+        found = (level(HOLDS, first), difference(HOLDS, first, second), level("war", first))
+        inside.append(
+            [np.mean((row.p05 <= own) & (own <= row.p95)) for row, own in zip(found, truth, strict=True)]
+        )
+    survival, contribution, war = np.mean(inside, axis=0)
+    print(f"inside: survival {survival:.0%}, contribution {contribution:.0%}, risk of direct war {war:.0%}")
+    assert 0.8 <= survival <= 0.95 and 0.78 <= contribution <= 0.95 and 0.62 <= war <= 0.95
 
 
 @pytest.mark.slow

@@ -211,6 +211,8 @@ class Uncertainty(Result):
                 for key, z in zip(clear["parameter"], clear["z"], strict=True)
             )
             parts.append(f"the sets are marked by {', '.join(names)}")
+        elif parts:
+            parts.append("no single parameter clearly marks those sets")
         return f"Where they do harm, {'; '.join(parts)}." if parts else ""
 
     def plot(self, ax: Axes | None = None) -> Axes:
