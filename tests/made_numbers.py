@@ -19,7 +19,6 @@ FALLS = (
     "incursions-change",
     "argued",
     "europe",
-    "article",
     "attacks",
 )
 """Differences that are below 0 where the plan helps."""

@@ -33,7 +33,7 @@ def test_every_claim_has_a_sentence_for_any_numbers(kind):
         assert "n/a" not in text, text
 
 
-HELPS = r"The partners’ contribution is \d|partners earn|fewer major attacks|reliable ones help more"
+HELPS = r"The partners’ contribution is \d|partners provide|fewer major attacks|reliable ones help more"
 HARMS = r"fewer cease-fires last|more frequent under the plan|lower survival|do not raise"
 
 
@@ -48,7 +48,8 @@ def test_sentences_follow_the_sign_of_the_results(kind, right, wrong):
 @pytest.mark.parametrize("kind", ["unclear", "unknown"])
 def test_nothing_is_claimed_that_cannot_be_shown(kind):
     found = made_paper(kind)
-    for name in ("answer-holds", "earns-lead", "reliability-lead", "quiet-lead", "us-lead", "allies-lead"):
+    leads = (name for name in CLAIMS if name.endswith("-lead") and name != "price-lead")
+    for name in ("answer-holds", *leads):
         assert re.search(r"\bnot shown\b|\bshown to\b", found.text(name)), found.text(name)
 
 
@@ -68,7 +69,7 @@ def test_a_loss_on_average_is_stated_even_if_some_parameter_sets_lack_it():
     numbers = made_numbers("unclear") | {
         "united-states.never": number("united-states.never", -0.07, low=-0.09, high=-0.05)
     }
-    assert "fewer cease-fires last a year on average" in sentence(judge(CLAIMS, numbers)["us-lead"], numbers)
+    assert "Fewer cease-fires last a year on average" in sentence(judge(CLAIMS, numbers)["us-lead"], numbers)
 
 
 def test_a_conclusion_that_depends_on_an_assumption_names_it():
@@ -78,8 +79,31 @@ def test_a_conclusion_that_depends_on_an_assumption_names_it():
     }
     claim = judge(CLAIMS, numbers)["quiet-change"]
     text = sentence(claim, numbers)
-    assert "turns on an assumption" in text
+    assert "depends on assumptions" in text
     assert "−20 points [−30, −10]" in text and "+20 points [10, 30]" in text
+
+
+def said(claim: str, **ends: tuple[float, float]) -> str:
+    """Return a claim's sentence when some numbers, named with underscores for dots, have these intervals."""
+    numbers = made_numbers("unclear")
+    for key, (low, high) in ends.items():
+        (name,) = (name for name in numbers if re.sub(r"[.-]", "_", name) == key)
+        numbers[name] = number(name, (low + high) / 2, low=low, high=high)
+    return sentence(judge(CLAIMS, numbers)[claim], numbers)
+
+
+def test_two_clauses_explain_the_risk_of_collective_defence_only_as_far_as_they_remove_it():
+    extra = {"collective_risk": (0.003, 0.005)}
+    assert "explain the extra risk" in said("collective-cause", **extra, collective_both=(-0.005, -0.003))
+    assert "explain part of" in said("collective-cause", **extra, collective_both=(-0.002, -0.001))
+    assert "explain" not in said("collective-cause", **extra, collective_both=(-0.002, 0.001))
+
+
+def test_the_cause_of_harm_is_the_ending_that_rises_most():
+    russia, collapse = "all_assumptions_ending_renounced_by_russia", "all_assumptions_ending_collapse"
+    assert "Russia renounces" in said("whole-harm", **{russia: (0.2, 0.3), collapse: (0.05, 0.1)})
+    assert "collapse" in said("whole-harm", **{russia: (0.05, 0.1), collapse: (0.2, 0.3)})
+    assert "do not identify" in said("whole-harm", **{russia: (math.nan, math.nan)})
 
 
 # -- conditions ------------------------------------------------------------------------------------

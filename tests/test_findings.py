@@ -17,6 +17,7 @@ from analysis.documents.findings import (
     HEADLINE_ENDS,
     SECTIONS,
     STUDIES,
+    TABLES,
     TEXTS,
     findings_page,
     points_section,
@@ -67,8 +68,8 @@ def test_the_answer_comes_first_then_how_sure_the_price_and_the_runs_behind_it()
 
 
 def test_every_finding_has_a_number_and_what_would_change_it():
-    parts = page().split("\n## ")[1:-1]
-    assert len(parts) == len(TEXTS["findings"]) <= 7
+    parts = page().split("\n## ")[1:-2]
+    assert len(parts) == len(TEXTS["findings"]) <= 10
     for part in parts:
         assert re.match(r".+\?\n\n\*\*.+\.\*\* .*\d", part) and "*What would change it.*" in part, part
 
@@ -81,9 +82,9 @@ def test_every_finding_begins_with_one_sentence_without_a_bracket_whatever_the_n
 
 def test_findings_and_figures_without_results_are_left_out():
     text = page("frameworks", "reliability")
-    assert "What tires the allies" not in text and "Ukraine prefers" not in text
+    assert "What wears the partners down" not in text and "Ukraine prefers" not in text
     assert "\n## What if partners do not keep their word?\n" in text
-    assert text.startswith("# Findings\n\n**In the model") and "further assumption" not in text
+    assert text.startswith("# Findings\n\n**In the model") and "If all assumptions vary" not in text
     assert "![" not in page() and "](findings/frameworks.png)" in page(frameworks="findings/frameworks.png")
 
 
@@ -99,7 +100,7 @@ def test_long_tables_are_folded():
     text = page()
     assert text.count("<details>") == text.count("</details>") > 5
     shown = re.sub(r"<details>.*?</details>", "", text, flags=re.DOTALL)
-    assert len(re.findall(r"^\|:?--", shown, re.MULTILINE)) == 2 and len(shown.split()) < 1700
+    assert len(re.findall(r"^\|:?--", shown, re.MULTILINE)) == 3 and len(shown.split()) < 2700
     assert "50% [15, 85]" in text
 
 
@@ -185,7 +186,7 @@ def test_signs_count_verdicts_and_name_those_in_the_wrong_direction(tmp_path):
 
 def test_every_table_names_the_command_that_makes_it(tmp_path):
     places = PaperResults(load_plan(), tmp_path)
-    assert set(SECTIONS) > set(OTHERS) and sections(places) == []
+    assert {*SECTIONS, *TABLES} > set(OTHERS) and sections(places) == []
     (tmp_path / "signs").mkdir()
     (tmp_path / "signs" / "signs.csv").write_text("name,verdict\none,as expected\n")
     label, found = sections(places, {"signs": "A finding."})

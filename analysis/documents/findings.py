@@ -17,10 +17,16 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis.documents.paper.exhibits import guesses_table, united_states_table, who_earns_table
+from analysis.documents.paper.exhibits import (
+    all_assumptions_table,
+    guesses_table,
+    united_states_table,
+    who_earns_table,
+)
 from analysis.documents.paper.paper_numbers import UNITED_STATES, main_drivers
 from analysis.documents.paper.plan import (
     AGREED_PLAN,
+    ALL_ASSUMPTIONS,
     DRIVERS,
     INCENTIVES,
     OTHERS,
@@ -62,7 +68,11 @@ STUDIES = ("frameworks", "reliability", "doubts", UNITED_STATES)
 TEXTS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 MOST_DRIVERS = 10
 """Parameters of the table of drivers."""
-TABLES = {"who-earns": who_earns_table, UNITED_STATES: united_states_table}
+TABLES = {
+    "who-earns": who_earns_table,
+    ALL_ASSUMPTIONS: all_assumptions_table,
+    UNITED_STATES: united_states_table,
+}
 PICTURE = "headline"
 """Name of the figure that stands below the answer."""
 
@@ -102,6 +112,8 @@ def findings_page(
         *([f"![{TEXTS[PICTURE]}]({figures[PICTURE]})"] if PICTURE in figures else []),
         made,
         *(part for finding in TEXTS["findings"] for part in _finding(paper, finding, figures)),
+        "## Limits",
+        _limits(paper),
         "## Tables",
         TEXTS["reading"].format(**VIOLATORS),
         "### Every framework",
@@ -128,7 +140,7 @@ def _with_kept(stored: Results) -> list[Row]:
 
 def answer(paper: Paper, verdict: str = "") -> str:
     """Return the headline: survival, the partners' contribution, the risk of direct war, and what they assume."""
-    caveats = f"{paper.text('answer-likely')} {verdict}".strip()
+    caveats = f"{paper.text('answer-likely', 'answer-whole')} {verdict}".strip()
     return f"**{paper.text('answer')}** {paper.text('answer-holds', 'answer-price')}\n\n{caveats}".rstrip()
 
 
@@ -152,6 +164,12 @@ def _finding(paper: Paper, finding: Mapping[str, Any], figures: Mapping[str, str
     if finding.get("figure") in figures:
         parts.append(f"![{finding['shows']}]({figures[finding['figure']]})")
     return [*parts, f"*What would change it.* {change}"] if change else parts
+
+
+def _limits(paper: Paper) -> str:
+    """Return the limits as a list: those that have been measured, then those of the model's scope."""
+    limits = [*map(paper.text, TEXTS["limits"]["claims"]), *TEXTS["limits"]["scope"]]
+    return "\n".join(f"- {limit}" for limit in limits if limit)
 
 
 def with_headline(readme: str, paper: Paper, command: str, verdict: str = "") -> str:
@@ -221,7 +239,7 @@ def _measure_of(measure: Quantity, violator: str, row: Row) -> str:
 
 
 def _head(measure: Quantity, days: float) -> str:
-    return measure.head.format(year=describe_period(days))
+    return str(TEXTS["heads"][measure.key]).format(year=describe_period(days))
 
 
 # -- sections on the results of other commands -----------------------------------------------------
@@ -332,7 +350,7 @@ def patterns_section(folder: Path) -> str:
     return "\n\n".join(
         [
             "### The model against the evidence",
-            "[Validation](validation.md) explains uses, verdicts and what does not fit.",
+            "[Validation](validation.md) explains how each pattern was used and which ones the model misses.",
             folded_table(f"{len(patterns)} patterns", patterns, columns),
             folded_table(fitted, others, cases),
         ]
@@ -346,7 +364,7 @@ def signs_section(folder: Path) -> str:
     tests = pd.read_csv(folder / "signs.csv")
     verdicts = tests["verdict"].str.lower()
     counts = ", ".join(f"{number} {verdict}" for verdict, number in verdicts.value_counts().items())
-    parts = [f"### Predictions of theory\n\nOf {len(tests)} tests of direction: {counts}."]
+    parts = [f"### Predictions of theory\n\nOf {len(tests)} directional tests: {counts}."]
     wrong = tests[verdicts == "wrong"].to_dict("records")
     if wrong:
         columns: Columns = {
@@ -378,7 +396,7 @@ def _percent(name: str, row: Row) -> str:
 
 EFFECT_COLUMNS: Columns = {
     "reliability": place_text,
-    "partners keep": lambda row: format_measure(QUANTITIES[KEPT], row),
+    "calls responded to": lambda row: format_measure(QUANTITIES[KEPT], row),
     "effect": lambda row: estimated(row["effect"], row["low"], row["high"], 2),
     **{part if part == "denial" else f"{part} deterrence": partial(_with_interval, part) for part in PARTS},
     "pairs": lambda row: str(int(row["runs"])),

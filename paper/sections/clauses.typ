@@ -3,7 +3,7 @@
 #heading(numbering: none)[Appendix: the plan, clause by clause]
 
 This is the plan as the model reads it. Each value is _stated_ in a source, _inferred_ from one, or _assumed_. Reports differ on some clauses, for instance on whether the
-clock starts with the breach or with its proof; the model can switch between these readings.
+clock starts with the breach or with its verification; the model can switch between these readings.
 
 #{
   set text(size: 8.2pt, hyphenate: false)

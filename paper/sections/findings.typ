@@ -7,12 +7,23 @@
 
 == How much of the gain is Ukraine’s own?
 
-#lead[#claim("earns-lead")] #claim("earns") #claim("holds") @tab-who-earns sets them side by side.
+#lead[#claim("earns-lead")] #claim("earns") #claim("earns-how") #claim("holds") @tab-who-earns compares the three incentives.
 
 #tabled("who-earns", [One-year survival by Russia’s incentive to attack: means and #(data.interval)s over calibrated parameter sets, from
   #n("frameworks.pairs") paired runs. An interval is omitted where the sets differ by less than the noise of their runs. Differences are taken before rounding.]) <tab-who-earns>
 
-#change #claim("earns-change") #claim("holds-change") #claim("holds-term")
+#change #claim("earns-change")
+
+#if there("all-assumptions") [
+  == What if the assumptions are wrong? <sec-whole>
+
+  #lead[#claim("whole-lead")] #claim("whole") #claim("whole-harm") @tab-all-assumptions compares the two kinds of uncertainty.
+
+  #tabled("all-assumptions", [The plan over the calibrated parameter sets, and with all assumptions varied. Monte Carlo noise is removed from the
+    intervals and medians.]) <tab-all-assumptions>
+
+  #change #claim("whole-change")
+]
 
 == What is the risk of direct war?
 
@@ -23,9 +34,15 @@
 #fig("frameworks", [One-year survival and the risk of direct war per year, by framework and Russia’s incentive to attack.
   #how("frameworks")])
 
+== Would collective defence do better?
+
+#lead[#claim("collective-lead")] #claim("collective") #claim("collective-cause")
+
+#change #claim("collective-change")
+
 == What if partners do not keep their word?
 
-#lead[#claim("reliability-lead")] #claim("reliability") #claim("reliability-effect")
+#lead[#claim("reliability-lead")] #claim("reliability") #claim("choices") #claim("reliability-effect")
 
 #fig("reliability", [One-year survival (left) and major attacks per year (right) against the reliability of partners, by Russia’s
   incentive to attack. #how("reliability")])
@@ -34,13 +51,13 @@
 
 == What does the United States change?
 
-#lead[#claim("us-lead")] #claim("us") @tab-united-states has the other readings.
+#lead[#claim("us-lead")] #claim("us") #claim("us-withdrawal") @tab-united-states shows its other possible roles.
 
 #change #claim("us-change")
 
 #tabled("united-states", columns: (1fr, auto, auto, auto, auto), [The role of the United States: means and #(data.interval)s over calibrated parameter sets. Changes are against the first row. Intervals are omitted as in @tab-who-earns.], size: 8.2pt) <tab-united-states>
 
-== What tires the allies?
+== What wears the partners down?
 
 #lead[#claim("allies-lead")] #claim("allies")
 
@@ -54,15 +71,12 @@
 
 == Is a cease-fire that lasts also quiet?
 
-#lead[#claim("quiet-lead")] #claim("quiet") #claim("deadlines-why")
+#lead[#claim("quiet-lead")] #claim("quiet") #claim("grown") #claim("deadlines-why")
 
 #change #claim("violations-ends") #claim("quiet-change")
 
-#fig("displacement", [How often Russia begins each kind of violation under the plan, relative to monitoring only, by its incentive to attack.
+#fig("displacement", [Russian violations per year in force, with the calibrated incentive to attack.
   #how("frameworks")])
-
-#fig("deadlines", [Deadlines missed, by reliability and by how verification works. _Quick_: findings take as long as at the lower end of the range,
-  #prange("verification.delay_hours") hours; _conclusive_: every attempt succeeds. Means of #n("deadlines.pairs") runs per bar over calibrated parameter sets.])
 
 #if there("commitment") [
   == Would the parties agree? Talks at fixed parameters

@@ -2,28 +2,28 @@
 
 = Limits <sec-limits>
 
-*One unmeasured setting shares out the gain.* How much of Ukraine's local action counts against an expanded attack decides what is left for the partners to add. That
-Ukraine only returns fire and retaliates with monitoring only is assumed too.
+*One unmeasured assumption divides the gain.* How much Ukraine's local action does against a major attack decides what is left for the partners to add. We also assume
+that with monitoring only, Ukraine merely returns fire and retaliates.
 
-*The #data.interval is too narrow.* It holds every assumption fixed, among them how reliable commitments are and what forces can halt. The second is judgement and a
-main driver of the results (@sec-robustness); small forces have rarely deterred @reiter2021 @musgrave2023. The ends of the interval are themselves estimates from few runs per parameter set. They are
-least certain for small differences and rare events, and a low end just above zero does not exclude a gain of nearly nothing.
+*The main intervals cover only the calibrated parameters.* They hold fixed how reliable partners are and how quickly forces halt an attack. The latter is judgement, and small
+forces have rarely deterred @reiter2021 @musgrave2023. A measure's effect depends on the share of the called strength that arrives, not on its absolute size, so the model cannot
+say how large a force is needed. The ends of the intervals are themselves estimates, and are least certain for small differences and rare events.
 
-*When an attack ends the cease-fire is assumed.* The #p("endings.collapse_hours") (range #prange("endings.collapse_hours")) were set so that the last tier can arrive. They move the
-partners' contribution much: the longer an attack must run, the more attacks Ukraine halts by itself, and the less partners add.
+*The time to collapse is assumed,* and was set so that the last tier can arrive. #claim("collapse")
 
-*Results over five years and more are the least certain.* The backing of a conditional United States is assumed to lapse as Ukraine's confirmed breaches add up, and that decides
-much of them. Motives are the same in every cease-fire of a parameter set unless a result says otherwise, which probably makes them too dark. The economy, mobilisation, nuclear signals and new
-weapons are left out.
+*Two results need caution.* #claim("verification") #claim("moral-hazard")
 
-*The evidence is thin.* The model is checked against few cease-fires, nearly all of which had lasted a month, and the comparison with armed forces was no blind test. What is said of
-cease-fires signed in bad faith rests on an assumed worth of war. Three sizes were chosen with results in view: what an incursion keeps of the worth of fire, the limit of the
-record, on which the tiring of allies rests, and what American backing is worth to Ukraine. Russia's red lines in the talks are assumed, not found.
+*Results over five years or more are the least certain.* They depend on how US backing responds to Ukraine's conduct. Motives are the same in every cease-fire of a parameter set
+unless a result says otherwise, which probably makes long-run survival too low. The economy, mobilisation, nuclear signals and new weapons are left out.
 
-*The parties are simple.* Nobody probes a promise in order to learn, nobody plans a pause in order to regroup, and states have no publics. Russia overrates the chance that a
-breach is confirmed. The length of the line changes the violations recorded, and by default not the opportunities to attack.
+*The evidence is thin.* The model is checked against few cease-fires, nearly all of which had lasted a month, and nothing about the partners is calibrated. Three parameters were
+chosen after seeing results: the value of fire during an incursion, the limit on how much earlier breaches rally the partners, and the value of US backing to Ukraine. Russia's red lines in the
+talks are assumptions.
 
-*War spreads only through those who respond.* With monitoring only, the model therefore has no risk of direct war, whatever follows the end of a cease-fire.
+*The parties are simple.* Nobody probes a commitment in order to learn, or plans a pause in order to regroup. States have no public opinion. There is no winter, and power outages affect
+no decision. The length of the line changes the violations recorded, but by default not the opportunities to attack.
+
+*Only states that respond can be drawn into war.* With monitoring only, the model therefore has no risk of direct war, whatever follows the end of a cease-fire.
 
 *The text of the plan is not public.* Several of its clauses are known from press reports, which differ. The American guarantee was unsigned when this paper was written.
 

@@ -15,22 +15,24 @@ from there is the _partners' contribution_. Both baselines identify the perpetra
 
 == From a violation to its end
 
-*Violations have levels,* since a violator that is kept from one may turn to another. Opportunities arise along the line, more often where an army is
-locally superior and rested. At each, Russia complies or orders harassing fire, sustained shelling, a deep strike, a local incursion or an expanded attack.
-Ukraine chooses among the first three. An order for an attack keeps #ppct("payoff.beside_attack") of what fire alone would have been worth, and one for an incursion
-#ppct("payoff.beside_incursion"). Without the latter, limited land grabs would be rare, though they are common @altman2017. Units of both sides also fire
-without orders, so that not every incident shows an intention.
+*Violations have levels,* since a violator that is deterred from one may turn to another. Opportunities arise along the line, more often where an army is
+locally superior and rested. At each, Russia complies or orders harassing fire, sustained shelling, a deep strike, a local incursion or a major attack.
+Ukraine chooses among the first three. An order for a major attack retains #ppct("payoff.beside_attack") of the value that fire alone would have had, and one for an incursion
+#ppct("payoff.beside_incursion"). Without the latter, limited land grabs would be rare, although they are common @altman2017. An incursion that lasts a day without help from
+partners gains #ppct("opportunities.opening") in value, so it can grow into a major attack. A major attack can go worse than expected and be called off. Units of both
+sides also fire without orders.
 
-*Responders act on findings,* never on what happened, since the author of a violation can be in doubt. Monitors detect a violation with a chance that depends on
-its level, on night and on jamming. An undisputed attempt of the plan's commission to name the author takes #p("verification.delay_hours") on average, and
-#ppct("verification.success") of attempts are conclusive. The clock of the plan runs meanwhile.
+*Partners act on findings,* since the perpetrator of a violation can be in doubt. Monitors detect a violation with a probability that depends on
+its level, on darkness and on jamming. An undisputed attempt by the plan's commission to identify the perpetrator takes #p("verification.delay_hours") on average, and
+#ppct("verification.success") of attempts are conclusive. The plan's clock runs meanwhile. An inquiry into an incursion or a major attack continues until it identifies the attacker, and
+Ukraine defends itself against a major attack without waiting for it.
 
-*What arrives denies, punishes and risks war,* the three ways in which forces are held to deter. It raises the rate at which a violation is halted, costs
-the violator, and may lead to exchanges of fire. Each becomes direct war with a chance of #ppct("war.per_exchange"), the share of uses of force between states that did
-so @gibler2016, times assumed factors for the measure, the strength sent and the severity. Against an expanded attack only
-#ppct("halting.local_in_attack") of Ukraine's local action counts, because a defender meets an attack with much of it in any case.
+*A response denies, punishes and risks war,* in proportion to the strength that arrives. It raises the rate at which a violation is halted and imposes costs on
+the violator. The part of it that fights may exchange fire with Russian forces. Each exchange becomes direct war with a probability of #ppct("war.per_exchange"), the share of uses of force between states that did
+so @gibler2016, times assumed factors for the measure, the strength and the severity. Against a major attack only
+#ppct("halting.local_in_attack") of Ukraine's local action counts, because much of that defence would happen without any plan.
 
-*The cease-fire ends* by _collapse_, when an expanded attack continues unhalted for #p("endings.collapse_hours"), by _abrogation_, when a party renounces it
+*The cease-fire ends* by _collapse_, when a major attack continues unhalted for #p("endings.collapse_hours"), by _abrogation_, when a party renounces it
 at a review every #p("endings.review_days"), or by _direct war_ between Russia and those who respond. After a collapse or an abrogation the partners are called
 once more, now against an open war and less reliably. Otherwise a violator could escape every response by ending the cease-fire. The risk of that response counts
 in every result.
@@ -42,36 +44,40 @@ backwards, as in models of perfect deterrence @zagare2000. With $m$ the value of
 level $ell$, $eta$ the believed rate at which it is halted and $T$ the length of the stage, continuing is worth
 $ V_j (ell) = (m g_ell - k_ell) (1 - e^(-eta T)) / eta + (1 - e^(-eta T)) thin S
   + e^(-eta T) EE [ p thin (W_(j+1)^+ - C_(j+1)) + (1 - p) thin W_(j+1) ], $ <eq-value>
-where $S$ is the worth of a violation that has ended and may still be answered, $p$ the believed probability that the next tier is called and delivered, $C$ its cost
+where $S$ is the value of a violation that has ended and may still draw a response, $p$ the believed probability that the next tier is called and delivered, $C$ its cost
 to the violator, the risk of direct war included, and $W$ the value of the best option afterwards: stop, continue or escalate ($W^+$ once that tier has come). Choice is
 quantal response @mckelvey1995 @signorino1999, since governments err: better options are likelier, and none is certain.
 
-A violation also costs what it means to be known as its author, which is how monitoring restrains, and graver ones forgo a share of the peace. Russia expects
+Being identified as the perpetrator has a cost, which is how monitoring restrains, and severe violations forgo a share of the value of peace. Russia expects
 Ukraine's retaliation. It knows how much of the force is deployed and when a guarantee lapses, so protection that is still to come makes an attack cheaper now
-@powell2006. Russia may also sign in bad faith, under pressure or for a pause @werner2005; the peace is then worth nothing to it, and only the response
-to a war can hold it.
+@powell2006. Russia may also sign in bad faith, under pressure or for a pause @werner2005; the peace then has no value to it, and only the response
+to a war can deter it.
 
-No evidence settles how much an attack tempts Russia. At a typical opportunity an hour of expanded attack, or _major attack_, gains one unit. Its cost is a fitted parameter
+No evidence settles how much an attack tempts Russia. At a typical opportunity an hour of major attack gains one unit. Its cost is a fitted parameter
 with a median of #data.violators.marginally units, and the main results use this _calibrated incentive_ with its uncertainty. We also set the cost to
 #data.violators.hardly (_low incentive_) and to #data.violators.strongly (_high incentive_). Some opportunities are much better than the typical one, so an attack seldom pays
 with the low incentive and often with the high one. The other fitted parameters follow as far as they are correlated with this cost, so that they still agree
-with the evidence. With the low incentive both sides then value the peace less, and cease-fires end by abrogation more than by attack. It supports no finding.
+with the evidence. With the low incentive both sides then value the peace less, and cease-fires end by abrogation more than by attack. No finding relies on that case.
 
-== How reliable a promise is
+== How partners choose
 
-Promises are kept by single states, so each decides for itself. The _reliability_ $r$ is the probability that a state honours its commitment in a reference case:
-a first, proven breach of middle severity, rested partners and no risk of war. The situation moves it, so the share of commitments that are kept is an outcome:
+Each state that is called declines, supports without combat, or uses force. The _reliability_ $r$ is the probability that it responds at all in a reference case:
+a first, verified breach of medium severity, with rested partners and no risk of war. The situation shifts that probability:
 $ "logit" P_i = "logit" r + "will"_i + "solidarity" + "backing" + "severity" + "record" \
   - "exposure"_i - "fatigue"_i - "doubt" - "fear". $ <eq-promise>
-States wait for one another and for American backing. A grave breach or a record of earlier ones makes them readier, the record up to a limit. Exposure to Russia,
-fatigue from earlier answers and from a long crisis, and doubt about the finding make them less ready, and so does fear of the war that their own measures may bring @snyder1984. Where nothing was agreed
-beforehand they come less often, since refusing breaks no promise @tomz2023. Allies answer to the same politics, so in #ppct("cohesion.in_step") of the plan's calls one
-draw decides for all.
+States follow one another and the United States. A severe breach makes them more willing, and so do earlier breaches, up to a limit. Exposure to Russia,
+fatigue, doubt about the finding and fear of war make them less willing @snyder1984. Without prior agreement they respond less often, since refusing breaks no
+promise @tomz2023. Partners face similar politics, so in #ppct("cohesion.in_step") of calls one random draw decides for all. If a tier is automatic, a state's own
+circumstances can raise its probability but not lower it.
 
-A coalition state has the reliability of defence pacts in #cite(<berkemeier2018>, form: "prose"), #p("reliability.coalition"). The values for the United States,
-#p("reliability.usa"), and for Ukraine's own forces, #p("reliability.ukraine"), are judgement. The stance of the United States is public and can change: committed,
-conditional or disengaged. Conditional backing lasts only while Ukraine's confirmed breaches leave it in good standing, which gives Ukraine a reason for restraint.
-Russia is not fooled: it starts from the probability that enough states come in time, computed from @eq-promise, and learns from each delivery and failure.
+A coalition state that responds uses force with a probability of #ppct("response.fights") in the reference case, unless its public pledge rules out troops. For the United States the
+probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody uses force unless it does. Both probabilities are judgement. All partners have the reliability of defence pacts in
+#cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). That study counts allies who fought, so using it for any response understates the
+chance of force. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is judgement. The stance of the United States is public and can change between committed,
+conditional and disengaged. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
+
+Russia starts from the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of the called strength arrives within #p("beliefs.waits_hours"), whatever the plan
+promises. It first expects each tier at its deadline, discounts the tier by #ppct("beliefs.delay_discount") for each day of expected delay, and learns from arrivals and failures.
 
 == What is measured
 

@@ -1,9 +1,11 @@
 #import "../lib.typ": *
 
-= What the findings rest on <sec-robustness>
+= Sensitivity to assumptions <sec-robustness>
 
 Gains, losses and fears are assumptions. @fig-assumptions changes some of them one at a time, and shows what the plan then adds to monitoring only.
-#claim("robust") #claim("core") The form of the model is an assumption too. #claim("earlier") The supplement lists them.
+#claim("robust") #claim("holds-change") #claim("holds-term")
+
+The form of the model is an assumption too. #claim("core") #claim("earlier") The supplement lists them.
 
 #fig("assumptions", [What the plan adds to one-year survival, each assumption changed alone to the low or high end of its range. Grey:
   all as assumed. Open markers: what Ukraine adds by acting alone, simulated for the calibrated incentive. #how("assumptions")]) <fig-assumptions>

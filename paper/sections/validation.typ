@@ -6,8 +6,8 @@
 do was fitted. The held-out patterns and the directional tests of this section keep the fitted parameters fixed at their defaults.
 
 #if there("validation") [
-  *Held out of the fit, but seen before.* The rows of @tab-patterns took no part in the fit. They are no blind test: an earlier version of the model
-  missed the record of armed forces, and the mechanisms that were then added were known to move it. #claim("forces") #claim("observers")
+  *Held-out patterns.* The rows of @tab-patterns took no part in the fit. They are not a blind test: an earlier version of the model
+  missed the record of armed peacekeepers, and the mechanisms that were then added were known to move it. #claim("forces") #claim("observers")
   #claim("shape") #claim("alive")
 
   #figure(
@@ -40,9 +40,9 @@ do was fitted. The held-out patterns and the directional tests of this section k
     the terms of each.]) <tab-others>
 ]
 
-#if there("signs") [*Directions.* #claim("signs") The repository lists and explains them.]
+#if there("signs") [*Directional tests.* #claim("signs") The repository lists and explains them.]
 
-*A test before the fact.* Only events that have not happened yet are beyond tuning. The repository therefore records, with date, model version and checksum, how
+*A pre-registered prediction.* A model cannot be tuned to events that have not happened yet. The repository therefore records, with date, model version and checksum, how
 violations should change within a future cease-fire between Russia and Ukraine (#raw("docs/prediction.md")): their level after the first two weeks, their return, their spread,
 the longest quiet and who is accused. #raw("ceasefire predict") compares a file of events with these ranges. They are wide and overlap between monitoring only and the plan, so one
-cease-fire can count against the model but says little of whether the plan works.
+cease-fire can count against the model but says little about whether the plan works.

@@ -23,6 +23,7 @@ from analysis.documents.paper.paper_numbers import (
 )
 from analysis.documents.paper.plan import (
     AGREED_PLAN,
+    ALL_ASSUMPTIONS,
     DRIVERS,
     INCENTIVES,
     SELECTIONS,
@@ -53,7 +54,7 @@ from analysis.quantities import LASTS, YEAR
 from analysis.results import Results
 from analysis.tables import JOIN, Row, Table, cell, joined, text_table, varied
 from environment.formatting import short
-from environment.frameworks import shipped
+from environment.frameworks import caveats, shipped
 from experiments.design import OBSERVE_ONLY
 from experiments.keys import VIOLATORS
 from experiments.scenario import UKRAINE_ACTS
@@ -115,6 +116,7 @@ def paper_tables(
         "contrasts": text_table(("contrast", "what it is", "value"), "lpl", contrasts),
         "earlier": text_table(("earlier finding", "then", "now", ""), "plll", findings),
         "likely": guesses_table(numbers),
+        ALL_ASSUMPTIONS: all_assumptions_table(numbers),
         UNITED_STATES: united_states_table(numbers),
         "closed-forms": text_table(("reliability", "R₂ at fixed parameters"), "rl", strengths),
     }
@@ -154,6 +156,33 @@ def who_earns_table(numbers: Mapping[str, Number]) -> Table:
     return text_table(heads, "l" * len(heads), rows)
 
 
+def all_assumptions_table(numbers: Mapping[str, Number]) -> Table:
+    """Return the main results over the calibrated parameter sets, beside those with all assumptions varied."""
+    lines = {
+        "partners’ contribution, points": ("added", "contribution"),
+        "gain over monitoring only, points": ("gained", "gain"),
+        "direct war per year, %": ("war", "war"),
+    }
+    rows = (
+        [
+            label,
+            _posterior(numbers, "frameworks", calibrated, AGREED_PLAN),
+            *(
+                _with_range(numbers.get(name_of(ALL_ASSUMPTIONS, kind, whole)))
+                for kind in ("range", "median")
+            ),
+        ]
+        for label, (calibrated, whole) in lines.items()
+    )
+    heads = (
+        f"mean ({INTERVAL})",
+        "calibrated parameters varied",
+        "all assumptions varied",
+        "median, all varied",
+    )
+    return text_table(heads, "llll", rows)
+
+
 def guesses_table(numbers: Mapping[str, Number]) -> Table:
     """Return the posterior means of every framework with their 90% intervals, the baselines and the plan first."""
     columns = {
@@ -163,7 +192,8 @@ def guesses_table(numbers: Mapping[str, Number]) -> Table:
     }
     unbound = (OBSERVE_ONLY, UKRAINE_ACTS, "none")
     rows = []
-    for name in dict.fromkeys((OBSERVE_ONLY, UKRAINE_ACTS, AGREED_PLAN, *shipped())):
+    fair = (name for name in shipped() if not caveats([name]))
+    for name in dict.fromkeys((OBSERVE_ONLY, UKRAINE_ACTS, AGREED_PLAN, *fair)):
         cells = [
             _posterior(numbers, "frameworks", key, name) if key == "holds" or name not in unbound else ""
             for key in columns.values()
@@ -195,7 +225,10 @@ def united_states_table(numbers: Mapping[str, Number]) -> Table:
 
 def _posterior(numbers: Mapping[str, Number], study: str, *parts: str) -> str:
     """Return a posterior mean as ``86 (62 to 96)``; a dash if its study is not stored."""
-    found = numbers.get(name_of(study, POSTERIOR, *parts))
+    return _with_range(numbers.get(name_of(study, POSTERIOR, *parts)))
+
+
+def _with_range(found: Number | None) -> str:
     return "{percent} {percent_range}".format_map(texts_of(found)).rstrip() if found else "–"
 
 
@@ -271,12 +304,12 @@ def claims_table(verdicts: Mapping[str, Verdict], numbers: Mapping[str, Number])
 # -- The figures of the paper, in the house style ----------------------------------------------
 
 KINDS: Mapping[str, str] = {
-    "fire-rise": "harassing fire, shelling",
-    "strikes-change": "deep strikes",
-    "incursions-change": "local incursions",
-    "attacks-change": "major attacks",
+    "shelling": "harassing fire, shelling",
+    "strikes": "deep strikes",
+    "incursions": "local incursions",
+    "attacks": "major attacks",
 }
-"""Kinds of violation: the quantity that says how the rate of each changes, and what it is called."""
+"""Kinds of violation, by the key of their yearly rate."""
 ENDS: Mapping[str, tuple[str, float, str, str]] = {
     " low": ("low end of the range", 0.14, BLUE, "o"),
     " high": ("high end", -0.14, RED, "s"),
@@ -286,11 +319,11 @@ ENDS: Mapping[str, tuple[str, float, str, str]] = {
 CHOSEN: Mapping[str, tuple[str, str, str]] = {
     "observe-only": (MONITORING_ONLY, GREY, "o"),
     "ukraine-acts": (UKRAINE_ALONE, GREEN, "P"),
-    "ad-hoc": ("argued after each breach", ORANGE, "D"),
+    "ad-hoc": ("negotiated after each breach", ORANGE, "D"),
     "multi-tier-europe": ("without the United States", "#56B4E9", "^"),
     "multi-tier": ("the plan", BLUE, "o"),
     "forward-tripwire": ("with the force on the line", RED, "s"),
-    "article-5": ("one collective response", PURPLE, "v"),
+    "collective-defence": ("collective defence", PURPLE, "v"),
 }
 """Frameworks in the figure: what they are called there, colour and marker; the table has all."""
 REFERENCES: Mapping[str, dict[str, Any]] = {
@@ -346,22 +379,21 @@ def _reliability(panels: Sequence[Axes], stored: Results) -> Seen:
 
 
 def _displacement(panels: Sequence[Axes], stored: Results) -> Seen:
-    """How the plan, and Ukraine acting alone, change the rate of each kind of violation, by type of violator."""
-    axes = panels[0]
-    plan, acts = (point_at(stored, {"framework": name}, "figure") for name in (AGREED_PLAN, UKRAINE_ACTS))
-    for shift, (name, (colour, _, marker)) in zip((0.25, 0.0, -0.25), VIOLATOR_LINES.items(), strict=True):
-        for place, (kind, words) in enumerate(KINDS.items()):
-            change, own = (SELECTIONS[kind].row(stored.tables[name], point) for point in (plan, acts))
-            label = None if place else INCENTIVES[name]
-            _interval(axes, change, shift - place, colour, 1.2, marker=marker, ms=4.5, label=label)
-            axes.plot([own.estimate], [shift - place], marker, color=colour, ms=4.5, zorder=1.5, **OPEN)
-            yield f"{words}, {INCENTIVES[name]}: {change.estimate:+.0%} ({UKRAINE_ALONE}: {own.estimate:+.0%})"
-    axes.plot([], [], "o", color=GREY, ms=4.5, label=UKRAINE_ALONE, **OPEN)
-    axes.set_yticks(-np.arange(len(KINDS)), [*KINDS.values()])
-    axes.axvline(0, color=GREY, lw=0.8)
-    axes.set(xlim=(-1.05, None), xlabel="change in the rate, relative to monitoring only")
-    axes.grid(axis="y", lw=0.3)
-    _in_percent(axes.xaxis)
+    """Plot the yearly number of each kind of violation under the plan and both baselines."""
+    names = (OBSERVE_ONLY, UKRAINE_ACTS, AGREED_PLAN)
+    for axes, (key, words) in zip(panels, KINDS.items(), strict=True):
+        for place, name in enumerate(names):
+            label, colour, _ = CHOSEN[name]
+            row = table_of(stored).row(key, point_at(stored, {"framework": name}, "figure"))
+            text = number_text(row.estimate, 1 if row.estimate >= 10 else 2)
+            axes.bar(place, row.estimate, 0.7, color=colour, label=label)
+            axes.vlines(place, row.low, row.high, color="black", lw=0.9)
+            top = (place, float(np.nanmax([row.estimate, row.high])))
+            axes.annotate(text, top, (0, 2), textcoords="offset points", ha="center", fontsize=8)
+            yield f"{words}, {label}: {text} per year"
+        axes.set(title=words, xticks=[])
+        axes.margins(y=0.12)
+    panels[0].set_ylabel("Russian violations per year")
 
 
 def _deadlines(panels: Sequence[Axes], stored: Results) -> Seen:
@@ -389,7 +421,7 @@ def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
     end_of = {name: next(end for end in ENDS if name.endswith(end)) for name in names}
     ranges = [name.removesuffix(" low") for name in names if end_of[name] == " low"]
     lines = {name: -k for k, name in enumerate([*ranges, *(name for name in names[1:] if not end_of[name])])}
-    for axes, violator in zip(panels, VIOLATORS, strict=True):
+    for axes, violator in zip(panels, stored.tables, strict=True):
         gains = {name: SELECTIONS["held"].row(stored.tables[violator], k) for k, name in enumerate(names)}
         assumed = gains[names[0]]
         axes.axvspan(assumed.low, assumed.high, color=GREY, alpha=0.2, lw=0)
@@ -552,11 +584,11 @@ FIGURES = (
     PaperFigure(
         "reliability", "reliability", "Survival and major attacks against reliability", _reliability, 2
     ),
-    PaperFigure("displacement", "frameworks", "How the plan changes each kind of violation", _displacement, 1, 2.7),
+    PaperFigure("displacement", "frameworks", "Each kind of violation per year", _displacement, len(KINDS), 2.2),
     PaperFigure(
         "deadlines", "deadlines", "Deadlines missed", _deadlines, 2, 2.4, "share of deadlines missed", same_y=True
     ),
-    PaperFigure("assumptions", "assumptions", GAINED, _assumptions, len(VIOLATORS), 4.4, POINTS),
+    PaperFigure("assumptions", "assumptions", GAINED, _assumptions, 2, 4.0, POINTS),
     PaperFigure(
         "frameworks", "frameworks", "One-year survival and the risk of direct war", _frameworks,
         len(VIOLATORS), below="one-year survival", same_y=True,
