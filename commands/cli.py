@@ -249,7 +249,7 @@ def compare(**options: Any) -> None:
     Examples:
       ceasefire compare multi-tier multi-tier-europe
       ceasefire compare multi-tier --days 1825
-      ceasefire compare multi-tier article-5 my-framework.toml
+      ceasefire compare multi-tier collective-defence my-framework.toml
       ceasefire compare multi-tier --change response.preagreed_mean_hours=36
     """
     from commands.sweep import compare_command

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from html import escape
 from typing import Any
@@ -10,15 +9,15 @@ from typing import Any
 import numpy as np
 
 from agents.doing import BLOCKED, COMPLIES, DECLINES, DELIVERED, IDLE, SENDS, VIOLATES, Activity, Snapshot
-from analysis.one_run.history import DEEP_STRIKES
+from analysis.one_run.history import DEEP_STRIKES, EXPANDED_ATTACK
 from environment import tables
-from environment.compiled_scenario import SIDES
+from environment.compiled_scenario import RUSSIA, SIDES
 from environment.frameworks import caveats
-from environment.log import FIRST_STATE, Event, record
+from environment.log import OPTIONS, Event, record
 from environment.model import CeasefireModel
 from environment.parameters import load_measures
 from environment.rules.draws import DAY, HOUR
-from page.playback import ENDINGS, LEVELS, Playback, idle
+from page.playback import ENDINGS, LEVELS, Playback, idle, self_defence_sentence
 from page.texts import at, label
 
 PICKED = {"seed": 1, "replication": 243327}
@@ -31,8 +30,8 @@ SIGNS = {
     IDLE: ("idle", ""),
 }
 """By what a state is doing: its class, and the sign in its circle."""
-NO_TROOPS = re.compile("no troops|refuses troops|without own troops|no armed forces")
-"""How the table of states words a pledge that rules out troops."""
+MARKS = {"support": "S", "force": "F"}
+"""Letter beside a state that responds, by its option."""
 
 
 def _hour(model: CeasefireModel) -> float:
@@ -53,16 +52,18 @@ def everybody(model: CeasefireModel) -> str:
     leaderships = [snapshot.leadership(side) for side in range(len(SIDES))]
     states = [(row, snapshot.responder(index)) for index, row in enumerate(tables.states())]
     states.sort(key=lambda each: -each[0].weight)
+    defence = _self_defence(model, leaderships[RUSSIA])
     counts = {what: sum(doing[0].what == what for _, doing in states) for what in SIGNS}
     key = (
         f'<li class="{SIGNS[what][0]}">{_sign(what)}{what}: {count}</li>' for what, count in counts.items()
     )
     return f"""<div class="everybody">{_heading(model, now)}
-        <div class="sides">{"".join(_leadership(doing, now) for doing in leaderships)}</div>
+        <div class="sides">{"".join(_leadership(doing, now, defence) for doing in leaderships)}</div>
         {_map([each for doing in leaderships for each in doing if each.what == VIOLATES])}
         <div><ul class="states">{"".join(_state(row, doing, now) for row, doing in states)}</ul>
         <ul class="key">{"".join(key)}</ul>
         <p><small>Numbers: points of strength delivered, of the state’s full strength, by any of a tier’s measures.
+        F: uses force. S: supports without combat.
         * Its pledge excludes troops. Point at a state for its pledge and reasons.</small></p></div></div>"""
 
 
@@ -78,12 +79,21 @@ def _heading(model: CeasefireModel, now: float) -> str:
     return f'<div class="when"><h2>Day {day + 1}, hour {hour}</h2><p class="quiet">{note}</p>{ending}</div>'
 
 
-def _leadership(doing: Sequence[Activity], now: float) -> str:
+def _self_defence(model: CeasefireModel, russia: Sequence[Activity]) -> str:
+    """Return a sentence on Ukraine's self-defence against each major attack that is under way."""
+    attacked = {each.sector for each in russia if each.what == VIOLATES and each.level == EXPANDED_ATTACK}
+    events = (record(row) for row in model.log if attacked and row.event == Event.SELF_DEFENCE)
+    latest = {event["sector"]: event for event in events if event["sector"] in attacked}
+    return " ".join(map(self_defence_sentence, latest.values()))
+
+
+def _leadership(doing: Sequence[Activity], now: float, defence: str) -> str:
     first, more = doing[0], doing[1:]
+    defends = f" {defence}" if first.who == "Ukraine" else ""
     tip = " ".join(f"<b>{_violation(each, now)}</b> {each.why}" for each in more)
     others = f" And {len(more)} more." if more else ""
     return f"""<div class="party {first.who.lower()}" tabindex="0"><h3>{first.who}</h3>
-        <p>{_violation(first, now)}{others}</p><p class="quiet">{first.why}</p>
+        <p>{_violation(first, now)}{others}{defends}</p><p class="quiet">{first.why}</p>
         {tip and f'<p class="tip">{tip}</p>'}</div>"""
 
 
@@ -102,9 +112,11 @@ def _sign(what: str) -> str:
 def _state(row: tables.State, doing: Sequence[Activity], now: float) -> str:
     first = doing[0]
     sent = "–" if first.strength is None else f"{first.strength:.{int(first.strength < 9.95)}f}"
-    pledge, mark = f"Public pledge: {escape(row.pledge)}.", "*" if NO_TROOPS.search(row.pledge) else ""
+    pledge, mark = f"Public pledge: {escape(row.pledge)}.", "*" if row.rules_out_troops else ""
+    letter = MARKS.get(first.option or "") if first.what in (SENDS, DELIVERED) else None
+    option = f'<b class="option">{letter}</b>' if letter else ""
     return f"""<li class="party {SIGNS[first.what][0]}" tabindex="0">
-        <span class="name">{_sign(first.what)}{first.who}{mark}<small>{sent} of {row.weight}</small></span>
+        <span class="name">{_sign(first.what)}{first.who}{mark}{option}<small>{sent} of {row.weight}</small></span>
         <p class="tip"><b>{first.who}.</b> {pledge}{"".join(_response(each, now) for each in doing)}</p></li>"""
 
 
@@ -196,7 +208,7 @@ def course(model: CeasefireModel) -> str:
     last, calls = max(7.0, today), _calls(model)
     plots = [
         ("Gravest violation, level 0 to 5", 5.0, _levels(model)),
-        ("Partners’ answers to calls so far", max(10.0, *(steps[-1][1] for *_, steps in calls)), calls),
+        ("Partners’ choices so far", max(10.0, *(steps[-1][1] for *_, steps in calls)), calls),
         ("Russia’s belief that a tier comes, once deployed", 1.0, _beliefs(model)),
     ]
     plots, svg = [plot for plot in plots if plot[2]], ""
@@ -243,14 +255,15 @@ def _levels(model: CeasefireModel) -> list[Line]:
 
 
 def _calls(model: CeasefireModel) -> list[Line]:
-    steps: dict[str, list[tuple[float, float]]] = {what: [(0.0, 0)] for what in (SENDS, DELIVERED, DECLINES)}
-    answers, own = (Event.RESPONSE_DECIDED, Event.RESPONSE_ARRIVED), FIRST_STATE + model.world.ukraine_state
+    steps: list[list[tuple[float, float]]] = [[(0.0, 0)] for _ in OPTIONS]
     for row in model.log:
-        if row.event in answers and row.actor != own:
-            line = steps[DELIVERED if row.event == Event.RESPONSE_ARRIVED else SENDS if row.x else DECLINES]
+        if row.event == Event.OPTION_CHOSEN:
+            line = steps[int(row.x)]
             line.append((row.time / DAY, line[-1][1] + 1))
-    words = {SENDS: "willing", DELIVERED: "delivered", DECLINES: "declined"}
-    return [(SIGNS[what][0], f"{words[what]}: {line[-1][1]}", line) for what, line in steps.items()]
+    return [
+        (SIGNS[DECLINES][0] if option == "decline" else "", f"{option}: {line[-1][1]}", line)
+        for option, line in zip(OPTIONS, steps, strict=True)
+    ]
 
 
 def _beliefs(model: CeasefireModel) -> list[Line]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+from itertools import zip_longest
 from typing import Any
 
 from analysis.one_run.history import (
@@ -21,6 +22,7 @@ from analysis.one_run.history import (
     Violation,
 )
 from environment.frameworks import Tier
+from page.choices import UNITED_STATES, calls_of
 from page.texts import at
 
 LEVELS = ("", "scattered fire", "shelling", "long-range strikes", "a local incursion", "a large attack")
@@ -33,6 +35,7 @@ STANCES = {
     "conditional": ("now backs Ukraine on conditions", "US wavers"),
     "disengaged": ("withdraws its backing", "US out"),
 }
+US_LABELS = {"decline": "US declines", "support": "US supports", "force": "US uses force"}
 ENDINGS = {
     "survived": ("The cease-fire has held for {days:.0f} days.", "it holds"),
     "collapse": ("The cease-fire collapses: a large attack was not halted in time.", "collapse"),
@@ -46,6 +49,14 @@ GRAVE, SHOWN, MOST = 7.0, 5.0, 12
 def where(violation: Violation) -> str:
     """The place of a violation; long-range strikes have none on the line."""
     return "" if violation.level == DEEP_STRIKES else f" {at(violation.sector)}"
+
+
+def self_defence_sentence(event: Event) -> str:
+    """Return a sentence on a ``self_defence`` event."""
+    forces = f"Ukraine's forces {at(event['sector'])}"
+    if event["acts"] == "yes":
+        return f"{forces} counter the attack at once, in self-defence."
+    return f"{forces} are not ready to counter the attack."
 
 
 @dataclass
@@ -153,6 +164,9 @@ class Playback(History):
 
     _halted = _violation_ends
 
+    def _self_defence(self, e: Event, _: None) -> None:
+        self.note(e["t"], GRAVE, self_defence_sentence(e), side="Ukraine")
+
     def _strike(self, e: Event, _: None) -> None:
         self.strikes.append({"t": round(e["t"], 2), "target": e["target"]})
         text = f"A Russian strike puts {e['target']} out of action for {e['outage_hours']:.0f} hours."
@@ -205,16 +219,14 @@ class Playback(History):
                 if not tier.honoured:
                     self.note(tier.opened, weight - 1, "Ukraine does not take the agreed local action.")
                 continue
-            honoured, called = _partners(tier)
-            joins = tier.answers.get("United States")
-            if joins is not None:
-                text = f"The United States {'joins the response' if joins else 'does not come'}."
-                self.note(tier.opened, weight + 1, text, "US joins" if joins else "US stays away")
-            elif called:
-                text = f"{honoured} of {called} states called keep their commitment."
-                self.note(tier.opened, weight, text, "partners called")
+            for call in calls_of(tier):
+                option = call.options.get(UNITED_STATES)
+                label = US_LABELS[option] if option else "partners called"
+                self.note(call.t, weight + bool(option), call.summary(), label)
             if tier.delivered < math.inf:
-                self.note(tier.delivered, weight, "Enough partner forces have arrived.", "forces arrive")
+                self.note(
+                    tier.delivered, weight, "The partners' promised strength has arrived.", "response arrives"
+                )
 
     def _ending(self, e: Event, _: None) -> None:
         text, label = ENDINGS[e["ending"]]
@@ -224,12 +236,6 @@ class Playback(History):
 def _grave(case: CaseHistory) -> bool:
     """Whether a case is about an incursion or a large attack."""
     return case.cause is not None and case.cause.level >= INCURSION
-
-
-def _partners(tier: TierResponse) -> tuple[int, int]:
-    """How many states other than the United States honour their commitment, and were called."""
-    answers = [honours for state, honours in tier.answers.items() if state != "United States"]
-    return sum(answers), len(answers)
 
 
 def _hour(t: float) -> float | None:
@@ -260,7 +266,7 @@ def _breaches(history: History, tiers: Sequence[Tier]) -> Iterable[dict[str, Any
             "to": _hour(max(ends)),
             "weight": 10 * (violation.level if violation else 1) + 5 * (case is not None),
             "tiers": [
-                {"states": _states(start, violation, case, number, tier), **_dots(case, number)}
+                {"states": _states(start, violation, case, number, tier), **_calls(case, number)}
                 for number, tier in enumerate(tiers, 1)
             ],
         }
@@ -276,13 +282,21 @@ def idle(tier: Tier) -> str:
     }[tier.trigger.value]
 
 
-def _dots(case: CaseHistory | None, number: int) -> dict[str, Any]:
-    """Who was called to a tier and came, for the row of dots."""
+def _calls(case: CaseHistory | None, number: int) -> dict[str, Any]:
+    """Return each call of a tier with the states' choices, and the hours at which their responses arrived."""
     tier = case.tiers.get(number) if case else None
-    if tier is None or len(tier.answers) < 2:
+    if tier is None or not tier.choices:
         return {}
-    arrived = [round(t, 1) for t in tier.arrivals]
-    return {"at": tier.opened, "called": len(tier.answers), "came": tier.honoured, "arrived": arrived}
+    calls = [
+        {
+            "at": round(call.t, 2),
+            "called": len(call.options),
+            "respond": call.responding,
+            "choices": call.groups(),
+        }
+        for call in calls_of(tier)
+    ]
+    return {"calls": calls, "arrived": [round(t, 1) for t in tier.arrivals]}
 
 
 type State = tuple[float, str, str, float | None]
@@ -310,14 +324,14 @@ def _states(
     limit = response.opened if response else case.opened if case else math.inf
     states = [state for state in states if state[0] < limit]
     if response is not None:
-        states += _states_once_called(response, due)
+        states += sorted(_states_once_called(response, due), key=lambda state: state[0])
     elif case is not None:
         states.append((case.opened, "", "Not called so far.", None))
     return [[round(t, 2), state, text, until and round(until, 2)] for t, state, text, until in states]
 
 
 def _states_once_called(tier: TierResponse, due: float) -> Iterable[State]:
-    """The states from the hour at which the tier is called."""
+    """Yield the states from the hour at which the tier is called."""
     late = " Called late, because proof took too long." if tier.late else ""
     if list(tier.answers) == ["Ukraine"]:
         if not tier.honoured:
@@ -326,16 +340,15 @@ def _states_once_called(tier: TierResponse, due: float) -> Iterable[State]:
         yield tier.opened, "waits", f"Ukraine prepares to act.{late}", None
         delivered = "The warning is given and Ukraine acts."
     else:
-        honoured, called = _partners(tier)
-        sentences = [f"{honoured} of {called} states keep their commitment."] if called else []
-        if "United States" in tier.answers:
-            joins = "joins" if tier.answers["United States"] else "does not come"
-            sentences.insert(0, f"The United States {joins}.")
-        text = " ".join(sentences)
-        yield tier.opened, "waits" if tier.honoured else "failed", text + late, None
-        delivered = f"{text} Enough forces have arrived."
-        if tier.honoured and tier.missed < tier.delivered:
-            yield tier.missed, "failed", f"{text} Too few arrive by the deadline.{late}", None
+        calls = calls_of(tier)
+        for call, following in zip_longest(calls, calls[1:]):
+            text = call.summary()
+            yield call.t, "waits" if call.responding else "failed", text + late, None
+            if call.responding and call.t <= tier.missed < min(
+                tier.delivered, following.t if following else math.inf
+            ):
+                yield tier.missed, "failed", f"{text} Too few arrive by the deadline.{late}", None
+        delivered = f"{calls[-1].summary() if calls else ''} The promised strength has arrived.".lstrip()
     if tier.delivered < math.inf:
         yield tier.delivered, "waits" if tier.delivered > due else "done", delivered + late, None
 

@@ -92,6 +92,20 @@ def test_the_picture_says_what_is_picked_whose_land_it_is_and_who_pledged_no_tro
     assert "picked" not in mesa_pictures.everybody(CeasefireModel())
 
 
+def test_the_picture_shows_each_states_option_and_ukraines_self_defence() -> None:
+    model = CeasefireModel(**OPENING)
+    model.run_until(72)
+    assert "Ukraine's forces at" in mesa_pictures.everybody(model)
+    while not any(row.event == Event.OPTION_CHOSEN and row.x and row.tier == 2 for row in model.log):
+        assert model.running
+        model.step()
+    picture, doing = mesa_pictures.everybody(model), [state.doing() for state in model.parties.responders]
+    for option, letter in mesa_pictures.MARKS.items():
+        count = sum(each.option == option for each in doing)
+        assert picture.count(f'"option">{letter}<') == count > 0
+    assert "It supports without combat: its pledge rules out troops." in picture
+
+
 @pytest.mark.parametrize("framework", CONTROLS["framework"]["values"])
 def test_every_framework_is_drawn_to_its_ending_and_drawing_changes_nothing(framework: str) -> None:
     settings = {**OPENING, "framework": framework, "violator": "strongly", "hours_per_step": 30, "days": 12}

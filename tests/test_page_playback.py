@@ -53,14 +53,50 @@ def test_a_tier_says_who_came_and_whether_it_was_enough() -> None:
     tier = {"case": 1, "tier": 2}
     called = event(130, "tier_opened", **tier)
     answers = [
-        event(130, "response_decided", name, honoured=honoured, **tier)
-        for name, honoured in (("France", "yes"), ("Spain", "no"))
+        event(130, "option_chosen", name, option=option, reasons=[], **tier)
+        for name, option in (("France", "force"), ("Spain", "decline"))
     ]
     story = played(ATTACK, OPENED, called, *answers, event(172, "deadline_missed", **tier), COLLAPSE)
-    assert state(story, 2, 140) == ("waits", "1 of 2 states keep their commitment.")
+    assert state(story, 2, 140) == ("waits", "Of the states called, 1 uses force and 1 declines.")
     assert state(story, 2, 180)[0] == "failed"
     story = played(ATTACK, OPENED, called, *answers, event(150, "tier_delivered", **tier), COLLAPSE)
-    assert state(story, 2, 160)[0] == "done" and "Enough partner forces have arrived." in captions(story)
+    assert state(story, 2, 160)[0] == "done" and "promised strength has arrived." in captions(story)
+
+
+def test_the_replay_has_each_states_choice_and_reasons_at_each_call() -> None:
+    tier = {"case": 1, "tier": 2}
+    choices = [
+        event(t, "option_chosen", name, option=option, reasons=reasons, **tier)
+        for t, name, option, reasons in (
+            (130, "Spain", "decline", ["fatigue"]),
+            (130, "France", "decline", ["fatigue"]),
+            (130, "United States", "decline", []),
+            (150, "Germany", "support", ["pledge"]),
+            (150, "France", "force", ["severity"]),
+            (150, "United States", "support", ["war_risk"]),
+        )
+    ]
+    story = played(ATTACK, OPENED, event(130, "tier_opened", **tier), *choices, COLLAPSE)
+    first, second = story["breaches"][0]["tiers"][1]["calls"]
+    assert first["choices"] == ["Spain, France: declines (it is fatigued).", "United States: declines."]
+    assert second["choices"][0] == "France: uses force (the breach is severe)."
+    assert "Germany: supports without combat (its pledge rules out troops)." in second["choices"]
+    assert [(call["at"], call["respond"], call["called"]) for call in (first, second)] == [
+        (130, 0, 3),
+        (150, 3, 4),
+    ]
+    assert state(story, 2, 140) == (
+        "failed",
+        "The United States declines. Of the other states called, 2 decline.",
+    )
+    again = "The tier is called again. The United States supports without combat (it fears direct war)."
+    assert state(story, 2, 160)[0] == "waits" and state(story, 2, 160)[1].startswith(again)
+
+
+@pytest.mark.parametrize(("acts", "words"), [("yes", "in self-defence"), ("no", "are not ready")])
+def test_the_caption_of_an_attack_says_whether_ukraine_counters_it(acts: str, words: str) -> None:
+    text = captions(played(ATTACK, event(100, "self_defence", "Ukraine", acts=acts), COLLAPSE))
+    assert "Russia begins a large attack at Lyman. Ukraine's forces at Lyman" in text and words in text
 
 
 def test_small_violations_do_not_call_the_last_tier() -> None:

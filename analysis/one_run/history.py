@@ -78,6 +78,8 @@ class TierResponse:
         When the required strength had arrived, and when the deadline passed without it.
     pledged, called, arrived
         Strength in units of effort.
+    choices
+        The partners' ``option_chosen`` events, in order. A tier that is called again has a second round of them.
     """
 
     opened: float
@@ -89,6 +91,7 @@ class TierResponse:
     pledged: float = 0.0
     called: float = 0.0
     arrived: float = 0.0
+    choices: list[Event] = field(default_factory=list)
 
     @property
     def honoured(self) -> list[str]:
@@ -110,6 +113,8 @@ class TierResponse:
                     self.called = self.pledged / event["share"]
                 self.pledged += event["strength"]
                 self.answers[event["actor"]] = event["honoured"] == "yes"
+            case "option_chosen":
+                self.choices.append(event)
             case "response_arrived":
                 self.arrivals.append(event["t"])
                 self.arrived = event["arrived"]

@@ -84,24 +84,30 @@ function tiers(run, breach, t) {
   const items = run.tiers.map(({ name, due, idle }, k) => {
     const tier = breach?.tiers[k];
     const [, state, text, until] = tier?.states.filter(([from]) => from <= t).at(-1) ?? [0, "", idle];
-    const dots = tier?.at <= t ? [tier.arrived.filter((hour) => hour <= t).length, tier.came.length, tier.called] : null;
-    return { name, due, state, text: text.replace("{hours} hours", hours(Math.ceil(until - t))), dots, came: tier?.came };
+    const call = tier?.calls?.findLast(({ at }) => at <= t);
+    const dots = call ? [tier.arrived.filter((hour) => hour <= t).length, call.respond, call.called] : null;
+    return { name, due, state, text: text.replace("{hours} hours", hours(Math.ceil(until - t))), dots, choices: call?.choices };
   });
   const list = $("#tiers");
   const key = JSON.stringify(items);
   if (list.dataset.key === key) return;
   list.dataset.key = key;
-  list.replaceChildren(...items.map(({ name, due, state, text, dots, came }) => {
+  const opened = [...list.children].map((item) => item.querySelector("details")?.open ?? false);
+  list.replaceChildren(...items.map(({ name, due, state, text, dots, choices }, number) => {
     const item = make("li", {}, make("h3", {}, name, make("span", { textContent: `within ${due} h` })));
     item.dataset.state = state;
     if (dots) {
       const [there, kept, called] = dots;
-      const row = make("div", { className: "dots", title: `Keep their commitment: ${came.join(", ") || "nobody"}` });
+      const row = make("div", { className: "dots", title: `${kept} of ${called} states respond; ${there} have arrived` });
       row.setAttribute("aria-hidden", "true");
       row.append(...Array.from({ length: called }, (_, k) => make("i", { className: k < there ? "there" : k < kept ? "yes" : "" })));
       item.append(row);
     }
     item.append(make("p", { textContent: text }));
+    if (choices) {
+      item.append(make("details", { open: opened[number] }, make("summary", { textContent: "Each state’s choice and reasons" }),
+        ...choices.map((textContent) => make("p", { textContent }))));
+    }
     return item;
   }));
   if (!items.length) list.append(make("li", {}, make("h3", { textContent: "Monitoring only" }), make("p", { textContent: "Nobody is bound to respond." })));
