@@ -20,7 +20,8 @@ unless a result says otherwise, which probably makes long-run survival too low. 
 chosen after seeing results: the value of fire during an incursion, the limit on how much earlier breaches rally the partners, and the value of US backing to Ukraine. Russia's red lines in the
 talks are assumptions.
 
-*The parties are simple.* Nobody probes a commitment in order to learn, or plans a pause in order to regroup. States have no public opinion. There is no winter, and power outages affect
+*The parties are simple.* Ukraine hardly ever renounces a cease-fire, even under daily strikes, so one can last in name only. Russia does not learn which states fight.
+Nobody probes a commitment in order to learn, or plans a pause in order to regroup. States have no public opinion. There is no winter, and power outages affect
 no decision. The length of the line changes the violations recorded, but by default not the opportunities to attack.
 
 *Only states that respond can be drawn into war.* With monitoring only, the model therefore has no risk of direct war, whatever follows the end of a cease-fire.
