@@ -10,7 +10,7 @@
 #lead[#claim("earns-lead")] #claim("earns") #claim("earns-how") #claim("holds") @tab-who-earns compares the three incentives.
 
 #tabled("who-earns", [One-year survival by Russia’s incentive to attack: means and #(data.interval)s over calibrated parameter sets, from
-  #n("frameworks.pairs") paired runs. An interval is omitted where the sets differ by less than the noise of their runs. Differences are taken before rounding.]) <tab-who-earns>
+  #n("frameworks.pairs") paired runs. Differences are taken before rounding.]) <tab-who-earns>
 
 #change #claim("earns-change")
 
@@ -55,7 +55,7 @@
 
 #change #claim("us-change")
 
-#tabled("united-states", columns: (1fr, auto, auto, auto, auto), [The role of the United States: means and #(data.interval)s over calibrated parameter sets. Changes are against the first row. Intervals are omitted as in @tab-who-earns.], size: 8.2pt) <tab-united-states>
+#tabled("united-states", columns: (1fr, auto, auto, auto, auto), [The role of the United States: means and #(data.interval)s over calibrated parameter sets. Changes are against the first row.], size: 8.2pt) <tab-united-states>
 
 == What wears the partners down?
 

@@ -5,9 +5,9 @@
 *One unmeasured assumption divides the gain.* How much Ukraine's local action does against a major attack decides what is left for the partners to add. We also assume
 that with monitoring only, Ukraine merely returns fire and retaliates.
 
-*The main intervals cover only the calibrated parameters.* They hold fixed how reliable partners are and how quickly forces halt an attack. The latter is judgement, and small
+*The main intervals cover only the calibrated parameters.* Unlike the study of all assumptions, they hold fixed how reliable partners are and how quickly forces halt an attack. The latter is judgement, and small
 forces have rarely deterred @reiter2021 @musgrave2023. A measure's effect depends on the share of the called strength that arrives, not on its absolute size, so the model cannot
-say how large a force is needed. The ends of the intervals are themselves estimates, and are least certain for small differences and rare events.
+say how large a force is needed. The ends of the intervals are estimated from four runs per set and can be off by several points.
 
 *The time to collapse is assumed,* and was set so that the last tier can arrive. #claim("collapse")
 

@@ -72,8 +72,8 @@ circumstances can raise its probability but not lower it.
 
 A coalition state that responds uses force with a probability of #ppct("response.fights") in the reference case, unless its public pledge rules out troops. For the United States the
 probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody uses force unless it does. Both probabilities are judgement. All partners have the reliability of defence pacts in
-#cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). That study counts allies who fought, so using it for any response understates the
-chance of force. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is judgement. The stance of the United States is public and can change between committed,
+#cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). That study counts allies who did what their treaty required, and these partners have pledged a response
+whose form they choose. Most of those treaties required fighting, so the value is cautious. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is judgement. The stance of the United States is public and can change between committed,
 conditional and disengaged. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
 
 Russia starts from the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of the called strength arrives within #p("beliefs.waits_hours"), whatever the plan
