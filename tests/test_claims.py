@@ -48,7 +48,8 @@ def test_sentences_follow_the_sign_of_the_results(kind, right, wrong):
 @pytest.mark.parametrize("kind", ["unclear", "unknown"])
 def test_nothing_is_claimed_that_cannot_be_shown(kind):
     found = made_paper(kind)
-    leads = (name for name in CLAIMS if name.endswith("-lead") and name != "price-lead")
+    about_levels = ("price-lead", "month-lead")
+    leads = (name for name in CLAIMS if name.endswith("-lead") and name not in about_levels)
     for name in ("answer-holds", *leads):
         assert re.search(r"\bnot shown\b|\bshown to\b", found.text(name)), found.text(name)
 
