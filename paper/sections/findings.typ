@@ -51,7 +51,7 @@
 
 == What does the United States change?
 
-#lead[#claim("us-lead")] #claim("us") @tab-united-states shows its other possible roles.
+#lead[#claim("us-lead")] #claim("us") #claim("us-withdrawal") @tab-united-states shows its other possible roles.
 
 #change #claim("us-change")
 
