@@ -631,6 +631,21 @@ def test_every_draw_is_one_that_the_exact_evaluation_can_hold():
             assert ExactEvaluation()(frameworks.load("article-5"), draw).exploitability > 0.0
 
 
+def test_the_optimal_violator_is_not_moved_by_deadlines_or_required_strengths():
+    lax = {"tier_1.deadline_hours": 216, "tier_1.expected_hours": 0, "tier_1.required_strength": 0.05}
+    evaluate = ExactEvaluation()
+    assert evaluate(frameworks.load("article-5", lax)) == evaluate(frameworks.load("article-5"))
+
+
+def test_simulated_objectives_do_not_reward_token_forces_or_lax_deadlines():
+    evaluate, (point, _) = SimulatedEvaluation(8, 1), SPACE.encode(plan())
+    token = {f"tier_{k}.required_strength": 0.05 for k in (1, 2, 3)}
+    assert evaluate(frameworks.load("multi-tier", token)) == evaluate(plan())
+    lax = SPACE.decode(point | {"tier_2.length": 144.0, "tier_3.length": 144.0})
+    promised, late = (compose(resolve(each)).parties.leaderships[0] for each in (plan(), lax))
+    assert all(late.belief(k, 0.0) < promised.belief(k, 0.0) for k in (1, 2))
+
+
 # -- the simulated evaluation -----------------------------------------------------------------------
 
 

@@ -34,6 +34,14 @@ def test_what_may_be_searched_has_a_source_and_covers_the_plan():
     assert other == [] and SPACE.differing(point, SPACE.repaired(point)) == []
 
 
+def test_the_search_proposes_no_token_force_and_no_instant_arrival():
+    rng = np.random.default_rng(5)
+    for _ in range(20):
+        for tier in SPACE.decode(SPACE.sample(rng)).tiers:
+            assert tier.required_strength.value >= 0.3
+            assert tier.expected_hours.value >= tier.opens_hours.value + 24.0
+
+
 def test_a_digest_leaves_out_names_and_the_order_of_lists():
     own = frameworks.load("multi-tier")
     table = frameworks.to_mapping(own)

@@ -408,6 +408,8 @@ def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery_under_every_sta
         ({"response.fights": 0.8}, "only 1.0 with the exact solver"),
         ({"response.fights_no_troops": 0.0}, "only 1.0 with the exact solver"),
         ({"response.fights_usa": 0.6}, "only 1.0 with the exact solver"),
+        ({"response.asks_again": 1}, "only 0 with the exact solver"),
+        ({"state.DEU.reliability": 0.9}, "treats partners alike"),
         ({"verification.continues": 1}, "only 0 with the exact solver"),
         ({"opportunities.opening": 0.5}, "only 0.0 with the exact solver"),
         ({"opportunities.surprise": 0.45}, "only 0.0 with the exact solver"),

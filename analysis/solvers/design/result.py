@@ -86,7 +86,10 @@ class DesignResult(Result):
         if isinstance(self.evaluation, SimulatedEvaluation):
             basis = f"Values are means of {self.evaluation.runs:,} runs at fixed parameters, with Monte Carlo error."
         else:
-            basis = "Values are solved for an optimal violator, in a reduced scenario at fixed parameters."
+            basis = (
+                "Values are solved for an optimal violator, in a reduced scenario at fixed parameters. There, all who "
+                "respond use force, and deadlines have no effect."
+            )
         notes = [
             f"{basis} Seed {search.question.seed}.",
             "Promises are assumed to be equally reliable however harsh they are. This is not military advice.",

@@ -218,9 +218,7 @@ class Unit:
         return float(war_probability(self.world.p.war_per_exchange, weight, strength, severity))
 
     def _exchange(self, k: int, strength: float, level: int) -> float:
-        """Return the probability of direct war in one exchange with a tier; 0 if it has no combat measures."""
-        if not self.tiers.kinetic[RUSSIA][k]:
-            return 0.0
+        """Return the probability of direct war in one exchange of fire with a tier."""
         return self.war(self.tiers.war_weight[RUSSIA, k, level], strength, level)
 
     # -- the ledger and the case -------------------------------------------------------------------

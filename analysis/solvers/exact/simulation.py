@@ -34,6 +34,7 @@ ELSEWHERE: dict[str, tuple[str, ...]] = {
     "a change is seen after a delay": ("monitoring.watch_delay_hours",),
     "opportunities of any value": ("opportunities.value_points",),
     "partners may support without combat": tuple(ALL_FIGHT),
+    "partners are asked again in an attack": ("response.asks_again",),
     "inquiries into ground attacks continue": ("verification.continues",),
     "Russia violates in both sectors at once": ("opportunities.at_once",),
     "unauthorised fire goes on": ("background.russia_per_day", "background.ukraine_per_day"),

@@ -391,6 +391,7 @@ SWITCHES = {
     "response.fights": "every coalition state that responds uses force",
     "response.fights_no_troops": "so do states whose pledges rule out troops",
     "response.fights_usa": "so does the United States",
+    "response.asks_again": "each tier is called once in a case",
     "verification.continues": "inquiries into incursions and major attacks can fail",
     "opportunities.opening": "an unanswered incursion gains no value",
     "opportunities.surprise": "a major attack is worth what Russia expected",

@@ -11,7 +11,7 @@ The violator's side is that of the perceived ladder (R19), with the same rules a
 coalition that honours each tier with a given chance its best answer is worth what `ladder_values` says, if
 `beliefs.delay_discount` is 0. The game has true probabilities of arrival, so it has no such discount. Where a tier
 is honoured, every state responds, and the expected share of them uses force. Ukraine's self-defence is certain, not a
-move. The value of a violation does not change while it lasts.
+move. Each tier is called once, and the value of a violation does not change while it lasts.
 """
 
 from __future__ import annotations
@@ -40,6 +40,7 @@ from environment.sourced import Leaf, Ranged, Table, bad_input
 from environment.toml_files import read_toml
 from experiments.compiled import promised
 from experiments.scenario import Scenario
+from experiments.what_ifs import refuse_what_ifs
 
 # -- The numbers of a case, from a scenario, and what the responders have at stake -----------------
 #
@@ -150,8 +151,9 @@ def case_parameters(
     Raises
     ------
     BadInput
-        Levels that are none.
+        If the levels are invalid, or the scenario has `state.*` or `schedule.*` settings.
     """
+    refuse_what_ifs(scenario.values, "the game treats the coalition as one player")
     scenario = _all_respond(scenario)
     world, stakes, odds = scenario.world, stakes or shipped_stakes(), promised(scenario)[RUSSIA]
     if (
