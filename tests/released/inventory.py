@@ -326,6 +326,8 @@ SMALLER = {
     "validate": "--runs 4",
     "solve": "--set opportunities.value_points=1 --set readiness.initial=1.0 --set readiness.wear=0.0 "
     "--set cohesion.fatigue_highest=0.0 --set us.changes_per_year=0.0",
+    # The solutions are null without a zone of agreement, which a firm Russia leaves only in some draws.
+    "talks": "--set talks.red_lines=cost --set weight.russia.aims=0",
     "sweep of talks": "--set worth.runs=2 --set worth.years=1.5",
     "design": "--workers 1",
     "calibrate": "--workers 1",
