@@ -6,7 +6,8 @@
 >>> results = ceasefire.sweep({"reliability": [0, 0.5, 1]})  # doctest: +SKIP
 
 Every result prints its answer and has ``summary()`` and ``plot()``. Settings are keywords, with the keys of
-``ceasefire run --set``. ``CeasefireModel(reliability=0.9)`` is one cease-fire as a Mesa model.
+``ceasefire run --set``. ``CeasefireModel(reliability=0.9)`` is one cease-fire as a Mesa model, and
+``Game("usa")`` is one in which you take a party's decisions.
 """
 
 from __future__ import annotations
@@ -57,10 +58,11 @@ if TYPE_CHECKING:
     from environment.errors import BadInput, CeasefireError
     from environment.frameworks import Framework
     from environment.model import CeasefireModel
+    from game.core import Game
 
 __all__ = [
-    "BadInput", "CeasefireError", "CeasefireModel", "Framework", "Results", "Run", "Study", "TalksResults", "brief",
-    "build", "compare", "compare_events", "design", "main", "run", "solve", "sweep", "talks", "validate",
+    "BadInput", "CeasefireError", "CeasefireModel", "Framework", "Game", "Results", "Run", "Study", "TalksResults",
+    "brief", "build", "compare", "compare_events", "design", "main", "run", "solve", "sweep", "talks", "validate",
 ]  # fmt: skip
 
 _PLACES = {
@@ -83,11 +85,14 @@ _PLACES = {
     "CeasefireError": "environment.errors",
     "Framework": "environment.frameworks",
     "CeasefireModel": "environment.model",
+    "Game": "game.core",
 }
 
 
 def __getattr__(name: str) -> Any:
     """Load a public name at its first use, so that ``import ceasefire`` and ``--help`` stay fast."""
+    if name == "game":
+        return load_module(name)
     if name not in __all__:
         raise AttributeError(f"module 'ceasefire' has no attribute {name!r}")
     return getattr(load_module(_PLACES[name]), name)

@@ -30,7 +30,7 @@ from commands.stopping import guarded
 from environment.package_names import VERSION
 
 COMMANDS = {
-    "Everyday commands": ("compare", "run", "sweep", "talks", "app", "frameworks"),
+    "Everyday commands": ("compare", "run", "play", "sweep", "talks", "app", "frameworks"),
     "Analyse and report": ("effects", "report", "brief", "trace", "verify"),
     "Solve and test the model": ("solve", "design", "validate", "predict"),
     "For maintainers": ("calibrate", "findings", "paper", "compile"),
@@ -118,6 +118,51 @@ def run(**options: Any) -> None:
     from commands.run import run_command
 
     run_command(**options)
+
+
+@main.command()
+@option(
+    "--seat",
+    "seats",
+    help="russia, ukraine, usa, coalition, or one state such as Germany. Repeat it for several players.",
+    multiple=True,
+    metavar="NAME",
+)
+@option(
+    "--start",
+    help="Start on day 0, or at the first crisis of a cease-fire that has one. [default: crisis for usa alone]",
+    type=Choice(["beginning", "crisis"]),
+)
+@option(
+    "--every-decision", help="Play without standing orders, which delegate routine decisions.", is_flag=True
+)
+@option("--save", help="Where to save after each choice. [default: game-SEAT-N.json]", metavar="FILE")
+@option("--resume", help="Continue a saved game, or repeat its debrief.", metavar="FILE")
+@option("--runs", help="Simulations of each option in the debrief.", type=IntRange(2, 100_000), default=400)
+@option("--framework", help="Built-in name or a TOML file.", default="multi-tier")
+@scenario_option
+@setting
+@seed_option
+@replication_option
+@fixed_parameters_option
+@option("--days", help="Horizon in days. [default: the scenario's]", type=float)
+@log_option
+@guarded
+def play(**options: Any) -> None:
+    """Take one party's decisions in a simulated cease-fire.
+
+    This is a table-top exercise without a score. It ends with a debrief that estimates what each of your options
+    offered, given what you could know at the time.
+
+    \b
+    Examples:
+      ceasefire play --seat usa
+      ceasefire play --seat coalition --seed 7 --set reliability.usa=0.3
+      ceasefire play --resume game-usa-1.json
+    """
+    from commands.play import play_command
+
+    play_command(**options)
 
 
 @main.command("compile")

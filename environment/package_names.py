@@ -23,7 +23,7 @@ from typing import Any
 
 PACKAGE = "ceasefire"
 VERSION = "0.3.0"
-FOLDERS = ("environment", "agents", "experiments", "analysis", "api", "commands", "page", "compat")
+FOLDERS = ("environment", "agents", "experiments", "analysis", "api", "game", "commands", "page", "compat")
 PREFIX = __name__.removesuffix("environment.package_names")
 """What stands before the name of a folder here: nothing in a checkout, ``ceasefire.`` in an installed package."""
 
@@ -84,6 +84,8 @@ class OtherNames(MetaPathFinder, Loader):
         here = _name_here(module.__name__)
         if here and not hasattr(module, "__path__"):
             sys.modules[module.__name__] = import_module(here)
+        elif here == PREFIX + "game":  # the one package with public names of its own
+            vars(module)["__getattr__"] = lambda name: getattr(import_module(here), name)
 
 
 def _name_here(fullname: str) -> str | None:

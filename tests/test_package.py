@@ -85,7 +85,7 @@ def test_a_wheel_has_one_top_level_name(built):
     names = zipfile.ZipFile(wheel).namelist()
     assert {name.split("/")[0].removesuffix(".dist-info").split("-")[0] for name in names} == {"ceasefire"}
     assert {"ceasefire/py.typed", "ceasefire/paper/paper.toml", "ceasefire/references.bib"} <= set(names)
-    for folder in ("environment", "agents", "experiments", "analysis", "api", "commands", "page", "compat"):
+    for folder in ("environment", "agents", "experiments", "analysis", "api", "game", "commands", "page", "compat"):
         files = {f"ceasefire/{path}" for path in done(["git", "ls-files", folder], ROOT).split()}
         assert files <= set(names)
 

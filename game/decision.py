@@ -1,0 +1,80 @@
+"""A decision as a player sees it."""
+
+from __future__ import annotations
+
+import copy
+import textwrap
+from collections.abc import Iterable
+from functools import cached_property
+from typing import Any
+
+from numpy.typing import NDArray
+
+from analysis.answer import WIDTH
+from environment.compiled_scenario import World
+from game import wording
+from game.news import known_events, news_lines, when
+from game.seats import Question
+
+
+def wrapped(lines: Iterable[str]) -> str:
+    """Join lines, wrapping long ones and indenting the rest of those that are indented."""
+    return "\n".join(
+        textwrap.fill(line, WIDTH, subsequent_indent="     " * line.startswith(" "), break_on_hyphens=False)
+        for line in lines
+    )
+
+
+class Decision:
+    """A pending decision of a `Game`. It holds only what the seat knows; printing it shows all of it in words.
+
+    Attributes
+    ----------
+    number : int
+        Position among the game's decisions, from 1.
+    seat : str
+        The seat that decides.
+    kind : {"opportunity", "review", "reply", "strategic_review", "call"}
+        What is decided.
+    situation : dict
+        What the party sees, as numbers. docs/game.md lists the keys.
+    options : tuple of str
+        The legal arguments of `Game.choose`.
+    """
+
+    def __init__(
+        self, number: int, question: Question, last: Question | None, rows: NDArray[Any], world: World
+    ) -> None:
+        self.number, self.seat, self.kind = number, question.seat, question.kind
+        self.situation, self.options = dict(question.seen), question.options
+        self._question, self._last, self._rows, self._world = question, last, rows, world
+
+    @cached_property
+    def events(self) -> list[dict[str, Any]]:
+        """What the seat has learned since its last decision: ``hours``, ``sector``, ``topic`` and ``text`` of each."""
+        return known_events(self._rows, self.seat)
+
+    @property
+    def news(self) -> list[str]:
+        """A summary of `events` in a few lines."""
+        return list(news_lines(self.events, self._last, self._question))
+
+    @property
+    def text(self) -> str:
+        """The situation in words."""
+        return wording.situation(self._question, self._world)
+
+    @property
+    def labels(self) -> dict[str, str]:
+        """A sentence for each of the `options`."""
+        return wording.option_labels(self._question, self._world)
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return every public attribute as plain data for JSON."""
+        names = ("number", "seat", "kind", "situation", "text", "news", "events", "labels")
+        return {name: copy.deepcopy(getattr(self, name)) for name in names} | {"options": list(self.options)}
+
+    def __repr__(self) -> str:
+        title = f"Decision {self.number} for {wording.seat_name(self.seat)}, {when(self.situation['hours'])}"
+        options = [f"  {n}. {key}: {label}" for n, (key, label) in enumerate(self.labels.items(), 1)]
+        return "\n\n".join(wrapped(part) for part in (self.news, [title, self.text], options) if part)

@@ -1,0 +1,298 @@
+"""A run of the event loop that passes its seats' decisions to a function, and can be paused and rewound.
+
+The loop cannot stop inside an event, but it returns after any event that sets ``state.fault``. A game therefore runs
+ahead to the first question without an answer, and later replays that stretch from a checkpoint. A checkpoint leaves
+out the loop's scratch buffers and the log, which is only ever appended to.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+import numpy as np
+from numpy.typing import NDArray
+
+from agents.cast import CAST
+from environment import loop, questions
+from environment.compiled_scenario import LEAD, RUSSIA, UKRAINE
+from environment.errors import RunFailed
+from environment.layout import result_dtype
+from environment.log import Event
+from environment.outcomes import Outcome, outcome_columns
+from environment.parties import DECLINE, Call, Outlook, Reply, Situation
+from environment.rules.draws import HOUR
+from environment.state import ATTACK
+from experiments.compiled import NO_ROOM, TOTALS, packed
+from experiments.scenario import Scenario
+from game.seats import EACH, OPTIONS, SIDES, Question, members
+
+PAUSED = -1
+"""Value of ``state.fault`` that asks the loop to return after the current event."""
+OPENED, CALLED_AGAIN = int(Event.TIER_OPENED), int(Event.TIER_CALLED_AGAIN)
+LEADERS: tuple[Any, Any] = CAST["russia"], CAST["ukraine"]
+STATE: Any = CAST["states"]
+LEADER_QUESTIONS = {
+    questions.AT_OPPORTUNITY: ("opportunity", "at_opportunity", "situation", Situation._fields),
+    questions.AT_REVIEW: ("review", "at_review", "situation", Situation._fields),
+    questions.REPLIES: ("reply", "replies", "reply", Reply._fields),
+    questions.GIVES_UP: ("strategic_review", "gives_up", "outlook", Outlook._fields),
+}
+"""Kind of decision, built-in method, and the state's field that holds what the party sees, with its names."""
+
+
+class Checkpoint(NamedTuple):
+    """A run between two events: its arrays, and copies of the parts that matter."""
+
+    room: loop.Room
+    parts: list[tuple[NDArray[np.int64], NDArray[np.int64]]]
+
+
+@dataclass
+class RollCall:
+    """One call of a tier, during which its states are asked in turn.
+
+    Attributes
+    ----------
+    choices : dict
+        By seat: the question, and the player's answer or None.
+    answers : list of (float, bool)
+        For each state that the built-in rule decided for: its probability of responding, and whether it did.
+    uniforms : ndarray or None
+        By state: random numbers that replace the engine's for the rest of the call.
+    """
+
+    key: tuple[int, ...]
+    choices: dict[str, tuple[Question, str | None]] = field(default_factory=dict)
+    answers: list[tuple[float, bool]] = field(default_factory=list)
+    uniforms: NDArray[np.float64] | None = None
+
+
+def _without_scratch(layout: Any) -> list[slice]:
+    """Return the words of a state without its buffers for new events and log rows, which are empty between events."""
+    edges: list[int | None] = [0]
+    for kind, offset in (layout.fields[name] for name in ("adds", "rows")):
+        edges += [offset // 8, (offset + kind.itemsize) // 8]
+    return [slice(start, stop) for start, stop in zip(edges[::2], [*edges[1::2], None], strict=True)]
+
+
+class SeatedRun(loop.LiveRun):
+    """A cease-fire in which `decide` answers for the seats.
+
+    The built-in agents are consulted at every question, so their beliefs are the same whoever decides.
+
+    Parameters
+    ----------
+    scenario : Scenario
+        The scenario, with the parameters of this replication.
+    seed, replication : int
+        They choose the random numbers.
+    seats : sequence of str
+        Canonical names of the seats.
+    """
+
+    def __init__(self, scenario: Scenario, seed: int, replication: int, seats: Sequence[str]) -> None:
+        super().__init__(packed(scenario), seed, replication, keep_log=True)
+        self.scenario, self.roll_call = scenario, RollCall(())
+        self.record = state = self.state
+        self._kept = _without_scratch(self.states.dtype)
+        self.leaders, self.members = list(state["leaders"]), state["members"]
+        self._shown = {name: state[name][0] for name in ("situation", "reply", "outlook", "call")}
+        self._side_seats = {SIDES[seat]: seat for seat in seats if seat in SIDES}
+        self._state_seats = {index: seat for seat in seats for index in members(seat)}
+        self._decide: Callable[[Question], str | None] = lambda _: None
+        state["own"][:3] = RUSSIA in self._side_seats, UKRAINE in self._side_seats, bool(self._state_seats)
+        self.advance(self._decide, until=0)  # moves the first events into the agenda
+
+    @property
+    def rows(self) -> NDArray[Any]:
+        """The event log so far, as a view that a rewound run overwrites."""
+        return self._rows[: int(self.record["logged"])]
+
+    @property
+    def agenda(self) -> tuple[NDArray[Any], ...]:
+        """The arrays that hold pending events, among stale entries."""
+        return self._room.heap[0], self._room.later[0], self.record["adds"]
+
+    def outcomes(self) -> dict[str, Outcome]:
+        """Return the outcomes of a run that has ended."""
+        result = self._room.raw[0, : loop.WORDS].view(result_dtype())
+        totals = {name: result[column] for name, column in TOTALS.items()}
+        columns = outcome_columns(self.scenario.world, totals, result["ending"], result["now"])
+        return {name: c[0] if isinstance(c, list) else c[0].item() for name, c in columns.items()}
+
+    # -- running, pausing and rewinding ------------------------------------------------------------
+
+    def advance(self, decide: Callable[[Question], str | None], until: int | None = None) -> bool:
+        """Run to the end, to a pause or to the instant `until`, and return whether the run was paused.
+
+        `decide` returns an option, or None to leave the question to the built-in agent.
+        """
+        until = self.scenario.world.horizon + 1 if until is None else until
+        questions.ASKED.models.append(self)
+        unused, self._decide = self._decide, decide
+        try:
+            while True:
+                why = loop.go_on(self._room, self.world, self._rows, until, 0)
+                if why == loop.AGENDA_FULL:
+                    self._grow()
+                elif why == loop.LOG_FULL:
+                    self._rows = np.concatenate([self._rows, np.zeros_like(self._rows)])
+                elif why != loop.FAULTY:
+                    return False
+                elif self.record["fault"] == PAUSED:
+                    self.record["fault"] = 0
+                    return True
+                else:
+                    raise RunFailed(NO_ROOM)
+        finally:
+            self._decide = unused  # a reference to the caller would keep both alive
+            questions.ASKED.models.pop()
+
+    def pause(self) -> None:
+        """Make `advance` return after the current event."""
+        self.record["fault"] = self.record["fault"] or PAUSED
+
+    def save(self) -> Checkpoint:
+        """Return a checkpoint of the run, which must be between two events."""
+        room = self._room
+        raw, agenda = (
+            room.raw[0],
+            (np.frombuffer(part, np.int64) for part in (room.heap, room.later, room.days)),
+        )
+        parts = [*(raw[kept] for kept in self._kept), *agenda]
+        return Checkpoint(room, [(part, part.copy()) for part in parts])
+
+    def restore(self, checkpoint: Checkpoint) -> None:
+        """Rewind to a checkpoint of this run."""
+        self._room, self.roll_call = checkpoint.room, RollCall(())
+        for part, saved in checkpoint.parts:
+            part[:] = saved
+
+    # -- the loop's questions ----------------------------------------------------------------------
+
+    def answer(self, question: int, who: int, x: float, y: float) -> float:
+        """Answer a question of the loop, or pass its news to the built-in agent (`environment.questions.ask`)."""
+        if question in LEADER_QUESTIONS:
+            return self._leader_decides(question, who)
+        hours = int(self.record["now"]) / HOUR
+        match question:
+            case questions.MOOD_CHANGES:
+                STATE.mood_changes.compiled(self.members[who], x, y)
+            case questions.HONOURS:
+                return self._responds(who)
+            case questions.FIGHTS:
+                return self._fights(who)
+            case questions.EFFORT:
+                return float(STATE.effort.compiled(self.members[who], hours))
+            case questions.TIRES:
+                STATE.tires.compiled(self.members[who], x, hours)
+            case questions.LEARNS:
+                LEADERS[who].learns.compiled(self.leaders[who], int(x), bool(y), hours)
+            case questions.LEARNS_DELAY:
+                LEADERS[who].learns_delay.compiled(self.leaders[who], int(x), y, hours)
+            case questions.WATCHES:
+                LEADERS[who].watches.compiled(self.leaders[who], int(x), bool(y), hours)
+            case _:
+                raise RunFailed(f"a game cannot answer the engine's question {question}")
+        return 0.0
+
+    def _question(
+        self, seat: str, kind: str, seen: dict[str, Any], options: tuple[str, ...], default: str
+    ) -> Question:
+        state = self.record
+        del seen["u"]
+        place = int(state["logged"] + state["noted"])
+        return Question(
+            seat, kind, seen, options, default, int(state["now"]), place, state["t_utility"].tolist()
+        )
+
+    def _leader_decides(self, question: int, side: int) -> int:
+        kind, method, shown, names = LEADER_QUESTIONS[question]
+        record, options = self._shown[shown], OPTIONS[kind]
+        default = int(getattr(LEADERS[side], method).compiled(self.leaders[side], record))
+        seen, world = dict(zip(names, record.item(), strict=True)), self.scenario.world
+        if "tiers" in seen:
+            seen["tiers"] = seen["tiers"][: world.tiers.size].tolist()
+            top = ATTACK if side == RUSSIA else world.p.opportunities_ukraine_top_level
+            options = options[: top + 1 if kind == "opportunity" else 3 if seen["level"] < top else 2]
+        if seen.get("left") == math.inf:
+            seen["left"] = None
+        choice = self._decide(self._question(self._side_seats[side], kind, seen, options, options[default]))
+        return default if choice is None else options.index(choice)
+
+    def _responds(self, index: int) -> bool:
+        call, member, seat = self._shown["call"], self.members[index], self._state_seats.get(index)
+        opened = None if call["at_war"] else self._tier_opened()
+        key = int(self.record["events"]), int(call["tier"]), -1 if opened is None else int(opened["case"])
+        if self.roll_call.key != key:
+            self.roll_call = RollCall(key)
+        roll = self.roll_call
+        if seat and seat not in roll.choices:
+            asked = self._call(seat, index, opened)
+            roll.choices[seat] = asked, self._decide(asked)
+        choice = roll.choices[seat][1] if seat else None
+        if choice not in (None, EACH):
+            return choice != "decline"
+        is_partner = index != self.scenario.world.ukraine_state
+        if roll.uniforms is not None and is_partner:
+            call["u"] = roll.uniforms[index]
+        responds = bool(STATE.honours.compiled(member, call))
+        if is_partner:
+            roll.answers.append((STATE.probability.compiled(member, call), responds))
+        return responds
+
+    def _fights(self, index: int) -> bool:
+        member, seat = self.members[index], self._state_seats.get(index)
+        fights = bool(STATE.fights.compiled(member, self._shown["call"]))
+        if seat is None:
+            return fights
+        asked, choice = self.roll_call.choices[seat]
+        if fights and asked.default == "support":
+            asked.default = "force"
+        return fights if choice in (None, EACH) else choice == "force" and bool(member["base_leaning"] > 0.0)
+
+    def _tier_opened(self) -> Any:
+        """Return the log row that opened the current call."""
+        rows = self.record["rows"][: int(self.record["noted"])]
+        events = rows["event"]
+        return rows[np.flatnonzero((events == OPENED) | (events == CALLED_AGAIN))[-1]]
+
+    def _call(self, seat: str, index: int, opened: Any) -> Question:
+        """Return a seat's single question for a call, at the first of its states that is asked."""
+        state, world, call = self.record, self.scenario.world, self._shown["call"]
+        seen = dict(zip(Call._fields, call.item(), strict=True))
+        tier, undecided = seen["tier"], self.members["takes_part"] != 0
+        seen["leads"] = world.tiers.decision[tier] == LEAD and world.tiers.lead[tier] == index
+        if opened is None:
+            seen |= {
+                "accused": self._war_maker(),
+                "sector": -1,
+                "level": ATTACK,
+                "clock": 0.0,
+                "again": False,
+            }
+        else:
+            case = int(np.flatnonzero(state["c_serial"] == opened["case"])[0])
+            seen |= {"accused": case // (world.sectors + 1), "sector": int(opened["sector"])}
+            seen |= {"level": int(opened["level"]), "clock": int(opened["clock"]) / HOUR}
+            seen["again"] = bool(opened["event"] == CALLED_AGAIN)
+            undecided &= state["sent"][case, tier] == DECLINE
+        called = world.tiers.called[seen["accused"]][tier]
+        own = [i for i in called if self._state_seats.get(i) == seat and undecided[i]]
+        may_fight = seen["force"] and bool((self.members["base_leaning"][own] > 0.0).any())
+        options = OPTIONS["call"][: 3 if may_fight else 2]
+        if seat == "coalition":
+            return self._question(seat, "call", seen, (*options, EACH), EACH)
+        responds = STATE.honours.compiled(self.members[index], call)
+        return self._question(seat, "call", seen, options, options[int(responds)])
+
+    def _war_maker(self) -> int:
+        """Return the side that has just ended the cease-fire: by renouncing it, or by the oldest major attack."""
+        state = self.record
+        if state["t_abrogated_by"] >= 0:
+            return int(state["t_abrogated_by"])
+        began = np.where(state["v_level"] == ATTACK, state["v_reached"][:, ATTACK], np.inf)
+        return int(np.argmin(began)) // self.scenario.world.sectors
