@@ -167,7 +167,8 @@ def _prevented_draws(key: str, arm: Arm, baseline: Arm) -> Floats:
     if math.isnan(pooled.value):
         return np.empty((0, 0))
     treated, control = posterior_means(sets, columns, intraclass_correlation(sets, pooled.influence))
-    return 1 - treated / np.where(control > 0, control, math.nan)
+    shares: Floats = 1 - treated / np.where(control > 0, control, math.nan)
+    return shares
 
 
 class GainSplit(NamedTuple):

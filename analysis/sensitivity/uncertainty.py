@@ -148,8 +148,11 @@ class Uncertainty(Result):
         sentences = [f"In the model, {self._finding()}.", self._harm_sentence(), self._cause_sentence()]
         return Answer(study.question, [*filter(None, sentences)], heads, rows, notes)
 
+    def _row(self, name: str) -> dict[str, float]:
+        return {str(column): float(values[name]) for column, values in self.summary().items()}
+
     def _cells(self, name: str) -> list[str]:
-        row, digits = self.summary().loc[name], int(name == WAR)
+        row, digits = self._row(name), int(name == WAR)
 
         def value(column: str) -> str:
             if math.isnan(row[column]):
@@ -182,7 +185,7 @@ class Uncertainty(Result):
         return self._wording.survival_name if self._wording.table.survival == HOLDS else "one-year survival"
 
     def _harm_sentence(self) -> str:
-        harm, helped = (self.summary().loc[name] for name in ("harm", "help"))
+        harm, helped = (self._row(name) for name in ("harm", "help"))
         interval = (
             f" (95% Monte Carlo interval {format_points(harm['low'])} to {format_points(harm['high'])})"
         )
