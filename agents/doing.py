@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from environment import tables
 from environment.basics import Class
+from environment.choice_words import CHOICES, reason_phrases
 from environment.compiled_scenario import MAX_TIERS, SIDES
 from environment.errors import BadInput
 from environment.log import FIRST_STATE, OPTIONS, Event, Row, record
 from environment.questions import CAST, in_python
 from environment.rules.draws import DAY, HOUR
-from environment.sentences import CHOICES, reason_phrases
 from environment.state import ORDERED, RETALIATION
 
 if TYPE_CHECKING:
