@@ -26,6 +26,8 @@ def belief_after(deadline, arrives):
     """Return Russia's belief in tier 2, which is called at hour 24, after a force that takes `arrives` hours."""
     settings = {
         "framework__tier_2__deadline_hours": float(deadline),
+        "framework__tier_3__deadline_hours": 216.0,
+        "beliefs__waits_hours": 120.0,
         "response__preagreed_minimum_hours": float(arrives),
         "beliefs__credibility": 0.7,  # a certain belief would never move
     }

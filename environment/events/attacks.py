@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from environment.basics import draw, note
+from environment.basics import note
 from environment.compiled_scenario import FIRST_TIER_CLAUSE, RUSSIA, UKRAINE
 from environment.compiler.kernel import compiled
+from environment.events.commitments import self_defence_draw
 from environment.events.responses import retime
 from environment.log import Event
 from environment.outcomes import book, surprise_residual
-from environment.rules import draws
-from environment.rules.draws import DAY, address
+from environment.rules.draws import DAY
 from environment.rules.incidents import grown_value, opportunity_value
 from environment.rules.slow import GROUND_FIGHTING
 from environment.state import ATTACK, WAITING, in_force, slot_of
@@ -29,7 +29,7 @@ def defend(world: Any, state: Any, sector: int) -> None:
     k = world.k_defence
     if k < 0 or not world.binds[RUSSIA] or not in_force(state):
         return
-    u, _ = draw(state, draws.SELF_DEFENCE, sector, address(state.v_origin[sector], 0))
+    u = self_defence_draw(state, sector)
     case = slot_of(world, RUSSIA, sector)
     engaged = (
         state.c_serial[case] > 0
