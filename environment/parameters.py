@@ -70,7 +70,7 @@ type Value = int | float | str | bool
 PARTNERS = ("reliability.coalition", "reliability.usa")
 """Reliability of Ukraine's partners: what the setting ``reliability`` alone sets."""
 ATTACK_LOSS = "ladder.expanded_attack.loss"
-VIOLATORS = {"hardly": 6.2, "marginally": 3.31, "strongly": 2.4}
+VIOLATORS = {"hardly": 6.2, "marginally": 3.36, "strongly": 2.4}
 """Types of violator, by how strongly an attack tempts them: what an hour of it costs one whose gain from it is 1."""
 BESIDE = "payoff.beside_attack"
 APART = {"hardly": 4.46, "marginally": 2.36, "strongly": 1.62}
