@@ -146,6 +146,10 @@ class Snapshot:
         """What a state is doing for each tier of an open case that has called it, or that it is not called."""
         row, tiers = tables.states()[index], self.world.tiers
         who = "Ukraine's forces" if index == self.world.ukraine_state else row.name
+        if not self.model.live.state["members"][index]["takes_part"]:
+            left = self._last(FIRST_STATE + index, Event.STATE_WITHDRAWS)
+            why = f"It withdrew on {_day(left)}." if left else "It takes no part in this scenario."
+            return [Activity(who, IDLE, why, since=left.time / HOUR if left else 0.0)]
         found = [
             self._response(who, index, call)
             for call in self._calls.values()
@@ -165,10 +169,10 @@ class Snapshot:
         last = self._answers.get(key)
         called = Activity(who, BLOCKED, "", _sector_name(call.sector), call.time / HOUR, tier=call.tier)
         if last is None:
-            lead = tables.states()[self.world.tiers.lead[k]].name
-            return called._replace(
-                why=f"The state that leads the tier ({lead}) declined, so it was not asked."
-            )
+            lead = self.world.tiers.lead[k]
+            did = "declined" if (call.case, call.tier, lead) in self._answers else "takes no part"
+            why = f"The state that leads the tier ({tables.states()[lead].name}) {did}, so it was not asked."
+            return called._replace(why=why)
         why, chosen = self._explanation(index, call), self._choices.get(key)
         called = called._replace(option=OPTIONS[int(chosen.x)] if chosen else None)
         if last.event == Event.RESPONSE_ARRIVED:

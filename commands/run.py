@@ -89,8 +89,9 @@ def _explained(wanted: str) -> str:
     from environment.parameters import devices_last
     from experiments.keys import clauses, explain_parameters, meanings_of
     from experiments.scenario import explain
+    from experiments.what_ifs import PATTERNS
 
-    meanings = devices_last(meanings_of(schema()) | dict(clauses()))
+    meanings = devices_last(meanings_of({**schema(), **PATTERNS}) | dict(clauses()))
     return explain_parameters(wanted, meanings, explain, "ceasefire run --explain")
 
 

@@ -24,6 +24,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 from environment.errors import BadInput, nearest, notice
 from environment.parameters import DATA, Spec, check, expanded, level_names
+from experiments import what_ifs
 from experiments.keys import schema
 from experiments.priors import keys as calibrated_keys
 
@@ -222,7 +223,10 @@ def _span(key: str, span: Any, where: str) -> Span:
         raise BadInput(field, span, "a range [low, high] with low below high", where=where)
     for value in values if not key.startswith("framework.") else ():
         for each, meant in expanded({key: value}).items():
-            check(each, meant, where)
+            if what_ifs.is_what_if(each):
+                what_ifs.checked({each: meant}, where)
+            else:
+                check(each, meant, where)
     return values
 
 
@@ -392,7 +396,7 @@ def _value(key: str, span: Span, u: float) -> Any:
     if not is_range(span):
         return span[min(int(u * len(span)), len(span) - 1)]
     low, high = span
-    spec = schema().get(key)
+    spec = schema().get(key) or what_ifs.spec_of(key)
     if spec is not None and isinstance(spec.value, int):
         first, last = math.ceil(low), math.floor(high)
         return min(first + int(u * (last - first + 1)), last)

@@ -225,8 +225,8 @@ def refuse_what_ifs(values: Mapping[str, Any], by: str, where: str | None = None
 
 def explain(key: str) -> str:
     """Describe a what-if setting, or all forms of key that begin as `key` does."""
-    spec = spec_of(key)
+    spec = PATTERNS.get(key) or spec_of(key)
     specs = [spec] if spec else [each for each in PATTERNS.values() if each.key.startswith(key.split(".")[0])]
     lines = [f"{each.key} ({each.unit})\n  {each.meaning}\n  allowed: {each.allowed}" for each in specs]
     legend = "STATE is the code or name of a partner, such as DEU or Germany. NAME is any label."
-    return "\n".join(lines if spec else [*lines, legend])
+    return "\n".join(lines if spec and key not in PATTERNS else [*lines, legend])

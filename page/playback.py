@@ -22,6 +22,7 @@ from analysis.one_run.history import (
     Violation,
 )
 from environment.frameworks import Tier
+from environment.sentences import DESCRIPTIONS
 from page.choices import UNITED_STATES, calls_of
 from page.texts import at
 
@@ -211,6 +212,18 @@ class Playback(History):
     def _stance_changes(self, e: Event, _: None) -> None:
         words, label = STANCES[e["stance"]]
         self.note(e["t"], 5, f"The United States {words}.", label)
+
+    def _state_withdraws(self, e: Event, _: None) -> None:
+        self._note_scheduled(e, "withdrawal")
+
+    def _stance_fixed(self, e: Event, _: None) -> None:
+        self._note_scheduled(e, "")
+
+    _reliability_changes = _stance_fixed
+
+    def _note_scheduled(self, e: Event, label: str) -> None:
+        text = DESCRIPTIONS[e["event"]](dict(e))
+        self.note(e["t"], 6, f"{text[0].upper()}{text[1:]}.", label)
 
     def _note_response(self, case: CaseHistory) -> None:
         weight = 8 if _grave(case) else 2

@@ -15,7 +15,9 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from environment import frameworks
+from environment.log import STANCES
 from environment.parameters import Spec, schema
+from environment.what_ifs import GROUPS as RELIABILITIES
 from experiments import scenario as scenarios
 from experiments.plan import _key, toml_value
 from experiments.scenario import Scenario, resolve
@@ -24,7 +26,7 @@ from tests.drawn_frameworks import Law, bounds, changed, generated, patches, tex
 
 MEMBERS = 4
 """Configurations that share a scenario."""
-GROUPS, SINGLES = 1, 2  # what an address is for
+GROUPS, SINGLES, WHAT_IFS = 1, 2, 39  # what an address is for
 
 PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
     "busy": (0.5, {
@@ -160,7 +162,28 @@ def _group(index: int) -> _Group:
         settings |= FLEETING
     scenario = dice.pick(["baseline", "baseline", "baseline", "certain", "minsk", "reduced"])
     framework, law = _framework(dice, index, settings, share)
-    return _Group(framework, law, scenario, settings, days, profiles)
+    return _Group(framework, law, scenario, settings | _what_ifs(index, days), days, profiles)
+
+
+def _what_ifs(index: int, days: float) -> dict[str, Any]:
+    """Return settings for single states and scheduled changes, for every seventh scenario."""
+    if index % 7 != 1:
+        return {}
+    dice, last = Dice(WHAT_IFS, index), min(int(days), 20)
+    states = ("USA", "GBR", "FRA", "DEU", "JPN", "EST")
+    found: dict[str, Any] = {
+        f"state.{dice.pick(states)}.reliability": dice.pick([0.0, 0.3, 1.0]),
+        f"state.{dice.pick(states)}.strength": dice.pick([1, 40, 200]),
+        f"state.{dice.pick(states[1:])}.takes_part": dice.pick([0, 1]),
+        "schedule.a.day": dice.whole(0, last),
+        "schedule.a.public": dice.pick([0, 1]),
+        f"schedule.a.{dice.pick([*RELIABILITIES, 'state.FRA.reliability'])}": dice.pick([0.0, 0.2, 0.9, 1.0]),
+    }
+    if dice.chance(0.15):
+        return found | {"state.USA.takes_part": 0}
+    day = dice.whole(0, last // 2)
+    found |= {"schedule.b.day": day, "schedule.b.us.stance": dice.pick(STANCES)}
+    return found | {f"state.{dice.pick(['USA', *states])}.withdrawal_day": day + dice.whole(1, 3)}
 
 
 def _setting(dice: Dice, spec: Spec) -> Any:

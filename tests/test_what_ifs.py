@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import copy
 import pickle
+import re
+import warnings
 from typing import Any
 
+import mesa
 import numpy as np
 import pytest
 
+from analysis.solvers.closed_forms import closed_forms, reliability_threshold
 from environment import log, tables
 from environment.errors import BadInput
 from environment.model import CeasefireModel
@@ -18,8 +22,10 @@ from environment.sentences import story
 from experiments import compiled
 from experiments.design import build_design
 from experiments.parameter_sets import replication_scenario
+from experiments.reduced import reduced
 from experiments.scenario import explain, is_left_to_ukraine, resolve, without_partners, without_response
 from experiments.study import parse_study
+from experiments.talks.setting import resolve_talks
 
 DAY = 20
 BUSY = {"violator": "strongly", "reliability": 0.7, "opportunities.russia_per_day": 0.15, "scenario.days": 40}
@@ -269,6 +275,138 @@ def test_r39_every_run_of_a_batch_starts_before_the_change_with_its_own_paramete
         alone = [compiled.results(fresh, 1, range(k, k + 1)) for k in block]
         assert together.tobytes() == b"".join(each.tobytes() for each in alone)
         assert np.array_equal(compiled.packed(drawn).changes, compiled.packed(fresh).changes)
+
+
+def test_r39_a_scheduled_stance_is_logged_on_its_day_in_every_run():
+    settings = QUIET | {"schedule.a.day": 2, "schedule.a.us.stance": "committed", "scenario.days": 4}
+    found = [(e["t"], e["event"], e["stance"]) for e in events(settings, 0, "observe-only") if "stance" in e]
+    assert found == [(48, "stance_fixed", "committed"), (48, "stance_changes", "committed")]
+    assert [*compiled.results(resolve("observe-only", settings=settings), 1, range(2))["t_stance"]] == [2, 2]
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later"),
+    [
+        ({"state.USA.withdrawal_day": 30}, {"state.USA.withdrawal_day": 330}),
+        (
+            {"schedule.a.day": 30, "schedule.a.reliability": 0.0},
+            {"schedule.a.day": 330, "schedule.a.reliability": 0.0},
+        ),
+    ],
+)
+@pytest.mark.slow
+def test_r39_cease_fires_are_shorter_if_support_ends_earlier(earlier, later):
+    def days(settings: dict[str, Any]) -> np.ndarray:
+        scenario = resolve(settings={"violator": "strongly", "reliability": 0.75} | settings)
+        return np.asarray(compiled.simulate_many(scenario, 1, range(400))["days_survived"])
+
+    gained = days(later) - days(earlier)
+    assert gained.mean() > 3 * gained.std(ddof=1) / np.sqrt(len(gained))
+
+
+# -- those that cannot use what-ifs ------------------------------------------------------------------
+
+
+def test_solvers_and_talks_refuse_what_ifs(tmp_path):
+    settings = {"state.Germany.reliability": 0.1}
+    file = tmp_path / "own.toml"
+    file.write_text("[set]\nstate.USA.withdrawal_day = 180\n", encoding="utf-8")
+    for call in (
+        lambda: reduced(settings=settings),
+        lambda: reliability_threshold(resolve(settings=settings)),
+        lambda: resolve_talks(settings=settings),
+        lambda: resolve_talks(scenario=str(file)),
+    ):
+        with pytest.raises(BadInput, match="run, compare and sweep accept them"):
+            call()
+
+
+def test_a_sweep_of_reliability_with_what_ifs_states_no_closed_form():
+    study = parse_study(
+        {"parameters": {"reliability": [0.2, 0.6]}, "settings": {"state.DEU.takes_part": 0}}, "a test"
+    )
+    found = closed_forms(study, build_design(study, resolve, without_response).scenarios)
+    assert found.threshold is None and "there is none" in found.sentence
+
+
+def test_a_sample_draws_whole_days():
+    sample = {"method": "latin-hypercube", "size": 6, "keys": {"state.USA.withdrawal_day": [0, 365]}}
+    days = [row["state.USA.withdrawal_day"] for row in parse_study({"sample": sample}, "a test").rows()]
+    assert len(set(days)) == 6 and all(isinstance(day, int) for day in days)
+
+
+# -- the Mesa model ----------------------------------------------------------------------------------
+
+
+def agent(model: CeasefireModel, code: str) -> Any:
+    return next(each for each in model.parties.responders if each.iso3 == code)
+
+
+def test_a_state_that_has_withdrawn_says_so():
+    model = CeasefireModel(resolve(settings=QUIET | CHANGES["France withdraws"][0]))
+    model.run_until(24 * DAY)
+    assert agent(model, "FRA").doing().why.startswith("It withdrew on day")
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "words"),
+    [
+        ("reliability", 0.9, "CeasefireModel(reliability=0.9)"),
+        ("reliability", 0.9, "'schedule.a.reliability': 0.9"),
+        ("verification_delay_hours", 6, "**{'verification.delay_hours': 6}"),
+        ("state.DEU.strength", 5, "**{'state.DEU.strength': 5}"),
+        ("scenario", "minsk", "CeasefireModel(scenario='minsk')"),
+        ("seed", 3, "reset_rng(3)"),
+    ],
+)
+def test_assigning_to_a_setting_warns_and_names_the_keyword(name, value, words):
+    model = CeasefireModel(days=2)
+    with pytest.warns(UserWarning, match=re.escape(words)) as caught:
+        setattr(model, name, value)
+    assert [warning.filename for warning in caught] == [__file__]
+
+
+def test_removing_states_warns_once_and_names_the_setting():
+    model = CeasefireModel(days=2)
+    with pytest.warns(UserWarning, match=re.escape("'state.DEU.takes_part': 0")) as caught:
+        for code in ("DEU", "FRA"):
+            agent(model, code).remove()
+    assert [warning.filename for warning in caught] == [__file__]
+    assert len(model.agents) == 37 and model.run() == CeasefireModel(days=2).run()
+
+
+def test_removing_all_agents_warns_only_if_the_run_goes_on():
+    model = CeasefireModel(days=2)
+    with warnings.catch_warnings(action="error"):
+        model.remove_all_agents()
+    with pytest.warns(UserWarning, match="takes_part"):
+        model.step()
+
+
+class Labelled(CeasefireModel):
+    """A subclass with attributes that are named like settings."""
+
+    violator = "unknown"
+
+    def __init__(self, reliability: float = 0.5, rng: Any = 1) -> None:
+        super().__init__(reliability=reliability, days=1, rng=rng)
+        self.reliability = reliability
+
+    def step(self) -> None:
+        self.days = self.time / 24
+
+
+def test_ordinary_use_of_a_model_gives_no_warning():
+    with warnings.catch_warnings(action="error", category=UserWarning):
+        model = Labelled()
+        model.reset_rng(2)  # another parameter set, whose parties replace the old ones
+        model.step()
+        model.reliability, model.violator, model.notes, model.running = 0.6, "known", "mine", True
+        mesa.Agent(model).remove()
+        copy.deepcopy(model).run()
+        model.run()
+        agent(model, "DEU").remove()
+        assert mesa.batch_run(Labelled, {"reliability": [0.2]}, rng=[1], max_steps=2, display_progress=False)
 
 
 # -- baselines ---------------------------------------------------------------------------------------

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import itertools
 import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -28,6 +29,7 @@ from experiments.compiled import live_run, promised
 from experiments.folder import describe_damage, scan_ledger
 from experiments.progress import if_long
 from experiments.scenario import Scenario
+from experiments.what_ifs import is_what_if, refuse_what_ifs
 
 if TYPE_CHECKING:
     from experiments.study import Study
@@ -72,6 +74,7 @@ class StandaloneRussia:
 
 
 def _rational_russia(scenario: Scenario, reliability: float | None) -> StandaloneRussia:
+    refuse_what_ifs(scenario.values, "the closed form has one reliability for all partners and all days")
     changes: dict[str, object] = {"rules.russia": "rational", "ladder.arm": "full"}
     changes |= {"beliefs.stance": 0, "response.to_war": 0}  # tables that this decision does not read
     if reliability is not None:
@@ -311,12 +314,20 @@ class _Strengths(Mapping[int, tuple[float, ...]]):
 def closed_forms(study: Study, scenarios: Sequence[Scenario], folder: Path | None = None) -> ClosedForms:
     """The closed forms for the scenarios of a study's design points; thresholds that its folder has are read."""
     strengths = _Strengths(scenarios)
+    if RELIABILITY in study.varied() and len(study.varied()) <= 2 and _has_what_ifs(scenarios):
+        sentence = "Closed form: there is none with settings for single states or scheduled changes."
+        return ClosedForms(None, strengths, sentence)
     # One threshold can be stated only where nothing but reliability changes it from row to row.
     if study.varied() != (RELIABILITY,):
         stored = _stored_thresholds(folder) if folder else {}
         return ClosedForms(None, strengths, thresholds=stored or map_thresholds(study, scenarios))
     threshold = reliability_threshold(scenarios[0])
     return ClosedForms(threshold, strengths, threshold_sentence(scenarios[0], threshold))
+
+
+def _has_what_ifs(scenarios: Sequence[Scenario]) -> bool:
+    first = itertools.islice(scenarios, MOST_MAPPED)
+    return any(is_what_if(key) for scenario in first for key in scenario.values)
 
 
 def map_thresholds(study: Study, scenarios: Sequence[Scenario]) -> dict[int, float | None]:

@@ -35,7 +35,8 @@ from environment.talks.packages import (
     values,
 )
 from experiments.engines import custom_parties
-from experiments.scenario import Scenario, resolve
+from experiments.scenario import Scenario, read_patch, resolve
+from experiments.what_ifs import refuse_what_ifs
 
 if TYPE_CHECKING:
     from experiments.study import Study
@@ -181,6 +182,9 @@ def resolve_talks(
         given["talks.horizon_days"] = days
     ours = {key: _as_text(key, value) for key, value in given.items() if key in schema()}
     theirs = {key: value for key, value in given.items() if key not in schema()}
+    refuse_what_ifs(
+        read_patch(scenario)[1] | theirs, "the talks value packages for partners that never change"
+    )
     for key in theirs:
         if key.startswith("framework."):
             raise BadInput(

@@ -205,6 +205,7 @@ def case_parameters(
 
 def _all_respond(scenario: Scenario) -> Scenario:
     """Return the scenario at reliability 1: in the game, the coalition's own move decides whether states respond."""
+    refuse_what_ifs(scenario.values, "the game treats the partners as one player")
     values = patched(scenario.values, {"reliability": 1.0, "reliability.ukraine": 1.0})
     return Scenario(scenario.name, scenario.framework, scenario.settings, values)
 
