@@ -82,4 +82,4 @@ def with_policy(records: Packed, policy: Policy) -> Packed:
     """Return a copy of a packed scenario in which Russia follows a policy."""
     leaders = records.leaders.view(np.uint8).copy().view(records.leaders.dtype)  # bytes are copied faster
     adopt(leaders[RUSSIA], policy)
-    return Packed(records.world, {**records.parties, "leaders": leaders})
+    return records._replace(parties={**records.parties, "leaders": leaders})

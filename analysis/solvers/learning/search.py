@@ -1,0 +1,83 @@
+"""Optimise Russia's policy against one scenario with CMA-ES (Hansen and Ostermeier 2001)."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+import numpy as np
+
+from analysis.solvers.learning.objective import utility_with_war
+from analysis.solvers.learning.policy import Policy, policy_at, with_policy
+from environment.compiled_scenario import RUSSIA, Packed
+from environment.rules.draws import DAY
+from experiments.compiled import packed, results_of
+from experiments.parameter_sets import BLOCK, replication_scenario
+from experiments.scenario import Scenario
+
+POPULATION, SETS, RUNS_PER_SET = 16, 6, 8
+"""Policies in a generation, calibrated parameter sets on which each is simulated, and runs in each set."""
+RUNS_PER_GENERATION = POPULATION * SETS * RUNS_PER_SET
+BOUND = 4.0
+"""Largest distance from the built-in agent along each axis, in units of `policy.STEPS`."""
+
+
+class Search(NamedTuple):
+    """One search.
+
+    Attributes
+    ----------
+    scenario : Scenario
+        What Russia plays against, before its calibrated parameters are drawn.
+    war_value : float
+        Utility a year after the cease-fire has ended; 0 maximises ``utility_russia``.
+    generations : int
+        Generations of the optimiser.
+    seed : int
+        Seed of the evaluation. The search uses `training_seed` of it.
+    """
+
+    scenario: Scenario
+    war_value: float
+    generations: int
+    seed: int
+
+
+def training_seed(seed: int) -> int:
+    """Return the seed of the search, whose runs share no random numbers with those of the evaluation."""
+    return seed ^ (1 << 63)
+
+
+def optimise(search: Search) -> Policy:
+    """Return the policy that a search finds, starting from the built-in agent.
+
+    The policies of a generation are compared on common random numbers. Each generation has new random numbers and
+    parameter sets, so that no policy is fitted to particular runs. The result is the average of the optimiser's means
+    over the last third of the generations, because the best single candidate is mostly the luckiest.
+    """
+    import cma
+
+    seed = training_seed(search.seed)
+    normal = np.random.default_rng(seed).standard_normal
+    options = {"popsize": POPULATION, "bounds": [-BOUND, BOUND], "verbose": -9}
+    options |= {"seed": np.nan, "randn": lambda *shape: normal(shape)}  # leaves NumPy's global generator alone
+    means = [np.zeros(len(Policy._fields))]
+    optimiser = cma.CMAEvolutionStrategy(means[0], 1.0, options)
+    for generation in range(search.generations):
+        sets = {
+            block: packed(replication_scenario(search.scenario, seed, block * BLOCK))
+            for block in range(generation * SETS, (generation + 1) * SETS)
+        }
+        points = optimiser.ask()
+        optimiser.tell(points, [-_mean_utility(search, policy_at(point), sets) for point in points])
+        means.append(optimiser.result.xfavorite)
+    return policy_at(np.mean(means[-max(1, search.generations // 3) :], axis=0))
+
+
+def _mean_utility(search: Search, policy: Policy, sets: dict[int, Packed]) -> float:
+    total = 0.0
+    for block, records in sets.items():
+        replications = range(block * RUNS_PER_SET, (block + 1) * RUNS_PER_SET)
+        runs = results_of(with_policy(records, policy), training_seed(search.seed), replications)
+        utility, days = runs["t_utility"][:, RUSSIA], runs["now"] / DAY
+        total += utility_with_war(search.scenario, utility, days, search.war_value).mean()
+    return total / len(sets)
