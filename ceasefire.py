@@ -48,6 +48,7 @@ if TYPE_CHECKING:
     from api.briefings import brief
     from api.design import design
     from api.events import compare_events
+    from api.learn import learn
     from api.single import Run, build, run
     from api.solve import solve
     from api.studies import Study
@@ -62,7 +63,8 @@ if TYPE_CHECKING:
 
 __all__ = [
     "BadInput", "CeasefireError", "CeasefireModel", "Framework", "Game", "Results", "Run", "Study", "TalksResults",
-    "brief", "build", "compare", "compare_events", "design", "main", "run", "solve", "sweep", "talks", "validate",
+    "brief", "build", "compare", "compare_events", "design", "learn", "main", "run", "solve", "sweep", "talks",
+    "validate",
 ]  # fmt: skip
 
 _PLACES = {
@@ -79,6 +81,7 @@ _PLACES = {
     "Results": "analysis.results",
     "compare_events": "api.events",
     "design": "api.design",
+    "learn": "api.learn",
     "solve": "api.solve",
     "validate": "api.validate",
     "BadInput": "environment.errors",

@@ -32,7 +32,7 @@ from environment.package_names import VERSION
 COMMANDS = {
     "Everyday commands": ("compare", "run", "play", "sweep", "talks", "app", "frameworks"),
     "Analyse and report": ("effects", "report", "brief", "trace", "verify"),
-    "Solve and test the model": ("solve", "design", "validate", "predict"),
+    "Solve and test the model": ("solve", "learn", "design", "validate", "predict"),
     "For maintainers": ("calibrate", "findings", "paper", "compile"),
 }
 YOUNG_OBJECTS = 20_000
@@ -672,6 +672,38 @@ def solve(**options: Any) -> None:
     from commands.solve import solve_command
 
     solve_command(**options)
+
+
+@main.command()
+@option("--framework", help="Shipped name or a TOML file.", default="multi-tier")
+@option(
+    "--generations",
+    help="Generations of each of the six searches; one simulates 768 cease-fires.",
+    type=IntRange(0, 100_000),
+    default=36,
+)
+@option(
+    "--runs",
+    help="Fresh cease-fires on which each policy is evaluated.",
+    type=IntRange(2, 1_000_000),
+    default=2000,
+)
+@option("--out", help="Write learning.csv and policies.csv into this folder.", metavar="DIR")
+@scenario_option
+@setting
+@workers_option
+@seed_option
+@format_option
+@guarded
+def learn(**options: Any) -> None:
+    """Test a framework against a Russia that learns.
+
+    Optimises Russia's policy against monitoring only, Ukraine alone and the framework, and evaluates it on fresh runs.
+    The defaults take about five processor-minutes; after an interruption the same command resumes.
+    """
+    from commands.learn import learn_command
+
+    learn_command(**options)
 
 
 @main.command()

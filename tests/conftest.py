@@ -39,6 +39,7 @@ SLOW_MODULES = {
     "test_mesa_page.py": ("solara",),
     "test_design.py": ("pymoo",),
     "test_kills.py": ("duckdb",),
+    "test_learning_search.py": ("cma",),
     "test_notebook.py": ("ipykernel", "nbclient"),
     "test_paper.py": ("rocrate", "typst"),
     "test_report.py": ("rocrate", "typst"),

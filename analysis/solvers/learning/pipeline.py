@@ -64,9 +64,11 @@ def train_and_evaluate(
     scenario: Scenario, generations: int, runs: int, seed: int, mapped: Map
 ) -> tuple[pd.DataFrame, pd.DataFrame]:
     """Return the tables `LearningResult.estimates` and `LearningResult.policies` for a framework's scenario."""
-    scenarios = dict(zip(ARMS, (without_response(scenario), without_partners(scenario), scenario), strict=True))
+    scenarios = dict(
+        zip(ARMS, (without_response(scenario), without_partners(scenario), scenario), strict=True)
+    )
     built_in = {(BUILT_IN, arm): Evaluation(scenarios[arm], None, runs, seed) for arm in ARMS}
-    arms: dict[Case, Arm] = _run("simulating built-in policies", evaluate, built_in, mapped)
+    arms: dict[Case, Arm] = _run("built-in Russia, arms", evaluate, built_in, mapped)
     watched = arms[BUILT_IN, MONITORING_ONLY]
     war_value = utility_per_year(scenario, watched.column("utility_russia"), watched.column("days_survived"))
     values = {LEARNED: 0.0, WAR_PAYS: war_value}
@@ -75,9 +77,9 @@ def train_and_evaluate(
         for russia, value in values.items()
         for arm in ARMS
     }
-    policies: dict[Case, Policy] = _run("learning policies", optimise, searches, mapped)
+    policies: dict[Case, Policy] = _run("learning, arms", optimise, searches, mapped)
     learned = {case: Evaluation(scenarios[case[1]], policy, runs, seed) for case, policy in policies.items()}
-    arms |= _run("simulating learned policies", evaluate, learned, mapped)
+    arms |= _run("learned Russia, arms", evaluate, learned, mapped)
 
     def estimate(quantity: str, added: Sequence[Case], subtracted: Sequence[Case]) -> Row:
         plus, minus = [arms[case] for case in added], [arms[case] for case in subtracted]
@@ -111,7 +113,9 @@ def has_succeeded(gain: Row) -> bool:
     return bool(gain.low > 0)
 
 
-def _run(what: str, function: Callable[[Any], Any], tasks: Mapping[Case, Any], mapped: Map) -> dict[Case, Any]:
+def _run(
+    what: str, function: Callable[[Any], Any], tasks: Mapping[Case, Any], mapped: Map
+) -> dict[Case, Any]:
     step, results = stage(what, len(tasks)), {}
     for case, result in zip(tasks, mapped(function, [*tasks.values()]), strict=True):
         results[case] = result

@@ -59,7 +59,10 @@ def optimise(search: Search) -> Policy:
     seed = training_seed(search.seed)
     normal = np.random.default_rng(seed).standard_normal
     options = {"popsize": POPULATION, "bounds": [-BOUND, BOUND], "verbose": -9}
-    options |= {"seed": np.nan, "randn": lambda *shape: normal(shape)}  # leaves NumPy's global generator alone
+    options |= {
+        "seed": np.nan,
+        "randn": lambda *shape: normal(shape),
+    }  # leaves NumPy's global generator alone
     means = [np.zeros(len(Policy._fields))]
     optimiser = cma.CMAEvolutionStrategy(means[0], 1.0, options)
     for generation in range(search.generations):

@@ -1,0 +1,194 @@
+"""The result of `ceasefire.learn`: how each arm fares against the built-in Russia and two that learn."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import pandas as pd
+
+from analysis.answer import Answer, Result
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimators import Row
+from analysis.quantities import HOLDS, QUIET, describe_period
+from analysis.solvers.learning.pipeline import (
+    ARMS,
+    BUILT_IN,
+    FRAMEWORK,
+    LEARNED,
+    OBJECTIVES,
+    UTILITY,
+    WAR_PAYS,
+)
+from analysis.tables import csv_text, json_rows
+from environment.formatting import between, fixed, listed
+from environment.frameworks import caveats
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+ESTIMATES, POLICIES = "learning.csv", "policies.csv"
+RUSSIAS = {BUILT_IN: "built-in", LEARNED: "learned", WAR_PAYS: "learned, war pays"}
+"""Each kind of Russia in words."""
+SHOWN = {
+    HOLDS: ("Lasts {period}", 100, 0, "%"),
+    QUIET: ("Lasts and is quiet", 100, 0, "%"),
+    "attacks": ("Major attacks a year", 1, 2, ""),
+    "war": ("Risk of direct war", 100, 2, "%"),
+    UTILITY: ("Russia's utility", 1, 0, ""),
+}
+"""The quantities of the printed table: label, scale, decimals and unit."""
+
+
+@dataclass(frozen=True, repr=False)
+class LearningResult(Result):
+    """A framework and its two baselines against the built-in Russia and against learned policies.
+
+    Attributes
+    ----------
+    framework : str
+        Name of the framework.
+    days : float
+        The horizon.
+    estimates : pandas.DataFrame
+        One row for each `russia` (``built-in``, ``learned`` or ``war-pays``), `arm`, `quantity` and `baseline`. The
+        baseline is empty for a level. Otherwise the row is a paired difference from the built-in Russia in the same
+        arm, from another arm with the same kind of Russia, or from both (a difference in differences). `low` and `high`
+        are the 95% Monte Carlo interval, and `p05` and `p95` the 90% interval over parameter sets.
+    policies : pandas.DataFrame
+        One row for each search: whether it `succeeded`, its `gain` over the built-in agent in its own objective with
+        the 95% interval, the `war_value` of that objective, and the numbers of its `Policy`.
+    """
+
+    framework: str
+    days: float
+    estimates: pd.DataFrame
+    policies: pd.DataFrame
+
+    @classmethod
+    def load(cls, folder: str | Path) -> LearningResult:
+        """Read a result that `save` has written."""
+        estimates = pd.read_csv(Path(folder) / ESTIMATES, dtype={"framework": str, "baseline": str})
+        framework, days = estimates.pop("framework").iloc[0], estimates.pop("days").iloc[0]
+        policies = pd.read_csv(Path(folder) / POLICIES)
+        return cls(framework, float(days), estimates.fillna({"baseline": ""}), policies)
+
+    def save(self, folder: str | Path) -> None:
+        """Write ``learning.csv`` (the estimates) and ``policies.csv`` into a folder."""
+        Path(folder).mkdir(parents=True, exist_ok=True)
+        estimates = self.estimates.assign(framework=self.framework, days=self.days)
+        for name, table in ((POLICIES, self.policies), (ESTIMATES, estimates)):
+            (Path(folder) / name).write_text(csv_text(table), encoding="utf-8", newline="\n")
+
+    def as_json(self) -> dict[str, Any]:
+        """Return both tables as plain values."""
+        tables = {"estimates": json_rows(self.estimates), "policies": json_rows(self.policies)}
+        return {"framework": self.framework, "days": self.days, **tables}
+
+    def row(self, quantity: str, russia: str, arm: str = FRAMEWORK, baseline: str = "") -> Row:
+        """Return one row of `estimates`."""
+        keys = self.estimates[["quantity", "russia", "arm", "baseline"]]
+        found = self.estimates[(keys == [quantity, russia, arm, baseline]).all(axis=1)]
+        return Row(*found[list(Row._fields)].to_dict("records")[0].values())
+
+    def failed(self, russia: str) -> list[str]:
+        """Return the arms in which the search for one kind of Russia did not beat the built-in agent."""
+        searches = self.policies[self.policies["russia"] == russia]
+        return list(searches["arm"][~searches["succeeded"]])
+
+    def summary(self) -> pd.DataFrame:
+        """Return the levels of the printed table with their 95% Monte Carlo intervals."""
+        shown = self.estimates[(self.estimates["baseline"] == "") & self.estimates["quantity"].isin(SHOWN)]
+        return shown[["quantity", "russia", "arm", "estimate", "low", "high"]].reset_index(drop=True)
+
+    def answer(self) -> Answer:
+        """Return the partners' contribution against each Russia, whether the searches succeeded, and the table."""
+        search = self.policies.iloc[-1]
+        runs = self.row(HOLDS, BUILT_IN).runs
+        notes = [
+            "A policy is learned against each arm. The learned Russia maximises its utility, which stops when the "
+            f"cease-fire ends. Where war pays, it also gets {search['war_value']:,.0f} a year after the end, as "
+            "much as the built-in Russia gains with monitoring only.",
+            f"Brackets are 95% Monte Carlo intervals from {runs:,} fresh runs over calibrated parameter sets, seed "
+            f"{search['seed']}. Each search used {search['search_runs']:,} other runs. A better policy may exist.",
+        ]
+        return Answer(
+            f"Does {self._label(FRAMEWORK)} deter a Russia that learns?",
+            [f"{self._finding()}.", self._verdict()],
+            *self.table(),
+            [*notes, *caveats([self.framework])],
+        )
+
+    def table(self) -> tuple[list[str], list[list[str]]]:
+        """Return the headings and cells of the printed table: outcomes and kinds of Russia down, arms across."""
+        rows = []
+        for quantity, (label, *form) in SHOWN.items():
+            for russia, words in RUSSIAS.items():
+                first = label.format(period=describe_period(self.days)) if russia == BUILT_IN else ""
+                rows.append([first, words, *(_text(self.row(quantity, russia, arm), *form) for arm in ARMS)])
+        for russia, objective in OBJECTIVES.items():
+            gains = (
+                _text(self.row(objective, russia, arm, BUILT_IN), 1, 0, "")
+                + " failed" * (arm in self.failed(russia))
+                for arm in ARMS
+            )
+            rows.append(["Gain from learning" * (russia == LEARNED), RUSSIAS[russia], *gains])
+        return ["", "Russia", *(self._label(arm) for arm in ARMS)], rows
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot survival in each arm against each Russia, and return the axes."""
+        from analysis.figures.estimates import COLOURS
+        from analysis.figures.frame import BLUE
+        from analysis.figures.result_axes import finish, label_row, row_axes
+
+        cases = [(russia, arm) for russia in RUSSIAS for arm in ARMS]
+        axes = row_axes(ax, [f"{RUSSIAS[russia]}: {self._label(arm)}" for russia, arm in cases])
+        for y, (russia, arm) in enumerate(cases):
+            row, colour = self.row(HOLDS, russia, arm), COLOURS.get(arm, BLUE)
+            axes.hlines(y, 100 * row.low, 100 * row.high, color=colour, lw=5, alpha=0.3)
+            axes.plot(100 * row.estimate, y, "o", color=colour, clip_on=False)
+            label_row(
+                axes, y, _text(row, 100, 0, "%") + " search failed" * (arm in self.failed(russia)), colour
+            )
+        axes.set_xlim(0, 100)
+        label = f"Cease-fires that last {describe_period(self.days)} (%), with 95% Monte Carlo intervals"
+        return finish(axes, self._finding(), ". ".join([label, *caveats([self.framework])]))
+
+    def _label(self, arm: str) -> str:
+        if arm != FRAMEWORK:
+            return arm
+        return "the plan" if self.framework == "multi-tier" else self.framework
+
+    def _finding(self) -> str:
+        """Return the partners' contribution against each Russia whose searches succeeded in both arms."""
+        against = {
+            BUILT_IN: "the built-in Russia",
+            LEARNED: "the learned one",
+            WAR_PAYS: "a learned one for which war pays",
+        }
+        parts = [
+            f"{_text(self.row(HOLDS, russia, baseline=UKRAINE_ALONE), 100, 1, '')} "
+            f"{'percentage points ' * (russia == BUILT_IN)}against {words}"
+            for russia, words in against.items()
+            if {*self.failed(russia)} <= {MONITORING_ONLY}
+        ]
+        return f"The partners' contribution to survival is {listed(parts)}"
+
+    def _verdict(self) -> str:
+        failures = [
+            f"{listed([self._label(arm) for arm in arms])} ({RUSSIAS[russia]})"
+            for russia in OBJECTIVES
+            if (arms := self.failed(russia))
+        ]
+        if not failures:
+            return "Every learned policy gains significantly more than the built-in agent."
+        return (
+            f"The search failed against {'; '.join(failures)}: it did not clearly beat the built-in agent, so those "
+            "rows say nothing about a Russia that learns."
+        )
+
+
+def _text(row: Row, scale: float, digits: int, unit: str) -> str:
+    interval = between(scale * row.low, scale * row.high, digits)
+    return f"{fixed(scale * row.estimate, digits)}{unit} {interval}".rstrip()
