@@ -1,0 +1,94 @@
+"""The policies of a Russia that learns, and what it maximises. The search itself is in test_learning_search.py."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+import pytest
+
+from agents.ladder import ATTACK, INCURSION
+from analysis.estimators import Row
+from analysis.solvers.learning.objective import utility_per_year, utility_with_war
+from analysis.solvers.learning.pipeline import Evaluation, evaluate, has_succeeded
+from analysis.solvers.learning.policy import Policy, adopt, policy_at, with_policy
+from environment.compiled_scenario import RUSSIA
+from environment.parties import ESCALATE, PERSIST, STOP, Situation
+from experiments.compiled import packed, simulate_many, simulate_packed
+from experiments.compose import compose
+from experiments.parameter_sets import over_sets
+from experiments.scenario import resolve
+
+PLAN = resolve(days=90)
+RUNS = range(12)
+SEEN = Situation(2000.0, 3, 0, 6.0, 0.0, 0.0, False, (0, 0, 0, 0), 1.0, True, 1.0, 1.0, 0.5)
+
+
+def outcomes(policy: Policy) -> dict:
+    return simulate_packed(PLAN, with_policy(packed(PLAN), policy), 1, RUNS)
+
+
+def russia(policy: Policy):
+    agent = compose(PLAN).parties.leaderships[RUSSIA]
+    adopt(agent.record, policy)
+    return agent
+
+
+def test_the_search_starts_at_the_built_in_agent():
+    assert policy_at([0.0] * len(Policy._fields)) == Policy()
+    built_in, neutral = simulate_many(PLAN, 1, RUNS), outcomes(Policy())
+    differing = [name for name in built_in if not np.array_equal(built_in[name], neutral[name])]
+    assert [name for name in differing if not name.endswith("_residual")] == []
+
+
+@pytest.mark.parametrize("name", Policy._fields)
+def test_every_number_of_a_policy_changes_decisions_and_leaves_the_scenario_unchanged(name):
+    before = packed(PLAN).leaders.tobytes()
+    changed = [policy_at([step * (field == name) for field in Policy._fields]) for step in (-4.0, 4.0)]
+    low, high = (outcomes(policy)["utility_russia"] for policy in changed)
+    assert not np.array_equal(low, high)
+    assert packed(PLAN).leaders.tobytes() == before
+
+
+def test_biases_apply_to_the_options_that_they_name():
+    assert russia(Policy(incursion=1e6)).at_opportunity(SEEN) == INCURSION
+    incursion = SEEN._replace(level=INCURSION, age=24.0, clock=24.0)
+    assert russia(Policy(attack=1e6)).at_review(incursion) == ESCALATE
+    assert russia(Policy(attack=-1e6, persist_ground=1e5)).at_review(incursion) == PERSIST
+    assert russia(Policy(persist_fire=1e6, persist_ground=-1e6)).at_review(incursion) == STOP
+
+
+def test_a_russia_that_doubts_the_response_values_an_attack_more():
+    values = [russia(Policy(response_odds=odds)).prospects(SEEN)[ATTACK] for odds in (0.1, 1.0, 10.0)]
+    assert values[0] > values[1] > values[2]
+
+
+def test_optimism_does_not_raise_the_payment_for_fire_beside_an_attack():
+    sober, optimist = russia(Policy(attack=1e6)), russia(Policy(attack=1e6, value=2.0, response_odds=0.01))
+    assert sober.at_opportunity(SEEN) == optimist.at_opportunity(SEEN) == ATTACK
+    assert optimist.beside == sober.beside > 0
+    assert optimist.adjusted
+
+
+def test_the_built_in_russia_is_evaluated_on_the_runs_of_a_sweep():
+    arm = evaluate(Evaluation(PLAN, None, 8, 3))
+    swept = over_sets(simulate_many, PLAN, 3, range(8))
+    assert np.array_equal(arm.column("utility_russia"), swept["utility_russia"])
+    assert list(arm.blocks) == [0] * 4 + [1] * 4
+
+
+def test_war_pays_for_the_days_that_are_left():
+    scenario = resolve(days=365)
+    assert utility_with_war(scenario, [10.0, 10.0], [365.0, 73.0], 100.0) == pytest.approx([10.0, 90.0])
+    assert utility_per_year(scenario, [90.0, 30.0], [365.0, 73.0]) == pytest.approx(100.0)
+    assert utility_per_year(scenario, [-5.0], [365.0]) == 0.0
+    discounted = resolve(settings={"payoff.discount_per_year": 1.0}, days=365)
+    assert utility_with_war(discounted, [0.0], [0.0], 100.0) == pytest.approx([100 * (1 - math.exp(-1))])
+
+
+@pytest.mark.parametrize(
+    ("gain", "low", "succeeded"),
+    [(9.0, 1.0, True), (9.0, -1.0, False), (0.0, 0.0, False), (9.0, math.nan, False), (-9.0, -20.0, False)],
+)
+def test_only_a_significant_gain_is_a_success(gain, low, succeeded):
+    assert has_succeeded(Row(gain, low=low)) is succeeded
