@@ -1,15 +1,18 @@
 """One cease-fire: violations and cases out of the log, why it ended early, and its summary."""
 
 import re
+from collections import Counter
 
 import pytest
 
+from analysis.one_run.choices import REASONS_TO_DECLINE
 from analysis.one_run.explanation import (
     chance_of_holding,
     counterfactuals,
     explain_ending,
     negligible_change,
     reason,
+    shortfall,
     with_settings,
 )
 from analysis.one_run.history import (
@@ -20,7 +23,8 @@ from analysis.one_run.history import (
     CeasefireHistory,
     simulate_history,
 )
-from analysis.one_run.summary import LINES, WIDTH, summary_lines
+from analysis.one_run.summary import LINES, WIDTH, outcome_lines, summary_lines
+from environment.choice_words import AGAINST
 from experiments.compiled import run, simulate_many
 from experiments.scenario import resolve, without_response
 from page.request import CeasefireRequest, explanation, playback
@@ -31,6 +35,10 @@ from tests.event_logs import event
 def simulated(*events, framework="multi-tier", ending="survived", **outcomes):
     known = {"ending": ending, "days_survived": 30.0, "violence_before": 1.0, "recorded_per_day": 5.0}
     return CeasefireHistory(resolve(framework), 1, 0, events, known | outcomes)
+
+
+def summary_text(history):
+    return " ".join(" ".join(summary_lines(history)).split())
 
 
 SHELLING = (
@@ -74,7 +82,7 @@ def test_the_summary_counts_the_states_that_respond():
         for name, honoured, strength, share in (("France", "yes", 0.2, 0.0), ("Poland", "no", 0.0, 0.2))
     ]
     arrived = event(50, "response_arrived", "France", case=1, tier=2, strength=0.2, arrived=0.2)
-    text = "\n".join(summary_lines(simulated(*SHELLING[:3], *calls, arrived, *SHELLING[3:])))
+    text = summary_text(simulated(*SHELLING[:3], *calls, arrived, *SHELLING[3:]))
     assert "1 of 2 coalition states responds; 20% of the strength called arrives, 30% is required." in text
 
 
@@ -97,6 +105,96 @@ def test_the_expanded_attacks_of_a_history_are_those_that_the_run_counts():
     counted = simulate_many(scenario, 1, range(3))["violations_5"].tolist()
     told = [len(simulate_history(scenario, 1, k).expanded_attacks()) for k in range(3)]
     assert told == counted != [0, 0, 0]
+
+
+def test_a_history_has_the_grown_and_called_off_attacks_and_the_choices_that_the_run_counts():
+    scenario, seen = resolve("multi-tier", settings={"violator": "strongly"}), Counter()
+    for k in range(12):
+        found = simulate_history(scenario, 1, k)
+        tiers = [tier for case in found.cases for tier in case.tiers.values()]
+        told = Counter(f"choices_{choice['option']}" for tier in tiers for choice in tier.choices)
+        told["attacks_grown"] = sum(attack.grown for attack in found.expanded_attacks())
+        told["attacks_called_off"] = sum(attack.called_off for attack in found.expanded_attacks())
+        assert told == Counter({name: found.outcomes[name] for name in told})
+        seen += told
+    assert len(seen) == 5
+
+
+def chooses(hour, state, option, *reasons, tier=2, strength=0.0, share=0.0):
+    """The two events of a partner's answer in case 1."""
+    honoured, call = "no" if option == "decline" else "yes", {"case": 1, "tier": tier}
+    return (
+        event(hour, "response_decided", state, honoured=honoured, strength=strength, share=share, **call),
+        event(hour, "option_chosen", state, option=option, reasons=list(reasons), **call),
+    )
+
+
+GROWING = (
+    event(10, "violation_begins", "Russia", level=4),
+    event(20, "case_opened", "Russia", case=1, clock=10, evidence=4),
+    event(34, "revalued", "Russia", level=4, value=1.5, before=1.0),
+    *chooses(34, "France", "decline", "severity"),
+    *chooses(34, "Italy", "support", "pledge", strength=1.0),
+    *chooses(34, "Spain", "decline", "severity", share=0.1),
+    event(82, "violation_escalates", "Russia", level=5),
+    event(82, "self_defence", "Ukraine", level=5, acts="yes"),
+    event(82, "tier_called_again", case=1, tier=2),
+    *chooses(82, "France", "force", "severity", strength=1.5),
+    *chooses(82, "Spain", "decline", "war_risk", "fatigue", share=0.25),
+    *chooses(83, "United States", "support", "war_risk", tier=3, strength=4.0),
+    *chooses(83, "France", "support", "lead", tier=3, strength=1.5, share=0.4),
+    event(90, "response_arrived", "France", case=1, tier=2, strength=1.5, arrived=2.5),
+    event(95, "tier_delivered", case=1, tier=3),
+    event(106, "revalued", "Russia", level=5, value=0.7, before=1.5),
+)
+"""An incursion that grows into a major attack. The strength called at tier 2 is 10."""
+
+
+def test_the_summary_tells_growth_self_defence_a_second_call_and_an_attack_that_is_called_off_in_order():
+    ending = event(106, "violation_ends", "Russia"), event(720, "ending", sector=None)
+    counts = {"choices_decline": 3, "choices_support": 3, "choices_force": 1, "us_support": 1}
+    text = summary_text(simulated(*GROWING, *ending, **counts))
+    sentences = [
+        "Russia launched 1 major attack; it was called off.",
+        "Russia begins a local incursion, which grows into a major attack at hour 72; "
+        "it goes worse than expected, and Russia calls it off at hour 96.",
+        "At hour 24 the incursion, unopposed by a substantial force, gains value.",
+        "Tier 2 at hour 24: 1 state responds, and no substantial force comes.",
+        "Ukraine counters the attack at once, in self-defence.",
+        "Tier 2 is called again for the major attack at hour 72: 2 of 3 coalition states respond "
+        "(1 with force, 1 without combat); 25% of the strength called arrives, 30% is required. "
+        "Main reasons for declining: fear of direct war (1) and fatigue (1).",
+        "Tier 3 at hour 73: the United States supports without combat (it fears direct war). "
+        "2 of 2 partners respond (without combat), in the required strength at hour 85",
+        "Partners' choices: 3 to decline, 3 to support without combat, 1 to use force (US: 0, 1, 0).",
+    ]
+    assert [sentence for sentence in sentences if sentence not in text] == []
+    assert sorted(sentences, key=text.index) == sentences
+
+
+def test_the_reason_tells_growth_a_second_call_and_a_lead_that_withholds_force():
+    found = shortfall(simulated(*GROWING, event(202, "ending", sector=None), ending="collapse"))
+    assert found.words.startswith(
+        "The attack grew from a local incursion that had begun 72 hours earlier. "
+        "Partners had to be called again at tier 2, 120 hours before the end. 25% of the strength arrived"
+    )
+    assert found.words.endswith(
+        "The United States supported without combat (it fears direct war), so nobody used force at tier 3."
+    )
+    assert found.remedies[0] == "us"
+
+
+def test_every_reason_to_decline_has_words():
+    only_for_support = {"pledge", "lead", "no_combat_measures"}
+    assert set(REASONS_TO_DECLINE) == set(AGAINST) - only_for_support
+
+
+def test_the_list_of_outcomes_shows_choices_and_how_attacks_began_and_ended():
+    outcomes = dict(run(resolve(days=1), 1, 0)[1])
+    names = [name for name in outcomes if name.startswith(("choices_", "us_", "attacks_g", "attacks_c"))]
+    marked = {name: 9000 + place for place, name in enumerate(names)}
+    text = outcome_lines(outcomes | marked)
+    assert len(names) == 8 and all(f" {number}\n" in text for number in marked.values())
 
 
 def test_the_command_prints_the_summary_and_the_events_on_request():
@@ -162,12 +260,30 @@ def collapsed(*events, side="Russia", framework="multi-tier"):
             ],
         ),
         ("The United States did not join", [OPENED, delivered(2), answer("United States", "no", 3)]),
+        (
+            "The United States did not join (it is fatigued), so",
+            [OPENED, delivered(2), *chooses(150, "United States", "decline", "fatigue", tier=3)],
+        ),
+        (
+            "The states that responded at tier 2 supported without combat.",
+            [OPENED, *chooses(150, "Italy", "support", "pledge"), delivered(2), delivered(3)],
+        ),
+        (
+            "Only time was missing",
+            [OPENED, *chooses(150, "Italy", "support", "no_combat_measures"), delivered(2), delivered(3)],
+        ),
+        ("not ready to counter the attack", [event(100, "self_defence", "Ukraine", acts="no"), OPENED]),
         ("Tier 3 was not called", [OPENED, delivered(2)]),
         ("did not halt the attack in the 60 hours that were left", [OPENED, delivered(2), delivered(3)]),
     ],
 )
 def test_the_reason_follows_the_event_log(words, events):
     assert words in reason(collapsed(*events))
+
+
+def test_ukraine_is_not_said_to_have_stayed_idle_if_it_defended_itself():
+    defends = event(100, "self_defence", "Ukraine", acts="yes")
+    assert "Ukraine" not in reason(collapsed(defends, OPENED, answer("Ukraine", "no", 1)))
 
 
 def test_the_reason_says_where_nobody_was_bound_to_respond():
@@ -264,7 +380,9 @@ def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
     )
     assert why["saved"] == "plan" and why["remedy"].startswith("With the agreed plan it holds")
     held = [simulate_many(each, 1, range(200))["ending"].count("survived") / 2 for each in (alone, plan)]
-    assert [int(share) for share in re.findall(r"(\d+)% \[", why["chance"])] == pytest.approx(held, abs=0.51)
+    assert [float(share) for share in re.findall(r"([\d.]+)% \[", why["chance"])] == pytest.approx(
+        held, abs=0.51
+    )
     words = f"run --framework observe-only --set violator=strongly --days 60 --replication {k}"
     words += " --fixed-parameters"
     printed = " ".join(ceasefire(*words.split()).stdout.split())

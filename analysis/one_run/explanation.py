@@ -13,7 +13,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
+from analysis.one_run.choices import lead_reasons, main_reasons_to_decline, withheld_force
 from analysis.one_run.history import (
+    LEVEL_PHRASES,
     CaseHistory,
     CeasefireHistory,
     Engine,
@@ -45,7 +47,16 @@ class Shortfall(NamedTuple):
 
 
 def shortfall(ceasefire: CeasefireHistory) -> Shortfall:
-    """What was missing when the cease-fire ended."""
+    """Return what was missing when the cease-fire ended, after the origin of an attack that grew."""
+    missing, fatal = _missing(ceasefire), ceasefire.fatal
+    if ceasefire.ending != "collapse" or fatal is None or not fatal.grown:
+        return missing
+    (began, first), (grew, _) = fatal.steps[0], fatal.steps[-1]
+    origin = f"The attack grew from {LEVEL_PHRASES[first]} that had begun {grew - began:.0f} hours earlier."
+    return missing._replace(words=f"{origin} {missing.words}")
+
+
+def _missing(ceasefire: CeasefireHistory) -> Shortfall:
     fatal, framework = ceasefire.fatal, ceasefire.scenario.framework
     if ceasefire.ending == "abrogation":
         return _renounced(ceasefire)
@@ -79,6 +90,17 @@ def lead_state(tier: Tier) -> str | None:
         return None
     lead = tier.lead.value
     return next((state.name for state in tables.states() if state.iso3 == lead), None)
+
+
+def misses_quorum(response: TierResponse, tier: Tier) -> bool:
+    """Return whether a tier needs a quorum and the states that agreed to respond fall short of it."""
+    pledged = response.pledged / response.called if response.called else 0.0
+    return tier.decision.value == "quorum" and tier.quorum is not None and pledged < tier.quorum.value
+
+
+def subject(state: str) -> str:
+    """Return the name of a state as the subject of a sentence."""
+    return f"The {state}" if state.startswith("United ") else state
 
 
 def share_below(share: float, required: float) -> str:
@@ -129,13 +151,11 @@ def _in_case(ceasefire: CeasefireHistory, case: CaseHistory, fatal: Violation) -
     elif (took := case.opened - case.breach) >= (due := framework.tiers[theirs[0] - 1].deadline_hours.value):
         late = f"It took {took:.0f} hours to prove who attacked. Partners were due within {due:g}."
         missing.append(Shortfall(late, PROOF[::-1]))
+    missing += _in_defence(case, fatal, theirs)
     for number, response in sorted(case.tiers.items()):
-        if response.delivered < math.inf or not response.answers:
-            continue
         if number in theirs:
-            missing.append(_in_tier(response, framework.tiers[number - 1], number if len(theirs) > 1 else 0))
-        elif not response.honoured:
-            missing.append(Shortfall("Ukraine did not take the agreed local action."))
+            tier = framework.tiers[number - 1]
+            missing += _of_partners(response, tier, number if len(theirs) > 1 else 0, ceasefire.end)
     if uncalled := [number for number in theirs if number not in case.tiers]:
         who = "Partners were" if uncalled == theirs else f"Tier {uncalled[0]} was"
         if case.opened < fatal.steps[-1][0] and (unproven := _unproven(ceasefire, fatal)):
@@ -154,14 +174,48 @@ def _in_case(ceasefire: CeasefireHistory, case: CaseHistory, fatal: Violation) -
     return Shortfall(" ".join(each.words for each in missing), tuple(remedies))
 
 
+def _in_defence(case: CaseHistory, fatal: Violation, theirs: Sequence[int]) -> list[Shortfall]:
+    """Return what Ukraine's own response lacked; `theirs` are the partners' tiers."""
+    own = [response for number, response in case.tiers.items() if number not in theirs]
+    if not fatal.defended and any(response.answers and not response.honoured for response in own):
+        return [Shortfall("Ukraine did not take the agreed local action.")]
+    if fatal.defended is False:
+        return [Shortfall("Ukraine's forces were not ready to counter the attack at once.")]
+    return []
+
+
+def _of_partners(response: TierResponse, tier: Tier, number: int, end: float) -> list[Shortfall]:
+    """Return what a tier of partners lacked at the hour `end`; `number` is 0 for the only one."""
+    missing, at = [], f" at tier {number}" if number else ""
+    if response.recalls:
+        again = f"Partners had to be called again{at}, {end - response.last_called:.0f} hours before the end."
+        missing.append(Shortfall(again, STRENGTH))
+    if response.answers and response.delivered == math.inf:
+        missing.append(_in_tier(response, tier, number))
+    if not withheld_force(response):
+        return missing
+    lead = lead_state(tier)
+    if lead is None or lead not in response.chosen:
+        return [*missing, Shortfall(f"The states that responded{at} supported without combat.", STRENGTH)]
+    words = (
+        f"{subject(lead)} supported without combat{lead_reasons(response, lead)}, so nobody used force{at}."
+    )
+    return [*missing, Shortfall(words, ("us",) if lead == US else STRENGTH)]
+
+
 def _in_tier(response: TierResponse, tier: Tier, number: int) -> Shortfall:
     """What a tier of partners lacked that was called and not delivered; `number` is 0 for the only one."""
     lead, called, honoured = lead_state(tier), response.answers, response.honoured
-    if lead in called and lead not in honoured:
-        name = f"The {lead}" if lead == US else lead
-        return Shortfall(
-            f"{name} did not join, so there was no joint response.", ("us",) if lead == US else STRENGTH
-        )
+    if lead is not None and lead in called and lead not in honoured:
+        words = f"{subject(lead)} did not join{lead_reasons(response, lead)}, so there was no joint response."
+        return Shortfall(words, ("us",) if lead == US else STRENGTH)
+    found = _too_few(response, tier, number)
+    return found._replace(words=f"{found.words} {main_reasons_to_decline(response)}".rstrip())
+
+
+def _too_few(response: TierResponse, tier: Tier, number: int) -> Shortfall:
+    """Return how far the strength at a tier fell short, and why."""
+    called, honoured = response.answers, response.honoured
     absent = US in called and US not in honoured
     remedies = ("us", *STRENGTH) if absent else STRENGTH
     at = f" at tier {number}" if number else ""
@@ -174,7 +228,7 @@ def _in_tier(response: TierResponse, tier: Tier, number: int) -> Shortfall:
     away = len(called) - len(honoured)
     stayed = f"{away} of {len(called)} {who} stayed away{', the United States among them' if absent else ''}"
     pledged = response.pledged / response.called if response.called else 0.0
-    if tier.decision.value == "quorum" and tier.quorum and pledged < tier.quorum.value:
+    if tier.quorum and misses_quorum(response, tier):
         agreed = f"{share_below(pledged, tier.quorum.value)} of the strength agreed to act{at}"
         return Shortfall(f"{agreed}, {tier.quorum.value:.0%} is required: {stayed}.", remedies)
     need = tier.required_strength.value
@@ -465,4 +519,5 @@ def _fate(fatal: Violation, rerun: CeasefireHistory) -> str:
     violation, hour = found
     if violation.end == math.inf:
         return "The attack is still under way at the end."
-    return f"The attack is {'halted' if violation.halted else 'over'} after {violation.end - hour:.0f} hours."
+    how = "halted" if violation.halted else "called off" if violation.called_off else "over"
+    return f"The attack is {how} after {violation.end - hour:.0f} hours."

@@ -8,7 +8,8 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from itertools import takewhile
+from typing import Any, NamedTuple
 
 from environment.log import Row, record
 from environment.outcomes import Outcome
@@ -21,11 +22,28 @@ type Engine = Callable[[Scenario, int, int], tuple[Iterable[Row], Mapping[str, O
 
 DEEP_STRIKES, INCURSION, EXPANDED_ATTACK = 3, 4, 5
 """Levels of violence that readers see named."""
+LEVEL_PHRASES = (
+    "",
+    "harassing fire",
+    "sustained shelling",
+    "deep strikes",
+    "a local incursion",
+    "a major attack",
+)
+"""The levels of violence, as what somebody begins."""
 TOLERANCE = 1e-3
 """Hours between two records of one event."""
 CONFIRMED, FALSE_REPORT, WRONG_PARTY, STRAY_FIRE = "confirmed", "false report", "wrong party", "stray fire"
 """What a case rests on."""
 OPPONENT = {"Russia": "Ukraine", "Ukraine": "Russia"}
+
+
+class Revaluation(NamedTuple):
+    """A change in what an incursion or a major attack is worth to Russia, at an hour and a level."""
+
+    hour: float
+    level: int
+    rises: bool
 
 
 @dataclass(eq=False)
@@ -42,6 +60,10 @@ class Violation:
         Infinity while it is under way.
     halted
         Whether the other side's forces ended it.
+    defended
+        Whether Ukraine countered it at once when it became a major attack; None if the question did not arise.
+    revaluations
+        Changes in its value to Russia, in order.
     """
 
     side: str
@@ -50,6 +72,8 @@ class Violation:
     steps: list[tuple[float, int]]
     end: float = math.inf
     halted: bool = False
+    defended: bool | None = None
+    revaluations: list[Revaluation] = field(default_factory=list)
 
     @property
     def start(self) -> float:
@@ -61,6 +85,23 @@ class Violation:
         """The level reached: a violation escalates or ends."""
         return self.steps[-1][1]
 
+    @property
+    def grown(self) -> bool:
+        """Whether it is a major attack that began as a lesser violation."""
+        return self.level == EXPANDED_ATTACK and len(self.steps) > 1
+
+    @property
+    def called_off(self) -> bool:
+        """Whether it is a major attack that the attacker ended by choice."""
+        return self.level == EXPANDED_ATTACK and self.end < math.inf and not self.halted
+
+
+class Recall(NamedTuple):
+    """A further call of a tier, for a major attack: its hour, and how many states had agreed to respond until then."""
+
+    hour: float
+    responded: int
+
 
 @dataclass
 class TierResponse:
@@ -71,7 +112,7 @@ class TierResponse:
     late
         Whether the tier opened after its deadline.
     answers
-        By state called, whether it honours its commitment.
+        By state called, whether it responds; its latest answer if it was asked more than once.
     arrivals
         Hours at which forces arrived.
     delivered, missed
@@ -80,6 +121,10 @@ class TierResponse:
         Strength in units of effort.
     choices
         The partners' ``option_chosen`` events, in order. A tier that is called again has a second round of them.
+    recalls
+        Calls after the first.
+    pledges
+        By state called, its part of `pledged`.
     """
 
     opened: float
@@ -92,6 +137,8 @@ class TierResponse:
     called: float = 0.0
     arrived: float = 0.0
     choices: list[Event] = field(default_factory=list)
+    recalls: list[Recall] = field(default_factory=list)
+    pledges: dict[str, float] = field(default_factory=dict)
 
     @property
     def honoured(self) -> list[str]:
@@ -103,16 +150,29 @@ class TierResponse:
         """Strength that arrived, as a share of the strength called."""
         return self.arrived / self.called if self.called else 0.0
 
+    @property
+    def last_called(self) -> float:
+        """Hour of the latest call."""
+        return self.recalls[-1].hour if self.recalls else self.opened
+
+    @property
+    def chosen(self) -> dict[str, Event]:
+        """By partner, its latest ``option_chosen`` event."""
+        return {choice["actor"]: choice for choice in self.choices}
+
+    def choosing(self, option: str) -> list[str]:
+        """Return the partners that chose an option: ``"decline"``, ``"support"`` or ``"force"``."""
+        return [state for state, choice in self.chosen.items() if choice["option"] == option]
+
     def add(self, event: Event) -> None:
         """Read an event of this tier."""
         match event["event"]:
             case "tier_opened":
                 self.late = event["late"] == "yes"
+            case "tier_called_again":
+                self.recalls.append(Recall(event["t"], len(self.honoured)))
             case "response_decided":
-                if event["share"]:  # of the strength called, pledged before this answer
-                    self.called = self.pledged / event["share"]
-                self.pledged += event["strength"]
-                self.answers[event["actor"]] = event["honoured"] == "yes"
+                self._add_answer(event)
             case "option_chosen":
                 self.choices.append(event)
             case "response_arrived":
@@ -122,6 +182,14 @@ class TierResponse:
                 self.delivered = event["t"]
             case "deadline_missed":
                 self.missed = event["t"]
+
+    def _add_answer(self, event: Event) -> None:
+        state = event["actor"]
+        self.answers[state], self.pledges[state] = event["honoured"] == "yes", event["strength"]
+        self.pledged = sum(self.pledges.values())
+        if event["share"]:  # of the strength called, pledged by the states that are asked before this one
+            earlier = takewhile(lambda other: other != state, self.pledges)
+            self.called = sum(self.pledges[other] for other in earlier) / event["share"]
 
 
 @dataclass(eq=False)
@@ -204,6 +272,11 @@ class History:
                 violation = self.under_way.pop(place)
                 violation.end, violation.halted = hour, kind == "halted"
                 return violation
+            case "self_defence" if attack := self.under_way.get(("Russia", event["sector"])):
+                attack.defended = event["acts"] == "yes"
+            case "revalued" if place in self.under_way:
+                change = Revaluation(hour, event["level"], event["value"] > event["before"])
+                self.under_way[place].revaluations.append(change)
             case "false_alarm" | "accusation":
                 self._false_reports.add(event["evidence"])
             case "case_opened":
@@ -295,7 +368,7 @@ class CeasefireHistory(History):
         )
 
     def expanded_attacks(self, side: str = "Russia") -> list[Violation]:
-        """Expanded attacks by a side."""
+        """Return the major attacks by a side."""
         return [each for each in self.violations if each.side == side and each.level == EXPANDED_ATTACK]
 
 

@@ -1,0 +1,56 @@
+"""Describe the partners' choices at one tier of a case, with their logged reasons."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from analysis.one_run.history import TierResponse
+from environment.choice_words import reason_phrases
+from environment.formatting import listed
+
+REASONS_TO_DECLINE = {
+    "weak_evidence": "weak evidence",
+    "will": "low political will",
+    "exposure": "exposure to Russia",
+    "others": "refusals by others",
+    "severity": "a minor breach",
+    "doubt": "doubt about the evidence",
+    "fatigue": "fatigue",
+    "war_risk": "fear of direct war",
+    "open_war": "fear of joining an open war",
+    "us_backing": "little US backing",
+}
+"""Noun phrases for the reasons of states that decline, by their names in the event log."""
+
+
+def lead_reasons(response: TierResponse, lead: str) -> str:
+    """Return the reasons for a state's choice in brackets after a space; empty if none was logged."""
+    choice = response.chosen.get(lead)
+    return f" ({'; '.join(reason_phrases(choice))})" if choice and choice["reasons"] else ""
+
+
+def options_taken(response: TierResponse) -> str:
+    """Return how many states use force and how many only support, in brackets after a space; empty if none does."""
+    force, support = len(response.choosing("force")), len(response.choosing("support"))
+    if force and support:
+        return f" ({force} with force, {support} without combat)"
+    return " (with force)" if force else " (without combat)" if support else ""
+
+
+def main_reasons_to_decline(response: TierResponse) -> str:
+    """Return a sentence on the two most frequent reasons of the states that decline; empty if none was logged."""
+    counts = Counter(
+        reason for state in response.choosing("decline") for reason in response.chosen[state]["reasons"]
+    )
+    named = [
+        f"{REASONS_TO_DECLINE.get(reason, reason.replace('_', ' '))} ({number})"
+        for reason, number in counts.most_common(2)
+    ]
+    return f"Main reason{'s' if len(named) > 1 else ''} for declining: {listed(named)}." if named else ""
+
+
+def withheld_force(response: TierResponse) -> bool:
+    """Return whether the tier provides for combat and every partner that responds supports without it."""
+    supporters = [response.chosen[state] for state in response.choosing("support")]
+    could_fight = any("no_combat_measures" not in choice["reasons"] for choice in supporters)
+    return could_fight and not response.choosing("force")
