@@ -12,14 +12,16 @@ the contract in `environment/parties.py`:
     at_opportunity(situation)   level of violation to order, 1 to 5, or 0 to comply
     at_review(situation)        STOP, PERSIST or ESCALATE
     gives_up(outlook)           whether to give the cease-fire up, asked every 30 days
-    learns(tier, delivered, hours)   a tier was delivered in the time allowed, or was not
+    learns(tier, delivered, hours)   a substantial force arrived while the parties waited for it, or did not
+    learns_delay(tier, delay, hours) optional: how many hours after the call it arrived; infinite if none came
 
 A `Situation` is everything that a leadership sees: hours since the cease-fire took effect, sector, level and
 age of its own violation, value of the opportunity, the clock and tiers of the case against it, whether the
 breach is confirmed, how much of the force is deployed, readiness. It also brings `u`, a uniform number of
 its own: base every chance on it and on nothing else (no `random`, no clock), so that a run can be replayed and
 two runs that differ elsewhere share this party's luck. What the base class offers can be used at will:
-`prospects` gives the expected value of complying and of each level, `belief` what was learned of a tier.
+`prospects` gives the expected value of complying and of each level, `belief` the probability that a tier
+comes, discounted for its expected delay.
 
 Such a party runs on the Mesa engine; a change in it needs no compiling.
 """

@@ -91,7 +91,7 @@ def test_reliability_belongs_to_the_responder_whatever_the_tier():
     for framework in ("multi-tier", "article-5", "two-sided"):
         known = world(framework)
         for tier in known.reliability[: known.tiers.size]:
-            assert (tier[UKRAINE], tier[UK], tier[USA]) == (0.95, 0.41, 0.45)
+            assert (tier[UKRAINE], tier[UK], tier[USA]) == (0.95, 0.41, 0.41)
 
 
 def test_one_figure_sets_what_partners_promise_and_a_narrower_one_stands():
@@ -99,7 +99,7 @@ def test_one_figure_sets_what_partners_promise_and_a_narrower_one_stands():
         tier = resolve(settings=asked).world.reliability[2]
         assert (tier[UKRAINE], tier[UK], tier[USA]) == (0.95, 0.3, 0.9)
     both = resolve(settings={"reliability.tier_2": 0.7, "reliability.coalition": 0.2}).world.reliability
-    assert set(both[1]) == {0.7} and both[2][UK] == 0.2 and both[2][USA] == 0.45
+    assert set(both[1]) == {0.7} and both[2][UK] == 0.2 and both[2][USA] == 0.41
     later = patched(resolve(settings={"reliability.tier_2": 0.7}).values, {"reliability": 0.4})
     assert later["reliability.tier_2"] == NO_TIER
 
@@ -156,6 +156,10 @@ def test_one_factor_multiplies_all_measures_and_a_key_sets_one(field):
 # -- fear of direct war -------------------------------------------------------------------------------
 
 
+ALL_FIGHT = {"response__fights": 1.0, "response__fights_no_troops": 1.0, "response__fights_usa": 1.0}
+"""Every state that responds uses force, so a greater risk of war cannot turn force into support."""
+
+
 def risks(**settings: Any) -> Any:
     found = world(**settings)
     table = tabulate(found, RUSSIA, decision_rules()["rational"], tier_probabilities(found))
@@ -163,12 +167,20 @@ def risks(**settings: Any) -> Any:
 
 
 def test_the_violator_weighs_the_chance_of_war_that_the_model_draws():
-    table, found = risks()
+    table, found = risks(**ALL_FIGHT)
     strength = tier_probabilities(found).strength[2]
     assert 0.4 < strength < 1.0
     drawn = war_probability(found.p.war_per_exchange, 1.0, strength, 1.0)
     assert table.risk[2, 5] == pytest.approx(drawn)
     assert table.plan["war"][0] == found.p.payoff_direct_war == -400.0
+
+
+def test_the_violator_fears_war_only_from_the_part_of_a_force_that_fights():
+    sure = ALL_FIGHT | {"response__war_fear": 0.0, "response__severity": 0.0}
+    everyone, half, nobody = (
+        risks(**sure | {"response__fights_usa": x})[0].risk[2, 5] for x in (1.0, 0.5, 0.0)
+    )
+    assert half == pytest.approx(everyone / 2) and everyone > nobody == 0.0
 
 
 MOTIVATED = {"ladder__expanded_attack__loss": 1.2, "choice__precision_russia": 1.0, "reliability": 0.8,
@@ -186,7 +198,8 @@ MOTIVATED = {"ladder__expanded_attack__loss": 1.2, "choice__precision_russia": 1
 def test_whoever_risks_more_war_attacks_less(key, less, more):
     calm = {"war__per_exchange": 0.05} if key != "war__per_exchange" else {}
     attacks = [
-        np.sum(many("multi-tier", 150, **MOTIVATED | calm, **{key: x})["violations_5"]) for x in (less, more)
+        np.sum(many("multi-tier", 150, **MOTIVATED | ALL_FIGHT | calm, **{key: x})["violations_5"])
+        for x in (less, more)
     ]
     assert attacks[0] > 1.2 * attacks[1]
 

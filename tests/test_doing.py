@@ -9,6 +9,7 @@ import pytest
 from agents.coalition import State
 from agents.doing import BLOCKED, DECLINES, DELIVERED, IDLE, RENOUNCES, SENDS, VIOLATES, Snapshot
 from agents.party import ThirdParty
+from environment.choice_words import AGAINST
 from environment.errors import BadInput
 from environment.log import Event
 from environment.model import CeasefireModel
@@ -79,15 +80,15 @@ def test_willing_states_are_blocked_where_the_quorum_fails(tmp_path) -> None:
 
 
 WITHOUT = {
-    "its low political will": "cohesion_will",
-    "its exposure to Russia": "cohesion_exposure",
-    "the refusals of others": "cohesion_solidarity",
-    "a minor breach": "response_severity",
-    "doubt about the evidence": "response_doubt",
-    "fatigue": "cohesion_fatigue",
-    "the risk of direct war": "response_war_fear",
-    "the lack of US backing": "response_backing",
-    "its disengagement": "us_stance_effect",
+    AGAINST["will"]: "cohesion_will",
+    AGAINST["exposure"]: "cohesion_exposure",
+    AGAINST["others"]: "cohesion_solidarity",
+    AGAINST["severity"]: "response_severity",
+    AGAINST["doubt"]: "response_doubt",
+    AGAINST["fatigue"]: "cohesion_fatigue",
+    AGAINST["war_risk"]: "response_war_fear",
+    AGAINST["us_backing"]: "response_backing",
+    "it is disengaged": "us_stance_effect",
 }
 """By reason, the weight in a state's record that takes it away."""
 
@@ -95,7 +96,7 @@ WITHOUT = {
 def test_each_reason_for_a_refusal_lowered_the_chance_in_the_call_that_the_state_was_shown() -> None:
     named = set()
     cases = [
-        {"us.initial_stance": "disengaged", "response.doubt": 20.0, "cohesion.in_step": 0.0},
+        {"us.initial_stance": "disengaged", "response.backing": 10.0, "cohesion.in_step": 0.0},
         {
             "cohesion.in_step": 0.0,
             "reliability.usa": 1.0,
@@ -103,6 +104,7 @@ def test_each_reason_for_a_refusal_lowered_the_chance_in_the_call_that_the_state
             "verification.delay_hours": 2,
         },
         {"script.level": 4, "response.severity_reference": 1.0, "cohesion.in_step": 0.0},
+        {"script.level": 4, "response.doubt": 20.0, "cohesion.solidarity": 8.0, "cohesion.in_step": 0.0},
     ]
     for settings in cases:
         twin, seen = CeasefireModel(**{**ATTACKED, **settings}), {}
@@ -110,7 +112,6 @@ def test_each_reason_for_a_refusal_lowered_the_chance_in_the_call_that_the_state
 
             def honours(call, state=state, seen=seen):
                 record = copy.deepcopy(state.record)
-                record["mood"] = 0.0  # the reason is its standing will
                 seen[state.name, call.tier + 1, call.hours] = state, record, call
                 return State.honours(state, call)
 
@@ -118,11 +119,13 @@ def test_each_reason_for_a_refusal_lowered_the_chance_in_the_call_that_the_state
         twin.run()
         found, model = answers(**settings)
         assert twin.log == model.log
-        for each in (each for each in found if each.what == DECLINES and "lowered" in each.why):
+        for each in (each for each in found if each.why.startswith("It declines: ")):
             state, record, call = seen[each.who, each.tier, each.since]
-            for reason in each.why.removesuffix(".").partition("chance: ")[2].split(", "):
+            reasons, _, chance = each.why.removeprefix("It declines: ").partition(". ")
+            for reason in reasons.split("; "):
                 state.model.live.states[state.table][0, state.place] = record
                 before = state.probability(call)
+                assert chance == f"Its probability of responding was {before:.0%}."
                 state.record[WITHOUT[reason]] = 0.0
                 assert state.probability(call) > before, (each, reason)
                 named.add(reason)
@@ -168,7 +171,7 @@ def test_parties_of_the_user_s_own_get_no_reasons_of_the_shipped_rule() -> None:
     state.honours = lambda call: False
     model.run_until(100)
     assert envoy.doing()[:2] == ("Envoy", "takes part")
-    assert state.doing()[1:3] == (DECLINES, "It decides by a rule of the user's own.")
+    assert state.doing()[1:3] == (DECLINES, "It declines. It decides by a rule of the user's own.")
 
 
 def test_without_a_log_there_is_one_message() -> None:

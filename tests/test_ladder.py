@@ -63,6 +63,8 @@ class Case:
     local: tuple[float, ...] = ()
     attack: float = 0.0
     success: float = 0.0
+    defence: float = 0.0
+    counts_from: int = 1
 
 
 def by_rule(case: Case) -> np.ndarray:
@@ -74,6 +76,7 @@ def by_rule(case: Case) -> np.ndarray:
     for name in ("clock", "age", "confirmed", "base_rate", "confirm_delay", "planning", "tail", "top", "war"):
         plan[name] = getattr(case, name)
     plan["attack"], plan["success"] = case.attack, case.success
+    plan["defence"], plan["counts_from"] = case.defence, case.counts_from
     for name in ("gain", "loss", "exposure", "forgone", "final", "resistance", "confirm_rate"):
         plan[name][:6] = getattr(case, name)
     for name in ("hours", "status", "cost", "denial"):
@@ -139,6 +142,8 @@ def by_formula(case: Case) -> list[float]:
         felt = sum(case.denial[k] for k in delivered)
         if level >= 5 and case.local:  # local action adds nothing against an expanded attack
             felt -= sum(case.local[k] for k in delivered)
+        if level >= 5:
+            felt += case.defence
         return (case.base_rate + felt) / case.resistance[min(level, 5)]
 
     def hold(rate: float, hours: float) -> float:
@@ -176,6 +181,8 @@ def by_formula(case: Case) -> list[float]:
         span = ends[j][0] - start
         if known:
             seen = 1.0
+        elif kind < case.counts_from:
+            seen = 0.0
         else:
             watched = max(0.0, ends[j][0] - case.confirm_delay) - max(0.0, start - case.confirm_delay)
             rate_seen = case.confirm_rate[kind]
@@ -284,6 +291,8 @@ def random_case(rng: random.Random) -> Case:
         top=rng.choice((5, 5, 3, 1)),
         attack=rng.choice((0.0, 30.0)),
         success=rng.choice((0.0, 60.0, 100.0, 120.0)),
+        defence=rng.choice((0.0, 0.015, 0.3)),
+        counts_from=rng.choice((1, 1, 4)),
     )
 
 

@@ -52,7 +52,7 @@ def test_a_mean_of_nought_or_one_remembers_nothing(reliability):
     run = compose(resolve("multi-tier", settings=settings), 1, 0)
     for tier in range(3):
         assert russia(run).beliefs.prior[tier][0 if reliability == 0.0 else 1] == 0.0
-        assert russia(run).belief(tier, 0.0) == reliability
+        assert russia(run).beliefs.mean(tier, 0.0) == reliability
 
 
 def test_what_is_remembered_changes_what_is_done_in_both_engines_alike():
@@ -84,7 +84,7 @@ def test_what_is_remembered_at_the_end_has_its_closed_form(tmp_path, half_life):
         expected = sum(count * 0.5 ** ((hour - when) / 24 / half_life) for when, count in past)
         assert outcomes[f"remembered_{name}_1"] == pytest.approx(expected, rel=1e-9)
     a, b = (outcomes[f"remembered_{name}_1"] for name in ("kept", "failed"))
-    believed = russia(run).belief(0, hour)
+    believed = russia(run).beliefs.mean(0, hour)
     assert believed == pytest.approx((3.0 + a) / (6.0 + a + b), rel=1e-9)
 
 
@@ -101,7 +101,7 @@ def test_it_is_the_counts_of_the_shipped_beliefs_less_their_prior(framework):
             columns = {
                 n for n in outcomes if n.startswith("remembered_") and n.endswith("_ukraine") == (side == 1)
             }
-            assert len(columns) == 2 * scenario.world.tiers.size * scenario.world.binds[side]
+            assert len(columns) == 3 * scenario.world.tiers.size * scenario.world.binds[side]
             beliefs = run.parties.leaderships[side].beliefs
             for tier in range(scenario.world.tiers.size * scenario.world.binds[side]):
                 a0, b0 = beliefs.prior[tier]
@@ -120,9 +120,9 @@ def test_a_truce_that_starts_with_what_one_ended_with_believes_what_was_believed
     outcomes = first.run()
     carried = {
         f"carried.{kind}.tier_{k}": outcomes[f"remembered_{kind}_{k}"]
-        for kind in ("kept", "failed") for k in (1, 2, 3)
+        for kind in ("kept", "failed", "delay") for k in (1, 2, 3)
     }  # fmt: skip
-    assert any(carried.values())
+    assert all(any(carried[f"carried.{kind}.tier_{k}"] for k in (1, 2, 3)) for kind in ("kept", "delay"))
     second = compose(resolve("multi-tier", settings=SETTINGS | carried), 7, 1)
     for tier in range(3):
         before = russia(first).belief(tier, first.now / HOUR)

@@ -211,7 +211,7 @@ def test_the_data_collector_has_every_outcome_at_each_step() -> None:
     table = model.datacollector.get_model_vars_dataframe()
     assert list(table.index) == list(table["hours"]) == [24.0 * day for day in range(DAYS + 1)]
     assert table[list(rows[0])].to_dict("records") == rows
-    assert table["belief_2"].iloc[-1] == model.parties.leaderships[0].belief(1, model.time)
+    assert table["belief_2"].iloc[-1] == model.parties.leaderships[0].beliefs.mean(1, model.time)
     assert looked_at.datacollector.get_model_vars_dataframe().equals(table)
 
 

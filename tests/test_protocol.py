@@ -1,4 +1,4 @@
-"""The protocol of the tiers, case by case (P01 to P107; `-k p53` runs one): who acts when. Clocks are exact."""
+"""The protocol of the tiers, case by case (P01 to P119; `-k p53` runs one): who acts when. Clocks are exact."""
 
 from __future__ import annotations
 
@@ -33,6 +33,7 @@ from tests.scripted_runs import (
 
 OPENED, DELIVERED, MISSED = Event.TIER_OPENED, Event.TIER_DELIVERED, Event.DEADLINE_MISSED
 DECIDED, ARRIVED, CANCELLED = Event.RESPONSE_DECIDED, Event.RESPONSE_ARRIVED, Event.DEADLINE_CANCELLED
+CALLED_AGAIN = Event.TIER_CALLED_AGAIN
 INDEPENDENT = {
     "cohesion__will": 0.0,
     "cohesion__solidarity": 0.0,
@@ -45,6 +46,7 @@ INDEPENDENT = {
 }
 """Every state decides for itself with its reliability, whatever the case."""
 NOBODY = {"reliability": 0.0, "reliability__ukraine": 0.0}
+ALONE = {"reliability": 0.0}
 UNHALTED = NOBODY | {"halting__protected_hours": 0.0, "halting__by_ukraine": 0.0}
 DISPUTED = {
     "framework__attribution__by": "us",
@@ -246,20 +248,20 @@ def test_p28_a_dismissed_incident_opens_nothing():
 
 
 def test_p29_where_only_repeated_incidents_count_the_first_two_open_nothing_and_the_third_does():
-    acts = [begins(0), ceases(1), begins(30), ceases(31), begins(60), ceases(61)]
+    acts = [begins(0, 3), ceases(1), begins(30, 3), ceases(31), begins(60, 3), ceases(61)]
     run = play(*acts, framework__breach__counts="repeated")
     assert run.times(Event.CASE_OPENED) == hours(60)
     assert run.times(Event.RECORDED)[:2] == hours(0, 30)
 
 
 def test_p30_where_only_repeated_incidents_count_three_spread_over_more_than_the_window_open_nothing():
-    acts = [begins(0), ceases(1), begins(80), ceases(81), begins(169), ceases(170)]
+    acts = [begins(0, 3), ceases(1), begins(80, 3), ceases(81), begins(169, 3), ceases(170)]
     run = play(*acts, framework__breach__counts="repeated")
     assert not run.find(Event.CASE_OPENED)
 
 
 def test_p31_incidents_below_materiality_count_towards_repetition():
-    acts = [begins(0, level=1), ceases(1), begins(30, level=1), ceases(31), begins(60), ceases(61)]
+    acts = [begins(0, level=1), ceases(1), begins(30, level=1), ceases(31), begins(60, 3), ceases(61)]
     assert play(*acts, framework__breach__counts="repeated").times(Event.CASE_OPENED) == hours(60)
 
 
@@ -374,7 +376,8 @@ def test_p45_parties_who_never_agree_on_a_finding_dismiss_it_after_the_last_atte
 
 def test_p46_an_inconclusive_attempt_is_made_again_while_the_tiers_wait_and_the_clock_does_not():
     for seed in range(1, 30):
-        run = play(begins(0), seed=seed, verification__success=0.5, verification__relook_hours=30)
+        given = {"verification.success": 0.5, "verification.relook_hours": 30, "verification.continues": 0}
+        run = play(begins(0), seed=seed, **given)
         if run.times(Event.INCONCLUSIVE) == hours(0):
             assert tiers_opened(run) == at(tier_1=30, tier_2=30, tier_3=72)
             return
@@ -387,10 +390,11 @@ def test_p47_a_posterior_threshold_above_what_evidence_can_give_confirms_nothing
 
 
 def test_p48_a_violation_by_an_undisciplined_unit_is_warned_about_and_no_state_sends_force_over_it():
-    run = play(begins(0, source=UNAUTHORISED))
+    run = play(begins(0, level=4, source=UNAUTHORISED))
     assert run.clocks(DELIVERED, tier=1) == hours(0)
-    assert set(honoured(run, 2)) == set(honoured(run, 3)) == {False}
-    assert not run.find(ARRIVED, tier=2) and not run.find(ARRIVED, tier=3)
+    assert set(honoured(run, 2)) == {False} and not run.find(ARRIVED, tier=2)
+    attack = play(begins(0, source=UNAUTHORISED))  # nobody takes a major attack for unauthorised fire
+    assert set(honoured(attack, 2)) == set(honoured(attack, 3)) == {True}
 
 
 def test_p49_an_end_that_nobody_has_seen_yet_still_calls_tier_2():
@@ -429,7 +433,8 @@ def test_p52_at_reliability_0_tiers_open_and_nothing_arrives_and_deadlines_are_m
     run = play(begins(0), **NOBODY)
     assert set(tiers_opened(run)) == {1, 2, 3} and not run.find(ARRIVED) and not run.find(DELIVERED)
     assert not any(row.x for row in run.find(DECIDED))
-    assert run.clocks(MISSED) == run.clocks(Event.RESPONSE_FAILED) == hours(24, 72, 120)
+    assert run.clocks(MISSED) == hours(24, 72, 120)
+    assert run.clocks(Event.RESPONSE_FAILED) == hours(0 + 48, 24 + 48, 72 + 48)  # the wait after each call
 
 
 def test_p53_a_response_at_the_very_deadline_meets_it_and_one_a_second_later_is_late():
@@ -659,6 +664,7 @@ FIRST_HOURS = {
     "forward-tripwire": ("P85", PLAN),
     "delegated-command": ("P103", at(tier_1=0, tier_2=0, tier_3=72)),
     "ukraine-acts": ("P107", at(tier_1=0)),
+    "collective-defence": ("P108", at(tier_1=0, tier_2=0)),
 }
 
 
@@ -829,16 +835,76 @@ def test_p106_nobody_answers_a_renunciation_where_promises_do_not_hold_in_open_w
     assert not run.find(Event.WAR_ANSWERED) and run.outcomes["answers"] == 0
 
 
-UNHALTED = {"halting__protected_hours": 0, "halting__by_ukraine": 0, "measures__denial": 0}
-"""A major attack is never halted, so the cease-fire collapses after `endings.collapse_hours`."""
-
-
-def test_p107_partners_are_asked_after_a_collapse_for_which_no_case_was_open():
-    run = play(begins(1), verification__success=0, **UNHALTED)
+def test_p109_partners_are_asked_after_a_collapse_for_which_no_case_was_open():
+    run = play(begins(1), verification__success=0, **UNHALTED | {"reliability": 1.0})
     assert run.outcomes["ending"] == "collapse" and not run.find(Event.CASE_OPENED)
     assert [row.tier for row in run.find(Event.WAR_ANSWERED)] == [2, 3]
 
 
-def test_p108_an_inquiry_whose_signals_say_nothing_ends_with_the_attack():
+def test_p110_an_inquiry_whose_signals_say_nothing_ends_with_the_attack():
     run = play(begins(1), ceases(5), verification__quality=0, verification__delay_hours=10)
     assert len(run.find(Event.DISMISSED)) == 1 and not run.find(Event.INCONCLUSIVE)
+
+
+# -- major attacks: inquiries, self-defence and further calls --------------------------------------
+
+
+@pytest.mark.parametrize("level", [4, 5])
+def test_p111_an_incursion_or_attack_counts_at_once_where_only_repeated_incidents_count(level):
+    run = play(begins(0, level), framework__breach__counts="repeated")
+    assert tiers_opened(run)[2] == 24 * HOUR and not run.find(Event.RECORDED)
+
+
+def test_p112_an_inquiry_into_a_major_attack_looks_again_every_hour_until_it_finds_the_attacker():
+    run = play(begins(0), ceases(0.5), verification__success=0.01, verification__attempts=1)
+    attempts = len(run.find(Event.INCONCLUSIVE))
+    assert attempts > 1 and run.times(Event.INCONCLUSIVE) == hours(*range(attempts))
+    assert [(row.time, row.actor) for row in run.find(Event.VERIFIED)] == [(attempts * HOUR, RUSSIA)]
+
+
+def test_p113_ukraine_meets_a_major_attack_before_the_inquiry_ends_and_its_local_action_counts_once():
+    defended, waiting = (
+        partial(read_off, DENIAL, halting__self_defence=on, **ALONE | DISPUTED) for on in (1, 0)
+    )
+    assert waiting(29, begins(0)) == 0.0 < defended(29, begins(0))
+    assert defended(29, begins(0)) == defended(31, begins(0)) == pytest.approx(waiting(31, begins(0)))
+    assert defended(29, begins(0, level=4)) == 0.0
+
+
+def test_p114_a_tier_that_failed_is_called_again_when_the_breach_becomes_a_major_attack():
+    run = play(begins(0, level=4), escalates(80), reliability=0.0)
+    assert run.clocks(CALLED_AGAIN) == hours(80) and run.clocks(DECIDED, tier=2)[-1] == 80 * HOUR
+    assert run.clocks(Event.RESPONSE_FAILED, tier=2) == hours(72, 128)
+    assert run.clocks(MISSED, tier=2) == hours(72) and run.outcomes["tier_2_called"] == 1
+
+
+def test_p115_a_tier_that_is_still_awaited_is_called_again_when_the_wait_is_over():
+    assert play(begins(0, level=4), escalates(30), reliability=0.0).clocks(CALLED_AGAIN) == hours(72)
+
+
+def test_p116_a_tier_that_came_or_that_failed_against_the_attack_itself_is_not_called_again():
+    assert not play(begins(0, level=4), escalates(80)).find(CALLED_AGAIN)
+    assert not play(begins(0), reliability=0.0).find(CALLED_AGAIN)
+
+
+def test_p117_a_second_call_asks_only_the_states_that_declined_and_nobody_sends_twice():
+    few = {"reliability.tier_2": 0.3, "beliefs.force_that_counts": 1.0}
+    run = play(begins(0, level=4), escalates(80), **INDEPENDENT | few)
+    first, second = (run.find(DECIDED, tier=2, clock=clock) for clock in hours(24, 80))
+    assert [row.actor for row in second] == [row.actor for row in first if not row.x]
+    assert any(row.x for row in first) and any(row.x for row in second)
+    assert sorted(row.actor for row in run.find(ARRIVED, tier=2)) == sorted(
+        r.actor for r in first + second if r.x
+    )
+
+
+def test_p118_a_missed_deadline_is_no_failure_if_the_force_comes_while_the_parties_wait():
+    run = play(begins(0), response__local_minimum_hours=48)
+    assert run.clocks(MISSED) == hours(24) and not run.find(Event.RESPONSE_FAILED)
+    assert play(begins(0), response__local_minimum_hours=49).clocks(Event.RESPONSE_FAILED) == hours(48)
+
+
+def test_p119_an_incursion_gains_value_after_a_day_and_loses_the_gain_when_partners_have_come():
+    run = play(begins(0, level=4), opportunities__opening=0.5, response__preagreed_minimum_hours=6)
+    changes = [(row.time, row.x) for row in run.find(Event.REVALUED)]
+    assert changes == [(24 * HOUR, 1.5), (30 * HOUR, 1.0)]
