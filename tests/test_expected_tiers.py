@@ -65,17 +65,8 @@ def agreement(simulated, expected):
     return found
 
 
-US_ALONE = 19
-"""The draw in which a disengaged United States, a substantial force by itself, often agrees to a quorum that fails."""
-
-
 @pytest.mark.parametrize("number", range(3 * len(RESPONDING)))
-def test_each_tier_comes_as_often_as_russia_expects(number, request):
-    if number == US_ALONE:
-        reason = (
-            "agents.reliability._arrivals counts the US force although the quorum fails: 6% instead of 4%"
-        )
-        request.applymarker(pytest.mark.xfail(strict=True, reason=reason))
+def test_each_tier_comes_as_often_as_russia_expects(number):
     scenario = drawn(number)
     assert min(agreement(scenario, scenario)) > LEVEL
 
