@@ -109,6 +109,7 @@ OUTCOMES: Mapping[str, tuple[str, Callable[[Mapping[str, Any]], Any]]] = {
         "violations by Russia below an expanded attack, a year in force",
         lambda runs: _a_year(runs, *(f"violations_{level}" for level in range(1, 5))),
     ),
+    "war_risk": ("risk of direct war within the year", lambda runs: runs["war_risk"]),
     "last_tier": ("share of calls of the last tier that are delivered", _last_tier),
     "kept": (
         "share of commitments kept",
