@@ -100,6 +100,18 @@ def test_two_clauses_explain_the_risk_of_collective_defence_only_as_far_as_they_
     assert "explain" not in said("collective-cause", **extra, collective_both=(-0.002, 0.001))
 
 
+def test_timing_is_named_as_the_cause_if_the_delay_removes_most_of_the_risk_and_the_veto_none():
+    ends = {"collective_risk": (0.003, 0.005), "collective_delay": (-0.004, -0.002)}
+    assert "mainly from timing" in said("collective-cause", **ends, collective_veto=(-0.002, 0.002))
+    assert "mainly from timing" not in said("collective-cause", **ends, collective_veto=(-0.004, -0.002))
+
+
+def test_a_mean_contribution_is_stated_even_if_some_parameter_sets_have_none():
+    ends = {"frameworks_posterior_added_multi_tier": (-0.004, 0.32)}
+    text = said("answer-holds", **ends, frameworks_partners_add_marginally=(0.08, 0.14))
+    assert text.startswith("The partners’ contribution is") and "(90% interval 0 to 32)" in text
+
+
 def test_the_cause_of_harm_is_the_ending_that_rises_most():
     russia, collapse = "all_assumptions_ending_renounced_by_russia", "all_assumptions_ending_collapse"
     assert "Russia renounces" in said("whole-harm", **{russia: (0.2, 0.3), collapse: (0.05, 0.1)})

@@ -11,7 +11,7 @@ say how large a force is needed. The ends of the intervals are estimated from fo
 
 *The time to collapse is assumed,* and was set so that the last tier can arrive. #claim("collapse")
 
-*Two results need caution.* #claim("verification") #claim("moral-hazard")
+*The effects of verification and of protection are uncertain.* #claim("verification") #claim("moral-hazard")
 
 *Results over five years or more are the least certain.* They depend on how US backing responds to Ukraine's conduct. Motives are the same in every cease-fire of a parameter set
 unless a result says otherwise, which probably makes long-run survival too low. The economy, mobilisation, nuclear signals and new weapons are left out.
