@@ -14,12 +14,13 @@ from typing import Any
 import numba
 import numpy as np
 
-from environment.compiler.kernel import kept
+from environment.compiler.kernel import PLAIN, kept
 from environment.sources import CodeStore
 
 STORE = CodeStore("solver", [Path(__file__)])
-serial: Callable[..., Any] = partial(kept, store=STORE)
-parallel: Callable[..., Any] = partial(kept, store=STORE, parallel=True)
+# These loops are too slow as plain Python. Where the model is not compiled, they are compiled without the cache.
+serial: Callable[..., Any] = partial(numba.njit, error_model="numpy") if PLAIN else partial(kept, store=STORE)
+parallel: Callable[..., Any] = serial if PLAIN else partial(kept, store=STORE, parallel=True)
 
 TINY = 1e-12
 """Advantage that an answer must have over one before it in the order: equal answers are not told apart by rounding."""
