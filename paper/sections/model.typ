@@ -57,7 +57,7 @@ No evidence settles how much an attack tempts Russia. At a typical opportunity a
 with a median of #data.violators.marginally units, and the main results use this _calibrated incentive_ with its uncertainty. We also set the cost to
 #data.violators.hardly (_low incentive_) and to #data.violators.strongly (_high incentive_). Some opportunities are much better than the typical one, so an attack seldom pays
 with the low incentive and often with the high one. The other fitted parameters follow as far as they are correlated with this cost, so that they still agree
-with the evidence. With the low incentive both sides then value the peace less, and cease-fires end by abrogation more than by attack. No finding relies on that case.
+with the evidence. No finding relies on the low incentive.
 
 == How partners choose
 
