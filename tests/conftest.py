@@ -41,7 +41,7 @@ SLOW_MODULES = {
     "test_kills.py": ("duckdb",),
     "test_learning_search.py": ("cma",),
     "test_notebook.py": ("ipykernel", "nbclient"),
-    "test_paper.py": ("rocrate", "typst"),
+    "test_paper.py": ("cma", "rocrate", "typst"),
     "test_report.py": ("rocrate", "typst"),
     "test_report_page.py": ("rocrate", "typst"),
 }

@@ -222,3 +222,15 @@ def test_an_earlier_finding_depends_on_an_assumption_if_its_ends_disagree():
     assert found.now == "+0.80 [0.70, 0.90] or 0.00 [−0.10, 0.10]"
     numbers[names[1]] = number(names[1], 0.1, low=0.05, high=0.15)
     assert [each.verdict for each in compare_findings(numbers)] == [STANDS], "the same sign at both ends"
+
+
+@pytest.mark.parametrize("russia", ["learned", "war-pays"])
+def test_a_failed_search_supports_no_claim_about_a_russia_that_learns(russia):
+    numbers, name = made_numbers("helps"), f"learning.gain.{russia}.framework"
+
+    def lead() -> str:
+        return sentence(judge(CLAIMS, numbers)["learning-lead"], numbers)
+
+    assert "still make more cease-fires last" in lead()
+    numbers[name] = number(name, 5.0, low=-1.0, high=11.0)
+    assert lead().endswith("a search for its policy failed.")

@@ -23,12 +23,14 @@ from analysis.documents.paper.exhibits import (
     united_states_table,
     who_earns_table,
 )
+from analysis.documents.paper.learning import learning_table
 from analysis.documents.paper.paper_numbers import UNITED_STATES, main_drivers
 from analysis.documents.paper.plan import (
     AGREED_PLAN,
     ALL_ASSUMPTIONS,
     DRIVERS,
     INCENTIVES,
+    LEARNING,
     OTHERS,
     SIGNS,
     TALKS,
@@ -71,6 +73,7 @@ MOST_DRIVERS = 10
 TABLES = {
     "who-earns": who_earns_table,
     ALL_ASSUMPTIONS: all_assumptions_table,
+    LEARNING: learning_table,
     UNITED_STATES: united_states_table,
 }
 PICTURE = "headline"
@@ -160,7 +163,8 @@ def _finding(paper: Paper, finding: Mapping[str, Any], figures: Mapping[str, str
         return []
     parts = [f"## {finding['asks']}", f"**{lead}** {paper.text(*finding['claims'])}"]
     if "table" in finding:
-        parts.append(TABLES[finding["table"]](paper.numbers).markdown().rstrip())
+        table = TABLES[finding["table"]](paper.numbers).markdown().rstrip()
+        parts.append(folded(finding["folded"], table) if "folded" in finding else table)
     if finding.get("figure") in figures:
         parts.append(f"![{finding['shows']}]({figures[finding['figure']]})")
     return [*parts, f"*What would change it.* {change}"] if change else parts

@@ -78,6 +78,14 @@
 #fig("displacement", [Russian violations per year in force, with the calibrated incentive to attack.
   #how("frameworks")])
 
+#if there("learning") [
+  == Does the plan deter a Russia that learns?
+
+  #lead[#claim("learning-lead")] #claim("learning") #claim("learning-war") #claim("learning-attacks")
+
+  #change #claim("learning-change")
+]
+
 #if there("commitment") [
   == Would the parties agree? Talks at fixed parameters
 

@@ -14,6 +14,7 @@ from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
 from analysis.documents.paper.claims import ABSENT, HOLDS, INTERVAL, Verdict, texts_of
+from analysis.documents.paper.learning import learning_table
 from analysis.documents.paper.paper_numbers import (
     POSTERIOR,
     UNITED_STATES,
@@ -26,6 +27,7 @@ from analysis.documents.paper.plan import (
     ALL_ASSUMPTIONS,
     DRIVERS,
     INCENTIVES,
+    LEARNING,
     SELECTIONS,
     SIGNS,
     SOURCES,
@@ -132,6 +134,8 @@ def paper_tables(
         if about["places"] == ["years"]:  # of the study's days
             rows = [[f"{float(days) / YEAR:g}", *row] for days, *row in rows]
         tables[name] = text_table((*about["places"], *about["columns"]), about["align"], rows)
+    if results.is_stored(LEARNING):
+        tables[LEARNING] = learning_table(numbers)
     return tables | dict(_other_tables(results))
 
 
