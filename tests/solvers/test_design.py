@@ -327,10 +327,14 @@ def test_changes_are_said_in_words():
 
 
 def test_a_search_that_chance_beats_says_so(found):
-    swapped = SearchResult(found.question, found.book, found.space, found.random, found.search)
-    said = (beaten(found), beaten(swapped))
-    assert sum("does NOT dominate more than random search" in each for each in said) == 1
-    assert sum("dominates more than random search of the same budget" in each for each in said) == 1
+    better, worse = (SearchRun("search", [each.digest]) for each in (found.best[0], found.own))
+
+    def said(search: SearchRun, random: SearchRun) -> str:
+        return beaten(SearchResult(found.question, found.book, found.space, search, random))
+
+    assert "dominates more than random search of the same budget" in said(better, worse)
+    assert "does NOT dominate more than random search" in said(worse, better)
+    assert "does NOT dominate more than random search" in said(better, better)
 
 
 # -- robustness -------------------------------------------------------------------------------------
@@ -548,7 +552,9 @@ def test_an_interruption_keeps_what_was_found():
     assert files.summary(early, "")["interrupted"] == "search" and figure.draw(early, "")
     half = search_frameworks(question(budget=60), book(Interrupted(shipped + 70)), quiet)
     assert len(half.search.digests) == len(half.random.digests) == 60 and half.interrupted == "search"
-    assert re.search(r"\(60 and 4\d frameworks, seed 1\)\. Nothing follows", beaten(half))
+    # The random search has the shared first generation, and the evaluations that the search left over.
+    random = len(first_generation(SPACE, 60, 1)) + 70 - (60 - len(seeds(SPACE)[0]))
+    assert f"(60 and {random} frameworks, seed 1). Nothing follows" in beaten(half)
     late = search_frameworks(question(budget=60), book(Interrupted(shipped + 125)), quiet)
     assert late.interrupted == "changes of the plan" and len(late.search.entries(late.book)) == 60
     with pytest.raises(KeyboardInterrupt):
