@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import doctest
 import json
+from dataclasses import replace
 
 import pandas as pd
 import pytest
@@ -46,6 +47,20 @@ def test_differences_are_those_of_the_levels(learned):
     added = [value(russia) - value(russia, "Ukraine alone") for russia in ("learned", "built-in")]
     assert value("learned", baseline="Ukraine alone") == pytest.approx(added[0])
     assert value("learned", baseline=BOTH) == pytest.approx(added[0] - added[1])
+
+
+def test_a_tie_between_the_two_learned_policies_is_reported(learned):
+    def with_edge(low):
+        edge = learned.estimates["baseline"] == "learned"
+        return replace(
+            learned, estimates=learned.estimates.assign(low=learned.estimates["low"].mask(edge, low))
+        )
+
+    edge = learned.row("utility-with-war", "war-pays", baseline="learned").estimate
+    first, second = (learned.row("utility-with-war", russia).estimate for russia in ("learned", "war-pays"))
+    assert edge == pytest.approx(second - first)
+    assert with_edge(-1.0).tied() == [*ARMS] and "poorly" in str(with_edge(-1.0))
+    assert with_edge(1.0).tied() == [] and "poorly" not in str(with_edge(1.0))
 
 
 def test_a_stored_result_prints_and_plots_the_same(learned, tmp_path):

@@ -9,12 +9,21 @@ from analysis.documents.paper.plan import LEARNING
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.named_numbers import Number, name_of, number, printed
 from analysis.quantities import HOLDS, QUIET
-from analysis.solvers.learning.pipeline import BOTH, BUILT_IN, FRAMEWORK, OBJECTIVES, UTILITY
+from analysis.solvers.learning.pipeline import (
+    BOTH,
+    BUILT_IN,
+    FRAMEWORK,
+    LEARNED,
+    OBJECTIVES,
+    UTILITY,
+    WITH_WAR,
+)
 from analysis.solvers.learning.result import ESTIMATES, POLICIES, RUSSIAS, LearningResult
 from analysis.tables import Table, text_table
 
 ARMS = {MONITORING_ONLY: MONITORING_ONLY, UKRAINE_ALONE: UKRAINE_ALONE, FRAMEWORK: "the plan"}
-GAIN = "gain"
+GAIN, EDGE = "gain", "edge"
+"""A learned policy's advantage in its own objective: over the built-in agent, and over the other learned policy."""
 COLUMNS = {
     HOLDS: "lasts a year, %",
     QUIET: "lasts and is quiet, %",
@@ -23,7 +32,7 @@ COLUMNS = {
     UTILITY: "Russia’s utility",
     GAIN: "gain from learning",
 }
-DIGITS = {"war": 3, UTILITY: 0, GAIN: 0, "intensity": 3}
+DIGITS = {"war": 3, UTILITY: 0, WITH_WAR: 0, GAIN: 0, EDGE: 0, "incursions": 1, "strikes": 1, "intensity": 3}
 CONTRASTS = {"added": UKRAINE_ALONE, "gained": MONITORING_ONLY, "learning": BUILT_IN, "added-change": BOTH}
 """The baselines from which the plan's differences are named."""
 
@@ -37,6 +46,8 @@ def learning_numbers(folder: Path) -> Iterator[Number]:
         names = [(quantity, places[arm, baseline])] if (arm, baseline) in places else []
         if (quantity, baseline) == (OBJECTIVES.get(russia), BUILT_IN):
             names.append((GAIN, arm))
+        if (quantity, baseline) == (WITH_WAR, LEARNED):
+            names.append((EDGE, arm))
         what = f"{quantity} with {ARMS[arm]} and the {RUSSIAS[russia]} Russia"
         for key, place in names:
             yield number(

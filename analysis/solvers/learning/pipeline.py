@@ -32,7 +32,7 @@ BUILT_IN, LEARNED, WAR_PAYS = "built-in", "learned", "war-pays"
 UTILITY, WITH_WAR = "utility", "utility-with-war"
 OBJECTIVES = {LEARNED: UTILITY, WAR_PAYS: WITH_WAR}
 """The quantity that each learned Russia maximises (`analysis.solvers.learning.objective`)."""
-OUTCOMES = (HOLDS, QUIET, "attacks", "called-off", "intensity", "war")
+OUTCOMES = (HOLDS, QUIET, "attacks", "incursions", "strikes", "called-off", "intensity", "war")
 """Keys of `analysis.quantities.QUANTITIES` that are estimated beside the two utilities."""
 BOTH = f"{UKRAINE_ALONE} and {BUILT_IN}"
 """Baseline of the partners' contribution against a learned Russia minus that against the built-in one."""
@@ -129,6 +129,8 @@ def _contrasts(russia: str, arm: str) -> Iterator[tuple[str, list[Case], list[Ca
     yield "", [own], []
     if russia != BUILT_IN:
         yield BUILT_IN, [own], [(BUILT_IN, arm)]
+    if russia == WAR_PAYS:
+        yield LEARNED, [own], [(LEARNED, arm)]
     for baseline in ARMS[: ARMS.index(arm)]:
         yield baseline, [own], [(russia, baseline)]
     if russia != BUILT_IN and arm == FRAMEWORK:

@@ -20,6 +20,8 @@ from analysis.solvers.learning.pipeline import (
     OBJECTIVES,
     UTILITY,
     WAR_PAYS,
+    WITH_WAR,
+    has_succeeded,
 )
 from analysis.tables import csv_text, json_rows
 from environment.formatting import between, fixed, listed
@@ -53,9 +55,10 @@ class LearningResult(Result):
         The horizon.
     estimates : pandas.DataFrame
         One row for each `russia` (``built-in``, ``learned`` or ``war-pays``), `arm`, `quantity` and `baseline`. The
-        baseline is empty for a level. Otherwise the row is a paired difference from the built-in Russia in the same
-        arm, from another arm with the same kind of Russia, or from both (a difference in differences). `low` and `high`
-        are the 95% Monte Carlo interval, and `p05` and `p95` the 90% interval over parameter sets.
+        baseline is empty for a level. Otherwise the row is a paired difference from another Russia in the same arm,
+        from another arm with the same kind of Russia, or from both (a difference in differences). `low` and `high` are
+        the 95% Monte Carlo interval, and `p05` and `p95` the 90% interval over parameter sets. Neither covers the
+        randomness of the search.
     policies : pandas.DataFrame
         One row for each search: whether it `succeeded`, its `gain` over the built-in agent in its own objective with
         the 95% interval, the `war_value` of that objective, and the numbers of its `Policy`.
@@ -97,6 +100,14 @@ class LearningResult(Result):
         searches = self.policies[self.policies["russia"] == russia]
         return list(searches["arm"][~searches["succeeded"]])
 
+    def tied(self) -> list[str]:
+        """Return the arms in which the policy for which war pays does not clearly beat the other learned policy.
+
+        Both are judged by the objective in which war pays. That objective then does not decide between them, although
+        their survival may differ widely.
+        """
+        return [arm for arm in ARMS if not has_succeeded(self.row(WITH_WAR, WAR_PAYS, arm, LEARNED))]
+
     def summary(self) -> pd.DataFrame:
         """Return the levels of the printed table with their 95% Monte Carlo intervals."""
         shown = self.estimates[(self.estimates["baseline"] == "") & self.estimates["quantity"].isin(SHOWN)]
@@ -111,11 +122,12 @@ class LearningResult(Result):
             f"cease-fire ends. Where war pays, it also gets {search['war_value']:,.0f} a year after the end, as "
             "much as the built-in Russia gains with monitoring only.",
             f"Brackets are 95% Monte Carlo intervals from {runs:,} fresh runs over calibrated parameter sets, seed "
-            f"{search['seed']}. Each search used {search['search_runs']:,} other runs. A better policy may exist.",
+            f"{search['seed']}. Each search used {search['search_runs']:,} other runs. "
+            "Another search may find a better policy, or an equally good one with other outcomes.",
         ]
         return Answer(
             f"Does {self._label(FRAMEWORK)} deter a Russia that learns?",
-            [f"{self._finding()}.", self._verdict()],
+            [f"{self._finding()}.", self._verdict(), *self._fragility()],
             *self.table(),
             [*notes, *caveats([self.framework])],
         )
@@ -174,6 +186,15 @@ class LearningResult(Result):
             if {*self.failed(russia)} <= {MONITORING_ONLY}
         ]
         return f"The partners' contribution to survival is {listed(parts)}"
+
+    def _fragility(self) -> list[str]:
+        arms = [self._label(arm) for arm in self.tied() if arm not in self.failed(WAR_PAYS)]
+        if not arms:
+            return []
+        return [
+            f"Where war pays, survival is poorly determined: against {listed(arms)}, the other learned policy is not "
+            "clearly worse for Russia."
+        ]
 
     def _verdict(self) -> str:
         failures = [
