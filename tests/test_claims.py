@@ -234,3 +234,19 @@ def test_a_failed_search_supports_no_claim_about_a_russia_that_learns(russia):
     assert "still make more cease-fires last" in lead()
     numbers[name] = number(name, 5.0, low=-1.0, high=11.0)
     assert lead().endswith("a search for its policy failed.")
+
+
+def test_a_contribution_that_rests_on_one_of_two_equally_good_policies_is_not_claimed():
+    numbers, added, edge = (
+        made_numbers("helps"),
+        "learning.holds.learned.added",
+        "learning.edge.war-pays.framework",
+    )
+    numbers[added] = number(added, 0.0, low=-0.01, high=0.01)
+
+    def text(claim: str) -> str:
+        return sentence(judge(CLAIMS, numbers)[claim], numbers)
+
+    assert "only if it gains from the war" in text("learning-lead") and "either" not in text("learning-war")
+    numbers[edge] = number(edge, 1.0, low=-9.0, high=11.0)
+    assert "not shown" in text("learning-lead") and "either result may apply" in text("learning-war")

@@ -81,7 +81,7 @@
 #if there("learning") [
   == Does the plan deter a Russia that learns?
 
-  #lead[#claim("learning-lead")] #claim("learning") #claim("learning-war") #claim("learning-attacks")
+  #lead[#claim("learning-lead")] #claim("learning") #claim("learning-attacks") #claim("learning-war")
 
   #change #claim("learning-change")
 ]

@@ -165,7 +165,8 @@ class LearningResult(Result):
             )
         axes.set_xlim(0, 100)
         label = f"Cease-fires that last {describe_period(self.days)} (%), with 95% Monte Carlo intervals"
-        return finish(axes, self._finding(), ". ".join([label, *caveats([self.framework])]))
+        notes = [f"{label}.", *self._fragility(), *caveats([self.framework])]
+        return finish(axes, self._finding(), " ".join(notes))
 
     def _label(self, arm: str) -> str:
         if arm != FRAMEWORK:
