@@ -101,7 +101,8 @@ def read_what_ifs(values: Mapping[str, Value]) -> WhatIfs:
 @lru_cache(maxsize=256)
 def _parsed(settings: tuple[tuple[str, Value], ...]) -> WhatIfs:
     given, states = dict(settings), tables.states()
-    weights, reliabilities, changes, implied = [], [], [*_scheduled(given)], {}
+    weights, reliabilities, changes = [], [], [*_scheduled(given)]
+    implied: dict[str, Value] = {}
     for i, state in enumerate(states):
         key = f"{STATE}{state.iso3}."
         takes_part = given.get(key + "takes_part", 1)
