@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from analysis.one_run.history import Event, TierResponse
+from environment.choice_words import CHOICES, reason_phrases
 from environment.formatting import listed
-from environment.sentences import CHOICES, reason_phrases
 
 UNITED_STATES = "United States"
 PLURALS = {"force": "use force", "support": "support without combat", "decline": "decline"}
