@@ -20,7 +20,7 @@ from environment.rules.draws import DAY, HOUR
 from page.playback import ENDINGS, LEVELS, Playback, idle, self_defence_sentence
 from page.texts import at, label
 
-PICKED = {"seed": 1, "replication": 243327}
+PICKED = {"seed": 1, "replication": 25981}
 """The cease-fire that the page opens with. The picture says that it was picked."""
 SIGNS = {
     SENDS: ("sends", "M-3.5,0 H3.5 M0.5,-3 L3.5,0 L0.5,3"),
