@@ -16,6 +16,7 @@ from environment.log import write
 from environment.platforms import shell_join
 from game.core import Game
 from game.decision import Decision, wrapped
+from game.seats import canonical_seat
 
 HELP = (
     "Type an option's number or name. `delegate` lets the model take this decision, and `quit` stops for now."
@@ -42,17 +43,9 @@ def play_command(
     elif not seats:
         raise BadInput("--seat", "nothing", "russia, ukraine, usa, coalition or one state, such as Germany")
     else:
-        game = Game(
-            seats,
-            standing_orders=not every_decision,
-            crisis=start == "crisis",
-            settings=settings,
-            **arguments,
-        )
-        if start is None and game.seats == ("usa",):  # in most cease-fires the United States is never asked
-            game = Game(
-                seats, standing_orders=not every_decision, crisis=True, settings=settings, **arguments
-            )
+        rarely_asked = [*map(canonical_seat, seats)] == ["usa"]
+        crisis = start == "crisis" or (start is None and rarely_asked)
+        game = Game(seats, standing_orders=not every_decision, crisis=crisis, settings=settings, **arguments)
     path = _save_file(game, save, resume)
     game.save(path)
     kept = f"The game is saved. Continue with: {shell_join(['ceasefire', 'play', '--resume', path])}"

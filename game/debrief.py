@@ -103,7 +103,7 @@ class Debrief:
         notes = [
             f"Each option was simulated {self.runs} times, with the built-in agents taking all later decisions. "
             "* marks the built-in agent's choice. ± is the 95% Monte Carlo margin, and differences are paired. Where "
-            f"no run differed, the margin is 0 but the true value may be up to {min(300 / self.runs, 100):.1f} points away.",
+            f"no run differed, the margin is 0 but the error may be up to {min(300 / self.runs, 100):.1f} points.",
             f"What you could not know was drawn again, except {listed(FIXED)}.",
             "The estimates hold for this model and its assumptions, not for the real war."
             + f" {wording.PICKED}" * self.picked,

@@ -60,6 +60,8 @@ VOID = 63 << CLASS_SHIFT
 FRESH = 1 << 20
 """First number of a redrawn stream of arrivals; larger than that of any arrival so far."""
 YEAR_HOURS = 365.0 * 24.0
+SUREST = 0.999
+"""Bound on a reliability when seeds are rejected, so that the search ends."""
 LEAST_LIKELIHOOD = 1e-12
 """Floor on the probability of a choice, because a player may do what the built-in rule never would."""
 
@@ -93,9 +95,10 @@ class Futures:
         self._void = [np.flatnonzero(self._is_retimed(entries)) for entries in run.agenda]
         self._timed: list[tuple[Floats, int, int, int]] = []
         state = self._state
+        keys = self._draw_keys()
         self._fields: dict[str, NDArray[Any]] = {
-            "key0": self._rng(0).integers(2**32, size=runs),
-            "key1": self._rng(1).integers(2**32, size=runs),
+            "key0": keys[:, 0],
+            "key1": keys[:, 1],
             "war_need": state["war_gathered"] + self._rng(2).exponential(size=runs),
         }
         self._moods = self._draw_moods()
@@ -127,6 +130,31 @@ class Futures:
         ).exponential(mean, self._runs)
 
     # -- what is drawn again -----------------------------------------------------------------------
+
+    def _draw_keys(self) -> NDArray[np.int64]:
+        """Draw the seeds of the future.
+
+        Where Ukraine has failed to meet a major attack, the same number later decides its local action (R17). Seeds
+        that would give it a second chance are drawn again.
+        """
+        state, world, rng = self._state, self._world, self._rng(0)
+        keys, tier = rng.integers(2**32, size=(self._runs, 2)), world.tiers.defence
+        for sector in np.flatnonzero((state["v_level"] == ATTACK)[: world.sectors]).tolist():
+            rows = self._run.rows
+            met = rows[(rows["event"] == Event.SELF_DEFENCE) & (rows["sector"] == sector)]
+            if state["v_defended"][sector] or not (met["time"] == state["v_reached"][sector, ATTACK]).any():
+                continue
+            reliability = state["members"]["reliability"][world.ukraine_state, tier]
+            address = (
+                self._run.replication,
+                draws.SELF_DEFENCE,
+                sector,
+                int(state["v_origin"][sector]) << draws.SUB_BITS,
+            )
+            for key in keys:
+                while draws.uniforms(*key.tolist(), *address)[0] < min(reliability, SUREST):
+                    key[:] = rng.integers(2**32, size=2)
+        return keys
 
     def _draw_arrivals(self) -> None:
         """Restart the Poisson streams: opportunities, false reports, recommitments and changes of the US stance."""

@@ -5,31 +5,35 @@ The rules read only what the seat sees and, for Russia and Ukraine, what the sea
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 
 from environment.parties import CALLED, CAME
-from environment.rules.draws import HOUR
+from environment.rules.draws import DAY, HOUR
 from environment.state import ATTACK
 from game.seats import OPTIONS, Question
 
 INCURSION, STRIKES = 4, 3
-PACE = 11
-"""A decision that is not grave is asked only if the seat's last one is at least the horizon over this number ago."""
-BUDGET = 11
-"""Number of decisions after which a seat is asked only grave ones."""
+MOST, MOST_LESSER = 15, 10
+"""Decisions after which a seat is no longer asked about major attacks under way, and about lesser matters."""
+PACE = {"opportunity": 10, "review": 10, "reply": 12, "call": 50}
+"""A lesser matter is asked only if the seat's last decision is at least the horizon over this number ago."""
 VALUABLE = {"russia": 2.0, "ukraine": 1.0}
 """Value from which an opportunity is not routine."""
 
 
 def is_asked(question: Question, earlier: Sequence[Question], horizon: int) -> bool:
     """Return whether a question goes to the player, given the seat's earlier decisions and the horizon in ms."""
-    if _is_grave(question):
+    if _is_never_delegated(question):
         return True
-    if len(earlier) >= BUDGET:
+    since = question.time - earlier[-1].time if earlier else math.inf
+    if question.seen.get("level") == ATTACK:
+        return len(earlier) < MOST and (question.kind == "call" or since >= 2 * DAY)
+    if len(earlier) >= MOST_LESSER:
         return False
     if earlier and _follows_up(question, earlier[-1]):
         return True
-    return _is_notable(question) and (not earlier or question.time - earlier[-1].time >= horizon / PACE)
+    return _is_notable(question) and since >= horizon / PACE[question.kind]
 
 
 def is_crisis(question: Question) -> bool:
@@ -45,12 +49,10 @@ def is_crisis(question: Question) -> bool:
     return False
 
 
-def _is_grave(question: Question) -> bool:
-    """Return whether a major attack or the end of the cease-fire is at issue. These are never delegated."""
-    level = question.seen.get("level", 0)
-    starts_attack = question.default == OPTIONS["opportunity"][ATTACK]
-    escalates = question.default == "escalate" and level == ATTACK - 1
-    return bool(level == ATTACK or starts_attack or escalates or question.default == "renounce")
+def _is_never_delegated(question: Question) -> bool:
+    """Return whether the built-in agent would launch a major attack or renounce the cease-fire in the player's name."""
+    escalates = question.default == "escalate" and question.seen["level"] == ATTACK - 1
+    return escalates or question.default in (OPTIONS["opportunity"][ATTACK], "renounce")
 
 
 def _follows_up(question: Question, last: Question) -> bool:

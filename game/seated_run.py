@@ -70,12 +70,20 @@ class RollCall:
     uniforms: NDArray[np.float64] | None = None
 
 
-def _without_scratch(layout: Any) -> list[slice]:
-    """Return the words of a state without its buffers for new events and log rows, which are empty between events."""
-    edges: list[int | None] = [0]
-    for kind, offset in (layout.fields[name] for name in ("adds", "rows")):
-        edges += [offset // 8, (offset + kind.itemsize) // 8]
-    return [slice(start, stop) for start, stop in zip(edges[::2], [*edges[1::2], None], strict=True)]
+def _changing_words(states: NDArray[Any], has_schedule: bool) -> list[NDArray[np.int64]]:
+    """Return views of the parts of a state that a checkpoint must hold.
+
+    Left out are the buffers for new events and log rows, which are empty between events, and the leaderships' tables
+    of stages, which only a scheduled change rewrites.
+    """
+    layout: Any = states.dtype
+    skipped = [(layout.fields[name][1], layout[name].itemsize) for name in ("adds", "rows")]
+    if not has_schedule:
+        leader, first = layout["leaders"].base, layout.fields["leaders"][1]
+        table, offset = leader.fields["stages"]
+        skipped += [(first + side * leader.itemsize + offset, table.itemsize) for side in (RUSSIA, UKRAINE)]
+    edges = [edge // 8 for start, size in sorted(skipped) for edge in (start, start + size)]
+    return np.split(np.frombuffer(states, np.int64), edges)[::2]
 
 
 class SeatedRun(loop.LiveRun):
@@ -97,7 +105,7 @@ class SeatedRun(loop.LiveRun):
         super().__init__(packed(scenario), seed, replication, keep_log=True)
         self.scenario, self.roll_call = scenario, RollCall(())
         self.record = state = self.state
-        self._kept = _without_scratch(self.states.dtype)
+        self._changing = _changing_words(self.states, bool(scenario.world.what_ifs.changes))
         self.leaders, self.members = list(state["leaders"]), state["members"]
         self._shown = {name: state[name][0] for name in ("situation", "reply", "outlook", "call")}
         self._side_seats = {SIDES[seat]: seat for seat in seats if seat in SIDES}
@@ -158,12 +166,8 @@ class SeatedRun(loop.LiveRun):
     def save(self) -> Checkpoint:
         """Return a checkpoint of the run, which must be between two events."""
         room = self._room
-        raw, agenda = (
-            room.raw[0],
-            (np.frombuffer(part, np.int64) for part in (room.heap, room.later, room.days)),
-        )
-        parts = [*(raw[kept] for kept in self._kept), *agenda]
-        return Checkpoint(room, [(part, part.copy()) for part in parts])
+        agenda = (np.frombuffer(part, np.int64) for part in (room.heap, room.later, room.days))
+        return Checkpoint(room, [(part, part.copy()) for part in (*self._changing, *agenda)])
 
     def restore(self, checkpoint: Checkpoint) -> None:
         """Rewind to a checkpoint of this run."""

@@ -70,7 +70,7 @@ def checked_seats(seats: object, world: World) -> tuple[str, ...]:
     given = [seats] if isinstance(seats, str) else seats
     if not isinstance(given, Sequence) or not given:
         raise BadInput("seats", seats, 'one or more seats, such as ["usa"]')
-    names = tuple(map(_canonical, given))
+    names = tuple(map(canonical_seat, given))
     states = [index for name in names for index in members(name)]
     if len(set(names)) < len(names) or len(set(states)) < len(states):
         raise BadInput("seats", seats, "each party once; the coalition includes its states")
@@ -85,7 +85,8 @@ def checked_seats(seats: object, world: World) -> tuple[str, ...]:
     return names
 
 
-def _canonical(seat: object) -> str:
+def canonical_seat(seat: object) -> str:
+    """Return one of `NAMED` or a state's code, given a name in any case; raise `BadInput` for an unknown one."""
     if isinstance(seat, str):
         if seat.lower() in NAMED:
             return seat.lower()

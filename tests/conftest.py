@@ -38,6 +38,7 @@ SLOW_MODULES = {
     "test_cluster.py": ("distributed",),
     "test_mesa_page.py": ("solara",),
     "test_design.py": ("pymoo",),
+    "test_game_environments.py": ("gymnasium", "pettingzoo"),
     "test_kills.py": ("duckdb",),
     "test_learning_search.py": ("cma",),
     "test_notebook.py": ("ipykernel", "nbclient"),

@@ -12,7 +12,7 @@ from typing import Any
 import numpy as np
 import pytest
 
-from benchmarks import common, engines, events, horizon, pairing, peer, precision, profile, size
+from benchmarks import common, engines, events, game, horizon, pairing, peer, precision, profile, size
 from environment import tables
 from experiments.study import load_study
 
@@ -61,6 +61,14 @@ def test_precision(capsys):
     found = last_line(capsys.readouterr().out)
     assert_positive(found, {"runs_per_second_core", "share_of_bound", "time_ratio_effect"})
     assert "time_ratio_war" in found  # null where no run of so few ended in war
+
+
+def test_game(capsys):
+    pytest.importorskip("gymnasium")
+    game.benchmark(years=2, rounds=1, games=2, days=DAYS)
+    found = last_line(capsys.readouterr().out)
+    assert_positive(found, {"ratio_run", "ratio_sweep", "decisions_per_second", "year_ms"})
+    assert set(found["decisions"]) == set(game.SEATS)
 
 
 def test_store(capsys):

@@ -76,7 +76,7 @@ def installed(built, tmp_path_factory):
     (wheel,) = built.glob("*.whl")
     uv("venv", "--quiet", "--python", sys.executable, room / "env")
     programs = room / "env" / ("Scripts" if os.name == "nt" else "bin")
-    uv("pip", "install", "--quiet", "--python", programs / "python", f"{wheel}[app,report]", other)
+    uv("pip", "install", "--quiet", "--python", programs / "python", f"{wheel}[app,game,report]", other)
     return programs
 
 
@@ -85,9 +85,27 @@ def test_a_wheel_has_one_top_level_name(built):
     names = zipfile.ZipFile(wheel).namelist()
     assert {name.split("/")[0].removesuffix(".dist-info").split("-")[0] for name in names} == {"ceasefire"}
     assert {"ceasefire/py.typed", "ceasefire/paper/paper.toml", "ceasefire/references.bib"} <= set(names)
-    for folder in ("environment", "agents", "experiments", "analysis", "api", "game", "commands", "page", "compat"):
+    for folder in (
+        "environment",
+        "agents",
+        "experiments",
+        "analysis",
+        "api",
+        "game",
+        "commands",
+        "page",
+        "compat",
+    ):
         files = {f"ceasefire/{path}" for path in done(["git", "ls-files", folder], ROOT).split()}
         assert files <= set(names)
+
+
+def test_a_seat_can_be_played_from_the_wheel(installed, tmp_path):
+    program = "import ceasefire; env = ceasefire.game.SeatEnv('russia', days=9); env.reset(); env.step(0)"
+    program += (
+        "; print(ceasefire.game.env(['ukraine']).possible_agents, isinstance(env.game, ceasefire.Game))"
+    )
+    assert done([installed / "python", "-c", program], tmp_path, CEASEFIRE_PLAIN="1") == "['ukraine'] True\n"
 
 
 def test_it_works_beside_another_package_of_that_name(installed, tmp_path):
