@@ -162,7 +162,8 @@ class Game:
             if len(asked) > len(choices):
                 return None  # a look ahead, which the next choice replaces
             _check_choice(question, choices[len(asked) - 1], f"choice {len(asked)}")
-            return choices[len(asked) - 1]
+            question.choice = choices[len(asked) - 1]
+            return question.choice
 
         run.restore(checkpoint[0])
         while run.advance(decide) and len(asked) <= len(choices):
@@ -219,7 +220,7 @@ class Game:
         if self.decision or not self._asked:
             return []
         last = self._asked[-1]
-        return list(news_lines(known_events(self._run.rows[last.place :], last.seat), last, None))
+        return list(news_lines(known_events(self._run.rows[last.place :], last.seat, last), last, None))
 
     def payoff(self, seat: str) -> float:
         """Return a seat's payoff so far, from which the environments take their rewards.

@@ -52,7 +52,7 @@ class Decision:
     @cached_property
     def events(self) -> list[dict[str, Any]]:
         """What the seat has learned since its last decision: ``hours``, ``sector``, ``topic`` and ``text`` of each."""
-        return known_events(self._rows, self.seat)
+        return known_events(self._rows, self.seat, self._last, self._question)
 
     @property
     def news(self) -> list[str]:

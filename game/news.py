@@ -17,7 +17,8 @@ from environment.log import STANCES, Event, Row, actor_name
 from environment.parties import DECLINE, FORCE
 from environment.rules.draws import HOUR
 from environment.sentences import CHOICES, who
-from game.seats import OPTIONS, SIDES, Question
+from environment.state import UNAUTHORISED
+from game.seats import NAMED, OPTIONS, SIDES, Question
 
 LEVELS = (
     "no hostilities",
@@ -28,11 +29,12 @@ LEVELS = (
     "a major attack",
 )
 OWN = {
+    Event.OPPORTUNITY: "Your order is not carried out: the terms of the truce still restrain your units.",
+    Event.VIOLATION_BEGINS: "Your forces begin {level}.",
     Event.VIOLATION_ESCALATES: "Your forces escalate to {level}.",
     Event.VIOLATION_ENDS: "Your forces stop.",
     Event.HALTED: "Your forces are halted.",
 }
-SOURCES = ("Your forces begin {level}.", "Your units begin {level} without orders.", "Your forces retaliate.")
 PUBLIC = {
     Event.DETECTED: ("monitors", "Monitors receive a report of {level}."),
     Event.FALSE_ALARM: ("monitors", "Monitors receive a report of {level}."),
@@ -45,21 +47,36 @@ PUBLIC = {
     Event.FRAMEWORK_LAPSES: ("politics", "The framework lapses."),
 }
 """Topic and sentence of the public events that need no further rule."""
-RECENT_HOURS, MOST_LINES = 7 * 24, 6
-"""How far from a decision, and with how many lines, the events of its sector are told."""
+RECENT_HOURS, MOST_LINES, HEAD = 7 * 24, 8, 4
+"""How far from a decision the events of its sector are told, in how many lines, and how many precede a gap."""
 
 type News = dict[str, Any]
 
 
-def known_events(rows: NDArray[Any], seat: str) -> list[News]:
-    """Return the events among log rows that a seat knows, with ``hours``, ``sector``, ``topic`` and ``text``."""
-    log = (row for row in map(Row._make, rows.tolist()) if row.event != Event.RESPONSE_DECIDED)
+def known_events(
+    rows: NDArray[Any], seat: str, last: Question | None = None, now: Question | None = None
+) -> list[News]:
+    """Return the events that a seat knows among the log rows between its `last` decision and the one `now`.
+
+    Each has ``hours``, ``sector``, ``topic`` and ``text``.
+    """
+    log = [row for row in map(Row._make, rows.tolist()) if row.event != Event.RESPONSE_DECIDED]
     found = []
     for (event, time, sector, _), group in groupby(
         log, lambda row: (row.event, row.time, row.sector, row.tier)
     ):
         same = list(group)
-        told = [_roll_call(same)] if event == Event.OPTION_CHOSEN else [_told(row, seat) for row in same]
+        told: list[tuple[str, str] | None]
+        if event != Event.OPTION_CHOSEN:
+            told = [
+                _own(row, last) if row.actor == SIDES.get(seat) and event in OWN else _told(row, seat)
+                for row in same
+            ]
+        elif now and now.kind == "call" and same[-1] is log[-1]:
+            told = [_roll_call(same, "the {} states asked before you")]
+        else:  # a single state's decision splits the call in two
+            is_rest = last is not None and seat not in NAMED and same[0] is log[0]
+            told = [_roll_call(same, "the remaining {} states" if is_rest else "the {} states asked")]
         name = tables.sectors()[sector].name if sector >= 0 else None
         found += [
             {"hours": time / HOUR, "sector": name, "topic": topic, "text": text}
@@ -68,13 +85,27 @@ def known_events(rows: NDArray[Any], seat: str) -> list[News]:
     return found
 
 
+def _own(row: Row, last: Question | None) -> tuple[str, str] | None:
+    """Describe what a side's own forces do, and say so if it was not the player's decision."""
+    is_chosen = last is not None and (row.time, row.sector) == (last.time, last.seen.get("sector"))
+    text = OWN[Event(row.event)]
+    if row.event == Event.OPPORTUNITY:
+        is_held = (
+            is_chosen and last is not None and last.choice in OPTIONS["opportunity"][1:] and row.level == 0
+        )
+        return ("own", text) if is_held else None
+    if row.event == Event.VIOLATION_BEGINS and row.x == UNAUTHORISED:
+        text = "Your units begin {level} without orders."
+    elif row.event in (Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES) and not is_chosen:
+        text = f"{text[:-1]} (a delegated decision)."
+    return "own", text.format(level=LEVELS[row.level])
+
+
 def _told(row: Row, seat: str) -> tuple[str, str] | None:
     level, event = LEVELS[max(row.level, 0)], Event(row.event)
     if event in PUBLIC:
         topic, text = PUBLIC[event]
         return topic, text.format(level=level, tier=row.tier)
-    if row.actor == SIDES.get(seat) and (event in OWN or event == Event.VIOLATION_BEGINS):
-        return "own", (OWN.get(event) or SOURCES[int(row.x)]).format(level=level)
     match event:
         case Event.OBSERVED:
             return "monitors", f"Monitors now see {level}." if row.x else "Monitors report that it has ended."
@@ -99,14 +130,14 @@ def _told(row: Row, seat: str) -> tuple[str, str] | None:
     return None
 
 
-def _roll_call(rows: Sequence[Row]) -> tuple[str, str]:
+def _roll_call(rows: Sequence[Row], among: str) -> tuple[str, str]:
     """Describe the states' choices without the logged reasons, which are those of the built-in rule."""
     if len(rows) == 1:
         choice = CHOICES[OPTIONS["call"][int(rows[0].x)]]
         return "response", f"At tier {rows[0].tier}, {who(actor_name(rows[0].actor))} {choice}."
     responding, fighting = sum(row.x != DECLINE for row in rows), sum(row.x == FORCE for row in rows)
     force = f", {fighting} of them with force" if responding else ""
-    return "response", f"At tier {rows[0].tier}, {responding} of the {len(rows)} states asked respond{force}."
+    return "response", f"At tier {rows[0].tier}, {responding} of {among.format(len(rows))} respond{force}."
 
 
 def when(hours: float) -> str:
@@ -142,7 +173,11 @@ def _listed(heading: str, events: Sequence[News]) -> Iterator[str]:
     if not events:
         return
     yield f"{heading}, in the {events[0]['sector']} sector:"
-    lines = [f"  {when(event['hours'])}  {event['text']}" for event in events]
+    routine = [k for k, event in enumerate(events) if event["topic"] == "monitors"][1:-1]
+    omitted = routine[: max(len(events) - MOST_LINES, 0)]
+    lines = [
+        f"  {when(event['hours'])}  {event['text']}" for k, event in enumerate(events) if k not in omitted
+    ]
     if len(lines) > MOST_LINES + 1:
-        lines[2 : 2 - MOST_LINES] = [f"  ({len(lines) - MOST_LINES} further events)"]
+        lines[HEAD : HEAD - MOST_LINES] = [f"  ({len(lines) - MOST_LINES} further events)"]
     yield from lines

@@ -42,6 +42,8 @@ class Question:
         Number of rows in the event log so far. It identifies the question within a run.
     utility : list of float
         Russia's and Ukraine's utility so far.
+    choice : str or None
+        The player's answer, once there is one.
     """
 
     seat: str
@@ -52,6 +54,7 @@ class Question:
     time: int
     place: int
     utility: list[float]
+    choice: str | None = None
 
 
 def members(seat: str) -> tuple[int, ...]:

@@ -235,7 +235,27 @@ def test_news_tells_a_side_of_its_own_violations_only_and_hides_secret_changes()
     }
     public = ["The reliability of the coalition states is now 90%."]
     assert told["ukraine"] == told["usa"] == public
-    assert told["russia"] == ["Your forces begin a local incursion.", "Your forces are halted.", *public]
+    assert told["russia"] == [
+        "Your forces begin a local incursion (a delegated decision).",
+        "Your forces are halted.",
+        *public,
+    ]
+
+
+@pytest.mark.parametrize(
+    ("restraint", "text"), [(0, "Your forces begin harassing fire."), (1, "not carried out")]
+)
+def test_a_player_learns_whether_an_order_was_carried_out(restraint: int, text: str) -> None:
+    game = Game("russia", days=20, **{"truce.restraint": restraint, "truce.restraint_half_life_days": 365})
+    game.choose("harassing_fire")
+    assert text in game.decision.events[0]["text"]
+
+
+def test_a_single_state_is_told_of_the_answers_before_and_after_its_own() -> None:
+    game = Game("Germany", **ATTACK, **{"reliability.usa": 0})
+    assert "of the 12 states asked before you respond" in game.decision.news[-1]
+    game.choose("support")
+    assert "of the remaining 23 states respond" in game.closing_news[1]
 
 
 def test_decisions_are_plain_data_without_a_score_or_the_built_in_reasons() -> None:
