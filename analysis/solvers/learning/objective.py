@@ -24,7 +24,7 @@ def utility_with_war(scenario: Scenario, utility: ArrayLike, days: ArrayLike, wa
 
 def utility_per_year(scenario: Scenario, utility: ArrayLike, days: ArrayLike) -> float:
     """Return the mean utility of some runs per year in force, or 0 if that is negative."""
-    return max(0.0, float(np.sum(utility) / _years(scenario, days).sum()))
+    return max(0.0, float(np.asarray(utility, float).sum() / _years(scenario, days).sum()))
 
 
 def _years(scenario: Scenario, days: ArrayLike) -> Floats:

@@ -73,7 +73,7 @@ def optimise(search: Search) -> Policy:
         points = optimiser.ask()
         optimiser.tell(points, [-_mean_utility(search, policy_at(point), sets) for point in points])
         means.append(optimiser.result.xfavorite)
-    return policy_at(np.mean(means[-max(1, search.generations // 3) :], axis=0))
+    return policy_at(np.mean(means[-max(1, search.generations // 3) :], axis=0).tolist())
 
 
 def _mean_utility(search: Search, policy: Policy, sets: dict[int, Packed]) -> float:
