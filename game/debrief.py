@@ -244,7 +244,7 @@ def _continuations(
 
 
 def _estimates(samples: NDArray[np.float64], chosen: NDArray[np.float64]) -> dict[str, float]:
-    found = {}
+    found: dict[str, Any] = {}
     for suffix, values in (("", samples), ("_difference", samples - chosen)):
         errors = values.std(axis=0, ddof=1) / math.sqrt(len(values))
         for name, mean, error in zip(QUANTITIES, values.mean(axis=0).tolist(), errors.tolist(), strict=True):

@@ -184,7 +184,7 @@ class Futures:
         )
         known = list(members(self._question.seat))
         moods[:, known] = self._state["members"]["mood"][known]
-        return moods
+        return np.asarray(moods, float)
 
     def _draw_roll_call(self) -> Floats:
         """Draw the numbers by which the remaining states answer, given the answers so far (R13).

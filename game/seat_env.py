@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, cast
 
 import gymnasium
 from gymnasium import spaces
@@ -51,7 +51,8 @@ class SeatEnv(gymnasium.Env[Observation, Any]):
             raise BadInput("seat", seat, "one seat; ceasefire.game.env takes several")
         self._episodes = Episodes(seat, render_mode, **settings)
         self.seat, self.render_mode = self._episodes.setup.seats[0], render_mode
-        self.observation_space, self.action_space = observation_space(), spaces.Discrete(ACTIONS)
+        self.observation_space = cast("spaces.Space[Any]", observation_space())
+        self.action_space = spaces.Discrete(ACTIONS)
         self._paid, self._masked = 0.0, 0
 
     def reset(

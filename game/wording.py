@@ -146,7 +146,7 @@ def ending(outcomes: dict[str, Any]) -> str:
 
 
 def _sector(seen: dict[str, Any]) -> str:
-    return tables.sectors()[seen["sector"]].name
+    return tables.sectors()[int(seen["sector"])].name
 
 
 def _bare(level: int) -> str:

@@ -81,9 +81,9 @@ def the_defender_is_never_blamed_for_an_incursion_or_attack(log):
     for event in log:
         if event["event"] in ("violation_begins", "violation_escalates") and event["actor"] == "Russia":
             incursions[event["sector"]] = event["level"] >= INCURSION
-        elif event["event"] == "verified" and event["actor"] == "Ukraine":
-            if event["level"] == INCURSION and incursions.get(event["sector"]) and _russias(log, event):
-                yield event
+        blamed = event["event"] == "verified" and event["actor"] == "Ukraine" and event["level"] == INCURSION
+        if blamed and incursions.get(event["sector"]) and _russias(log, event):
+            yield event
 
 
 def _russias(log, finding):

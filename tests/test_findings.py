@@ -181,7 +181,12 @@ def test_signs_count_verdicts_and_name_those_in_the_wrong_direction(tmp_path):
         "one,violence,falls,marginally,-2,-3,-1,as expected\ntwo,violence,rises,strongly,-8,-12,-5,wrong\n"
     )
     text = signs_section(tmp_path)
-    assert "Of 2 directional tests" in text and "| two " in text and "-8 [-12, -5]" in text and "| one " not in text
+    assert (
+        "Of 2 directional tests" in text
+        and "| two " in text
+        and "-8 [-12, -5]" in text
+        and "| one " not in text
+    )
 
 
 def test_every_table_names_the_command_that_makes_it(tmp_path):

@@ -1,4 +1,4 @@
-"""Incursions grow where they go unanswered, attacks are seen, and Ukraine meets them at once (R03, R08, R10, R12, R17, R27)."""
+"""Unanswered incursions grow, attacks are seen, and Ukraine meets them at once (R03, R08, R10, R12, R17, R27)."""
 
 import numpy as np
 import pytest

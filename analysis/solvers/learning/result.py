@@ -135,10 +135,11 @@ class LearningResult(Result):
     def table(self) -> tuple[list[str], list[list[str]]]:
         """Return the headings and cells of the printed table: outcomes and kinds of Russia down, arms across."""
         rows = []
-        for quantity, (label, *form) in SHOWN.items():
+        for quantity, (label, scale, digits, unit) in SHOWN.items():
             for russia, words in RUSSIAS.items():
                 first = label.format(period=describe_period(self.days)) if russia == BUILT_IN else ""
-                rows.append([first, words, *(_text(self.row(quantity, russia, arm), *form) for arm in ARMS)])
+                cells = (_text(self.row(quantity, russia, arm), scale, digits, unit) for arm in ARMS)
+                rows.append([first, words, *cells])
         for russia, objective in OBJECTIVES.items():
             gains = (
                 _text(self.row(objective, russia, arm, BUILT_IN), 1, 0, "")
