@@ -30,7 +30,7 @@ from commands.stopping import guarded
 from environment.package_names import VERSION
 
 COMMANDS = {
-    "Everyday commands": ("compare", "run", "play", "sweep", "talks", "app", "frameworks"),
+    "Everyday commands": ("compare", "run", "sweep", "play", "talks", "app", "frameworks"),
     "Analyse and report": ("effects", "report", "brief", "trace", "verify"),
     "Solve and test the model": ("solve", "learn", "design", "validate", "predict"),
     "For maintainers": ("calibrate", "findings", "paper", "compile"),

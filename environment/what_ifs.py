@@ -1,4 +1,4 @@
-"""Read the settings for single states and the scheduled changes from a scenario's values (R38, R39).
+"""Read the settings for single states and the scheduled changes from a scenario's values.
 
 These settings are optional: a scenario's values contain only those that were given, under the keys
 ``state.ISO3.FIELD`` and ``schedule.NAME.FIELD``. `experiments.what_ifs` checks them and writes them in this form.

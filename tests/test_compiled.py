@@ -98,7 +98,7 @@ def test_scenarios_have_records_of_one_type_so_that_the_loop_is_compiled_once():
     scenarios = [*map(resolve, FRAMEWORKS), resolve("none", "minsk", settings)]
     packed = map(engine.packed, scenarios)
     assert (
-        len({(world.dtype, *(table.dtype for table in parties.values())) for world, parties in packed}) == 1
+        len({(each.world.dtype, *(table.dtype for table in each.parties.values())) for each in packed}) == 1
     )
 
 

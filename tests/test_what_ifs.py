@@ -1,4 +1,4 @@
-"""Settings for single states (R38) and scheduled changes (R39)."""
+"""Settings for single states and scheduled changes."""
 
 from __future__ import annotations
 
@@ -139,7 +139,7 @@ def test_explain_describes_one_key_or_all_forms():
     assert "schedule.NAME.us.stance" in explain("schedule")
 
 
-# -- R38: single states ------------------------------------------------------------------------------
+# -- Single states -----------------------------------------------------------------------------------
 
 
 def test_r38_settings_that_repeat_the_defaults_change_nothing():
@@ -185,7 +185,7 @@ def test_r38_without_any_partner_nothing_is_expected_and_nobody_is_asked():
     assert {e["actor"] for e in found if e["event"] == "response_decided"} == {"Ukraine"}
 
 
-# -- R39: scheduled changes --------------------------------------------------------------------------
+# -- Scheduled changes -------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize("name", CHANGES)

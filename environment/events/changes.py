@@ -1,4 +1,4 @@
-"""Carry out the scheduled changes of a scenario (R39).
+"""Carry out the scheduled changes of a scenario.
 
 What a change implies is computed before the run (`environment.layout`), as a list of steps. Most steps overwrite one
 number in a party's record with the value that it has in a scenario with that change from the start.
