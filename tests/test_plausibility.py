@@ -67,7 +67,8 @@ def test_attacks_grow_from_lesser_breaches_and_end_in_every_way():
 
 
 def test_partners_use_all_three_options():
-    chosen = [event for log in logs("the plan") for event in find(log, "option_chosen")]
+    both = logs("the plan") + logs("reliable partners")
+    chosen = [event for log in both for event in find(log, "option_chosen")]
     for is_usa in (True, False):
         options = {e["option"] for e in chosen if (e["actor"] == "United States") == is_usa}
         assert options == {"decline", "support", "force"}
