@@ -152,7 +152,7 @@ class Futures:
                 int(state["v_origin"][sector]) << draws.SUB_BITS,
             )
             for key in keys:
-                while draws.uniforms(*key.tolist(), *address)[0] < min(reliability, SUREST):
+                while draws.uniforms(int(key[0]), int(key[1]), *address)[0] < min(reliability, SUREST):
                     key[:] = rng.integers(2**32, size=2)
         return keys
 
