@@ -123,8 +123,9 @@ def test_planted_faults_of_every_kind_are_noticed():
 def test_a_fault_in_a_decision_of_an_agent_changes_the_compiled_run(tmp_path):
     """The others are planted in plain Python, since each of them would compile the model again."""
     (fault,) = [fault for fault in FAULTS if fault.name == "no expanded attack is ordered"]
-    first = faults.first_to_differ(fault, faults.digests(60), limit=3600.0, cache=tmp_path)
-    assert first is not None and first > 0  # until then both models do the same
+    calm = 4  # a configuration without opportunities, in which both models must do the same
+    first = faults.first_to_differ(fault, faults.digests(60), limit=3600.0, cache=tmp_path, first=calm)
+    assert first not in (None, calm)
 
 
 @pytest.mark.long

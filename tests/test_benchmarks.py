@@ -84,7 +84,7 @@ def test_store(capsys):
 
 
 def test_events(capsys):
-    events.benchmark(None, cases=4, runs=40, after=20, events=1000)
+    events.benchmark(None, cases=4, runs=60, after=20, events=1000)
     found = last_line(capsys.readouterr().out)
     assert {"start", "back", "quiet", "places"} <= set(found["inside"])
     assert all(0 <= row["stated"] <= 1 for row in found["held"])
