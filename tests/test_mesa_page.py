@@ -164,7 +164,7 @@ def test_reasons_can_be_read_by_everyone_and_a_bad_number_gets_one_message(
             step(page, 24.0 * day)
         page.get_by_role("heading", name="Day 5, hour 0").wait_for()
         page.locator(".party.declines").first.focus()
-        page.locator(".tip:visible", has_text="Its answer is a matter of chance").wait_for()
+        page.locator(".tip:visible", has_text="Its probability of responding was").wait_for()
         for colours in ("light", "dark"):
             page.emulate_media(color_scheme=colours)
             page.locator(f".v-application.theme--{colours}").wait_for()

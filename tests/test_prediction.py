@@ -9,7 +9,17 @@ import numpy as np
 import pytest
 
 from analysis.evidence.measures import Tally
-from analysis.evidence.prediction import FILE, NEVER, Observed, Task, case_of, changes, measured, stored
+from analysis.evidence.prediction import (
+    FILE,
+    NEVER,
+    Observed,
+    Task,
+    case_of,
+    changes,
+    measured,
+    predict,
+    stored,
+)
 from environment.sources import ROOT
 from experiments.sampling import spaced_draws
 from tests.command_line import ceasefire
@@ -108,17 +118,16 @@ def test_a_new_prediction_can_be_used_and_is_never_written_over(tmp_path):
 
 @pytest.mark.slow
 def test_new_cease_fires_of_the_model_that_made_it_miss_as_often_as_it_says():
-    """Of 200, so that twice the stated share would be seen. A later model may differ: the record stays."""
-    from experiments.identity import SEMANTICS
+    """Of 200, so that twice the stated share would be seen. The stored prediction belongs to an earlier model."""
 
-    prediction = stored()
-    # Model version 8 has the rules of version 7; it only draws parameter sets in ordinary runs.
-    assert (prediction["semantics"], SEMANTICS) == (7, 8), "keep the prediction; hold this test to a new one"
-    tasks = (
-        Task("observe-only", "taken hold", draw, 77, range(2 * n, 2 * n + 2))
-        for n, draw in enumerate(spaced_draws(100))
-    )
-    rows = [each for task in tasks for each in measured(task) if (each["look"], each["size"]) == (90, 300)]
+    def simulated(seed, each):
+        tasks = (
+            Task("observe-only", "taken hold", draw, seed, range(each * n, each * (n + 1)))
+            for n, draw in enumerate(spaced_draws(100))
+        )
+        return [row for task in tasks for row in measured(task) if (row["look"], row["size"]) == (90, 300)]
+
+    prediction, rows = predict(simulated(76, 4), 400, 100, 76, START), simulated(77, 2)
     case = case_of(prediction, "observe-only", "taken hold", 90, 300)
     missed = np.mean([bool(Observed(START, 90, 300, each).misses(case)) for each in rows])
     assert missed == pytest.approx(case["own_outside"], abs=0.08)
