@@ -178,11 +178,8 @@ def trials(population, request):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ESTIMATES)
-def test_intervals_hold_the_truth_as_often_as_they_say(population, trials, name, request):
-    size, samples = trials
-    if size == 100 and name in ("added war", "war under plan"):
-        reason = "with 100 runs the interval of the risk of direct war holds the truth 89 times in 100"
-        request.applymarker(pytest.mark.xfail(strict=True, reason=reason))
+def test_intervals_hold_the_truth_as_often_as_they_say(population, trials, name):
+    _, samples = trials
     truth, found = estimates(*population)[name].value, [each[name] for each in samples]
     given = [each for each in found if not np.isnan([each.low, each.high]).any()]
     assert len(given) > 0.8 * TRIALS, "few samples are so small that they have no interval"
