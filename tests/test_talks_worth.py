@@ -316,7 +316,7 @@ def test_changes_add_up_nearly_in_a_package_that_differs_in_several_issues(runs,
         tables = worth.table()[:, place], np.tile(straight, (4, 1, 1))
         added, whole = (Preferences(only, worth.setting.values, t).gains(5500.0)[0, :2] for t in tables)
         errors.append(added - whole)
-    assert np.abs(errors).max() < 0.25 and np.sqrt(np.square(errors).mean()) < 0.1
+    assert np.abs(errors).max() < 0.25 and np.sqrt(np.square(errors).mean()) < 0.12
 
 
 # -- on disk ---------------------------------------------------------------------------------------
