@@ -167,7 +167,8 @@ def test_a_sampled_study_prints_summarises_and_plots_the_same_numbers(method: st
     results = ceasefire.sweep(study, tmp_path, runs=4, days=120, workers=1, progress=False)
     first = results.summary().iloc[:, 0]
     assert first.notna().all() and len(first) == len(results.answer().rows)
-    assert results.answer().rows[-1][1] in (f"{first.iloc[-1]:.2f}", f"{first.iloc[-1]:.0%}")
+    percent = ">99%" if 0.995 <= first.iloc[-1] < 1.0 else f"{first.iloc[-1]:.0%}"
+    assert results.answer().rows[-1][1] in (f"{first.iloc[-1]:.2f}", percent)
     drawn = [np.ravel(line.get_data()) for line in results.plot(Figure().subplots()).lines]
     assert first.iloc[-1] in np.concatenate(drawn)
     if method == "posterior":

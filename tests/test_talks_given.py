@@ -150,7 +150,7 @@ def years_survived(reliability):
     settings = GIVES_WAY | {
         "talks.on_the_table": "deployment",
         "table.deployment": "none|rear",
-        "worth.runs": 96,
+        "worth.runs": 960,
         "violator": "strongly",
         "reliability": reliability,
     }
