@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any
 import psutil
 
 from benchmarks.common import Figures, finish, say_machine
-from tests.browsers import PATIENCE, launched, open_page
-from tests.page_server import running
+from tests.support.browsers import PATIENCE, launched, open_page
+from tests.support.page_server import running
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser

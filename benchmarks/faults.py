@@ -244,7 +244,7 @@ def suspects(fault: Fault, node: ast.expr | ast.stmt, tree: Path, reach: list[di
 
     found = [row["test"] for row in sorted(reaching, key=cost)]
     if is_compiled(fault.file):  # lines of compiled code are not seen
-        return ["tests/test_golden.py", *found[:20], *near]
+        return ["tests/environment/test_golden.py", *found[:20], *near]
     recorded = {row["test"].partition("::")[0] for row in reach}
     return [*found, *(name for name in near if name not in recorded)]
 

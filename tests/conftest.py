@@ -18,7 +18,7 @@ import pytest
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, BrowserContext
 
-    from tests.page_server import Served
+    from tests.support.page_server import Served
 
 if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:  # as in what a shell starts in the background
     # Children inherit it, and the tests of interruption would wait for programs that cannot hear.
@@ -132,7 +132,7 @@ def _no_waiting_for_the_disk() -> Iterator[None]:
 @pytest.fixture(scope="session")
 def env(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     """The environment for programs that tests start; all workers of pytest share the bytecode."""
-    from tests.processes import environment
+    from tests.support.processes import environment
 
     mine = tmp_path_factory.getbasetemp()
     return environment((mine.parent if "PYTEST_XDIST_WORKER" in os.environ else mine) / "bytecode")
@@ -141,7 +141,7 @@ def env(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
 @pytest.fixture
 def unrendered() -> Iterator[None]:
     """Figures are composed and their files left empty, for a test that reads none: rendering takes seconds."""
-    from tests.stored_sweeps import rendering_nothing
+    from tests.support.stored_sweeps import rendering_nothing
 
     with rendering_nothing():
         yield
@@ -198,7 +198,7 @@ class Watched:
 @pytest.fixture(scope="session")
 def stored_sweep(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The results folder of a small study of reliability; beside it lie the study's file and `printed.txt`."""
-    from tests.stored_sweeps import build_once, sweep_little
+    from tests.support.stored_sweeps import build_once, sweep_little
 
     return build_once(tmp_path_factory, "little", sweep_little) / "results"
 
@@ -207,7 +207,7 @@ def stored_sweep(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def reported(stored_sweep: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The same results folder with its report."""
     from analysis.documents.report.report_files import write_report
-    from tests.stored_sweeps import build_once
+    from tests.support.stored_sweeps import build_once
 
     def build(folder: Path) -> None:
         write_report(Path(shutil.copytree(stored_sweep, folder / "results")))
@@ -218,7 +218,7 @@ def reported(stored_sweep: Path, tmp_path_factory: pytest.TempPathFactory) -> Pa
 @pytest.fixture(scope="session")
 def stored_grid(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The results folder of a small study of two parameters."""
-    from tests.stored_sweeps import build_once, sweep_grid
+    from tests.support.stored_sweeps import build_once, sweep_grid
 
     return build_once(tmp_path_factory, "grid", sweep_grid)
 
@@ -227,7 +227,7 @@ def stored_grid(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def served(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
     """The page's server in a process of its own, with a results folder of its own."""
     from experiments.warmup import warm
-    from tests.page_server import running
+    from tests.support.page_server import running
 
     warm(quiet=True)  # the page would wait for it
     with running(tmp_path_factory.mktemp("page"), "--sessions", "64") as found:
@@ -237,7 +237,7 @@ def served(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
 @pytest.fixture(scope="session")
 def browser() -> Iterator[Browser]:
     """A real browser without a window; without one, tests skip, and fail in CI."""
-    from tests.browsers import NoBrowser, launched
+    from tests.support.browsers import NoBrowser, launched
 
     try:
         with launched() as found:

@@ -4,7 +4,7 @@ The ratio estimated is that of the two populations of cease-fires. Runs of one r
 errors are clustered by replication (Lin and Wei 1989): the estimate is that of independent runs, and the
 interval is as narrow as the pairing makes it. *Strata* of replications would ask for something else, the
 ratio within a replication; on common random numbers the same replication ends first in the same arm nearly
-every time, and that ratio runs off to infinity (`tests/test_survival.py` shows both). Calibrated
+every time, and that ratio runs off to infinity (`tests/analysis/survival/test_survival.py` shows both). Calibrated
 runs are clustered by block instead, which contains the replications that share a parameter set.
 
 A *cause-specific* hazard ratio says how a framework changes the rate of one ending among cease-fires still

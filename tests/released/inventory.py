@@ -5,7 +5,7 @@ Run it in a checkout of the release, with the release's own environment and noth
     python tests/released/inventory.py tests/released/0.3.0 [--quick]
 
 It writes inventory.json, modules.txt and files.tar.xz (the shipped frameworks, scenarios and studies, which users
-copy) into that folder. `tests/test_released.py` compares every later version with them. With `--quick` no command
+copy) into that folder. `tests/released/test_released.py` compares every later version with them. With `--quick` no command
 is run: what the folder says of their output stays.
 """
 

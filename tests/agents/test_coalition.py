@@ -1,0 +1,297 @@
+"""R12-R16, R25-R27: keeping a promise. Individual obligation r, the strength that arrives, and R_k.
+
+That tiers come as often as R_k says is shown in `test_expected_tiers.py` and `theory_cohesion.py`.
+"""
+
+from __future__ import annotations
+
+import itertools
+import math
+from functools import cache, partial
+from typing import Any
+
+import numpy as np
+import pytest
+from hypothesis import given, settings
+from hypothesis import strategies as st
+from scipy import special, stats
+
+from agents.reliability import by_one_draw, promise, tier_probabilities
+from agents.strength import reaches, strength_distribution, strength_in_step
+from environment import tables
+from environment.compiled_scenario import RUSSIA
+from environment.log import FIRST_STATE, Event
+from environment.rules.slow import backing, decayed, next_stance, will_after_step
+from environment.rules.tiers import (
+    BREACH,
+    EXPANDED,
+    PERSIST,
+    commitment_probability,
+    commitment_shift,
+    contribution,
+    deployed_share,
+    is_delivered,
+    response_delay,
+    tier_time,
+    trigger_holds,
+)
+from experiments.scenario import resolve
+from tests.theory import theory_cohesion
+from tests.theory.theory_measures import logs
+
+HOUR = 3_600_000
+EVIDENCE = (0.22, 0.41, 0.50, 0.745)
+COALITION = tuple(s for s in tables.states() if s.group == "coalition")
+
+
+# -- one state -------------------------------------------------------------------------------------
+
+
+@settings(deadline=None)
+@given(st.floats(0.001, 0.999), st.floats(-40, 40))
+def test_commitment_is_logit_in_the_shift_and_exact_at_0_at_1_and_at_the_reference_state(r, shift):
+    assert commitment_probability(r, shift) == pytest.approx(
+        special.expit(special.logit(r) + shift), rel=1e-12
+    )
+    assert (commitment_probability(0.0, shift), commitment_probability(1.0, shift)) == (0.0, 1.0)
+    assert commitment_probability(r, 0.0) == r
+
+
+def test_every_term_moves_the_shift_by_itself():
+    signs = dict.fromkeys(("will", "backing", "severity", "record"), 1)
+    signs |= dict.fromkeys(("exposure", "fatigue", "doubt"), -1)
+    none = dict.fromkeys((*signs, "solidarity", "share", "expected_share"), 0.0)
+    assert commitment_shift(**none) == 0.0
+    for term, sign in signs.items():
+        assert commitment_shift(**none | {term: 0.7}) == pytest.approx(0.7 * sign)
+    others = {"solidarity": 2.0, "share": 0.5, "expected_share": 0.2}
+    assert commitment_shift(**none | others) == pytest.approx(0.6)
+
+
+# -- the exact distribution of strength ------------------------------------------------------------
+
+
+def by_enumeration(r, weights, shifts, in_time, solidarity, lead, quorum):
+    """Every pattern of who commits and who arrives, with its probability."""
+    total, out = sum(weights), np.zeros(sum(weights) + 1)
+    for commits in itertools.product((0, 1), repeat=len(weights)):
+        mass, committed, before = 1.0, 0, 0
+        for i, yes in enumerate(commits):
+            expected = r * before
+            if lead and i:
+                expected = weights[0] + r * (before - weights[0])
+            odds = math.log(r / (1 - r)) + shifts[i] + solidarity * (committed - expected) / total
+            p = 1 / (1 + math.exp(-odds))
+            if lead and i and not commits[0]:
+                p = 0.0
+            mass *= p if yes else 1 - p
+            committed += weights[i] * yes
+            before += weights[i]
+        if mass == 0.0:
+            continue
+        if committed < quorum * total - 1e-9:
+            out[0] += mass
+            continue
+        who = [i for i, yes in enumerate(commits) if yes]
+        for arrives in itertools.product((0, 1), repeat=len(who)):
+            chance = mass
+            for i, here in zip(who, arrives, strict=True):
+                chance *= in_time[i] if here else 1 - in_time[i]
+            out[sum(weights[i] for i, here in zip(who, arrives, strict=True) if here)] += chance
+    return out
+
+
+STATES = st.lists(st.tuples(st.integers(1, 9), st.floats(-2, 2), st.floats(0, 1)), min_size=1, max_size=6)
+RULES = st.tuples(st.sampled_from([0.0, 2.0, 6.0]), st.booleans(), st.sampled_from([0.0, 0.4, 0.7, 1.0]))
+"""Solidarity, whether there is a lead, and the quorum."""
+
+
+@given(STATES, st.floats(0.02, 0.98), RULES)
+@settings(max_examples=60, deadline=None)
+def test_strength_equals_brute_force(states, r, rule):
+    columns = [np.array(column) for column in zip(*states, strict=True)]
+    found = strength_distribution(np.full(len(states), r), *columns, *rule)
+    np.testing.assert_allclose(found, by_enumeration(r, *columns, *rule), atol=1e-12)
+
+
+@pytest.mark.parametrize(("r", "odds"), [(1 / 3, 0.5683), (0.5, 0.9786), (0.22, 0.1039)])
+def test_quorum_numbers_of_theory(r, odds):
+    """T13: ten of thirty equal states."""
+    ones, zeros = np.ones(30, np.int64), np.zeros(30)
+    found = strength_distribution(np.full(30, r), ones, zeros, np.ones(30), 0.0, False, 0.0)
+    assert reaches(found, 1.0, 10.0) == pytest.approx(odds, abs=1e-4)
+    assert reaches(found, 1.0, 10.0) == pytest.approx(stats.binom.sf(9, 30, r), abs=1e-12)
+    decided = strength_distribution(np.full(30, r), ones, zeros, np.ones(30), 0.0, False, 10 / 30)
+    assert reaches(decided, 1.0, 1.0) == pytest.approx(odds, abs=1e-4), "as a quorum, nobody acts below it"
+
+
+def test_reaching_depends_on_what_is_deployed():
+    even = np.full(11, 1 / 11)
+    assert reaches(even, 1.0, 4.0) == pytest.approx(7 / 11)
+    assert reaches(even, 0.5, 4.0) == pytest.approx(3 / 11)
+    assert reaches(even, 0.0, 4.0) == 0.0
+    assert reaches(even, 0.0, 0.0) == pytest.approx(1.0)
+
+
+@cache
+def spread(r: float, solidarity: float) -> tuple[float, float]:
+    """Mean share and variance of committed weight of the coalition at the reference state."""
+    weights = np.array([s.weight for s in COALITION])
+    found = strength_distribution(np.full(35, r), weights, np.zeros(35), np.ones(35), solidarity, False, 0.0)
+    share = np.arange(len(found)) / weights.sum()
+    mean = float(found @ share)
+    return mean, float(found @ (share - mean) ** 2)
+
+
+@pytest.mark.parametrize("r", EVIDENCE)
+def test_a_cascade_changes_the_spread_and_not_the_mean(r):
+    means, variances = zip(*(spread(r, s) for s in (0.0, 1.0, 2.0, 4.0)), strict=True)
+    assert means[0] == pytest.approx(r, abs=1e-12)
+    for mean, solidarity in zip(means, (0.0, 1.0, 2.0, 4.0), strict=True):
+        assert mean == pytest.approx(r, abs=0.02 if solidarity <= 2.0 else 0.05)
+    assert all(a < b for a, b in itertools.pairwise(variances))
+    assert variances[2] > 1.1 * variances[0]
+
+
+def test_a_cascade_is_even_handed_at_even_odds():
+    for solidarity in (1.0, 4.0, 10.0):
+        assert spread(0.5, solidarity)[0] == pytest.approx(0.5, abs=1e-12)
+
+
+# -- the whole tier: R_k ---------------------------------------------------------------------------
+
+
+def test_the_coalition_has_35_states_whose_leaders_decide_first():
+    assert len(COALITION) == 35
+    called = resolve("multi-tier").world.tiers.called[0][1]
+    assert [tables.states()[i].iso3 for i in called[:2]] == ["GBR", "FRA"]
+
+
+@pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc", "article-5", "multi-tier-europe"])
+def test_r_k_is_nothing_at_0_and_rises_with_r(framework):
+    asked = [{"reliability": r, "reliability.ukraine": r} for r in (0.0, 0.1, *EVIDENCE, 0.9, 1.0)]
+    odds = [tier_probabilities(resolve(framework, settings=each).world).full for each in asked]
+    assert set(odds[0]) == {0.0}
+    for tier in zip(*odds, strict=True):
+        assert all(a <= b + 1e-12 for a, b in itertools.pairwise(tier))
+
+
+@pytest.mark.parametrize("r", EVIDENCE)
+def test_r_k_of_independent_states_is_the_convolution_of_their_chances(r):
+    judged = {
+        "beliefs__waits_hours": theory_cohesion.DUE,
+        "beliefs__force_that_counts": theory_cohesion.NEEDED,
+    }
+    odds = tier_probabilities(theory_cohesion.coalition(r).scenario(**judged).world).full[0]
+    assert odds == pytest.approx(theory_cohesion.convolved(r), abs=1e-12)
+
+
+@pytest.mark.slow
+def test_engine_states_honour_as_often_as_their_own_odds_say():
+    """Each of the 35 by itself: will and exposure move its odds about r, and it decides by them."""
+    cases, p, yes = 1500, theory_cohesion.chances(0.41), np.zeros(35)
+    for row in itertools.chain(*logs(theory_cohesion.coalition(0.41), cases)):
+        if row.event == Event.RESPONSE_DECIDED:
+            yes[row.actor - FIRST_STATE] += row.x
+    assert stats.chi2.sf(np.sum((yes - cases * p) ** 2 / (cases * p * (1 - p))), 35) > 1e-4
+
+
+# -- triggers, arrival, and what changes slowly ----------------------------------------------------
+
+
+def test_a_trigger_reads_the_ledger():
+    """R12."""
+    for active, level in itertools.product((False, True), range(6)):
+        assert trigger_holds(BREACH, active, level)
+        assert trigger_holds(PERSIST, active, level) == active
+        assert trigger_holds(EXPANDED, active, level) == (active and level == 5)
+    assert tier_time(7 * HOUR + 1, 24 * HOUR) == 31 * HOUR + 1
+
+
+def test_what_arrives_and_when():
+    """R14, R15."""
+    assert response_delay(6.0, 12.0, 0.0) == 6.0
+    assert response_delay(6.0, 12.0, 1 - math.exp(-1)) == pytest.approx(18.0)
+    assert deployed_share(-1.0, 90.0) == 0.0
+    assert deployed_share(90.0, 90.0) == pytest.approx(0.5)
+    assert deployed_share(5.0, 0.0) == 1.0
+    assert contribution(20.0, 0.5, 0.6, 0.9) == pytest.approx(5.4)
+    assert is_delivered(30.0, 100.0, 0.3)
+    assert not is_delivered(29.999, 100.0, 0.3)
+
+
+def test_fatigue_fades_by_its_half_life():
+    """R25."""
+    assert decayed(0.6, 90.0, 90.0) == pytest.approx(0.3)
+    assert decayed(0.6, 90.0, 0.0) == 0.6
+
+
+def test_will_reverts_with_a_common_shock():
+    """R26: stationary spread, autocorrelation and the share in common come out as stated."""
+    rng = np.random.default_rng(9)
+    steps, persistence, spread_, common = 60_000, 0.9, 0.15, 0.4
+    one = two = 0.0
+    path = np.empty((steps, 2))
+    for t, (z, x, y) in enumerate(rng.normal(size=(steps, 3))):
+        one = will_after_step(one, persistence, spread_, common, z, x)
+        two = will_after_step(two, persistence, spread_, common, z, y)
+        path[t] = one, two
+    assert path.std(axis=0) == pytest.approx([spread_, spread_], rel=0.05)
+    assert np.corrcoef(path.T)[0, 1] == pytest.approx(common, abs=0.06)
+    assert np.corrcoef(path[:-1, 0], path[1:, 0])[0, 1] == pytest.approx(persistence, abs=0.01)
+
+
+def test_us_backing_follows_stance_and_standing():
+    """R27."""
+    assert [backing(s, 1.0, 0.5, 0.6) for s in (0, 1, 2)] == [0.0, 0.6, 1.0]
+    assert [backing(s, 0.4, 0.5, 0.6) for s in (0, 1, 2)] == [0.0, 0.0, 1.0]
+    assert [next_stance(1, 0.4, u) for u in (0.0, 0.39, 0.41)] == [2, 2, 0]
+    assert [next_stance(s, 0.4, 0.9) for s in (0, 2)] == [1, 1]
+
+
+@pytest.mark.parametrize("framework", ["multi-tier", "article-5", "ad-hoc"])
+@pytest.mark.parametrize("stance", ["disengaged", "committed"])
+def test_strength_by_one_draw_is_that_of_those_who_go(framework, stance):
+    """The tables find the same ranges of the draw, and the same states in them, as the solver does."""
+    world = resolve(framework, settings={"us.initial_stance": stance, "cohesion.solidarity": 3.0}).world
+    for tier in range(world.tiers.size):
+        r, weights, shifts, _, *rule = promise(world, tier, RUSSIA)
+        given = (np.array(r), np.array(weights), np.array(shifts), np.ones(len(r)))
+        odds = partial(_odds, world.tiers.called[RUSSIA][tier], r, shifts, rule[0])
+        expected = by_one_draw(world, tier, RUSSIA, odds)
+        found = strength_in_step(*given, *rule, -1)
+        assert found[:, 0] == pytest.approx([width for width, _ in expected])
+        arrived = [sum(world.weight[i] for i in going) for _, going in expected]
+        assert found[:, 2:].argmax(axis=1).tolist() == arrived
+
+
+def _odds(called: Any, r: Any, shifts: Any, solidarity: float, state: int, beyond: float) -> float:
+    place = called.index(state)
+    return float(commitment_probability(r[place], shifts[place] + solidarity * beyond))
+
+
+def test_europeans_are_expected_to_come_more_often_where_the_united_states_backs_them():
+    worlds = (
+        resolve("multi-tier", settings={"us.initial_stance": each}).world
+        for each in ("disengaged", "committed")
+    )
+    alone, backed = (promise(world, 1, RUSSIA)[2] for world in worlds)
+    assert all(with_it > without for with_it, without in zip(backed, alone, strict=True))
+
+
+# -- the war that its measures may bring -------------------------------------------------------------
+
+
+def test_a_promise_is_worth_less_where_it_may_bring_a_war_and_more_where_it_cannot():
+    """R13: against an attack, a likelier war costs the tier of strikes most, and Ukraine's own forces nothing."""
+
+    def promised(**settings: float) -> tuple[float, ...]:
+        given = {key.replace("__", "."): value for key, value in settings.items()}
+        by_level = tier_probabilities(resolve("multi-tier", settings=given).world).by_level
+        return tuple(of_tier[-1] for of_tier in by_level)
+
+    likely, unlikely = promised(war__per_exchange=0.09), promised(war__per_exchange=0.02)
+    assert likely[0] == unlikely[0]
+    assert unlikely[2] - likely[2] > unlikely[1] - likely[1] > 0.0
+    fearless = {"response__war_fear": 0.0}
+    assert promised(war__per_exchange=0.09, **fearless) == promised(war__per_exchange=0.02, **fearless)

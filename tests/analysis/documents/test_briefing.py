@@ -1,0 +1,622 @@
+"""Briefings and annexes from invented numbers, which choose their sentences; Shapley values; precomputed briefings."""
+
+from __future__ import annotations
+
+import html
+import json
+import math
+import re
+from collections import Counter
+from collections.abc import Mapping
+from typing import Any
+
+import numpy as np
+import pytest
+
+from analysis.documents.briefing import measurements, shipped
+from analysis.documents.briefing.annexes import annex_studies, annex_table
+from analysis.documents.briefing.answers import ABOVE, BELOW, UNCLEAR, UNKNOWN, WORDS, Briefing, side
+from analysis.documents.briefing.assessment_file import Assessment
+from analysis.documents.briefing.briefing_files import briefing_files, page, with_numbers
+from analysis.documents.briefing.cases import (
+    AGREED,
+    CHANGES,
+    brief_study,
+    coalition,
+    coalitions,
+    orders,
+    reliable,
+    shapley,
+)
+from analysis.documents.briefing.measurements import ADDED, CHANGE, REACH, SPARED, Key, Selection
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimates import Estimate
+from analysis.estimators import Row
+from analysis.likely import PosteriorDraws
+from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change
+from api.briefings import loopholes
+from api.in_memory import results_in_memory
+from api.precomputed_briefings import cited_groups, simulate
+from environment import frameworks
+from experiments.compiled import simulate_many
+from experiments.design import OBSERVE_ONLY
+from experiments.identity import SEMANTICS
+from experiments.keys import VIOLATORS
+from experiments.parameter_sets import ordered_draws, over_sets
+from experiments.scenario import UKRAINE_ACTS, resolve
+from experiments.sweep import compare_study, design_of
+from tests.analysis.effects.test_headline import runs_of
+
+TYPES = tuple(VIOLATORS)
+USUAL = {
+    "holds": (0.9, 0.88, 0.92), "attacks": (0.4, 0.3, 0.5), "comes": (0.6, 0.55, 0.65), "calls": (12.0, 11.0, 13.0),
+    "confirmed": (0.6, 0.55, 0.65), "wrong": (0.1, 0.08, 0.12), "fire": (0.5, 0.4, 0.6), "cost": (30.0, 28.0, 32.0),
+    "war": (0.002, 0.001, 0.003), "gained": (0.2, 0.15, 0.25), "added": (0.1, 0.08, 0.12),
+}  # fmt: skip
+
+
+def row_of(value: float, low: float, high: float, p05: float = math.nan, p95: float = math.nan) -> Row:
+    return Row(value, p05, p95, 0.01, low, high)
+
+
+def briefing_of(
+    framework: str = "multi-tier",
+    settings: Mapping[str, Any] | None = None,
+    assessment: Assessment | None = None,
+    fixed_parameters: bool = False,
+    **changes: Any,
+) -> Briefing:
+    """Return a briefing with invented numbers; `changes` replaces them by quantity, or by quantity and violator."""
+    rows: dict[Key, Row] = {}
+    for violator in TYPES:
+        for name, usual in USUAL.items():
+            rows[name, violator, AGREED] = row_of(
+                *changes.get(f"{name}_{violator}", changes.get(name, usual))
+            )
+        rows["holds", violator, OBSERVE_ONLY] = row_of(0.7, 0.65, 0.75)
+        rows["holds", violator, UKRAINE_ACTS] = row_of(0.8, 0.75, 0.85)
+        rows[REACH, violator, "half"] = row_of(*changes.get("reach", (0.27, 0.21, 0.36)))
+        for value, ends in changes.get("spared", {}).items():
+            rows[SPARED, violator, reliable(value)] = row_of(*ends)
+        for name in ("war", "holds"):
+            for case, ends in changes.get(f"{name}_changes", {}).items():
+                rows[f"{CHANGE}-{name}", violator, case] = row_of(*ends)
+    study = brief_study(framework, settings or {}, 400, 1, fixed_parameters)
+    return Briefing(Selection(study, rows), assessment)
+
+
+def answer_to(key: str, **given: Any) -> Any:
+    return next(answer for answer in briefing_of(**given).answers if answer.key == key)
+
+
+def page_of(assessment: Assessment | None, monkeypatch: pytest.MonkeyPatch) -> str:
+    """The page of a briefing, made where Typst is not installed."""
+    monkeypatch.setattr("analysis.documents.briefing.briefing_files.has_typst", lambda: False)
+    files = briefing_files(briefing_of(assessment=assessment, **OVER_SETS))
+    assert set(files) == {"brief.html", "numbers.json", "numbers.tex", "tables/brief.csv"}
+    return html.unescape(files["brief.html"].decode())
+
+
+OVER_SETS = {
+    "holds": (0.9, 0.88, 0.92, 0.6, 0.99), "added": (0.1, 0.08, 0.12, 0.01, 0.19),
+    "war": (0.007, 0.006, 0.008, 0.001, 0.019),
+}  # fmt: skip
+STRONGLY = {"violator": "strongly"}
+
+
+def printed_lead(briefing: Briefing) -> list[str]:
+    return with_numbers(briefing.lead, briefing.measured.numbers)
+
+
+def test_a_page_needs_no_pdf_and_shows_one_kind_of_run(monkeypatch):
+    text = page_of(Assessment(None, ["Wait for a quiet day."]), monkeypatch)
+    assert "over 100 calibrated parameter sets" in text and "90% (60 to 99)" in text
+    assert "90% [88" not in text and "default parameters" not in text and "precomputed" not in text
+    assert "Which loopholes are left?" in text and "Wait for a quiet day." in text
+    assert "an unknown number" not in text and "[[" not in text
+    assert "loopholes" not in page_of(None, monkeypatch)
+
+
+def test_the_first_sentences_give_the_levels_the_contribution_and_the_risk():
+    made = briefing_of(**OVER_SETS)
+    achieves, added, risk, _ = printed_lead(made)
+    assert "90% (60 to 99) of cease-fires last a year under the plan, compared with 80%" in achieves
+    assert added.endswith("is 10 percentage points (1 to 19).") and risk.endswith("0.7% (0.1 to 1.9) a year.")
+    rows = with_numbers(made.best_table().rows, made.measured.numbers)
+    assert [(row[0], row[1][:3]) for row in rows] == [
+        ("monitoring only", "70%"), ("Ukraine alone", "80%"), ("the plan", "90%"),
+    ]  # fmt: skip
+    assert made.guesses["added"] == (0.1, (0.01, 0.19))
+
+
+def test_a_negative_contribution_keeps_its_sign():
+    added = printed_lead(briefing_of(added=(-0.012, -0.02, -0.004, -0.05, 0.01)))[1]
+    assert added.endswith("is -1.2 percentage points (-5.0 to 1.0).")
+
+
+def test_a_briefing_says_what_was_varied():
+    usual, strong, fixed = (
+        briefing_of(**given) for given in ({}, {"settings": STRONGLY}, {"fixed_parameters": True})
+    )
+    size = len(ordered_draws()[0])
+    assert f"{size} calibrated parameters, including Russia's incentive" in usual.sure
+    assert f"{size - 1} calibrated parameters" in strong.sure
+    assert "at fixed parameters" in fixed.sure and "at fixed parameters" in fixed.lead[0]
+    assert "calibrated" not in fixed.sure + str(fixed.table()) and not fixed.guesses
+    assert (usual.table().heads[2], fixed.table().heads[2]) == ("calibrated incentive", "medium incentive")
+
+
+def test_a_number_without_an_interval_over_sets_shows_its_monte_carlo_interval():
+    made = briefing_of()
+    assert "90% [88, 92]" in printed_lead(made)[0] and "Square brackets are" in made.basis_note
+    assert not re.search(r"\bnan\b|n/a", str(printed_lead(made)))
+
+
+def test_an_interval_that_was_stretched_to_reach_its_estimate_is_not_shown():
+    stretched, usual = (briefing_of(fire=(0.5, 0.4, 0.6, low, 0.7)) for low in (0.5, 0.2))
+    assert "0.50 [0.40, 0.60] times" in printed_answers(stretched)["forces"]
+    assert "0.50 (0.20 to 0.70) times" in printed_answers(usual)["forces"]
+
+
+def test_a_conclusion_must_hold_over_the_parameter_sets_too():
+    assert "less than 1 in 100." in answer_to("war", war=(0.007, 0.006, 0.008, 0.005, 0.009)).answer
+    assert "cannot tell" in answer_to("war", **OVER_SETS).answer
+
+
+def test_the_draws_in_an_assessment_are_not_shown(monkeypatch):
+    draws = {key: {"values": [0.2, 0.5, 0.9], "error": 0.01} for key in (HOLDS, "holds-alone", "gained")}
+    text = page_of(Assessment.read(json.dumps({"draws": draws, "loopholes": ["One."]})), monkeypatch)
+    assert "One." in text and text == page_of(Assessment(None, ["One."]), monkeypatch)
+
+
+@pytest.mark.slow
+def test_a_precomputed_briefing_has_the_headline_of_compare():
+    made, study = (
+        shipped.load("multi-tier"),
+        compare_study(["multi-tier"]).model_copy(update={"violators": ()}),
+    )
+    table = results_in_memory(study).table
+    expected = {
+        "holds": table.row(HOLDS, 0),
+        "holds-alone": table.row(HOLDS, 0, arm=MONITORING_ONLY),
+        "holds-ukraine-acts": table.row(HOLDS, 0, arm=UKRAINE_ALONE),
+        ADDED: table.row(HOLDS, 0, UKRAINE_ALONE),
+        "war": table.row("war", 0),
+    }
+    for key, row in expected.items():
+        assert (made.guesses[key].value, *made.guesses[key].likely) == pytest.approx(row[:3], rel=1e-9)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["article-5", "none", "ukraine-acts"])
+def test_a_briefing_has_the_three_arms_of_compare(name):
+    def arms(study):
+        design = design_of(study)
+        return {group.arm: group.recipe.digest for group in design.groups if group.serves(design.points[:1])}
+
+    study = brief_study(name, {}, 400, 1).model_copy(update={"violators": ()})
+    comparison = compare_study([name]).model_copy(update={"violators": ()})
+    assert arms(study) == arms(comparison) and len(arms(study)) == 3
+
+
+def test_loopholes_of_what_cannot_be_solved_are_not_known():
+    assert loopholes(resolve(settings={"verification.attempts": 2, "monitoring.night": 0.5})) is None
+
+
+def test_an_assessment_reads_back():
+    made = Assessment(PosteriorDraws({HOLDS: np.array([0.5, math.nan])}, {HOLDS: 0.01}), ["One."])
+    again = Assessment.read(json.dumps(made.as_json()))
+    assert again.loopholes == ["One."]
+    assert np.array_equal(again.draws.values[HOLDS], [0.5, math.nan], equal_nan=True)
+
+
+@pytest.mark.parametrize("question", WORDS["question"], ids=lambda question: str(question["key"]))
+def test_an_interval_decides_on_which_side_of_a_mark_a_number_lies_and_each_side_has_its_sentence(question):
+    name, mark = question["quantity"], question["mark"]
+    sides = {
+        ABOVE: (2, 1.5, 2.5),
+        BELOW: (0.3, 0.2, 0.5),
+        UNCLEAR: (1, 0.5, 2),
+        UNKNOWN: (0, math.nan, math.nan),
+    }
+    found = [[mark * each for each in ends] for ends in sides.values()]
+    assert [side(Estimate(*ends, 0.1), mark) for ends in found] == [*sides]
+    assert len({answer_to(question["key"], **{name: ends}).answer for ends in found}) == 4
+
+
+def test_every_answer_has_a_number():
+    for framework in ("multi-tier", "observe-only", "none", "article-5"):
+        said = briefing_of(framework)
+        assert len(said.answers) == 5 and said.framework.title == resolve(framework).framework.title
+        for text in (*said.lead, *(answer.answer for answer in said.answers)):
+            assert "[[" in text or "would change" in text, text
+
+
+def test_changes_named_are_the_largest_beyond_monte_carlo_error():
+    sure = {"slow response": (0.001, 0.0005, 0.002), "half believed": (-0.004, -0.005, -0.003)}
+    unsure = {"war likelier": (0.1, -0.1, 0.3)}
+    text = answer_to("war", war_changes=sure | unsure).change
+    assert text.index(CHANGES["half believed"].words) < text.index(CHANGES["slow response"].words)
+    assert "a year falls by" in text and "it rises by" in text and CHANGES["war likelier"].words not in text
+    assert answer_to("war", war_changes=unsure).change.startswith("none of the 10 changes tried")
+
+
+NONE = (math.nan,) * 3
+HIGH, LOW, HALF = (0.8, 0.7, 0.9), (0.2, 0.1, 0.3), (0.5, 0.4, 0.6)
+
+
+@pytest.mark.parametrize(
+    ("reach", "few", "full", "expected"),
+    [
+        ((0.27, 0.21, 0.36), LOW, HIGH, "once the reliability of partners is at least"),
+        ((0.9, 0.7, 1.0), LOW, HALF, "not certain that even full reliability is enough"),
+        (NONE, HIGH, HIGH, "even if the reliability of partners is only 5%"),
+        (NONE, LOW, HIGH, "cannot be named with these runs"),
+        (NONE, LOW, LOW, "do not fall by half"),
+        (NONE, LOW, HALF, "whether that is half is not certain"),
+        (NONE, NONE, NONE, "these runs are too few to name"),
+    ],
+)
+def test_a_reliability_is_named_only_where_it_is_reached(reach, few, full, expected):
+    text = briefing_of(reach=reach, spared={0.05: few, 1.0: full}).lead[-1]
+    assert expected in text
+    assert (f".{REACH}." in text) == (reach is not NONE)
+
+
+RISKY = {"war_strongly": (0.03, 0.02, 0.04)}
+SAFER = {"war_changes": {"repeated breaches": (-0.003, -0.004, -0.002)}}
+
+
+@pytest.mark.parametrize(
+    ("given", "key", "part", "words"),
+    [
+        ({"framework": "observe-only"}, "respond", "answer", "No state but Ukraine is bound to respond."),
+        ({"framework": "observe-only"}, "war", "answer", "no other state is drawn in"),
+        ({}, "war", "depends", "the same for every incentive: the risk is below 1% a year."),
+        (RISKY, "war", "depends", "with a low or calibrated incentive, the risk is below 1%"),
+        (RISKY, "war", "depends", "with a high incentive, the risk is above 1%"),
+        (
+            SAFER | {"holds_changes": {"repeated breaches": (-0.1, -0.2, -0.05)}},
+            "war",
+            "change",
+            "one-year survival falls by",
+        ),
+        (
+            SAFER | {"holds_changes": {"repeated breaches": (-0.1, -0.2, 0.1)}},
+            "war",
+            "change",
+            "is within Monte Carlo",
+        ),
+        ({}, "breach", "facts", "A day of shelling or worse reaches that mark; harassing fire alone"),
+        (
+            {"settings": {"framework.breach.materiality": 0.5}},
+            "breach",
+            "facts",
+            "A day of an incursion or worse",
+        ),
+        ({}, "respond", "condition", "41 times in 100 (range 22 to 75)"),
+        ({"settings": {"reliability": 0.9}}, "respond", "condition", "90 times in 100 (range 22 to 75)"),
+    ],
+)
+def test_an_answer_follows_framework_settings_and_numbers(given, key, part, words):
+    assert words in str(getattr(answer_to(key, **given), part))
+
+
+NOT_SEEN = {"war": (0.0, 0.0, 0.018), "fire": (0.0, 0.0, 0.18)}
+SUPPORT_ONLY = """
+name = "support-only"
+title = "Support only"
+summary = "A warning and support; no forces."
+binds = ["Russia"]
+
+[tier_1]
+name = "Support"
+trigger = "breach"
+opens_hours = 0
+deadline_hours = 48
+expected_hours = 36
+called = ["coalition"]
+decision = "quorum"
+quorum = 0.5
+preparation = "pre-agreed"
+required_strength = 0.3
+measures.Russia = ["formal_warning", "military_support"]
+"""
+
+
+def printed_answers(briefing: Briefing) -> dict[str, str]:
+    return {each.key: with_numbers(each.answer, briefing.measured.numbers) for each in briefing.answers}
+
+
+def test_forces_that_may_not_fight_have_no_risk_of_war(tmp_path):
+    file = tmp_path / "support-only.toml"
+    file.write_text(SUPPORT_ONLY)
+    made = briefing_of(str(file), **NOT_SEEN)
+    answers = printed_answers(made)
+    assert answers["war"].startswith("Not in the model") and answers["forces"].startswith("They do not fight")
+    assert (
+        made.answers[-1].depends.endswith("there is no risk.") and "cannot lead to direct war" in made.lead[2]
+    )
+    assert ["risk of direct war per year", "0", "0", "0"] in made.table().rows
+
+
+@pytest.mark.parametrize(
+    ("framework", "settings", "expected"),
+    [
+        ("multi-tier", {}, set()),
+        ("multi-tier", {"war.per_exchange": 0}, {"war"}),
+        ("multi-tier", {"measures.war_weight": 0}, {"fire", "war"}),
+        ("observe-only", {}, {"fire", "war"}),
+        ("ukraine-acts", {"framework.deployment.on_line": True}, set()),
+    ],
+)
+def test_what_a_briefing_rules_out_is_what_no_run_has(framework, settings, expected):
+    made = briefing_of(framework, settings | STRONGLY)
+    runs = simulate_many(made.scenario, 1, range(20))
+    absent = {
+        name for name, column in (("fire", "exchanges"), ("war", "war_risk")) if not np.any(runs[column])
+    }
+    assert made.ruled_out == absent == expected
+    assert printed_answers(made)["war"].startswith("Not") == ("war" in expected)
+    assert "fire" in expected or "No other state exchanges fire" not in " ".join(made.lead)
+
+
+def test_a_possible_event_that_no_run_had_gets_an_upper_limit():
+    answers = printed_answers(briefing_of(**NOT_SEEN))
+    assert "only its upper limit is known: 0.0% [0.0, 1.8]" in answers["war"]
+    assert "no exchange of fire occurred in these runs" in answers["forces"]
+
+
+@pytest.mark.parametrize("question", WORDS["question"], ids=lambda question: str(question["key"]))
+def test_a_wide_interval_is_not_reported_as_close_to_the_mark(question):
+    mark = question["mark"]
+    answer = answer_to(question["key"], **{question["quantity"]: (mark / 20, 0.0, 1.5 * mark)})
+    assert "cannot tell" in answer.answer and "cannot tell" in answer.depends
+    assert "about" not in (answer.answer + answer.depends).lower()
+
+
+def test_an_undecided_type_of_violator_does_not_show_that_the_conclusion_depends_on_it():
+    assert answer_to("war", war_strongly=(0.008, 0.002, 0.02)).depends.startswith("By incentive")
+    assert answer_to("war", **RISKY).depends.startswith("The conclusion depends on Russia's incentive")
+
+
+def test_sentences_stay_true_for_missing_tiny_and_negative_numbers():
+    made = briefing_of(
+        confirmed=(0.0, 0.0, 0.1),
+        wrong=NONE,
+        war=(1e-5, 1e-6, 1e-3),
+        reach=NONE,
+        spared={1.0: (-0.2, -0.3, -0.1)},
+    )
+    answers = printed_answers(made)
+    assert answers["breach"].endswith("of those examined are confirmed.")
+    assert "the risk is less than 0.1%" in answers["war"]
+    assert with_numbers(made.lead[-1], made.measured.numbers).endswith("attacks rose by 20% [10, 30].")
+    assert made.answers[-1].change.startswith("these runs are too few to tell")
+
+
+def test_fire_is_exchanged_only_where_a_tier_is_triggered():
+    first = answer_to("forces").facts[0]
+    assert "coordinated strikes" in first and "in answer to a major attack by" in first
+
+
+def test_every_blank_in_the_words_is_a_quantity_or_known():
+    text = str(WORDS | {"page": "", "sure": ""})
+    names = {name.partition(":")[0] for name in re.findall(r"\{([a-z][a-z.: -]*)\}", text)}
+    known = {"reach-kept", "model", "subject", "added", "times", "reach", "spared", "strength", "build-up"}
+    assert names <= {*QUANTITIES, *known}
+
+
+def test_a_briefing_tries_and_names_only_what_its_framework_has():
+    plan, *others = (brief_study(name, {}, 50, 1) for name in ("multi-tier", "observe-only", "ukraine-acts"))
+    assert plan.size() == 1 + 7 + 10 and plan.named["case"][AGREED] == {}
+    assert [study.size() for study in others] == [1 + 3] * 2
+    assert "no other state is bound to respond" in briefing_of("observe-only").lead[0]
+    assert not any(
+        "Ukraine defends itself as" in each.condition for each in briefing_of("ukraine-acts").answers
+    )
+
+
+def test_quantities_agree_with_a_calculation_by_hand():
+    runs = runs_of(("full",), exchanges=2.0, tier_2_called=4.0, tier_2_delivered=3.0, tier_1_called=9.0)
+    part = Arm(runs, 365.0, [2])
+    years = (2 * 365 + 73 + 146) / 365
+    assert estimate(QUANTITIES["fire"], part).value == pytest.approx(8 / years)
+    assert estimate(QUANTITIES["comes"], part).value == pytest.approx(0.75)
+    assert math.isnan(estimate(QUANTITIES["comes"], Arm(runs, 365.0, [])).value)
+    assert estimate_change(QUANTITIES["comes"], part, part) == Estimate(0.0, 0.0, 0.0, 0.0)
+
+
+def test_intervals_that_hold_together_are_wider_than_one_alone():
+    fire = np.random.default_rng(1).poisson(3.0, (2, 200))
+    after, before = (
+        Arm({"replication": np.arange(200), "exchanges": each, "days_survived": np.full(200, 365.0)})
+        for each in fire
+    )
+    one, many = (estimate_change(QUANTITIES["fire"], after, before, size) for size in (1, 20))
+    assert one.value == many.value == pytest.approx(fire[0].mean() - fire[1].mean())
+    assert many.low < one.low < one.high < many.high
+
+
+# -- annexes ---------------------------------------------------------------------------------------
+
+NO_INTERVAL = (0.01, math.nan, math.nan)
+
+
+def printed_annex(held: dict[str, Any], war: dict[str, Any]) -> tuple[str, dict[str, list[str]]]:
+    """The annex on parts as printed, from changes by case in the chance of holding and the risk of war."""
+    rows = {(name, "marginally", AGREED): row_of(0.5, 0.4, 0.6) for name in ("holds", "war")}
+    for name, changes in (("holds", held), ("war", war)):
+        for case, ends in changes.items():
+            rows[f"{CHANGE}-{name}", "marginally", case] = row_of(*ends)
+    measured = Selection(annex_studies("multi-tier", {}, 100, 1)["parts"], rows)
+    printed = with_numbers(vars(annex_table("parts", measured)), measured.numbers)
+    cells = {
+        name: [cell.replace("\N{NO-BREAK SPACE}", " ") for cell in cells] for name, *cells in printed["rows"]
+    }
+    return printed["texts"][0], cells
+
+
+def test_changes_show_their_sign_and_unknown_ones_a_dash():
+    held = {"without tier 1": (0.05, 0.02, 0.08), "without tier 2": (-0.1, -0.2, -0.05)}
+    _, cells = printed_annex(held | {"without tier 3": NO_INTERVAL}, {})
+    assert cells["as agreed"][0] == "50% [40, 60]"
+    assert cells["without tier 1"][0] == "+5.0 [2.0, 8.0]"
+    assert cells["without tier 2"][0] == "-10.0 [-20.0, -5.0]"
+    assert cells["without tier 3"][0] == cells["without sanctions"][0] == "-"
+
+
+@pytest.mark.parametrize(
+    ("held", "war", "expected"),
+    [
+        (
+            (-0.1, -0.2, -0.05),
+            NO_INTERVAL,
+            "survival falls by 10.0 percentage points [5.0, 20.0]. None of the",
+        ),
+        (
+            (0.1, 0.05, 0.2),
+            (-0.01, -0.02, -0.005),
+            "with this: without tier 2, by 1.00 percentage points [0.50, 2.00]",
+        ),
+        ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), "survival is within"),
+        ((-0.1, -0.2, 0.1), NO_INTERVAL, "no change moves one-year survival"),
+    ],
+)
+def test_the_first_sentence_of_an_annex_follows_its_numbers(held, war, expected):
+    assert expected in printed_annex({"without tier 2": held}, {"without tier 2": war})[0]
+
+
+# -- Shapley values --------------------------------------------------------------------------------
+
+
+def game(worth, measures, noise=0.0):
+    """Outcomes of every coalition: 10 less what its members prevent together, the same luck in all."""
+    luck = np.random.default_rng(1).normal(0, noise, 400)
+    groups = [order[:size] for order in orders(measures) for size in range(measures + 1)]
+    return {coalition(members, measures): 10 - worth(frozenset(members)) + luck for members in groups}
+
+
+def test_coalitions_set_what_does_not_work_to_zero():
+    cases = coalitions(["sanctions", "military_support"], ["denial"])
+    assert cases[AGREED] == {}
+    assert cases["measures 00"] == {"measures.sanctions.denial": 0.0, "measures.military_support.denial": 0.0}
+    assert cases["measures 10"] == {"measures.military_support.denial": 0.0}
+
+
+def test_shares_of_independent_measures_are_what_each_prevents():
+    worth = {0: 1.0, 1: 2.0, 2: 0.0}
+    found = list(shapley(game(lambda members: sum(worth[each] for each in members), 3), 3, relative=True))
+    assert [each.value for each in found] == pytest.approx([0.1, 0.2, 0.0])
+
+
+def test_shares_add_up_to_the_effect_of_all_measures():
+    def worth(members):
+        return len(members) ** 2 / 4 + (2.0 if {0, 3} <= members else 0.0)
+
+    for relative, total in ((True, 0.6), (False, -6.0)):
+        found = list(shapley(game(worth, 4, noise=1.0), 4, relative))
+        assert sum(each.value for each in found) == pytest.approx(total, rel=0.02)
+        assert all(each.low <= each.value <= each.high for each in found)
+
+
+def test_two_measures_that_work_only_together_share_equally_within_the_error_of_orders():
+    found = list(shapley(game(lambda members: 4.0 if {0, 1} <= members else 0.0, 5), 5, relative=True))
+    assert found[0].low <= 0.2 <= found[0].high and found[1].low <= 0.2 <= found[1].high
+    assert found[0].value + found[1].value == pytest.approx(0.4)
+    assert found[2].value == 0
+
+
+def test_errors_of_shares_are_clustered_by_block():
+    gain = np.repeat(np.random.default_rng(1).normal(1.0, 0.5, 100), 4)  # the same within a block
+    outcomes = game(lambda members: gain * (0 in members), 2)
+    independent, clustered, few = (
+        next(shapley(outcomes, 2, False, blocks))
+        for blocks in (None, np.arange(400) // 4, np.arange(400) // 80)
+    )
+    assert clustered.value == independent.value
+    assert clustered.error == pytest.approx(2 * independent.error, rel=0.01)
+    assert math.isnan(few.low)
+
+
+# -- precomputed briefings -------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("name", frameworks.shipped())
+def test_every_shipped_framework_has_a_briefing_of_this_model(name):
+    again = f"`python -m analysis.documents.briefing.shipped {name}` simulates it again"
+    made = shipped.load(name)
+    assert made is not None, again
+    data = json.loads((shipped.FOLDER / f"{name}.json").read_text("utf-8"))
+    study = brief_study(name, {}, data["runs"], data["seed"])
+    assert (data["semantics"], data["scenarios"]) == (SEMANTICS, shipped.scenarios_digest(study)), again
+    texts = str(with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers))
+    assert len(made.answers) == 5 and "unknown number" not in texts and "[[" not in texts
+    assert (data["runs"], data["seed"]) == (400, 1) and "precomputed" in made.sure
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_a_precomputed_page_says_so():
+    assert "This briefing is precomputed, from 400 runs" in page(shipped.load("none"))
+
+
+def test_monitoring_only_is_not_compared_with_itself():
+    assert "compared with" not in shipped.load("observe-only").lead[0]
+    assert "compared with" in shipped.load("none").lead[0]
+
+
+def test_a_precomputed_briefing_simulates_only_the_arms_that_it_cites():
+    arms = Counter(group.arm for group in cited_groups(design_of(brief_study("none", {}, 20, 1))))
+    further = {f"{arm}-{kind}": 1 for arm in ("full", OBSERVE_ONLY) for kind in ("hardly", "strongly")}
+    assert arms == {"full": 4, OBSERVE_ONLY: 1, UKRAINE_ACTS: 1, **further}
+
+
+@pytest.mark.slow
+def test_a_briefing_has_the_numbers_of_its_runs():
+    measured = simulate(brief_study("observe-only", {}, 8, 1))
+    runs = over_sets(simulate_many, resolve("observe-only"), 1, range(8))
+    expected = estimate(QUANTITIES[HOLDS], Arm({**runs, "replication": np.arange(8)}))
+    assert measured.get(HOLDS, "marginally", AGREED).value == pytest.approx(expected.value)
+
+
+def test_the_released_classes_and_functions_still_work(monkeypatch):
+    study, key = brief_study("observe-only", {}, 20, 1), (HOLDS, "marginally", AGREED)
+    old = measurements.Measurements(study, {key: Estimate(0.9, 0.8, 0.95, 0.1)})
+    assert old.get(*key) == old.estimates[key] == Estimate(0.9, 0.8, 0.95, 0.1)
+    assert "90% [80, 95]" in printed_lead(Briefing(old))[0]
+
+    runs = runs_of(("full", OBSERVE_ONLY)).assign(case=AGREED).drop(columns=["point", "status"])
+    expected = estimate(QUANTITIES[HOLDS], Arm(runs[runs["arm"] == "full"]))
+    assert measurements.estimates_of(study, runs)[key] == expected
+
+    draws = PosteriorDraws(dict.fromkeys((HOLDS, ADDED), np.linspace(0, 0.2, 101)), {HOLDS: 0.0, ADDED: 0.0})
+    monkeypatch.setattr("compat.briefing.known_draws", lambda _: draws)
+    assessment = shipped.assessed(resolve("multi-tier"))
+    assert assessment.loopholes == shipped.load("multi-tier").assessment.loopholes
+    assert assessment.guesses[ADDED].value == pytest.approx(0.1) and shipped.simulate is simulate
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_the_figure_of_a_briefing_names_the_reliability_that_halves_attacks(monkeypatch):
+    monkeypatch.setattr("analysis.documents.briefing.briefing_files.has_typst", lambda: False)
+    titles = []
+    monkeypatch.setattr("matplotlib.axes.Axes.set_title", lambda _, title: titles.append(title))
+    for reach in ((0.27, 0.21, 0.36), NONE):
+        briefing_files(briefing_of(reach=reach, spared={0.05: LOW, 1.0: HIGH}))
+    assert "reliability of 27% prevent half" in titles[0] and "prevent 80% of the attacks" in titles[1]
+
+
+def test_shipped_briefings_are_small():
+    files = list(shipped.FOLDER.iterdir())
+    assert {path.stem for path in files} == set(frameworks.shipped())
+    assert sum(path.stat().st_size for path in files) < 300_000
+
+
+def test_shipped_numbers_read_back_are_those_that_were_written():
+    assert shipped.text_of(shipped.load("none")) == (shipped.FOLDER / "none.json").read_text("utf-8")
+
+
+def test_shipped_numbers_of_another_version_are_not_used(monkeypatch):
+    monkeypatch.setattr(shipped, "SEMANTICS", SEMANTICS + 1)
+    assert shipped.load("multi-tier") is None
+    assert shipped.load("../data/multi-tier") is None

@@ -1,0 +1,215 @@
+"""``ceasefire brief`` from end to end: files, numbers that trace to their runs, other settings, other sentences."""
+
+from __future__ import annotations
+
+import html
+import json
+import re
+import tarfile
+from pathlib import Path
+
+import pytest
+
+from analysis.documents.briefing.annexes import ANNEXES, annex_studies
+from analysis.documents.briefing.briefing_files import write_briefing
+from analysis.documents.briefing.cases import brief_study
+from analysis.named_numbers import read_numbers
+from api.briefings import brief
+from api.in_memory import results_in_memory
+from api.precomputed_briefings import simulate
+from api.sweeps import comparison
+from environment.errors import BadInput
+from environment.frameworks import load, shipped
+from experiments.folder import ASSESSMENT, store_file
+from experiments.scenario import partner_tiers
+from experiments.sweep import design_of
+from tests.support.command_line import ceasefire
+
+FRAMEWORKS = Path(__file__).parents[3] / "environment" / "data" / "frameworks"
+
+
+@pytest.fixture(autouse=True)
+def _solved(monkeypatch):
+    """Solving a framework takes a minute, and has tests of its own."""
+    monkeypatch.setattr("api.briefings.loopholes", lambda _: ["Stay below the threshold."])
+
+
+@pytest.fixture(scope="module")
+def place(tmp_path_factory):
+    return tmp_path_factory.mktemp("briefing")
+
+
+def test_a_briefing_is_written_traced_and_reused(place, monkeypatch):
+    monkeypatch.chdir(place)
+    first = ceasefire("brief", "--runs", "20", "--out", "out", "--format", "json")
+    assert first.exit_code == 0, first.output
+    assert "Simulating" in first.stderr
+    (said,) = json.loads(first.stdout)
+    assert said["loopholes"] and "too few for an interval over parameter sets" in said["likely"]
+    page = (place / "out" / "brief.html").read_text("utf-8")
+    assert all(answer["question"] in page for answer in said["answers"])
+    assert (
+        "http" not in page.replace("http-equiv", "").replace("http://www.w3.org", "")
+        and "<script" not in page
+    )
+    assert (place / "out" / "brief.pdf").read_bytes().startswith(b"%PDF")
+    assert set(json.loads((place / "out" / "numbers.json").read_text())) == set(said["numbers"])
+    assert (place / "out" / "numbers.csv").read_text().count("\n") == len(said["numbers"]) + 1
+
+    names = [
+        name
+        for name in said["numbers"]
+        if name.endswith(".as-agreed") or "reach" in name or "change-war" in name
+    ]
+    for name in (names[0], next(each for each in names if "change" in each), names[-1]):
+        traced = ceasefire("trace", name)
+        assert traced.exit_code == 0 and "EQUAL" in traced.output.upper(), traced.output
+        assert "NOT EQUAL" not in traced.output
+    assert ceasefire("verify", said["folder"]).exit_code == 0
+
+    earlier = {"draws": {"holds": {"values": [0.5, 0.9], "error": 0.01}}, "loopholes": ["Known before."]}
+    store_file(Path(said["folder"]), ASSESSMENT, json.dumps(earlier).encode())
+    short = ceasefire("brief", "--runs", "20")
+    assert short.exit_code == 0 and "Simulating" not in short.stderr
+    assert f"{round(100 * said['best_guesses']['holds']['best'])}% of cease-fires last a year" in short.stdout
+    assert len(short.stdout.splitlines()) < 25 and said["answers"][0]["question"] not in short.stdout
+    again = ceasefire("brief", "--runs", "20", "--all")
+    assert all(answer["question"] in again.stdout for answer in said["answers"])
+    assert "Known before." in again.stdout and ceasefire("verify", said["folder"]).exit_code == 0
+
+
+def test_a_simulation_that_stores_nothing_gives_the_same_numbers(place, monkeypatch):
+    monkeypatch.chdir(place)
+    (said,) = json.loads(ceasefire("brief", "observe-only", "--runs", "20", "--format", "json").stdout)
+    made = simulate(brief_study("observe-only", {}, 20, 1)).numbers
+    simulated = {name: number.as_json() for name, number in made.items()}
+    assert simulated == {name: said["numbers"][name] | {"replay": []} for name in simulated}
+    assert all(
+        ".change-" in name and ".marginally." not in name
+        for name in said["numbers"].keys() - simulated.keys()
+    )
+
+
+@pytest.mark.parametrize(("runs", "fixed"), [(80, False), (20, True)])
+def test_the_headline_equals_that_of_compare(runs, fixed, place, monkeypatch):
+    monkeypatch.chdir(place)
+    for others in ("CHANGES", "RELIABLE"):  # the headline needs none of these cases
+        monkeypatch.setattr(f"analysis.documents.briefing.cases.{others}", {})
+    words = f"--runs {runs} --seed 3 --set violator=strongly".split() + ["--fixed-parameters"] * fixed
+    (said,) = json.loads(ceasefire("brief", *words, "--format", "json").stdout)
+    ours = brief(runs=runs, seed=3, violator="strongly", fixed_parameters=fixed)
+    study = comparison(("multi-tier",), {"violator": "strongly"})
+    theirs = results_in_memory(study.model_copy(update={"runs": runs, "seed": 3, "fixed_parameters": fixed}))
+
+    expected = theirs.summary()
+    assert ours.summary()[expected.columns].set_axis(expected.index).equals(expected)
+    printed = [row[1:3] + row[4:] for row in ours.answer().rows], [row[1:] for row in theirs.answer().rows]
+    mine, compared = (re.findall(r"[-+]?[\d.]+%?", " ".join(map(" ".join, rows))) for rows in printed)
+    assert mine == compared and len(mine) >= 9
+    assert said["basis"] == theirs.basis and Path(said["folder"]) == ours.folder.parent
+
+    draws = json.loads((ours.folder.parent / ASSESSMENT).read_text("utf-8"))["draws"]
+    if fixed:
+        assert said["best_guesses"] == {} and draws is None
+        return
+    for row in theirs.likely().itertuples():
+        means = said["best_guesses"][row.quantity]
+        assert means["best"] == row.best and draws[row.quantity]["best"] == pytest.approx(row.best, rel=1e-5)
+    traced = ceasefire(
+        "trace", "brief-multi-tier.posterior-added.strongly.as-agreed", "--report", said["folder"]
+    )
+    assert traced.output.endswith(": equal\n"), traced.output
+
+
+def test_the_library_names_a_wrong_argument():
+    with pytest.raises(BadInput, match="runs"):
+        brief(runs=5)
+    with pytest.raises(BadInput, match="a year") as raised:
+        brief(settings={"scenario.days": 30})
+    assert "--set" not in str(raised.value)
+
+
+def test_a_briefing_of_model_version_7_opens_with_its_numbers(tmp_path):
+    with tarfile.open(Path(__file__).parents[2] / "released" / "0.3.0" / "briefing.tar.xz") as archive:
+        archive.extractall(tmp_path, filter="data")
+    folder = tmp_path / "briefing"
+    before = read_numbers(folder / "report" / "numbers.json")
+    traced = ceasefire("trace", "brief-ukraine-acts.holds.marginally.as-agreed", "--report", str(folder))
+    assert traced.output.endswith(": equal\n"), traced.output
+
+    written = write_briefing(folder, {})
+    for name, old in before.items():
+        new = written.numbers[name]
+        assert (new.value, new.low, new.high) == pytest.approx((old.value, old.low, old.high), nan_ok=True), (
+            name
+        )
+    page = written.files["brief.html"].decode()
+    assert "at fixed parameters" in page and "model version 7" in page and "calibrated" not in page
+
+
+def test_another_setting_gives_another_answer(place, monkeypatch):
+    monkeypatch.chdir(place)
+    words = ("--runs", "20", "--fixed-parameters", "--all", "--set")
+    kept = ceasefire("brief", *words, "reliability=0.95").stdout
+    broken = ceasefire("brief", *words, "reliability=0.1").stdout
+    assert "More often than not: partners answer" in kept
+    assert "Not reliably: partners answer only" in broken
+    assert "at fixed parameters (20 runs each" in " ".join(kept.split())
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        (("multi-teir",), "multi-tier"),
+        (("--set", "reliabilty=0.5"), "reliability"),
+        (("--set", "scenario.days=30"), "a year"),
+        (("--runs", "5"), "20"),
+        ((".",), "`ceasefire report` reads a results folder"),
+    ],
+)
+def test_bad_input_fails_with_one_sentence_before_anything_runs(words, expected, place, monkeypatch):
+    monkeypatch.chdir(place)
+    done = ceasefire("brief", *words)
+    assert done.exit_code == 2 and expected in done.output and "Simulating" not in done.output
+
+
+@pytest.mark.parametrize("name", [name for name in shipped() if partner_tiers(load(name))])
+def test_annexes_of_every_framework_can_be_simulated(name):
+    studies = annex_studies(name, {"reliability": 0.6}, 100, 1)
+    assert list(studies) == [*ANNEXES]
+    for key in ("parts", "variants"):
+        assert len(design_of(studies[key]).points) == len(studies[key].named["case"]) > 5
+
+
+def test_a_full_briefing_has_annexes_whose_numbers_trace(place, monkeypatch):
+    monkeypatch.chdir(place)
+    done = ceasefire("brief", "article-5", "--full", "--runs", "20", "--out", "full", "--format", "json")
+    assert done.exit_code == 0, done.output
+    assert "the same command resumes" in done.stderr
+    (said,) = json.loads(done.stdout)
+    assert [table["key"] for table in said["annexes"]] == [*ANNEXES]
+    page = (place / "full" / "brief.html").read_text("utf-8")
+    assert "an unknown number" not in page + done.stdout
+    assert all(table["title"] in html.unescape(page) for table in said["annexes"])
+    names = [
+        name
+        for name in said["numbers"]
+        if name.startswith(("brief-article-5-term", "brief-article-5-shares"))
+    ]
+    for name in (names[0], names[-1]):
+        traced = ceasefire("trace", name)
+        assert traced.exit_code == 0 and "NOT EQUAL" not in traced.output.upper(), traced.output
+
+
+def test_text_of_a_users_file_stays_text(place, monkeypatch):
+    monkeypatch.chdir(place)
+    title = "<script>alert(1)</script> #strong[x] {holds} $x$"
+    law = (FRAMEWORKS / "observe-only.toml").read_text("utf-8")
+    law = re.sub(
+        "(?m)^title = .*$", lambda _: f'title = "{title}"', law.replace('"observe-only"', '"mine"', 1)
+    )
+    (place / "mine.toml").write_text(law, "utf-8")
+    done = ceasefire("brief", "mine.toml", "--runs", "20", "--out", "mine")
+    assert done.exit_code == 0 and done.stdout.startswith(title), done.output
+    page = (place / "mine" / "brief.html").read_text("utf-8")
+    assert "&lt;script&gt;" in page and "<script" not in page

@@ -1,0 +1,681 @@
+"""`ceasefire report` and `ceasefire trace`: rebuilt to the byte, true to the runs, honest about damage."""
+
+from __future__ import annotations
+
+import csv
+import json
+import pickle
+import re
+import shutil
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import duckdb
+import numpy as np
+import pandas as pd
+import pytest
+from scipy import optimize, stats
+
+from analysis.documents.report.content import content, framework_names
+from analysis.documents.report.main_table import main_tables
+from analysis.documents.report.page_tables import table_files
+from analysis.documents.report.report_data import ReportContext, replay_commands, report_context, sweep_again
+from analysis.documents.report.report_files import write_report
+from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
+from analysis.documents.trace import trace
+from analysis.figures.sweep import draw
+from analysis.figures.talks import talks_words
+from analysis.named_numbers import Selector, read_numbers, round_significant
+from analysis.results import Results
+from analysis.results_folder import ResultsFolder, open_unchecked
+from analysis.tables import Table, joined, text_table
+from compat.analysis_functions import estimate_effects
+from environment.compiler.kernel import ROOT
+from experiments.folder import Lease
+from experiments.store import read_manifest
+from experiments.study import load_study, override
+from tests.support import small_sweep
+from tests.support.command_line import ceasefire, in_a_process, printed
+from tests.support.stored_sweeps import digests
+
+
+@pytest.fixture
+def folder(reported):
+    """A results folder with its report."""
+    return reported
+
+
+@pytest.fixture
+def numbers(folder):
+    return read_numbers(folder / "report" / "numbers.json")
+
+
+@pytest.fixture
+def data(folder):
+    return report_context(open_unchecked(folder))
+
+
+@pytest.fixture
+def copy(folder, tmp_path):
+    """A copy that a test may harm."""
+    return Path(shutil.copytree(folder, tmp_path / "copy"))
+
+
+# -- the same bytes --------------------------------------------------------------------------------
+
+
+def test_deleted_and_rebuilt_in_another_process_every_byte_is_the_same(copy):
+    first = digests(copy / "report")
+    shutil.rmtree(copy / "report")
+    assert in_a_process("report", str(copy)).returncode == 0
+    assert digests(copy / "report") == first and not any((copy / ".tmp").iterdir())
+    for name in first:
+        written = (copy / "report" / name).read_bytes()
+        assert not any(str(mark).encode() in written for mark in (copy, ROOT, "CreationDate", "/ModDate")), (
+            name
+        )
+
+
+def test_the_released_class_has_its_tables_by_parameter_and_value(folder):
+    from analysis.documents.report.report_data import ReportData
+    from analysis.documents.report.report_data import report_data as released
+
+    loaded = released(open_unchecked(folder))
+    data = ReportData(loaded.stored, loaded.runs, loaded.commands, "MIT")
+    for table in (data.primary, data.effects, data.headline):
+        assert {*table["parameter"]} - {""} == {";".join(data.study.varied())}
+    assert data.distinct_names == {} and data.failed == 0 and len(data.without_partners) == 40
+    assert [*data.gains] == [*data.arms["marginally"]] == [0, 1, 2]
+    assert effect_tables(data)[0].csv() == (folder / "report" / "tables" / "effect.csv").read_text("utf-8")
+    assert pickle.loads(pickle.dumps(estimate_effects)) is estimate_effects
+
+
+def test_the_manifest_names_every_file(folder):
+    found = digests(folder / "report")
+    found.pop("manifest.json")
+    assert read_manifest(folder / "report")["files"] == found
+    for stem in ("estimates", "effect", "incidence", "spread"):
+        assert {f"figures/{stem}.{form}" for form in ("svg", "png", "pdf")} <= set(found)
+    for stem in (
+        "estimates",
+        "likely",
+        "gain",
+        "effect",
+        "cost",
+        "endings",
+        "effect-days-survived",
+        "design",
+        "single-runs",
+    ):
+        ends = (".csv", ".tex", "-tabular.tex", ".md", ".xlsx", ".dta")
+        assert {f"tables/{stem}{end}" for end in ends} <= set(found)
+
+
+# -- true to the runs ------------------------------------------------------------------------------
+
+
+VIOLENCE, DAYS = "violence - violence_residual", "days_survived - days_residual"
+"""Outcomes as estimates use them."""
+
+
+def columns(folder: Path, arm: str, value: float | None, name: str) -> Any:
+    """An outcome of one arm by replication, read by DuckDB."""
+    where = "arm = 'observe-only'" if value is None else f"arm = '{arm}' and reliability = {value}"
+    rows = duckdb.sql(
+        f"select {name} from '{folder}/runs/*.parquet' where {where} order by replication"
+    ).fetchall()
+    assert len(rows) == 40
+    return np.array([row[0] for row in rows])
+
+
+def reach(values: Any) -> float:
+    """Errors from the estimate down to the low end: Hall's straightened t reaches the quantile there."""
+    size, skew = len(values), float(stats.skew(values)) if np.ptp(values) > 0 else 0.0
+    quantile = float(stats.t.ppf(0.975, size - 1))
+
+    def straight(t: float) -> float:
+        root = size**0.5
+        return t + skew * t**2 / (3 * root) + (skew * t) ** 2 * t / (27 * size) + skew / (6 * root)
+
+    return float(optimize.brentq(lambda t: straight(t) - quantile, -50.0, 50.0, xtol=1e-12))
+
+
+@pytest.mark.parametrize("value", [0.0, 0.41, 1.0])
+def test_numbers_are_those_of_the_runs_by_another_calculation(folder, numbers, value):
+    at = f"{value:g}"
+    treated, control = columns(folder, "full", value, VIOLENCE), columns(folder, "", None, VIOLENCE)
+    effect = numbers[f"little.effect.{at}"]
+    ratio = treated.sum() / control.sum()
+    assert effect.value == pytest.approx(1 - ratio, rel=1e-9, abs=1e-12)
+    by_block = (ratio * control - treated).reshape(-1, 4).mean(axis=1)
+    span = reach(by_block) * stats.sem(by_block) / control.mean()
+    # Over two months few pairs decide, and then there is no interval.
+    assert np.isnan(effect.low) or effect.value - effect.low == pytest.approx(span, rel=1e-6, abs=1e-9)
+    parts = [numbers[f"little.{part}.{at}"].value for part in ("general", "immediate", "denial")]
+    assert sum(parts) == pytest.approx(effect.value, abs=1e-9)
+    reviewed = columns(folder, "reviews", value, VIOLENCE)
+    assert parts[2] == pytest.approx((reviewed.sum() - treated.sum()) / control.sum(), abs=1e-9)
+    days = columns(folder, "full", value, DAYS) - columns(folder, "", None, DAYS)
+    assert numbers[f"little.days_gained.{at}"].value == pytest.approx(days.mean(), abs=1e-9)
+    for side, holds in (("", f"holds.marginally.{at}"), ("_before", "holds.marginally.observe-only")):
+        endings = ("survived", "collapse", "abrogation", "direct_war")
+        shares = [numbers[f"little.{ending}{side}.{at}"].value for ending in endings]
+        assert sum(shares) == pytest.approx(1) and min(shares) >= 0
+        assert shares[0] == pytest.approx(numbers[f"little.{holds}"].value, abs=1e-6)
+    war = columns(folder, "full", value, "war_risk").mean() - columns(folder, "", None, "war_risk").mean()
+    assert numbers[f"little.direct_war_risk.{at}"].value == pytest.approx(war, abs=1e-9)
+
+
+@pytest.mark.parametrize("every", [5, pytest.param(1, marks=pytest.mark.long)])
+def test_numbers_trace_to_their_runs_and_come_out_again(folder, numbers, every):
+    assert len(numbers) > 60
+    for number in list(numbers.values())[::every]:
+        traced = trace(folder / "report", number)
+        assert traced.equal and traced.in_file, number.name
+        assert traced.shards and not any(shard.fault for shard in traced.shards)
+        if number.name.endswith((".0.41", ".1")):
+            alone = any(table in number.name for table in (".estimate-", ".likely-", ".gain-"))
+            assert len(traced.shards) == len(traced.scenarios) == 4 + alone, number.name
+            assert {"full", "observe-only"} <= set(traced.scenarios)
+
+
+def test_every_number_is_in_a_table_under_its_name(folder, numbers):
+    page = (folder / "report" / "report.html").read_text("utf-8")
+    for name, number in numbers.items():
+        selector = Selector.parse(number.source)
+        with (folder / selector.file).open(newline="", encoding="utf-8") as opened:
+            assert float(selector.find(csv.DictReader(opened))) == number.value
+        shown = re.search(rf'title="{re.escape(number.same_as or name)}">([^<]*)<', page)[1]
+        scale = 100 if number.in_percent else 1
+        if bound := re.match(r"&([gl])t;([\d.]+)%", shown):  # the main table never rounds to 0% or 100%
+            assert (scale * number.value > float(bound[2])) == (bound[1] == "g"), name
+            shown = str(scale * number.value) + shown[bound.end() :]
+        for text, value in zip(
+            re.findall(r"-?[\d.]+", shown), (number.value, number.low, number.high), strict=False
+        ):
+            assert abs(float(text) - scale * value) <= 0.5001 * scale * 10**-number.digits, name
+
+
+def test_names_of_earlier_reports_keep_their_numbers_macros_and_trace(folder, numbers):
+    today = {
+        "little.holds.0.41": "little.holds.marginally.0.41",
+        "little.attacks_before.1": "little.attacks.marginally.observe-only",
+        "little.runs": "little.simulated",
+    }
+    for former, name in today.items():
+        assert (numbers[former].same_as, numbers[former].value) == (name, numbers[name].value)
+        said = printed("trace", former, "--report", str(folder))
+        assert f"now called      {name}\n" in said and said.endswith(": equal\n")
+    held = numbers["little.holds.marginally.0.41"]
+    assert f"{{\\CfLittleHoldsAtZeroPointFourOne}}{{{held.text}}}" in (
+        folder / "report" / "numbers.tex"
+    ).read_text("utf-8")
+    assert "little.holds.0.41" not in ceasefire("trace", held.text, "--report", str(folder)).output
+
+
+def test_numbers_of_a_report_of_an_earlier_release_are_reproduced(folder, numbers, monkeypatch):
+    """It knew no other names, and gave the parts of an effect no interval."""
+    before = numbers["little.attacks_before.1"]
+    source = before.source.replace("reliability=0,", "reliability=1,")
+    assert source != before.source
+    assert trace(folder / "report", replace(before, same_as="", source=source)).equal
+    usual = Results.primary.func  # so few pairs give no interval by themselves
+    with_interval = property(lambda data: usual(data).assign(general_low=-1.0, general_high=2.0))
+    monkeypatch.setattr(Results, "primary", with_interval)
+    for low, high, equal in ((np.nan, np.nan, True), (-1.0, 2.0, True), (-0.5, 2.0, False)):
+        part = replace(numbers["little.general.1"], low=low, high=high)
+        assert trace(folder / "report", part).equal == equal, low
+
+
+def test_the_commands_that_replay_a_number_give_its_runs(folder, numbers):
+    for command, arm, value in zip(
+        numbers["little.effect.0.41"].replay, ("", "full"), (None, 0.41), strict=True
+    ):
+        words = command.replace("--replication K", "--replication 7").split()[1:]
+        found = json.loads(printed(*words, "--format", "json"))["outcomes"]["violence"]
+        assert found == pytest.approx(columns(folder, arm, value, "violence")[7], rel=1e-12)
+
+
+# -- LaTeX; test_tables.py compiles it -------------------------------------------------------------
+
+
+def test_tables_are_ascii_and_one_for_a_float_of_the_authors_own_brings_neither_caption_nor_label(folder):
+    texts = {path.stem: path.read_text("utf-8") for path in (folder / "report").rglob("*.tex")}
+    assert all(text.isascii() for text in texts.values())
+    bare = texts["effect-tabular"]
+    assert bare.splitlines()[1].startswith(r"\begin{tabular}") and bare.rstrip().endswith(r"\end{tabular}")
+    assert r"\toprule" in bare and not re.search(r"caption|label|\{table\}", bare)
+
+
+@pytest.mark.parametrize("rows", [1, 41])
+def test_a_table_with_cyrillic_letters_names_the_font_encoding_that_it_needs(rows):
+    for label, needed in (("Київ", True), ("Kyiv", False)):
+        files = table_files(text_table(["place"], "l", [[label]] * rows, "places"), "study")
+        for ending in (".tex", "-tabular.tex"):
+            assert (rb"\usepackage[T2A]{fontenc}" in files[ending].splitlines()[0]) == needed
+
+
+def test_macros_are_letters_and_each_is_its_number(folder, numbers):
+    text = (folder / "report" / "numbers.tex").read_text("utf-8")
+    defined = re.findall(r"^\\newcommand\{\\([A-Za-z]+)\}\{(.*)\}(?:% (.*))?$", text, re.MULTILINE)
+    assert len({name for name, *_ in defined}) == text.count("newcommand") == text.count("gdef")
+    named = {name: shown.replace(r"\ensuremath{-}", "-") for _, shown, name in defined if name}
+    assert named == {name: number.text for name, number in numbers.items()}
+
+
+def test_shares_have_macros_in_per_cent_that_can_be_traced(folder):
+    number = read_numbers(folder / "report" / "numbers.json")["little.effect.1"]
+    macro, text = "CfLittleEffectAtOnePercent", f"{100 * number.value:.0f}"
+    assert f"{{\\{macro}}}{{{text}}}" in (folder / "report" / "numbers.tex").read_text("utf-8")
+    for typed in (macro, f"{text}%"):
+        assert "little.effect.1 " in ceasefire("trace", typed, "--report", str(folder)).output
+
+
+# -- the answer ------------------------------------------------------------------------------------
+
+
+def test_the_report_begins_with_the_answer_table_and_figure_of_the_sweep(folder, numbers, data):
+    guesses = Results(folder).likely().query("reliability == 0.41").set_index("quantity")
+    for column, key in (("holds_added", "added"), ("gained", "gained"), ("holds", "holds")):
+        number = numbers[f"little.likely-{column}.0.41"]
+        expected = guesses.loc[key, ["best", "likely_low", "likely_high"]].to_list()
+        assert [number.value, number.low, number.high] == pytest.approx(expected, nan_ok=True)
+    answer, (table,) = Results(folder).answer(), main_tables(data)
+    assert content(data, [], []).lead == " ".join(answer.sentences) and table.body == answer.rows
+    assert table.note.endswith(" ".join(answer.notes))
+    figure = "figures/estimates.svg"
+    assert (folder / "report" / figure).read_bytes() == (folder / figure).read_bytes()
+    page = (folder / "report" / "report.html").read_text("utf-8")
+    assert re.findall(r' id="((?:table|figure)-[^"]*)"', page)[:2] == ["table-estimates", "figure-estimates"]
+    assert "over calibrated parameter sets" in page and "fixed parameters" not in page
+    assert "little.threshold" not in numbers
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize("fixed", [False, True])
+def test_numbers_json_has_exactly_the_rows_of_the_table_of_estimates(tmp_path, monkeypatch, fixed):
+    monkeypatch.setattr("analysis.documents.report.report_files.has_typst", lambda: False)
+    study = 'name = "tiny"\ntitle = "T"\nquestion = "Q?"\nruns = 80\ndays = 90\n[parameters]\nreliability = [0.5]\n'
+    (tmp_path / "tiny.toml").write_text(study, "utf-8")
+    out, flags = tmp_path / "out", ["--fixed-parameters"] * fixed
+    printed("sweep", str(tmp_path / "tiny.toml"), "--out", str(out), "--workers", "1", *flags)
+    built = write_report(out)
+    numbers = read_numbers(out / "report" / "numbers.json")
+    rows = Results(out).estimates.query("quantity == 'holds'").set_index(["framework", "baseline"])
+    names = {
+        ("monitoring only", ""): ["estimate-holds_monitoring_only", "likely-holds_before.0.5"],
+        ("Ukraine alone", ""): ["estimate-holds_ukraine_alone", "likely-holds_ukraine_acts.0.5"],
+        ("multi-tier", ""): ["estimate-holds.0.5", "likely-holds.0.5"],
+        ("multi-tier", "Ukraine alone"): ["estimate-holds_over_ukraine_alone.0.5", "likely-holds_added.0.5"],
+    }
+    for key, own in names.items():
+        expected = rows.loc[key, ["estimate", *(("low", "high") if fixed else ("p05", "p95"))]].to_numpy(
+            float
+        )
+        assert fixed or not np.isnan(expected).any()
+        for name in own[:1] if fixed else own:
+            number = numbers[f"tiny.{name}"]
+            np.testing.assert_equal(
+                [number.value, number.low, number.high], [*map(round_significant, expected)]
+            )
+            assert trace(built.folder, number).equal
+    assert rows.loc[("multi-tier", "Ukraine alone"), "estimate"] != 0
+    assert ("tiny.threshold" in numbers) == fixed != any(".likely-" in name for name in numbers)
+    kind = "at fixed parameters" if fixed else "calibrated parameter sets"
+    assert all(kind in table.caption for table in built.content.tables)
+    assert all(("--fixed-parameters" in each) == fixed for each in numbers["tiny.estimate-holds.0.5"].replay)
+
+
+def test_the_replay_of_ukraine_alone_gives_its_stored_run(data, numbers):
+    (command,) = numbers["little.estimate-holds_ukraine_alone"].replay
+    words = command.replace("--replication K", "--replication 7").split()[1:]
+    found = json.loads(printed(*words, "--format", "json"))["outcomes"]["violence"]
+    assert found == pytest.approx(data.baseline_runs.set_index("replication")["violence"][7], rel=1e-12)
+
+
+def test_the_command_of_a_built_in_study_repeats_its_horizon_and_its_kind_of_run():
+    study = override(load_study("reliability"), "test", seed=3, runs=8)
+    assert sweep_again(study) == "ceasefire sweep reliability --runs 8 --seed 3"
+    changed = override(study, "test", days=30.0, fixed_parameters=True)
+    assert sweep_again(changed) == f"{sweep_again(study)} --days 30 --fixed-parameters"
+
+
+def test_without_the_design_no_command_is_guessed_for_a_baseline(data, monkeypatch):
+    monkeypatch.setattr("analysis.documents.report.report_data.MOST_RESOLVED", 0)
+    runs = replay_commands(data.stored).runs
+    assert {data.stored.groups[group]["arm"] for group in runs} == {"opportunities", "reviews", "full"}
+    assert runs.items() <= data.commands.runs.items()
+
+
+def test_ukraine_acting_is_the_second_row_and_partners_add_the_rest(folder, numbers):
+    rows = (folder / "report" / "tables" / "gain.md").read_text("utf-8").splitlines()[2:]
+    assert [row.split("|")[1].strip() for row in rows] == [
+        "monitoring only",
+        "Ukraine alone",
+        "0",
+        "0.41",
+        "1",
+    ]
+    acts, added = numbers["little.gain-holds_ukraine_acts.0"], numbers["little.gain-holds_added.1"]
+    assert acts.value == numbers["little.holds.0"].value
+    assert added.value == pytest.approx(numbers["little.holds.1"].value - acts.value, abs=1e-8)
+    assert b"Ukraine alone" in (folder / "report" / "figures" / "effect.svg").read_bytes()
+
+
+@pytest.mark.parametrize(
+    "name", ["estimate-holds_over_ukraine_alone", "likely-holds_added", "gain-holds_added"]
+)
+def test_trace_checks_the_shard_of_ukraine_alone_and_needs_no_derived_file(copy, name):
+    (shard,) = (copy / "baselines").iterdir()
+    file, name = f"baselines/{shard.name}", f"little.{name}.0.41"
+    (copy / "likely.json").unlink()
+    (copy / "ukraine-acts.parquet").unlink()
+    done = ceasefire("trace", name, "--report", str(copy))
+    assert done.exit_code == 0 and file in done.output and done.output.endswith(": equal\n"), done.output
+    (copy / file).write_bytes((copy / file).read_bytes()[:-9])
+    done = ceasefire("trace", name, "--report", str(copy))
+    assert done.exit_code == 1 and f"{file}: its bytes" in done.output
+    assert ceasefire("trace", "little.effect.0.41", "--report", str(copy)).exit_code == 0
+
+
+def test_the_title_of_a_users_framework_stands_in_text_tables_and_figures(tmp_path):
+    file = tmp_path / "my-file.toml"
+    file.write_text('name = "mine"\ntitle = "Watch; wait & see"\nsummary = "Nobody acts."\n', "utf-8")
+    words = ["--runs", "4", "--set", "scenario.days=20", "--workers", "1", "--out", str(tmp_path / "out")]
+    printed("compare", str(file), "ad-hoc", *words)
+    built = write_report(tmp_path / "out")
+    assert "Watch; wait & see" in built.content.lead
+    assert rb"Watch; wait \& see" in built.files["tables/effect.tex"]
+    assert b"mine,framework,mine," in built.files["tables/effect.csv"]
+    assert b"Watch; wait &amp; see" in built.files["figures/effect.svg"]
+    assert b"Watch; wait &amp; see" in (tmp_path / "out" / "figures" / "effect.svg").read_bytes()
+    assert trace(built.folder, built.numbers["compare.gain-holds.mine"]).equal
+
+
+# -- the page and the crate ------------------------------------------------------------------------
+
+
+def test_the_page_has_no_script_and_words_for_its_pictures(folder):
+    """What it asks for in a browser is watched in test_report_page.py."""
+    text = (folder / "report" / "report.html").read_text("utf-8")
+    assert "<script" not in text and "@import" not in text and "url(" not in text
+    ids = re.findall(r' id="([^"]*)"', text)
+    assert len(set(ids)) == len(ids) > 0 and len(re.findall(r' alt="[^"]{61,}"', text)) == 4
+    assert "Does 50% of it &amp; more_of_it help, at $0?" in text
+    assert "Berkemeier" in text and "tier_2" in text and "The model is not for" in text
+
+
+def test_the_crate_can_be_read_and_names_every_file_and_every_shard(folder):
+    from rocrate.rocrate import ROCrate
+
+    place = folder / "report"
+    crate = ROCrate(place)
+    assert crate.name == "A little study"
+    said = json.loads((place / "ro-crate-metadata.json").read_text("utf-8"))["@graph"]
+    by_id = {entry["@id"]: entry for entry in said}
+    for name, digest in digests(place).items():
+        if name not in ("manifest.json", "ro-crate-metadata.json"):
+            assert by_id[name]["sha256"] == digest
+            assert by_id[name]["wasDerivedFrom"] == {"@id": "#runs"}
+    shards = {entry["sha256"] for entry in said if str(entry.get("name", "")).endswith(".parquet")}
+    assert shards == {*digests(folder / "runs").values(), *digests(folder / "baselines").values()}
+    parts = {by_id[part["@id"]]["name"]: by_id[part["@id"]]["sha256"] for part in by_id["#runs"]["hasPart"]}
+    assert {*parts.values()} == shards and len(parts) == 11
+    results = {entry["@id"] for entry in by_id["#report"]["result"]}
+    assert {"report.html", "numbers.json", "figures/effect.pdf"} <= results
+    references = re.findall(r'\{"@id": "([^"]+)"\}', json.dumps(said))
+    assert {each for each in references if not each.startswith("http")} <= set(by_id)
+
+
+def test_the_pdf_is_tagged_and_has_its_fonts_inside(folder):
+    data = (folder / "report" / "report.pdf").read_bytes()
+    assert data.startswith(b"%PDF-") and data.rstrip().endswith(b"%%EOF")
+    assert b"pdfuaid" in data and b"/Lang" in data
+
+
+# -- the command -----------------------------------------------------------------------------------
+
+
+def test_a_report_elsewhere_lists_its_files_and_is_not_replaced_once_it_holds_the_users(folder, tmp_path):
+    out = tmp_path / "elsewhere"
+    done = ceasefire("report", str(folder), "--out", str(out), "--format", "json")
+    assert done.exit_code == 0, done.output
+    said = json.loads(done.stdout)
+    assert said["report"] == str(out) and set(said["figures"]) == {
+        "estimates",
+        "effect",
+        "incidence",
+        "spread",
+    }
+    assert set(said["files"]) == set(digests(out)) == set(digests(folder / "report"))
+    assert digests(out) == digests(folder / "report")
+    (out / "chapter.tex").write_text("mine", "utf-8")
+    done = ceasefire("report", str(folder), "--out", str(out))
+    assert done.exit_code == 2 and "chapter.tex" in done.output
+    assert (out / "chapter.tex").read_text("utf-8") == "mine"
+
+
+def test_verify_is_green_with_a_report_and_sees_a_change_in_it(copy):
+    printed("verify", str(copy))
+    page = copy / "report" / "report.html"
+    page.write_bytes(page.read_bytes().replace(b"little", b"Little", 1))
+    (copy / "report" / "notes.txt").write_text("mine", "utf-8")
+    (copy / "report" / "numbers.tex").unlink()
+    done = ceasefire("verify", str(copy))
+    assert done.exit_code == 1 and "ceasefire report" in done.output
+    assert "report/report.html: differs from the report's manifest" in done.output
+    assert "report/notes.txt: is not in the report's manifest" in done.output
+    assert "report/numbers.tex: is missing" in done.output
+
+
+def test_a_report_replaces_a_changed_one_and_has_the_users_licence_or_none(copy):
+    def licence() -> object:
+        said = json.loads((copy / "report" / "ro-crate-metadata.json").read_text("utf-8"))["@graph"]
+        return next(entry for entry in said if entry["@id"] == "./").get("license")
+
+    assert licence() is None
+    (copy / "report" / "notes.txt").write_text("mine", "utf-8")
+    (copy / "report" / "numbers.tex").unlink()
+    assert ceasefire("report", str(copy), "--licence", "CC BY").exit_code == 2
+    assert f"Report: {copy / 'report'}" in printed("report", str(copy), "--licence", "CC-BY-4.0")
+    assert licence() == {"@id": "https://spdx.org/licenses/CC-BY-4.0"}
+    assert "--licence CC-BY-4.0" in (copy / "report" / "report.html").read_text("utf-8")
+    with Lease(copy):  # it has let go of the folder
+        pass
+    printed("verify", str(copy))
+
+
+def shard_of(copy: Path, part: str) -> Path:
+    return next(path for path in sorted((copy / "runs").iterdir()) if part in path.name)
+
+
+def test_a_flipped_byte_in_a_shard_is_said(copy):
+    path = shard_of(copy, "full")  # of the first point, reliability 0
+    data = bytearray(path.read_bytes())
+    data[len(data) // 2] ^= 1
+    path.write_bytes(data)
+    done = ceasefire("report", str(copy))
+    assert done.exit_code == 1 and path.name in done.output and "damaged" in done.output
+    done = ceasefire("trace", "little.effect.0", "--report", str(copy))
+    assert done.exit_code == 1 and path.name in done.output and "not possible" in done.output
+    done = ceasefire("trace", "little.effect.1", "--report", str(copy))
+    assert done.exit_code == 0, "a number whose own runs are whole still comes out"
+
+
+def test_an_incomplete_folder_is_refused_unless_partial(copy):
+    path = shard_of(copy, "000009")
+    lines = (copy / "ledger").read_text("utf-8").splitlines(keepends=True)
+    (copy / "ledger").write_text("".join(line for line in lines if path.name not in line), "utf-8")
+    path.unlink()
+    done = ceasefire("report", str(copy))
+    assert done.exit_code == 1 and "10 of 11 shards" in done.output and "--partial" in done.output
+    done = ceasefire("report", str(copy), "--partial")
+    assert done.exit_code == 0, done.output
+    assert "10 of 11 shards" in (copy / "report" / "report.html").read_text("utf-8")
+    assert read_manifest(copy / "report") != read_manifest(copy)
+
+
+def test_a_folder_that_a_sweep_is_writing_is_in_use(copy):
+    before = digests(copy / "report")
+    with Lease(copy):
+        assert ceasefire("report", str(copy)).exit_code == 3
+    assert digests(copy / "report") == before
+
+
+def test_nothing_but_results_is_reported_and_nothing_but_their_report_replaced(folder, copy, tmp_path):
+    mine, empty = tmp_path / "mine", tmp_path / "empty"
+    mine.mkdir()
+    empty.mkdir()
+    (mine / "thesis.tex").write_text("x", "utf-8")
+    before = digests(tmp_path)
+    for place in (mine, empty, tmp_path / "nowhere"):
+        assert ceasefire("report", str(place)).exit_code == 2, place
+    for out in (mine, mine / "thesis.tex", copy / "runs", copy, tmp_path / "no" / "where"):
+        assert ceasefire("report", str(copy), "--out", str(out)).exit_code == 2, out
+    for out in (copy / "report", copy / "new"):  # of another results folder
+        done = ceasefire("report", str(folder), "--out", str(out))
+        assert done.exit_code == 2 and "holds" in done.output
+    assert digests(tmp_path) == before
+
+
+# -- trace -----------------------------------------------------------------------------------------
+
+
+def test_a_number_is_found_by_name_by_macro_and_by_what_is_printed(folder, numbers):
+    name, as_json = "little.effect.0.41", ("--format", "json")
+    said = json.loads(printed("trace", name, "--report", str(folder), *as_json))
+    assert said["equal"] and said["cell_equal"] and said["value"] == said["recomputed"] == numbers[name].value
+    assert all(shard["matches"] and len(shard["sha256"]) == 64 for shard in said["shards"])
+    for macro in (said["macro"], "\\" + said["macro"], said["macro"] + "Interval"):
+        assert json.loads(printed("trace", macro, "--report", f"{folder}/report", *as_json)) == said
+    listed = printed("trace", numbers["little.effect.0"].text, "--report", str(folder))
+    assert "little.effect.0 " in listed and listed.count("\n") > 3
+    assert "calculated again from the stored runs" in printed("trace", name, cwd=folder.parent)
+
+
+def test_a_typing_error_is_answered_with_the_nearest_name(folder, tmp_path):
+    done = ceasefire("trace", "little.efect.0.41", "--report", str(folder))
+    assert done.exit_code == 2 and "did you mean 'little.effect.0.41'?" in done.output
+    assert ceasefire("trace", "little.effect.1", "--report", str(tmp_path)).exit_code == 2
+
+
+def test_a_number_that_was_changed_by_hand_is_found_out(copy):
+    path = copy / "report" / "numbers.json"
+    said = json.loads(path.read_text("utf-8"))
+    said["little.effect.0.41"]["value"] *= 1.02
+    path.write_text(json.dumps(said), "utf-8")
+    done = ceasefire("trace", "little.effect.0.41", "--report", str(copy))
+    assert done.exit_code == 1 and "NOT EQUAL" in done.output and "the stored runs give" in done.output
+    assert ceasefire("verify", str(copy)).exit_code == 1
+
+
+# -- other studies ---------------------------------------------------------------------------------
+
+
+def test_failed_runs_and_scenarios_that_cannot_be_resolved_are_said(tmp_path):
+    place = small_sweep.sweep(tmp_path / "small")
+    built = write_report(place)
+    failed = [table for table in built.content.tables if table.name == "failures"]
+    assert failed and "luck ran out" in failed[0].csv()
+    assert built.numbers["small.failed"].value == len(failed[0].frame) > 0
+    assert "runs failed" in built.content.warning and "cannot be resolved" in built.content.warning
+    assert ceasefire("verify", str(place)).exit_code == 0
+    assert trace(place / "report", built.numbers["small.effect.0.5"]).equal
+    assert built.numbers["small.effect.1"].value == pytest.approx(0.5, abs=1e-6)  # violence is halved at 1
+    (runs,) = (table for table in built.content.tables if table.name == "single-runs")
+    replays = {row[1].text: row[-1].text for row in runs.rows}
+    assert "--framework multi-tier" in replays["median violence"]
+    assert replays["most violence under observe-only"] == "-", "the study does not say how to run that arm"
+
+
+def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(copy, monkeypatch):
+    monkeypatch.setattr(ResultsFolder, "sampled", True)  # as if the points had been drawn
+    built = write_report(copy)
+    assert [table.name for table in built.content.tables] == ["effect", "design"]
+    figure, _ = built.content.figures
+    assert figure.files["effect.svg"] == (copy / "figures" / "effect.svg").read_bytes()
+    name = "little.effect-effect.multi-tier.reliability.0.41.violence"
+    traced = trace(copy / "report", built.numbers[name])
+    assert traced.equal and traced.in_file and len(traced.shards) == 10
+    assert "read from the stored file" in traced.function
+    assert not any("single run" in what for what, _ in built.content.again)  # none can be named
+    assert ceasefire("verify", str(copy)).exit_code == 0
+
+
+def test_every_point_is_followed_for_its_own_days(folder):
+    data = report_context(open_unchecked(folder))
+    varied = {"days": None, "parameters": {"scenario.days": (30.0, 90.0)}}
+    other = replace(data.stored, study=data.stored.study.model_copy(update=varied))
+    assert data.horizons == [60.0] * 3
+    assert ReportContext(other, data.runs, data.commands).horizons == [30.0, 90.0]
+
+
+def test_frameworks_behind_a_name_are_named(data):
+    plans = {"ours": {"framework": "article-5"}, "theirs": {"reliability": 0.5}}
+    varied = {"parameters": {"plan": tuple(plans)}, "named": {"plan": plans}}
+    assert framework_names(data.stored.study.model_copy(update=varied)) == ["article-5", "multi-tier"]
+
+
+def effect_table(data: ReportContext, rows: pd.DataFrame) -> Table:
+    """A table of effects alone."""
+    return measured_table(data, rows, columns_of("effect")[:1], name="effect", title="", caption="")
+
+
+def test_values_that_differ_in_signs_only_have_numbers_of_their_own(folder):
+    data = report_context(open_unchecked(folder))
+    names = ("< 24 h", "> 24 h", "later")
+    study = data.stored.study.model_copy(update={"parameters": {"delay": names}})
+    rows = joined(data.results.primary).assign(parameter="delay", value=names)
+    other = ReportContext(replace(data.stored, study=study), data.runs, data.commands)
+    table = effect_table(other, rows)
+    assert [each.name.split(".", 2)[2] for each in table.numbers] == ["24-h-1", "24-h-2", "later"]
+
+
+def test_what_is_said_of_talks_is_held_against_the_same_talks(data):
+    data.__dict__["talks"] = data.results.primary  # as if they had been talks
+    table = effect_tables(data)[0]
+    assert "the same talks without guarantees" in table.caption and "observe-only" not in table.caption
+    assert all("observe-only" not in number.what for number in table.numbers)
+    names = ("accepts_ukraine_with_response", "accepts_russia_with_response", "agreed")
+    row = {f"{name}{end}": x for name in names for end, x in (("", 0.5), ("_low", 0.2), ("_high", 0.7))}
+    said = talks_words(pd.DataFrame([row | {"parameter": "table.term", "value": "15|50"}]))
+    assert said.startswith("At table term 15|50 ") and said.count("0.50 [0.20, 0.70]") == 3
+
+
+def test_the_command_of_a_trace_can_be_pasted_into_a_shell(data):
+    rows = joined(data.results.primary).assign(value=["a", "b", "15|50"])
+    table = effect_table(data, rows)
+    assert "ceasefire trace 'little.effect.15|50'" in dict(content(data, [table], []).again).values()
+
+
+def test_shares_rest_on_the_runs_of_their_own_arm(folder):
+    data = report_context(open_unchecked(folder))
+    lost = (data.runs["arm"] == "full") & (data.runs["replication"] < 10)
+    (table,) = (
+        each
+        for each in effect_tables(ReportContext(data.stored, data.runs[~lost], data.commands))
+        if each.name == "endings"
+    )
+    assert {number.runs for number in table.numbers if "_before" in number.name} == {40}
+    assert {number.runs for number in table.numbers if "_before" not in number.name} == {30}
+
+
+@pytest.mark.parametrize(
+    ("keys", "values"), [("plan", ["{}", "b", "c"]), ("r;plan", ["0.1;{}", "0.5;{}", "0.5;b"])]
+)
+def test_no_name_is_read_as_mathematics(folder, keys, values):
+    named = [value.format(r"$\nothing$") for value in values]
+    assert draw(
+        joined(report_context(open_unchecked(folder)).results.primary).assign(parameter=keys, value=named), ""
+    )
+
+
+def test_a_name_that_stands_in_several_reports_is_asked_back_with_where(copy, monkeypatch, tmp_path):
+    (tmp_path / "results").mkdir()
+    for name in ("one", "other"):
+        (tmp_path / "results" / name).symlink_to(copy)
+    monkeypatch.chdir(tmp_path)
+    listed = ceasefire("trace", "little.effect.0.41").output
+    assert "stands in 2 reports; say which with --report" in listed and "by its name" not in listed

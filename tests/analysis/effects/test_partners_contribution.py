@@ -1,0 +1,260 @@
+"""Who earns the gain, differences of two arrangements and changed assumptions, as commands and frames give them."""
+
+from __future__ import annotations
+
+import json
+import re
+
+import numpy as np
+import pandas as pd
+import pytest
+
+from analysis.changes import CANDIDATES
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.results import Results
+from api.changes import candidates
+from api.sweeps import comparison
+from compat.shown import Shown
+from experiments.compiled import simulate_many
+from experiments.parameter_sets import fixed_keys
+from experiments.scenario import is_left_to_ukraine, resolve, without_partners
+from experiments.sweep import design_of
+from tests.support.command_line import ceasefire, printed, table_in
+
+pytestmark = pytest.mark.usefixtures("unrendered")
+
+SHORT = ("--set", "scenario.days=60", "--set", "violator=strongly", "--workers", "1")
+
+
+@pytest.mark.parametrize(
+    ("framework", "settings"),
+    [
+        ("multi-tier", {}),
+        (
+            "multi-tier",
+            {"us.initial_stance": "disengaged", "cohesion.fatigue": 0, "reliability.ukraine": 0.6},
+        ),
+        ("multi-tier", {"framework.tier_1.deadline_hours": 36, "framework.breach.counts": "repeated"}),
+        ("multi-tier-europe", {}),
+        ("ad-hoc", {}),
+        ("two-sided", {}),
+        ("delegated-command", {}),
+    ],
+)
+def test_partners_who_never_come_leave_the_cease_fires_of_ukraine_acting_alone(framework, settings):
+    absent = resolve(framework, settings={**settings, "reliability": 0, "violator": "strongly"}, days=120)
+    assert is_left_to_ukraine(absent)
+    one, other = (simulate_many(each, 1, range(12)) for each in (absent, without_partners(absent)))
+    for outcome in ("days_survived", "violence", "violations_5", "held_residual"):
+        assert np.array_equal(one[outcome], other[outcome]), outcome
+
+
+def test_the_plan_without_its_partners_is_the_shipped_framework():
+    assert (
+        without_partners(resolve(settings={"reliability": 0.9})).digest() == resolve("ukraine-acts").digest()
+    )
+
+
+def test_a_clause_that_the_user_sets_holds_for_all_three_arms():
+    study = comparison(("observe-only",), {"framework.monitoring.coverage_multiplier": 0.5})
+    groups = design_of(study.model_copy(update={"violators": ()})).groups
+    assert [group.arm for group in groups] == ["observe-only", "full", "ukraine-acts"]
+    arms = [group.scenario for group in groups]
+    assert [each.framework.monitoring.coverage_multiplier.value for each in arms] == [0.5] * 3
+
+
+@pytest.mark.parametrize(
+    ("framework", "settings"),
+    [
+        ("forward-tripwire", {}),
+        ("article-5", {}),
+        ("multi-tier", {"reliability.tier_2": 0.5}),
+        ("observe-only", {}),
+    ],
+)
+def test_a_force_on_the_line_or_a_tier_that_comes_is_more_than_ukraine_alone(framework, settings):
+    assert not is_left_to_ukraine(resolve(framework, settings={**settings, "reliability": 0}))
+
+
+def test_the_released_formatter_words_a_negative_difference_as_fewer():
+    assert Shown(-0.04, (-0.05, -0.03), (-0.1, 0.01)).more() == "4 fewer [3, 5] (10 fewer to 1 more)"
+    assert Shown(-0.04, likely=(-0.1, -0.01)).more() == "4 fewer (1 to 10)"
+    assert Shown(0.004, (0.001, 0.007)).more() == "0.4 more [0.1, 0.7]"
+
+
+def in_one_line(text):
+    return " ".join(text.split())
+
+
+@pytest.fixture(scope="module")
+def swept(tmp_path_factory):
+    place = tmp_path_factory.mktemp("earns")
+    (place / "mine.toml").write_text("runs = 20\nparameters.reliability = [0.0, 0.9]\n")
+    return place, printed("sweep", "mine.toml", *SHORT, "--out", "out", cwd=place)
+
+
+@pytest.mark.slow
+def test_a_sweep_prints_the_estimates_of_its_stored_runs(swept):
+    place, text = swept
+    assert [*table_in(text, "partners' reliability")] == [MONITORING_ONLY, UKRAINE_ALONE, "0%", "90%"]
+    means = Results(place / "out").likely().query("reliability == 0.9").set_index("quantity")["best"]
+    assert (
+        f"At 90% reliability, {means['holds']:.0%} of cease-fires last 60 days, "
+        f"compared with {means['holds-alone']:.0%} with monitoring only"
+    ) in in_one_line(text)
+    assert "Too few runs for an interval over calibrated parameter sets (20 runs, seed 1)" in text
+
+
+@pytest.mark.slow
+def test_effects_against_ukraine_acting_stand_beside_the_others_and_are_zero_without_partners(swept):
+    results = Results(swept[0] / "out")
+    stored = pd.read_csv(swept[0] / "out" / "effect.csv")
+    assert set(results.runs["arm"]) == {"observe-only", "full"} and len(stored) == 4
+    assert (stored.loc[stored["reliability"] == 0, ["partners", "partners_low", "partners_high"]] == 0).all(
+        axis=None
+    )
+    days = results.runs[results.runs["arm"] == "full"].groupby("reliability")
+    violence = (days["violence"].mean() - days["violence_residual"].mean()).to_numpy()
+    row = stored.set_index(["outcome", "reliability"]).loc
+    assert row["violence", 0.9]["partners"] == pytest.approx(1 - violence[1] / violence[0])
+    assert row["days_survived", 0.9]["improvement"] == -row["days_survived", 0.9]["effect"] > 0
+    assert row["days_survived", 0.9]["partners"] > 0
+    np.testing.assert_allclose(results.effects()["partners"], stored["partners"], rtol=1e-8)
+
+
+@pytest.mark.slow
+def test_runs_without_partners_are_the_same_whether_a_point_has_them_or_not(swept, tmp_path):
+    (tmp_path / "mine.toml").write_text("runs = 6\nparameters.reliability = [0.9]\n")
+    printed("sweep", "mine.toml", *SHORT, "--out", "out", cwd=tmp_path)
+    simulated, reused = (Results(place / "out").without_partners for place in (tmp_path, swept[0]))
+    assert simulated["violence"].tolist() == reused["violence"][:6].tolist()
+
+
+@pytest.mark.slow
+def test_damaged_runs_without_partners_are_named(swept, tmp_path):
+    import shutil
+
+    out = shutil.copytree(swept[0] / "out", tmp_path / "out")
+    (out / "ukraine-acts.parquet").write_bytes(b"torn")
+    done = ceasefire("effects", "out", cwd=tmp_path)
+    assert done.exit_code == 0 and "are not used: ukraine-acts.parquet" in done.stderr
+    assert Results(out).estimates.equals(Results(swept[0] / "out").estimates)
+    [shard] = (out / "baselines").iterdir()
+    shard.write_bytes(b"torn")
+    done = ceasefire("effects", "out", cwd=tmp_path)
+    assert done.exit_code == 1 and f"damaged: baselines/{shard.name}" in done.output
+
+
+@pytest.mark.slow
+def test_two_frameworks_give_their_difference_first_and_everywhere_the_same(tmp_path):
+    (tmp_path / "two.toml").write_text('frameworks = ["multi-tier", "multi-tier-europe"]\nruns = 160\n')
+    text = printed("sweep", "two.toml", "--workers", "1", "--out", "out", cwd=tmp_path)
+    row = Results(tmp_path / "out").differences().set_index("quantity").loc["holds"]
+    best, least, most = (round(100 * row[name]) for name in ("best", "likely_low", "likely_high"))
+    answer = in_one_line(text.split("\n\n")[1])
+    assert (
+        f"The difference between the two is {best} percentage points (90% interval {least} to {most})"
+        in answer
+    )
+    assert len(re.findall(r"\.(?: |$)", answer)) == 3
+    holds = {
+        name: int(row["lasts a year"].partition("%")[0]) for name, row in table_in(text, "framework").items()
+    }
+    assert holds[MONITORING_ONLY] < holds[UKRAINE_ALONE] < holds["multi-tier-europe"] < holds["multi-tier"]
+    pairs = printed("effects", "out", "--section", "pairs", cwd=tmp_path)
+    ends = f"{100 * row['likely_low']:.1f} to {100 * row['likely_high']:.1f}"
+    assert pairs.index(ends) < pairs.index("AMONG EACH OTHER")
+
+
+@pytest.mark.slow
+def test_a_changed_assumption_is_set_against_the_same_draws(tmp_path):
+    words = ("compare", "multi-tier", "--runs", "12", *SHORT, "--change")
+    said = json.loads(
+        printed(
+            *words, "reliability=0", "--set", "reliability.coalition=0.8", "--format", "json", cwd=tmp_path
+        )
+    )
+    rows = {row["quantity"]: row for row in said["changes"]}
+    assert rows["added"]["after"] == 0 < rows["added"]["before"]
+    assert rows["holds"]["change"] == pytest.approx(-rows["added"]["before"])
+    text = " ".join(printed(*words, "response.preagreed_mean_hours=12", cwd=tmp_path).split())
+    assert re.search(r"goes from ([\d.]+) to \1 percentage points, a change of 0\.0\b", text), text
+
+
+@pytest.mark.slow
+def test_a_change_is_applied_to_each_of_two_frameworks(tmp_path):
+    words = ("compare", "multi-tier", "ad-hoc", "--runs", "12", *SHORT, "--format", "json")
+    changed = json.loads(printed(*words, "--change", "reliability=0.9", cwd=tmp_path))
+    direct = json.loads(printed(*words, "--set", "reliability=0.9", cwd=tmp_path))
+    for when, said in (("before", changed), ("after", direct)):
+        expected = [row["best"] for row in said["likely"] if row["quantity"] == "holds"]
+        assert expected[0] != expected[1]
+        assert [row[when] for row in changed["changes"] if row["quantity"] == "holds"] == pytest.approx(
+            expected
+        )
+
+
+@pytest.mark.slow
+def test_assumptions_are_ranked_and_each_can_be_repeated_as_a_change(tmp_path, monkeypatch):
+    two = {"war.per_exchange": ("chance of war", ()), "reliability": ("reliability of partners", (0, 1))}
+    for module in ("analysis.changes", "api.changes"):
+        monkeypatch.setattr(f"{module}.CANDIDATES", two)
+    words = ("compare", "multi-tier", "--runs", "12", *SHORT)
+    text = in_one_line(printed(*words, "--assumptions", cwd=tmp_path))
+    assert text.index("partners reliability 0%") < text.index("chance of war war.per_exchange")
+    [(percent, change)] = re.findall(
+        r"most is “reliability of partners”: at (\d+)% it changes by (\S+)", text
+    )
+    again = in_one_line(printed(*words, "--change", f"reliability={int(percent) / 100}", cwd=tmp_path))
+    assert f"a change of {change}" in again and "60-day survival" in again
+
+
+@pytest.mark.slow
+def test_a_change_of_what_was_not_set_or_of_the_horizon_or_the_violator_is_worded_as_that(tmp_path):
+    changes = (
+        "framework.tier_2.decision=quorum",
+        "framework.tier_2.quorum=0.8",
+        "scenario.days=30",
+        "violator=hardly",
+    )
+    words = [word for change in changes for word in ("--change", change)]
+    text = " ".join(printed("compare", "multi-tier", "--runs", "4", *SHORT, *words, cwd=tmp_path).split())
+    assert text.startswith(f"What if {' and '.join(changes).replace('=', ' = ')}?")
+    assert "survival to the horizon" in text and "60-day" not in text and "60 days" not in text
+
+
+def test_effects_repeats_the_answer_of_a_comparison(tmp_path):
+    text = printed("compare", "multi-tier", "none", "--runs", "6", *SHORT, "--out", "out", cwd=tmp_path)
+    answer = in_one_line(text).partition(". ")[0]
+    assert "under the plan" in answer and "with Ukraine alone" in answer
+    assert in_one_line(printed("effects", "out", cwd=tmp_path)).startswith(answer)
+
+
+def test_too_many_changed_frameworks_are_refused_before_anything_is_written(tmp_path, monkeypatch):
+    monkeypatch.setattr("api.changes.MOST_WITH_UKRAINE_ALONE", 40)
+    done = ceasefire("compare", "multi-tier", "ad-hoc", "--assumptions", cwd=tmp_path)
+    assert done.exit_code == 2 and "at most 1 of the 2 frameworks" in done.output
+    assert not [*tmp_path.iterdir()]
+
+
+def test_every_candidate_is_a_setting_with_two_ends_that_is_not_fitted():
+    tried = [*candidates(resolve())]
+    assert {key for each in tried for key in each} == set(CANDIDATES)
+    for settings in tried:
+        assert not fixed_keys(resolve(settings=settings)), settings
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        (("--change", "reliabilty=1"), "did you mean 'reliability'"),
+        (("--change", "reliability"), "--change"),
+        (("--change", "reliability=2"), "--change"),
+        (("--change", "reliability=1", "--assumptions"), "either"),
+        (("--change", "reliability=1", "--posterior", "2"), "without --change"),
+    ],
+)
+def test_a_change_that_cannot_be_made_is_refused_before_anything_is_written(words, expected, tmp_path):
+    done = ceasefire("compare", "multi-tier", *words, cwd=tmp_path)
+    assert done.exit_code == 2 and expected in done.output, done.output
+    assert not [*tmp_path.iterdir()]

@@ -1,0 +1,208 @@
+"""The directions that theory expects: every prediction can be run, and a wrong one is found and not invented."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+import numpy as np
+import pytest
+
+from analysis.evidence.signs import (
+    AGAIN,
+    DIVIDED,
+    FILE,
+    NOTHING,
+    OUTCOMES,
+    RIGHT,
+    TESTED,
+    UNCLEAR,
+    WRONG,
+    Task,
+    corrected_p,
+    judge_signs,
+    load_signs,
+    looks,
+    read_signs,
+    signs,
+    signs_text,
+    simulate_outcomes,
+)
+from environment.errors import BadInput
+from experiments.keys import LOSS
+from tests.support.command_line import ceasefire
+
+ROW = {
+    "framework": "multi-tier", "from": {"reliability": 0.2}, "to": {"reliability": 0.8}, "outcome": "violence",
+    "expected": "falls", "reason": "a likelier answer deters", "source": "Zagare and Kilgour 2000",
+}  # fmt: skip
+
+
+def stand_in(effect: float, often: float = 1.0, noise: float = 1.0) -> Any:
+    """An engine that adds an effect to the outcome of the second side, in a share of the runs."""
+
+    def run(tasks: Sequence[Task]) -> Iterator[Mapping[str, Any]]:
+        for scenario, _, first, count in tasks:
+            random = np.random.default_rng(first + 1)  # the same draws on both sides
+            common, luck = random.gamma(2.0, 1.0, count), random.random(count)
+            second = float(scenario.values["reliability.coalition"]) > 0.5
+            own = np.random.default_rng(first + 100 + second).standard_normal(count) * noise
+            yield dict.fromkeys(OUTCOMES, common + own + effect * second * (luck < often))
+
+    return run
+
+
+def test_every_prediction_can_be_run_and_says_why():
+    assert len(signs()) >= 66
+    for sign in signs():
+        assert sign.reason and sign.source, sign.name
+        if sign.unknown():
+            continue
+        for violator in sign.violators():
+            before, after = sign.scenarios(violator)
+            assert before.digest() != after.digest() or sign.name.startswith("longer-line"), sign.name
+
+
+@pytest.mark.parametrize(
+    ("engine", "expected", "verdict"),
+    [
+        (stand_in(-1.0), "falls", RIGHT),
+        (stand_in(0.0), "falls", UNCLEAR),
+        (stand_in(1.0), "falls", WRONG),
+        (stand_in(-1.0), "rises", WRONG),
+        (stand_in(5.0), "none", DIVIDED),
+        (stand_in(50.0, often=0.004, noise=0.0), "falls", NOTHING),  # too few pairs decide
+        (stand_in(0.0, noise=0.0), "falls", NOTHING),
+    ],
+)
+def test_a_verdict_follows_the_direction_of_an_effect_that_can_be_told(engine, expected, verdict):
+    table = judge_signs(read_signs({"one": ROW | {"expected": expected}}, "test"), 250, 1, engine)
+    assert table["verdict"].tolist() == [verdict] * 2
+
+
+def test_chance_alone_hardly_ever_fails_a_prediction():
+    many = read_signs({f"row-{k}": ROW for k in range(30)}, "test")
+    wrong = 0
+    for trial in range(20):
+        random = np.random.default_rng(trial)
+
+        def run(tasks: Sequence[Task], random: Any = random) -> Iterator[Mapping[str, Any]]:
+            for *_, count in tasks:
+                yield dict.fromkeys(OUTCOMES, random.standard_normal(count))
+
+        wrong += bool((judge_signs(many, 40, 1, run)["verdict"] == WRONG).any())
+    assert wrong <= 4  # at most one suite in twenty by its design
+
+
+def test_a_prediction_about_the_type_is_run_once():
+    (sign,) = read_signs({"one": ROW | {"from": {LOSS: 2.0}, "to": {LOSS: 4.0}}}, "test")
+    assert sign.violators() == ("",)
+    assert read_signs({"one": ROW}, "test")[0].violators() == TESTED
+
+
+@pytest.mark.parametrize(
+    ("changes", "words"),
+    [({"outcome": "violense"}, "violence"), ({"expected": "up"}, "rises"), ({"becuase": "x"}, "reason"),
+     ({"framework": None}, "framework")],
+)  # fmt: skip
+def test_a_faulty_prediction_names_what_is_allowed(changes, words):
+    with pytest.raises(BadInput, match=words):
+        read_signs({"one": ROW | changes}, "mine.toml")
+
+
+def test_a_wrong_direction_is_run_again_on_fresh_pairs_and_a_dispute_changes_no_verdict():
+    engine, asked = stand_in(1.0), []
+    disputed = read_signs({"one": ROW | {"disputed": "Doe 2001"}}, "test")
+    table = judge_signs(disputed, 100, 1, lambda tasks: asked.append(tasks[0][2:]) or engine(tasks))
+    assert asked == [(0, 100), (100, 100)]
+    rows = table[["expected", "verdict", "disputed", "pairs"]].to_numpy().tolist()
+    assert rows == [["falls", WRONG, "Doe 2001", 100]] * 2
+    assert "one is disputed: Doe 2001" in signs_text(table, 100, 1).splitlines()
+
+
+def test_a_plain_effect_stops_early_and_an_unclear_one_or_one_without_a_sign_gets_all_pairs():
+    rows = {"plain": ROW, "divided": ROW | {"expected": "none"}, "same": ROW | {"to": {"reliability": 0.3}}}
+    table = judge_signs(read_signs(rows, "test"), 800, 1, stand_in(-1.0))
+    found = table.groupby("name", sort=False)[["pairs", "verdict"]].first().to_numpy().tolist()
+    assert found == [[100, RIGHT], [800, DIVIDED], [800, NOTHING]]
+    assert "2 of 6 tests stopped early, at p < 0.001" in signs_text(table, 800, 1)
+    assert (looks(800), looks(AGAIN * 800, 800), looks(60)) == ([100, 200, 400, 800], [800, 1600, 3200], [60])
+
+
+def test_all_looks_together_keep_the_level_of_one():
+    sizes, random = looks(800), np.random.default_rng(1)
+    ends = [[gap[:size] for size in sizes] for gap in random.standard_normal((1000, 800))]
+    # At a level of 20%, so that few trials tell: 200 expected, with an error of 13. Uncorrected looks give 400.
+    assert 150 < sum(any(corrected_p(gap, 1, sizes) < 0.2 for gap in each) for each in ends) < 230
+
+
+def test_rounds_give_the_differences_of_one_run_of_all_pairs(monkeypatch):
+    rows = {name: ROW | {"outcome": name, "expected": "none"} for name in OUTCOMES}
+    chosen = [
+        replace(sign, before=(sign.before[0], {"violator": "strongly"})) for sign in read_signs(rows, "test")
+    ]
+    whole = judge_signs(chosen, 16, 1, run_here)
+    monkeypatch.setattr("analysis.evidence.signs.looks", lambda *_: [4, 8, 16])
+    assert whole["difference"].ne(0).sum() > 6 and judge_signs(chosen, 16, 1, run_here).equals(whole)
+
+
+OWN = """[mine]
+framework = "multi-tier"
+from = { verification.delay_hours = 24, violator = "strongly" }
+to = { "verification.delay_hours" = 6, violator = "strongly" }
+outcome = "violence"
+expected = "none"
+"""
+
+
+def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path):
+    plan = (FILE.parents[2] / "environment/data/frameworks/multi-tier.toml").read_text("utf-8")
+    (tmp_path / "own.toml").write_text(plan.replace('name = "multi-tier"', 'name = "own"'), "utf-8")
+    file = tmp_path / "my signs.toml"
+    file.write_text(OWN.replace("multi-tier", "own.toml"), "utf-16", newline="\r\n")
+    done = ceasefire("validate", "--signs", str(file), "--runs", "4", "--workers", "1", "--format", "json")
+    (row,) = json.loads(done.stdout)["signs"]
+    assert (row["name"], row["change"], row["pairs"]) == ("mine", "verification.delay_hours 24 to 6", 4)
+
+
+def test_without_a_file_the_shipped_list_is_judged(monkeypatch):
+    assert load_signs(str(FILE)) == signs()
+    monkeypatch.setattr("api.validate.signs", lambda: signs()[:1])
+    done = ceasefire("validate", "--signs", "--runs", "2", "--workers", "1", "--format", "json")
+    assert {row["name"] for row in json.loads(done.stdout)["signs"]} == {signs()[0].name}
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "words"),
+    [(OWN, "", "no prediction"), ("[mine]", "", "a table [NAME]"), ("[mine]", "[[mine]]", "a table [NAME]"),
+     ("delay_hours =", "delay_hour =", "mean 'verification.delay_hours'"), ("= 6", "= -6", "mine.to: verification"),
+     ("= 6", "= 24", "the same as from"), ("multi-tier", "multi-teir", "mean 'multi-tier'"),
+     ('"violence"', '["violence"]', "mine.outcome"), ('"none"', '"none"\ndisputed = true', "a source in quotes"),
+     ("to = {", "to = 6 # {", "settings like")],
+)  # fmt: skip
+def test_a_bad_file_gets_one_message(old, new, words, tmp_path):
+    (tmp_path / "mine.toml").write_text(OWN.replace(old, new), "utf-8")
+    done = ceasefire("validate", "--signs", str(tmp_path / "mine.toml"))
+    (line,) = done.stderr.splitlines()
+    assert done.exit_code == 2 and "mine.toml" in line and words in line
+
+
+def run_here(tasks: Sequence[Task]) -> Iterator[Mapping[str, Any]]:
+    return map(simulate_outcomes, tasks)
+
+
+@pytest.mark.slow
+def test_the_strongest_predictions_hold_in_a_few_runs():
+    names = ("offence-favoured", "ukraine-more-capable-alone", "attack-costlier", "stronger-terms")
+    table = judge_signs([sign for sign in signs() if sign.name in names], 60, 1, run_here)
+    assert len(table) == 7
+    assert set(table["verdict"][table["violator"] != "marginally"]) == {RIGHT}
+    assert WRONG not in set(table["verdict"])
+
+
+@pytest.mark.verification
+def test_no_prediction_fails_at_full_size():
+    table = judge_signs(signs(), 250, 1, run_here)
+    assert table[table["verdict"] == WRONG].empty

@@ -1,0 +1,528 @@
+"""Event data as people have them, read, measured and compared; every event, place and actor is invented."""
+
+from __future__ import annotations
+
+import doctest
+import gzip
+import html
+import io
+import json
+import zipfile
+from collections.abc import Callable
+from datetime import date, timedelta
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+import pytest
+from matplotlib.figure import Figure
+
+from analysis.evidence.comparison import INSIDE, NO, OUTSIDE, Comparison, compare_tally
+from analysis.evidence.event_columns import CHUNK, GED, GED_WIDTH
+from analysis.evidence.event_files import frame_columns, read_events_file
+from analysis.evidence.events import Events, interpret_events
+from analysis.evidence.measures import (
+    KINDS,
+    LEAST,
+    SimulatedCeasefire,
+    Tally,
+    by_kind,
+    levels,
+    measures,
+    standing,
+)
+from api import events as api_events
+from benchmarks.events import ACLED, START, acled, compared, published
+from ceasefire import compare_events
+from environment import frameworks
+from environment.errors import BadInput
+from tests.support.command_line import ceasefire
+
+BEFORE, AFTER = 20, 30
+
+
+def invented(rate: float = 3.0) -> Tally:
+    """A cease-fire of 30 days that cuts violence to a third, and the 20 days before."""
+    rng = np.random.default_rng(1)
+    days = np.arange(-BEFORE, AFTER)
+    counts = np.maximum(rng.poisson(np.where(days < 0, 3 * rate, rate)), 1)
+    day = np.repeat(days, counts)
+    size = len(day)
+    return Tally(day, rng.integers(0, 4, size), rng.integers(0, 5, size), np.ones(size, int), BEFORE, AFTER)
+
+
+TALLY = invented()
+EXPORT = acled(TALLY)
+DATED = EXPORT.assign(event_date=pd.to_datetime(EXPORT["event_date"]))
+
+
+def read(content: bytes | str, folder: Path, name: str = "events.csv", start: date = START) -> Events:
+    path = folder / name
+    path.write_bytes(content if isinstance(content, bytes) else content.encode())
+    return interpret_events(read_events_file(path), start)
+
+
+def redated(form: str) -> str:
+    return DATED.to_csv(index=False, date_format=form)
+
+
+def given(frame: pd.DataFrame | pd.Series, *countries: list[str]) -> Events:
+    return interpret_events(frame_columns(frame), START, *countries)
+
+
+def zipped(text: str) -> bytes:
+    file = io.BytesIO()
+    with zipfile.ZipFile(file, "w") as packed:
+        packed.writestr("folder/events.csv", text)
+        packed.writestr("readme.md", "about")
+    return file.getvalue()
+
+
+def workbook() -> bytes:
+    """As the files of a region come: names in capitals, cells with dates, a title above, another sheet first."""
+    file = io.BytesIO()
+    frame = DATED.rename(columns=str.upper)
+    with pd.ExcelWriter(file, engine="xlsxwriter") as writer:
+        pd.DataFrame({"about": ["a title"]}).to_excel(writer, sheet_name="About", index=False)
+        frame.to_excel(writer, sheet_name="Events", index=False, startrow=2)
+    return file.getvalue()
+
+
+def stata(version: int) -> bytes:
+    file = io.BytesIO()
+    DATED.to_stata(file, convert_dates={"event_date": "td"}, version=version)
+    return file.getvalue()
+
+
+UNTIL_2023 = EXPORT.assign(data_id=range(len(EXPORT)), iso3="VRN").drop(columns=["tags", "disorder_type"])
+RECORDS = EXPORT.fillna(0).astype(str).to_dict("records")
+SAVED: dict[str, Callable[[], bytes | str]] = {
+    "as downloaded": lambda: EXPORT.to_csv(index=False),
+    "columns until 2023": lambda: UNTIL_2023.to_csv(index=False),
+    "packed by gzip": lambda: gzip.compress(EXPORT.to_csv(index=False).encode()),
+    "packed by zip": lambda: zipped(EXPORT.to_csv(index=False)),
+    "Excel": workbook,
+    "ACLED's interface": lambda: json.dumps({"success": True, "count": len(RECORDS), "data": RECORDS}),
+    "pages of UCDP's interface": lambda: json.dumps([{"Result": RECORDS[:9]}, {"Result": RECORDS[9:]}]),
+    "pages in a row": lambda: "".join(
+        json.dumps({"data": part}, indent=1) for part in (RECORDS[:9], RECORDS[9:])
+    ),
+    "GeoJSON": lambda: json.dumps({"features": [{"type": "Feature", "properties": row} for row in RECORDS]}),
+    "JSON lines": lambda: EXPORT.to_json(orient="records", lines=True),
+    "JSON of pandas": EXPORT.to_json,
+    "Parquet": lambda: EXPORT.set_index("event_date").to_parquet(),
+    "Stata 10": lambda: stata(114),
+    "Stata 14": lambda: stata(118),
+    "midnight in Kyiv": lambda: redated("%Y-%m-%dT00:00:00+03:00"),
+    "after midnight, in French": lambda: redated("%Y-%m-%d 00h30 +0300"),
+    "a time without colons": lambda: redated("%Y-%m-%d 000000+0300"),
+    "a zone by name": lambda: redated("%Y-%m-%d 00:00:00 Europe/Kyiv"),
+    "evening in New York": lambda: redated("%a %b %d 23:30:00 -0400 %Y"),
+    "saved by Excel, short dates": lambda: redated("%d-%b-%y").replace("\n", "\r\n"),
+    "the day first": lambda: redated("%d/%m/%Y"),
+    "the month first": lambda: redated("%m/%d/%Y %I:%M:%S %p"),
+    "ISO dates with a time": lambda: redated("%Y-%m-%dT%H:%M:%S"),
+    "semicolons and decimal commas": lambda: EXPORT.to_csv(index=False, sep=";", decimal=","),
+    "tabs in UTF-16": lambda: EXPORT.to_csv(index=False, sep="\t").encode("utf-16"),
+    "Windows-1252": lambda: EXPORT.assign(country="Vårnia").to_csv(index=False).encode("cp1252"),
+    "a byte order mark": lambda: EXPORT.to_csv(index=False).encode("utf-8-sig"),
+    "through pandas, twice": lambda: EXPORT[sorted(ACLED)].reset_index().to_csv(),
+    "row names without a heading": lambda: EXPORT.to_csv(index_label=False, na_rep="NA"),
+    "a title above": lambda: f'"Violations, by ""us"""\n\n{EXPORT.to_csv(index=False)}',
+    "a total below": lambda: f"{EXPORT.to_csv(index=False)}Total{',' * (len(ACLED) - 1)}\n",
+}
+
+
+@pytest.mark.parametrize("how", SAVED)
+def test_an_export_is_read_the_same_however_it_was_saved(how, tmp_path):
+    found = read(SAVED[how](), tmp_path)
+    tally = found.tally(START, found.last)
+    assert (found.source, found.read, found.violations) == ("ACLED", len(EXPORT), len(EXPORT))
+    assert (found.first, found.last) == (START - timedelta(BEFORE), START + timedelta(AFTER - 1))
+    assert list(found.kinds.values()) == np.bincount(TALLY.kind).tolist()
+    kept = TALLY.day >= -14
+    assert (tally.before, tally.after) == (14, AFTER)
+    assert np.array_equal(np.bincount(tally.day + 14), np.bincount(TALLY.day[kept] + 14))
+    assert len(set(tally.place)) == 5
+
+
+def test_other_events_are_shown_apart_and_doubles_counted_once(tmp_path):
+    other = EXPORT.iloc[:3].assign(
+        event_type="Protests", sub_event_type="Peaceful protest", event_id_cnty=["a", "b", "c"]
+    )
+    mine = EXPORT.iloc[:1].assign(sub_event_type="Remote explosive/landmine/IED", event_id_cnty="d")
+    changed = EXPORT.iloc[:2].assign(timestamp=1, sub_event_type="Other")  # an earlier state of two events
+    found = read(pd.concat([changed, EXPORT, other, mine]).to_csv(index=False), tmp_path)
+    assert (found.read, found.violations) == (len(EXPORT) + 4, len(EXPORT))
+    assert found.others == {"Peaceful protest": 3, "Remote explosive/landmine/IED": 1}
+    assert found.notes == ["counted 2 doubles once"]
+
+
+def ged(first: date, last: date, violence: int = 1, precision: int = 1) -> list[str]:
+    row = ["x"] * GED_WIDTH
+    said = {
+        "id": str((first, last, violence, precision)), "violence": violence, "region": "Orlun region", "latitude": 41.2,
+        "longitude": -33.1, "country": "Varnia", "precision": precision, "date": f"{first} 00:00:00.000",
+        "end": f"{last} 00:00:00.000",
+    }  # fmt: skip
+    for name, value in said.items():
+        row[GED[name]] = str(value)
+    return row
+
+
+@pytest.mark.parametrize("header", [True, False])
+def test_events_of_ucdp_count_on_days_that_are_known(header, tmp_path):
+    names = {
+        "id": "id", "violence": "type_of_violence", "region": "adm_1", "latitude": "latitude", "longitude": "longitude",
+        "country": "country", "precision": "date_prec", "date": "date_start", "end": "date_end",
+    }  # fmt: skip
+    columns = [
+        next((names[name] for name, place in GED.items() if place == i), f"other{i}")
+        for i in range(GED_WIDTH)
+    ]
+    days = [START + timedelta(day) for day in (-30, -12, -1, 0, 4)]
+    rows = [ged(day, day) for day in days]
+    rows += [ged(days[2], days[3]), ged(days[1], days[1], 3), ged(days[3], days[3] + timedelta(29), 1, 4)]
+    found = read(pd.DataFrame(rows, columns=columns).to_csv(index=False, header=header), tmp_path)
+    assert (found.source, found.read, found.violations) == ("UCDP", 8, 7)
+    assert found.others == {"against civilians": 1}
+    assert found.kinds == {}
+    tally = found.tally(START, days[4])
+    assert sorted(tally.day) == [-30, -12, -1, 0, 4]  # none that spans the beginning, none dated to a month
+
+
+def test_daily_counts_are_added_up(tmp_path):
+    days = [START + timedelta(day) for day in range(-14, 10)]
+    counts = ["1,200", "several", "", "3", *["10"] * 20]
+    frame = pd.DataFrame(
+        {"Date": days, "No.": counts, "Description": ["Live-fire exercise", *["explosion"] * 23]}
+    )
+    found = read(frame.to_csv(index=False), tmp_path)
+    assert (found.source, found.read, found.violations) == ("counts", 1404, 204)
+    assert found.others == {"live-fire exercise": 1200}
+    assert found.notes[1:] == ["took 'several' as one violation", "no count in 1 row, taken as no violation"]
+    assert "'1,200' as 1200" in found.notes[0]
+    series = pd.Series(10, pd.DatetimeIndex(days))
+    assert interpret_events(frame_columns(series), START).violations == 240
+
+
+DAYS = pd.date_range("2025-05-23", periods=40)
+
+
+@pytest.mark.parametrize(
+    "text", ["1 200", "1\u202f200", "1\xa0200,00", "1\u2019200", "1.200", "1,200.0", "1200.000", "1,2E+03"]
+)
+def test_thousands_are_read_however_they_are_written(text, tmp_path):
+    found = read(f"date;count\n13.05.2024;{text}\n14.05.2024;7\n", tmp_path)
+    assert (found.violations, found.first) == (1207, date(2024, 5, 13))
+    assert bool(found.notes) == (text == "1.200")  # the only spelling that is ambiguous
+
+
+def test_a_frame_keeps_its_fractions_gaps_and_local_days():
+    counts = pd.Series([2.125, None, 7], DAYS[:3].tz_localize("+03:00"))
+    found = interpret_events(frame_columns(counts), START)
+    assert (found.violations, found.first) == (9, date(2025, 5, 23))
+
+
+@pytest.mark.parametrize(
+    "more",
+    [
+        {}, {"year": 2025, "who": "us"}, {"No.": range(1, 41)}, {"id": range(40)}, {"Number": range(1, 41)},
+        {"No": range(2, 82, 2)}, {"lat": 48.1, "lng": 37.2}, {"type": ["mortar", "grenade"] * 20},
+    ],
+)  # fmt: skip
+def test_the_only_column_of_numbers_holds_the_counts(more, tmp_path):
+    found = read(pd.DataFrame({**more, "date": DAYS, "breaches seen": 3}).to_csv(), tmp_path)
+    assert found.violations == 120
+    assert found.notes == ["took the column 'breaches seen' as the number of violations"]
+
+
+@pytest.mark.parametrize(
+    ("columns", "notes"),
+    [
+        ({"events": 1, "count": 3}, []),
+        ({"Number": range(1, 41), "violations": 3}, []),
+        ({"events": 3, "violations": 1}, ["did not count 'violations' (name the column of counts 'count')"]),
+        ({"number": 3, "shots": 1}, ["did not count 'shots' (name the column of counts 'count')"]),
+    ],
+)
+def test_a_second_column_of_counts_is_noted_unless_one_is_named_count(columns, notes):
+    found = interpret_events(frame_columns(pd.DataFrame({"date": DAYS, **columns})), START)
+    assert (found.violations, found.notes) == (120, notes)
+
+
+@pytest.mark.parametrize("text", ["12 shots", "~12", "about 1 200", "12+", "10-15"])
+def test_rough_counts_in_a_column_of_any_name_are_never_taken_as_one(text):
+    frame = pd.DataFrame({"date": DAYS[::2].repeat(2), "place": ["a", "b"] * 20, "breaches": text})
+    with pytest.raises(BadInput, match=r"breaches.*rename it to 'count'"):
+        interpret_events(frame_columns(frame), START)
+
+
+@pytest.mark.parametrize("more", [{"fatalities": 3}, {"type": "mortar", "calibre": 82}, {"weapon": "82 mm"}])
+def test_numbers_about_single_events_are_no_counts(more):
+    assert given(pd.DataFrame({"date": DAYS.repeat(2), **more})).violations == 80
+
+
+@pytest.mark.parametrize(
+    "day", ["0025-06-01", "01 June 0025", "1970-06-01", "2015-06-01", "2052-06-01", "9999-06-01"]
+)
+def test_a_wrong_year_is_left_out_with_a_note(day, tmp_path):
+    text = pd.DataFrame({"date": DAYS, "count": 3}).to_csv(index=False)
+    found = read(f"{text}{day},3\n", tmp_path)
+    assert (found.first, found.last, found.violations) == (DAYS[0].date(), DAYS[-1].date(), 120)
+    assert found.notes == [f"left out 1 row whose year seems wrong ('{day}')"]
+
+
+@pytest.mark.parametrize(
+    ("name", "encoding"), [("Нові Млини", "cp1251"), ("Нові Млини", "utf-8"), ("São Brção", "cp1252")]
+)
+def test_a_place_keeps_its_letters_and_is_one_in_any_capitals(name, encoding, tmp_path):
+    places = ["Orlun"] * CHUNK + [name.upper(), name, name, f"{name} ".replace(" ", "  ")]
+    found = read(pd.DataFrame({"date": "2025-06-01", "place": places}).to_csv().encode(encoding), tmp_path)
+    assert found.regions == {"Orlun": CHUNK, name: 4} and found.table["place"].nunique() == 2
+
+
+def test_months_without_a_row_just_before_the_cease_fire_are_noted():
+    days = pd.date_range(end=START - timedelta(230), periods=20).append(
+        pd.date_range(START - timedelta(20), periods=50)
+    )
+    found = interpret_events(frame_columns(pd.DataFrame({"date": days.repeat(2), "type": "mortar"})), START)
+    assert any("so these days count as quiet" in note for note in found.notes)
+
+
+def test_counts_that_skip_days_are_not_taken_for_quiet_without_a_note():
+    assert given(pd.Series(3, DAYS[::7])).weekly
+    assert given(pd.Series(3, DAYS.delete([5, 12]))).notes == ["no row for 2 days, taken as no violation"]
+    with pytest.raises(BadInput, match="counts by the month"):
+        given(pd.Series(3, pd.date_range("2025-01-01", periods=9, freq="MS")))
+
+
+@pytest.mark.parametrize(("version", "encoding"), [(114, "cp1251"), (117, "cp1251"), (118, None)])
+def test_stata_files_keep_cyrillic_letters(version, encoding, tmp_path):
+    file, name = io.BytesIO(), "Нові Млини"
+    place = name.encode(encoding).decode("latin-1") if encoding else name
+    pd.DataFrame({"date": DAYS, "count": 1, "place": place}).to_stata(file, version=version)
+    assert read(file.getvalue(), tmp_path).regions == {name: 40}
+
+
+def test_one_page_of_a_longer_answer_is_noted(tmp_path):
+    found = read(json.dumps({"TotalCount": 900, "Result": RECORDS[:100]}), tmp_path)
+    assert found.notes == ["the file has only 100 of 900 events: fetch the other pages"]
+
+
+def test_zero_and_one_are_written_as_people_say_them():
+    frame = pd.DataFrame({"date": DAYS, "subtype": "Armed clash", "count": [9] * 25 + [0] + [9] * 14})
+    text = compare_events(frame, START, runs=2, draws=0).details()
+    assert "none in the 14 days before" in text and " 1 day " in text
+
+
+def test_dates_without_a_year_are_near_the_beginning(tmp_path):
+    text = "date;count\n" + "".join(f'"{day}, 21:14";5\n' for day in ("20.12", "31.12", "02.01"))
+    found = read(text, tmp_path, start=date(2022, 1, 1))
+    assert (found.first, found.last) == (date(2021, 12, 20), date(2022, 1, 2))
+
+
+TWO = pd.concat([EXPORT.assign(country="Ostrel", event_id_cnty=range(len(EXPORT))), EXPORT])
+
+
+def test_countries_are_chosen():
+    with pytest.raises(BadInput, match=r"Ostrel 2.*Varnia 2.*--country"):
+        given(TWO)
+    found = given(TWO, ["varnia"])
+    assert (found.country, found.violations) == ("Varnia", len(EXPORT))
+    assert found.notes == ["left out 1 other country"]
+    assert given(TWO.replace({"country": {"Varnia": "Ukraine"}})).country == "Ukraine"
+
+
+FAULTY = {
+    "nothing": ("", "column of dates"),
+    "no dates": ("place,count\na,1\n", "event_date"),
+    "words for dates": ("date,count\n" + "soon,1\n" * 9, "soon"),
+    "dates that can be read both ways": ("date,count\n05/06/2025,1\n06/06/2025,3\n", "both ways"),
+    "less than nothing": ("date,count\n2025-06-01,-3\n2025-06-13,3\n", "-3"),
+    "no violation": (
+        EXPORT.assign(event_type="Protests", sub_event_type="").to_csv(index=False),
+        "none a violation",
+    ),
+    "a count that is no number": ("date,count\n2025-06-01,3\n2025-06-02,12O\n", "2025-06-02: got '12O'"),
+    "a word for a day's count": ("date,count\n2025-06-01,several\n", "several"),
+    "two columns of numbers": ("date,shots,blasts\n2025-06-01,3,4\n", "shots, blasts.*rename it to 'count'"),
+    "days without numbers": ("date,level\n" + "".join(f"2025-06-1{i},high\n" for i in range(9)), "rename"),
+    "an empty answer": ('{"success": true, "data": []}', "no rows"),
+    "headings alone": ("date,count\n", "no rows"),
+    "JSON of another shape": ('{"rows": [["2025-06-01", 3]]}', "JSON with rows.*save the table as CSV"),
+    "half an answer": ('{"data": [{"date": ', "can be read"),
+    "half a Stata file": (b"<stata_dta><header><release>118</release>", "can be read"),
+    "half a Parquet file": (b"PAR1 and nothing else", "can be read"),
+    "R's own format": (gzip.compress(b"X\n\0\0\0\3"), "save it as CSV"),
+    "no workbook": (b"PK\x03\x04 and nothing else", "can be read"),
+    "rows of other lengths": ("date,count\n2025-06-01,3\n2025-06-02,3,400\n", "3 fields: 2025-06-02"),
+}
+
+
+@pytest.mark.parametrize("fault", FAULTY)
+def test_unreadable_data_are_rejected_with_one_message(fault, tmp_path):
+    content, named = FAULTY[fault]
+    with pytest.raises(BadInput, match=named):
+        read(content, tmp_path)
+
+
+def test_measures_of_a_known_course():
+    """Ten a day before, nothing for ten days, two a day for ten, then ten again."""
+    counts = np.array([10] * 14 + [0] * 10 + [2] * 10 + [10] * 20)
+    day = np.flatnonzero(counts) - 14
+    place = np.where(day < 0, np.arange(len(day)) % 2, 0)
+    tally = Tally(day, np.where(day < 0, 1, day % 2), place, counts[counts > 0], 14, 40)
+    found = measures(tally)
+    assert found["a_day"] == pytest.approx(220 / 40)
+    assert found["start"] == pytest.approx(8 / 140)
+    assert found["later"] == pytest.approx((12 + 200) / 26 / 10)
+    assert (found["back"], found["quiet"]) == (25, 10)  # a week with 6 days of ten and one of two has 89%
+    assert found["places"] == pytest.approx(139 / 140 / 2, rel=0.02)
+    assert by_kind(tally)["shelling"] == pytest.approx(4 / 140)
+    assert np.isnan(by_kind(tally)["small arms"])
+    assert levels(tally)[[0, 16, 39]] == pytest.approx([0, 0.2, 1])
+
+
+def course(after: float, lasted: float, batch: int, rng: np.random.Generator) -> SimulatedCeasefire:
+    days = np.arange(-14, 28)
+    counts = rng.poisson(np.where(days < 0, 20.0, 20.0 * after))
+    same = np.zeros(len(days), int)
+    return SimulatedCeasefire(Tally(days, same, same, counts, 14, 28), lasted, batch)
+
+
+def test_a_quiet_cease_fire_stands_as_the_quiet_ones_did():
+    rng = np.random.default_rng(3)
+    quiet = [course(0.1, 400.0 if i % 5 else 200.0, i % 10, rng) for i in range(100)]
+    loud = [course(0.9, 40.0, i % 10, rng) for i in range(100)]
+    found, stands, band = compare_tally(course(0.1, 0.0, 0, rng).tally, quiet + loud)
+    assert found.set_index("name").loc["start", "verdict"] == INSIDE
+    assert 80 < stands.alike <= 100 == stands.of / 2
+    quarter, year = stands.held
+    assert quarter.chance > 0.98 and quarter.anyhow == 0.5
+    assert year.chance == pytest.approx(0.8, abs=0.03) and year.low < year.chance < year.high
+    assert band["observed"].between(band["low"], band["high"]).mean() > 0.9
+    few = standing(np.full(28, 5.0), np.ones((100, 28)), np.full(100, 400.0), np.arange(100))
+    assert (few.alike, few.held) == (0, []) and LEAST == 20
+
+
+@pytest.mark.usefixtures("svg_only")
+def test_the_command_answers_first_and_writes_the_figure(tmp_path):
+    file, out = tmp_path / "events.csv", tmp_path / "out"
+    EXPORT.to_csv(file, index=False)
+    words = (
+        f"validate --events {file} --from {START} --runs 80 --draws 4 --workers 1 --format json --out {out}"
+    )
+    done = ceasefire(*words.split())
+    assert done.exit_code == 0, done.output
+    said = json.loads(done.stdout)
+    assert said["events"]["read"] == said["events"]["violations"] == len(EXPORT)
+    assert (said["events"]["first"], said["events"]["last"]) == ("2025-05-23", "2025-07-11")
+    verdicts = {each["name"]: each["verdict"] for each in said["measures"]}
+    assert set(verdicts) == {"a_day", "start", "later", "back", "quiet", "places", *KINDS}
+    assert verdicts["a_day"] == NO and verdicts["start"] != NO
+    assert said["standing"]["day"] == AFTER
+    assert len(pd.read_csv(out / "course.csv")) == AFTER
+    found = compare_events(EXPORT, START, runs=80, draws=4)
+    assert found.as_json() == said
+    lines = found.details().splitlines()
+    assert said["verdict"] == ("outside" if "outside" in verdicts.values() else INSIDE)
+    assert lines[0] == f"{said['finding']}." and ("outside" in lines[0]) == (said["verdict"] == "outside")
+    assert f"<desc>{said['finding']}. After 30 days" in html.unescape((out / "course.svg").read_text("utf-8"))
+    assert any(
+        line.startswith(f"Read {len(EXPORT)} events (ACLED), 23 May 2025 to 11 July 2025") for line in lines
+    )
+
+
+def test_the_library_takes_a_framework_object_and_keywords_and_plots_its_result():
+    sizes = {"runs": 50, "draws": 0}
+    found = compare_events(EXPORT, START, None, frameworks.load("multi-tier"), reliability=0.9, **sizes)
+    named = compare_events(EXPORT, START, None, "multi-tier", settings={"reliability": 0.9}, **sizes)
+    assert found.as_json() == named.as_json() and found.model["settings"] == {"reliability": 0.9}
+    assert [row[-1] for row in found.answer().rows] == list(found.summary()["verdict"]) != []
+    axes = Figure().subplots()
+    assert found.plot(axes) is axes and " ".join(axes.get_title("left").split()) == found.finding
+    assert list(axes.lines[1].get_ydata()) == list(found.course["observed"])
+    assert doctest.testmod(api_events) == (0, 4)
+
+
+@pytest.mark.parametrize(
+    ("name", "value"), [("start", "June"), ("end", "2025-06-01"), ("runs", 0), ("framework", 3)]
+)
+def test_errors_of_the_library_name_the_argument(name, value):
+    with pytest.raises(BadInput, match=f"^{name}: "):
+        compare_events(EXPORT, **{"start": START, name: value})
+
+
+def test_text_and_figure_name_the_one_measure_that_lies_outside():
+    rng = np.random.default_rng(3)
+    tally = course(0.5, 0.0, 0, rng).tally
+    table, stands, band = compare_tally(tally, [course(0.5, 400.0, i % 10, rng) for i in range(100)])
+    table.loc[table["verdict"] == OUTSIDE, "verdict"] = INSIDE
+    table.loc[table["name"] == "start", ["observed", "low", "high", "verdict"]] = [0.199, 0.201, 0.9, OUTSIDE]
+    model = {"framework": "observe-only", "scenario": "baseline", "settings": {}}
+    model |= {"runs": 100, "draws": 0, "seed": 1}
+    found = Comparison(given(EXPORT), START, START + timedelta(27), tally, table, stands, band, model)
+    verdict = "This cease-fire lies outside the model's range, with less violence at first."
+    figure = html.unescape(found.figure()["course.svg"].decode())
+    assert (
+        found.answer().sentences[0] == verdict
+        and found.details().startswith(verdict)
+        and f"<desc>{verdict}" in figure
+    )
+    assert "Outside the range: level in the first 14 days: just under 20% (model: 20% to 90%)." in figure
+
+
+def test_weekly_counts_late_beginnings_and_too_few_runs_give_no_verdict():
+    weeks = pd.DataFrame({"WEEK": pd.date_range("2025-05-03", periods=9, freq="7D"), "EVENTS": 10})
+    late = pd.Series([0] * 20 + [5] * 30, pd.date_range("2025-05-13", periods=50))
+    for frame, start, why in (
+        (weeks, START, "weekly counts have no days"),
+        (late, "2025-06-02", "no violation in the 20 days"),
+        (EXPORT[EXPORT["event_date"].str.contains("June")], "2025-06-02", "7 days"),
+        (EXPORT, START, ": only"),
+    ):
+        found = compare_events(frame, start, runs=2, draws=0)
+        verdict = found.answer().sentences[0]
+        assert verdict.startswith("Nothing can be compared") and why in verdict
+        assert found.summary().empty and not found.answer().rows
+        assert set(found.table["verdict"]) == {NO}
+
+
+@pytest.mark.parametrize(
+    ("words", "named"),
+    [
+        ("--from 2025-06-12", "--events"),
+        ("--events events.csv", "--from"),
+        ("--events events.csv --from June", "2021-07-05"),
+        ("--events nowhere.csv --from 2025-06-12", "nowhere.csv"),
+        ("--events events.csv --from 2021-06-12", "2025-05-23"),
+        ("--events events.csv --from 2025-06-12 --to 2025-06-01", "last day"),
+        ("--events events.csv --from 2025-06-12 --framework multi-teir", "multi-tier"),
+        ("--events events.csv --from 2025-06-12 --framework none --workers 1", "monitors"),
+    ],
+)
+def test_invalid_options_of_event_data_are_rejected(words, named, tmp_path):
+    EXPORT.to_csv(tmp_path / "events.csv", index=False)
+    done = ceasefire("validate", *words.split(), cwd=tmp_path)
+    assert done.exit_code == 2 and named in done.stderr
+
+
+def test_a_published_section_replaces_the_one_of_its_name_alone():
+    page = "# Page\n\n## Truces\n\nold\n\n## More\n\nkept\n"
+    assert published(page, "Truces", "new") == page.replace("old", "new")
+    assert published(page, "More", "new") == page.replace("kept", "new")
+    assert published(page, "Another", "new") == f"{page}\n## Another\n\nnew\n"
+
+
+def test_a_truce_has_one_verdict_before_its_measures():
+    same = {
+        "truce": "a truce",
+        "measure": "longest quiet",
+        "observed": "9 days",
+        "finding": "It lies outside",
+    }
+    spans = {"5 to 28 days": INSIDE, "1 to 2 days": OUTSIDE, "": f"{NO}: too few"}
+    text = compared([same | {"model": span, "verdict": verdict} for span, verdict in spans.items()])
+    assert text.count("It lies outside") == 1 and text.count("| a truce") == 1 + len(spans)
+    assert text.index("It lies outside") < text.index("longest quiet") and "1 of 2" not in text

@@ -1,0 +1,112 @@
+"""The study that varies all assumptions: its sample, and its analysis on synthetic runs whose truth is known."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+import pytest
+
+from analysis.documents.printed_details import harm_tables
+from analysis.results import Results
+from analysis.sensitivity.uncertainty import Uncertainty
+from environment.errors import BadInput
+from experiments import priors, sampling
+from experiments.store import inspect_folder
+from experiments.study import load_study, override, parse_study
+from tests.support.command_line import printed
+
+SMALL = {"sample": {"method": "assumptions", "size": 20}, "runs": 4, "seed": 1}
+
+
+def test_every_parameter_with_a_range_varies_and_the_calibrated_ones_follow_the_posterior() -> None:
+    assert {*load_study("all-assumptions").sample.keys} == {*sampling.uncertain()} - {*priors.keys()}
+    points = pd.DataFrame(parse_study(SMALL, "test").rows())
+    assert {*points} == {*sampling.uncertain()} and (points.nunique() > 1).all()
+    posterior = sampling.draws()
+    assert all(point in posterior for point in points[[*priors.keys()]].to_dict("records"))
+
+
+def test_a_parameter_that_is_set_does_not_vary_and_a_grid_is_refused() -> None:
+    study = override(
+        parse_study(SMALL, "test"), "--set", settings={"reliability": 0.9, "violator": "strongly"}
+    )
+    assert not {"reliability.coalition", "ladder.expanded_attack.loss"} & {*study.varied()}
+    assert "reliability.ukraine" in study.varied()
+    with pytest.raises(BadInput, match="one framework and setting"):
+        parse_study(SMALL | {"parameters": {"reliability": [0.1, 0.9]}}, "test")
+
+
+def synthetic(harmful: float, sets: int = 300, each: int = 40) -> tuple[Uncertainty, np.ndarray]:
+    """Return a study and its sets' true contributions. Where `fear` is highest, Russia renounces on day 30."""
+    random, number = np.random.default_rng(1), np.repeat(np.arange(sets), each)
+    parameters = (
+        pd.DataFrame(random.random((sets, 30))).add_prefix("idle").assign(fear=np.linspace(0, 1, sets))
+    )
+    harmed, gain = parameters["fear"].to_numpy() > 1 - harmful, random.uniform(0.1, 0.4, sets)
+    luck = random.random(sets * each)
+    early = harmed[number] & (luck < 0.3)
+
+    def arm(name: str, chance: np.ndarray | float, renounced: np.ndarray) -> pd.DataFrame:
+        ending = np.select([renounced, luck < chance], ["abrogation", "survived"], "collapse")
+        return pd.DataFrame({
+            "framework": "multi-tier", "arm": name, "point": np.nan if name == "observe-only" else 0, "baseline": 0,
+            "replication": np.arange(sets * each), "status": "done", "parameter_set": number, "block": number,
+            "ending": ending, "abrogated_by": np.where(renounced, "Russia", ""), "war_risk": 0.01 * (name == "full"),
+            "days_survived": np.select([renounced, ending == "survived"], [30.0, 365.0], 200.0),
+        })  # fmt: skip
+
+    never, plan = np.zeros(sets * each, bool), (0.5 + gain * ~harmed)[number]
+    runs = pd.concat([arm("observe-only", 0.4, never), arm("full", plan, early)], ignore_index=True)
+    study = parse_study(SMALL, "test").model_copy(update={"sample": None})
+    results = Results.from_runs(study, runs, arm("ukraine-acts", 0.5, never).assign(points="0"))
+    return Uncertainty(results.wording, parameters, 90.0), np.where(harmed, -0.3, gain)
+
+
+def test_the_spread_the_harm_and_its_cause_are_recovered() -> None:
+    found, truth = synthetic(0.1)
+    rows = found.summary()
+    expected = [truth.mean(), *np.quantile(truth, (0.5, 0.95))]
+    assert [*rows.loc["contribution", ["mean", "median", "p95"]]] == pytest.approx(expected, abs=0.04)
+    assert (
+        -0.32 < rows.loc["contribution", "p05"] < -0.22
+    )  # outlying sets, at -0.3, are shrunk towards the rest
+    assert rows.loc["gain", "mean"] == pytest.approx(truth.mean() + 0.1, abs=0.02)
+    assert rows.loc["harm", "mean"] == pytest.approx(0.1, abs=0.01)
+    assert rows.loc["harm", "low"] < 0.1 < rows.loc["harm", "high"]
+    renounced = found.endings.set_index("ending").loc["renounced_by_russia"]
+    assert renounced["low"] < 0.3 < renounced["high"] and renounced["ukraine_alone"] == 0
+    assert [*found.markers.query("clear")["parameter"]] == ["fear"]
+    cause = found.answer().sentences[2]
+    assert "renunciation by Russia rises most" in cause and "day 30, before half of the force" in cause
+    assert "high fear" in cause and len([*harm_tables(found)]) == 2
+
+
+def test_no_harm_is_reported_where_there_is_none() -> None:
+    found, _ = synthetic(0.0)
+    assert found.summary().loc["harm", "mean"] < 0.005 and found.endings.empty
+    assert len(found.answer().sentences) == 2
+
+
+@pytest.mark.parametrize(("sets", "each"), [(5, 4), (30, 1)])
+def test_too_few_runs_give_means_and_say_what_is_needed(sets: int, each: int) -> None:
+    found, _ = synthetic(0.1, sets, each)
+    assert "too few for a spread" in repr(found) and found.summary()["median"].isna().all()
+    assert len(found.files()) == 3
+
+
+@pytest.mark.slow
+def test_the_command_stores_what_it_prints_and_results_opens_the_folder(tmp_path: Path) -> None:
+    study, folder = tmp_path / "small.toml", tmp_path / "out"
+    study.write_text('runs = 4\ndays = 60\n[sample]\nmethod = "assumptions"\nsize = 20\n', encoding="utf-8")
+    said = json.loads(
+        printed("sweep", str(study), "--workers", "1", "--out", str(folder), "--format", "json")
+    )
+    results, stored = Results(folder), pd.read_csv(folder / "uncertainty.csv")
+    assert not inspect_folder(folder).faults and (folder / "figures" / "uncertainty.svg").is_file()
+    pd.testing.assert_frame_equal(results.uncertainty.table, stored, check_dtype=False, atol=1e-6)
+    assert [row["mean"] for row in said["uncertainty"]] == pytest.approx([*stored["mean"]], abs=1e-6)
+    assert "20 parameter sets, 80 runs per arm" in repr(results)
+    assert {*results.estimates["basis"]} == {"all assumptions"}

@@ -1,0 +1,135 @@
+"""Findings under other assumptions: signs, words, and the study that ships."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+import pytest
+
+from analysis.effects.contrasts import (
+    NOTHING,
+    OPEN,
+    REVERSED,
+    STANDS,
+    compare_alternatives,
+    describe_findings,
+    named_pair,
+)
+from analysis.effects.panel import Panel
+from analysis.figures.maps import draw_alternatives
+from commands.sweep_results import ALTERNATIVES, alternatives_text
+from experiments.design import build_design
+from experiments.scenario import resolve, without_response
+from experiments.study import load_study
+from tests.support.command_line import printed
+
+STUDY = """
+name = "two"
+title = "Two assumptions for $5"
+question = "Does it stand?"
+days = 60
+runs = 40
+arms = ["full"]
+outcomes = ["violence"]
+
+[named.assumption]
+"as it is" = {}
+"violator by reason" = { "rules.russia" = "rational" }
+
+[named.case]
+"plain" = {}
+"nothing kept" = { reliability = 0.0 }
+"""
+ASSUMPTIONS, CASES, PAIRS = ("as it is", "other", "doubtful"), ("plain", "better", "idle"), 400
+
+
+@pytest.fixture(scope="module")
+def table():
+    """Under observe-only 1 on average; `better` adds .2 to the effect, takes .2 away under `other`, and
+    varies too much to be told under `doubtful`; `idle` changes nothing, but adds .1 under `other`."""
+    draw = np.random.default_rng(7)
+    control = draw.gamma(4.0, 0.25, PAIRS)
+    fall = {("as it is", "better"): 0.2, ("other", "better"): -0.2, ("other", "idle"): 0.1}
+    rows = [(a, c) for a in ASSUMPTIONS for c in CASES]
+    treated = [
+        control * (0.5 - fall.get(row, 0.0))
+        + (draw.normal(0, 4.0, PAIRS) if row == ("doubtful", "better") else 0.0)
+        for row in rows
+    ]
+    values = pd.DataFrame(rows, columns=["assumption", "case"])
+    both = {
+        "treated": {"violence": np.column_stack(treated)},
+        "control": {"violence": np.tile(control[:, None], (1, 9))},
+    }
+    return Panel(tuple(range(9)), tuple(map(", ".join, rows)), values, np.arange(PAIRS), **both)
+
+
+def test_a_finding_stands_is_reversed_or_cannot_be_told(table):
+    found = compare_alternatives(table, "violence").set_index(["assumption", "case"])
+    assert [found.loc[(each, "better"), "finding"] for each in ASSUMPTIONS] == [STANDS, REVERSED, OPEN]
+    assert (found.loc[(slice(None), ["plain", "idle"]), "finding"] == NOTHING).all()
+    assert found.loc[("as it is", "better"), "change"] == pytest.approx(0.2, abs=1e-9)
+    assert found.loc[("other", "better"), "moved"] == pytest.approx(-0.4, abs=1e-9)
+    assert found.loc[("other", "better"), "p_holm"] < 0.01
+    assert np.isnan(found.loc[("other", "plain"), "p_holm"])
+
+
+def test_the_order_of_the_rows_does_not_matter(table):
+    order = [0, 4, 2, 8, 7, 1, 3, 6, 5]
+    shuffled = replace(
+        table,
+        values=table.values.iloc[order].reset_index(drop=True),
+        treated={"violence": table.treated["violence"][:, order]},
+        control={"violence": table.control["violence"][:, order]},
+    )
+    first, second = compare_alternatives(table, "violence"), compare_alternatives(shuffled, "violence")
+    keys = ["assumption", "case"]
+    pd.testing.assert_frame_equal(
+        first.set_index(keys).sort_index(), second.set_index(keys).sort_index(), check_exact=False
+    )
+
+
+def test_the_sentences_say_where_a_finding_falls(table):
+    better, idle = describe_findings(compare_alternatives(table, "violence"))
+    assert "stands under 0 of 2 others" in better and "reversed under other (-0.20)" in better
+    assert "cannot be told under doubtful" in better
+    assert "not distinguishable from 0" in idle and "; distinguishable from 0 under other (+0.10)" in idle
+
+
+def test_a_stored_table_without_intervals_says_that_the_runs_are_too_few(table, tmp_path):
+    compared = compare_alternatives(table, "violence").assign(change_low=np.nan, change_high=np.nan)
+    compared.to_csv(tmp_path / ALTERNATIVES, index=False)
+    assert alternatives_text(tmp_path, "violence").count("too few runs for an interval") == 2
+
+
+@pytest.mark.slow
+def test_the_picture_is_the_same_every_time(table):
+    first, second = (
+        draw_alternatives(compare_alternatives(table, "violence"), "400 pairs.") for _ in range(2)
+    )
+    assert first == second and {Path(name).suffix for name in first} >= {".svg", ".png"}
+
+
+def test_the_shipped_study_resolves_and_every_assumption_changes_something():
+    study = load_study("alternatives")
+    assert named_pair(study) == ("assumption", "case") and named_pair(load_study("reliability")) is None
+    points = build_design(study, resolve, without_response).points
+    found = {(p.values["assumption"], p.values["case"]): p.scenario.digest() for p in points}
+    same = {name for (name, case), digest in found.items() if digest == found["as calibrated", case]}
+    assert same == {"as calibrated"}
+
+
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.slow
+def test_a_fresh_folder_of_alternatives_is_whole(tmp_path):
+    (tmp_path / "study.toml").write_text(STUDY)
+    folder = tmp_path / "out"
+    text = printed("sweep", str(tmp_path / "study.toml"), "--out", str(folder), "--all")
+    assert "against 'plain'" in text and "violator by reason" in text
+    printed("verify", str(folder))
+    rows = pd.read_csv(folder / "alternatives.csv")
+    effects = pd.read_csv(folder / "effect.csv").query("outcome == 'violence'")
+    assert np.allclose(rows["effect"], effects["effect"])

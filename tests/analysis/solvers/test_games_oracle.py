@@ -1,0 +1,193 @@
+"""The solvers against Gambit (GPL), through the exported file: the same text, solved by others.
+
+The library is imported inside the tests alone, so that who has not asked for the group "oracle" needs nothing of it;
+without it these tests fail, they do not skip. It reads what `efg` writes, so that the file is tested as well.
+"""
+
+from __future__ import annotations
+
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pytest
+
+from analysis.solvers.games.backward import subgame_perfect
+from analysis.solvers.games.bimatrix import equilibria, observed_tree
+from analysis.solvers.games.ceasefire_game import case_parameters, ceasefire_game
+from analysis.solvers.games.flat import Flat, Floats, flatten
+from analysis.solvers.games.logit import logit_equilibrium
+from analysis.solvers.games.profiles import action_values, expected, incentives, responding
+from analysis.solvers.games.tree import Game, efg
+from experiments.scenario import resolve
+from tests.analysis.solvers import game_trees as trees
+from tests.analysis.solvers.game_normal_form import normal_form
+from tests.analysis.solvers.game_zero_sum import zero_sum
+
+pytestmark = pytest.mark.oracle
+
+LEADER, FOLLOWER = np.array([[5.0, 3.0], [6.0, 4.0]]), np.array([[2.0, 1.0], [3.0, 4.0]])
+
+
+@cache
+def ceasefire(belief: float, levels: tuple[int, ...] = (5,)) -> Game:
+    """The cease-fire game of the shipped plan."""
+    return ceasefire_game(case_parameters(resolve("multi-tier"), levels=levels), belief)
+
+
+GAMES = {
+    "inspection": lambda: trees.inspection(**trees.INSPECTION),
+    "crisis": lambda: trees.signorino(0.0, 1.0, -1.0, -1.0, 0.0),
+    "kuhn": trees.kuhn,
+    "bagwell": lambda: observed_tree(LEADER, FOLLOWER, 0.01),
+    "reputation": lambda: trees.chain_store(3, 0.1, 0.5),
+    "attribution": lambda: trees.attribution(
+        (0.2, 0.8), (0.3, 0.7), (0.5, 0.3),
+        {"0": {"0": 0.8, "1": 0.1, "2": 0.1}, "1": {"0": 0.2, "1": 0.7, "2": 0.1}, "2": {"0": 0.7, "1": 0.1, "2": 0.2}},
+    ),
+    "cease-fire": lambda: ceasefire(0.0),
+    "cease-fire, in doubt": lambda: ceasefire(0.45),
+    "cease-fire, two levels": lambda: ceasefire(0.45, (4, 5)),
+}  # fmt: skip
+
+
+def theirs(game: Game, folder: Path) -> Any:
+    """The game as the library reads it from the file."""
+    import pygambit
+
+    path = folder / "game.efg"
+    path.write_text(efg(game), encoding="utf-8")
+    return pygambit.read_efg(path)
+
+
+def vector(flat: Flat, profile: Any) -> Floats:
+    """Their profile as ours: by player, information sets in prefix order."""
+    found = flat.uniform()
+    for number, player in enumerate(flat.game.players):
+        mine = [s for s in flat.sets if s.player == number]
+        for each, (_, odds) in zip(mine, profile[player], strict=True):
+            found[each.span] = [float(odds[action]) for action in each.actions]
+    return found
+
+
+def paid(flat: Flat, profile: Any) -> list[float]:
+    """What their profile is worth to each player."""
+    return [float(profile.payoffs[player]) for player in flat.game.players]
+
+
+def nested(flat: Flat, behaviour: Floats) -> list[list[list[float]]]:
+    """Our profile as they take it."""
+    return [
+        [behaviour[s.span].tolist() for s in flat.sets if s.player == number]
+        for number in range(flat.players)
+    ]
+
+
+@pytest.mark.parametrize("name", GAMES)
+def test_any_profile_is_worth_the_same_and_has_the_same_largest_regret(name, tmp_path):
+    flat = flatten(GAMES[name]())
+    game = theirs(flat.game, tmp_path)
+    rng = np.random.default_rng(1)
+    for _ in range(3):
+        behaviour = flat.uniform()
+        for each in flat.sets:
+            behaviour[each.span] = rng.dirichlet(np.ones(len(each.actions)))
+        profile = game.mixed_behavior_profile(nested(flat, behaviour), rational=False)
+        assert paid(flat, profile) == pytest.approx(expected(flat, behaviour).tolist(), rel=1e-10, abs=1e-10)
+        assert profile.max_regret() == pytest.approx(
+            float(incentives(flat, behaviour).max()), rel=1e-8, abs=1e-10
+        )
+
+
+@pytest.mark.parametrize(
+    ("name", "precision"),
+    [
+        *(("crisis", x) for x in (0.5, 2.0, 20.0)),
+        *(("inspection", x) for x in (0.5, 4.0)),
+        *(("kuhn", x) for x in (1.0, 10.0, 50.0)),
+        *(("bagwell", x) for x in (1.0, 10.0)),
+        *(("reputation", x) for x in (1.0, 10.0)),
+        ("attribution", 5.0),
+        *(("cease-fire, in doubt", x) for x in (0.05, 0.5)),
+        *(("cease-fire", x) for x in (0.05, 0.5)),
+    ],
+)
+def test_logit_equilibria_are_the_same_action_by_action(name, precision, tmp_path):
+    import pygambit
+
+    flat = flatten(GAMES[name]())
+    (found,) = pygambit.qre.logit_solve_lambda(theirs(flat.game, tmp_path), [precision])
+    ours = logit_equilibrium(flat, precision).behaviour
+    assert ours == pytest.approx(vector(flat, found.profile), abs=2e-6)
+
+
+@pytest.mark.parametrize("n", [(2, 1), (4, 1), (4, 2), (5, 2)])
+def test_values_of_recursive_inspection_are_the_same_exactly(n, tmp_path):
+    import pygambit
+
+    game = trees.dresher(*n, 1.0, 1.0)
+    exact = pygambit.nash.lp_solve(theirs(game, tmp_path), rational=True).equilibrium.payoffs["Violator"]
+    assert zero_sum(flatten(game)).value == pytest.approx(float(exact), abs=1e-12)
+
+
+def test_kuhn_s_poker_is_worth_minus_one_eighteenth_to_both_solvers(tmp_path):
+    import pygambit
+
+    solved = pygambit.nash.lp_solve(theirs(trees.kuhn(), tmp_path), rational=True).equilibrium
+    assert str(solved.payoffs["First"]) == "-1/18"
+    assert zero_sum(flatten(trees.kuhn())).value == pytest.approx(-1 / 18, abs=1e-12)
+
+
+def test_leduc_hold_em_is_solved_in_the_eyes_of_both(tmp_path):
+    """No regret and the published value. (Gambit's own linear programme in floating point does not solve this one.)"""
+    flat = flatten(trees.leduc())
+    ours = zero_sum(flat)
+    profile = theirs(flat.game, tmp_path).mixed_behavior_profile(nested(flat, ours.behaviour), rational=False)
+    assert profile.max_regret() == pytest.approx(0.0, abs=1e-9)
+    assert paid(flat, profile) == pytest.approx([ours.value, -ours.value], abs=1e-9)
+    assert ours.value == pytest.approx(-0.0856064, abs=1e-7)
+
+
+@pytest.mark.parametrize("name", ["inspection", "bagwell", "crisis"])
+def test_all_equilibria_give_the_same_payoffs(name, tmp_path):
+    """Gambit enumerates exactly, on the reduced normal form of the file."""
+    import pygambit
+
+    flat = flatten(GAMES[name]())
+    found = pygambit.nash.enummixed_solve(theirs(flat.game, tmp_path), rational=True).equilibria
+    form = normal_form(flat)
+    mine = sorted(e.payoffs for e in equilibria(form.a, form.b).equilibria)
+    others = sorted(tuple(paid(flat, e)) for e in found)
+    assert len(mine) == len(others)
+    assert np.array(mine) == pytest.approx(np.array(others), abs=1e-9)
+
+
+@pytest.mark.parametrize("levels", [(5,), (4, 5)])
+def test_nobody_regrets_anything_anywhere_in_the_solved_cease_fire_game(levels, tmp_path):
+    """Gambit's agent regret looks at every information set, so 0 at all of them is subgame perfection."""
+    flat = flatten(ceasefire(0.0, levels))
+    solved = subgame_perfect(flat.game)
+    behaviour = responding(flat, flat.uniform(), dict(solved.choices))
+    game = theirs(flat.game, tmp_path)
+    profile = game.mixed_behavior_profile(nested(flat, behaviour), rational=False)
+    assert profile.agent_max_regret() == pytest.approx(0.0, abs=1e-9)
+    assert profile.max_regret() == pytest.approx(0.0, abs=1e-9)
+    assert paid(flat, profile) == pytest.approx(list(solved.payoffs), rel=1e-10)
+
+    def regret(wrong: Any) -> float:
+        """That of one choice which is not the best; none where play does not come."""
+        worse = next(a for a in wrong.actions if a != solved.choices[wrong.name])
+        other = responding(flat, behaviour, {**solved.choices, wrong.name: worse})
+        return float(game.mixed_behavior_profile(nested(flat, other), rational=False).agent_max_regret())
+
+    untied = [s for s in flat.sets if s.name not in solved.tied and s.player >= 0 and len(s.actions) > 1]
+    assert any(regret(one) > 1e-3 for one in untied), "a choice that is not the best is seen"
+
+
+def test_the_sequential_equilibrium_in_doubt_leaves_next_to_no_regret(tmp_path):
+    flat = flatten(ceasefire(0.45))
+    found = logit_equilibrium(flat, 5.0).behaviour
+    profile = theirs(flat.game, tmp_path).mixed_behavior_profile(nested(flat, found), rational=False)
+    assert profile.max_regret() == pytest.approx(0.0, abs=1e-4)
+    assert np.isfinite(action_values(flat, found)).all()

@@ -1,0 +1,114 @@
+"""One number for one thing: one stored study, and every place that prints, tabulates or draws its numbers."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import numpy as np
+import pandas as pd
+import pytest
+from matplotlib.figure import Figure
+
+from analysis.documents.printed_sweep import percent
+from analysis.effects.reach import reach_sentence
+from analysis.figures import sweep as drawing
+from analysis.quantities import HEADLINE, QUANTITIES, format_quantity
+from analysis.results import Results
+from analysis.study_answer import format_percent
+from page.analysts import stored
+from tests.support.command_line import printed, table_in
+
+pytestmark = pytest.mark.slow
+POINTS = (0.0, 0.5, 1.0)
+STUDY = f"""
+runs = 60
+days = 150
+violators = ["hardly", "strongly"]
+outcomes = ["violence"]
+parameters.reliability = {list(POINTS)}
+"""
+
+
+class Swept:
+    """A study that was run once, what the command printed, and the figure that it drew."""
+
+    def __init__(self, place: Path, patched: pytest.MonkeyPatch) -> None:
+        (place / "same.toml").write_text(STUDY, "utf-8")
+        self.folder, self.figures = place / "results", list[Figure]()
+
+        def watched(figure: Figure, *given: str) -> dict[str, bytes]:
+            self.figures.append(figure)
+            return {}
+
+        patched.setattr(drawing, "rendered", watched)
+        words = ("--out", str(self.folder), "--workers", "1", "--all")
+        self.printed = printed("sweep", str(place / "same.toml"), *words)
+        self.results = Results(self.folder)
+        own = self.results.headline()
+        self.own = own[(own["violator"] == "marginally") & (own["arm"] == "full")].set_index("reliability")
+
+
+@pytest.fixture(scope="module")
+def swept(tmp_path_factory):
+    with pytest.MonkeyPatch.context() as patched:
+        return Swept(tmp_path_factory.mktemp("same"), patched)
+
+
+def test_files_frames_and_the_report_hold_the_same_numbers(swept):
+    effect = swept.results.effects().set_index("reliability")
+    file = pd.read_csv(swept.folder / "effect.csv").set_index("reliability")
+    first = pd.read_csv(swept.folder / "headline.csv")
+    first = first[(first["violator"] == "marginally") & (first["arm"] == "full")].set_index("reliability")
+    printed("report", str(swept.folder))
+    numbers = json.loads((swept.folder / "report" / "numbers.json").read_text("utf-8"))
+    for point in POINTS:
+        same = [row.loc[point, ["effect", "low", "high"]].to_numpy(float) for row in (effect, file)]
+        reported = numbers[f"same.effect.{point:g}"]
+        same.append([np.nan if reported[end] is None else reported[end] for end in ("value", "low", "high")])
+        for row in same[1:]:
+            np.testing.assert_allclose(np.asarray(row, float), same[0], rtol=1e-8)
+        for quantity in HEADLINE:
+            value = swept.own.loc[point, quantity.key]
+            assert first.loc[point, quantity.key] == pytest.approx(value, rel=1e-8)
+            assert numbers[f"same.{quantity.key}.{point:g}"]["value"] == pytest.approx(value, rel=1e-8)
+
+
+def test_printed_tables_show_the_studys_own_violator(swept):
+    effect = swept.results.effects().set_index("reliability")
+    _, _, *first = table_in(swept.printed, "partners' reliability").values()
+    summary = table_in(printed("effects", str(swept.folder)), "partners' reliability").values()
+    for point, in_sweep, in_effects in zip(POINTS, first, summary, strict=True):
+        holds, low, high = swept.own.loc[point, ["holds", "holds_low", "holds_high"]]
+        assert in_sweep["lasts 150 days"] == format_percent(holds)
+        assert in_effects["lasts 150 days"] == f"{format_percent(holds)} [{100 * low:.0f}, {100 * high:.0f}]"
+        assert in_effects["violence prevented"] == percent(*effect.loc[point, ["effect", "low", "high"]])
+
+
+def test_the_threshold_is_one_number(swept):
+    table = swept.results.reach(0.5)
+    row = table[(table["outcome"] == "attacks") & (table["violator"] == "marginally")].iloc[0].to_dict()
+    sentence = reach_sentence(row)
+    assert sentence in " ".join(swept.printed.split())
+    assert sentence in " ".join(printed("effects", str(swept.folder), "--section", "reach").split())
+
+
+def test_the_figure_shows_the_same_effects(swept):
+    effect = swept.results.effects().sort_values("reliability")["effect"].to_numpy(float)
+    lines = [
+        line
+        for axes in swept.figures[0].axes
+        for line in axes.get_lines()
+        if len(line.get_xdata()) == len(POINTS)
+    ]
+    assert any(np.allclose(np.asarray(line.get_ydata(), float), 100 * effect) for line in lines)
+
+
+def test_the_page_has_the_same_numbers(swept):
+    rows = json.dumps(stored(swept.folder.parent, {"folder": swept.folder.name}))
+    for point in POINTS:
+        row = swept.own.loc[point]
+        assert (
+            format_quantity(QUANTITIES["holds"], *(row[f"holds{end}"] for end in ("", "_low", "_high")))
+            in rows
+        )

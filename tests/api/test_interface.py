@@ -1,0 +1,62 @@
+"""`import ceasefire` from a notebook or a script; the examples in its docstrings are run."""
+
+import doctest
+
+import pytest
+
+import ceasefire
+from analysis import results
+from api import single
+from environment import formatting
+from tests.support.command_line import python
+
+
+@pytest.mark.parametrize("module", [ceasefire, single, formatting])
+def test_the_examples_hold(module):
+    found = doctest.testmod(module)
+    assert found.attempted > 1 and not found.failed
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_the_examples_of_results_hold(tmp_path, monkeypatch):
+    monkeypatch.setattr("analysis.survival.restraint.RESAMPLES", 5)  # no interval is read
+    monkeypatch.chdir(tmp_path)
+    days = {"scenario.days": 60}
+    opened = ceasefire.sweep("reliability", "results/reliability", days, runs=20, workers=1)
+    found = doctest.testmod(results, extraglobs={"results": opened})
+    assert found.attempted > 15 and not found.failed
+
+
+def test_a_wrong_key_is_named_with_the_nearest():
+    for function in (ceasefire.run, ceasefire.build):
+        with pytest.raises(ceasefire.BadInput, match="did you mean 'reliability'"):
+            function(settings={"reliabilty": 0.5})
+        with pytest.raises(ceasefire.BadInput, match="seed: got -1"):
+            function(seed=-1)
+    with pytest.raises(ceasefire.BadInput, match="did you mean 'compiled'"):
+        ceasefire.run(engine="compile")
+    with pytest.raises(ceasefire.BadInput, match="did you mean 'commitment'"):
+        ceasefire.sweep("comitment")
+
+
+def test_both_engines_give_the_same_log():
+    one, other = (ceasefire.run(days=20, engine=engine) for engine in ("compiled", "mesa"))
+    assert one.log.equals(other.log) and dict(one.outcomes) == dict(other.outcomes)
+    assert "the cease-fire takes effect" in one.text and "Outcome" in one.text
+
+
+def test_importing_loads_no_heavy_library():
+    code = "import sys, ceasefire; print({'numpy', 'pandas', 'numba', 'mesa', 'click'} & set(sys.modules))"
+    assert python("-c", code).stdout == "set()\n"
+
+
+@pytest.mark.slow
+def test_results_open_what_run_sweep_wrote(tmp_path):
+    from experiments.study import load_study, override
+    from experiments.sweep import run_sweep
+
+    study = override(load_study("reliability"), "test", settings={"scenario.days": 3})
+    folder = run_sweep(study, tmp_path / "out", runs=2, workers=1, progress=False)
+    assert not (folder / "effect.csv").exists()
+    assert len(ceasefire.Results(folder).runs) > 2

@@ -1,0 +1,87 @@
+"""`ceasefire.talks` and studies of talks return results that print, tabulate and plot."""
+
+import doctest
+import json
+from dataclasses import replace
+
+import pandas as pd
+import pytest
+from matplotlib.figure import Figure
+
+import ceasefire
+from api import talks as api_talks
+from environment.log import TALKS_ENDINGS
+from experiments.talks.course import Course
+from tests.commands.test_talks_command import SMALL, talks, tiny
+from tests.support.command_line import printed
+
+SETTINGS = dict(pair.split("=") for pair in SMALL)
+
+
+@pytest.fixture(scope="module")
+def agreed():
+    return ceasefire.talks(**SETTINGS)
+
+
+def test_the_command_prints_the_result_and_its_rounds_only_on_request(agreed):
+    short, rounds, everything = (talks(*words).stdout for words in ([], ["--rounds"], ["--all"]))
+    assert short.startswith(f"{agreed}\n") and "round 1" not in short and len(short.splitlines()) < 20
+    assert rounds == f"{agreed.rounds()}\n" and "round 1" in rounds and len(everything) > len(rounds)
+    for text in (short, rounds, everything):
+        assert "package values are simulated. All cease-fires use fixed parameters" in text
+    assert json.loads(talks("--format", "json").stdout) == agreed.to_dict()
+
+
+def test_a_negotiation_tabulates_and_plots(agreed):
+    said = agreed.to_dict()
+    assert agreed.summary().loc["with the plan"].to_dict() == said["acceptance_on_same_terms"]["plan"]
+    assert agreed.summary().loc["all", "both"] == said["zone"]["share"]
+    assert len(agreed.terms) == 3 and all(option in repr(agreed) for option in agreed.terms["agreed"])
+    ax = Figure().subplots()
+    assert agreed.plot(ax) is ax and ax.get_title("left").startswith(f"{said['zone']['size']} of 4 packages")
+
+
+def test_without_an_agreement_the_table_shows_what_each_side_accepts(agreed):
+    first = replace(agreed.course.meetings[0], outcome=TALKS_ENDINGS.index("deadline"), agreed=-1)
+    failed = replace(agreed, course=Course(agreed.course.values, [first]))
+    assert failed.terms.empty and "do not agree" in repr(failed)
+    assert failed.answer().rows[0] == ("all", *(f"{share:.1%}" for share in failed.summary().loc["all"]))
+
+
+@pytest.mark.parametrize(
+    ("given", "message"),
+    [
+        ({"engine": "compile"}, "^engine: .*did you mean 'compiled'"),
+        ({"seed": -1}, "^seed: got -1"),
+        ({"talks.protocl": "mediated"}, "^talks.protocl: .*did you mean 'talks.protocol'"),
+    ],
+)
+def test_an_error_names_the_argument(given, message):
+    with pytest.raises(ceasefire.BadInput, match=message):
+        ceasefire.talks(**given)
+
+
+@pytest.mark.slow
+def test_the_example_runs():
+    found = doctest.testmod(api_talks)
+    assert found.attempted > 2 and not found.failed
+
+
+@pytest.mark.slow
+def test_a_study_gives_the_same_numbers_in_python_from_its_folder_and_in_the_command(tmp_path, capsys):
+    study, out = tiny(tmp_path), tmp_path / "out"
+    results = ceasefire.sweep(study, out, workers=1)
+    assert capsys.readouterr().out == "" and (results.folder, results.failed) == (out, 0)
+    stored, summary = pd.read_csv(out / "talks.csv"), results.summary()
+    for name, rows in summary.groupby("quantity"):
+        assert rows["estimate"].tolist() == pytest.approx(stored[name].tolist())
+        assert rows["high"].tolist() == pytest.approx(stored[f"{name}_high"].tolist())
+    opened = ceasefire.TalksResults(out)
+    assert opened.summary().equals(summary) and repr(opened) == repr(results)
+    assert printed("sweep", str(study), "--out", str(out), "--resume", "--workers", "1").startswith(
+        repr(results)
+    )
+    ax = results.plot(Figure().subplots())
+    assert ax.containers[0].lines[0].get_ydata().tolist() == pytest.approx(stored["agreed"].tolist())
+    with pytest.raises(ceasefire.BadInput, match="missing"):
+        ceasefire.TalksResults(tmp_path / "missing")

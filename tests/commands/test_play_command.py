@@ -1,0 +1,87 @@
+"""``ceasefire play`` in the terminal: it asks until an answer is legal, and no way of stopping loses a choice."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner, Result
+
+from ceasefire import Game, main
+from environment.log import lines
+from tests.support.command_line import ROOT
+
+RUSSIA = ("--seat", "russia", "--days", "20", "--every-decision", "--runs", "2")
+
+
+def play(folder: Path, typed: str, *words: str) -> Result:
+    with contextlib.chdir(folder):
+        return CliRunner().invoke(
+            main, ["play", *words], typed, prog_name="ceasefire", catch_exceptions=False
+        )
+
+
+def choices(path: Path) -> list[str]:
+    return json.loads(path.read_text("utf-8"))["choices"]
+
+
+def test_the_united_states_starts_at_a_crisis_and_ends_with_a_debrief(tmp_path: Path) -> None:
+    done = play(
+        tmp_path, "9\n\nattack\n Support \n" + "1\n" * 15, "--seat", "US", "--runs", "5", "--log", "log.jsonl"
+    )
+    text, game = " ".join(done.stdout.split()), Game.load(tmp_path / "game-usa-1.json")
+    assert done.exit_code == 0 and text.count("not one of the options") == 3 and game.choices[0] == "support"
+    assert "there is no score" in text and "was picked" in text and str(game.debrief(5)) in done.stdout
+    assert (tmp_path / "log.jsonl").read_text("utf-8").splitlines() == list(lines(game.rows))
+
+
+def test_a_game_is_resumed_where_it_stopped_and_no_other_is_overwritten(tmp_path: Path) -> None:
+    assert "--resume game-russia-1.json" in play(tmp_path, "1\nquit\n", *RUSSIA).stdout
+    play(tmp_path, "", *RUSSIA)
+    resumed = play(tmp_path, "delegate\n", "--resume", "game-russia-1.json").stdout
+    assert "Decision 2 " in resumed and "Decision 1 " not in resumed
+    assert [len(choices(path)) for path in sorted(tmp_path.iterdir())] == [2, 0]
+
+
+@pytest.mark.parametrize(
+    ("words", "message"),
+    [
+        ((), "--seat: got 'nothing'"),
+        (("--seat", "germny", "--seat", "coalition"), "each party once"),
+        (("--seat", "usa", "--set", "reliabilty=1"), "did you mean 'reliability'"),
+        ((*RUSSIA, "--save", "notes.txt"), "a new file"),
+        ((*RUSSIA, "--save", "missing/game.json"), "can be written"),
+        (("--resume", "notes.txt"), "not complete JSON"),
+        (("--resume", "notes.txt", "--seed", "2"), "--seed: got 2; allowed: nothing with --resume"),
+    ],
+)
+def test_bad_options_get_one_message(words: tuple[str, ...], message: str, tmp_path: Path) -> None:
+    (tmp_path / "notes.txt").write_text("mine", "utf-8")
+    done = play(tmp_path, "", *words)
+    assert done.exit_code == 2 and message in done.stderr and len(done.stderr.splitlines()) == 1
+    assert [path.read_text("utf-8") for path in tmp_path.iterdir()] == ["mine"]
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform == "win32", reason="sends SIGINT")
+def test_ctrl_c_and_the_end_of_input_lose_nothing_in_a_real_process(tmp_path: Path) -> None:
+    command, pipe = [sys.executable, str(ROOT / "ceasefire.py"), "play"], subprocess.PIPE
+    streams = {"cwd": tmp_path, "stdout": pipe, "stderr": pipe, "encoding": "utf-8"}
+    with subprocess.Popen([*command, *RUSSIA], stdin=pipe, **streams) as process:
+        process.stdin.write("1\n")
+        process.stdin.flush()
+        assert any(line.startswith("Decision 2 ") for line in process.stdout)
+        process.send_signal(signal.SIGINT)
+        assert (
+            process.wait(60) == 130 and "ceasefire play --resume game-russia-1.json" in process.stderr.read()
+        )
+    assert choices(tmp_path / "game-russia-1.json") == ["comply"]
+    done = subprocess.run(
+        [*command, "--resume", "game-russia-1.json"], input="2\n", timeout=300, check=True, **streams
+    )
+    assert "The game is saved" in done.stdout and len(choices(tmp_path / "game-russia-1.json")) == 2

@@ -1,0 +1,109 @@
+"""Each number that a command prints stands under its own heading, and is the one that the stored tables hold."""
+
+from __future__ import annotations
+
+import re
+import sys
+
+import pandas as pd
+import pytest
+
+from analysis.results import Results
+from tests.support.command_line import ceasefire, printed, table_in
+
+
+def is_shown(cell, *values):
+    """Whether the numbers of a cell are these values, rounded; an interval that is not known is left out."""
+    if cell.startswith(">99%"):  # a share below 1 is never rounded up to 100%
+        return 99.5 <= values[0] < 100 and is_shown(cell.removeprefix(">99%"), *values[1:])
+    if cell.startswith("<0.1%"):  # nor is a positive risk rounded down to 0
+        return 0 < values[0] < 0.05 and is_shown(cell.removeprefix("<0.1%"), *values[1:])
+    texts, known = re.findall(r"-?[\d.]+", cell), [value for value in values if pd.notna(value)]
+    return len(texts) == len(known) and all(
+        abs(float(text) - value) <= 0.5001 * 10 ** -len(text.partition(".")[2])
+        for text, value in zip(texts, known, strict=True)
+    )
+
+
+def ends(row, key, scale=100):
+    return [scale * row[key + end] for end in ("", "_low", "_high")]
+
+
+@pytest.fixture(scope="module")
+def stored(stored_sweep):
+    """The row of monitors alone; by reliability, the plan's rows of `headline.csv` and of `effect.csv`."""
+    headline, effect = (pd.read_csv(stored_sweep / name) for name in ("headline.csv", "effect.csv"))
+    alone, plan = headline.query("arm == 'observe-only'").iloc[0], headline.query("arm == 'full'")
+    assert abs(plan["holds"] - alone["holds"]).max() > 0.01, "else exchanged columns would look alike"
+    return (
+        alone,
+        plan.set_index("reliability"),
+        effect.query("outcome == 'violence'").set_index("reliability"),
+    )
+
+
+def test_effects_prints_each_number_under_its_heading(stored_sweep, stored):
+    _, plan, effect = stored
+    table = table_in(printed("effects", str(stored_sweep)), "partners' reliability")
+    assert [*table] == ["0%", "41%", "100%"]
+    for point, row in zip(plan.index, table.values(), strict=True):
+        assert is_shown(row["lasts 60 days"], *ends(plan.loc[point], "holds"))
+        assert is_shown(row["risk of direct war per year"], *ends(plan.loc[point], "war"))
+        assert is_shown(row["violence prevented"], *100 * effect.loc[point, ["effect", "low", "high"]])
+
+
+def test_a_sweep_prints_each_number_under_its_heading(stored_sweep, stored):
+    alone, plan, _ = stored
+    table = table_in((stored_sweep.parent / "printed.txt").read_text("utf-8"), "partners' reliability")
+    assert is_shown(table.pop("monitoring only")["lasts 60 days"], 100 * alone["holds"])
+    assert is_shown(table.pop("Ukraine alone")["lasts 60 days"], 100 * plan["holds_ukraine_acts"].iloc[0])
+    assert [*table] == ["0%", "41%", "100%"]
+    for (_, own), row in zip(plan.iterrows(), table.values(), strict=True):
+        assert is_shown(row["lasts 60 days"], 100 * own["holds"])
+        assert is_shown(row["partners' contribution, percentage points"], 100 * own["holds_added"])
+        assert is_shown(row["risk of direct war per year"], 100 * own["war"])
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_where_partners_are_often_called_tables_show_what_they_kept_and_the_wars_they_added(tmp_path):
+    study = 'runs = 16\ndays = 240\nsettings.violator = "strongly"\nparameters.reliability = [0.5, 1.0]\n'
+    (tmp_path / "two.toml").write_text(study)
+    text = printed("sweep", "two.toml", "--out", "out", "--workers", "1", cwd=tmp_path)
+    results = Results(tmp_path / "out")
+    runs = results.runs.query("arm == 'full'").groupby("reliability")
+    kept = runs["commitments_kept"].sum() / runs["commitments_called"].sum()
+    half, full = (round(100 * share) for share in kept)
+    assert half != 50 and full < 100, "what is kept differs from the reliability"
+    estimated = results.estimates.query("quantity == 'kept' and framework == 'multi-tier'")["estimate"]
+    assert estimated.tolist() == pytest.approx(kept.tolist())
+    assert "Both sides are assumed to sign in good faith" in " ".join(text.split())
+    assert pd.read_csv(tmp_path / "out" / "headline.csv")["kept"].max() == pytest.approx(kept.max())
+    for output in (text, printed("effects", "out", cwd=tmp_path)):
+        table = table_in(output, "partners' reliability")
+        for label, risk in zip(("50%", "100%"), runs["war_risk"].mean() * 365 / 240, strict=True):
+            assert risk > 1e-3 and is_shown(
+                table[label]["risk of direct war per year"].split()[0], 100 * risk
+            )
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_a_report_needs_no_extra_and_has_each_number_under_its_heading(
+    stored_sweep, stored, tmp_path, monkeypatch
+):
+    for library in ("typst", "rocrate"):
+        monkeypatch.setitem(sys.modules, library, None)
+    monkeypatch.setattr("sys.argv", ["ceasefire", "report", "my results"])
+    done = ceasefire("report", str(stored_sweep), "--out", str(tmp_path))
+    assert done.exit_code == 0 and "--extra report ceasefire report 'my results'" in done.stderr, done.output
+    assert (tmp_path / "report.html").is_file() and (tmp_path / "tables" / "headline.csv").is_file()
+    assert not (tmp_path / "report.pdf").exists() and "report.pdf" not in done.stdout
+
+    lines = (tmp_path / "tables" / "headline.md").read_text("utf-8").splitlines()
+    headings, _, *rows = ([cell.strip() for cell in line.strip("|").split("|")] for line in lines)
+    alone, plan, _ = stored
+    for cells, (_, own) in zip(rows, plan.iterrows(), strict=True):
+        row = dict(zip(headings, cells, strict=True))
+        assert is_shown(row["lasts 60 days (%), monitoring only"], *ends(alone, "holds"))
+        assert is_shown(row["lasts 60 days (%), framework"], *ends(own, "holds"))
+        assert is_shown(row["major attacks per year, framework"], *ends(own, "attacks", 1))
+        assert is_shown(row["direct war per year (%)"], *ends(own, "war"))

@@ -1,0 +1,109 @@
+"""Ctrl-C: one line that says what is kept, and kept results that the same command finds again."""
+
+from __future__ import annotations
+
+import os
+import pickle
+import signal
+import subprocess
+import sys
+import time
+
+import pytest
+
+from commands import workers
+from commands.stopping import guarded, interruption_noticed
+from tests.support.command_line import ROOT
+from tests.support.processes import await_that, start
+
+
+def test_interrupted_command_reuses_its_results(tmp_path):
+    crew = workers.ResumableWorkers(tmp_path / "kept", None)
+    assert list(crew.map(abs, [-1, -2])) == [1, 2]
+    with (tmp_path / "kept").open("ab") as file:
+        file.write(pickle.dumps("torn")[:-3])
+    again = workers.ResumableWorkers(tmp_path / "kept", None)
+    calls: list[int] = []
+    vars(again)["_started"] = lambda function, tasks, size: map(function, calls.extend(tasks) or tasks)
+    assert list(again.map(abs, [-1, -2, -3])) == [1, 2, 3] and calls == [-3]
+
+
+def test_ctrl_c_before_any_result_prints_one_line(capsys):
+    @guarded
+    def struck() -> None:
+        raise KeyboardInterrupt
+
+    with pytest.raises(SystemExit, match="130"):
+        struck()
+    line = "ceasefire: interrupted. Nothing was finished; the same command starts again\n"
+    assert capsys.readouterr().err == line
+
+
+def test_ctrl_c_is_noticed_when_a_library_raises_its_own_error():
+    with pytest.raises(KeyboardInterrupt), interruption_noticed():
+        try:
+            signal.raise_signal(signal.SIGINT)
+        finally:
+            raise RuntimeError("no compiled object yet")
+    with pytest.raises(RuntimeError, match="own"), interruption_noticed():
+        raise RuntimeError("own")
+
+
+def test_ctrl_c_is_noticed_where_python_ignores_errors(capfd):
+    class Callback:
+        def __del__(self) -> None:
+            signal.raise_signal(signal.SIGINT)
+
+    with pytest.raises(KeyboardInterrupt), interruption_noticed():
+        del (callback := [Callback()])[0]
+        time.sleep(5)
+        raise AssertionError(f"went on with {callback}")
+    assert capfd.readouterr().err == ""
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform == "win32", reason="sends the signal of Ctrl-C")
+@pytest.mark.parametrize(
+    ("kind", "said"),
+    [("workers", "5 results are kept"), ("compiled", "Nothing is kept"), ("sweep", "Nothing was stored")],
+)
+def test_ctrl_c_ends_a_long_command_with_one_line(kind, said, tmp_path):
+    words = [sys.executable, str(ROOT / "tests" / "support" / "long_command.py"), str(tmp_path), kind]
+    with subprocess.Popen(
+        words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, process_group=0
+    ) as run:
+        assert run.stdout and run.stderr
+        while run.stdout.readline() not in ("ready\n", ""):
+            pass
+        begun = time.monotonic()
+        run.send_signal(signal.SIGINT)
+        errors = run.stderr.read().strip()
+        took = time.monotonic() - begun
+        assert run.wait() == 130
+    assert errors.startswith("ceasefire: interrupted. ") and said in errors and "\n" not in errors
+    assert took < 20, "2 s on a free machine"
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(os.name == "nt", reason="signals differ")
+def test_an_interrupted_sweep_stops_cleanly(tmp_path, env):
+    out = tmp_path / "out"
+    words = [
+        sys.executable,
+        str(ROOT / "ceasefire.py"),
+        "sweep",
+        "reliability",
+        "--out",
+        str(out),
+        "--runs",
+        "400",
+    ]
+    running = start(words, env)
+    await_that((out / "ledger").is_file, "the sweep did not begin")
+    running.send_signal(signal.SIGINT)
+    _, errors = running.communicate(timeout=60)
+    assert running.returncode == 130
+    assert "Traceback" not in errors and "interrupted" in errors
+    assert f"ceasefire sweep reliability --out {out} --runs 400 --resume" in errors
+    ledger = (out / "ledger").read_text()
+    assert all(path.name in ledger for path in (*out.glob("runs/*"), *out.glob("baselines/*")))

@@ -1,0 +1,121 @@
+"""What the speed of the compiled loop and of compiling rests on: vectors, indices, and private names of Numba."""
+
+from __future__ import annotations
+
+import platform
+import re
+
+import numba
+import numpy as np
+import pytest
+
+from agents import ladder
+from environment.compiler.kernel import compiled
+from environment.compiler.lean import spare, take_shortcuts
+from environment.events import days
+from environment.layout import blank_state
+from environment.rules.draws import poisson
+from experiments.compiled import packed
+from experiments.scenario import resolve
+from tests.support.command_line import python
+
+x86 = pytest.mark.skipif(platform.machine() not in ("x86_64", "AMD64"), reason="reads x86 instructions")
+
+
+def instructions(function, *arguments) -> set[str]:
+    again = numba.njit(error_model="numpy")(function.py_func)  # cached code cannot be inspected
+    again.compile(tuple(map(numba.typeof, arguments)))
+    return set(re.findall(r"^\tv?(\w+)", again.inspect_asm(again.signatures[0]), re.MULTILINE))
+
+
+@x86
+@pytest.mark.slow
+def test_a_stage_of_the_ladder_has_packed_instructions():
+    plan, stage = np.zeros(1, ladder.PLAN)[0], np.zeros(1, ladder.STAGE)[0]
+    found = instructions(ladder.one_stage, plan, stage, 0, 0, 0, 0, 0)
+    assert {"mulpd", "addpd"} <= found
+    assert "mulsd" not in found
+
+
+@x86
+@pytest.mark.slow
+def test_background_fire_and_the_weekly_mood_have_packed_instructions():
+    state = blank_state(packed(resolve()))[0]
+    assert {"mulpd", "addpd"} <= instructions(days.count_together, state)
+    assert "divpd" in instructions(days._own_shocks, state, 0)
+
+
+def test_counts_of_background_fire_are_those_of_the_rule_or_left_to_it():
+    together, state = numba.njit(lambda state: days.count_together(state)), blank_state(packed(resolve()))[0]
+    random, size = np.random.default_rng(1), len(state["fire_mean"])
+    for greatest in np.repeat([0.0, 0.1, 3.0, days.GREATEST_MEAN], 250):
+        mean, uniform = greatest * random.random(size), random.random(size)
+        state["fire_mean"], state["fire_uniform"] = mean, uniform
+        assert together(state)
+        assert state["fire_count"].tolist() == [*map(poisson, mean, uniform)]
+    for mean, uniform in (
+        (days.GREATEST_MEAN + 1, 0.5),
+        (2.0, np.exp(-2.0)),
+        (2.0, 3 * np.exp(-2.0) - 1e-12),
+    ):
+        state["fire_mean"][3], state["fire_uniform"][3] = mean, uniform
+        assert not together(state)
+
+
+def test_only_inner_functions_count_every_index_from_the_start():
+    assert take_shortcuts(), "see what has become of the names in environment/compiler/lean.py"
+
+    @numba.njit(no_cpython_wrapper=True, no_cfunc_wrapper=True)
+    def theirs(table, index):
+        return table[index]
+
+    @compiled
+    def ours(table, index):
+        return table[index], theirs(table, index)
+
+    assert numba.njit(lambda table, index: ours(table, index))(np.arange(5)[1:], -1) == (0, 4)
+
+
+# -- compiling less --------------------------------------------------------------------------------
+
+WITHOUT = """
+from numba.core import cpu
+whole = cpu.CPUContext.get_executable
+cpu.CPUContext.get_executable = lambda self, other, names: whole(self, other, names)
+from environment.compiler.lean import spare
+assert not spare()
+cpu.CPUContext.get_executable = whole
+from agents.choice import belief_mean
+assert belief_mean(1.0, 3.0) == 0.25
+"""
+
+
+def test_this_version_of_numba_has_the_names():
+    assert spare(), (
+        "compiling takes twice as long: see what has become of the names in environment/compiler/lean.py"
+    )
+
+
+def test_another_version_of_numba_compiles_without_the_shortcuts():
+    python("-c", WITHOUT)
+
+
+ASKS = """
+import numba
+from environment.compiler.kernel import compiled
+def said(x):
+    return 2.0 * x
+@compiled
+def ask(x):
+    with numba.objmode(answer="f8"):
+        answer = said(x)
+    return answer
+@numba.njit
+def entrance(x):
+    return ask(x) + 1.0
+assert entrance(3.0) == 7.0
+"""
+
+
+def test_an_inner_function_may_ask_python_in_the_process_that_compiled_it():
+    python("-c", ASKS)

@@ -1,0 +1,134 @@
+"""Mesa's agents and the compiled rules give the same event log, byte for byte."""
+
+from __future__ import annotations
+
+import os
+
+import pytest
+
+from environment.log import Event, Row
+from experiments.compose import compose
+from tests.support import agreement, faults
+from tests.support.agreement import (
+    WANTED,
+    as_bytes,
+    checked,
+    compare,
+    difference,
+    numbers_of_compiled,
+    numbers_of_mesa,
+    run_compiled,
+    run_mesa,
+)
+from tests.support.command_line import printed
+from tests.support.configurations import Configuration, configuration, scenario_of
+from tests.support.faults import FAULTS
+
+COUNT, FEW = 2000, 120
+LONG = int(os.environ.get("CEASEFIRE_CONFIGURATIONS", "100000"))
+
+
+def _told(found: list[agreement.Difference]) -> str:
+    return "\n".join(str(item) for item in found[:5])
+
+
+# -- agreement -------------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    ("numbers", "refused"),
+    [(range(COUNT, COUNT + FEW), 0.1), pytest.param(range(LONG), 0.05, marks=pytest.mark.long)],
+)
+def test_both_engines_agree_on_drawn_configurations(numbers, refused):
+    report = checked(numbers, run_mesa, run_compiled, set())
+    assert report.differences == [], _told(report.differences)
+    assert report.crashed == [] and len(report.rejected) < refused * len(numbers)
+
+
+@pytest.mark.slow
+def test_both_engines_agree_on_drawn_configurations_in_which_everything_happens():
+    seen: set[str] = set()
+    # Equal numbers make equal text, which takes longer to write than the runs themselves.
+    report = checked(range(COUNT), numbers_of_mesa, numbers_of_compiled, seen)
+    different = [found.number for found in report.differences]
+    assert different == [], _told(compare(different[:5], run_mesa, run_compiled))
+    assert report.crashed == []
+    assert len(report.rejected) < 0.05 * COUNT
+    assert sorted(WANTED - seen) == []
+
+
+@pytest.mark.slow
+def test_many_runs_at_once_have_the_outcomes_of_single_ones():
+    from experiments import compiled as engine
+
+    for number in range(0, 400, 4):
+        given = configuration(number)
+        scenario, first = scenario_of(given), min(given.replication, 2**32 - 2)
+        columns = engine.simulate_many(scenario, given.seed, range(first, first + 2))
+        for place in (0, 1):
+            outcomes = compose(scenario, given.seed, first + place, keep_log=False).run()
+            assert {name: column[place] for name, column in columns.items()} == outcomes, number
+
+
+@pytest.mark.parametrize(("seed", "framework"), [(1, "multi-tier"), (2, "none")])
+def test_the_command_line_writes_the_same_log_with_either_engine(seed, framework, tmp_path):
+    words = f"run --framework {framework} --seed {seed} --days 120 --format json".split()
+    one, other = (
+        printed(*words, "--engine", name, "--log", str(tmp_path / name)) for name in ("mesa", "compiled")
+    )
+    log = (tmp_path / "mesa").read_bytes()
+    assert one == other and log == (tmp_path / "compiled").read_bytes() and log.count(b"\n") > 100
+
+
+# -- the comparison itself -------------------------------------------------------------------------
+
+
+def test_the_comparison_sees_what_the_log_rounds_away_and_an_engine_that_raises():
+    def broken(given: Configuration) -> bytes:
+        raise ZeroDivisionError("by nought")
+
+    one, other = (as_bytes(([Row(0, int(Event.OPPORTUNITY), x=x)], {})) for x in (0.1, 0.1 + 1e-9))
+    assert difference(0, one, other) is not None
+    assert [found.number for found in compare(range(3), run_mesa, broken)] == [0, 1, 2]
+    assert len(checked(range(2), broken, broken, set()).crashed) == 2
+
+
+# -- planted faults --------------------------------------------------------------------------------
+
+REDUCED = {
+    "deadline before arrival": 56,
+    "late at the deadline itself": 2,
+    "success by v": 0,
+    "no settling before an escalation": 12,
+    "fatigue keeps its date": 44,
+    "false alarms keep no case open": 28,
+}
+"""One of each kind, and a configuration that shows it. It is tried first; a wrong number only costs time."""
+
+
+@pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
+def test_the_function_of_a_planted_fault_has_the_old_code_once(fault):
+    compile(faults.with_fault(fault), fault.place, "exec")
+    assert ".rules." not in fault.place and {each.name for each in FAULTS} > set(REDUCED)
+
+
+@pytest.mark.slow
+def test_planted_faults_of_every_kind_are_noticed():
+    chosen = [fault for fault in FAULTS if fault.name in REDUCED]
+    caught = faults.try_all(chosen, 200, REDUCED)
+    assert [item.fault.name for item in caught if item.number is None] == []
+
+
+@pytest.mark.slow
+def test_a_fault_in_a_decision_of_an_agent_changes_the_compiled_run(tmp_path):
+    """The others are planted in plain Python, since each of them would compile the model again."""
+    (fault,) = [fault for fault in FAULTS if fault.name == "no expanded attack is ordered"]
+    calm = 4  # a configuration without opportunities, in which both models must do the same
+    first = faults.first_to_differ(fault, faults.digests(60), limit=3600.0, cache=tmp_path, first=calm)
+    assert first not in (None, calm)
+
+
+@pytest.mark.long
+def test_every_planted_fault_is_noticed():
+    caught = faults.try_all(FAULTS, faults.CONFIGURATIONS)
+    assert [item.fault.name for item in caught if item.number is None] == []

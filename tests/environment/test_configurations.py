@@ -1,0 +1,64 @@
+"""What the drawn configurations cover, and that one can be run again from the command line."""
+
+from __future__ import annotations
+
+import shlex
+
+import pytest
+
+from environment import frameworks
+from experiments.scenario import resolve, shipped
+from tests.support.configurations import (
+    MEMBERS,
+    PROFILES,
+    chosen_values,
+    configuration,
+    replay,
+    scenario_of,
+    wanted_values,
+)
+
+COUNT = 2000
+FIRST = range(0, COUNT, MEMBERS)
+"""One configuration of every scenario among the first 2,000."""
+
+
+@pytest.fixture(scope="module")
+def drawn():
+    return [configuration(number) for number in FIRST]
+
+
+def test_every_bound_default_and_choice_of_every_key_occurs(drawn):
+    seen = {
+        (key, value) for c in drawn for key, value in chosen_values(c).items() if not isinstance(value, list)
+    }
+    assert [wanted for wanted in wanted_values() if wanted not in seen] == []
+
+
+def test_every_shipped_framework_scenario_and_kind_of_setting_occurs(drawn):
+    assert {c.framework for c in drawn if c.law is None} == set(frameworks.shipped()) - {"ukraine-acts"}
+    assert {c.scenario for c in drawn} == set(shipped())
+    assert {name for c in drawn for name in c.profiles} == set(PROFILES)
+    assert {sum(f"tier_{k}.trigger" in (c.law or {}) for k in range(1, 5)) for c in drawn} == {0, 1, 2, 3, 4}
+    changed = [len(c.settings) for c in drawn]
+    assert min(changed) < 12 and max(changed) > 160
+
+
+@pytest.mark.slow
+def test_seeds_replications_and_horizons_reach_their_bounds():
+    given = [configuration(number) for number in range(COUNT)]
+    assert {0, 2**64 - 1} <= {c.seed for c in given}
+    assert {0, 2**32 - 1} <= {c.replication for c in given}
+    assert any(c.days * 24 % 1 for c in given) and any(c.days % 1 == 0 for c in given)
+    assert any(c.days >= 365 for c in given) and any(c.days >= 700 for c in given)
+
+
+@pytest.mark.parametrize("number", [0, 4, 8])
+def test_a_configuration_written_out_is_the_same_scenario(number, tmp_path):
+    words = shlex.split(replay(number, tmp_path))
+    words.remove("--fixed-parameters")
+    told = dict(zip(words[2::2], words[3::2], strict=True))
+    again = resolve(told["--framework"], told["--scenario"], {}, float(told["--days"]))
+    given = configuration(number)
+    assert again.digest() == scenario_of(given).digest()
+    assert (int(told["--seed"]), int(told["--replication"])) == (given.seed, given.replication)

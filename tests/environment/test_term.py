@@ -1,0 +1,154 @@
+"""R36: the term of a framework: when it lapses, what it leaves behind, and what it does not change."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from environment.compiled_scenario import CLAUSES
+from environment.log import Event, Row
+from environment.model import CeasefireModel
+from environment.parties import Situation
+from environment.rules.slow import lapsed
+from experiments import compiled as engine
+from experiments.compose import compose
+from experiments.scenario import resolve, without_response
+from tests.environment.test_golden import SETTINGS
+from tests.support.scripted_runs import begins, ceases, hours, play, sees
+
+LAPSES, ENTERS = Event.FRAMEWORK_LAPSES, Event.FRAMEWORK_IN_FORCE
+OPENED, DELIVERED, ARRIVED = Event.TIER_OPENED, Event.TIER_DELIVERED, Event.RESPONSE_ARRIVED
+MISSED, CANCELLED = Event.DEADLINE_MISSED, Event.DEADLINE_CANCELLED
+
+
+def test_r36_a_term_has_run_out_when_its_days_have_passed():
+    assert [lapsed(days, 5.0) for days in (0.0, 4.999, 5.0, 6.0)] == [False, False, True, True]
+    assert lapsed(0.0, 0.0)
+
+
+def test_a_tier_that_would_open_after_the_lapse_does_not():
+    unlimited, short = play(begins(0)), play(begins(0), entry__term_days=2)
+    assert unlimited.times(OPENED) == hours(0, 24, 72) and not unlimited.find(LAPSES)
+    assert short.times(OPENED) == hours(0, 24)
+    (row,) = short.find(LAPSES)
+    assert row.time == 48 * 3_600_000 and CLAUSES[row.clause] == "entry"
+
+
+@pytest.mark.parametrize(("term", "day", "opens"), [(3, 3, False), (3.001, 4, True), (2.999, 3, False)])
+def test_it_lapses_at_the_daily_review_before_a_tier_of_the_same_hour(term, day, opens):
+    run = play(begins(0), entry__term_days=term)
+    assert run.times(LAPSES) == hours(24 * day)
+    assert (hours(72)[0] in run.times(OPENED)) == opens
+
+
+def test_the_term_counts_once_from_the_entry_into_force():
+    signed = {"framework__entry__condition": "signature", "entry__signature_day": 2}
+    run = play(entry__term_days=3, **signed)
+    assert run.times(ENTERS) == hours(48) and run.times(LAPSES) == hours(120)
+    quiet = {"framework__entry__condition": "quiet-days", "framework__entry__days": 2}
+    run = play(entry__term_days=1, **quiet)
+    assert run.times(ENTERS) == hours(48) and run.times(LAPSES) == hours(72)
+
+
+@pytest.mark.parametrize("condition", ["cease-fire", "signature"])
+def test_a_framework_with_a_term_of_zero_days_never_enters_into_force(condition):
+    run = play(begins(0), entry__term_days=0, framework__entry__condition=condition)
+    assert not run.find(ENTERS) and not run.find(LAPSES) and not run.find(OPENED)
+    assert run.find(Event.CASE_OPENED) and not run.model.state.lapsed
+
+
+def test_responses_called_before_the_lapse_arrive_without_a_deadline():
+    """A pending deadline is cancelled: it is neither met nor missed, and no party updates its beliefs."""
+    slow = {"response__preagreed_minimum_hours": 40}
+    unlimited, short = play(begins(0), **slow), play(begins(0), entry__term_days=2, **slow)
+    assert unlimited.find(MISSED, tier=2) or unlimited.find(DELIVERED, tier=2)
+    assert short.times(CANCELLED) == hours(48) and short.find(CANCELLED)[0].tier == 2
+    assert min(short.times(ARRIVED, tier=2)) >= hours(64)[0]
+    assert short.find(DELIVERED, tier=2) and not short.find(MISSED) and not short.find(Event.RESPONSE_FAILED)
+    met = len(short.find(DELIVERED, tier=1))
+    assert short.outcomes["deadlines_met"] == met and short.outcomes["remembered_kept_2"] == 0.0
+    assert not short.find(CANCELLED, tier=1) and float(short.outcomes["remembered_kept_1"]) > 0.0
+
+
+def test_after_the_lapse_the_framework_is_not_in_force_and_nothing_is_deployed():
+    seen: list[tuple[bool, float]] = []
+
+    def look(run: CeasefireModel) -> None:
+        seen.append((run.in_force, run.deployed))
+
+    fast = {"framework__deployment__half_life_days": 0}
+    play(sees(47.9, look), sees(48, look), entry__term_days=2, **fast)
+    assert seen == [(True, 1.0), (False, 0.0)]
+
+
+def test_the_force_on_the_line_halts_nobody_after_the_lapse():
+    rates: list[float] = []
+
+    def look(run: CeasefireModel) -> None:
+        rates.append(run.state.violations.rate[0])
+
+    # fire below materiality, of which no case is opened: the force on the line is all that denies
+    acts = [begins(1, level=1), sees(47.9, look), sees(48, look), ceases(60)]
+    run = play(
+        *acts, framework="forward-tripwire", entry__term_days=2, framework__deployment__half_life_days=0,
+        framework__breach__materiality=0.5,
+    )  # fmt: skip
+    assert run.times(LAPSES) == hours(48)
+    p, resistance = run.model.world.p, run.model.world.level["resistance"][1]
+    assert rates[0] - rates[1] == pytest.approx(p.tripwire_denial / resistance) and rates[0] > rates[1]
+
+
+# -- what it does not change -----------------------------------------------------------------------
+
+
+def run_of(settings: dict[str, Any], replication: int, framework: str = "multi-tier") -> list[Row]:
+    """The log of a busy run."""
+    model = compose(resolve(framework, settings=SETTINGS | settings), 7, replication)
+    model.run()
+    return model.log
+
+
+@pytest.mark.parametrize("framework", ["multi-tier", "forward-tripwire", "article-5"])
+def test_a_term_of_zero_days_equals_observe_only_draw_for_draw(framework):
+    scenario = resolve(framework, settings=SETTINGS | {"entry.term_days": 0})
+    for replication in range(5):
+        rows, outcomes = engine.run(scenario, 7, replication)
+        others, expected = engine.run(without_response(scenario), 7, replication)
+        assert rows == others and len(rows) > 100
+        of_tiers = [name for name in outcomes if name.startswith(("tier_", "remembered_"))]
+        assert {k: v for k, v in outcomes.items() if k not in of_tiers} == expected
+        assert not any(outcomes[name] for name in of_tiers)
+
+
+def test_a_term_of_zero_days_after_a_late_entry_is_neither_feared_nor_waited_for():
+    late = {"entry.term_days": 0, "framework.entry.condition": "signature", "entry.signature_day": 30}
+    scenario = resolve("multi-tier", settings=late)
+    seen = Situation(24.0, 3, 0, 4.0, 0.0, 0.0, False, (0, 0, 0, 0), 0.0, False, 1.0, 1.0, 0.5, left=29.0)
+    with_it, without = (
+        compose(each).parties.leaderships[0] for each in (scenario, without_response(scenario))
+    )
+    assert with_it.prospects(seen) == pytest.approx(without.prospects(seen))
+
+
+BLIND = {"payoff.peace_ends": 0.0}
+"""A violator who does not look ahead to the end of the guarantee."""
+
+
+def test_a_term_beyond_the_horizon_changes_nothing_for_whoever_does_not_look_ahead():
+    assert (
+        run_of(BLIND, 0)
+        == run_of(BLIND | {"entry.term_days": 45}, 0)
+        == run_of(BLIND | {"entry.term_days": 36_525}, 0)
+    )
+
+
+def test_nor_does_a_term_before_it_runs_out():
+    lapses = 0
+    for replication in range(5):
+        unlimited, short = run_of(BLIND, replication), run_of(BLIND | {"entry.term_days": 20}, replication)
+        at = next((i for i, row in enumerate(short) if row.event == LAPSES), len(short) - 1)
+        assert unlimited[:at] == short[:at]
+        lapses += short[at].event == LAPSES
+        assert not any(row.event == OPENED for row in short[at:])
+    assert lapses >= 3

@@ -1,0 +1,154 @@
+"""The renewal resumes: every long step keeps what it has finished, however it is stopped, and leaves no process."""
+
+from __future__ import annotations
+
+import os
+import pickle
+import signal
+import sys
+from contextlib import nullcontext, suppress
+
+import numpy as np
+import platformdirs
+import pytest
+
+from analysis.documents.briefing import shipped
+from analysis.documents.paper.plan import PaperResults, load_plan
+from commands import paper
+from environment.errors import RunFailed
+from experiments import in_memory, journal, many
+from experiments.scenario import resolve
+from experiments.talks import worth
+from experiments.warmup import warm
+from page import answers, grid
+from tests.support.processes import ROOT, await_that, group_members, start
+
+posix = pytest.mark.skipif(sys.platform != "linux", reason="signals, and /proc")
+
+
+@pytest.fixture(autouse=True)
+def kept(tmp_path, monkeypatch):
+    monkeypatch.setattr(journal, "unfinished", lambda: tmp_path / "unfinished")
+    return tmp_path / "unfinished"
+
+
+def calls_of(monkeypatch, module, name, stop_at=None):
+    """Notes the first argument of each call, and presses Ctrl-C at one of them."""
+    real, calls = getattr(module, name), []
+
+    def noted(first, *rest, **named):
+        calls.append(first)
+        if len(calls) == stop_at:
+            raise KeyboardInterrupt
+        return real(first, *rest, **named)
+
+    monkeypatch.setattr(module, name, noted)
+    return calls
+
+
+def test_entries_outlive_two_torn_ends_and_go_when_the_work_is_done(kept):
+    for number in range(2):
+        with suppress(KeyboardInterrupt), journal.journal("work") as known:
+            known[f"entry {number}"] = number
+            raise KeyboardInterrupt
+        with (kept / journal.file_name("work")).open("ab") as file:
+            file.write(pickle.dumps(("torn", "x" * 50))[:-30])
+    with journal.journal("work") as known:
+        assert known == {"entry 0": 0, "entry 1": 1}
+    assert not [*kept.iterdir()]
+
+
+@pytest.mark.slow
+def test_a_stopped_briefing_resumes_and_gives_the_same_file(tmp_path, monkeypatch):
+    monkeypatch.setattr(shipped, "RUNS", 3)
+    monkeypatch.setattr(shipped, "FOLDER", tmp_path)
+    monkeypatch.setattr("api.precomputed_briefings.loopholes", lambda _: [])
+    monkeypatch.setattr(in_memory, "processors", lambda: 1)
+    tasks = calls_of(monkeypatch, in_memory, "run_shard", stop_at=4)
+    with pytest.raises(KeyboardInterrupt):
+        shipped.main("none")
+    stopped = len(tasks)
+    shipped.main("none")
+    resumed, text = len(tasks), (tmp_path / "none.json").read_text()
+    shipped.main("none")
+    after_stop, anew = (
+        sum(not task.earlier for task in part) for part in (tasks[stopped:resumed], tasks[resumed:])
+    )
+    assert after_stop <= anew - 3 and (tmp_path / "none.json").read_text() == text
+
+
+@pytest.mark.slow
+def test_stopped_answers_of_the_page_resume_and_are_the_same(tmp_path, monkeypatch):
+    questions, usual = answers.questions(), {grid.USUAL: grid.positions()[grid.USUAL]}
+    monkeypatch.setattr(answers, "questions", lambda: {key: questions[key] for key in ("plan", "minsk")})
+    monkeypatch.setattr(grid, "positions", lambda: usual)
+    monkeypatch.setattr(answers, "with_texts", dict)
+    calls_of(monkeypatch, answers, "write_stories", stop_at=1)
+    written = []
+    monkeypatch.setattr(answers, "write_json", lambda path, content: written.append(repr(content)))
+    with pytest.raises(KeyboardInterrupt):
+        answers.renew(tmp_path / "data", 4)
+    long = [(many, "over_sets"), (grid, "simulate_versions"), (answers, "count_saved")]
+    again = [calls_of(monkeypatch, *each) for each in long]
+    monkeypatch.setattr(answers, "write_stories", lambda folder, *_, **__: (folder / "runs.json").touch())
+    answers.renew(tmp_path / "data", 4)
+    assert again == [[], [], []] and written[0] == written[1]
+
+
+def test_ceasefires_without_a_response_are_simulated_once_for_all_reliabilities(tmp_path, monkeypatch):
+    monkeypatch.setattr(worth, "folder", lambda: tmp_path)
+    monkeypatch.setattr(worth, "_MEMORY", {})
+    real = worth.simulate_runs
+    done = calls_of(monkeypatch, worth, "simulate_runs")
+    for framework, times in (("observe-only", 1), ("multi-tier", 1 + 2)):
+        for reliability in (0.1, 0.9):
+            scenario = resolve(framework, settings={"reliability": reliability})
+            assert np.array_equal(worth.simulated(1, 5, 1)(scenario), real(scenario, 1, range(5)))
+        assert len(done) == times
+
+
+@pytest.mark.parametrize(
+    ("name", "file", "code", "again"),
+    [("term", "effect.csv", 0, False), ("term", "effect.csv", -9, True), ("term", "effect.csv", 1, True),
+     ("signs", "signs.csv", 1, False), ("signs", "signs.csv", 143, True)],
+)  # fmt: skip
+def test_a_step_that_was_stopped_between_its_files_is_done_again(
+    name, file, code, again, tmp_path, monkeypatch
+):
+    results = PaperResults(load_plan(), tmp_path)
+    (tmp_path / name).mkdir()
+    monkeypatch.setattr(paper, "run_part", lambda *_: (tmp_path / name / file).touch() or code)
+    with nullcontext() if code in (0, 1) else pytest.raises(RunFailed):
+        paper.make_results(results, name, None)
+    assert results.is_stored(name) and (name in paper.unmade(results)) == again
+
+
+RENEWAL = """
+import sys
+from commands.paper import run_part
+from commands.stopping import guarded, stoppable
+@guarded
+def renewal():
+    with stoppable(lambda: "kept"):
+        run_part(["validate", "--signs"], 1)
+renewal()
+"""
+
+
+@posix
+@pytest.mark.slow
+@pytest.mark.parametrize("number", ["SIGTERM", "SIGKILL"])
+def test_a_signal_to_the_renewal_alone_ends_its_step(number, env, tmp_path):
+    compiled = os.environ.get("CEASEFIRE_CACHE") or platformdirs.user_cache_dir("ceasefire")
+    own = {"XDG_CACHE_HOME": str(tmp_path), "CEASEFIRE_CACHE": compiled}
+    warm()
+    renewal = start([sys.executable, "-c", RENEWAL], env | own, cwd=ROOT)
+    try:
+        await_that(lambda: [*tmp_path.glob("ceasefire/unfinished/signs-*")], "no result was kept")
+        renewal.send_signal(signal.Signals[number])
+        renewal.communicate(timeout=20)  # the step holds the same pipes
+        await_that(lambda: not group_members(renewal.pid), "the step goes on")
+    finally:
+        with suppress(ProcessLookupError):
+            os.killpg(renewal.pid, signal.SIGKILL)
+    assert journal.read_entries(*tmp_path.glob("ceasefire/unfinished/signs-*"))

@@ -1,0 +1,579 @@
+"""What goes wrong with disks and files: named, set aside, and only what is lost is made again."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import shutil
+import sys
+from collections.abc import Callable, Iterator
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from analysis.stopping_rule import NarrowEnough
+from commands.verify import DamagedResults, verify_command
+from environment.errors import BadInput, CeasefireError
+from experiments.folder import Lease, _check, ledger_line, store_file
+from experiments.identity import SEMANTICS
+from experiments.store import inspect_folder, load
+from experiments.study import override
+from tests.support.command_line import printed
+from tests.support.processes import ROOT, finish, mounted, small_sweep
+from tests.support.small_sweep import STUDY, run_here, sweep
+from tests.support.stored_sweeps import COMMAND_STUDY, digests, stored
+from tests.support.toy_engines import constant_share, noisy_share, resolve, simulate_at_once
+
+
+@pytest.fixture(scope="module")
+def whole(tmp_path_factory):
+    """The small sweep, never interrupted."""
+    return sweep(tmp_path_factory.mktemp("whole") / "out")
+
+
+@pytest.fixture
+def copy(whole, tmp_path):
+    return Path(shutil.copytree(whole, tmp_path / "copy"))
+
+
+# -- damage ----------------------------------------------------------------------------------------
+
+
+def shard(folder: Path, number: int) -> Path:
+    return sorted(folder.glob("runs/*"))[number]
+
+
+def everything(folder: Path) -> dict[Path, Any]:
+    """All that is in a folder: digests of files, targets of links."""
+    return digests(folder) | {path: path.is_symlink() and path.readlink() for path in folder.rglob("*")}
+
+
+def flip(path: Path, at: float = 0.5) -> None:
+    data = bytearray(path.read_bytes())
+    data[int(len(data) * at)] ^= 1
+    path.write_bytes(bytes(data))
+
+
+def lines(folder: Path) -> list[bytes]:
+    return (folder / "ledger").read_bytes().splitlines(keepends=True)
+
+
+def forget(folder: Path, *names: str) -> None:
+    """Take the lines with these names out of the ledger."""
+    kept = [line for line in lines(folder) if not any(name.encode() in line for name in names)]
+    (folder / "ledger").write_bytes(b"".join(kept))
+
+
+def truncate(path: Path, by: int = 100) -> None:
+    path.write_bytes(path.read_bytes()[:-by])
+
+
+def damage_line(folder: Path, name: str) -> None:
+    (line,) = (line for line in lines(folder) if f'"{name}"'.encode() in line)
+    (folder / "ledger").write_bytes(
+        b"".join(lines(folder)).replace(line, line.replace(b'"rows": ', b'"rows": 1'))
+    )
+
+
+def assert_resumed(folder: Path, whole: Path, **options: Any) -> None:
+    """Resuming gives the bytes of the sweep that was never harmed, in a folder that verifies."""
+    assert stored(sweep(folder, resume=True, simulate=simulate_at_once, **options)) == stored(whole)
+    verify_command(str(folder))
+
+
+DAMAGE: dict[str, tuple[Callable[[Path], Any], str, int]] = {
+    "a flipped byte": (lambda f: flip(shard(f, 3)), "runs/{3} is damaged", 1),
+    "a truncated shard": (lambda f: truncate(shard(f, 4)), "runs/{4} is damaged", 1),
+    "an empty shard": (lambda f: shard(f, 4).write_bytes(b""), "runs/{4} is damaged", 1),
+    "a missing shard": (lambda f: shard(f, 5).unlink(), "runs/{5} is missing", 1),
+    "a damaged line": (lambda f: damage_line(f, f"runs/{shard(f, 2).name}"), "is damaged and left out", 1),
+    "a foreign file": (lambda f: (f / "runs" / "x.parquet").write_bytes(b"x"), "runs/x.parquet is not of", 0),
+    "a damaged trace": (lambda f: flip(next(f.glob("failures/*"))), "failures/", 1),
+    "a damaged study": (lambda f: flip(f / "study.toml"), "study.toml is damaged", 0),
+    "a damaged provenance": (lambda f: flip(f / "provenance.json"), "provenance.json is damaged", 0),
+    "a damaged effect": (lambda f: flip(f / "effect.csv"), "effect.csv has changed", 0),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("what", DAMAGE)
+def test_resume_reports_damage_and_restores_only_lost_files(copy, whole, what, capfd):
+    damage, said, again = DAMAGE[what]
+    names = [path.name for path in sorted(copy.glob("runs/*"))]
+    before = {path.name: path.stat().st_mtime_ns for path in copy.glob("runs/*")}
+    damage(copy)
+    with pytest.raises(DamagedResults):
+        verify_command(str(copy))
+    assert "What to do" in capfd.readouterr().out
+    assert_resumed(copy, whole)
+    assert said.format(*names) in capfd.readouterr().err
+    after = {path.name: path.stat().st_mtime_ns for path in copy.glob("runs/*")}
+    assert sum(before.get(name) != changed for name, changed in after.items()) == again
+    assert (copy / "quarantine").is_dir() == (what not in ("a missing shard", "a damaged line"))
+
+
+@pytest.mark.slow
+def test_resume_removes_a_truncated_last_line_of_the_ledger(copy, whole):
+    truncate(copy / "ledger", 30)
+    faults = [(fault.file, fault.what) for fault in inspect_folder(copy).faults]
+    assert faults[0] == ("ledger", "its last line is cut short")
+    assert [what for _, what in faults[1:]] == ["is not in the ledger"]  # what that line named
+    assert_resumed(copy, whole)
+
+
+def test_resume_restores_a_damaged_trace_of_failed_runs(copy, whole, monkeypatch):
+    monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
+    flip(next(copy.glob("failures/*")))
+    sweep(copy, resume=True, bare=True)
+    assert digests(copy / "failures").keys() == digests(whole / "failures").keys()
+
+
+def test_resume_rejects_results_of_unknown_origin(copy):
+    flip(copy / "study.toml")
+    flip(copy / "provenance.json")
+    with pytest.raises(CeasefireError, match="its sweep is unknown"):
+        sweep(copy, resume=True)
+
+
+# -- verify ----------------------------------------------------------------------------------------
+
+
+def test_verify_accepts_an_intact_folder(whole, capsys):
+    verify_command(str(whole), "json")
+    said = json.loads(capsys.readouterr().out)
+    assert (said["verdict"], said["rows"], said["shards"], said["expected"]) == ("whole", 400, 10, 10)
+    assert said["faults"] == []
+
+
+@pytest.mark.slow
+def test_verify_detects_a_changed_byte_in_any_file(copy):
+    names = list(digests(copy))
+    assert len(names) > 15
+    for name in names:
+        for at in (0.0, 0.4, 0.999):
+            flip(copy / name, at)
+            report = inspect_folder(copy)
+            assert report.faults or not report.complete, (name, at)
+            flip(copy / name, at)
+    assert inspect_folder(copy).complete
+
+
+def test_verify_reports_missing_shards(copy, capsys):
+    for path in sorted(copy.glob("runs/*"))[:4]:
+        forget(copy, path.name)
+        path.unlink()
+    with pytest.raises(DamagedResults, match="incomplete"):
+        verify_command(str(copy))
+    assert "incomplete: 6 of 10 shards" in capsys.readouterr().out
+
+
+def test_verify_rejects_other_folders(tmp_path):
+    (tmp_path / "thesis.tex").write_text("text")
+    for folder in (tmp_path, tmp_path / "thesis.tex", tmp_path / "nowhere"):
+        with pytest.raises(BadInput):
+            verify_command(str(folder))
+
+
+# -- another sweep ---------------------------------------------------------------------------------
+
+
+def with_another_clause(framework: str, scenario: str, settings: dict[str, Any], days: float | None) -> Any:
+    return resolve(framework, scenario, {**settings, "clause": 7}, days)
+
+
+@pytest.mark.parametrize(
+    ("change", "said"),
+    [
+        ({"seed": 4}, "seed: got 4; allowed: 3"),
+        ({"runs": 39}, "runs: got 39; allowed: 40"),
+        ({"study": override(STUDY, "x", settings={"stance": "firm"})}, "settings.stance: got 'firm'"),
+        ({"resolve": with_another_clause}, "scenario of group 0 (observe-only)"),
+        ({"study": override(STUDY, "x", parameters={"reliability": [0, 1]})}, "parameters.reliability: got"),
+        ({"study": override(STUDY, "x", precision=0.5)}, "precision: got 0.5; allowed: None"),
+        ({"simulate": "other_rules:simulate"}, "rules: got 'of another day'; allowed: None"),
+    ],
+)
+def test_resume_rejects_another_sweep(copy, tmp_path, monkeypatch, change, said):
+    other = "from tests.support.toy_engines import constant_share as simulate\ndef engine_digest(): return 'of another day'\n"
+    (tmp_path / "other_rules.py").write_text(other)
+    monkeypatch.syspath_prepend(tmp_path)
+    before = stored(copy)
+    with pytest.raises(BadInput) as caught:
+        sweep(copy, resume=True, **change)
+    assert said in str(caught.value)
+    assert stored(copy) == before and not (copy / "lease").exists()
+
+
+def test_resume_rejects_another_semantics_version(copy, monkeypatch):
+    monkeypatch.setattr("experiments.plan.SEMANTICS", SEMANTICS + 1)
+    with pytest.raises(
+        BadInput, match=f"semantics: got {SEMANTICS + 1}; allowed: {SEMANTICS}.*another version"
+    ):
+        sweep(copy, resume=True)
+
+
+def test_resume_rejects_other_rules_despite_damaged_provenance(copy, tmp_path, monkeypatch):
+    other = "from tests.support.toy_engines import simulate\ndef engine_digest(): return 'of a third day'\n"
+    (tmp_path / "third_rules.py").write_text(other)
+    monkeypatch.syspath_prepend(tmp_path)
+    flip(copy / "provenance.json")
+    before = everything(copy)
+    with pytest.raises(BadInput, match=r"rules of runs/000000-.*: got 'of a third day'; allowed: ''"):
+        sweep(copy, resume=True, simulate="third_rules:simulate")
+    assert everything(copy) == before
+    monkeypatch.setattr("experiments.identity.SEMANTICS", SEMANTICS + 1)
+    said = rf"semantics of runs/000000-.*: got '{SEMANTICS + 1}'; allowed: '{SEMANTICS}'"
+    with pytest.raises(BadInput, match=said):
+        sweep(copy, resume=True)
+
+
+@pytest.mark.parametrize("name", ["numpy", "numba", "pyarrow"])
+def test_resume_rejects_another_library_version(copy, name):
+    said = json.loads((copy / "provenance.json").read_text())
+    store_file(
+        copy, "provenance.json", json.dumps(said | {"versions": said["versions"] | {name: "0.1"}}).encode()
+    )
+    with pytest.raises(BadInput, match=f"version of {name}: got .*; allowed: '0.1'"):
+        sweep(copy, resume=True)
+
+
+def test_resume_rejects_another_compiled_loop(copy, monkeypatch):
+    said = json.loads((copy / "provenance.json").read_text())
+    assert said["loop"] is None
+    store_file(copy, "provenance.json", json.dumps(said | {"loop": "of another day"}).encode())
+    monkeypatch.setattr("experiments.plan.SweepPlan.loop", lambda plan: "of this day")
+    with pytest.raises(
+        BadInput, match="digest of the compiled loop: got 'of this day'; allowed: 'of another"
+    ):
+        sweep(copy, resume=True, simulate="tests.support.toy_engines:constant_share")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("files", [[], ["lease"], ["lease", "ledger"]])
+def test_a_folder_with_only_a_lease_starts_a_sweep(tmp_path, whole, files):
+    for name in files:
+        (tmp_path / name).touch()
+    sweep(tmp_path, resume=True)
+    assert stored(tmp_path) == stored(whole)
+
+
+@pytest.mark.parametrize("what", ["a file", "a link to a file", "a link to nothing", "a folder"])
+@pytest.mark.parametrize("resume", [False, True])
+def test_files_that_only_have_the_name_of_a_lease_are_not_changed(tmp_path, what, resume):
+    folder, victim = tmp_path / "flat", tmp_path / "victim.txt"
+    folder.mkdir()
+    victim.write_text("Rent is due on the first.")
+    if what == "a file":
+        shutil.copy(victim, folder / "lease")
+    elif what == "a folder":
+        (folder / "lease").mkdir()
+    else:
+        (folder / "lease").symlink_to(victim if what.endswith("file") else tmp_path / "nothing")
+    before = everything(tmp_path)
+    with pytest.raises(BadInput, match="a folder without a file 'lease' of another kind"):
+        sweep(folder, resume=resume)
+    with pytest.raises(BadInput), Lease(folder):
+        pass
+    assert everything(tmp_path) == before
+
+
+FORGED: list[dict[str, Any]] = [
+    {"name": "../victim.txt", "rows": 1, "sha256": "0" * 64},
+    {"name": "runs/../../victim.txt", "rows": 1, "sha256": "0" * 64},
+    {"name": "{outside}/victim.txt", "rows": 1, "sha256": "0" * 64},
+    {"name": "runs/\\..\\victim.parquet", "rows": 1, "sha256": "0" * 64},
+    {"name": 5, "rows": 1, "sha256": "0" * 64},
+    {"name": "runs/x.parquet", "rows": -1, "sha256": "0" * 64},
+    {"name": "runs/x.parquet", "rows": "one", "sha256": "0" * 64},
+    {"name": "runs/x.parquet", "rows": 1, "sha256": 7},
+    {"name": "runs/x.parquet", "rows": 1},
+    {"name": "runs/x.parquet"},
+]
+
+
+@pytest.mark.slow
+def test_ledger_lines_with_foreign_paths_are_ignored(copy, whole):
+    victim, first = copy.parent / "victim.txt", len(lines(copy)) + 1
+    victim.write_text("keep")
+    with (copy / "ledger").open("a") as file:
+        for entry in json.loads(json.dumps(FORGED).replace("{outside}", copy.parent.as_posix())):
+            file.write(json.dumps({**entry, "check": _check(entry)}) + "\n")
+    damaged = [f"line {first + number} is damaged" for number in range(len(FORGED))]
+    assert [fault.what for fault in inspect_folder(copy).faults] == damaged
+    with pytest.raises(CeasefireError, match="is damaged"):
+        load(copy)
+    assert_resumed(copy, whole, workers=1)
+    assert victim.read_text() == "keep" and not (copy / "quarantine").exists()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("text", ["[]", "{}", '{"scenarios": [{}]}', "[" * 100_000])
+def test_resume_restores_an_empty_provenance(copy, whole, text):
+    store_file(copy, "provenance.json", text.encode())
+    with pytest.raises(DamagedResults):
+        verify_command(str(copy))
+    assert_resumed(copy, whole, workers=1)
+
+
+@pytest.mark.parametrize("room", [".tmp", "runs", "baselines", "failures", "quarantine", "figures"])
+@pytest.mark.parametrize("what", ["a link", "a file"])
+def test_a_subfolder_that_is_a_link_or_a_file_is_rejected(copy, room, what):
+    outside = copy.parent / "outside"
+    outside.mkdir()
+    (outside / "victim.txt").write_text("keep")
+    shutil.rmtree(copy / room, ignore_errors=True)
+    if what == "a link":
+        (copy / room).symlink_to(outside)
+    else:
+        (copy / room).write_text("not a folder")
+    before = everything(copy.parent)
+    with pytest.raises(
+        BadInput, match=f"{room} is a link" if what == "a link" else f"{room} is not a folder"
+    ):
+        sweep(copy, resume=True)
+    assert everything(copy.parent) == before
+
+
+@pytest.mark.slow
+def test_what_lies_in_the_temporary_folder_is_cleared_and_no_link_followed(copy, whole):
+    outside = copy.parent / "outside"
+    outside.mkdir()
+    (outside / "victim.txt").write_text("keep")
+    (copy / ".tmp" / "deep" / "deeper").mkdir(parents=True)
+    (copy / ".tmp" / "deep" / "link").symlink_to(outside)
+    (copy / ".tmp" / "link").symlink_to(outside)
+    sweep(copy, resume=True, workers=1)
+    assert (outside / "victim.txt").read_text() == "keep" and list((copy / ".tmp").iterdir()) == []
+    assert stored(copy) == stored(whole)
+
+
+# -- anything at all -------------------------------------------------------------------------------
+
+
+def harms(whole: Path, kind: str) -> Iterator[tuple[str, bytes | None]]:
+    """A file and its harmed bytes, for every file or line of the ledger; None where the file is lost."""
+    for name in digests(whole) if kind.endswith("file") else ["ledger"]:
+        parts = lines(whole) if kind.endswith("line") else [(whole / name).read_bytes()]
+        for number, part in enumerate(map(bytearray, parts)):
+            part[-1 if kind == "end line" else len(part) // 2] ^= 1
+            harmed = [*parts[:number], b"" if kind == "delete line" else part, *parts[number + 1 :]]
+            yield name, None if kind == "delete file" else b"".join(harmed)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["flip line", "end line", "delete line", "flip file", "delete file"])
+def test_any_damage_is_detected_and_repaired(whole, tmp_path, kind, monkeypatch):
+    """The tables follow from the runs, which are compared, so they are copied; the tests above compute them."""
+    tables = [name for name in digests(whole) if name.endswith((".csv", ".svg"))]
+    monkeypatch.setattr("experiments.sweep.run_rounds", run_here)
+    monkeypatch.setattr(
+        "tests.support.small_sweep._conclude",
+        lambda folder: [store_file(folder, name, (whole / name).read_bytes()) for name in tables],
+    )
+    for number, (name, data) in enumerate(harms(whole, kind)):
+        folder = shutil.copytree(whole, tmp_path / str(number))
+        (folder / name).unlink()
+        if data is not None:
+            (folder / name).write_bytes(data)
+        with pytest.raises(DamagedResults):
+            verify_command(str(folder))
+        assert_resumed(folder, whole, workers=1)
+        assert digests(folder / "failures").keys() == digests(whole / "failures").keys()
+
+
+@pytest.mark.parametrize("data", [b"", b"\0" * 4096])
+def test_resume_rejects_another_sweep_despite_a_lost_ledger(copy, whole, data):
+    (copy / "ledger").write_bytes(data)
+    with pytest.raises(DamagedResults):
+        verify_command(str(copy))
+    before = everything(copy)
+    with pytest.raises(BadInput, match="seed"):
+        sweep(copy, resume=True, seed=4)
+    assert everything(copy) == before
+
+
+@pytest.mark.parametrize(
+    ("name", "said"),
+    [
+        ("notes.md", "is not of a sweep"),
+        ("figures/other.svg", "is not in the ledger"),
+        ("failures/other.txt", "is not in the ledger"),
+        ("runs/other.parquet", "is not in the ledger"),
+    ],
+)
+def test_verify_names_files_that_do_not_belong(copy, name, said):
+    (copy / name).write_text("other")
+    assert [(fault.file, fault.what) for fault in inspect_folder(copy).faults] == [(name, said)]
+
+
+@pytest.mark.slow
+def test_shards_outside_the_design_are_reported_and_quarantined(copy, whole):
+    lost, stranger = f"runs/{shard(copy, 5).name}", "runs/000099-full-00000000.parquet"
+    data = shard(copy, 5).read_bytes()
+    forget(copy, lost)
+    shard(copy, 5).unlink()
+    store_file(copy, stranger, data)
+    with (copy / "ledger").open("ab") as file:
+        file.write(ledger_line(stranger, 40, hashlib.sha256(data).hexdigest()))
+    report = inspect_folder(copy)
+    assert [(fault.file, fault.what) for fault in report.faults] == [(stranger, "is not of this design")]
+    assert (report.shards, report.expected, report.complete) == (9, 10, False)
+    assert_resumed(copy, whole, workers=1)
+
+
+def test_a_sweep_without_its_effects_is_not_complete(copy):
+    (copy / "effect.csv").unlink()
+    forget(copy, "effect.csv")
+    report = inspect_folder(copy)
+    assert (report.faults, report.shards, report.complete) == ([], 10, False)
+
+
+def test_traces_that_are_being_written_are_no_fault(copy):
+    forget(copy, "failures/")
+    assert {fault.what for fault in inspect_folder(copy).faults} == {"is not in the ledger"}
+    with Lease(copy):
+        assert inspect_folder(copy).faults == []
+
+
+# -- disks -----------------------------------------------------------------------------------------
+
+
+@pytest.mark.skipif(os.name != "posix", reason="Windows flushes no folder")
+def test_a_file_is_on_the_disk_before_it_has_its_name_and_the_ledger_names_it_last(copy, monkeypatch):
+    new, flushed = copy / "new.csv", []
+
+    def note(handle):
+        flushed.append((os.fstat(handle).st_ino, new.exists(), b"new.csv" in lines(copy)[-1]))
+
+    monkeypatch.setattr(os, "fsync", note)
+    store_file(copy, new.name, b"text")
+    file, folder, ledger = (path.stat().st_ino for path in (new, copy, copy / "ledger"))
+    assert flushed == [(file, False, False), (folder, True, False), (ledger, True, True)]
+
+
+@pytest.mark.slow
+def test_files_that_may_not_grow_end_the_sweep_with_one_sentence(tmp_path, env, whole):
+    resource = pytest.importorskip("resource")
+    folder, sizes = tmp_path / "out", (100, 1000, 2500, 4000)
+    env = env | {"PYTHONDONTWRITEBYTECODE": "1"}  # the limit would cut that short too
+    for size in sizes:
+        limit = partial(resource.setrlimit, resource.RLIMIT_FSIZE, (size, size))
+        done = finish(small_sweep(folder, "resume", "bare"), env, preexec_fn=limit)
+        assert done.returncode == 1, (size, done.stderr)
+        assert "File too large" in done.stderr and "Traceback" not in done.stderr
+        assert {fault.what for fault in inspect_folder(folder).faults} <= {
+            "is not in the ledger", "its last line is cut short", "is missing, so the design is unknown",
+        }  # fmt: skip
+    assert stored(sweep(folder, resume=True)) == stored(whole)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("size", ["24k", "60k", "80k"])
+def test_a_full_disk_ends_the_sweep_with_one_sentence_and_it_can_be_resumed(tmp_path, env, whole, size):
+    with mounted(tmp_path / "disk", size) as remount:
+        if remount is None:
+            pytest.skip("may not mount: the same is tested with files that may not grow")
+        folder = tmp_path / "disk" / "out"
+        done = finish(small_sweep(folder, "bare"), env)
+        assert done.returncode == 1, done.stderr
+        assert "No space left on device" in done.stderr and "Traceback" not in done.stderr
+        remount("size=50m")
+        assert stored(sweep(folder, resume=True)) == stored(whole)
+
+
+def command(study: Path, folder: Path, *words: str) -> list[str]:
+    """The words that sweep two days of the real model."""
+    study.write_text(COMMAND_STUDY)
+    options = ["--workers", "2", "--out", str(folder), *words]
+    return [sys.executable, str(ROOT / "ceasefire.py"), "sweep", str(study), *options]
+
+
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.slow
+def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path, env):
+    with mounted(tmp_path / "disk", "60k") as remount:
+        if remount is None:
+            pytest.skip("may not mount: the same is tested with files that may not grow")
+        words = command(tmp_path / "study.toml", tmp_path / "disk" / "out")
+        done = finish(words, env)
+        assert done.returncode == 1 and done.stdout == ""
+        assert "Traceback" not in done.stderr
+        last = done.stderr.splitlines()[-1]
+        assert last.startswith("ceasefire: No space left on device: ")
+        assert last.endswith(f"--out {tmp_path}/disk/out --resume")
+        remount("size=50m")
+        printed(*words[2:], "--resume")
+        printed("verify", words[-1])
+
+
+def test_a_folder_that_cannot_be_written_is_one_sentence(tmp_path, env):
+    with mounted(tmp_path / "disk", "1m") as remount:
+        if remount:
+            remount("ro")
+        elif os.getuid():
+            (tmp_path / "disk").chmod(0o555)
+        else:
+            pytest.skip("root may write anywhere, and may not mount here")
+        done = finish(small_sweep(tmp_path / "disk" / "out"), env)
+        assert done.returncode == 1
+        assert len(done.stderr.splitlines()) == 1 and "Traceback" not in done.stderr
+
+
+# -- precision -------------------------------------------------------------------------------------
+
+
+def precise(width: float, runs: int = 3000) -> Any:
+    return override(STUDY, "x", runs=runs, precision=width, outcomes=["violence"])
+
+
+@pytest.mark.slow
+def test_a_sweep_by_precision_stops_when_the_intervals_are_narrow(tmp_path):
+    study = precise(0.02)  # toys differ in the share that is left, so intervals are narrow at once
+    folder = sweep(tmp_path / "out", study=study, stop=NarrowEnough(study), simulate=constant_share)
+    rows = load(folder, ["arm", "point", "baseline", "replication"])
+    counts = rows.groupby(["arm", "baseline", "point"], dropna=False).size()
+    assert set(counts) == {200}
+    assert inspect_folder(folder).complete
+
+
+@pytest.mark.slow
+def test_a_sweep_by_precision_ends_at_its_limit(tmp_path):
+    study = precise(1e-9, runs=700)
+    folder = sweep(tmp_path / "out", study=study, stop=NarrowEnough(study), simulate=noisy_share)
+    rows = load(folder, ["replication"])
+    assert rows["replication"].max() == 699 and len(rows) == 700 * 10
+
+
+@pytest.mark.slow
+def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
+    study = precise(0.04)
+    whole = sweep(tmp_path / "whole", study=study, stop=NarrowEnough(study), simulate=noisy_share)
+    most = load(whole, ["replication"])["replication"].max() + 1
+    assert 200 < most < 3000, "the test wants a sweep of several rounds that stops before its limit"
+    for keep in (0, 3, 14, 32):
+        copy = Path(shutil.copytree(whole, tmp_path / f"copy{keep}"))
+        lines = (copy / "ledger").read_text().splitlines(keepends=True)
+        (copy / "ledger").write_text("".join(lines[: 2 + keep]))
+        (copy / "effect.csv").unlink()
+        assert not inspect_folder(copy).complete
+        sweep(copy, study=study, stop=NarrowEnough(study), simulate=noisy_share, resume=True)
+        assert stored(copy) == stored(whole)
+
+
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.slow
+def test_the_command_stops_by_precision_and_says_so(tmp_path):
+    # Chosen so that enough pairs decide in one row and not in the other.
+    chances = ("--seed", "5", "--set", "opportunities.russia_per_day=0.06")
+    limits = ("--precision", "9", "--runs", "1000", "--fixed-parameters")
+    text = printed(*command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances)[2:])
+    assert "Each row stopped once its interval was at most 9 wide, checked after 200 pairs" in text
+    assert "At the limit of 1000 pairs 1 row is still wider or without an interval" in text
+    sizes = load(tmp_path / "out", ["arm", "point"]).groupby(["arm", "point"], observed=True).size()
+    assert sizes.min() == 800 and sizes.max() == 1000, (
+        "a row without an interval goes on, the other one stops"
+    )
+    assert "(800 to 1,000 runs, seed 5)" in " ".join(text.split())

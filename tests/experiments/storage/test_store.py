@@ -1,0 +1,311 @@
+"""The results folder: what is written, what is refused, what a reader trusts."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import math
+import os
+import shutil
+import tomllib
+from pathlib import Path
+from typing import Any
+
+import pandas as pd
+import pyarrow.parquet as pq
+import pytest
+
+from analysis.conclusion import conclude
+from analysis.documents.printed_sweep import effect_table
+from analysis.named_numbers import Selector
+from analysis.stopping_rule import NarrowEnough
+from analysis.tables import varied
+from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
+from experiments.folder import (
+    Lease,
+    check_folder,
+    free_folder,
+    last_folder,
+    make_subfolders,
+    read_ledger,
+    store_file,
+)
+from experiments.identity import SEMANTICS
+from experiments.store import load
+from experiments.study import NESTED, Study, parse_study
+from experiments.sweep import compare_study, run_sweep
+from tests.support.command_line import printed
+from tests.support.stored_sweeps import digests, stored
+from tests.support.toy_engines import Scenario, resolve, simulate_at_once
+
+
+def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
+    """With an outcome that is a whole number, and one that is so only at first."""
+    row = simulate_at_once(scenario, seed, replication)
+    return row | {"cases": int(row["violence"]), "odd": 0 if replication < 60 else 0.5}
+
+
+PARAMETERS = {"reliability": [0, 0.5], "stance": ["firm", "loose"]}
+STUDY = parse_study({"name": "small", "runs": 70, "arms": NESTED, "parameters": PARAMETERS}, "test")
+
+
+def sweep(out: Path, study: Study = STUDY, **options: Any) -> Path:
+    return run_sweep(
+        study, out, progress=False, **{"simulate": simulate, "resolve": resolve, "seed": 3, **options}
+    )
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory):
+    return sweep(tmp_path_factory.mktemp("sweep") / "out", workers=2)
+
+
+def test_the_folder_holds_what_is_promised(folder):
+    assert {path.name for path in folder.iterdir()} == {
+        *("study.toml", "provenance.json", "ledger", "runs", "baselines", ".tmp", "failures")
+    }
+    assert list((folder / ".tmp").iterdir()) == []
+    assert {path.suffix for path in folder.glob("runs/*")} == {".parquet"}
+    study = parse_study(tomllib.loads((folder / "study.toml").read_text()), "again")
+    assert (study.seed, study.runs, study.parameters) == (3, 70, STUDY.parameters)
+    provenance = json.loads((folder / "provenance.json").read_text())
+    assert {"versions", "git", "rules", "seed", "machine", "scenarios"} <= set(provenance)
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_runs_and_effects_are_the_same_bytes_for_any_number_of_workers(folder, tmp_path):
+    one, three = (sweep(tmp_path / str(workers), workers=workers) for workers in (1, 3))
+    conclude(one)
+    conclude(three)
+    assert stored(one) == stored(three) and digests(one / "runs") == digests(folder / "runs")
+
+
+def test_another_seed_gives_other_bytes(folder, tmp_path):
+    assert digests(sweep(tmp_path / "other", seed=4) / "runs") != digests(folder / "runs")
+
+
+def test_rows_are_one_a_run_in_the_order_of_the_design(folder):
+    frame = load(folder)
+    # stance reaches observe-only, reliability does not: two of those, three arms at four points
+    assert len(frame) == (2 + 3 * 4) * 70
+    assert list(frame["replication"][:70]) == list(range(70))
+    assert set(frame["seed"]) == {3}
+    controls = frame[frame["arm"] == "observe-only"]
+    assert controls["point"].isna().all() and controls["reliability"].isna().all()
+    assert set(controls["stance"]) == {"firm", "loose"}
+    full = frame[(frame["arm"] == "full") & (frame["point"] == 3)]
+    assert set(full["reliability"]) == {0.5} and set(full["stance"]) == {"loose"}
+    assert full["violence"].to_numpy() == pytest.approx(controls["violence"].to_numpy()[:70] * 0.75)
+
+
+def test_an_outcome_has_one_type_in_all_shards(folder):
+    files = list(folder.glob("runs/*"))
+    assert len({str(pq.read_schema(path).remove_metadata()) for path in files}) == 1
+    said = [pq.read_schema(path).metadata for path in files]
+    assert all(data[b"semantics"] == str(SEMANTICS).encode() and data[b"seed"] == b"3" for data in said)
+    rows = load(folder)
+    assert {data[b"scenario"].decode()[:16] for data in said} == set(rows["scenario"])
+    assert rows.groupby(["arm", "baseline", "point"], dropna=False)["scenario"].nunique().max() == 1
+
+
+def test_a_failed_run_is_a_row_with_its_error_and_the_command_that_replays_it(folder):
+    frame = load(folder)
+    failed = frame[frame["status"] == "failed"]
+    assert len(failed) and set(failed["arm"]) == {"reviews"}
+    row = failed.iloc[0]
+    assert row["error"].startswith("ArithmeticError: luck ran out in ")
+    assert "/" not in row["error"] and math.isnan(row["violence"])
+    assert f"--replication {row['replication']}" in row["command"]
+    assert "--set ladder.arm=reviews" in row["command"] and "--seed 3" in row["command"]
+    traces = "".join(path.read_text() for path in (folder / "failures").iterdir())
+    assert all(command in traces for command in failed["command"])
+    assert traces.count("ArithmeticError: luck ran out in /") == traces.count("Traceback") == len(failed)
+    done = frame[frame["status"] == "done"]
+    assert done["error"].isna().all() and done["command"].isna().all()
+
+
+def test_rows_hold_no_time_host_or_path(folder, tmp_path):
+    frame = load(folder)
+    text = frame.to_csv()
+    for word in (str(folder), str(Path(__file__).parent), os.uname().nodename + ".", str(os.getpid()) + ":"):
+        assert word not in text
+
+
+def test_every_file_is_in_the_ledger_with_its_digest(folder):
+    entries, files = read_ledger(folder), digests(folder)
+    del files["ledger"]
+    assert {name: entry["sha256"] for name, entry in entries.items()} == files
+    assert sum(entry["rows"] for entry in entries.values()) == len(load(folder))
+
+
+@pytest.fixture
+def copy(folder, tmp_path):
+    return Path(shutil.copytree(folder, tmp_path / "copy"))
+
+
+def test_a_reader_sees_only_what_the_ledger_names(copy):
+    shards = sorted((copy / "runs").iterdir())
+    (copy / "runs" / "999999-full-00000000.parquet").write_bytes(shards[0].read_bytes())
+    before = len(load(copy))
+    lines = (copy / "ledger").read_bytes().splitlines(keepends=True)
+    (copy / "ledger").write_bytes(b"".join(lines[:-1]) + lines[-1][:40])  # the last line is cut short
+    assert len(load(copy)) == before - json.loads(lines[-1])["rows"]
+
+
+def test_a_changed_shard_is_named(copy):
+    shard = sorted((copy / "runs").iterdir())[2]
+    data = bytearray(shard.read_bytes())
+    data[len(data) // 2] ^= 1
+    shard.write_bytes(bytes(data))
+    with pytest.raises(CeasefireError, match=shard.name):
+        load(copy)
+    shard.unlink()
+    with pytest.raises(CeasefireError, match=shard.name):
+        load(copy)
+
+
+def test_a_changed_ledger_line_is_named(copy):
+    lines = (copy / "ledger").read_text().splitlines()
+    lines[3] = lines[3].replace('"rows": ', '"rows": 1')
+    (copy / "ledger").write_text("\n".join(lines) + "\n")
+    with pytest.raises(CeasefireError, match="line 4"):
+        load(copy)
+
+
+def test_a_folder_that_is_not_ours_is_not_read(tmp_path):
+    with pytest.raises(BadInput):
+        load(tmp_path)
+
+
+def test_a_foreign_or_finished_folder_is_refused_and_nothing_is_written(copy, tmp_path):
+    (tmp_path / "thesis").mkdir()
+    (tmp_path / "thesis" / "chapter.tex").write_text("text")
+    (tmp_path / "file").write_text("text")
+    (tmp_path / "link").symlink_to(tmp_path / "nowhere")
+    before = digests(tmp_path), set(tmp_path.rglob("*"))
+    for bad in (copy, "thesis", "file", "link", "file/below"):
+        with pytest.raises(BadInput) as caught:
+            sweep(tmp_path / bad)
+        assert caught.value.field == "--out"
+    assert (digests(tmp_path), set(tmp_path.rglob("*"))) == before
+
+
+@pytest.mark.parametrize(
+    "bad",
+    [
+        {"runs": -1},
+        {"seed": -1},
+        {"seed": 2**64},
+        {"workers": 0},
+        {"study": STUDY.model_copy(update={"parameters": {"reliability": (0.5, 1.5)}})},
+    ],
+)
+def test_bad_input_leaves_nothing_behind(tmp_path, bad):
+    with pytest.raises(BadInput):
+        sweep(tmp_path / "deep" / "out", **bad)
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_a_beginning_is_refused_unless_it_is_gone_on_with(tmp_path):
+    check_folder(tmp_path)
+    make_subfolders(tmp_path)
+    check_folder(tmp_path, resume=True)
+    with pytest.raises(BadInput, match="--resume continues it"):
+        check_folder(tmp_path)
+
+
+def test_of_two_writers_at_the_same_moment_one_is_told_who_the_other_is(tmp_path):
+    with Lease(tmp_path / "out"):
+        for resume in (False, True):
+            with pytest.raises(FolderInUse, match=f"process {os.getpid()} on "):
+                sweep(tmp_path / "out", resume=resume)
+    assert list((tmp_path / "out").iterdir()) == []
+
+
+def test_the_default_folder_is_the_first_that_is_free_and_the_last_is_gone_on_with(tmp_path):
+    assert last_folder(STUDY, 3, tmp_path) == tmp_path / "small-seed3"
+    for name in ("small-seed3", "small-seed3-2", "small-seed3-3"):
+        found = free_folder(STUDY, 3, tmp_path)
+        assert found == tmp_path / name
+        found.mkdir()
+        assert last_folder(STUDY, 3, tmp_path) == found
+
+
+def test_a_file_placed_again_counts_as_the_last(tmp_path):
+    make_subfolders(tmp_path)
+    store_file(tmp_path, "figures/effect.svg", b"one")
+    store_file(tmp_path, "figures/effect.svg", b"two")
+    before = (tmp_path / "ledger").read_bytes()
+    store_file(tmp_path, "figures/effect.svg", b"two")
+    assert (tmp_path / "ledger").read_bytes() == before  # nothing new to say
+    assert read_ledger(tmp_path)["figures/effect.svg"]["sha256"] == hashlib.sha256(b"two").hexdigest()
+    assert (tmp_path / "figures" / "effect.svg").read_bytes() == b"two"
+
+
+def test_an_outcome_named_like_a_column_is_refused(tmp_path):
+    with pytest.raises(CeasefireError, match="reliability"):
+        sweep(tmp_path / "out", simulate=clash, workers=1)
+
+
+def clash(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
+    """An outcome with the name of a parameter."""
+    return {"reliability": 1.0}
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_effect_csv_has_a_row_for_each_point_and_outcome(copy):
+    study, table, failed = conclude(copy)
+    assert failed == (load(copy)["status"] == "failed").sum() > 0 and len(table) == 4 * len(study.outcomes)
+    rows = pd.read_csv(copy / "effect.csv")
+    assert set(rows["parameter"]) == {"reliability;stance"}
+    assert list(rows["value"][:4]) == ["0;firm", "0;loose", "0.5;firm", "0.5;loose"]
+    assert rows["effect"][0] == rows["low"][0] == rows["high"][0] == 0
+    assert rows["effect"][2] == pytest.approx(0.25) and (copy / "figures" / "effect.svg").is_file()
+
+
+def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_path):
+    stances = ["firm;late", "loose"]
+    study = parse_study({"parameters": {"reliability": [0.5], "stance": stances}}, "test")
+    folder = sweep(tmp_path / "out", study, runs=20)
+    _, table, _ = conclude(folder)
+    stored = pd.read_csv(folder / "effect.csv", dtype=str).head(2)
+    assert list(stored["value"]) == ["0.5;firm;late", "0.5;loose"]
+    for rows in (table.head(2), stored):
+        assert varied(rows).to_dict("list") == {"reliability": ["0.5", "0.5"], "stance": stances}
+    assert "firm;late" in effect_table(table).split()
+    assert "0.5, firm;late" in (folder / "figures" / "effect.svg").read_text("utf-8")
+    source = Selector("effect.csv", (("reliability", "0.5"), ("stance", stances[0])), "value")
+    assert source.find(stored[["parameter", "value"]].to_dict("records")) == "0.5;firm;late"
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_frameworks_are_compared_side_by_side(tmp_path):
+    study = compare_study(["multi-tier", "article-5"], {"reliability": 0.5})
+    folder = sweep(tmp_path / "out", study, runs=20)
+    _, table, _ = conclude(folder)
+    assert list(table["framework"][:2]) == list(table["value"][:2]) == ["multi-tier", "article-5"]
+    assert set(table["parameter"]) == {"framework"}
+
+
+def broken(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
+    """Every run fails."""
+    raise ArithmeticError("luck never came")
+
+
+def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
+    folder = sweep(tmp_path / "out", simulate=broken, runs=4, workers=1)
+    with pytest.raises(
+        RunFailed, match=r"all 56 runs failed.*\n?.*ArithmeticError: luck never came\n  ceasefire"
+    ):
+        conclude(folder)
+    study = STUDY.model_copy(update={"precision": 0.1})
+    assert NarrowEnough(study)(load(folder)) == set(), "more runs would not help"
+
+
+def test_the_seed_of_a_study_file_counts_unless_another_is_given(tmp_path, monkeypatch):
+    seeds = []
+    monkeypatch.setattr("commands.sweep._grid", lambda job, *_: seeds.append(job.study.seed))
+    (tmp_path / "study.toml").write_text("seed = 7\nparameters.reliability = [0.5]\n")
+    for words in ([], ["--seed", "9"]):
+        printed("sweep", str(tmp_path / "study.toml"), *words)
+    assert seeds == [7, 9]

@@ -1,0 +1,151 @@
+"""The stored worth of packages: current, equal to what is simulated, and unused once the model differs."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import numpy as np
+import pytest
+
+from experiments import compiled
+from experiments.talks import engine, shipped
+from experiments.talks.setting import resolve_talks
+from experiments.talks.worth import Worth, simulate_runs, simulated
+from tests.support.command_line import ceasefire
+
+TINY = {"talks.on_the_table": "guarantee", "table.guarantee": "observe-only|multi-tier", "worth.runs": 8}
+
+
+class Simulates(Exception):
+    pass
+
+
+def refuse(scenario):
+    raise Simulates
+
+
+def forget() -> None:
+    """As another process would begin."""
+    shipped._read.cache_clear()
+    shipped._matches.cache_clear()
+
+
+def stored(**settings) -> Worth:
+    return Worth(resolve_talks(settings=TINY | settings), refuse, shipped.find)
+
+
+@pytest.fixture(scope="module")
+def tiny_bytes(tmp_path_factory):
+    with pytest.MonkeyPatch.context() as patch:
+        file = use_tiny(patch, tmp_path_factory.mktemp("worth"))
+        shipped.renew(1)
+    return file.read_bytes()
+
+
+def use_tiny(patch: pytest.MonkeyPatch, folder: Path) -> Path:
+    patch.setattr(shipped, "FILE", folder / "worth.npz")
+    patch.setattr(shipped, "PROBED", 1)
+    patch.setattr(shipped, "resolve_talks", lambda: resolve_talks(settings=TINY))
+    forget()
+    return shipped.FILE
+
+
+@pytest.fixture
+def tiny(tiny_bytes, tmp_path, monkeypatch):
+    """A file of two packages in place of the shipped one."""
+    use_tiny(monkeypatch, tmp_path).write_bytes(tiny_bytes)
+    yield shipped.FILE
+    forget()
+
+
+def test_the_shipped_file_is_current_and_small():
+    assert not shipped.stale(), "renew it: python -m experiments.talks.shipped"
+    assert shipped.FILE.stat().st_size < 200_000
+
+
+@pytest.mark.slow
+def test_a_first_negotiation_simulates_no_worth(monkeypatch):
+    monkeypatch.setattr(engine, "simulated", lambda *how: refuse)
+    monkeypatch.setattr(engine, "_WORTHS", {})
+    done = ceasefire("talks", "--seed", "1")
+    assert done.exit_code == 0 and done.stderr == "" and "Monte Carlo error" in done.stdout
+    assert "package values are precomputed" in done.stdout
+
+
+@pytest.mark.slow
+def test_shipped_summaries_equal_those_of_all_their_runs():
+    setting = resolve_talks()
+    seed, runs = setting.values["worth.seed"], setting.values["worth.runs"]
+    fresh = Worth(setting, lambda scenario: simulate_runs(scenario, seed, range(runs)))
+    for place, trust, batch in ((25, 1.0, None), (25, 1.0, 3), (-1, 0.5, None)):
+        entry = fresh.codes[place], fresh.times[0], trust, batch
+        found = shipped._row(shipped.find(fresh.key(*entry)))
+        assert found == pytest.approx(shipped._row(fresh.summary(*entry)), rel=1e-9)
+
+
+def test_stored_tables_equal_simulated_ones_exactly(tiny):
+    known = stored()
+    fresh = Worth(known.setting, simulated(known.setting.values["worth.seed"], 8, 1))
+    for trust in (1.0, 0.7, 1.2):
+        assert np.array_equal(known.table(trust), fresh.table(trust))
+    tables = [fresh.without(np.delete(np.arange(8), batch)) for batch in range(8)]
+    assert np.array_equal(list(known.jackknife()), tables) and not shipped.stale()
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        {"reliability": 0.9},
+        {"worth.runs": 9},
+        {"worth.seed": 1},
+        {"worth.years": 3},
+        {"weight.ukraine.discount": 0.1},
+        {"forecast.regrouping_days": 100},
+    ],
+    ids=str,
+)
+def test_other_cease_fires_are_simulated(setting, tiny):
+    with pytest.raises(Simulates):
+        stored(**setting).table()
+
+
+def test_other_bargaining_uses_the_stored_worth(tiny):
+    other = stored(**{"talks.protocol": "alternating", "weight.russia.aims": 0})
+    assert np.array_equal(other.table(), stored().table())
+
+
+@pytest.mark.parametrize("change", ["semantics", "rule", "engine", "cut", "flipped", "missing"])
+def test_a_file_of_another_model_or_a_damaged_one_is_stale_and_unused(change, tiny, monkeypatch):
+    data, text, results = tiny.read_bytes(), shipped.source_text, compiled.results
+    match change:
+        case "semantics":
+            monkeypatch.setattr(shipped, "SEMANTICS", 0)
+        case "rule":
+            monkeypatch.setattr(shipped, "source_text", lambda path: text(path).replace(b" < ", b" <= "))
+        case "engine":
+            monkeypatch.setattr(compiled, "results", lambda of, seed, *rest: results(of, seed + 1, *rest))
+        case "cut":
+            tiny.write_bytes(data[:-100])
+        case "flipped":
+            at = len(data) - 600
+            tiny.write_bytes(data[:at] + bytes([data[at] ^ 1]) + data[at + 1 :])
+        case "missing":
+            tiny.unlink()
+    assert shipped.stale()
+    with pytest.raises(Simulates):
+        stored().table()
+
+
+def test_a_changed_default_makes_the_file_stale(tiny, monkeypatch):
+    assert not shipped.stale()
+    monkeypatch.setattr(shipped, "resolve_talks", lambda: resolve_talks(settings=TINY | {"reliability": 0.9}))
+    assert shipped.stale()
+
+
+def test_comments_and_docstrings_are_no_part_of_a_rule():
+    code = shipped.code_of_source
+    plain = code(b"def f(x):\n    if x:\n        x += 1\n    return x\n")
+    assert plain == code(
+        b'"""A."""\n\ndef f(x):\n    """B."""\n    if x:  # c\n        x += 1\n\n    return x\n'
+    )
+    assert plain != code(b"def f(x):\n    if x:\n        x += 1\n        return x\n")

@@ -1,0 +1,146 @@
+"""The commitment problem through engine and preferences: closed forms of a cease-fire that ends at a known rate."""
+
+from __future__ import annotations
+
+import math
+from functools import cache
+from typing import Any
+
+import numpy as np
+import pytest
+
+from agents.talks.preferences import PEACE, RETURN, SHIFTED, UKRAINE, Preferences
+from environment.talks.packages import RUSSIA, package_words
+from experiments.talks.engine import worth_of
+from experiments.talks.setting import Setting, resolve_talks
+from tests.support.talks_tables import GIVES_WAY
+
+pytestmark = pytest.mark.slow
+
+RUNS = 1_500
+NOTHING: dict[str, Any] = {
+    "opportunities.russia_per_day": 0.0,
+    "opportunities.ukraine_per_day": 0.0,
+    "background.russia_per_day": 0.0,
+    "background.ukraine_per_day": 0.0,
+    "false_alarm.per_year": 0.0,
+    "war.per_exchange": 0.0,
+    "abrogation.war_value": 0.0,
+    "abrogation.grievance": 0.0,
+    "abrogation.peace_ukraine": 1_000.0,
+    "abrogation.precision": 1.0,
+    "endings.review_days": 1.0,
+    "payoff.peace_at_start": 1.0,
+}
+"""Nothing is ever fired; Russia looks once a day whether it gives the cease-fire up, by chance alone."""
+
+
+@cache
+def degenerate(hazard: float, **talks: Any) -> Setting:
+    """A cease-fire that ends at a known rate, per year, and else brings nothing; only the line is on the table."""
+    chance = -math.expm1(-hazard / 365.0)
+    settings = NOTHING | {
+        "abrogation.peace_russia": math.log(1.0 / chance - 1.0),  # logit of the chance of a day
+        "talks.on_the_table": "line",
+        "talks.given_framework": "observe-only",
+        "talks.uncertainty": "none",
+        "worth.runs": RUNS,
+        **GIVES_WAY,
+        "red_line.no-cession": 0.0,
+        "forecast.optimism": 0.0,
+        "forecast.shift": 0.5,
+        "weight.ukraine.ground": 0.25,
+    }
+    given = {key.replace("__", "."): value for key, value in talks.items()}
+    return resolve_talks(settings=settings | given)
+
+
+FACTORS = {"current": 1.0, "zone": 1.2, "withdrawal": 1.5}
+"""By how much each line makes a pause shift more power."""
+
+
+HAZARDS = (0.05, 0.2, 0.6, 1.5)
+
+
+def weights(setting, hazard, rho):
+    """Discounted: the chance that war returns, that times the share of the shift by then, the share of time at peace.
+
+    With k = rho + h and the shift's rate g, the second is h [1/k - 1/(k+g)].
+    """
+    k = rho + hazard
+    faster = k + math.log(2.0) / (setting.values["forecast.regrouping_days"] / 365.0)
+    return hazard / k, hazard * (1.0 / k - 1.0 / faster), rho / k
+
+
+def closed_form(setting, hazard, party, line="current", stake=0.0):
+    """Value of the peace (with the return of war, a stake that lasts as long, and no land), and of the war now."""
+    v, name = setting.values, ("russia", "ukraine")[party]
+    rho = v[f"weight.{name}.discount"]
+    ground = (1.0 if party == RUSSIA else -1.0) * v[f"weight.{name}.ground"] * v["forecast.tempo"] * 0.365
+    ground *= math.exp(v["forecast.tempo_sigma"] ** 2 / 2.0)  # the mean of the weeks, not their median
+    length = 1.0 / (rho + 1.0 / v["forecast.years"])
+    war = (-1.0 + ground) * length
+    worse = v["forecast.shift"] * FACTORS[line] * ((-1.0 if party == UKRAINE else 0.0) + ground) * length
+    back, shifted, peace = weights(setting, hazard, rho)
+    return back * war + shifted * worse + stake * peace, war
+
+
+def engine_gains(setting):
+    """Gains by line and party, and their Monte-Carlo error from ten batches of the runs left out in turn."""
+    assert [package_words(code)["line"] for code in setting.space.codes.tolist()] == list(FACTORS)
+    worth, batch = worth_of(setting, 2), np.arange(RUNS) % 10
+    tables = [worth.table(), *(worth.without(np.flatnonzero(batch != k)) for k in range(10))]
+    km2 = setting.values["forecast.donetsk_km2"]
+    gains, *parts = (Preferences(setting.space, setting.values, table).gains(km2) for table in tables)
+    return gains, np.sqrt(9.0 * np.var(parts, axis=0))
+
+
+def theory(peace, war, error):
+    """The gain, within four Monte-Carlo errors and half a per cent of what the return of war costs."""
+    return pytest.approx(peace - war, abs=4.0 * error + 0.005 * abs(peace))
+
+
+@pytest.mark.parametrize("hazard", HAZARDS)
+def test_peace_on_each_line_is_worth_what_the_theory_says(hazard):
+    """Apart from the land: a belt given up makes the war that returns worse."""
+    setting = degenerate(hazard, forecast__donetsk_km2=0.0)
+    gains, error = engine_gains(setting)
+    for party in (RUSSIA, UKRAINE):
+        for place, line in enumerate(FACTORS):
+            peace, war = closed_form(setting, hazard, party, line)
+            assert gains[place, party] == theory(peace, war, error[place, party])
+        assert error[0, party] < 0.08 * abs(war)
+    current, zone, withdrawal = gains[:, UKRAINE]
+    assert current >= zone >= withdrawal and current - withdrawal > 0.4 * error[0, UKRAINE]
+    found = worth_of(setting).table()[UKRAINE, 0, [RETURN, SHIFTED, PEACE]]
+    assert found == pytest.approx(weights(setting, hazard, 0.08), abs=0.06)
+
+
+@pytest.mark.parametrize("hazard", [0.2, 1.5])
+def test_a_stake_that_lasts_as_long_as_the_peace_is_worth_what_the_theory_says(hazard):
+    """The stake of what is agreed in any case: rho / (rho + h) of it is left, for each as it discounts."""
+    stakes = {f"stakes__guarantee__observe-only__{name}": 0.8 for name in ("russia", "ukraine")}
+    setting = degenerate(hazard, weight__ukraine__discount=0.3, **stakes)
+    gains, error = engine_gains(setting)
+    without, _ = engine_gains(degenerate(hazard, weight__ukraine__discount=0.3))
+    for party, rho in ((RUSSIA, 0.08), (UKRAINE, 0.3)):
+        assert gains[0, party] == theory(*closed_form(setting, hazard, party, stake=0.8), error[0, party])
+        assert (gains - without)[:, party] == pytest.approx(0.8 * rho / (rho + hazard), abs=0.05)
+
+
+def test_the_worse_a_promise_is_kept_the_less_land_does_ukraine_give_for_it():
+    """The zone shuts where the theory says; until pauses are so short that little power shifts in them."""
+    kept, expected, accepted = [], [], []
+    for hazard in HAZARDS:
+        setting = degenerate(hazard)
+        gains, error = (each[:, UKRAINE] for each in engine_gains(setting))
+        area = 0.25 * setting.values["forecast.donetsk_km2"] / 1000.0
+        peace, war = np.array([closed_form(setting, hazard, UKRAINE, line) for line in FACTORS]).T
+        assert gains[2] + area == theory(peace[2], war[2], error[2])
+        assert np.array_equal(gains >= 0.0, peace - np.array([0.0, 0.6, 1.0]) * area >= war)
+        kept.append(-gains[2] / area)  # the share of the disputed area that it must keep to prefer peace
+        expected.append(war[2] - peace[2])
+        accepted.append((gains >= 0.0).sum())
+    assert np.array_equal(np.argsort(kept), np.argsort(expected))
+    assert kept[0] < kept[1] < kept[2] and kept[2] - kept[0] > 0.5 and kept[3] < kept[2]
+    assert accepted == sorted(accepted, reverse=True) and accepted[0] > accepted[-1]

@@ -1,0 +1,111 @@
+"""The answer of a sweep comes while the other types of violator are still simulated."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+import threading
+from contextlib import nullcontext
+from functools import partial
+
+import pytest
+
+from analysis.conclusion import Draft, conclude
+from api.running import USUAL_OUTCOMES
+from experiments.design import build_design
+from experiments.folder import read_ledger
+from experiments.many import run_shard
+from experiments.single import outcome_names
+from experiments.store import inspect_folder
+from experiments.sweep import run_sweep
+from experiments.warmup import warm
+from tests.support.command_line import ROOT
+from tests.support.small_sweep import STUDY
+from tests.support.toy_engines import resolve, simulate_at_once
+
+TYPED = STUDY.model_copy(update={"arms": ("full",), "violators": ("strongly",)})
+sweep = partial(run_sweep, TYPED, progress=False, simulate=simulate_at_once, resolve=resolve)
+
+
+class Crew:
+    """Simulates in this process; the further violator's runs wait until they are released."""
+
+    def __init__(self):
+        self.released = threading.Event()
+
+    def room(self):
+        return 2
+
+    def simulated(self, task, show):
+        assert "strongly" not in task.name or self.released.wait(30)
+        return run_shard(task)
+
+
+@pytest.fixture
+def crew(monkeypatch):
+    crew = Crew()
+    monkeypatch.setattr("experiments.runner.Workers", lambda *_, size: nullcontext(crew))
+    monkeypatch.setattr(
+        "analysis.figures.sweep.draw", lambda table, *_, **__: {"effect.svg": table.to_csv().encode()}
+    )
+    monkeypatch.setattr(
+        "analysis.conclusion.draw_estimates",
+        lambda wording: {"estimates.svg": wording.answer().text().encode()},
+    )
+    return crew
+
+
+def test_files_made_early_are_those_of_the_whole_sweep(crew, tmp_path):
+    own = []
+
+    def first(folder, shards):
+        own.append(Draft(folder, shards))
+        crew.released.set()
+
+    early = read_ledger(
+        sweep(tmp_path / "early", first=first, finish=lambda folder: conclude(folder, early=own[0]))
+    )
+    late = read_ledger(sweep(tmp_path / "late", finish=conclude))
+    assert set(own[0].results.runs["arm"]) == {"observe-only", "full"}
+    assert {name for name in late if late[name] != early[name]} <= {"provenance.json"}
+
+
+def test_an_answer_that_cannot_be_printed_is_reported_and_loses_nothing(crew, tmp_path, capsys):
+    def full(*_):
+        crew.released.set()
+        raise OSError("no space left")
+
+    with pytest.raises(OSError, match="no space left"):
+        sweep(tmp_path, first=full, finish=partial(conclude, report=full))
+    assert "the early answer failed (OSError: no space left)" in capsys.readouterr().err
+    assert inspect_folder(tmp_path).complete and "figures/effect.svg" in read_ledger(tmp_path)
+
+
+def test_points_prepared_as_needed_give_the_same_runs(crew, tmp_path, monkeypatch):
+    crew.released.set()
+    kept = read_ledger(sweep(tmp_path / "kept"))
+    monkeypatch.setattr("experiments.design.MOST_KEPT", 0)
+    point = build_design(TYPED, resolve).points[0]
+    assert point.scenario is not point.scenario
+    lean = read_ledger(sweep(tmp_path / "lean"))
+    assert {name for name in kept if kept[name] != lean[name]} <= {"provenance.json"}
+
+
+def test_outcomes_that_a_sweep_does_not_check_exist():
+    assert USUAL_OUTCOMES.issubset(outcome_names())
+
+
+READY = """
+import sys
+import experiments.ready, pyarrow
+from environment import loop
+table = pyarrow.table({"number": [1]})
+print(bool(loop.work.signatures), "pandas" in sys.modules, len(table.to_pandas()))
+"""
+
+
+@pytest.mark.slow
+def test_workers_start_with_the_machine_code_and_load_pandas_only_when_they_need_it():
+    warm()
+    done = subprocess.run([sys.executable, "-c", READY], cwd=ROOT, capture_output=True, text=True, check=True)
+    assert done.stdout.split() == ["True", "False", "1"]

@@ -1,0 +1,224 @@
+"""Mesa's own page around the model, in a real browser: the shipped example, and panels that a user wrote."""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import pytest
+import solara
+from mesa.visualization import make_plot_component
+
+from environment.errors import BadInput
+from environment.log import Event
+from environment.model import CeasefireModel
+from page import mesa_pictures
+from page.mesa import CONTROLS, OPENING, load_panels
+from tests.support.browsers import PATIENCE
+from tests.support.page_server import ROOT, Served, free_port, running
+
+if TYPE_CHECKING:
+    from playwright.sync_api import Browser, BrowserContext, Page
+
+PANELS = """
+import pandas as pd
+import solara
+from matplotlib.figure import Figure
+
+def clock(model):
+    model.run_for(1000)  # of a copy: what is watched stays where it is
+    return f"hour {model.time:.0f}"
+
+@solara.component
+def cases(model):
+    count, set_count = solara.use_state(0)
+    solara.Button(f"clicked {count}", on_click=lambda: set_count(count + 1))
+
+def drawing(model):
+    figure = Figure()
+    figure.subplots().plot([0, model.time])
+    return figure
+
+def states(model):
+    return pd.DataFrame({"state": [state.name for state in model.parties.responders[:3]]})
+
+def raises(model):
+    raise ValueError(f"nothing to show at hour {model.time:.0f}")
+
+@solara.component
+def raises_inside(model):
+    @solara.component
+    def Inner():
+        raise KeyError("inner")
+    Inner()
+
+number = 3
+"""
+
+
+@pytest.fixture(scope="module")
+def example(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
+    """The example, served by Solara's own command."""
+    words = [str(Path(sys.executable).parent / "solara"), "run", str(ROOT / "examples" / "mesa_page.py")]
+    words += ["--production", "--no-open", "--no-check-version", "--host", "127.0.0.1"]
+    with running(tmp_path_factory.mktemp("viz"), command=words, port=free_port()) as found:
+        yield found
+
+
+def step(page: Page, hours: float) -> None:
+    page.get_by_role("button", name="Step", exact=True).click(timeout=PATIENCE)
+    page.get_by_text(f"Time: {hours}", exact=True).wait_for(timeout=PATIENCE)
+
+
+def test_the_opening_has_an_early_attack_that_calls_every_tier_and_is_halted() -> None:
+    """If the model has changed, pick another: `PICKED` in page/mesa_pictures.py. Then renew docs/page/mesa.png."""
+    model = CeasefireModel(**OPENING)
+    model.run_until(72)
+    assert model.parties.leaderships[0].doing().level == 5
+    model.run_until(10 * 24)
+    answers = {(row.tier, bool(row.x)) for row in model.log if row.event == Event.RESPONSE_DECIDED}
+    assert answers >= {(1, True), (2, True), (2, False), (3, True), (3, False)}
+    assert any(row.event == Event.HALTED and row.level == 5 for row in model.log) and not model.over
+
+
+def test_the_picture_says_what_is_picked_whose_land_it_is_and_who_pledged_no_troops() -> None:
+    picture = mesa_pictures.everybody(CeasefireModel(**OPENING))
+    assert "simulated cease-fire, picked for its events" in picture and "RUSSIAN-HELD" in picture
+    marked = set(re.findall(r"</svg>([\w ]+)\*", picture))
+    assert {"Germany", "Italy", "Poland", "Finland", "Iceland"} <= marked and "France" not in marked
+    assert "picked" not in mesa_pictures.everybody(CeasefireModel())
+
+
+def test_the_picture_shows_each_states_option_and_ukraines_self_defence() -> None:
+    model = CeasefireModel(**OPENING)
+    model.run_until(72)
+    assert "Ukraine's forces at" in mesa_pictures.everybody(model)
+    while not any(row.event == Event.OPTION_CHOSEN and row.x and row.tier == 2 for row in model.log):
+        assert model.running
+        model.step()
+    picture, doing = mesa_pictures.everybody(model), [state.doing() for state in model.parties.responders]
+    for option, letter in mesa_pictures.MARKS.items():
+        count = sum(each.option == option for each in doing)
+        assert picture.count(f'"option">{letter}<') == count > 0
+    assert "It supports without combat: its pledge rules out troops." in picture
+
+
+@pytest.mark.parametrize("framework", CONTROLS["framework"]["values"])
+def test_every_framework_is_drawn_to_its_ending_and_drawing_changes_nothing(framework: str) -> None:
+    settings = {**OPENING, "framework": framework, "violator": "strongly", "hours_per_step": 30, "days": 12}
+    watched, alone = CeasefireModel(**settings), CeasefireModel(**settings)
+    while watched.running:
+        watched.step()
+        picture = mesa_pictures.everybody(watched)
+        shown = picture + mesa_pictures.tiers(watched) + mesa_pictures.course(watched)
+        assert picture.count('class="party') == len(watched.agents) == 39
+        assert not re.search(r"\bnan\b|None|[{}]|-\d+ hours", shown)
+    assert 'class="ending"' in picture
+    assert alone.run() == watched.outcomes() and alone.log == watched.log
+
+
+@pytest.mark.parametrize("backend", ["matplotlib", "altair"])
+def test_mesa_s_plots_draw_the_model_s_collector(backend: str) -> None:
+    model = CeasefireModel(**OPENING)
+    model.step()
+    plot, _ = make_plot_component(["belief_2", "commitments_kept"], backend=backend)
+    box, context = solara.render(plot(model), handle_error=False)
+    assert type(box.children[0]).__name__ in ("Image", "VegaLite")
+    context.close()
+
+
+def test_the_example_shows_all_agents_and_each_visitor_has_a_model(browser: Browser, example: Served) -> None:
+    first, second = browser.new_page(), browser.new_page()
+    for page in (first, second):
+        page.goto(example.address, timeout=PATIENCE)
+        for shown in (page.get_by_text("Tiers of the response"), page.get_by_text("complies: 2")):
+            shown.wait_for(timeout=PATIENCE)
+        page.locator(".vue-grid-item img").wait_for(timeout=PATIENCE)
+        assert page.locator(".party").count() == 39
+    step(first, 3.0)
+    assert second.get_by_text("Time: 0.0", exact=True).count() == 1
+    first.get_by_role("slider", name="Hours a step").press("End")
+    first.get_by_role("button", name="Reset").click()
+    first.get_by_text("Time: 0.0", exact=True).wait_for(timeout=PATIENCE)
+    step(first, 24.0)
+    first.close()
+    second.close()
+
+
+def test_reasons_can_be_read_by_everyone_and_a_bad_number_gets_one_message(
+    context: BrowserContext, tmp_path: Path
+) -> None:
+    from axe_playwright_python.sync_playwright import Axe
+
+    (tmp_path / "own.py").write_text(PANELS)
+    with running(tmp_path / "run", "--panel", f"{tmp_path / 'own.py'}:states") as server:
+        page = context.new_page()
+        page.set_default_timeout(PATIENCE)
+        page.goto(server.address)
+        page.get_by_role("slider", name="Hours a step").press("End")
+        page.get_by_role("button", name="Reset").click()
+        for day in range(1, 5):
+            step(page, 24.0 * day)
+        page.get_by_role("heading", name="Day 5, hour 0").wait_for()
+        page.locator(".party.declines").first.focus()
+        page.locator(".tip:visible", has_text="Its probability of responding was").wait_for()
+        for colours in ("light", "dark"):
+            page.emulate_media(color_scheme=colours)
+            page.locator(f".v-application.theme--{colours}").wait_for()
+            page.wait_for_function("() => !document.getAnimations().length")
+            assert not Axe().run(page, context={"include": [[".ceasefire"]]}).response["violations"]
+        page.get_by_label("Cease-fire number").fill("abc")
+        page.get_by_role("button", name="Reset").click()
+        page.get_by_text("a whole number from 0 to 2**32 - 1").wait_for()
+        assert not page.get_by_text("Traceback").count()
+        page.get_by_role("button", name="Start again").click()
+        page.get_by_role("heading", name="Day 1, hour 0").wait_for()
+        page.close()
+
+
+def test_panels_follow_the_run_and_one_that_raises_says_so(context: BrowserContext, tmp_path: Path) -> None:
+    (tmp_path / "own.py").write_text(PANELS)
+    names = ("raises", "clock", "cases", "drawing", "states", "raises_inside")
+    words = [word for name in names for word in ("--panel", f"{tmp_path / 'own.py'}:{name}")]
+    with running(tmp_path / "run", *words) as server:
+        page = context.new_page()
+        page.goto(server.address, timeout=PATIENCE)
+        page.locator(".panel-clock", has_text="hour 1000").wait_for(timeout=PATIENCE)
+        page.locator(".panel-raises", has_text="ValueError: nothing to show at hour 0").wait_for(
+            timeout=PATIENCE
+        )
+        page.locator(".panel-raises_inside", has_text="KeyError: 'inner'").wait_for(timeout=PATIENCE)
+        page.locator(".panel-states", has_text="United Kingdom").wait_for(timeout=PATIENCE)
+        page.locator(".panel-drawing img").wait_for(timeout=PATIENCE)
+        page.locator(".panel-cases button").click()
+        page.locator(".panel-cases", has_text="clicked 1").wait_for(timeout=PATIENCE)
+        step(page, 3.0)
+        page.locator(".panel-clock", has_text="hour 1003").wait_for(timeout=PATIENCE)
+        page.locator(".panel-raises", has_text="at hour 3").wait_for(timeout=PATIENCE)
+        page.get_by_text("How often cease-fires hold").click()
+        page.click("#collapses", timeout=PATIENCE)
+        page.wait_for_selector("#play:has-text('Pause')", timeout=PATIENCE)
+        page.close()
+
+
+@pytest.mark.parametrize(
+    ("reference", "said"),
+    [
+        ("missing.py:clock", "a file that exists"),
+        ("own.py:number", "a function or component"),
+        ("own.py:clok", "a function or component"),
+        ("own.py", "a file that exists"),
+        ("broken.py:clock", "can be imported"),
+    ],
+)
+def test_a_panel_that_cannot_be_loaded_is_refused_before_the_page_is_served(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, reference: str, said: str
+) -> None:
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "own.py").write_text(PANELS)
+    (tmp_path / "broken.py").write_text("import no_such_module")
+    with pytest.raises(BadInput, match=said):
+        load_panels([reference])

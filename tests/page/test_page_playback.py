@@ -1,0 +1,144 @@
+"""What the page plays of an event log: captions, tiers and marked moments."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from environment import frameworks
+from environment.log import record
+from experiments.compiled import run, simulate_many
+from experiments.scenario import resolve
+from page.playback import GRAVE, MOST, Playback
+from tests.support.event_logs import event
+
+TIERS = frameworks.load("multi-tier").tiers
+ATTACK = event(100, "violation_begins", "Russia", level=5)
+OPENED = event(130, "case_opened", "Russia", case=1, clock=30)
+COLLAPSE = event(220, "ending", sector=None, ending="collapse")
+
+
+def played(*events: dict[str, Any]) -> dict[str, Any]:
+    return Playback(events).as_json(TIERS)
+
+
+def captions(story: dict[str, Any]) -> str:
+    return " ".join(moment["text"] for moment in story["moments"])
+
+
+def state(story: dict[str, Any], number: int, t: float) -> tuple[str, str]:
+    """What the page shows of a tier at an hour."""
+    found = [each for each in story["breaches"][0]["tiers"][number - 1]["states"] if each[0] <= t][-1]
+    return found[1], found[2]
+
+
+def test_an_attack_is_a_grave_moment_with_its_place() -> None:
+    story = played(ATTACK, COLLAPSE)
+    moment = next(each for each in story["moments"] if each["t"] == 100)
+    assert moment["text"] == "Russia begins a large attack at Lyman."
+    assert moment["weight"] >= GRAVE and moment["key"] and moment["label"] == "large attack"
+    assert story["spells"] == [{"side": "Russia", "sector": "Lyman", "steps": [[100, 5]], "to": None}]
+
+
+def test_tiers_wait_for_proof_until_their_deadline() -> None:
+    story = played(ATTACK, COLLAPSE)
+    assert state(story, 1, 110)[0] == "waits"
+    assert state(story, 1, 125) == ("failed", "No proof yet, and the deadline has passed.")
+    assert state(story, 2, 110)[0] == "" and state(story, 2, 130)[0] == "waits"
+    assert state(story, 3, 180)[0] == "waits"
+
+
+def test_a_tier_says_who_came_and_whether_it_was_enough() -> None:
+    tier = {"case": 1, "tier": 2}
+    called = event(130, "tier_opened", **tier)
+    answers = [
+        event(130, "option_chosen", name, option=option, reasons=[], **tier)
+        for name, option in (("France", "force"), ("Spain", "decline"))
+    ]
+    story = played(ATTACK, OPENED, called, *answers, event(172, "deadline_missed", **tier), COLLAPSE)
+    assert state(story, 2, 140) == ("waits", "Of the states called, 1 uses force and 1 declines.")
+    assert state(story, 2, 180)[0] == "failed"
+    story = played(ATTACK, OPENED, called, *answers, event(150, "tier_delivered", **tier), COLLAPSE)
+    assert state(story, 2, 160)[0] == "done" and "promised strength has arrived." in captions(story)
+
+
+def test_the_replay_has_each_states_choice_and_reasons_at_each_call() -> None:
+    tier = {"case": 1, "tier": 2}
+    choices = [
+        event(t, "option_chosen", name, option=option, reasons=reasons, **tier)
+        for t, name, option, reasons in (
+            (130, "Spain", "decline", ["fatigue"]),
+            (130, "France", "decline", ["fatigue"]),
+            (130, "United States", "decline", []),
+            (150, "Germany", "support", ["pledge"]),
+            (150, "France", "force", ["severity"]),
+            (150, "United States", "support", ["war_risk"]),
+        )
+    ]
+    story = played(ATTACK, OPENED, event(130, "tier_opened", **tier), *choices, COLLAPSE)
+    first, second = story["breaches"][0]["tiers"][1]["calls"]
+    assert first["choices"] == ["Spain, France: declines (it is fatigued).", "United States: declines."]
+    assert second["choices"][0] == "France: uses force (the breach is severe)."
+    assert "Germany: supports without combat (its pledge rules out troops)." in second["choices"]
+    assert [(call["at"], call["respond"], call["called"]) for call in (first, second)] == [
+        (130, 0, 3),
+        (150, 3, 4),
+    ]
+    assert state(story, 2, 140) == (
+        "failed",
+        "The United States declines. Of the other states called, 2 decline.",
+    )
+    again = "The tier is called again. The United States supports without combat (it fears direct war)."
+    assert state(story, 2, 160)[0] == "waits" and state(story, 2, 160)[1].startswith(again)
+
+
+@pytest.mark.parametrize(("acts", "words"), [("yes", "in self-defence"), ("no", "are not ready")])
+def test_the_caption_of_an_attack_says_whether_ukraine_counters_it(acts: str, words: str) -> None:
+    text = captions(played(ATTACK, event(100, "self_defence", "Ukraine", acts=acts), COLLAPSE))
+    assert "Russia begins a large attack at Lyman. Ukraine's forces at Lyman" in text and words in text
+
+
+def test_small_violations_do_not_call_the_last_tier() -> None:
+    story = played({**ATTACK, "level": 2}, COLLAPSE)
+    assert state(story, 3, 200) == ("", "Only for a large attack.")
+
+
+@pytest.mark.parametrize(
+    ("events", "words"),
+    [
+        (
+            [event(99, "false_alarm", evidence=4), {**OPENED, "evidence": 4}],
+            "that did not take place",
+        ),
+        ([{**ATTACK, "actor": "Ukraine"}, OPENED], "blames Russia for fire by Ukraine"),
+        ([ATTACK, OPENED], "finds that Russia broke the cease-fire at Lyman"),
+        (
+            [ATTACK, event(130, "verified", "Ukraine", level=5)],
+            "blames Ukraine",
+        ),
+    ],
+)
+def test_a_caption_says_what_an_inquiry_got_wrong(events: list[dict[str, Any]], words: str) -> None:
+    assert words in captions(played(*events, COLLAPSE))
+
+
+def test_a_retaliation_is_described_as_one() -> None:
+    reply = event(110, "violation_begins", "Ukraine", level=3, source="retaliation")
+    assert "Ukraine strikes back with long-range strikes." in captions(played(ATTACK, reply, COLLAPSE))
+
+
+@pytest.mark.parametrize("framework", frameworks.shipped())
+def test_every_log_can_be_played(framework: str) -> None:
+    scenario = resolve(framework)
+    endings = list(simulate_many(scenario, 1, range(20))["ending"])
+    for k in {endings.index(ending) for ending in endings}:
+        rows, outcomes = run(scenario, 1, k)
+        story = Playback(map(record, rows)).as_json(scenario.framework.tiers)
+        times = [moment["t"] for moment in story["moments"]]
+        assert times == sorted(times) and times[-1] == pytest.approx(24 * outcomes["days_survived"], abs=0.01)
+        assert 2 <= sum(moment["key"] for moment in story["moments"]) <= MOST
+        assert all(moment["text"] for moment in story["moments"])
+        for breach in story["breaches"]:
+            assert len(breach["tiers"]) == len(scenario.framework.tiers)
+            assert all(each["states"][0][0] <= each["states"][-1][0] for each in breach["tiers"])

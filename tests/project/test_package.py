@@ -1,0 +1,162 @@
+"""What was built and installed, in fresh environments outside the checkout: it needs uv and the package index."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+import zipfile
+from collections.abc import Sequence
+from pathlib import Path
+
+import pytest
+
+from environment.compiler.kernel import ROOT
+from tests.support.command_line import printed
+from tests.support.page_server import running
+
+pytestmark = pytest.mark.slow
+
+RUNS = 6
+NOT_PASSED = ("PYTHONPATH", "VIRTUAL_ENV", "PYTHONDONTWRITEBYTECODE")
+"""Variables that no program gets: without bytecode, a new environment would compile every library at each start."""
+PARTY = """
+from agents.russia import Russia
+from environment.parties import Situation
+
+class Dove(Russia):
+    def at_opportunity(self, situation: Situation) -> int:
+        return 0
+"""
+BOTH = """
+import agents, ceasefire
+from agents.russia import Russia
+from ceasefire.agents.russia import Russia as ours
+assert agents.Agent.owner == "somebody else"
+assert Russia is ours
+print(ceasefire.Results.__name__, ceasefire.__version__)
+"""
+
+
+def done(words: Sequence[str | Path], cwd: Path, **variables: str) -> str:
+    """Run a program, which must succeed; what it printed."""
+    env = {key: value for key, value in os.environ.items() if key not in NOT_PASSED} | variables
+    found = subprocess.run(words, cwd=cwd, env=env, capture_output=True, text=True, timeout=1200, check=False)
+    assert found.returncode == 0, f"{words}: {found.stdout}\n{found.stderr}"
+    return found.stdout
+
+
+def uv(*words: str | Path) -> str:
+    program = os.environ.get("UV") or shutil.which("uv")
+    if program is None:
+        (pytest.fail if os.environ.get("CI") else pytest.skip)("uv is not on the path")
+    return done([program, *words], ROOT)
+
+
+@pytest.fixture(scope="module")
+def built(tmp_path_factory):
+    """A folder with an sdist, and the wheel that was made from it."""
+    folder = tmp_path_factory.mktemp("dist")
+    uv("build", "--quiet", "--out-dir", folder, ROOT)
+    return folder
+
+
+@pytest.fixture(scope="module")
+def installed(built, tmp_path_factory):
+    """The programs of an environment with the wheel, beside another package called `agents`."""
+    room = tmp_path_factory.mktemp("installed")
+    other = room / "other"
+    (other / "agents").mkdir(parents=True)
+    (other / "agents" / "__init__.py").write_text("class Agent:\n    owner = 'somebody else'\n")
+    (other / "pyproject.toml").write_text(
+        '[build-system]\nrequires = ["hatchling"]\nbuild-backend = "hatchling.build"\n'
+        '[project]\nname = "other-agents"\nversion = "1"\n'
+        '[tool.hatch.build.targets.wheel]\npackages = ["agents"]\n'
+    )
+    (wheel,) = built.glob("*.whl")
+    uv("venv", "--quiet", "--python", sys.executable, room / "env")
+    programs = room / "env" / ("Scripts" if os.name == "nt" else "bin")
+    uv("pip", "install", "--quiet", "--python", programs / "python", f"{wheel}[app,game,report]", other)
+    return programs
+
+
+def test_a_wheel_has_one_top_level_name(built):
+    (wheel,) = built.glob("*.whl")
+    names = zipfile.ZipFile(wheel).namelist()
+    assert {name.split("/")[0].removesuffix(".dist-info").split("-")[0] for name in names} == {"ceasefire"}
+    assert {"ceasefire/py.typed", "ceasefire/paper/paper.toml", "ceasefire/references.bib"} <= set(names)
+    for folder in (
+        "environment",
+        "agents",
+        "experiments",
+        "analysis",
+        "api",
+        "game",
+        "commands",
+        "page",
+        "compat",
+    ):
+        files = {f"ceasefire/{path}" for path in done(["git", "ls-files", folder], ROOT).split()}
+        assert files <= set(names)
+
+
+def test_a_seat_can_be_played_from_the_wheel(installed, tmp_path):
+    program = "import ceasefire; env = ceasefire.game.SeatEnv('russia', days=9); env.reset(); env.step(0)"
+    program += (
+        "; print(ceasefire.game.env(['ukraine']).possible_agents, isinstance(env.game, ceasefire.Game))"
+    )
+    assert done([installed / "python", "-c", program], tmp_path, CEASEFIRE_PLAIN="1") == "['ukraine'] True\n"
+
+
+def test_it_works_beside_another_package_of_that_name(installed, tmp_path):
+    assert done([installed / "python", "-c", BOTH], tmp_path).startswith("Results ")
+    (tmp_path / "dove.py").write_text(PARTY)
+    words = ["run", "--days", "20", "--set", "rules.russia=dove.py:Dove", "--format", "json"]
+    said = json.loads(done([installed / "ceasefire", *words], tmp_path))
+    assert set(said["violations"].values()) == {0}
+
+
+@pytest.mark.parametrize(("name", "plain"), [("own_russia.py", "1"), ("first_model.py", "0")])
+def test_an_example_runs_as_it_is(installed, tmp_path, name, plain):
+    """To compile the decisions that a party of one's own calls takes a minute; `test_mesa.py` runs them compiled."""
+    example = shutil.copy(ROOT / "examples" / name, tmp_path)
+    assert done([installed / "python", example], tmp_path, CEASEFIRE_PLAIN=plain)
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_a_sweep_is_byte_identical_and_can_be_resumed_from_the_checkout(installed, tmp_path):
+    words = ["sweep", "reliability", "--runs", str(RUNS), "--out"]
+    done([installed / "ceasefire", *words, "wheel"], tmp_path)
+    printed(*words, "checkout", cwd=tmp_path)
+    wheel, plain = tmp_path / "wheel", tmp_path / "checkout"
+
+    def stored(folder: Path) -> dict[str, bytes]:
+        files = [folder / "effect.csv", folder / "study.toml", *sorted((folder / "runs").iterdir())]
+        return {str(file.relative_to(folder)): file.read_bytes() for file in files}
+
+    whole = stored(plain)
+    assert stored(wheel) == whole and len(whole) > 3
+    next((wheel / "runs").iterdir()).unlink()
+    next((plain / "runs").iterdir()).unlink()
+    printed(*words, "wheel", "--resume", cwd=tmp_path)
+    done([installed / "ceasefire", *words, "checkout", "--resume"], tmp_path)
+    assert stored(wheel) == stored(plain) == whole
+    done([installed / "ceasefire", "report", "checkout"], tmp_path)
+    assert (plain / "report" / "report.pdf").is_file()
+
+
+def test_the_page_is_served(installed, tmp_path):
+    done(
+        [installed / "ceasefire", "run", "--days", "2"], tmp_path
+    )  # compiles, which the server would do first
+    with running(tmp_path / "run", command=[str(installed / "ceasefire"), "app", "--no-open"]) as server:
+        page = server.ask()
+        assert page.status == 200 and "<h1>" in page.text
+        question = ("POST", f"Origin: {server.base}", f"Cookie: {page.cookie}", "Content-Length: 2")
+        assert '"ready"' in server.ask("/api/status", *question[1:], method=question[0], body=b"{}").text
+
+
+def test_it_installs_from_a_git_address(tmp_path):
+    """As it was committed last."""
+    address = f"git+{ROOT.as_uri()}"
+    assert "multi-tier" in uv("tool", "run", "--from", address, "ceasefire", "frameworks")

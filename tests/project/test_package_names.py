@@ -1,0 +1,85 @@
+"""Our modules under both of their names, in the checkout; tests/project/test_package.py does the same with a wheel."""
+
+import ast
+import importlib
+import importlib.util
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+import ceasefire
+from environment.compiler.kernel import ROOT
+from environment.package_names import (
+    FOLDERS,
+    OtherNames,
+    as_in_checkout,
+    as_installed,
+    checkout_name,
+    load_module,
+)
+
+SOURCES = sorted(path for folder in FOLDERS for path in (ROOT / folder).rglob("*.py"))
+
+
+def imported(source: bytes) -> list[str]:
+    found = ast.walk(ast.parse(source))
+    return [node.module or "" for node in found if isinstance(node, ast.ImportFrom)]
+
+
+def test_a_wheel_imports_our_modules_from_the_package_alone() -> None:
+    count = 0
+    for path in SOURCES:
+        plain = path.read_bytes()
+        for before, after in zip(imported(plain), imported(as_installed(plain)), strict=True):
+            ours = before.partition(".")[0] in FOLDERS
+            assert after == (f"ceasefire.{before}" if ours else before), path
+            count += ours
+    assert count > 1000
+
+
+def test_sources_have_the_same_digest_in_a_wheel() -> None:
+    for path in SOURCES:
+        assert as_in_checkout(as_installed(path.read_bytes())) == as_in_checkout(path.read_bytes()), path
+
+
+def test_prose_that_looks_like_an_import_is_left_alone() -> None:
+    text = b'"""What comes\nfrom agents that import goods,\nfrom agents.\n"""\n'
+    assert as_installed(text) == text
+
+
+@pytest.mark.parametrize("name", ["agents.russia", "environment.rules.tiers", "experiments.talks.engine"])
+def test_a_module_is_the_same_under_both_names(name: str) -> None:
+    assert importlib.import_module(f"ceasefire.{name}") is importlib.import_module(name)
+    assert importlib.import_module(name).__spec__.name == name
+
+
+def test_names_that_are_not_ours_are_not_found() -> None:
+    for name in ("ceasefire.nothing", "ceasefire.agents.nothing", "ceasefire.json", "agents.nothing"):
+        assert importlib.util.find_spec(name) is None, name
+    with pytest.raises(ModuleNotFoundError, match=r"ceasefire\.agents\.nothing"):
+        importlib.import_module("ceasefire.agents.nothing.more")
+
+
+def test_modules_named_in_text_are_found_here() -> None:
+    assert load_module("experiments.single") is importlib.import_module("experiments.single")
+    assert load_module("json.decoder").__name__ == "json.decoder"
+    assert checkout_name("experiments.single") == "experiments.single"
+
+
+def test_importing_twice_adds_one_finder() -> None:
+    importlib.reload(ceasefire)
+    assert sum(isinstance(finder, OtherNames) for finder in sys.meta_path) == 1
+
+
+def test_a_foreign_package_that_was_imported_first_is_named(tmp_path: Path) -> None:
+    (tmp_path / "agents").mkdir()
+    (tmp_path / "agents" / "__init__.py").touch()
+    script = f"import sys; sys.path[:0] = [{str(tmp_path)!r}, {str(ROOT)!r}]; import agents; import ceasefire"
+    done = subprocess.run(
+        [sys.executable, "-c", script], capture_output=True, text=True, timeout=60, check=False
+    )
+    assert done.returncode == 1
+    last = done.stderr.splitlines()[-1]
+    assert last.startswith("ImportError: the package 'agents' resolves to") and str(tmp_path) in last

@@ -1,0 +1,487 @@
+"""The house: which way imports point, where randomness comes from, rules by id, data with sources."""
+
+from __future__ import annotations
+
+import ast
+import csv
+import importlib
+import re
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+
+import networkx as nx
+import numba
+import pytest
+
+from environment import tables
+from environment.compiler.kernel import ROOT, RULES, rule_sources, rules_digest
+from environment.package_names import FOLDERS as NAMED
+from environment.parameters import DATA, schema
+from tests.support.command_line import python
+
+FOLDERS = ("environment", "agents", "experiments", "analysis")
+ORACLES = {"negmas", "ema_workbench", "pygambit"}
+"""Libraries that only tests hold results against."""
+STATUSES = {"stated", "inferred", "assumed"}
+
+
+def sources(folder: str) -> list[Path]:
+    return sorted((ROOT / folder).rglob("*.py"))
+
+
+def names_in(*folders: str) -> list[str]:
+    return [path.relative_to(ROOT).as_posix() for folder in folders for path in sources(folder)]
+
+
+FILES = names_in(*FOLDERS)
+PRODUCT = [*names_in(*NAMED), "ceasefire.py", "app.py"]
+
+
+@cache
+def parsed(name: str) -> ast.Module:
+    return ast.parse((ROOT / name).read_text(encoding="utf-8"), filename=name)
+
+
+@cache
+def import_statements(tree: ast.Module) -> list[ast.Import | ast.ImportFrom]:
+    """Wherever they stand: at the top, in a function, or for types alone."""
+    return [node for node in ast.walk(tree) if isinstance(node, ast.Import | ast.ImportFrom)]
+
+
+def imports(tree: ast.Module) -> Iterator[str]:
+    for node in import_statements(tree):
+        yield from (
+            (alias.name for alias in node.names) if isinstance(node, ast.Import) else [node.module or ""]
+        )
+
+
+def libraries(name: str) -> set[str]:
+    return {module.partition(".")[0] for module in imports(parsed(name))}
+
+
+def import_graph() -> nx.DiGraph:
+    """Who imports whom."""
+    paths = {name[:-3].replace("/", ".").removesuffix(".__init__"): name for name in names_in(*NAMED)}
+    graph = nx.DiGraph()
+    for name, path in paths.items():
+        for node in import_statements(parsed(path)):
+            if isinstance(node, ast.ImportFrom):
+                for alias in node.names:
+                    inner = f"{node.module}.{alias.name}"
+                    graph.add_edge(name, inner if inner in paths else node.module)
+    return graph
+
+
+def test_imports_run_one_way() -> None:
+    graph = import_graph()
+    assert next(nx.simple_cycles(graph), None) is None
+    order = [
+        "environment",
+        "agents",
+        "experiments",
+        "analysis",
+        "api",
+        "game",
+        "page",
+        "commands",
+        "ceasefire",
+        "app",
+        "compat",
+    ]
+    rooms = ((edge, *(name.partition(".")[0] for name in edge)) for edge in graph.edges)
+    assert [edge for edge, one, other in rooms if other in order[order.index(one) + 1 :]] == []
+
+
+ENGINES = {
+    "environment.loop", "environment.model", "experiments.compiled", "experiments.compose", "experiments.single",
+    "experiments.runner", "experiments.in_memory", "experiments.restraint_runs",
+}  # fmt: skip
+SIMULATING = ("analysis.evidence", "analysis.solvers", "analysis.one_run")
+"""Calibration and validation, the solvers, and the reruns that explain one cease-fire choose their own parameters."""
+
+
+def test_estimators_figures_and_documents_import_no_engine() -> None:
+    found = [
+        (module, imported)
+        for module, imported in import_graph().edges
+        if imported in ENGINES and module.startswith("analysis") and not module.startswith(SIMULATING)
+    ]
+    assert found == [
+        ("analysis.results", "experiments.restraint_runs")
+    ]  # `Results.restraint` needs event logs
+
+
+def test_commands_import_no_engine_and_no_estimator() -> None:
+    barred = ENGINES | {
+        "analysis.estimates",
+        "analysis.estimators",
+        "analysis.likely",
+        "numpy",
+        "scipy",
+        "statsmodels",
+    }
+    files = {name: {*imports(parsed(name))} & barred for name in names_in("commands")}
+    assert {name: modules for name, modules in files.items() if modules} == {}
+
+
+def test_nothing_below_the_documents_imports_them() -> None:
+    edges = [edge for edge in import_graph().edges if edge[1].startswith("analysis.documents")]
+    assert [edge for edge in edges if edge[0].startswith("analysis") and "documents" not in edge[0]] == []
+
+
+def test_nothing_but_its_doors_imports_the_page() -> None:
+    outside = {name for name in PRODUCT if "page" in libraries(name) and not name.startswith("page/")}
+    assert outside <= {"commands/app.py", "commands/findings.py", "app.py", "compat/web_app.py"}
+
+
+def test_our_modules_are_imported_by_from_their_whole_name_and_without_a_star() -> None:
+    """A wheel writes `from environment import log` as `from ceasefire.environment import log`, and nothing else."""
+    for name in PRODUCT:
+        for node in import_statements(parsed(name)):
+            named = {alias.name.partition(".")[0] for alias in node.names}
+            if isinstance(node, ast.Import):
+                assert named.isdisjoint(NAMED), name
+            else:
+                assert node.level == 0 and "*" not in named, name
+
+
+def test_the_oracles_of_the_tests_are_no_part_of_the_product() -> None:
+    assert [name for name in PRODUCT if libraries(name) & ORACLES] == []
+
+
+RANDOM_MODULES = {"random", "secrets", "uuid"}
+
+
+def random_uses(tree: ast.Module) -> list[str]:
+    """Every use of randomness that is not addressed: the modules, numpy's generators, Mesa's, os.urandom."""
+    found = [m for m in imports(tree) if m.split(".")[0] in RANDOM_MODULES or m.startswith("numpy.random")]
+    seeded = {n.value for n in ast.walk(tree) if isinstance(n, ast.Attribute) and n.attr == "seed"}
+    for node in ast.walk(tree):
+        if not isinstance(node, ast.Attribute) or node in seeded:  # a new seed draws nothing
+            continue
+        owner = node.value.id if isinstance(node.value, ast.Name) else ""
+        if (owner in {"np", "numpy"} and node.attr == "random") or node.attr in {"urandom", "default_rng"}:
+            found.append(ast.unparse(node))
+        if owner in {"self", "model", "run"} and node.attr in {"random", "rng"}:
+            found.append(ast.unparse(node))
+    return found
+
+
+def test_randomness_comes_from_addressed_draws_alone() -> None:
+    assert [
+        (name, use) for name in names_in("environment", "agents") for use in random_uses(parsed(name))
+    ] == []
+
+
+def test_the_search_for_randomness_finds_it() -> None:
+    for text in (
+        "import random\n",
+        "from numpy.random import default_rng\n",
+        "import numpy as np\nx = np.random.random()\n",
+        "import os\nx = os.urandom(3)\n",
+        "def f(self):\n    return self.random.random()\n",
+    ):
+        assert random_uses(ast.parse(text)), text
+
+
+PLATFORM_SPECIFIC = re.compile(
+    r"(shlex|resource|fcntl|msvcrt|winreg|_winapi|pwd|grp|termios|multiprocessing\.forkserver)(\..*)?"
+    r"|sys\.platform|platform\.system|ctypes\.windll|platforms\.SYSTEM|environment\.platforms\.SYSTEM"
+    r"|os\.(name|uname|fork|kill|killpg|setsid|getppid|gete?uid|getloadavg|sysconf|sched_\w+|replace|rename)"
+    r"|signal\.(pthread_\w+|alarm|setitimer|SIG(?!INT$|TERM$)[A-Z0-9]+)"
+    r"|start_new_session|preexec_fn|creationflags|/(proc|sys|dev|tmp)(/.*)?"
+)
+
+
+def platform_uses(tree: ast.Module) -> list[str]:
+    """Return the modules, attributes, keywords and paths in a source that depend on the operating system."""
+    names = []
+    for node in ast.walk(tree):
+        match node:
+            case ast.Import(names=aliases):
+                names += [alias.name for alias in aliases]
+            case ast.ImportFrom(module=module, names=aliases):
+                names += [f"{module}.{alias.name}" for alias in aliases]
+            case ast.Attribute(value=ast.Name(id=owner), attr=name):
+                names.append(f"{owner}.{name}")
+            case ast.keyword(arg=str(name)):
+                names.append(name)
+            case ast.Constant(value=str(text)) if text.startswith("/"):
+                names.append(text)
+    return list(filter(PLATFORM_SPECIFIC.fullmatch, names))
+
+
+def default_text_uses(tree: ast.Module) -> list[str]:
+    """Return the calls that leave the encoding of text, or the line ends of a written file, to the system."""
+    found = []
+    for call in (node for node in ast.walk(tree) if isinstance(node, ast.Call)):
+        name = getattr(call.func, "attr", None) or getattr(call.func, "id", "")
+        keywords = {keyword.arg for keyword in call.keywords}
+        texts = [
+            arg.value for arg in call.args if isinstance(arg, ast.Constant) and isinstance(arg.value, str)
+        ]
+        is_written = name == "write_text" or (name == "open" and bool({"w", "a", "x"} & {*texts}))
+        is_read = isinstance(call.func, ast.Attribute) and name in ("read_text", "open") and not call.args
+        is_piped = name in ("run", "Popen", "check_output") and "text" in keywords
+        has_encoding = "encoding" in keywords or "utf-8" in texts
+        if ((is_written or is_read or is_piped) and not has_encoding) or (
+            is_written and "newline" not in keywords
+        ):
+            found.append(ast.unparse(call))
+    return found
+
+
+def test_only_one_module_depends_on_the_operating_system() -> None:
+    assert {name for name in PRODUCT if platform_uses(parsed(name))} == {"environment/platforms.py"}
+
+
+def test_text_has_the_same_encoding_and_line_ends_on_every_system() -> None:
+    assert [(name, use) for name in PRODUCT for use in default_text_uses(parsed(name))] == []
+
+
+def test_the_searches_for_platform_dependence_find_it() -> None:
+    for text in ("import shlex", "from os import fork", "os.name", "signal.SIGKILL", "Path('/proc/1')"):
+        assert platform_uses(ast.parse(text)), text
+    for text in (
+        "p.read_text()",
+        "p.write_text(t, 'utf-8')",
+        "open(p, 'w', newline='')",
+        "run(c, text=True)",
+    ):
+        assert default_text_uses(ast.parse(text)), text
+
+
+def test_test_modules_can_be_imported_on_windows() -> None:
+    posix_only = {"resource", "fcntl", "pwd", "grp", "pty", "termios"}
+    for name in names_in("tests"):
+        if re.search(
+            rf"^(import|from) ({'|'.join(posix_only)})\b", (ROOT / name).read_text("utf-8"), re.MULTILINE
+        ):
+            top = [node for node in parsed(name).body if isinstance(node, ast.Import | ast.ImportFrom)]
+            assert posix_only.isdisjoint(imports(ast.Module(list(top), []))), name
+
+
+def test_the_compiled_engine_loads_no_mesa() -> None:
+    loaded = "import sys, experiments.compiled; print([name for name in ('mesa', 'pandas') if name in sys.modules])"
+    assert python("-c", loaded).stdout == "[]\n"
+
+
+def test_the_environment_knows_no_decision_rule() -> None:
+    """What parties keep for themselves is theirs."""
+    for name in names_in("environment"):
+        if "/talks/" not in name and name != "environment/questions.py":
+            fields = {n.attr for n in ast.walk(parsed(name)) if isinstance(n, ast.Attribute)}
+            assert not fields & {"minds", "b_a", "a_mood", "plan", "by_policy", "scripted"}, name
+
+
+@pytest.mark.parametrize("name", FOLDERS)
+def test_top_level_names_resolve_inside_the_repository(name: str) -> None:
+    module = importlib.import_module(name)
+    assert Path(str(module.__file__)).resolve().parent == ROOT / name
+
+
+# -- rules by their id -----------------------------------------------------------------------------
+
+
+def load_rules() -> dict[str, list[str]]:
+    for path in rule_sources():
+        importlib.import_module(path.relative_to(ROOT).with_suffix("").as_posix().replace("/", "."))
+    return RULES
+
+
+IDS = sorted(load_rules())
+
+
+def covered(text: str) -> set[str]:
+    """Rule ids that a text names, ranges such as R12-R18 included."""
+    found = set(re.findall(r"\bR\d\d\b", text))
+    for first, last in re.findall(r"\bR(\d\d)\s*(?:-|\u2013|to|\.\.)\s*R?(\d\d)\b", text):
+        found |= {f"R{n:02d}" for n in range(int(first), int(last) + 1)}
+    return found
+
+
+def test_rule_ids_are_well_formed_and_many() -> None:
+    assert len(IDS) >= 25
+    assert all(re.fullmatch(r"R\d\d", i) for i in IDS)
+
+
+@pytest.mark.parametrize("rule_id", IDS)
+def test_a_rule_is_compiled_bears_one_name_and_its_file_names_its_id(rule_id: str) -> None:
+    assert len(RULES[rule_id]) == len(set(RULES[rule_id]))
+    for qualified in RULES[rule_id]:
+        home, _, name = qualified.rpartition(".")
+        module = importlib.import_module(home)
+        function = getattr(module, name)
+        assert numba.extending.is_jitted(function) and function.__doc__, qualified
+        assert rule_id in covered(module.__doc__ or "") | covered(function.__doc__), qualified
+
+
+def test_every_rule_is_in_the_model_description_and_named_by_a_test() -> None:
+    tests = [path for path in (ROOT / "tests").rglob("test_*.py") if path.name != Path(__file__).name]
+    for paths in ([ROOT / "ODD.md"], tests):
+        assert set(IDS) - covered("\n".join(path.read_text(encoding="utf-8") for path in paths)) == set()
+
+
+def carries_a_rule(node: ast.AST) -> bool:
+    """Whether a piece of source is a function marked ``@rule(...)``."""
+    marks = node.decorator_list if isinstance(node, ast.FunctionDef) else []
+    return any(isinstance(mark, ast.Call) and getattr(mark.func, "id", "") == "rule" for mark in marks)
+
+
+def test_whatever_a_rule_is_made_of_counts_for_the_digest() -> None:
+    """Compiled rules are kept by the digest of these files: one that used a number of another file could be stale."""
+    inside = {path.relative_to(ROOT).as_posix() for path in rule_sources()}
+    for name in FILES:
+        tree = parsed(name)
+        marked = b"@rule" in (ROOT / name).read_bytes()
+        rules = [node for node in ast.walk(tree) if carries_a_rule(node)] if marked else []
+        assert not rules or name in inside, f"{name} holds a rule and does not count"
+        used = {node.id for rule in rules for node in ast.walk(rule) if isinstance(node, ast.Name)}
+        for node in tree.body:
+            if isinstance(node, ast.ImportFrom) and used & {a.asname or a.name for a in node.names}:
+                home = str(node.module).replace(".", "/") + ".py"
+                known = home in inside or home.endswith("compiler/kernel.py")
+                assert known or not (ROOT / home).exists(), f"a rule in {name} uses {home}"
+    assert re.fullmatch(r"[0-9a-f]{64}", rules_digest())
+
+
+# -- data with their sources -----------------------------------------------------------------------
+
+KEYS = sorted(schema())
+
+
+@pytest.mark.parametrize("key", KEYS)
+def test_a_parameter_says_what_it_is_and_where_from(key: str) -> None:
+    spec = schema()[key]
+    for field in ("unit", "source", "meaning"):
+        assert str(getattr(spec, field)).strip(), field
+    assert spec.status in STATUSES | {"fitted"}
+    if spec.choices:
+        assert spec.value in spec.choices
+        assert len(set(spec.choices)) == len(spec.choices)
+        return
+    assert isinstance(spec.value, int | float)
+    if spec.value == spec.unset:
+        return  # other parameters decide, and have the range
+    assert spec.low is not None, "a range, if only of one value"
+    assert spec.high is not None, "a range, if only of one value"
+    assert spec.min <= spec.low <= spec.value <= spec.high <= spec.max
+
+
+TABLES = sorted(tables.columns())
+
+
+@pytest.mark.parametrize("name", TABLES)
+def test_a_table_s_columns_are_described_one_for_one(name: str) -> None:
+    described = dict(tables.columns()[name])
+    file = str(described.pop("file"))
+    with (DATA / file).open(encoding="utf-8", newline="") as handle:
+        header, *rows = list(csv.reader(handle))
+    assert list(described) == header
+    assert rows
+    assert all(len(row) == len(header) for row in rows)
+    assert all(cell.strip() for row in rows for cell in row)
+    for column, meta in described.items():
+        assert set(meta) >= {"unit", "status", "source"}, column
+        assert all(str(v).strip() for v in meta.values()), column
+        assert meta["status"] in STATUSES, column
+
+
+def test_every_table_is_described() -> None:
+    described = {str(dict(t)["file"]) for t in tables.columns().values()}
+    draws = {"posterior.csv"}  # its columns are parameters, and say themselves what they are
+    assert described == {path.name for path in DATA.glob("*.csv")} - draws
+
+
+def test_shares_sum_to_one() -> None:
+    assert sum(s.background_share for s in tables.sectors()) == pytest.approx(1.0)
+    assert sum(t.weight for t in tables.targets()) == pytest.approx(1.0)
+
+
+def test_the_line_is_1400_km_in_named_sectors() -> None:
+    sectors = tables.sectors()
+    assert sum(s.length_km for s in sectors) == pytest.approx(1400.0)
+    assert len({s.name for s in sectors}) == len(sectors) >= 2
+    assert all(0 <= s.coverage <= 1 and s.length_km > 0 and s.halting_capacity > 0 for s in sectors)
+
+
+def test_the_states_are_35_and_the_united_states_and_ukraine() -> None:
+    states = tables.states()
+    groups = [s.group for s in states]
+    assert (groups.count("coalition"), groups.count("usa"), groups.count("ukraine")) == (35, 1, 1)
+    assert len({s.iso3 for s in states}) == len(states) == 37
+    assert len({s.name for s in states}) == 37
+    assert all(re.fullmatch("[A-Z]{3}", s.iso3) for s in states)
+    assert all(s.weight >= 1 and 0 <= s.will <= 1 and 0 <= s.exposure <= 1 for s in states)
+    coalition = tables.members(("coalition",))
+    assert len(coalition) == 35
+    assert len(tables.members(("europe",))) < 35
+
+
+# -- the compiled loop and the talks ---------------------------------------------------------------
+
+APART_AND_YET_USED = {("environment.log", "environment.talks.packages")}
+"""The log writes packages by their names; no number of the loop comes from there."""
+
+
+def module_file(module: str) -> Path | None:
+    """The file of one of our modules, None for any other."""
+    for path in (ROOT / (module.replace(".", "/") + ".py"), ROOT / module.replace(".", "/") / "__init__.py"):
+        if path.is_file() and module.split(".")[0] in FOLDERS:
+            return path
+    return None
+
+
+def loaded_by(path: Path) -> set[str]:
+    """Our modules that a file imports at its top or inside a function; not those for types alone."""
+    tree = ast.parse(path.read_text(encoding="utf-8"))
+    for node in ast.walk(tree):
+        for field in ("body", "orelse"):
+            inner = getattr(node, field, None)
+            if isinstance(inner, list):
+                kept = [
+                    n for n in inner if not (isinstance(n, ast.If) and "TYPE_CHECKING" in ast.unparse(n.test))
+                ]
+                setattr(node, field, kept)
+    found: set[str] = set()
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Import):
+            found |= {alias.name for alias in node.names}
+        elif isinstance(node, ast.ImportFrom) and node.module:
+            found |= {node.module, *(f"{node.module}.{alias.name}" for alias in node.names)}
+    return {name for name in found if module_file(name)}
+
+
+def test_files_left_out_of_the_loops_digest_hold_nothing_compiled() -> None:
+    from environment.sources import UNCOMPILED
+
+    for name in UNCOMPILED:
+        assert not [module for module in imports(parsed(name)) if module.endswith(("kernel", "compiling"))]
+
+
+def test_the_compiled_loop_does_not_depend_on_the_talks() -> None:
+    """Its digest leaves them out, so nothing that it loads may come from them, names in the log excepted."""
+    from environment.sources import APART, UNCOMPILED, loop_sources
+
+    names = [path.relative_to(ROOT).as_posix() for path in loop_sources()]
+    assert not [name for name in names if name.startswith(APART)] and len(names) > 30
+    assert all((ROOT / folder).is_dir() for folder in APART)
+    everything = set(names_in("environment", "agents"))
+    assert everything - set(names) == {name for name in everything if name.startswith((*APART, *UNCOMPILED))}
+    apart = tuple(folder.strip("/").replace("/", ".") for folder in APART)
+    todo = ["environment.loop", "agents.russia", "agents.ukraine"]
+    seen, crossings = set(todo), set()
+    while todo:
+        module = todo.pop()
+        path = module_file(module)
+        assert path is not None
+        for other in loaded_by(path):
+            if other.startswith(apart):
+                if other not in apart:
+                    crossings.add((module, other))
+            elif other not in seen:
+                seen.add(other)
+                todo.append(other)
+    assert "environment.log" in seen and "environment.rules.draws" in seen
+    assert crossings == APART_AND_YET_USED

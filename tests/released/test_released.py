@@ -1,0 +1,555 @@
+"""What a release promised still works: commands, keys of files, columns, imports, and its stored results.
+
+Each folder `tests/released/VERSION` holds the inventory of a release, made from its code by
+`tests/released/inventory.py`. A later version may add to it and never take away.
+"""
+
+from __future__ import annotations
+
+import importlib
+import inspect
+import io
+import json
+import lzma
+import math
+import re
+import tarfile
+import tomllib
+from collections.abc import Callable, Iterable, Iterator
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from analysis.likely import ADDED
+from analysis.results import Results
+from analysis.solvers.closed_forms import ClosedForms
+from ceasefire import main
+from environment import frameworks
+from environment.errors import CeasefireError, FolderInUse
+from environment.package_names import VERSION
+from environment.talks import packages as talks
+from experiments.identity import SEMANTICS
+from experiments.scenario import resolve
+from experiments.study import parse_study
+from tests.conftest import EVERYTHING, IN_CI
+from tests.released import inventory as today
+from tests.support.command_line import ceasefire
+
+HERE = Path(__file__).parent
+RELEASES = sorted(path.parent.name for path in HERE.glob("*/inventory.json"))
+STORED = sorted(path.name.removesuffix(".tar.xz") for path in (HERE / "results").glob("*.tar.xz"))
+
+
+@cache
+def released(version: str) -> dict[str, Any]:
+    """The inventory of a release."""
+    return json.loads((HERE / version / "inventory.json").read_text("utf-8"))
+
+
+@cache
+def files(version: str) -> dict[str, str]:
+    """The frameworks, scenarios and studies that a release shipped: their text by name."""
+    data = lzma.decompress((HERE / version / "files.tar.xz").read_bytes())
+    with tarfile.open(fileobj=io.BytesIO(data)) as archive:
+        return {member.name: archive.extractfile(member).read().decode() for member in archive}
+
+
+def refusals(values: dict[str, list[Any]], use: Callable[[str, Any], object]) -> list[str]:
+    """What of a release's keys and values is refused now, each with the reason."""
+    found = []
+    for key, known in values.items():
+        for value in known:
+            try:
+                use(key, value)
+            except CeasefireError as error:
+                found.append(f"{key} = {value!r}: {error}")
+    return found
+
+
+def without(old: Any, new: Any, place: str = "") -> Iterator[str]:
+    """What nested names of a release are missing now."""
+    if isinstance(old, dict):
+        for name, inner in old.items():
+            where = f"{place} {name}".strip()
+            if name in new:
+                yield from without(inner, new[name], where)
+            else:
+                yield where
+    elif isinstance(old, list):
+        yield from (f"{place} {name}" for name in old if name not in new)
+
+
+def test_there_is_a_release_and_a_folder_of_each_model_version_since_the_third() -> None:
+    assert VERSION in RELEASES
+    assert {f"semantics-{version}" for version in range(3, SEMANTICS)} <= set(STORED)
+
+
+def test_citation_and_changelog_name_the_release_with_one_date() -> None:
+    citation, changes = (
+        (HERE.parents[1] / name).read_text("utf-8") for name in ("CITATION.cff", "CHANGELOG.md")
+    )
+    cited = re.findall(r"^version: (.*)\ndate-released: (.*)$", citation, re.MULTILINE)
+    assert cited == re.findall(r"^## (\S+) \((.*)\)$", changes, re.MULTILINE)[:1]
+    assert cited[0][0] == VERSION
+
+
+# -- commands --------------------------------------------------------------------------------------
+
+
+def lost_of_parameter(old: dict[str, Any], new: dict[str, Any]) -> Iterator[str]:
+    """In words, what a parameter of a command no longer does."""
+    for field in ("opts", "secondary_opts", "choices"):
+        yield from (f"{field}: {each}" for each in old.get(field) or () if each not in (new.get(field) or ()))
+    if "choices" not in old and new.get("choices"):
+        yield f"only {new['choices']}"
+    for field, worse in (("min", lambda a, b: b > a), ("max", lambda a, b: b < a)):
+        if field in new and worse(old.get(field, {"min": -math.inf, "max": math.inf}[field]), new[field]):
+            yield f"{field}: {old.get(field)}"
+    if new["required"] and not old["required"]:
+        yield "may be left out"
+    for field in ("flag", "nargs", "multiple", "default"):
+        if new[field] != old[field] and not (field == "multiple" and new[field]):
+            yield f"{field}: {old[field]}"
+
+
+def lost_commands(old: dict[str, Any], new: dict[str, Any]) -> Iterator[str]:
+    """In words, what of a release's command line is missing or works otherwise."""
+    for words, parameters in old.items():
+        if words not in new:
+            yield f"ceasefire {words}"
+            continue
+        named = {
+            name: each for each in new[words].values() for name in (*each["opts"], *each["secondary_opts"])
+        }
+        for parameter in parameters.values():
+            found = next((named[name] for name in parameter["opts"] if name in named), None)
+            said = [f"ceasefire {words} {'/'.join(parameter['opts'])}"]
+            if (
+                found is None
+                and len(parameters) == len(new[words])
+                and not parameter["opts"][0].startswith("-")
+            ):
+                continue  # an argument has no name on the command line
+            yield from (
+                said
+                if found is None
+                else (f"{said[0]} {lost}" for lost in lost_of_parameter(parameter, found))
+            )
+        known = {name for each in parameters.values() for name in each["opts"]}
+        for each in new[words].values():
+            if each["required"] and not known & set(each["opts"]) and each["opts"][0].startswith("-"):
+                yield f"ceasefire {words} without {each['opts'][0]}"
+
+
+ALTERED = {
+    "ceasefire brief --runs default: 600": "400, so that its headline is that of `compare`; --runs 600 still works",
+    "ceasefire run --engine default: mesa": "the engines print and write the same bytes",
+    "ceasefire validate --runs default: 200": "still 200, but another number with --signs",
+    "ceasefire validate --signs flag: True": "still works alone; a file may follow",
+    "ceasefire validate --signs default: False": "still off unless it is given",
+    "ceasefire validate --draws default: 40": "still 40, but all of them with --events",
+}
+"""What works otherwise on purpose, each with the reason why no user loses anything."""
+
+
+@pytest.mark.parametrize("version", RELEASES)
+def test_commands_and_options_still_exist_with_their_choices_and_defaults(version: str) -> None:
+    lost = lost_commands(released(version)["commands"], today.commands(main))
+    assert [each for each in lost if each not in ALTERED] == []
+
+
+def test_a_lost_option_choice_range_or_default_is_named() -> None:
+    old = today.commands(main)
+    new = json.loads(json.dumps(old))
+    del new["trace"]
+    del new["sweep"]["resume"]
+    new["run"]["engine"]["choices"].remove("mesa")
+    new["run"]["replication"]["max"] = 7
+    new["run"]["form"]["default"] = "json"
+    assert set(lost_commands(old, new)) == {
+        "ceasefire trace",
+        "ceasefire sweep --resume",
+        "ceasefire run --engine choices: mesa",
+        f"ceasefire run --replication max: {2**32 - 1}",
+        "ceasefire run --format default: text",
+    }
+
+
+@pytest.mark.parametrize("version", RELEASES)
+def test_errors_keep_their_exit_codes(version: str) -> None:
+    codes = today.exit_codes()
+    assert {name: codes.get(name) for name in released(version)["exit_codes"]} == released(version)[
+        "exit_codes"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("raised", "code"), [(FolderInUse("busy"), 3), (KeyboardInterrupt(), 130), (OSError("full"), 1)]
+)
+def test_a_command_ends_with_the_exit_code_of_what_stopped_it(
+    raised: BaseException, code: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def stop(*_: object, **__: object) -> None:
+        raise raised
+
+    monkeypatch.setattr("commands.verify.verify_command", stop)
+    assert ceasefire("verify", ".").exit_code == code
+
+
+# -- keys of files ---------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("version", RELEASES)
+def test_keys_of_a_scenario_still_take_their_values(version: str) -> None:
+    keys = released(version)["scenario_keys"]
+    assert refusals(keys, lambda key, value: resolve(settings={key: value})) == []
+
+
+@pytest.mark.parametrize("version", RELEASES)
+def test_keys_of_the_talks_still_take_their_values(version: str) -> None:
+    keys = released(version)["talks_keys"]
+    assert refusals(keys, lambda key, value: talks.values({key: value})) == []
+
+
+@pytest.mark.parametrize("version", RELEASES)
+def test_keys_of_a_framework_still_take_their_values(version: str) -> None:
+    def use(key: str, given: list[Any]) -> None:
+        frameworks.from_text(files(version)[f"frameworks/{given[0]}.toml"], settings={key: given[1]})
+
+    keys = released(version)["framework_keys"]
+    assert [*without([*keys], [*frameworks.schema()])] == []
+    assert refusals(keys, use) == []
+
+
+@pytest.mark.parametrize("version", RELEASES)
+def test_keys_of_a_study_still_exist_with_their_choices(version: str) -> None:
+    assert [*without(released(version)["study_keys"], today.study_keys())] == []
+
+
+@pytest.mark.parametrize(
+    ("version", "name"), [(version, name) for version in RELEASES for name in files(version)]
+)
+def test_a_file_that_a_release_shipped_can_be_used(version: str, name: str, tmp_path: Path) -> None:
+    """Users copy shipped files and change them."""
+    text, (kind, _, file) = files(version)[name], name.partition("/")
+    if kind == "frameworks":
+        frameworks.from_text(text, name)
+    elif kind == "scenarios":
+        (tmp_path / file).write_text(text, "utf-8")
+        resolve(scenario=str(tmp_path / file))
+    else:
+        study = parse_study(tomllib.loads(text), name)
+        assert study.size() > 0
+
+
+# -- imports ---------------------------------------------------------------------------------------
+
+
+def lost_imports(known: dict[str, Any]) -> Iterator[str]:
+    """In words, which names, parameters and members of a release's modules are missing."""
+    for module, names in known.items():
+        loaded = importlib.import_module(module)
+        for name, said in names.items():
+            thing = getattr(loaded, name, None)
+            if thing is None:
+                yield f"{module}.{name}"
+                continue
+            yield from (
+                f"{module}.{name}.{each}" for each in said.get("members", ()) if not hasattr(thing, each)
+            )
+            if "parameters" in said:
+                now = inspect.signature(thing).parameters
+                yield from (f"{module}.{name}({each}=)" for each in said["parameters"] if each not in now)
+
+
+MODULES = {path.parent.name: path for path in sorted(HERE.glob("*/modules.txt"))}
+"""By release, the file that has each module with its public functions and classes, documented or not."""
+GONE = {
+    "agents.ladder": "best_known best_unknown struck",  # steps that only compiled code could call
+    "environment.loop": "pull",
+    "analysis.documents.paper.plan": "Term",  # inner workings of the paper and of what commands print
+    "analysis.documents.paper.study_estimates": "PairedRuns added_chance added_war fall mean mean_in quantity "
+    "relative_change relative_decrease share share_of_deadlines weighted_sum yearly_rate",
+    "analysis.documents.printed_sweep": "percent_range",
+    "commands.sweep_results": "print_summary",
+    "page.server": "PageFiles",
+    "page.texts": "condition",
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", MODULES)
+def test_modules_that_were_joined_or_moved_keep_their_names(version: str) -> None:
+    if not IN_CI:
+        pytest.importorskip("solara", reason=f"some modules need extras: {EVERYTHING}")
+    lost, gone = {}, {}
+    for module, *names in map(str.split, MODULES[version].read_text("utf-8").splitlines()):
+        if module != "experiments.ready":  # prepares the process that imports it for forking
+            loaded = importlib.import_module(module)
+            lost[module] = " ".join(name for name in names if not hasattr(loaded, name))
+            gone[module] = " ".join(name for name in GONE.get(module, "").split() if name in names)
+    assert {module: names for module, names in lost.items() if names != gone[module]} == {}
+
+
+def test_former_names_lead_to_the_same_things() -> None:
+    from agents.russia import Solved
+    from environment import live, loop
+
+    assert live is loop
+    assert importlib.import_module("agents.policy").Solved is Solved
+    assert importlib.import_module("environment.framework.schema").Framework is frameworks.Framework
+    with pytest.raises(ModuleNotFoundError):
+        importlib.import_module("environment.framework.never")
+
+
+NEED_EXTRAS = {"page.mesa": "solara"}
+"""Documented modules that need an extra, each with a package of it. Any other must work without extras."""
+
+
+@pytest.mark.parametrize("version", RELEASES)
+def test_documented_imports_still_work(version: str) -> None:
+    known = released(version)["imports"]
+    assert [*lost_imports({module: known[module] for module in known if module not in NEED_EXTRAS})] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("version", "module"),
+    [
+        (version, module)
+        for version in RELEASES
+        for module in NEED_EXTRAS
+        if module in released(version)["imports"]
+    ],
+)
+def test_documented_imports_that_need_an_extra_still_work(version: str, module: str) -> None:
+    if not IN_CI:
+        pytest.importorskip(NEED_EXTRAS[module], reason=f"{module} needs an extra: {EVERYTHING}")
+    assert [*lost_imports({module: released(version)["imports"][module]})] == []
+
+
+def test_the_inventory_takes_its_modules_from_the_documents(tmp_path: Path) -> None:
+    (tmp_path / "analysis").mkdir()
+    for name in ("one", "two", "unnamed"):
+        (tmp_path / "analysis" / f"{name}.py").touch()
+    (tmp_path / "README.md").write_text("python -m analysis.one; `ceasefire.analysis.two.Thing`; page.png")
+    assert today.documented(tmp_path) == {"analysis.one": {""}, "analysis.two": {"Thing"}}
+
+
+def test_the_inventory_lists_each_module_with_its_public_names(tmp_path: Path) -> None:
+    (tmp_path / "page").mkdir()
+    (tmp_path / "page" / "__init__.py").touch()
+    (tmp_path / "page" / "one.py").write_text(
+        "from os import sep\ndef shown(): ...\ndef _own(): ...\nclass Part: ..."
+    )
+    assert today.modules(tmp_path) == "page\npage.one Part shown\n"
+
+
+def test_a_lost_name_member_or_parameter_is_named() -> None:
+    known = {"analysis.results": {"Results": {"members": ["effects", "effect"]}, "Outcomes": {}},
+             "experiments.compose": {"compose": {"parameters": ["scenario", "replications"]}}}  # fmt: skip
+    assert [*lost_imports(known)] == [
+        "analysis.results.Results.effect", "analysis.results.Outcomes", "experiments.compose.compose(replications=)",
+    ]  # fmt: skip
+
+
+# -- what commands print and write -----------------------------------------------------------------
+
+
+@pytest.mark.parametrize("version", RELEASES)
+def test_events_of_the_log_keep_their_names(version: str) -> None:
+    assert [*without([*released(version)["events"]], today.events())] == []
+
+
+def commands_of(version: str, names: Iterable[str]) -> dict[str, str]:
+    """The words of a release's commands by name; a command that is younger than the release is missing."""
+    outputs = released(version)["outputs"]
+    return {name: today.as_run(name, outputs[name]["words"]) for name in names if name in outputs}
+
+
+type Commands = tuple[tuple[str, str], ...]
+
+
+@pytest.fixture(scope="module")
+def run_once(tmp_path_factory: pytest.TempPathFactory) -> Callable[[Commands], dict[str, Any]]:
+    """Run named commands one after another in a folder with their files; the same commands run once."""
+
+    @cache
+    def run(commands: Commands) -> dict[str, Any]:
+        folder = tmp_path_factory.mktemp("outputs")
+        today.furnish(folder, files(RELEASES[-1])["frameworks/multi-tier.toml"])
+        return {name: today.output(main, words, folder) for name, words in commands}
+
+    return run
+
+
+def lost_outputs(
+    version: str, names: Iterable[str], run: Callable[[Commands], dict[str, Any]]
+) -> Iterator[str]:
+    """In words, which exit codes, keys and columns of a release's commands are missing."""
+    own = commands_of(version, names)
+    latest = {name: words for each in RELEASES for name, words in commands_of(each, names).items()}
+    shared = {name: latest[name] for name in names if name in latest}
+    outputs = run(tuple((shared if own.items() <= shared.items() else own).items()))
+    for name in own:
+        old, new = released(version)["outputs"][name], outputs[name]
+        if new["exit_code"] != old["exit_code"]:
+            yield f"ceasefire {old['words']}: exit code {new['exit_code']}, not {old['exit_code']}"
+            continue
+        yield from without(
+            {"keys": old.get("keys", []), **old["files"]}, {"keys": new.get("keys", []), **new["files"]}, name
+        )
+
+
+@pytest.mark.parametrize("version", RELEASES)
+def test_output_keeps_its_keys_columns_and_exit_codes(
+    version: str, run_once: Callable[[Commands], dict[str, Any]]
+) -> None:
+    assert [*lost_outputs(version, today.QUICK, run_once)] == []
+
+
+ARMS = "trace keys scenarios."
+"""Not keys of the output but names of the arms that were run."""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", RELEASES)
+def test_output_of_the_other_commands_keeps_its_keys_and_columns(
+    version: str, run_once: Callable[[Commands], dict[str, Any]]
+) -> None:
+    if not IN_CI:
+        for package in ("emcee", "pymoo", "rocrate", "sklearn", "typst"):
+            pytest.importorskip(package)
+    names = ("sweep", *today.SLOW)  # most of them read its folder
+    with today.hasty():
+        assert [each for each in lost_outputs(version, names, run_once) if not each.startswith(ARMS)] == []
+
+
+# -- stored results --------------------------------------------------------------------------------
+
+
+@pytest.fixture(scope="module", params=STORED)
+def stored(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A results folder of an earlier version."""
+    place = tmp_path_factory.mktemp("stored")
+    with tarfile.open(HERE / "results" / f"{request.param}.tar.xz") as archive:
+        archive.extractall(place, filter="data")
+    return place / request.param
+
+
+def said_of(folder: Path) -> str:
+    """What every command says of the version that made a folder."""
+    version = int(folder.name.rpartition("-")[2])
+    current = "the current one." if version == SEMANTICS else f"this is model version {SEMANTICS}."
+    made = rf"(?s)[Mm]ade by model version {version} \(ceasefire \S+, commit \w+\)"
+    return made + rf"(, |\. Only that version .*; ){current}"
+
+
+def printed(*words: str) -> str:
+    """What a command prints that ends well."""
+    done = ceasefire(*words)
+    assert done.exit_code == 0, done.output
+    return done.stdout
+
+
+EFFECTS = {
+    "semantics-3": [0, 0.485, 0.542],
+    "semantics-4": [0, 0.501, 0.602],
+    "semantics-5": [0, 0.215, 0.489],
+    "semantics-6": [0.333, 0.549, 0.602],
+    "semantics-7": [0.323, 0.579, 0.608],
+    "semantics-8": [0.323, 0.579, 0.608],
+}
+"""Effects on violence at reliability 0, .5 and 1, as the version that made each folder printed them."""
+
+
+def test_stored_results_open_whole_and_say_which_version_made_them(stored: Path) -> None:
+    results = Results(stored)
+    assert len(results.runs) == 200
+    effect = results.effects().query("outcome == 'violence'")["effect"].round(3)
+    assert [*effect] == EFFECTS[stored.name]
+    for found in (repr(results), printed("verify", str(stored)), printed("effects", str(stored))):
+        assert re.search(said_of(stored), found), found[:500]
+
+
+@pytest.mark.parametrize("stored", ["semantics-7"], indirect=True)
+def test_stored_results_keep_their_best_guesses_and_what_partners_add(stored: Path) -> None:
+    """The numbers are those that the sweep printed and wrote."""
+    results = Results(stored)
+    guesses = results.likely().set_index("quantity")
+    assert set(guesses["reliability"]) == {0.5}
+    assert (round(guesses["best"]["holds"], 2), round(guesses["best"][ADDED], 3)) == (0.98, 0.012)
+    effects = results.effects("violence")
+    assert [*effects["partners"].round(3)] == [0, 0.378, 0.421]
+    assert [*effects["ukraine_acts"].round(3)] == [0.323] * 3
+
+
+def test_stored_results_keep_the_meaning_that_reliability_had_in_their_version(stored: Path) -> None:
+    version = int(stored.name.removeprefix("semantics-"))
+    assert ("Ukraine included" in printed("effects", str(stored))) == (version < 6)
+    if version != SEMANTICS:
+        with pytest.raises(CeasefireError, match="Only that version reproduces"):
+            Results(stored).restraint()
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_trace_of_stored_results_gives_commands_only_for_the_version_that_reproduces_them(
+    stored: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(
+        "analysis.documents.report.report_files.report_pdf", lambda _: b""
+    )  # needs typst; `SLOW` has the whole report
+    monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
+    reported = printed("report", str(stored))
+    traced = printed("trace", "tiny.effect.0.5", "--report", str(stored))
+    assert re.search(said_of(stored), traced), traced
+    assert "calculated again from the stored runs" in traced
+    assert traced.endswith(": equal\n")
+    current = stored.name == f"semantics-{SEMANTICS}"
+    assert ("ceasefire run " in traced, "ceasefire sweep " in traced) == (current, current)
+    assert current or re.search(said_of(stored), reported), reported
+    page = (stored / "report" / "report.html").read_text("utf-8")
+    assert ("ceasefire run --framework" in page, "ceasefire sweep " in page) == (current, current)
+
+
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize("stored", ["semantics-7"], indirect=True)
+def test_posterior_means_of_version_7_are_reported_as_other_runs_and_traced(
+    stored: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("analysis.documents.report.report_files.report_pdf", lambda _: b"")
+    monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
+    assert "In the model at fixed parameters" in printed("report", str(stored))
+    assert "Other runs, over calibrated" in (stored / "report" / "tables" / "likely.tex").read_text("utf-8")
+    for name, file in (
+        ("likely-holds_added", "likely.json"),
+        ("gain-holds_added", "ukraine-acts.parquet"),
+        ("estimate-holds_over_ukraine_alone", "ukraine-acts.parquet"),
+    ):
+        traced = printed("trace", f"tiny.{name}.0.5", "--report", str(stored))
+        assert file in traced and traced.endswith(": equal\n")
+        assert ("= 0.01\n" in traced and "runs/" not in traced) == (file == "likely.json")
+
+
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize(
+    "stored", [each for each in STORED if each != f"semantics-{SEMANTICS}"], indirect=True
+)
+def test_a_closed_form_in_a_report_of_an_earlier_version_is_traced_without_an_error(
+    stored: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The version that made the report wrote its own threshold, which no stored run can confirm."""
+    monkeypatch.setattr("analysis.documents.report.report_files.report_pdf", lambda _: b"")
+    monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
+    with monkeypatch.context() as then:
+        version = int(stored.name.rpartition("-")[2])
+        then.setattr("experiments.identity.SEMANTICS", version)
+        # Its settings had closed forms then, and cannot be resolved now.
+        then.setattr("analysis.documents.report.report_data.ReportContext.theory", ClosedForms(0.44, {}))
+        printed("report", str(stored))
+    numbers = json.loads((stored / "report" / "numbers.json").read_text("utf-8"))
+    assert numbers["tiny.threshold"]["value"] == 0.44
+    traced = printed("trace", "tiny.threshold", "--report", str(stored))
+    assert ("only by that version" in traced) == (version != SEMANTICS)

@@ -1,0 +1,54 @@
+"""What is written down of the first drawn configurations: a fingerprint of each event log, without what machines round.
+
+Rewrite it where a change of the model is meant: ``python -m tests.support.regolden``.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from collections.abc import Iterable, Sequence
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+from environment.errors import BadInput
+from tests.support.configurations import configuration, scenario_of
+
+FILE = Path(__file__).parents[1] / "golden" / "fingerprints.json"
+COUNT = 600
+WHOLE = 10
+"""Fields of a row that are whole numbers; the rest may differ in its last digit between machines."""
+
+
+def fingerprint(rows: Sequence[Any]) -> str:
+    """Which events happened when, to whom, on which evidence and clause."""
+    table = np.array([tuple(row)[:WHOLE] for row in rows], dtype=np.int64)
+    return hashlib.sha256(table.tobytes()).hexdigest()[:12]
+
+
+def written() -> dict[int, str]:
+    """Fingerprints as they are written down, by the number of the configuration."""
+    return {int(number): text for number, text in json.loads(FILE.read_text(encoding="utf-8")).items()}
+
+
+def found(numbers: Iterable[int]) -> dict[int, str]:
+    """Fingerprints as they are now; configurations that are no valid input have none."""
+    from experiments import compiled
+
+    prints = {}
+    for number in numbers:
+        given = configuration(number)
+        try:
+            scenario = scenario_of(given)
+        except BadInput:
+            continue
+        prints[number] = fingerprint(compiled.run(scenario, given.seed, given.replication)[0])
+    return prints
+
+
+def write(prints: dict[int, str]) -> None:
+    """Write fingerprints down, one a line."""
+    text = ",\n".join(f'"{number}": "{text}"' for number, text in prints.items())
+    FILE.write_text(f"{{\n{text}\n}}\n", encoding="utf-8")

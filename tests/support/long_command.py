@@ -1,0 +1,47 @@
+"""A command that takes long, for tests that press Ctrl-C: run as a program with the folder for what it keeps."""
+
+from __future__ import annotations
+
+import hashlib
+import sys
+import time
+from pathlib import Path
+
+import click
+
+ROOT = Path(__file__).resolve().parents[2]
+if __name__ == "__main__":
+    sys.path[:0] = [str(ROOT)]
+
+from commands import stopping, workers  # noqa: E402
+from commands.stopping import guarded, resumable, stoppable  # noqa: E402
+
+
+def slow(task: int) -> int:
+    """Quick up to 5, then very slow."""
+    if task >= 5:
+        time.sleep(100)
+    return task * task
+
+
+@guarded
+def command(folder: str, kind: str) -> None:
+    if kind in ("compiled", "sweep"):
+        vars(stopping)["SWEEP_GRACE"] = stopping.GRACE
+        sweep = resumable(Path(folder))
+        with (
+            click.Context(click.Command("long")),
+            sweep if kind == "sweep" else stoppable(lambda: "Nothing is kept"),
+        ):
+            print("ready", flush=True)
+            hashlib.pbkdf2_hmac("sha256", b"x", b"y", 2_000_000_000)
+    vars(workers)["unfinished"] = lambda: Path(folder)
+    with workers.shared("long", 2) as crew:
+        for found in crew.map(slow, range(9)):
+            print(found, flush=True)
+            if found == 16:
+                print("ready", flush=True)
+
+
+if __name__ == "__main__":
+    command(folder=sys.argv[1], kind=sys.argv[2])

@@ -1,0 +1,94 @@
+"""A sweep that takes a moment, for tests that kill it: run as a program, or imported for its parts.
+
+The command line: FOLDER WORKERS [resume] [many] [bare]. Scenarios and runs are toys, and figures are not drawn;
+everything else is real.
+"""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+from typing import Any
+from unittest.mock import patch
+
+ROOT = Path(__file__).resolve().parents[2]
+if __name__ == "__main__":
+    sys.path[:0] = [str(ROOT)]
+
+from environment.errors import CeasefireError  # noqa: E402
+from experiments.folder import run_file, write_atomically  # noqa: E402
+from experiments.many import run_shard  # noqa: E402
+from experiments.study import NESTED, parse_study  # noqa: E402
+from experiments.sweep import run_sweep  # noqa: E402
+from tests.support.toy_engines import resolve, simulate  # noqa: E402
+
+SEED = 3
+
+STUDY = parse_study(
+    {
+        "name": "small",
+        "title": "Small",
+        "question": "Does it last?",
+        "runs": 40,
+        "arms": NESTED,
+        "parameters": {"reliability": [0, 0.5, 1]},
+    },
+    "test",
+)
+
+
+def sweep(folder: Path, **options: Any) -> Path:
+    """Run the small study into a folder, effects included."""
+    settings: dict[str, Any] = {
+        "simulate": simulate, "resolve": resolve, "seed": SEED, "progress": False, "workers": 2, **options,
+    }  # fmt: skip
+    study = settings.pop("study", STUDY)
+    finish = None if settings.pop("bare", False) else _conclude
+    return run_sweep(study, folder, finish=finish, **settings)
+
+
+def run_here(engine: str, rounds: Any, deliver: Any, **_: Any) -> int:
+    """Stands for `run_rounds` and does the same in this process: workers take seconds to begin."""
+    for tasks in rounds:
+        for task in tasks:
+            receipt, data = run_shard(task)
+            write_atomically(Path(task.folder), run_file(task.name), data)
+            deliver(receipt)
+    return 0
+
+
+def _conclude(folder: Path) -> None:
+    """Write the tables, and a file in place of the figure, which would take longer to draw than all runs."""
+    from analysis.conclusion import conclude
+
+    with (
+        patch("analysis.figures.sweep.draw", return_value={"effect.svg": b"<svg/>"}),
+        patch("analysis.conclusion.draw_estimates", return_value={}),
+    ):
+        conclude(folder)
+
+
+def main() -> None:
+    """What the program does; errors become exit codes as in the command."""
+    folder, workers, *words = sys.argv[1:]
+    engine = (
+        "tests.support.toy_engines:simulate_many" if "many" in words else "tests.support.toy_engines:simulate"
+    )
+    try:
+        sweep(
+            Path(folder),
+            workers=int(workers),
+            resume="resume" in words,
+            simulate=engine,
+            bare="bare" in words,
+        )
+    except CeasefireError as error:
+        print(error, file=sys.stderr)
+        sys.exit(error.exit_code)
+    except OSError as error:
+        print(f"{error.strerror}: {error.filename}", file=sys.stderr)
+        sys.exit(1)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,173 @@
+"""Closed forms of loopholes, of learning and of imperfect attribution, as thresholds: no chance in them."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+
+from environment import tables
+from environment.log import Event
+from tests.theory.theory_measures import bracket, logs, threshold
+from tests.theory.theory_thresholds import (
+    ALONE,
+    BREACH_24,
+    CALCULATING,
+    COST_1B,
+    DAY_HOURS,
+    HOUR,
+    SANCTIONS,
+    M,
+    kept,
+)
+from tests.theory.theory_worlds import BUSY, Found, Oracle, World, ladder, tier
+
+# -- T9: salami ------------------------------------------------------------------------------------
+
+
+def two_levels(odds: float) -> World:
+    """An expanded attack pays more than an incursion by what this probability of an answer takes away.
+
+    The tier is due after the first of the two days that he plans; who holds back below it does so for both.
+    """
+    more = (1 + odds * COST_1B / (2 * DAY_HOURS)) / M
+    gains = ladder("gain", 0, 0, 0, 1 / M, more) | {"planning.tail_hours": 24}
+    return World("article-5", CALCULATING | tier(1, "expanded", 24, SANCTIONS) | gains)
+
+
+def below_materiality(severity: float) -> World:
+    """Shelling that a certain answer deters, if it is a breach at all."""
+    more = {"reliability.tier_1": 1, "ladder.sustained_shelling.severity": severity}
+    return kept(0.5 * COST_1B, **more)
+
+
+T9 = (
+    threshold(
+        "T9-bunching",
+        "He holds back at an incursion, just below the tier, iff b C > m (g5-g4) T; else he attacks at once.",
+        0.6,
+        "reliability.tier_1",
+        two_levels,
+        lambda level: {4: False, 5: True}[level],
+    ),
+    threshold(
+        "T9-materiality",
+        "What a certain answer deters is ordered as soon as it lies below the materiality threshold.",
+        0.2,
+        "framework.breach.materiality",
+        below_materiality,
+        low=0.01,  # at 0 a day without any fire would be a breach
+    ),
+)
+
+# -- T12: beliefs ----------------------------------------------------------------------------------
+
+A, B = 3.0, 1.0
+
+
+def remembering(failures: float) -> World:
+    """A violator with a Beta(3,1) belief whom so many remembered failures just cease to deter."""
+    critical = A / (A + B + failures)
+    more = {"reliability.tier_1": A / (A + B), "beliefs.strength": A + B}
+    return kept(COST_1B * critical, **more)
+
+
+LEARNING = {
+    "reliability.tier_1": 0.6,
+    "beliefs.strength": 6.0,
+    "beliefs.half_life_days": 40.0,
+    "opportunities.value_sigma": 0.5,
+    "scenario.days": 1000,
+}
+
+
+def learner(off: float) -> World:
+    """A violator who learns from every delivery and failure, and forgets; gains are larger by a share."""
+    return kept(COST_1B * 0.6 * M * (1 + off), **LEARNING)
+
+
+def worth_against_belief(size: int, off: float) -> Found:
+    """m g T over b C at every opportunity, b being the faded Beta mean of the lessons in the log."""
+    gain = COST_1B * 0.6
+    ratios, ordered = [], []
+    for rows in logs(learner(off), size):
+        seen: list[tuple[float, bool]] = []
+        is_open: set[int] = set()
+        for row in rows:
+            hour = row.time / HOUR
+            if row.event in (Event.TIER_DELIVERED, Event.RESPONSE_FAILED):
+                seen.append((hour, row.event == Event.TIER_DELIVERED))
+            elif row.event == Event.CASE_OPENED:
+                is_open.add(row.sector)
+            elif row.event == Event.CASE_CLOSED:
+                is_open.discard(row.sector)
+            elif row.event == Event.OPPORTUNITY and row.sector not in is_open:
+                ratios.append(row.x * gain / (faded_mean(seen, hour) * COST_1B))
+                ordered.append(row.level > 0)
+    assert len(ratios) > 500 * size
+    found = bracket(np.array(ratios), np.array(ordered))
+    return Found(1 / found.value, found.error)
+
+
+def faded_mean(seen: list[tuple[float, bool]], hour: float) -> float:
+    """(A + k)/(A + B + n), every lesson faded by its age."""
+    prior, strength = 0.6, LEARNING["beliefs.strength"]
+    a, b = prior * strength, (1 - prior) * strength
+    for when, was_kept in seen:
+        weight = 0.5 ** ((hour - when) / 24.0 / LEARNING["beliefs.half_life_days"])
+        a, b = (a + weight, b) if was_kept else (a, b + weight)
+    return a / (a + b)
+
+
+T12 = (
+    threshold(
+        "T12-run",
+        "A Beta(3,1) belief ceases to deter at p*=.5 after more than A/p*-A-B = 2 failures: at the third.",
+        A / 0.5 - A - B,
+        "carried.failed.tier_1",
+        remembering,
+        high=10.0,
+    ),
+    Oracle(
+        "T12-mean",
+        "After k of n deliveries he weighs the answer at (A+k)/(A+B+n), lessons fading: m g T/(b C) = 1.",
+        1.0,
+        worth_against_belief,
+        (learner(0.0),),
+        quick=1,
+        full=3,
+    ),
+)
+
+# -- imperfect attribution (Baliga, Bueno de Mesquita and Wolitzky 2020) ---------------------------
+
+BRIEF = 0.2
+"""Hazard of halting per hour: a violation is over in hours, so that what he orders is what goes on."""
+SPENT = -math.expm1(-BRIEF * DAY_HOURS) / BRIEF
+"""Hours that he expects of it in the day that he plans."""
+
+
+def seen_unalike(first: float, second: float) -> World:
+    """A certain answer to what is confirmed; what harassing fire and shelling gain in a day, in costs of the answer."""
+    rate = COST_1B / M / SPENT
+    halting = BRIEF / tables.sectors()[BUSY].halting_capacity
+    worth = ladder("gain", first * rate, second * rate, 0, 0, 0) | {"halting.by_ukraine": halting}
+    alike = ladder("resistance", 1, 1, 1, 1, 1) | {"reliability.tier_1": 1}
+    return World("article-5", CALCULATING | ALONE | BREACH_24 | worth | alike)
+
+
+def two_deniable(detection: float) -> World:
+    """Harassing fire gains less than shelling by what it is spared at this chance a day of being seen."""
+    return seen_unalike(0.5 + detection, 1.5)
+
+
+BALIGA = threshold(
+    "Baliga-detection",
+    "Better detection of fire that passes unanswered turns him to a graver level where V1 - d r C < V2 - r C.",
+    0.5,
+    "ladder.harassing_fire.detectability",
+    two_deniable,
+    lambda level: {1: False, 2: True}[level],
+)
+
+LOOPHOLES: tuple[Oracle, ...] = (*T9, *T12, BALIGA)
