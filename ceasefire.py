@@ -38,7 +38,7 @@ if "__path__" not in globals():  # a module of a checkout, not the package of a 
     __path__: list[str] = []  # lets `ceasefire.agents.russia` be imported here too
     _use_checkout()
 
-from environment.package_names import VERSION, install, load_module  # noqa: E402 - found from here on
+from packaging_support.names import VERSION, install, load_module  # noqa: E402 - found from here on
 
 __version__ = VERSION
 install()

@@ -21,7 +21,7 @@ class Nested(BuildHookInterface[Any]):
         if version != "standard":
             return
         root = Path(self.root)
-        names = runpy.run_path(str(root / "environment" / "package_names.py"))
+        names = runpy.run_path(str(root / "packaging_support" / "names.py"))
         self.staged = tempfile.TemporaryDirectory()
         package = Path(self.staged.name)
         for name in (*names["FOLDERS"], "app.py"):

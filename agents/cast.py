@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from environment.package_names import load_module
 from environment.questions import CAST, enter
+from packaging_support.names import load_module
 
 __all__ = ["CAST", "PARTIES"]
 

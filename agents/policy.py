@@ -20,11 +20,11 @@ from numpy.typing import NDArray
 from environment.compiled_scenario import RUSSIA, World
 from environment.compiler.kernel import carray, compiled, pointer, rule, whole
 from environment.errors import BadInput
-from environment.package_names import former_names
 from environment.parties import STOP
 from environment.rules.draws import lasting
 from environment.rules.monitoring import is_material
 from environment.state import CONFIRMED, FREE, VERIFYING, WAITING, slot_of
+from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)

@@ -8,7 +8,9 @@ import os
 import sys
 from contextlib import suppress
 
-from environment import package_names  # noqa: F401 - lets former names of modules be imported
+from packaging_support.names import FormerNames, install
+
+install(FormerNames)
 
 if "matplotlib" not in sys.modules and (asked := os.environ.pop("MPLBACKEND", "")):
     try:

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from environment.errors import BadInput
 from environment.platforms import flush_folder, move
-from experiments.copied_files import is_system_file
+from experiments.storage.copied_files import is_system_file
 
 
 def refuse_others(out: Path, names: Collection[str] | None, allowed: str) -> None:
@@ -23,7 +23,7 @@ def refuse_others(out: Path, names: Collection[str] | None, allowed: str) -> Non
     allowed
         In words, what may be replaced.
 
-    Errors
+    Raises
     ------
     BadInput
         If it is a file or a link, or holds a link or a file that is not named.

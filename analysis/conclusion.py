@@ -22,7 +22,7 @@ from analysis.results import Results
 from analysis.results_folder import open_unchecked
 from analysis.stored_tables import refuse_all_failed, store_table
 from analysis.tables import csv_text, with_cells
-from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS, store_file, store_files
+from experiments.storage.folder import LIKELY, UKRAINE_ACTS_RUNS, store_file, store_files
 
 if TYPE_CHECKING:
     from analysis.solvers.closed_forms import ClosedForms

@@ -24,7 +24,7 @@ from analysis.likely import PREVENTED, SPARED, VIOLENCE
 from analysis.quantities import CHOICES, COURSES, HOLDS, KEPT, LASTS, QUIET, YEAR, Arm
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.parameter_sets import COLUMN
-from experiments.progress import if_long
+from experiments.running.progress import if_long
 
 if TYPE_CHECKING:
     from analysis.quantities import Runs
@@ -91,7 +91,7 @@ class EstimateTable:
     Parameters
     ----------
     runs : pandas.DataFrame
-        The runs, as `experiments.store.load` returns them.
+        The runs, as `experiments.storage.store.load` returns them.
     parameters : sequence of str
         The swept parameters.
     without_partners : pandas.DataFrame, optional

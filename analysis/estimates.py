@@ -28,7 +28,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from scipy import optimize, special
 
-from environment.package_names import former_names
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence

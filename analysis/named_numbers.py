@@ -136,7 +136,7 @@ class Selector:
     def parse(cls, text: str) -> Selector:
         """Read a selector back from its text.
 
-        Errors
+        Raises
         ------
         BadInput
             If the text is not one of a selector.
@@ -150,7 +150,7 @@ class Selector:
     def find(self, rows: Iterable[Mapping[str, str]]) -> str:
         """The cell among the rows of the file (texts, as `csv.DictReader` gives them).
 
-        Errors
+        Raises
         ------
         BadInput
             If no row or more than one is meant, or there is no such column.
@@ -191,7 +191,7 @@ def round_significant(value: float) -> float:
 def name_of(*parts: object) -> str:
     """A name from its parts; what a name may not hold becomes a hyphen.
 
-    Errors
+    Raises
     ------
     BadInput
         If nothing usable is left.
@@ -249,7 +249,7 @@ def macros(names: Iterable[str]) -> dict[str, str]:
 def registry(numbers: Iterable[Number]) -> dict[str, Number]:
     """Numbers by name, in order, then by their former names.
 
-    Errors
+    Raises
     ------
     BadInput
         If two different numbers have one name.
@@ -322,7 +322,7 @@ def number_files(
 def read_numbers(path: Path) -> dict[str, Number]:
     """A registry from its numbers.json.
 
-    Errors
+    Raises
     ------
     BadInput
         If the file cannot be read or is not one.

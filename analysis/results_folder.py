@@ -12,7 +12,11 @@ from analysis.quantities import CHOICES, COURSES, HEADLINE_COLUMNS, KEPT, QUANTI
 from analysis.quantities import RESIDUAL_COLUMNS as RESIDUALS
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
-from experiments.folder import (
+from experiments.parameter_sets import COLUMN as PARAMETER_SET
+from experiments.plan import PROVENANCE, STUDY_FILE
+from experiments.running.progress import say
+from experiments.running.shards import read_shard
+from experiments.storage.folder import (
     BASELINES,
     LEDGER,
     RUNS,
@@ -24,11 +28,7 @@ from experiments.folder import (
     read_provenance,
     scan_ledger,
 )
-from experiments.many import read_shard
-from experiments.parameter_sets import COLUMN as PARAMETER_SET
-from experiments.plan import PROVENANCE, STUDY_FILE
-from experiments.progress import say
-from experiments.store import MOVE, REPORT, TORN, Fault, Report, folder_advice, inspect_folder, load
+from experiments.storage.store import MOVE, REPORT, TORN, Fault, Report, folder_advice, inspect_folder, load
 from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:
@@ -112,7 +112,7 @@ class ResultsFolder:
     def runs(self, point: int | None = None) -> pd.DataFrame:
         """The runs behind a design point, or all of them, one row a run.
 
-        Errors
+        Raises
         ------
         CeasefireError
             If a shard is not what the ledger says.
@@ -211,7 +211,7 @@ def open_results(
         Whether to refuse a folder whose derived files have changed. By default they are named on standard error and
         not used.
 
-    Errors
+    Raises
     ------
     BadInput
         If it is not a results folder, or no run is stored.
@@ -238,7 +238,7 @@ def open_results(
 def open_unchecked(folder: Path, missing: str = "") -> ResultsFolder:
     """Open a results folder without checking it; what is read later is compared with its ledger.
 
-    Errors
+    Raises
     ------
     BadInput
         If it is not a results folder, or no run is stored.

@@ -10,8 +10,8 @@ import pandas as pd
 from analysis.effects.study_tables import beside
 from analysis.tables import csv_text, with_parameters
 from environment.errors import RunFailed
-from experiments.folder import BASELINES, store_file
-from experiments.store import load
+from experiments.storage.folder import BASELINES, store_file
+from experiments.storage.store import load
 from experiments.study import Study
 
 

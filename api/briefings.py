@@ -26,16 +26,16 @@ from api.inputs import merged_settings, name_or_path
 from environment.errors import BadInput, RunFailed
 from environment.plain_values import plain_arguments, whole_number
 from experiments.engines import DEFAULT_ENGINE, custom_parties, engine_path, engine_rules_digest
-from experiments.folder import ASSESSMENT, store_file
 from experiments.identity import SEMANTICS
 from experiments.plan import study_toml
-from experiments.progress import say
+from experiments.running.progress import say
+from experiments.running.warmup import warm
 from experiments.scenario import Scenario
-from experiments.store import load
+from experiments.storage.folder import ASSESSMENT, store_file
+from experiments.storage.store import load
 from experiments.study import DEFAULT_SEED, Study
 from experiments.study_model import DEFAULT_RUNS
 from experiments.sweep import run_sweep
-from experiments.warmup import warm
 
 HOME = Path("results")
 FEWEST_RUNS = 20

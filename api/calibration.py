@@ -9,8 +9,8 @@ from threadpoolctl import threadpool_limits
 from analysis.evidence.calibration.fit import Fit, Sizes, calibrate
 from analysis.evidence.calibration.space import summaries
 from api.pool import Workers, worker_map
-from experiments.progress import stage
-from experiments.warmup import warm
+from experiments.running.progress import stage
+from experiments.running.warmup import warm
 
 SETS_AT_ONCE = 2
 

@@ -18,9 +18,9 @@ from api.pool import Workers, worker_map
 from environment.errors import BadInput
 from environment.frameworks import TIER_KEYS
 from environment.plain_values import plain_arguments, whole_number
-from experiments.progress import stage
+from experiments.running.progress import stage
+from experiments.running.warmup import warm
 from experiments.scenario import resolve
-from experiments.warmup import warm
 
 
 class SearchInterrupted(KeyboardInterrupt):

@@ -6,8 +6,8 @@ from collections.abc import MutableMapping
 
 from analysis.results import Results
 from analysis.results_folder import ukraine_alone_frame
-from experiments.folder import UKRAINE_ALONE
-from experiments.in_memory import group_records, simulate_groups
+from experiments.running.in_memory import group_records, simulate_groups
+from experiments.storage.folder import UKRAINE_ALONE
 from experiments.study import DEFAULT_SEED, Study
 from experiments.sweep import design_of
 
@@ -18,7 +18,7 @@ def results_in_memory(study: Study, known: MutableMapping[str, bytes] | None = N
     Parameters
     ----------
     known
-        As for `experiments.in_memory.simulate_groups`. Pass the same mapping to share baselines between studies.
+        As for `experiments.running.in_memory.simulate_groups`. Pass the same mapping to share baselines between studies.
     """
     study = study.model_copy(update={"seed": DEFAULT_SEED if study.seed is None else study.seed})
     design = design_of(study)

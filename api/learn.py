@@ -13,8 +13,8 @@ from api.pool import Workers, worker_map
 from environment.errors import BadInput
 from environment.plain_values import plain_arguments, whole_number
 from experiments.engines import custom_parties
+from experiments.running.warmup import warm
 from experiments.scenario import Scenario, partner_tiers, resolve
-from experiments.warmup import warm
 
 if TYPE_CHECKING:
     from analysis.solvers.learning.result import LearningResult

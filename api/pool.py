@@ -11,7 +11,7 @@ from typing import Any
 
 from environment.plain_values import whole_number
 from environment.platforms import interrupts_blocked, pool_size, processors
-from experiments.workers import end_with_parent, without_script
+from experiments.running.workers import end_with_parent, without_script
 
 type Map = Callable[[Callable[[Any], Any], Sequence[Any]], Iterable[Any]]
 """Applies a function to tasks and yields the results in order, as the built-in `map` does."""

@@ -14,10 +14,10 @@ from analysis.results_folder import ukraine_alone_frame
 from api.briefings import loopholes
 from environment import frameworks
 from experiments.design import FULL, Design, Group
-from experiments.folder import UKRAINE_ALONE
-from experiments.in_memory import group_records, simulate_groups
-from experiments.journal import journal, write_whole
-from experiments.progress import say
+from experiments.running.in_memory import group_records, simulate_groups
+from experiments.running.progress import say
+from experiments.storage.folder import UKRAINE_ALONE
+from experiments.storage.journal import journal, write_whole
 from experiments.study import DEFAULT_SEED, Study
 from experiments.sweep import design_of
 

@@ -100,11 +100,11 @@ class Sweep:
 
     def __init__(self, study: Study, execution: Execution, limited: bool = True) -> None:
         from experiments.engines import DEFAULT_ENGINE, ENGINES, engine_path, refuse_custom
-        from experiments.folder import check_folder
-        from experiments.progress import MANY, say
+        from experiments.running.progress import MANY, say
+        from experiments.running.warmup import is_compiled
+        from experiments.running.workers import load_ahead
+        from experiments.storage.folder import check_folder
         from experiments.sweep import default_folder, design_of
-        from experiments.warmup import is_compiled
-        from experiments.workers import load_ahead
 
         self._execution, self._engine = execution, execution.engine or DEFAULT_ENGINE
         if self._engine not in ENGINES:
@@ -153,7 +153,7 @@ class Sweep:
         )  # fmt: skip
 
     def _warm(self) -> None:
-        from experiments.warmup import warm
+        from experiments.running.warmup import warm
 
         if self._execution.cluster is None:  # the workers of a cluster compile for themselves
             warm(meanwhile=self._load_ahead)

@@ -277,7 +277,7 @@ def run_engine(
 
     Without a choice of `engine`, the compiled one is used unless a party is written in Python.
     """
-    from experiments.warmup import warm
+    from experiments.running.warmup import warm
 
     warm()
     if engine == "mesa" or classes or (engine is None and custom_parties(scenario.values)):

@@ -13,8 +13,8 @@ from api.inputs import FrameworkLike, framework_source, merged_settings
 from environment.errors import BadInput
 from environment.plain_values import plain_arguments, whole_number
 from experiments.reduced import reduced, unreduced
+from experiments.running.warmup import warm
 from experiments.scenario import Scenario
-from experiments.warmup import warm
 
 if TYPE_CHECKING:
     from analysis.solvers.exact.result import SolveResult

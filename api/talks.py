@@ -15,12 +15,12 @@ from api.errors import names_arguments
 from api.running import check_outcomes
 from environment.errors import BadInput, nearest
 from environment.plain_values import plain_arguments, plain_settings, whole_number
-from experiments.progress import bar
+from experiments.running.progress import bar
+from experiments.running.warmup import warm
 from experiments.talks import shipped
 from experiments.talks.engine import ENGINES, OUTCOMES, course, prepare
 from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, resolve_talks
 from experiments.talks.worth import Told, Worth
-from experiments.warmup import warm
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -138,7 +138,7 @@ def sweep_talks(
     """
     from analysis.talks.conclusion import conclude_talks
     from experiments.design import build_design
-    from experiments.folder import check_folder
+    from experiments.storage.folder import check_folder
     from experiments.sweep import default_folder, run_sweep
 
     simulate = ENGINES[_checked_engine(engine)]

@@ -18,8 +18,8 @@ from commands.options import check_out
 from commands.report import announce_missing_pdf
 from commands.workers import announce
 from environment.errors import BadInput
+from experiments.running.warmup import warm
 from experiments.sweep import design_of
-from experiments.warmup import warm
 
 
 def brief_command(

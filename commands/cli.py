@@ -27,7 +27,7 @@ from commands.options import (
     workers_option,
 )
 from commands.stopping import guarded
-from environment.package_names import VERSION
+from packaging_support.names import VERSION
 
 COMMANDS = {
     "Everyday commands": ("compare", "run", "sweep", "play", "talks", "app", "frameworks"),
@@ -111,7 +111,7 @@ def run(**options: Any) -> None:
       ceasefire run --set reliability=0.9 --log events.jsonl
       ceasefire run --explain delay          parameters whose description mentions "delay"
     """
-    from experiments.warmup import plain_until_compiled
+    from experiments.running.warmup import plain_until_compiled
 
     if options["explain"] is None:
         plain_until_compiled()
@@ -169,7 +169,7 @@ def play(**options: Any) -> None:
 @guarded
 def compile_model() -> None:
     """Compile the model ahead of its first use."""
-    from experiments.warmup import compile_decisions, warm
+    from experiments.running.warmup import compile_decisions, warm
 
     warm()
     compile_decisions()

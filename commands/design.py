@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from api.design import SearchInterrupted, design
 from commands.options import check_installed, check_out
 from commands.workers import shared
-from environment.package_names import former_names
+from packaging_support.names import former_names
 
 
 def design_command(

@@ -36,11 +36,11 @@ from environment.errors import BadInput
 from environment.frameworks import shipped as frameworks
 from environment.sources import APART, ROOT, files_digest, rules_digest
 from experiments.identity import SEMANTICS
+from experiments.running.warmup import warm
+from experiments.running.workers import processors
 from experiments.scenario import resolve
 from experiments.study import NESTED, SHIPPED, load_study, override
 from experiments.sweep import design_of
-from experiments.warmup import warm
-from experiments.workers import processors
 
 FIGURE, PAPER = "reliability.png", "paper.pdf"
 """Written beside the page."""

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, Any
 import click
 from click import Choice, FloatRange, IntRange, option
 
-from environment.package_names import former_names
 from environment.platforms import is_writable, shell_join
+from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
@@ -91,13 +91,13 @@ def check_out(out: str | None, results: Path | None = None) -> Path | None:
     results
         The results folder that is read.
 
-    Errors
+    Raises
     ------
     BadInput
         For a file, a folder that cannot be made or written into, and anything in a results folder.
     """
     from environment.errors import BadInput
-    from experiments.folder import LEDGER, is_ours
+    from experiments.storage.folder import LEDGER, is_ours
 
     if out is None:
         return None

@@ -23,11 +23,11 @@ from commands.options import check_out
 from commands.stopping import FAILED, PART, stoppable
 from commands.workers import format_cores, format_duration, slowness
 from environment.errors import BadInput, RunFailed
-from environment.package_names import PACKAGE, PREFIX
 from environment.platforms import shell_split
 from environment.sources import ROOT
-from experiments.warmup import warm
-from experiments.workers import processors
+from experiments.running.warmup import warm
+from experiments.running.workers import processors
+from packaging_support.names import PACKAGE, PREFIX
 
 
 def paper_command(

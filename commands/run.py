@@ -16,12 +16,12 @@ from commands.options import offered
 from environment.frameworks import caveats
 from environment.log import write
 from environment.outcomes import Outcome
-from environment.package_names import former_names
 from environment.parameters import schema
 from environment.sentences import story
 from experiments.design import OBSERVE_ONLY
 from experiments.engines import custom_parties
 from experiments.scenario import Scenario
+from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)

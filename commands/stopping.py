@@ -15,8 +15,8 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from commands.options import expand_home, parse_settings
-from environment.package_names import former_names
 from environment.platforms import shell_join, tolerant_output, wait_for_parent
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from socket import socket
@@ -168,7 +168,7 @@ def stoppable(kept: Callable[[], str], grace: float = GRACE) -> Iterator[None]:
     grace
         Seconds for the command to end by itself.
 
-    Errors
+    Raises
     ------
     KeyboardInterrupt
         With that sentence.
@@ -223,7 +223,7 @@ def _watch(receiver: socket, ended: threading.Event, kept: Callable[[], str], gr
 def resumable(folder: Path) -> Iterator[None]:
     """Add to what cuts a sweep short which runs are kept, and the command that resumes it.
 
-    Errors
+    Raises
     ------
     KeyboardInterrupt, OSError, RunFailed
         As they come, with that sentence.

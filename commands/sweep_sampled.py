@@ -13,7 +13,7 @@ from analysis.documents.printed_sweep import effect_table
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.over_draws import MOSTLY_NOISE
 from analysis.tables import json_rows
-from environment.package_names import former_names
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.sensitivity.sampled_results import SampledResults

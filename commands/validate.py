@@ -16,7 +16,7 @@ from api.validate import ARMS_AT_ONCE, validate
 from commands.options import check_out
 from commands.workers import shared
 from environment.errors import BadInput, RunFailed
-from environment.package_names import former_names
+from packaging_support.names import former_names
 
 
 def patterns_command(

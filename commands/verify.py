@@ -9,12 +9,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from environment.errors import BadInput, CeasefireError
-from experiments.folder import read_provenance
 from experiments.identity import describe_model_version
+from experiments.storage.folder import read_provenance
 
 if TYPE_CHECKING:
     from analysis.named_numbers import Number
-    from experiments.store import Report
+    from experiments.storage.store import Report
 
 
 class DamagedResults(CeasefireError):
@@ -23,7 +23,7 @@ class DamagedResults(CeasefireError):
 
 def verify_command(folder: str, form: str = "text") -> None:
     """Check a results folder and say what is wrong with it."""
-    from experiments.store import folder_advice, inspect_folder
+    from experiments.storage.store import folder_advice, inspect_folder
 
     report = inspect_folder(Path(folder))
     provenance = read_provenance(Path(folder))

@@ -1,4 +1,4 @@
-"""Functions of earlier releases that are called otherwise today; `environment/former_names.toml` leads here."""
+"""Functions of earlier releases that are called otherwise today; `packaging_support/former_names.toml` leads here."""
 
 from __future__ import annotations
 

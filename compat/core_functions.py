@@ -1,4 +1,4 @@
-"""What earlier releases of the core offered and nothing here uses; `environment/former_names.toml` leads here."""
+"""What earlier releases of the core offered and nothing here uses; `packaging_support/former_names.toml` leads here."""
 
 from __future__ import annotations
 

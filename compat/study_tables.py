@@ -15,9 +15,9 @@ from analysis.estimate_table import MONITORING_ONLY, OWN
 from analysis.results import Results
 from analysis.results_folder import ukraine_alone_frame
 from experiments.design import OBSERVE_ONLY
-from experiments.folder import UKRAINE_ALONE
-from experiments.in_memory import group_records, simulate_groups
+from experiments.running.in_memory import group_records, simulate_groups
 from experiments.scenario import Scenario, has_same_baselines
+from experiments.storage.folder import UKRAINE_ALONE
 from experiments.sweep import design_of
 
 if TYPE_CHECKING:

@@ -22,7 +22,7 @@ from compat.study_tables import has_own_clauses
 from environment.errors import BadInput
 from environment.parameters import expanded
 from experiments.engines import custom_parties
-from experiments.progress import above_bars
+from experiments.running.progress import above_bars
 from experiments.scenario import Scenario, is_left_to_ukraine, ukraine_acts_first
 from experiments.study import Study, override
 from experiments.sweep import scenario_at
@@ -44,7 +44,7 @@ class Guesser:
     typed
         The command with its arguments, as the user named them.
 
-    Errors
+    Raises
     ------
     BadInput
         For a change that cannot be made, before anything is simulated.

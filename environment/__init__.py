@@ -1,5 +1,5 @@
 """The war and the cease-fire: state, events, rules, and what parties are shown."""
 
-from environment.package_names import FormerNames, install
+from packaging_support.names import FormerNames, install
 
 install(FormerNames)

@@ -18,8 +18,8 @@ from importlib.metadata import requires
 from importlib.util import find_spec
 from typing import Any
 
-from environment.package_names import PACKAGE, PREFIX
 from environment.platforms import python_command, shell_join, shell_quote
+from packaging_support.names import PACKAGE, PREFIX
 
 LONGEST_NAME = 200  # characters that are compared: comparing takes quadratic time
 BACKSLASH = r"; write a path of Windows in single quotes: 'C:\Users\me\own.toml'"

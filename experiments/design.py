@@ -17,10 +17,10 @@ from typing import TYPE_CHECKING, Any
 from environment.errors import CeasefireError
 from environment.platforms import shell_join
 from experiments import what_ifs
-from experiments.folder import UKRAINE_ALONE
 from experiments.parameter_sets import calibrated_digest
-from experiments.progress import if_long
+from experiments.running.progress import if_long
 from experiments.sampling import OVER_SETS, check_digest
+from experiments.storage.folder import UKRAINE_ALONE
 from experiments.study import NESTED, Study, Value
 from experiments.study_model import named
 
@@ -234,7 +234,7 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
         with the same monitoring and nobody bound. Without it, or where the study says so, the
         comparison arm is the framework observe-only as it is shipped.
 
-    Errors
+    Raises
     ------
     BadInput
         From `resolve`, for the first setting or value that cannot be used; for a sample whose points

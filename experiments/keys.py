@@ -125,7 +125,7 @@ def explain_parameters(
     command
         Describes a single key, for the last line.
 
-    Errors
+    Raises
     ------
     BadInput
         For a text that is no key and stands in no meaning.

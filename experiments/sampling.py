@@ -48,7 +48,7 @@ def draws(size: int | None = None, path: Path | None = None) -> list[dict[str, f
     list
         A value by key for each draw.
 
-    Errors
+    Raises
     ------
     BadInput
         If there is no such file, it is not what it should be, or it has fewer draws.
@@ -178,7 +178,7 @@ def read_sample(raw: Mapping[str, Any], where: str) -> dict[str, Any]:
         (each over the range of the evidence), or a table of ``[low, high]``, of choices, or of
         ``"evidence"``.
 
-    Errors
+    Raises
     ------
     BadInput
         For a key or a range that cannot be used.
@@ -297,7 +297,7 @@ class Drawn:
 def draw(sample: Sample) -> Drawn:
     """The points of a sample.
 
-    Errors
+    Raises
     ------
     BadInput
         If the posterior cannot be read or has too few draws.
@@ -308,7 +308,7 @@ def draw(sample: Sample) -> Drawn:
 def check_digest(sample: Sample) -> None:
     """Make sure that the points are those with which a stored study was run.
 
-    Errors
+    Raises
     ------
     BadInput
         If other points are drawn now: another version of the library, or another posterior.

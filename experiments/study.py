@@ -19,7 +19,6 @@ from pydantic_core import ErrorDetails
 from environment import frameworks
 from environment.errors import BadInput, nearest, notice
 from environment.formatting import as_kind, as_name, meant
-from environment.package_names import former_names
 from environment.plain_values import plain_arguments, plain_settings
 from environment.sourced import NOTHING
 from environment.toml_files import is_toml, read_toml, user_path
@@ -40,6 +39,7 @@ from experiments.study_model import (
     check_study,
 )
 from experiments.study_toml import ALLOWED, commas_noticed, read_study_toml
+from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
@@ -79,7 +79,7 @@ def shipped_studies() -> list[str]:
 def load_study(source: str | Path) -> Study:
     """Read a study by shipped name or from a TOML file, with the files that it names.
 
-    Errors
+    Raises
     ------
     BadInput
         For an unknown name, an unreadable file or any fault inside it.
@@ -125,7 +125,7 @@ def parse_study(raw: Mapping[str, Any], where: str) -> Study:
     where
         File or option that the values came from, for the message.
 
-    Errors
+    Raises
     ------
     BadInput
         The first fault, which carries the others.
@@ -343,7 +343,7 @@ def with_files(study: Study, base: Path) -> Study:
     base
         The folder of the study; what is not there is looked up in the current folder.
 
-    Errors
+    Raises
     ------
     BadInput
         For a file that cannot be used.

@@ -31,7 +31,7 @@ ALLOWED = {
 def read_study_toml(path: Path, where: str) -> dict[str, Any]:
     """The tables of a study's file.
 
-    Errors
+    Raises
     ------
     BadInput
         For a file that cannot be read. A number too long to read is refused with what its field may be.

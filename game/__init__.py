@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from api.extras import check_installed
-from environment.package_names import load_module
+from packaging_support.names import load_module
 
 if TYPE_CHECKING:
     from game.aec import env

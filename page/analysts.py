@@ -28,17 +28,17 @@ from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from environment.framework_text import clauses
 from environment.log import lines
-from environment.package_names import former_names
 from environment.parameters import COMBINED, Spec, devices_last, schema
 from environment.sentences import story
 from environment.toml_files import read_text
 from experiments.compiled import run, simulate_many
 from experiments.design import OBSERVE_ONLY, run_again
-from experiments.folder import is_ours
 from experiments.identity import SHORT
 from experiments.keys import LOSS, VIOLATORS, violator_at
 from experiments.parameter_sets import calibrated_digest, ordered_draws
 from experiments.scenario import shipped, title_and_summary
+from experiments.storage.folder import is_ours
+from packaging_support.names import former_names
 from page.estimates import RUNS, compared
 from page.request import MOST_DAYS, PLAN, CeasefireRequest, baseline_request, own_framework
 

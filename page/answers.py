@@ -26,13 +26,13 @@ from analysis.one_run.explanation import counterfactuals, negligible_change, wit
 from analysis.one_run.history import simulate_history
 from analysis.quantities import LASTS, YEAR, describe_period
 from environment.frameworks import caveats
-from environment.package_names import former_names
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.identity import SEMANTICS
-from experiments.journal import journal
 from experiments.parameter_sets import calibrated_digest, ordered_draws, over_sets, replication_scenario
+from experiments.storage.journal import journal
 from experiments.study import DEFAULT_SEED
+from packaging_support.names import former_names
 from page.document import DATA
 from page.estimates import RUNS as RUNS
 from page.estimates import (
@@ -280,7 +280,7 @@ def renew(folder: Path = DATA, runs: int = RUNS) -> None:
 
 
 if __name__ == "__main__":
-    from experiments.warmup import warm
+    from experiments.running.warmup import warm
 
     warm()
     renew(runs=int(sys.argv[1]) if len(sys.argv) > 1 else RUNS)

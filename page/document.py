@@ -13,8 +13,8 @@ from typing import Any
 import jinja2
 
 from environment import frameworks, tables
-from environment.package_names import VERSION
 from experiments.identity import SEMANTICS
+from packaging_support.names import VERSION
 from page import first_section
 from page.first_section import CONTROLS, DAYS, USUAL, scene
 from page.texts import label

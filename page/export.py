@@ -16,7 +16,7 @@ from analysis.atomic_folder import place_whole, refuse_others
 from analysis.figures.frame import house_style, rendered
 from environment import frameworks
 from environment.errors import BadInput, CeasefireError
-from experiments.warmup import warm
+from experiments.running.warmup import warm
 from page.analysts import briefing, settings
 from page.answers import write_json, write_stories
 from page.document import DATA, PAPER, findings_page, front_line, single_file, stored
@@ -44,7 +44,7 @@ def write_page(out: str, url: str = "") -> Path:
     url
         Where the folder will be on the web: most sites show a link's picture only by its whole address.
 
-    Errors
+    Raises
     ------
     BadInput
         For any other folder, and for an address that is none.

@@ -22,14 +22,14 @@ from analysis.estimate_table import WAR
 from analysis.estimates import CONFIDENCE, Floats, Paired
 from analysis.quantities import HOLDS, KEPT, LASTS, QUANTITIES, YEAR, Arm, estimate, estimate_change
 from environment.log import ENDINGS
-from environment.package_names import former_names
 from experiments.compiled import simulate_many
 from experiments.design import OBSERVE_ONLY
-from experiments.folder import UKRAINE_ALONE
 from experiments.parameter_sets import BLOCK, COLUMN, conditional_draws
+from experiments.running.workers import processors
 from experiments.scenario import Scenario
+from experiments.storage.folder import UKRAINE_ALONE
 from experiments.study import DEFAULT_SEED
-from experiments.workers import processors
+from packaging_support.names import former_names
 from page.estimates import ARMS, Known, arms_of, as_json, compared, intervals
 from page.first_section import CONTROLS, DAYS, SQUARES, USUAL
 from page.request import CeasefireRequest, baseline_request

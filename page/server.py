@@ -27,7 +27,7 @@ from starlette.routing import Mount, Route
 from starlette.staticfiles import StaticFiles
 
 from environment.errors import CeasefireError
-from experiments.warmup import compile_in_background, is_compiled, warm
+from experiments.running.warmup import compile_in_background, is_compiled, warm
 from page.document import PAPER, SITE, findings_page, front_line, served_page, single_file, stored
 from page.gate import AccessRules, Gate
 

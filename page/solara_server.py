@@ -14,7 +14,7 @@ from starlette.responses import PlainTextResponse
 from starlette.routing import Mount
 from starlette.staticfiles import StaticFiles
 
-from environment.package_names import PREFIX
+from packaging_support.names import PREFIX
 from page.gate import AccessRules, Gate, is_loopback
 from page.server import application as pages
 from page.serving import access_rules, print_address

@@ -114,11 +114,17 @@ def _workers_start_ready() -> None:
 
     The server would load only what the first sweep of the session needs, and each later worker the rest.
     """
-    from experiments import warmup, workers
+    from experiments.running import warmup, workers
 
     if "PYTEST_XDIST_WORKER" in os.environ:  # a single process compiles what it uses
         warmup.warm(quiet=True)
-    workers.PRELOADED += [workers.READY, "pandas", "pytest", "experiments.runner", "experiments.sweep"]
+    workers.PRELOADED += [
+        workers.READY,
+        "pandas",
+        "pytest",
+        "experiments.running.runner",
+        "experiments.sweep",
+    ]
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -226,7 +232,7 @@ def stored_grid(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture(scope="session")
 def served(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
     """The page's server in a process of its own, with a results folder of its own."""
-    from experiments.warmup import warm
+    from experiments.running.warmup import warm
     from tests.support.page_server import running
 
     warm(quiet=True)  # the page would wait for it

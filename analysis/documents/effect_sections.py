@@ -36,7 +36,7 @@ from analysis.study_answer import format_points
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
 from analysis.tables import Columns, Row, Table, cell, json_rows, narrow_head
 from environment.formatting import fixed
-from environment.package_names import former_names
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.results import Results

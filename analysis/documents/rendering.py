@@ -97,7 +97,7 @@ def pdf_document(template: Path, content: Mapping[str, Any], figures: Iterable[D
     template
         A file of Typst that reads its content from ``data.json`` and each figure from ``NAME.svg``.
 
-    Errors
+    Raises
     ------
     CeasefireError, RunFailed
         As of `typeset`.
@@ -126,7 +126,7 @@ def typeset(
     form
         ``pdf``: one file of all pages; ``png``: a picture of each, to look at, with `ppi` dots an inch.
 
-    Errors
+    Raises
     ------
     CeasefireError
         If Typst is not installed.

@@ -47,7 +47,8 @@ from analysis.named_numbers import ENDINGS, JSON, Number, Selector, macros, read
 from analysis.results_folder import ResultsFolder, group_of, open_unchecked
 from analysis.tables import Table
 from environment.errors import BadInput, CeasefireError, nearest
-from experiments.folder import (
+from experiments.identity import SEMANTICS, describe_model_version, is_reproducible
+from experiments.storage.folder import (
     LEDGER,
     RUNS,
     LedgerEntry,
@@ -56,8 +57,7 @@ from experiments.folder import (
     read_ledger,
     read_provenance,
 )
-from experiments.identity import SEMANTICS, describe_model_version, is_reproducible
-from experiments.store import REPORT
+from experiments.storage.store import REPORT
 
 CALCULATIONS: Mapping[str, Mapping[str, str]] = tomllib.loads(
     Path(__file__).with_name("calculations.toml").read_text("utf-8")
@@ -182,7 +182,7 @@ def trace(report: Path, number: Number) -> Traced:
     report
         Folder of the report inside its results folder, or of the paper among its results.
 
-    Errors
+    Raises
     ------
     BadInput
         If the results that the number rests on are not beside it.

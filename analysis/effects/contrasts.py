@@ -33,7 +33,7 @@ from analysis.estimates import (
     skewness,
     t_quantile,
 )
-from experiments.progress import if_long
+from experiments.running.progress import if_long
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

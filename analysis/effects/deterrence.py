@@ -46,10 +46,10 @@ from analysis.quantities import (
 )
 from analysis.tables import csv_text, joined, place_cells
 from environment.errors import BadInput, nearest
-from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY
-from experiments.progress import if_long
+from experiments.running.progress import if_long
 from experiments.study import NESTED
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -217,7 +217,7 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     Parameters
     ----------
     runs
-        Runs as `experiments.store.load` gives them.
+        Runs as `experiments.storage.store.load` gives them.
     parameters
         The parameters varied; each has a column (`analysis.tables.place_cells`).
     outcomes
@@ -231,7 +231,7 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
         mean survival in days (`days`, `days_before`) under the framework and under observe-only; `days_gained` with
         its interval. A number on which fewer than `FEW` pairs decide has no interval.
 
-    Errors
+    Raises
     ------
     BadInput
         For an outcome that no run has.

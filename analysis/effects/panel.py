@@ -37,9 +37,9 @@ from analysis.quantities import (
 )
 from analysis.tables import cell
 from environment.errors import BadInput, nearest
-from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -107,13 +107,13 @@ def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     Parameters
     ----------
     runs
-        As `experiments.store.load` gives them.
+        As `experiments.storage.store.load` gives them.
     parameters
         The parameters varied.
     outcomes
         Columns of the runs; days survived and direct war are always included.
 
-    Errors
+    Raises
     ------
     BadInput
         For an outcome that no run has, and for a column that is none (`outcomes_in`).

@@ -247,7 +247,7 @@ def response_curves(
     Parameters
     ----------
     runs
-        As `experiments.store.load` gives them.
+        As `experiments.storage.store.load` gives them.
     parameters
         The parameters varied; only those that take at least two numbers have curves.
     outcomes

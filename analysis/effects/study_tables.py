@@ -38,13 +38,13 @@ from analysis.quantities import (
     improvement_sign,
 )
 from analysis.tables import cell, place_cells
-from environment.package_names import former_names
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
-from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS
 from experiments.keys import LOSS, VIOLATORS, violator_at
-from experiments.many import read_shard
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
-from experiments.progress import if_long
+from experiments.running.progress import if_long
+from experiments.running.shards import read_shard
+from experiments.storage.folder import LIKELY, UKRAINE_ACTS_RUNS
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.quantities import Runs
@@ -64,7 +64,7 @@ def headline_rows(
     Parameters
     ----------
     runs
-        As `experiments.store.load` gives them.
+        As `experiments.storage.store.load` gives them.
     parameters
         The parameters varied.
     horizon

@@ -32,8 +32,8 @@ from analysis.evidence.event_sheets import read_workbook
 from analysis.evidence.event_stata import read_stata
 from environment.errors import BadInput
 from environment.formatting import listed
-from environment.package_names import former_names
 from environment.toml_files import MARKS, user_path
+from packaging_support.names import former_names
 
 SAMPLE = 1 << 16
 SPARE = 8

@@ -124,7 +124,7 @@ class Events:
     def tally(self, start: date, end: date) -> Tally:
         """The violations of a cease-fire from its first day to a last one, and of the days before.
 
-        Errors
+        Raises
         ------
         BadInput
             If the data do not cover the first day, or the last one is before it.
@@ -162,7 +162,7 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
     countries
         Names of those that count; where none is given, `HOME` or the only one.
 
-    Errors
+    Raises
     ------
     BadInput
         For data without violations, what cannot be read, and several countries of which none is named.

@@ -285,7 +285,7 @@ def scenarios(batch: Batch) -> tuple[Scenario, Scenario]:
 def simulate(batch: Batch) -> list[SimulatedCeasefire]:
     """Simulate a batch, and keep the cease-fires that outlast the days counted.
 
-    Errors
+    Raises
     ------
     BadInput
         For a framework without monitors, under which nothing is recorded.

@@ -15,8 +15,8 @@ from analysis.answer import Answer, Result
 from analysis.evidence.patterns import wars_fit
 from analysis.tables import Table, csv_text, json_rows, write_copies
 from environment.formatting import estimated, listed
-from experiments.cluster import CODE
 from experiments.identity import SEMANTICS
+from experiments.running.cluster import CODE
 from experiments.sampling import POSTERIOR
 
 if TYPE_CHECKING:

@@ -166,7 +166,7 @@ def digest(prediction: Mapping[str, Any]) -> str:
 def stored(path: Path = FILE) -> Prediction:
     """A prediction as it was written.
 
-    Errors
+    Raises
     ------
     BadInput
         If the file is none, or was changed since.
@@ -210,7 +210,7 @@ class Observed(NamedTuple):
 def observe(events: Events, start: date, end: date | None = None) -> Observed:
     """Measure a real cease-fire up to `end`, the last day on which it was in force; by default that of the data.
 
-    Errors
+    Raises
     ------
     BadInput
         For weekly counts, too few days, or too few violations in the first two weeks.

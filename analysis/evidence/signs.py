@@ -194,7 +194,7 @@ def signs() -> tuple[Sign, ...]:
 def load_signs(file: str) -> tuple[Sign, ...]:
     """The predictions of a user's file, each checked before any is run; files of frameworks may lie beside it.
 
-    Errors
+    Raises
     ------
     BadInput
         For a file that cannot be read, and for a framework, key or value that cannot be used.
@@ -226,7 +226,7 @@ def load_signs(file: str) -> tuple[Sign, ...]:
 def read_signs(table: Mapping[str, Any], where: str) -> tuple[Sign, ...]:
     """Predictions from a table as in `signs.toml`.
 
-    Errors
+    Raises
     ------
     BadInput
         For no prediction, an unknown field, outcome or direction, and for a side without a framework.

@@ -21,7 +21,7 @@ import matplotlib.style
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure, SubFigure
 
-from experiments.progress import MANY, if_long
+from experiments.running.progress import MANY, if_long
 
 BLUE, ORANGE, GREEN, RED, PURPLE, GREY = "#0072B2", "#E69F00", "#009E73", "#D55E00", "#CC79A7", "#666666"
 ARMS = ((BLUE, "-", "o"), (GREY, "--", "s"), (GREEN, "-.", "D"))

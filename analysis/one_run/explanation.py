@@ -424,7 +424,7 @@ def explain_ending(ceasefire: CeasefireHistory, engine: Engine = run) -> Explana
     engine
         Simulates the reruns.
 
-    Errors
+    Raises
     ------
     BadInput
         For a party written in plain Python.

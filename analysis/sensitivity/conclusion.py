@@ -37,9 +37,9 @@ from analysis.sensitivity.regions import (
 )
 from analysis.stored_tables import store_table, stored_runs
 from analysis.tables import csv_text, with_cells
-from experiments.folder import store_file, store_files
 from experiments.plan import read_points
 from experiments.sampling import ASSUMPTIONS
+from experiments.storage.folder import store_file, store_files
 from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:

@@ -119,7 +119,7 @@ def outputs(
     Parameters
     ----------
     runs
-        As `experiments.store.load` gives them.
+        As `experiments.storage.store.load` gives them.
     points
         `row` and `moved` of the sampled points (`experiments.plan.read_points`).
     grid
@@ -129,7 +129,7 @@ def outputs(
     outcome
         The primary outcome.
 
-    Errors
+    Raises
     ------
     RunFailed
         If in every row of the sample a run failed.

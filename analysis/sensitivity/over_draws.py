@@ -33,8 +33,8 @@ from analysis.quantities import RESIDUALS, compensated, complete_in_all, describ
 from analysis.sensitivity.outputs import DRAWS, EFFECT, WAR, Outputs
 from analysis.tables import place_columns, place_text, varied
 from environment.formatting import estimated
-from environment.package_names import former_names
 from experiments.design import OBSERVE_ONLY
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

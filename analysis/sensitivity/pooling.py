@@ -8,7 +8,7 @@ from analysis.quantities import BLOCK_COLUMN
 from analysis.results_folder import ResultsFolder, run_columns
 from experiments.design import OBSERVE_ONLY
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
-from experiments.store import load
+from experiments.storage.store import load
 from experiments.study import Study
 
 

@@ -26,9 +26,9 @@ from environment.parties import Situation
 from environment.rules.draws import HOUR
 from environment.rules.incidents import RUSSIA_MAJORANT, opportunity_rate
 from experiments.compiled import live_run, promised
-from experiments.folder import describe_damage, scan_ledger
-from experiments.progress import if_long
+from experiments.running.progress import if_long
 from experiments.scenario import Scenario
+from experiments.storage.folder import describe_damage, scan_ledger
 from experiments.what_ifs import is_what_if, refuse_what_ifs
 
 if TYPE_CHECKING:

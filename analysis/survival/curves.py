@@ -198,7 +198,7 @@ def survival(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Curve:
     ending, days
         As for `censored_incidence`.
 
-    Errors
+    Raises
     ------
     ValueError
         Without any run.
@@ -278,7 +278,7 @@ def named_arms(runs: pd.DataFrame, labels: Mapping[int, str]) -> pd.DataFrame:
     Parameters
     ----------
     runs
-        As `experiments.store.load` gives them.
+        As `experiments.storage.store.load` gives them.
     labels
         Words for each design point.
 

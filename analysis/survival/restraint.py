@@ -19,7 +19,7 @@ from scipy.optimize import curve_fit
 
 from analysis.estimates import CONFIDENCE, NOTHING, Blocks, Estimate, Floats, too_few_blocks
 from environment.log import Event, Row
-from environment.package_names import former_names
+from packaging_support.names import former_names
 
 RESAMPLES = 300
 SEED = 1

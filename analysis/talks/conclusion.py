@@ -13,7 +13,7 @@ from environment.errors import RunFailed
 from environment.frameworks import caveats
 from environment.talks.packages import schema
 from experiments.design import OBSERVE_ONLY
-from experiments.folder import store_file
+from experiments.storage.folder import store_file
 from experiments.study import Study, stored_study
 from experiments.talks.setting import guarantees_of
 

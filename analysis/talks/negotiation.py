@@ -15,7 +15,6 @@ from agents.talks.preferences import REFUSED, Preferences
 from analysis.named_numbers import finite
 from environment.frameworks import caveats
 from environment.log import TALKS_ENDINGS, Event, Row
-from environment.package_names import former_names
 from environment.parameters import Value
 from environment.rules.draws import DAY
 from environment.sentences import TOLD_TALKS, package_sentence, story
@@ -41,6 +40,7 @@ from experiments.talks.course import Course, Meeting
 from experiments.talks.engine import admitted, course_outcomes, in_zone, room, share, zone_outcomes
 from experiments.talks.setting import RESPONDING, WITHOUT_GUARANTEE, Setting
 from experiments.talks.worth import Worth
+from packaging_support.names import former_names
 
 # -- The answer: what was agreed, who gave up what, and what the plan changes ------------------------
 

@@ -211,7 +211,7 @@ class TalksResults(Result):
     @cached_property
     def runs(self) -> pd.DataFrame:
         """The stored negotiations, one per row."""
-        from experiments.store import load
+        from experiments.storage.store import load
 
         return load(self.folder)
 

@@ -16,12 +16,12 @@ from environment.plain_values import whole_number
 from environment.rules.draws import DAY
 from environment.talks.model import AGREED
 from environment.talks.packages import EUROPE, PRINCIPALS, RUSSIA, UKRAINE, US, is_given, issues, options_of
+from experiments.running.workers import processors
 from experiments.scenario import Scenario
 from experiments.talks import shipped
 from experiments.talks.course import Course, Meeting, unfold
 from experiments.talks.setting import Setting
 from experiments.talks.worth import Told, Worth, simulated
-from experiments.workers import processors
 
 # -- What a course is measured by: the zone of agreement, what was agreed, how far from the solutions, what followed.
 

@@ -13,7 +13,6 @@ from environment import frameworks
 from environment.errors import BadInput, nearest
 from environment.formatting import as_kind
 from environment.frameworks import Framework
-from environment.package_names import former_names
 from environment.parameters import COMBINED, Value, patched
 from environment.parameters import schema as ceasefire_schema
 from environment.parameters import schema as schema_of_talks
@@ -37,6 +36,7 @@ from environment.talks.packages import (
 from experiments.engines import custom_parties
 from experiments.scenario import Scenario, read_patch, resolve
 from experiments.what_ifs import refuse_what_ifs
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from experiments.study import Study

@@ -24,11 +24,11 @@ from numpy.typing import NDArray
 from environment.platforms import move
 from environment.sources import rule_sources, source_text
 from experiments.identity import SEMANTICS
-from experiments.progress import bar
+from experiments.running.progress import bar
+from experiments.running.workers import processors
 from experiments.talks.additive_outcomes import Rates, Summary, Times, summarise
 from experiments.talks.setting import resolve_talks
 from experiments.talks.worth import Worth, simulate_runs, simulated
-from experiments.workers import processors
 
 type Floats = NDArray[np.float64]
 
@@ -151,7 +151,7 @@ def _matches() -> bool:
 
 
 if __name__ == "__main__":
-    from experiments.warmup import warm
+    from experiments.running.warmup import warm
 
     warm()
     renew()

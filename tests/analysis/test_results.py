@@ -19,9 +19,9 @@ from analysis.results import FIGURES, Results
 from analysis.tables import csv_text, with_parameters
 from environment.errors import BadInput, CeasefireError
 from experiments.compiled import simulate_many
-from experiments.folder import store_file
 from experiments.scenario import resolve, without_response
-from experiments.store import load
+from experiments.storage.folder import store_file
+from experiments.storage.store import load
 from experiments.study import parse_study
 from experiments.sweep import run_sweep
 from tests.support.command_line import ceasefire

@@ -17,10 +17,11 @@ from environment import frameworks, platforms
 from environment.errors import BadInput, CeasefireError
 from environment.platforms import python_command
 from environment.sources import ROOT, VARIABLE, CodeStore
-from experiments import plan, progress
-from experiments.folder import Lease, make_subfolders, write_atomically
+from experiments import plan
+from experiments.running import progress
+from experiments.running.workers import processors
+from experiments.storage.folder import Lease, make_subfolders, write_atomically
 from experiments.study import _party
-from experiments.workers import processors
 from tests.released.inventory import GRID
 from tests.support.command_line import ceasefire, python
 

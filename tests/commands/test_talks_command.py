@@ -16,7 +16,7 @@ from environment.log import TALKS_ENDINGS
 from environment.talks.model import AGREED
 from environment.talks.packages import package_words
 from experiments.design import build_design, replay
-from experiments.store import load
+from experiments.storage.store import load
 from experiments.study import load_study
 from experiments.talks.course import Meeting
 from experiments.talks.engine import OUTCOMES

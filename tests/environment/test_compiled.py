@@ -104,7 +104,7 @@ def test_scenarios_have_records_of_one_type_so_that_the_loop_is_compiled_once():
 
 # -- nothing stale ---------------------------------------------------------------------------------
 
-FOLDERS = ("environment", "agents", "experiments")
+FOLDERS = ("packaging_support", "environment", "agents", "experiments")
 EDITS = (
     (
         "environment/rules/monitoring.py",

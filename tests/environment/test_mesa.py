@@ -19,11 +19,11 @@ from agents.russia import Russia
 from agents.ukraine import Ukraine
 from ceasefire import BadInput, CeasefireModel
 from environment.compiler.kernel import ROOT
-from environment.package_names import FOLDERS
 from environment.parties import Parties, Situation
 from experiments.compose import Composition
 from experiments.parameter_sets import replication_scenario, set_index
 from experiments.scenario import resolve
+from packaging_support.names import FOLDERS
 from tests.support.command_line import python
 
 DAYS = 40

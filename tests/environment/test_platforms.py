@@ -27,8 +27,8 @@ from commands.workers import shared
 from environment import platforms
 from environment.errors import BadInput, how_to_install
 from environment.platforms import MACOS, WINDOWS, shell_join, shell_quote, shell_split
-from experiments import cluster, workers
-from experiments.folder import Lease, is_locked
+from experiments.running import cluster, workers
+from experiments.storage.folder import Lease, is_locked
 from tests.support.command_line import ROOT, ceasefire, python
 from tests.support.processes import await_that, start
 
@@ -238,10 +238,10 @@ def test_children_on_windows_inherit_that_ctrl_c_is_ignored(windows, monkeypatch
 
 
 def test_background_compilation_on_windows_leaves_the_console(windows, monkeypatch):
-    from experiments.warmup import compile_in_background
+    from experiments.running.warmup import compile_in_background
 
-    monkeypatch.setattr("experiments.warmup.CodeStore.obstacle", lambda store: None)
-    monkeypatch.setattr("experiments.warmup.subprocess", started := Mock())
+    monkeypatch.setattr("experiments.running.warmup.CodeStore.obstacle", lambda store: None)
+    monkeypatch.setattr("experiments.running.warmup.subprocess", started := Mock())
     compile_in_background()
     options = started.Popen.call_args.kwargs
     assert options["creationflags"] == 0x08000200 and "start_new_session" not in options
@@ -357,7 +357,7 @@ def test_a_sweep_under_spawn_into_a_closed_pipe_stores_the_same_runs(tmp_path, e
 
 
 ONE_WORKER = """
-from experiments import workers
+from experiments.running import workers
 worker = workers.Worker("math:sqrt", 2**30)
 print(worker.receive(60, lambda: True))
 worker.end()

@@ -13,12 +13,12 @@ import pytest
 from analysis.conclusion import Draft, conclude
 from api.running import USUAL_OUTCOMES
 from experiments.design import build_design
-from experiments.folder import read_ledger
-from experiments.many import run_shard
+from experiments.running.shards import run_shard
+from experiments.running.warmup import warm
 from experiments.single import outcome_names
-from experiments.store import inspect_folder
+from experiments.storage.folder import read_ledger
+from experiments.storage.store import inspect_folder
 from experiments.sweep import run_sweep
-from experiments.warmup import warm
 from tests.support.command_line import ROOT
 from tests.support.small_sweep import STUDY
 from tests.support.toy_engines import resolve, simulate_at_once
@@ -44,7 +44,7 @@ class Crew:
 @pytest.fixture
 def crew(monkeypatch):
     crew = Crew()
-    monkeypatch.setattr("experiments.runner.Workers", lambda *_, size: nullcontext(crew))
+    monkeypatch.setattr("experiments.running.runner.Workers", lambda *_, size: nullcontext(crew))
     monkeypatch.setattr(
         "analysis.figures.sweep.draw", lambda table, *_, **__: {"effect.svg": table.to_csv().encode()}
     )
@@ -97,7 +97,7 @@ def test_outcomes_that_a_sweep_does_not_check_exist():
 
 READY = """
 import sys
-import experiments.ready, pyarrow
+import experiments.running.preload, pyarrow
 from environment import loop
 table = pyarrow.table({"number": [1]})
 print(bool(loop.work.signatures), "pandas" in sys.modules, len(table.to_pandas()))

@@ -9,7 +9,6 @@ import pytest
 
 from environment.parameters import defaults
 from experiments.design import FULL, OBSERVE_ONLY, replay
-from experiments.folder import UKRAINE_ALONE
 from experiments.keys import LOSS
 from experiments.parameter_sets import (
     blocks,
@@ -21,6 +20,7 @@ from experiments.parameter_sets import (
 )
 from experiments.plan import study_toml
 from experiments.scenario import resolve, without_partners
+from experiments.storage.folder import UKRAINE_ALONE
 from experiments.study import load_study, parse_study, stored_study
 from experiments.sweep import compare_study, design_of
 

@@ -17,7 +17,7 @@ from experiments import sampling as posterior
 from experiments.parameter_sets import ordered_draws
 from experiments.plan import points_csv, read_points, study_toml
 from experiments.sampling import Sample, draw, prior_draws, signed, uncertain
-from experiments.store import inspect_folder
+from experiments.storage.store import inspect_folder
 from experiments.study import Study, load_study, override, parse_study
 from experiments.sweep import design_of
 

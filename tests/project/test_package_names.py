@@ -11,7 +11,7 @@ import pytest
 
 import ceasefire
 from environment.compiler.kernel import ROOT
-from environment.package_names import (
+from packaging_support.names import (
     FOLDERS,
     OtherNames,
     as_in_checkout,

@@ -16,8 +16,8 @@ import pytest
 
 from environment import tables
 from environment.compiler.kernel import ROOT, RULES, rule_sources, rules_digest
-from environment.package_names import FOLDERS as NAMED
 from environment.parameters import DATA, schema
+from packaging_support.names import FOLDERS as NAMED
 from tests.support.command_line import python
 
 FOLDERS = ("environment", "agents", "experiments", "analysis")
@@ -77,6 +77,7 @@ def test_imports_run_one_way() -> None:
     graph = import_graph()
     assert next(nx.simple_cycles(graph), None) is None
     order = [
+        "packaging_support",
         "environment",
         "agents",
         "experiments",
@@ -95,7 +96,7 @@ def test_imports_run_one_way() -> None:
 
 ENGINES = {
     "environment.loop", "environment.model", "experiments.compiled", "experiments.compose", "experiments.single",
-    "experiments.runner", "experiments.in_memory", "experiments.restraint_runs",
+    "experiments.running.runner", "experiments.running.in_memory", "experiments.restraint_runs",
 }  # fmt: skip
 SIMULATING = ("analysis.evidence", "analysis.solvers", "analysis.one_run")
 """Calibration and validation, the solvers, and the reruns that explain one cease-fire choose their own parameters."""

@@ -39,7 +39,7 @@ MODULES = (
     "environment.model",
     "environment.parties",
     "experiments.compose",
-    "experiments.runner",
+    "experiments.running.runner",
     "experiments.scenario",
     "experiments.single",
 )

@@ -28,11 +28,11 @@ from analysis.solvers.closed_forms import ClosedForms
 from ceasefire import main
 from environment import frameworks
 from environment.errors import CeasefireError, FolderInUse
-from environment.package_names import VERSION
 from environment.talks import packages as talks
 from experiments.identity import SEMANTICS
 from experiments.scenario import resolve
 from experiments.study import parse_study
+from packaging_support.names import VERSION
 from tests.conftest import EVERYTHING, IN_CI
 from tests.released import inventory as today
 from tests.support.command_line import ceasefire
@@ -286,7 +286,7 @@ def test_modules_that_were_joined_or_moved_keep_their_names(version: str) -> Non
         pytest.importorskip("solara", reason=f"some modules need extras: {EVERYTHING}")
     lost, gone = {}, {}
     for module, *names in map(str.split, MODULES[version].read_text("utf-8").splitlines()):
-        if module != "experiments.ready":  # prepares the process that imports it for forking
+        if module != "experiments.running.preload":  # prepares the process that imports it for forking
             loaded = importlib.import_module(module)
             lost[module] = " ".join(name for name in names if not hasattr(loaded, name))
             gone[module] = " ".join(name for name in GONE.get(module, "").split() if name in names)

@@ -188,7 +188,7 @@ def _planted(name: str, first: int) -> int | None:
     fault = next(fault for fault in FAULTS if fault.name == name)
     expected = json.load(sys.stdin)
     plant(fault)
-    from experiments.warmup import warm
+    from experiments.running.warmup import warm
     from tests.support import agreement
 
     warm(quiet=True)  # compiling takes its time, which is no fault

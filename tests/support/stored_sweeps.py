@@ -93,8 +93,8 @@ def sweep_little(folder: Path) -> None:
 def sweep_grid(folder: Path) -> None:
     """Sweep two parameters; the folder has the runs and their effects alone."""
     from analysis.effects.deterrence import effect_csv, estimate_effects
-    from experiments.folder import store_file
-    from experiments.store import load
+    from experiments.storage.folder import store_file
+    from experiments.storage.store import load
     from experiments.study import parse_study
     from experiments.sweep import run_sweep
 
@@ -143,7 +143,7 @@ def assert_same_calibrated_results(folder: Path, other: Path) -> None:
 
 def shards_in(folder: Path) -> set[str]:
     """The shards that the ledger of a running sweep names."""
-    from experiments.folder import is_shard, scan_ledger
+    from experiments.storage.folder import is_shard, scan_ledger
 
     entries = scan_ledger(folder).entries if (folder / "ledger").is_file() else ()
     return {name for name in entries if is_shard(name)}

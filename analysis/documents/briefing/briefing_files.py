@@ -37,9 +37,9 @@ from analysis.named_numbers import Number, number_files
 from analysis.results_folder import ResultsFolder, open_unchecked
 from analysis.study_answer import format_percent
 from environment.formatting import between, fixed
-from experiments.folder import ASSESSMENT
 from experiments.identity import SEMANTICS
-from experiments.store import REPORT
+from experiments.storage.folder import ASSESSMENT
+from experiments.storage.store import REPORT
 
 HTML, PDF = "brief.html", "brief.pdf"
 HERE = Path(__file__).parent
@@ -67,7 +67,7 @@ def write_briefing(folder: Path, annexes: Mapping[str, Path]) -> BriefingFiles:
         Results folders of `analysis.documents.briefing.annexes` by key; each gets a report with its numbers, so that
         they can be traced.
 
-    Errors
+    Raises
     ------
     BadInput, CeasefireError
         If it is no results folder.

@@ -19,11 +19,11 @@ from analysis.documents.briefing.measurements import Selection
 from analysis.estimators import Row
 from analysis.named_numbers import round_significant
 from environment import frameworks
-from environment.package_names import former_names
 from experiments.identity import SEMANTICS
 from experiments.study import Study
 from experiments.study_model import DEFAULT_RUNS
 from experiments.sweep import design_of
+from packaging_support.names import former_names
 
 FOLDER = Path(__file__).with_name("data")
 RUNS = DEFAULT_RUNS

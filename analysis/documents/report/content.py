@@ -32,8 +32,8 @@ from environment.errors import CeasefireError
 from environment.framework_text import clauses
 from environment.frameworks import Framework
 from environment.platforms import shell_join
-from experiments.copied_files import original_bytes
 from experiments.identity import UKRAINE_APART, describe_model_version, is_reproducible
+from experiments.storage.copied_files import original_bytes
 from experiments.study import Study
 from experiments.talks.setting import guarantees_of
 

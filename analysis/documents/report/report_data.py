@@ -21,16 +21,16 @@ from analysis.solvers.closed_forms import ClosedForms, closed_forms
 from analysis.tables import with_cells
 from analysis.talks.agreement import talks_rows
 from environment.errors import CeasefireError, RunFailed
-from environment.package_names import former_names
 from environment.platforms import shell_join
 from experiments.design import OBSERVE_ONLY, Design, build_design, replay, run_again, typed_arm
-from experiments.folder import BASELINES, UKRAINE_ALONE
 from experiments.identity import is_reproducible
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
-from experiments.store import load
+from experiments.storage.folder import BASELINES, UKRAINE_ALONE
+from experiments.storage.store import load
 from experiments.study import Study, load_study, override, shipped_studies
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
+from packaging_support.names import former_names
 
 # -- The commands that simulate the runs again -------------------------------------------------------
 

@@ -52,9 +52,9 @@ from analysis.tables import (
 )
 from environment.formatting import fixed
 from experiments.design import FULL, OBSERVE_ONLY
-from experiments.folder import LIKELY, UKRAINE_ACTS_RUNS, is_shard
-from experiments.progress import if_long
+from experiments.running.progress import if_long
 from experiments.scenario import UKRAINE_ACTS
+from experiments.storage.folder import LIKELY, UKRAINE_ACTS_RUNS, is_shard
 
 ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "survived"}
 NOTE = (

@@ -26,12 +26,12 @@ from analysis.evidence.patterns import (
     targets,
 )
 from environment.frameworks import Framework
-from environment.package_names import former_names
 from environment.parameters import Value, defaults, patched
 from environment.toml_files import read_toml
 from experiments.compiled import simulate_many
 from experiments.priors import priors
 from experiments.scenario import Scenario, resolve
+from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)

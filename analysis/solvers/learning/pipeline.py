@@ -19,7 +19,7 @@ from analysis.solvers.learning.search import RUNS_PER_GENERATION, Search, optimi
 from environment.outcomes import Column
 from experiments.compiled import packed, simulate_packed
 from experiments.parameter_sets import COLUMN, over_sets, set_index
-from experiments.progress import stage
+from experiments.running.progress import stage
 from experiments.scenario import Scenario, partner_tiers, without_partners, without_response
 
 type Map = Callable[[Callable[[Any], Any], Sequence[Any]], Iterable[Any]]

@@ -20,8 +20,8 @@ from api.precomputed_briefings import simulate
 from api.sweeps import comparison
 from environment.errors import BadInput
 from environment.frameworks import load, shipped
-from experiments.folder import ASSESSMENT, store_file
 from experiments.scenario import partner_tiers
+from experiments.storage.folder import ASSESSMENT, store_file
 from experiments.sweep import design_of
 from tests.support.command_line import ceasefire
 

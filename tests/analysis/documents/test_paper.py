@@ -62,7 +62,7 @@ from api.sweeps import comparison
 from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from experiments import sweep
-from experiments.folder import store_file
+from experiments.storage.folder import store_file
 from experiments.study import NESTED, load_study, override
 from page import answers
 from tests.support.small_sweep import run_here

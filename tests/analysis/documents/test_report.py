@@ -32,8 +32,8 @@ from analysis.results_folder import ResultsFolder, open_unchecked
 from analysis.tables import Table, joined, text_table
 from compat.analysis_functions import estimate_effects
 from environment.compiler.kernel import ROOT
-from experiments.folder import Lease
-from experiments.store import read_manifest
+from experiments.storage.folder import Lease
+from experiments.storage.store import read_manifest
 from experiments.study import load_study, override
 from tests.support import small_sweep
 from tests.support.command_line import ceasefire, in_a_process, printed

@@ -29,7 +29,7 @@ from analysis.sensitivity.regions import (
 from commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
 from experiments.plan import read_points
-from experiments.store import inspect_folder, load
+from experiments.storage.store import inspect_folder, load
 from experiments.study import Study, parse_study
 from experiments.sweep import run_sweep
 from tests.support.stored_sweeps import rendering_nothing

@@ -9,8 +9,9 @@ import pytest
 
 import ceasefire
 from environment.sources import ROOT, VARIABLE, CodeStore
-from experiments import compiled, warmup
+from experiments import compiled
 from experiments.compose import compose
+from experiments.running import warmup
 from experiments.scenario import resolve
 from tests.support.command_line import python
 
@@ -44,7 +45,7 @@ def test_another_checkout_of_the_same_sources_uses_what_was_compiled(tmp_path):
     hits, before, _ = python("-c", CALLED, **kept).stdout.split()
     assert hits == "0"
     other = tmp_path / "other"
-    for name in ("environment", "agents"):
+    for name in ("packaging_support", "environment", "agents"):
         shutil.copytree(
             ROOT / name, other / name, copy_function=shutil.copyfile,  # with times of its own
             ignore=shutil.ignore_patterns("__pycache__"),
@@ -95,7 +96,7 @@ def test_a_change_of_any_source_gives_another_folder(tmp_path, monkeypatch):
 
 FIRST_RUN = """
 import os
-from experiments import warmup
+from experiments.running import warmup
 warmup.compile_in_background = lambda: print("compiles")
 warmup.plain_until_compiled()
 from environment.compiler.kernel import PLAIN
@@ -140,7 +141,7 @@ def test_a_first_run_is_plain_while_the_model_is_compiled(tmp_path):
 
 
 COMPILES = """
-from experiments import warmup
+from experiments.running import warmup
 loop, started = warmup._run_the_loop, []
 warmup._run_the_loop = lambda: started.append("compiled")
 for _ in range(2):
@@ -156,7 +157,7 @@ def test_other_work_starts_only_while_the_model_is_compiled(tmp_path):
 WAITS = """
 import threading
 from environment.compiler.kernel import loop_store
-from experiments import warmup
+from experiments.running import warmup
 store, seen = loop_store(), []
 def compile():
     threading.Timer(0.5, seen.append, ["compiled"]).start()

@@ -10,7 +10,7 @@ import sys
 
 import pytest
 
-from environment.package_names import FOLDERS
+from packaging_support.names import FOLDERS
 from tests.support.command_line import printed
 from tests.support.processes import ROOT, await_that, finish, kill_group, start
 from tests.support.stored_sweeps import shards_in

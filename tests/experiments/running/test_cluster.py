@@ -18,10 +18,10 @@ from typing import Any
 import pytest
 
 from environment.errors import BadInput, CeasefireError, RunFailed
-from environment.package_names import FOLDERS
-from experiments.cluster import GREETING, _greeted, connected
-from experiments.store import inspect_folder
+from experiments.running.cluster import GREETING, _greeted, connected
+from experiments.storage.store import inspect_folder
 from experiments.study import Study, override
+from packaging_support.names import FOLDERS
 from tests.support.command_line import printed
 from tests.support.dask_processes import Cluster, cluster, kill
 from tests.support.processes import PATIENCE, ROOT, await_that, start
@@ -254,7 +254,7 @@ FEW = STUDY.model_copy(update={"runs": 20, "parameters": {"reliability": (0.5,)}
 
 
 def rows_of(folder: Path) -> Any:
-    from experiments.store import load
+    from experiments.storage.store import load
 
     return load(folder, ("status", "error", "replication", "arm", "violence"))
 
@@ -316,7 +316,7 @@ def test_workers_cannot_be_counted_beside_a_cluster(tmp_path, nobody):
 def test_an_address_nobody_listens_at_ends_the_sweep_before_anything_is_written(
     tmp_path, nobody, monkeypatch
 ):
-    monkeypatch.setattr("experiments.cluster.CONNECT_SECONDS", 1.0)
+    monkeypatch.setattr("experiments.running.cluster.CONNECT_SECONDS", 1.0)
     with pytest.raises(RunFailed, match=rf"no Dask scheduler could be reached at tcp://{nobody} \("):
         sweep(tmp_path / "out", cluster=f"tcp://{nobody}", workers=None)
     assert not (tmp_path / "out").exists()
@@ -336,7 +336,7 @@ def test_tls_without_certificates_says_what_to_set(tmp_path, nobody):
 
 @pytest.mark.parametrize("said", [b"", b"SSH-2.0-OpenSSH_9.6\r\n", b"HTTP/1.1 400 Bad Request\r\n\r\n"])
 def test_a_port_on_which_something_else_listens_is_told_from_a_scheduler(said, monkeypatch):
-    monkeypatch.setattr("experiments.cluster.CONNECT_SECONDS", 1.0)
+    monkeypatch.setattr("experiments.running.cluster.CONNECT_SECONDS", 1.0)
     with socket.create_server(("127.0.0.1", 0)) as server:
 
         def answer() -> None:

@@ -26,9 +26,9 @@ import pytest
 
 from environment.errors import BadInput, RunFailed
 from experiments.engines import Engine, engine_path, error_line
-from experiments.folder import make_subfolders
-from experiments.many import RUN_MEMORY, Receipt, Task, run_shard
-from experiments.runner import run_rounds
+from experiments.running.runner import run_rounds
+from experiments.running.shards import RUN_MEMORY, Receipt, Task, run_shard
+from experiments.storage.folder import make_subfolders
 
 KILL = getattr(signal, "SIGKILL", signal.SIGTERM)  # on Windows, SIGTERM kills at once
 BAD = 3  # the replication that misbehaves
@@ -282,13 +282,13 @@ def test_an_interrupt_stops_all_workers_and_passes_on(tmp_path):
             time.sleep(600)
         """)
     )
-    here, root = Path(__file__).parent, Path(__file__).parent.parent
+    here, root = Path(__file__).parent, Path(__file__).parents[3]
     script = textwrap.dedent(f"""
         import sys
         sys.path[:0] = [{str(tmp_path)!r}, {str(here)!r}, {str(root)!r}]
         from pathlib import Path
         from tests.experiments.running.test_runner import Scenario, tasks_of
-        from experiments.runner import run_rounds
+        from experiments.running.runner import run_rounds
         if __name__ == "__main__":
             folder = Path({str(tmp_path)!r})
             tasks = tasks_of(folder, Scenario(folder=str(folder)), "slow:simulate")

@@ -18,10 +18,10 @@ from analysis.results_folder import open_results
 from commands.sweep_sampled import conclude_sampled
 from environment.errors import BadInput, CeasefireError
 from environment.platforms import shell_split
-from experiments.copied_files import is_system_file
-from experiments.folder import check_folder, store_file
 from experiments.identity import SEMANTICS
-from experiments.store import inspect_folder
+from experiments.storage.copied_files import is_system_file
+from experiments.storage.folder import check_folder, store_file
+from experiments.storage.store import inspect_folder
 from experiments.study import parse_study
 from experiments.sweep import run_sweep
 from tests.support.command_line import ceasefire, printed
@@ -318,7 +318,7 @@ def test_resuming_is_not_advised_where_it_would_be_refused(tmp_path, monkeypatch
     last_shard(folder).unlink()
     assert "--resume" in inspect_folder(folder).faults[0].do
     with monkeypatch.context() as patch:
-        patch.setattr("experiments.advice.library_versions", lambda: {"numpy": "99"})
+        patch.setattr("experiments.storage.advice.library_versions", lambda: {"numpy": "99"})
         assert "can only be resumed with numpy 2." in inspect_folder(folder).faults[0].do
     for name in ("study.toml", "provenance.json"):
         (folder / name).write_text("?")

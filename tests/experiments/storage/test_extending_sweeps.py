@@ -11,7 +11,7 @@ import pytest
 
 from environment.errors import BadInput
 from experiments import design, sweep
-from experiments.store import inspect_folder
+from experiments.storage.store import inspect_folder
 from experiments.study import NESTED, Study, parse_study
 from tests.support.small_sweep import run_here
 from tests.support.toy_engines import resolve
@@ -135,7 +135,7 @@ def test_growing_can_be_killed_between_any_two_changes_of_the_folder(tmp_path, m
         with monkeypatch.context() as patch, pytest.raises(Killed):
             patch.setattr(Path, "replace", counted(replace))
             patch.setattr(Path, "unlink", counted(unlink))
-            patch.setattr("experiments.folder.os.replace", counted(replace))
+            patch.setattr("experiments.storage.folder.os.replace", counted(replace))
             run(folder, large, resume=True)
         run(folder, large, resume=True)
         assert bytes_of(folder) == whole, last

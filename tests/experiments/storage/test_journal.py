@@ -16,10 +16,12 @@ from analysis.documents.briefing import shipped
 from analysis.documents.paper.plan import PaperResults, load_plan
 from commands import paper
 from environment.errors import RunFailed
-from experiments import in_memory, journal, many
+from experiments.running import in_memory
+from experiments.running import shards as many
+from experiments.running.warmup import warm
 from experiments.scenario import resolve
+from experiments.storage import journal
 from experiments.talks import worth
-from experiments.warmup import warm
 from page import answers, grid
 from tests.support.processes import ROOT, await_that, group_members, start
 

@@ -16,9 +16,9 @@ import pyarrow.dataset as ds
 import pyarrow.parquet as pq
 import pytest
 
-from experiments.folder import read_ledger
 from experiments.plan import _git
-from experiments.store import inspect_folder
+from experiments.storage.folder import read_ledger
+from experiments.storage.store import inspect_folder
 from tests.support.command_line import ceasefire
 from tests.support.processes import ROOT, await_that, finish, group_members, kill_group, small_sweep, start
 from tests.support.small_sweep import sweep
@@ -151,7 +151,7 @@ HOLDER = """
 import sys
 from pathlib import Path
 from environment.errors import FolderInUse
-from experiments.folder import Lease
+from experiments.storage.folder import Lease
 print("ready", flush=True)
 sys.stdin.readline()
 try:

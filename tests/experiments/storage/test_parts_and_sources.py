@@ -9,8 +9,8 @@ import pytest
 
 from commands.stopping import guarded
 from environment.errors import BadInput, FolderInUse
-from experiments.folder import Lease, read_provenance
-from experiments.store import inspect_folder
+from experiments.storage.folder import Lease, read_provenance
+from experiments.storage.store import inspect_folder
 from tests.support import small_sweep
 from tests.support.small_sweep import run_here
 from tests.support.toy_engines import simulate_at_once
@@ -63,7 +63,7 @@ def test_a_changed_rule_is_refused_and_changes_nothing(tmp_path, source):
 
 
 def test_recheck_compares_every_run(tmp_path, monkeypatch):
-    monkeypatch.setattr("experiments.resume.RUNS_COMPARED", 1)
+    monkeypatch.setattr("experiments.storage.resume.RUNS_COMPARED", 1)
     simulated.clear()
     sweep(tmp_path)
     once = len(simulated)

@@ -13,9 +13,9 @@ import pytest
 
 from experiments import sweep as sweeping
 from experiments.engines import declared_outcomes
-from experiments.folder import store_file
 from experiments.plan import SweepPlan
-from experiments.store import inspect_folder, load
+from experiments.storage.folder import store_file
+from experiments.storage.store import inspect_folder, load
 from experiments.study import parse_study
 from tests.support.small_sweep import run_here
 from tests.support.stored_sweeps import digests

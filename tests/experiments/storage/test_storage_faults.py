@@ -17,9 +17,9 @@ import pytest
 from analysis.stopping_rule import NarrowEnough
 from commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
-from experiments.folder import Lease, _check, ledger_line, store_file
 from experiments.identity import SEMANTICS
-from experiments.store import inspect_folder, load
+from experiments.storage.folder import Lease, _check, ledger_line, store_file
+from experiments.storage.store import inspect_folder, load
 from experiments.study import override
 from tests.support.command_line import printed
 from tests.support.processes import ROOT, finish, mounted, small_sweep

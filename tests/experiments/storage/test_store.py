@@ -21,7 +21,8 @@ from analysis.named_numbers import Selector
 from analysis.stopping_rule import NarrowEnough
 from analysis.tables import varied
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
-from experiments.folder import (
+from experiments.identity import SEMANTICS
+from experiments.storage.folder import (
     Lease,
     check_folder,
     free_folder,
@@ -30,8 +31,7 @@ from experiments.folder import (
     read_ledger,
     store_file,
 )
-from experiments.identity import SEMANTICS
-from experiments.store import load
+from experiments.storage.store import load
 from experiments.study import NESTED, Study, parse_study
 from experiments.sweep import compare_study, run_sweep
 from tests.support.command_line import printed

@@ -22,11 +22,11 @@ from typing import TYPE_CHECKING, Any, Self
 from filelock import FileLock, Timeout, lock_descriptor
 
 from environment.errors import BadInput, CeasefireError, FolderInUse
-from environment.package_names import former_names
 from environment.platforms import can_remove_open_files, flush_folder, move
-from experiments.copied_files import contents, is_system_file, original_bytes
 from experiments.identity import is_reproducible
+from experiments.storage.copied_files import contents, is_system_file, original_bytes
 from experiments.study import Study
+from packaging_support.names import former_names
 
 # -- Who may write into a results folder: one process at a time --------------------------------
 #
@@ -46,7 +46,7 @@ NO_LOCKS = (
 class Lease:
     """The right to write into a folder, which is made if need be; a context manager.
 
-    Errors
+    Raises
     ------
     FolderInUse
         On entering, if another process holds it; names that process.
@@ -200,7 +200,7 @@ def scan_ledger(folder: Path) -> Scan:
     A line is also damaged if it names a file that no sweep writes, even with a valid checksum.
     A last line without its end was being written when the writer was stopped: it is torn, not damaged.
 
-    Errors
+    Raises
     ------
     BadInput
         If the folder has no ledger, that is, is not ours.
@@ -225,7 +225,7 @@ def scan_ledger(folder: Path) -> Scan:
 def read_ledger(folder: Path) -> dict[str, LedgerEntry]:
     """Entries of the ledger by file name; of several for one file the last one counts.
 
-    Errors
+    Raises
     ------
     BadInput
         If the folder has no ledger, that is, is not ours.
@@ -332,7 +332,7 @@ def check_folder(folder: Path, resume: bool = False, ours: bool = False) -> None
     ours
         Whether this process holds the lease.
 
-    Errors
+    Raises
     ------
     BadInput
         If it is not a folder, or holds what is not ours, or holds a sweep that is not to be resumed.

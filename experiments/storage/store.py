@@ -12,7 +12,7 @@
 
 A shard is written under a temporary name, flushed and renamed into place, and only then entered
 in the ledger by the one coordinator; a reader goes by the ledger. Rows hold nothing that could differ
-between two runs of the same study. Changed line ends and system files are not damage (`experiments.copied_files`).
+between two runs of the same study. Changed line ends and system files are not damage (`experiments.storage.copied_files`).
 """
 
 from __future__ import annotations
@@ -27,10 +27,13 @@ from pathlib import Path, PurePosixPath
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, CeasefireError
-from experiments.advice import Advice, advice_for
-from experiments.copied_files import contents, is_ignored, original_bytes
 from experiments.design import pieces, round_bounds, shard_name
-from experiments.folder import (
+from experiments.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
+from experiments.running.progress import if_long
+from experiments.running.shards import Receipt, read_shard
+from experiments.storage.advice import Advice, advice_for
+from experiments.storage.copied_files import contents, is_ignored, original_bytes
+from experiments.storage.folder import (
     BESIDE,
     DIGEST,
     FAILURES,
@@ -53,9 +56,6 @@ from experiments.folder import (
     scan_ledger,
     write_atomically,
 )
-from experiments.many import Receipt, read_shard
-from experiments.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
-from experiments.progress import if_long
 from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:
@@ -100,7 +100,7 @@ def load(
     within
         The subfolder to read: ``runs``, or ``baselines`` for the runs of Ukraine alone.
 
-    Errors
+    Raises
     ------
     BadInput
         If the folder is not a results folder, or no shard has a requested column.
@@ -282,7 +282,7 @@ def _advice(folder: Path, entries: Mapping[str, LedgerEntry]) -> Advice:
 def inspect_folder(folder: Path) -> Report:
     """Check every file of a results folder.
 
-    Errors
+    Raises
     ------
     BadInput
         If the folder is not ours.

@@ -1,7 +1,7 @@
-"""Shards simulated by the workers of a Dask scheduler; `experiments.runner` stores them, as it does those made here.
+"""Shards simulated by the workers of a Dask scheduler; `experiments.running.runner` stores them, as it does those made here.
 
 Dask brings each shard to a worker, gives it to another where one dies, and brings the bytes back: a worker sees no
-file of the sweep. A Dask worker simulates nothing itself. It has the processes of `experiments.workers`, so that a run
+file of the sweep. A Dask worker simulates nothing itself. It has the processes of `experiments.running.workers`, so that a run
 that hangs or kills its process is the same row as on one machine.
 """
 
@@ -33,16 +33,16 @@ from environment.compiler.kernel import ROOT, files_digest
 from environment.errors import BadInput, CeasefireError, RunFailed, how_to_install
 from experiments.engines import ENGINES, RunResult, engine_rules_digest
 from experiments.identity import LIBRARIES, SEMANTICS, SHORT
-from experiments.many import Receipt, Task
-from experiments.runner import Hire, Later
-from experiments.warmup import warm
-from experiments.workers import Show, Stopped, Worker, Workers
+from experiments.running.runner import Hire, Later
+from experiments.running.shards import Receipt, Task
+from experiments.running.warmup import warm
+from experiments.running.workers import Show, Stopped, Worker, Workers
 
 # -- What must be the same on every machine that takes part in one sweep, and the words where it is not.
 #
 # Bytes follow from the model, from what stores its outcomes, and from the libraries below both.
 
-FOLDERS = ("environment", "agents", "experiments")
+FOLDERS = ("packaging_support", "environment", "agents", "experiments")
 KINDS = (".py", ".toml", ".csv")
 
 type Versions = dict[str, str]
@@ -90,7 +90,7 @@ def _short(value: str) -> str:
     return value[:SHORT]
 
 
-# -- Shards simulated by the workers of a Dask scheduler; `experiments.runner` stores them, as it does those made
+# -- Shards simulated by the workers of a Dask scheduler; `experiments.running.runner` stores them, as it does those made
 # here.
 
 CONNECT_SECONDS = 10.0
@@ -120,14 +120,14 @@ type Answer = tuple[str, Any]
 
 @contextmanager
 def connected(address: str) -> Iterator[Hire]:
-    """A connection to a scheduler: gives what `experiments.runner.run_rounds` takes as `hire`.
+    """A connection to a scheduler: gives what `experiments.running.runner.run_rounds` takes as `hire`.
 
     Parameters
     ----------
     address
         ``tcp://HOST:PORT`` or ``tls://HOST:PORT``.
 
-    Errors
+    Raises
     ------
     BadInput
         For an address that is none.
@@ -187,7 +187,7 @@ def _connect(distributed: Any, address: str) -> Any:
 
 
 class Cluster:
-    """The workers of a scheduler as a crew of `experiments.runner`.
+    """The workers of a scheduler as a crew of `experiments.running.runner`.
 
     Every worker gets work. One that cannot take part returns the reason, is reported, and gets no more.
 
@@ -196,7 +196,7 @@ class Cluster:
     client, address
         A connected Dask client, and where.
     engine, run_timeout, memory
-        As for `experiments.workers.Workers`.
+        As for `experiments.running.workers.Workers`.
     """
 
     def __init__(self, client: Any, address: str, engine: str, run_timeout: float, memory: int) -> None:
@@ -217,7 +217,7 @@ class Cluster:
     def room(self) -> int:
         """Number of shards that may be given at once; where nobody is there, waits a moment.
 
-        Errors
+        Raises
         ------
         RunFailed
             If the scheduler is lost, or no worker may take part.
@@ -338,7 +338,7 @@ PROGRAM = """
 from importlib import import_module
 from distributed import get_worker
 try:
-    said = import_module("ceasefire.experiments.cluster").answer(message)
+    said = import_module("ceasefire.experiments.running.cluster").answer(message)
 except Exception as error:
     said = "refused", f"it has no Ceasefire of this version ({type(error).__name__}: {error})"
 answer = get_worker().address, str(get_worker().name), *said

@@ -14,9 +14,9 @@ from typing import Any
 
 from environment.platforms import shell_join
 from experiments.engines import DEFAULT_ENGINE, ENGINES
-from experiments.folder import RUNS, is_derived, part_folders, read_provenance
 from experiments.identity import SEMANTICS
 from experiments.plan import PROVENANCE, STUDY_FILE, library_versions
+from experiments.storage.folder import RUNS, is_derived, part_folders, read_provenance
 
 RESTORE = "restore {} from a backup or another copy of the folder"
 

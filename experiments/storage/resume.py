@@ -19,9 +19,13 @@ from typing import Any
 
 from environment.errors import BadInput, CeasefireError
 from environment.platforms import flush_folder, move
-from experiments.copied_files import contents
 from experiments.design import Design, Shard
-from experiments.folder import (
+from experiments.identity import SHARD_FORMAT
+from experiments.plan import PROVENANCE, STUDY_FILE, SweepPlan
+from experiments.running.progress import if_long, say
+from experiments.running.shards import Receipt, Task, read_shard
+from experiments.storage.copied_files import contents
+from experiments.storage.folder import (
     EARLIER,
     FAILURES,
     LEDGER,
@@ -40,11 +44,7 @@ from experiments.folder import (
     store_file,
     write_atomically,
 )
-from experiments.identity import SHARD_FORMAT
-from experiments.many import Receipt, Task, read_shard
-from experiments.plan import PROVENANCE, STUDY_FILE, SweepPlan
-from experiments.progress import if_long, say
-from experiments.store import failure_file
+from experiments.storage.store import failure_file
 from experiments.study import Study, stored_study
 
 type Difference = tuple[str, Any, Any]
@@ -68,7 +68,7 @@ def check_same_sweep(folder: Path, plan: SweepPlan) -> bool:
     bool
         Whether it has to grow.
 
-    Errors
+    Raises
     ------
     BadInput
         If it belongs to another one: names the first difference, the stored and the requested value.
@@ -440,11 +440,11 @@ def continued(
     design_of
         Gives the design of the stored study, where that is smaller.
     run
-        `experiments.runner.run_rounds` with the engine and the workers of the sweep.
+        `experiments.running.runner.run_rounds` with the engine and the workers of the sweep.
     every
         Whether to compare all stored runs, even if the source is the same.
 
-    Errors
+    Raises
     ------
     BadInput
         If the folder belongs to another sweep, or the model computes other runs.

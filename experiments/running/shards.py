@@ -48,7 +48,7 @@ def read_shard(
     drop_unused
         Whether to leave out the outcomes that no run of the shard has.
 
-    Errors
+    Raises
     ------
     pyarrow.ArrowException, OSError
         If it cannot be read.

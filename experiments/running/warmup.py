@@ -23,9 +23,9 @@ from filelock import FileLock, Timeout
 from tqdm import tqdm
 
 from environment.errors import CeasefireError
-from environment.package_names import PREFIX, load_module
 from environment.platforms import detached
 from environment.sources import LOCK, MARK, VARIABLE, CodeStore, loop_sources
+from packaging_support.names import PREFIX, load_module
 
 KEPT = 6
 """Number of cache folders of earlier sources to keep; those of the last week stay too, as they may be in use."""
@@ -177,7 +177,7 @@ def compile_decisions() -> None:
 def wait_until_compiled() -> None:
     """Wait for the process that compiles the model, if there is one.
 
-    Errors
+    Raises
     ------
     CeasefireError
         If it ended without compiling it.

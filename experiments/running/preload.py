@@ -27,8 +27,8 @@ def _arrow_without_pandas() -> None:
 
 def _load() -> None:
     from experiments import compiled
+    from experiments.running.warmup import is_compiled, wait_until_compiled
     from experiments.scenario import resolve
-    from experiments.warmup import is_compiled, wait_until_compiled
 
     _arrow_without_pandas()
     if not is_compiled():  # the main process is at it, which takes longer than this

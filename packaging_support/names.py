@@ -23,8 +23,19 @@ from typing import Any
 
 PACKAGE = "ceasefire"
 VERSION = "0.3.0"
-FOLDERS = ("environment", "agents", "experiments", "analysis", "api", "game", "commands", "page", "compat")
-PREFIX = __name__.removesuffix("environment.package_names")
+FOLDERS = (
+    "packaging_support",
+    "environment",
+    "agents",
+    "experiments",
+    "analysis",
+    "api",
+    "game",
+    "commands",
+    "page",
+    "compat",
+)
+PREFIX = __name__.removesuffix("packaging_support.names")
 """What stands before the name of a folder here: nothing in a checkout, ``ceasefire.`` in an installed package."""
 
 _OURS = "|".join(FOLDERS)

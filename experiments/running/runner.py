@@ -1,7 +1,7 @@
 """Runs the shards of a sweep, round by round, and stores each; a run that fails is a row, not an end.
 
-Who simulates them is a `Crew`: processes of this machine (`experiments.workers`) or the workers of a cluster
-(`experiments.cluster`). For each shard that is being done a thread here waits, stores it and has it delivered.
+Who simulates them is a `Crew`: processes of this machine (`experiments.running.workers`) or the workers of a cluster
+(`experiments.running.cluster`). For each shard that is being done a thread here waits, stores it and has it delivered.
 """
 
 from __future__ import annotations
@@ -21,10 +21,10 @@ from typing import Any, Protocol
 from tqdm import tqdm
 
 from experiments.engines import load_engine
-from experiments.folder import run_file, write_atomically
-from experiments.many import RUN_MEMORY, Receipt, Task
-from experiments.progress import Forecast, bar
-from experiments.workers import Show, Stopped, Workers
+from experiments.running.progress import Forecast, bar
+from experiments.running.shards import RUN_MEMORY, Receipt, Task
+from experiments.running.workers import Show, Stopped, Workers
+from experiments.storage.folder import run_file, write_atomically
 
 RUN_TIMEOUT = 300.0  # seconds for one run, the compilation before the first one included
 MOST_SHARDS = 4096  # that are being done at once
@@ -42,7 +42,7 @@ class Crew(Protocol):
         """Number of shards that may be given at once."""
 
     def simulated(self, task: Task, show: Show) -> tuple[Receipt, bytes]:
-        """A shard as `experiments.many.run_shard` gives it; raises `Later` for one that has to wait."""
+        """A shard as `experiments.running.shards.run_shard` gives it; raises `Later` for one that has to wait."""
 
 
 type Hire = Callable[[str, float, int], AbstractContextManager[Crew]]
@@ -107,7 +107,7 @@ def run_rounds(
     int
         Number of failed runs.
 
-    Errors
+    Raises
     ------
     RunFailed
         If no worker can be started, or workers keep dying with no run to blame.

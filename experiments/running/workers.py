@@ -27,7 +27,7 @@ from environment.errors import CeasefireError, RunFailed
 from environment.platforms import interrupts_blocked, limit_memory, start_fork_server
 from environment.platforms import processors as processors
 from experiments.engines import DEFAULT_ENGINE, ENGINES, RunResult, error_line, load_engine
-from experiments.many import Receipt, Task, run_shard
+from experiments.running.shards import Receipt, Task, run_shard
 
 ATTEMPTS = 2  # of a run whose worker dies
 LOST_SHARDS = 4  # deaths of workers on one shard that no run is to blame for
@@ -38,7 +38,7 @@ IDLE_SECONDS = 60.0  # after which a worker without work ends by itself
 PATIENCE = 0.25  # seconds between checks whether the work is still needed
 LONGEST_TICK = 2 * PATIENCE  # seconds counted between two checks at most; a longer gap is a pause of the job
 PRELOADED = ["pyarrow.parquet", __name__]  # where workers are forked
-READY = f"{__package__}.ready"  # loads the compiled engine with its machine code
+READY = f"{__package__}.preload"  # loads the compiled engine with its machine code
 
 type Show = Callable[[int], None]
 """Called with the number of runs of a shard that have begun."""
@@ -113,7 +113,7 @@ class Workers:
         known
             What became of some of its runs earlier.
 
-        Errors
+        Raises
         ------
         RunFailed
             If no worker can be started, or workers keep dying with no run to blame.
@@ -219,7 +219,7 @@ class Worker:
     def receive(self, seconds: float, is_needed: Wanted) -> Any:
         """The next message of the process.
 
-        Errors
+        Raises
         ------
         Lost
             If it dies, or sends nothing for so many seconds; it is then ended. Time in which the job was suspended or

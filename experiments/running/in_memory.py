@@ -1,6 +1,6 @@
 """Run a small design in the threads of this process, without a results folder.
 
-The shards are those of a sweep (`experiments.many.run_shard`), so the runs are the same. Nothing protects this process
+The shards are those of a sweep (`experiments.running.shards.run_shard`), so the runs are the same. Nothing protects this process
 from a run that hangs, and nothing can be resumed; the web app uses it for a visitor's own settings.
 """
 
@@ -15,11 +15,11 @@ from typing import TYPE_CHECKING, Any
 from environment.errors import RunFailed
 from experiments.design import Design, Group, Shard
 from experiments.engines import DEFAULT_ENGINE, engine_path
-from experiments.many import read_shard, run_shard
 from experiments.plan import SweepPlan
+from experiments.running.shards import read_shard, run_shard
+from experiments.running.warmup import warm_at_first_use
+from experiments.running.workers import processors
 from experiments.study import DEFAULT_SEED
-from experiments.warmup import warm_at_first_use
-from experiments.workers import processors
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -1,0 +1,1 @@
+"""Run simulations in threads, in worker processes or on a cluster."""
