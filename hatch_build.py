@@ -1,4 +1,4 @@
-"""Builds the wheel: one top-level name, ``ceasefire``, with the folders of the repository inside it."""
+"""Build a wheel with one top-level package, ``ceasefire``, that contains the repository's folders."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from typing import Any
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 START = "from ceasefire import main\n\nmain()\n"
-"""Of ``python -m ceasefire``."""
+"""The source of ``__main__.py``, which ``python -m ceasefire`` runs."""
 
 
 class Nested(BuildHookInterface[Any]):
-    """Puts the folders into the package and names them so in their imports; an editable install needs none of this."""
+    """Build hook that nests the source folders inside one package and rewrites their imports."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        """Write the package into a folder of its own, and have that packed."""
+        """Stage the package in a temporary folder and add it to the wheel. Editable installs skip this step."""
         if version != "standard":
             return
         root = Path(self.root)
@@ -40,6 +40,6 @@ class Nested(BuildHookInterface[Any]):
         )
 
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:
-        """Remove that folder."""
+        """Remove the temporary folder in which the package was staged."""
         if version == "standard":
             self.staged.cleanup()

@@ -38,7 +38,7 @@ from benchmarks.reach import processor_seconds
 
 ROOT = Path(__file__).resolve().parents[1]
 FAULTS = Path(__file__).with_name("faults.json")
-SEARCHED = ("agents", "analysis", "experiments", "environment", "commands")
+SEARCHED = ("agents", "analysis", "experiments", "environment", "api", "commands")
 SHARES = {"analysis/solvers/": 4, "analysis/": 27, "experiments/": 14, "agents/": 10}
 """How many faults `--draw` takes from each folder; a file belongs to the first that matches."""
 LIBRARIES = (

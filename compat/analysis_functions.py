@@ -1,4 +1,4 @@
-"""Functions of earlier releases that are called otherwise today; `packaging_support/former_names.toml` leads here."""
+"""Adapters for released analysis functions whose arguments or results have changed."""
 
 from __future__ import annotations
 
@@ -29,22 +29,22 @@ if TYPE_CHECKING:
 def relative_fall(
     treated: Floats, control: Floats, confidence: float = CONFIDENCE, bounded: bool | None = None
 ) -> Estimate:
-    """The effect 1 - mean(treated) / mean(control), paired."""
+    """Estimate the relative reduction ``1 - mean(treated) / mean(control)`` from paired runs."""
     return deterrence.relative_fall(treated, control, bounded, confidence=confidence)
 
 
 def share_of(upper: Floats, lower: Floats, control: Floats, confidence: float = CONFIDENCE) -> Estimate:
-    """A part of the effect, (mean(upper) - mean(lower)) / mean(control), paired."""
+    """Estimate one component of an effect, ``(mean(upper) - mean(lower)) / mean(control)``, from paired runs."""
     return deterrence.effect_part(upper, lower, control, confidence=confidence)
 
 
 def mean_difference(treated: Floats, control: Floats, confidence: float = CONFIDENCE) -> Estimate:
-    """The paired difference of means."""
+    """Estimate ``mean(treated) - mean(control)`` from paired runs."""
     return deterrence.mean_difference(treated, control, confidence=confidence)
 
 
 def ratio_of_means(amount: Any, over: Any) -> tuple[float, Any]:
-    """Value and influence of `analysis.estimates.Paired.ratio`."""
+    """Return ``mean(amount) / mean(over)`` and the influence value of each run."""
     ratio = Paired.ratio(amount, over)
     return float(ratio.value), ratio.influence
 
@@ -52,12 +52,15 @@ def ratio_of_means(amount: Any, over: Any) -> tuple[float, Any]:
 def influence_estimate(
     value: float, influence: Any, confidence: float = CONFIDENCE, few: int = FEW
 ) -> Estimate:
-    """An estimate from the influence of every pair on it."""
+    """Return an estimate whose confidence interval is computed from the influence values of paired runs."""
     return Paired(value, np.asarray(influence, np.float64)).to_estimate(confidence, few)
 
 
 def _joining[**P](name: str, rows: Callable[P, pd.DataFrame]) -> Callable[P, pd.DataFrame]:
-    """The same table with the cells ``parameter`` and ``value``; other processes find it by its own name."""
+    """Wrap a table function so that its result has the released columns ``parameter`` and ``value``.
+
+    The wrapper is called `name`, so that it can be pickled.
+    """
     made = wraps(rows, ["__doc__"])(lambda *given, **named: joined(rows(*given, **named)))
     made.__name__ = made.__qualname__ = name
     return made
@@ -71,22 +74,22 @@ over_sample = _joining("over_sample", band_rows)
 
 
 def study_headline(runs: pd.DataFrame, study: Study) -> pd.DataFrame:
-    """`analysis.effects.study_tables.StudyTables.headline` with the cells ``parameter`` and ``value``."""
+    """Return a study's table of main outcomes with the released columns ``parameter`` and ``value``."""
     return joined(StudyTables(study, runs).headline)
 
 
 def csv_with_parameters(text: str, study: Study) -> str:
-    """`analysis.tables.with_parameters` for the text of a file."""
+    """Add one column for each swept parameter to the text of a CSV file."""
     return csv_text(with_parameters(pd.read_csv(io.StringIO(text), dtype=str, keep_default_na=False), study))
 
 
 def second_tier(study: Study, theory: ClosedForms) -> list[tuple[float, float]]:
-    """Reliability against R_2."""
+    """Return pairs of partner reliability and the probability that the second tier is delivered."""
     return theory.second_tier(study)
 
 
 def assess(scenario: Scenario) -> Assessment:
-    """Best guesses and loopholes of a scenario."""
+    """Return the posterior estimates of a scenario and the loopholes of its framework."""
     from analysis.documents.briefing import shipped
 
     found: Assessment = shipped.assessed(scenario)
@@ -94,7 +97,7 @@ def assess(scenario: Scenario) -> Assessment:
 
 
 def text_of(made: Briefing) -> str:
-    """The numbers of a briefing as they are shipped."""
+    """Serialise the numbers of a briefing in the format of the precomputed briefings."""
     from analysis.documents.briefing import shipped
 
     return shipped.text_of(made)

@@ -1,4 +1,4 @@
-"""What earlier releases of the core offered and nothing here uses; `packaging_support/former_names.toml` leads here."""
+"""Released constants and aliases of the agents' decisions that the model itself does not use."""
 
 from __future__ import annotations
 

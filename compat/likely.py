@@ -32,7 +32,7 @@ DOUBTS: Mapping[str, tuple[str, float]] = {
     "denial-high": ("measures.denial", 3.0),
     "collapse-late": ("endings.collapse_hours", 240.0),
 }
-"""Assumptions that a likely range holds fixed and that move the partners' part most, each at an end of its range."""
+"""The uncalibrated assumptions that most affect the partners' contribution, each at one end of its range."""
 UNITED_STATES: Mapping[str, tuple[str, Mapping[str, Any]]] = {
     "agreed": (PLAN, {}),
     "without": (EUROPE, {}),
@@ -41,13 +41,13 @@ UNITED_STATES: Mapping[str, tuple[str, Mapping[str, Any]]] = {
     "unreliable": (PLAN, {"reliability.usa": 0}),
     "committed": (PLAN, {"us.initial_stance": "committed"}),
 }
-"""Framework and settings of each reading of the part of the United States; "without" them is the second alone."""
+"""The framework and settings for each role that the United States can take."""
 
 type Progress = Callable[[int, int], object]
 
 
 def three_arms(scenario: Scenario, own_clauses: bool = True) -> tuple[Scenario, Scenario, Scenario]:
-    """A scenario, the same where Ukraine acts alone, and with monitors alone; those that are alike are equal.
+    """Return a scenario and its two baselines: Ukraine alone and monitoring only.
 
     Parameters
     ----------
@@ -65,7 +65,7 @@ def three_arms(scenario: Scenario, own_clauses: bool = True) -> tuple[Scenario, 
 
 
 def arm_name(scenario: Scenario) -> str:
-    """What the draws of a scenario are stored under."""
+    """Return the key under which the simulated results of a scenario are cached."""
     return " ".join([scenario.digest()[:32], *fixed_keys(scenario)])
 
 
@@ -143,7 +143,7 @@ def stored_draws(scenario: Scenario) -> PosteriorDraws | None:
 
 
 def cases() -> dict[str, Scenario]:
-    """The scenarios whose draws are stored: shipped frameworks, the main study, and what findings ask next."""
+    """Return the scenarios that release 0.3.0 precomputed, by name."""
     study, plan = load_study("reliability"), partial(resolve, PLAN, "baseline")
     scenarios = {name: resolve(name) for name in frameworks.shipped()}
     for row in study.rows():

@@ -62,10 +62,10 @@ if TYPE_CHECKING:
     from experiments.study import Study
 
 MOST_ROWS = 12
-"""Rows of the table at most; of more design points the strongest and the weakest are shown."""
+"""The most rows in the table. Larger studies show only their best and worst design points."""
 WHO = "Partners are the coalition and the United States; Ukraine keeps its own reliability."
 WHO_EARLIER = "In that version of the model, reliability is that of everyone who is called, Ukraine included."
-"""Whom the parameter ``reliability`` is about."""
+"""A note on whom ``reliability`` applied to before model version 6."""
 REFERENCE = (
     "Reliability is the chance to honour a promise in a reference case; record, fatigue and fear move it."
 )
@@ -76,26 +76,26 @@ PAYS = {"hardly": "hardly ever", "marginally": "sometimes", "strongly": "often"}
 
 @dataclass(frozen=True)
 class Summary:
-    """The results of a study, read for its first screen.
+    """The short printed summary of a study, in the format of release 0.3.0.
 
     Parameters
     ----------
     study
-        As it was run.
+        The study that was run.
     headline
-        As `analysis.results.Results.headline` gives it; not needed where every point has its draws.
+        The table of `analysis.results.Results.headline`; not needed if `gains` covers every design point.
     effects
-        As `analysis.effects.deterrence.effect_rows` gives them.
+        The table of `analysis.effects.deterrence.effect_rows`.
     reached
-        Where attacks fall by half, as `analysis.effects.reach.reach_table` gives it.
+        The parameter values at which major attacks are halved.
     gains
-        By design point what draws of the posterior gave.
+        The results over posterior draws, by design point.
     differences
-        Gives `analysis.effects.study_tables.difference_table`.
+        A function that returns the differences between design points.
     strongly
-        The same as `gains` where an attack often pays for Russia.
+        The results over posterior draws with a high incentive to attack, by design point.
     further
-        The scenarios of rows that the table shows beside the design points.
+        The scenarios of any additional rows of the table.
     """
 
     study: Study
@@ -109,12 +109,12 @@ class Summary:
 
     @property
     def is_guessed(self) -> bool:
-        """Whether its numbers are best guesses."""
+        """Whether every design point has posterior estimates."""
         return len(self.gains) == self.study.size()
 
     @cached_property
     def rows(self) -> pd.DataFrame:
-        """One row a design point: measures of the framework, ``alone`` of its observe-only, and its effect."""
+        """One row per design point, with its outcomes, those with monitoring only, and the effect."""
         own = rows_of_own_violator(self.headline, self.study)
         controls = own[own["arm"] == OBSERVE_ONLY].drop_duplicates("baseline").set_index("baseline")
         full = own[own["arm"] == FULL].drop_duplicates("point").set_index("point")
@@ -130,7 +130,7 @@ class Summary:
 
     @cached_property
     def numbers(self) -> dict[int, Numbers]:
-        """By design point."""
+        """The estimates to display, by design point."""
         if self.is_guessed:
             return {point: guessed(gain) for point, gain in sorted(self.gains.items())}
         if self.headline.empty or HOLDS not in self.rows:
@@ -142,7 +142,7 @@ class Summary:
         return {}
 
     def scenario(self, point: int) -> Scenario:
-        """That of a design point."""
+        """Return the scenario of a design point."""
         if point not in self._scenarios:
             self._scenarios[point] = scenario_at(self.study, point)
         return self._scenarios[point]
@@ -152,11 +152,11 @@ class Summary:
         return self.study.rows()
 
     def framework(self, point: int) -> str:
-        """That of a design point, as the study names it."""
+        """Return the name of a design point's framework."""
         return self.study.settings_at(self._values[point])[0]
 
     def subject(self, point: int) -> str:
-        """The framework of a design point in a sentence."""
+        """Return the words that name a design point's framework in a sentence."""
         name = self.framework(point)
         return "the plan" if name == PLAN else f"“{self.scenario(point).framework.title}”"
 
@@ -166,14 +166,14 @@ class Summary:
 
     @cached_property
     def points(self) -> list[int]:
-        """The design points that are compared; the two rows that every table begins with are not among them."""
+        """The design points to compare, without the two baselines."""
         references = (OBSERVE_ONLY, UKRAINE_ACTS) if self._of_frameworks else ()
         own = [point for point in self.numbers if self.framework(point) not in references]
         return own or [*self.numbers]
 
     @cached_property
     def named(self) -> int:
-        """The design point of the first sentence: the usual reliability, or where most cease-fires hold."""
+        """The design point that the answer describes: the default reliability, or else the highest survival."""
         if varies_reliability(self.study):
             usual = float(defaults()["reliability.coalition"])
             values = {point: float(self._values[point][RELIABILITY]) for point in self.points}
@@ -190,35 +190,33 @@ class Summary:
         return self._of_frameworks and len(self.points) == 2
 
     def period(self, point: int) -> str:
-        """The time for which a cease-fire can be seen to hold."""
+        """Return the period over which survival is measured at a design point, such as "a year"."""
         return describe_period(float(self.scenario(point).values["scenario.days"]))
 
     @cached_property
     def _in_table(self) -> list[Scenario]:
-        """The scenarios of the rows; of many design points, some stand for all."""
+        """The scenarios of the rows that the table shows."""
         return [*map(self.scenario, self._strongest_and_weakest(self.points, MOST_ROWS)), *self.further]
 
     @property
     def _until(self) -> str:
-        """The time for which the cease-fires of the table are seen to hold."""
+        """The period over which the table measures survival, in words."""
         periods = {describe_period(float(each.values["scenario.days"])) for each in self._in_table}
         return periods.pop() if len(periods) == 1 else "its days, at most a year"
 
     def of(self, point: int) -> str:
-        """`` of 100 cease-fires that have taken hold``."""
+        """Return the phrase "of 100 cease-fires", qualified by the assumptions of a design point."""
         return f" of 100 {describe_ceasefires(self.scenario(point).values)}"
 
     def lines(self, answer: Sequence[str] = (), table: str = "") -> list[str]:
-        """The whole first screen; another answer and another table may stand in place of its own."""
+        """Return the lines of the summary, optionally with another `answer` or `table`."""
         if not self.numbers:
             return self.answer()
         lines = [*(answer or self.answer()), "", *(table or self.table()).splitlines(), "", *self.foot()]
         return [piece for line in lines for piece in wrapped(line)]
 
-    # -- the answer in sentences -------------------------------------------------------------------
-
     def answer(self) -> list[str]:
-        """At most three sentences."""
+        """Return the study's answer in at most three sentences."""
         if not self.numbers:
             return ["Too few runs were completed for an answer."]
         pair = self._pair() if self.is_pair else []
@@ -226,7 +224,7 @@ class Summary:
         return [f"In the model{'' if self.is_guessed else ' at its default parameters'}, {first}", *rest]
 
     def gain(self, point: int, numbers: Numbers) -> list[str]:
-        """What partners add at a design point, and what the whole framework does; the first sentence is not capital."""
+        """Return sentences on the partners' contribution and the total gain; the first starts in lower case."""
         scenario, subject, place = self.scenario(point), self.subject(point), self._place(point)
         of, holds = f"{self.of(point)} last {self.period(point)}", numbers[HOLDS]
         spread = self._spread(point, numbers)
@@ -243,7 +241,7 @@ class Summary:
         return [place + added, capital(whole_sentence(numbers, subject, spread))]
 
     def _partners(self, point: int, numbers: Numbers) -> str:
-        """Who adds to what Ukraine does, as the subject of a sentence."""
+        """Return a description of the partners for use as the subject of a sentence."""
         under = "" if self.framework(point) == PLAN else f" under {self.subject(point)}"
         if not varies_reliability(self.study):
             return f"the partners' promises{under}"
@@ -257,7 +255,7 @@ class Summary:
         return f"at a reliability of {_value(RELIABILITY, self._values[point][RELIABILITY])}, "
 
     def _place(self, point: int) -> str:
-        """Which of several design points the first sentence is about, with a comma after it."""
+        """Return an opening clause that identifies a design point, or an empty string if none is needed."""
         if len(self.points) == 1 or varies_reliability(self.study):
             return ""
         if self._of_frameworks:
@@ -269,7 +267,7 @@ class Summary:
         return f"at the best of {len(self.points):,} settings ({', '.join(pairs)}), "
 
     def _spread(self, point: int, numbers: Numbers) -> str:
-        """How the other design points fare, as the end of a sentence."""
+        """Return a closing clause on survival at the other design points."""
         held = sorted(self._held(each) for each in self.points if self.numbers[each][HOLDS].is_known)
         if len(held) < 2 or numbers is not self.numbers[point]:
             return ""
@@ -283,11 +281,11 @@ class Summary:
         return f"; depending on {keys}, {of_100(held[0])} to {of_100(held[-1])} hold"
 
     def _price(self, point: int) -> list[str]:
-        """The risk of direct war."""
+        """Return a list with the sentence on the risk of direct war, or an empty list if there is no risk."""
         return [capital(price_sentence(self.numbers[point]))] if self.numbers[point][WAR].value > 0 else []
 
     def difference(self, point: int, other: int, key: str) -> Shown:
-        """A quantity at one design point less that at another."""
+        """Return a quantity at design point `point` minus its value at design point `other`."""
         if self.is_guessed:
             return Shown.difference(self.gains[point].full.guess(key) - self.gains[other].full.guess(key))
         for row in self._differences:
@@ -301,7 +299,7 @@ class Summary:
         return self.differences().to_dict("records")
 
     def _pair(self) -> list[str]:
-        """The second of two frameworks against the first."""
+        """Return sentences that compare the second of two frameworks with the first."""
         before, after = self.points
         own, other, more = self.numbers[after], self.numbers[before], self.difference(after, before, HOLDS)
         if not more.is_known:
@@ -327,10 +325,8 @@ class Summary:
             )
         return sentences
 
-    # -- the table ---------------------------------------------------------------------------------
-
     def table(self, more: Sequence[tuple[str, Numbers]] = ()) -> str:
-        """Monitors alone and Ukraine acting, where all points share them; a row a design point; then some more."""
+        """Return the table as text: shared baselines, one row per design point, then the rows in `more`."""
         every, first = [self.numbers[point] for point in self.points], self.numbers[self.points[0]]
         alone, acts = (_same([each[HOLDS + end].value for each in every]) for end in (ALONE, ACTS))
         names = self._heads()
@@ -368,7 +364,7 @@ class Summary:
         return text + (left_out if len(shown) < len(points) else "")
 
     def _is_reference(self, point: int) -> bool:
-        """Whether a design point is the row of Ukraine acting alone."""
+        """Return whether a design point equals the baseline in which Ukraine acts alone."""
         return self.study.varied() in ((RELIABILITY,), ("framework",)) and (
             is_left_to_ukraine(self.scenario(point))
             and (not self._of_frameworks or self.framework(point) == UKRAINE_ACTS)
@@ -390,10 +386,8 @@ class Summary:
             return [f"{labels[0]} ({number(KEPT, kept.value)}%)"]
         return labels
 
-    # -- how to read it ----------------------------------------------------------------------------
-
     def varied(self, point: int) -> str:
-        """What best guesses are over, and what is not varied in them."""
+        """Return a note on which parameters the posterior estimates average over."""
         scenarios = self._in_table if self.is_guessed else [self.scenario(point)]
         kinds = {
             (len(own), describe_violator(each.values) if LOSS in own else "")
@@ -414,7 +408,7 @@ class Summary:
         )
 
     def foot(self) -> list[str]:
-        """What the reader of the table must know."""
+        """Return the notes that are printed below the table."""
         named, outcome = self.named, VIOLENCE if self.is_guessed else self.study.outcomes[0]
         notes = [self.varied(named) if self.is_guessed else self._sampled()]
         if self.is_guessed and self.is_pair:
@@ -435,7 +429,7 @@ class Summary:
         return [*notes, *([SUMMED] if outcome == VIOLENCE else []), *self._half()]
 
     def _alike(self) -> list[str]:
-        """Why no row of reliabilities has quite the best guesses that other commands give for the plan."""
+        """Return a note that each row gives the coalition and the United States the same reliability."""
         if not self.is_guessed or {*PARTNERS} & {*self.study.settings}:
             return []
         usual = " and ".join(_value(RELIABILITY, defaults()[key]) for key in PARTNERS)
@@ -456,7 +450,7 @@ class Summary:
         return f"{who}{runs} cease-fires a row{fewer}; [{CONFIDENCE:.0%} interval] where runs suffice."
 
     def _half(self) -> list[str]:
-        """Where attacks fall by half, for a single parameter."""
+        """Return sentences on the value of the swept parameter at which major attacks are halved."""
         if self.reached.empty:
             return []
         rows = self.reached[
@@ -467,7 +461,7 @@ class Summary:
 
 
 def _of_runs(row: Mapping[Any, Any]) -> Numbers:
-    """The numbers of a row of `Summary.rows`."""
+    """Convert a row of `Summary.rows` into estimates for display."""
     columns = {key: key for key in (*LEVELS, KEPT)} | {key + ALONE: f"{key}_alone" for key in LEVELS}
     columns |= {key + ACTS: key + study_tables.ACTS for key in LEVELS}
     columns |= {HOLDS + ALONE: "alone", ADDED: HOLDS + study_tables.ADDED}
@@ -480,7 +474,7 @@ def _of_runs(row: Mapping[Any, Any]) -> Numbers:
 
 
 def _reference(numbers: Numbers, end: str) -> Numbers:
-    """The row of monitors alone, or of Ukraine acting alone."""
+    """Return the estimates of the baseline whose keys have the suffix `end`."""
     return {key: numbers[key + end] for key in (*LEVELS, PREVENTED) if key + end in numbers}
 
 
@@ -495,7 +489,7 @@ def _change(key: str, shown: Shown) -> str:
 
 
 def _value(key: str, value: object) -> str:
-    """A value of a parameter; reliability in per cent."""
+    """Format a parameter value, giving reliability as a percentage."""
     if is_reliability(key) and isinstance(value, int | float):
         return format_parameter(key, value)
     return cell(value)

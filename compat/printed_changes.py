@@ -26,13 +26,13 @@ MOST = 5
 
 @dataclass(frozen=True)
 class Change:
-    """Some settings, and by design point the draws with them: in full, and where Ukraine acts alone."""
+    """Changed settings and their results by design point, under the framework and with Ukraine alone."""
 
     settings: Mapping[str, Any]
     arms: Mapping[int, Sequence[ArmDraws]]
 
     def both(self, summary: Summary, point: int, key: str) -> tuple[Guess, Guess]:
-        """One of `LEVELS` or `ADDED` at a design point, after and before, on the same draws."""
+        """Return a quantity at a design point after and before the change, on the same posterior draws."""
         size, gain = len(self.arms[point][0]), summary.gains[point]
         after, before = (
             full.guess(HOLDS) - acts.guess(HOLDS) if key == ADDED else full.guess(key)
@@ -41,19 +41,22 @@ class Change:
         return after, before
 
     def answer(self, summary: Summary) -> tuple[Guess, Guess]:
-        """The first number of the answer, after and before: the difference of two frameworks, or what partners add."""
+        """Return the main estimate after and before the change.
+
+        This is the difference between two frameworks if two are compared, and the partners' contribution otherwise.
+        """
         if not summary.is_pair:
             return self.both(summary, summary.named, ADDED)
         first, second = (self.both(summary, point, HOLDS) for point in summary.points)
         return second[0] - first[0], second[1] - first[1]
 
     def moves(self, summary: Summary) -> Guess:
-        """By how much it changes the answer."""
+        """Return the amount by which the changed settings move the main estimate."""
         after, before = self.answer(summary)
         return after - before
 
     def rows(self, summary: Summary) -> Iterator[dict[str, Any]]:
-        """Every quantity at every point, as JSON has it."""
+        """Yield a JSON record of the change in each quantity at each design point."""
         for point in self.arms:
             for key in (*LEVELS, ADDED):
                 after, before = self.both(summary, point, key)
@@ -74,7 +77,7 @@ def _is_unset(key: str, known: Mapping[str, Any]) -> bool:
 
 
 def _condition(settings: Mapping[str, Any], before: Scenario) -> str:
-    """``KEY is 36 instead of 12``."""
+    """Describe changed settings in the form "KEY is 36 instead of 12"."""
     known = {f"framework.{key}": leaf.value for key, leaf in frameworks.leaves(before.framework).items()}
     known |= before.values
     said = []
@@ -93,7 +96,7 @@ def _condition(settings: Mapping[str, Any], before: Scenario) -> str:
 
 
 def change_lines(summary: Summary, change: Change, after: Mapping[int, Gain]) -> list[str]:
-    """The first screen of a comparison in which an assumption was changed."""
+    """Return the printed summary of a comparison in which an assumption was changed."""
     point = summary.points[0] if summary.is_pair else summary.named
     (held, usual), (war, usual_war) = (change.both(summary, point, key) for key in (HOLDS, WAR))
     days = {each.values["scenario.days"] for each in (summary.scenario(point), *summary.further)}
@@ -120,12 +123,12 @@ def change_lines(summary: Summary, change: Change, after: Mapping[int, Gain]) ->
 
 
 def ranked(summary: Summary, changes: Sequence[Change]) -> list[Change]:
-    """The changes by how far they move the answer, the farthest first."""
+    """Sort changes by the size of their effect on the main estimate, largest first."""
     return sorted(changes, key=lambda change: -abs(change.moves(summary).best))
 
 
 def assumption_lines(summary: Summary, changes: Sequence[Change]) -> list[str]:
-    """The assumptions that move the answer most, from changes as `ranked` gives them."""
+    """Return the printed summary of the most influential assumptions; `changes` must be sorted by `ranked`."""
     by_key: dict[str, list[Change]] = {}
     for change in changes:
         by_key.setdefault(next(iter(change.settings)), []).append(change)

@@ -20,21 +20,21 @@ WITHOUT_US = "the United States stay out and European states answer the last tie
 """What "without the United States" means, everywhere."""
 SMALL = 0.015
 DIGITS = {ATTACKS: 1, WAR: 1}
-"""Decimals of best guesses and of differences; other quantities are whole per cent."""
+"""Decimal places by quantity. Other quantities are printed as whole percentages."""
 
 
 def number(key: str, value: float, finer: bool = False) -> str:
-    """A value of a quantity without its unit: a share as so many of 100."""
+    """Format a value without its unit; shares are multiplied by 100."""
     return fixed(value if key == ATTACKS else 100 * value, DIGITS.get(key, 0) + finer)
 
 
 def between_ends(key: str, low: float, high: float) -> str:
-    """The ends of a likely range; empty where it is not known."""
+    """Format a 90% interval as "low to high", or return an empty string if it is unknown."""
     return "" if math.isnan(low) else f"{number(key, low)} to {number(key, high)}"
 
 
 def signed(key: str, value: float, low: float = math.nan, high: float = math.nan) -> str:
-    """A difference with its sign and its interval, to one more decimal."""
+    """Format a difference with its sign, its interval and one extra decimal place."""
     if math.isnan(value):
         return NOT_KNOWN
     text, scale = number(key, value, finer=True), 1 if key == ATTACKS else 100
@@ -43,7 +43,7 @@ def signed(key: str, value: float, low: float = math.nan, high: float = math.nan
 
 @dataclass(frozen=True)
 class Shown:
-    """A number with how sure it is: its interval of sampling, its likely range, or both."""
+    """An estimate for display, with its Monte Carlo interval (`interval`) and its 90% interval (`likely`)."""
 
     value: float = math.nan
     interval: tuple[float, float] = (math.nan, math.nan)
@@ -51,27 +51,27 @@ class Shown:
 
     @classmethod
     def difference(cls, guess: Guess) -> Shown:
-        """A difference of best guesses."""
+        """Convert a difference between posterior estimates for display."""
         return cls(guess.best, (guess.interval.low, guess.interval.high), guess.range())
 
     @property
     def is_known(self) -> bool:
-        """Whether there is a number."""
+        """Whether the estimate is available (not NaN)."""
         return not math.isnan(self.value)
 
     @property
     def is_small(self) -> bool:
-        """Whether a difference in holding needs a decimal to be seen."""
+        """Whether a difference in survival is small enough to need a decimal place."""
         return 0 < abs(self.value) < SMALL
 
     def doubt(self, key: str = HOLDS, name: str = "", finer: bool = False) -> str:
-        """What follows the number: `` [1, 3] (likely range 0 to 6)``; `name` stands before the range."""
+        """Format both intervals, as in "[1, 3] (0 to 6)"; `name` labels the second."""
         low, high, least, most = (number(key, end, finer) for end in (*self.interval, *self.likely))
         text = "" if math.isnan(self.interval[0]) else f" [{low}, {high}]"
         return text + ("" if math.isnan(self.likely[0]) else f" ({name}{least} to {most})")
 
     def more(self, of: str = "", name: str = "") -> str:
-        """A difference in cease-fires that hold: ``2 fewer of 100 ... [1, 3]``; its doubt counts the same way."""
+        """Format a difference in survival with its intervals, as in "2 fewer of 100 [1, 3]"."""
         if self.value == 0:
             return f"no more{of}"
         (low, high), (least, most) = self.interval, self.likely
@@ -85,7 +85,7 @@ class Shown:
         return f"{count}{of}{size.doubt(HOLDS, name, self.is_small)}"
 
     def cell(self, key: str) -> str:
-        """As a table has it."""
+        """Format the estimate as a table cell."""
         if not self.is_known:
             return NOT_KNOWN
         if key in QUANTITIES and math.isnan(self.likely[0]):
@@ -99,17 +99,17 @@ type Numbers = Mapping[str, Shown]
 
 
 def guessed(gain: Gain) -> dict[str, Shown]:
-    """Best guesses with their likely ranges."""
+    """Return the posterior means and 90% intervals of a framework and its baselines, by quantity."""
     return shown_draws(gain.draws())
 
 
 def shown_draws(draws: PosteriorDraws) -> dict[str, Shown]:
-    """The same from what the draws say."""
+    """Summarise posterior draws as means and 90% intervals, by quantity."""
     return {key: Shown(draws.best(key), likely=draws.range(key)) for key in draws.values}
 
 
 def of_100(share: float) -> str:
-    """A share as so many of 100; one that is neither 0 nor 1 is not rounded to either."""
+    """Format a share as a count out of 100, without rounding it to 0 or 100."""
     if math.isnan(share):
         return "an unknown number"
     count = round(100 * share)
@@ -119,34 +119,34 @@ def of_100(share: float) -> str:
 
 
 def instead(after: Shown, before: Shown) -> str:
-    """``84 instead of 86``, with intervals where these are all that says how sure it is."""
+    """Format two shares as in "84 instead of 86", with their Monte Carlo intervals if known."""
     return " instead of ".join(
         of_100(each.value) + Shown(interval=each.interval).doubt() for each in (after, before)
     )
 
 
 def from_to(before: float, after: float) -> tuple[str, str]:
-    """Two shares as so many of 100, with a decimal where they are close."""
+    """Format two shares as counts out of 100, with a decimal place if they are close."""
     finer = Shown(after - before).is_small
     return number(HOLDS, before, finer), number(HOLDS, after, finer)
 
 
 def capital(text: str) -> str:
-    """The same as the beginning of a sentence."""
+    """Capitalise the first letter of a text and leave the rest unchanged."""
     return text[0].upper() + text[1:]
 
 
 def added_sentence(
     scenario: Scenario, numbers: Numbers, of: str, subject: str, who: str, strongly: Gain | None = None
 ) -> str:
-    """What partners add to Ukraine acting alone; the sentence is not capital.
+    """Return the sentence on the partners' contribution, starting in lower case.
 
     Parameters
     ----------
     of, subject, who
-        Which cease-fires last how long; the framework; its partners.
+        Phrases for the cease-fires and their duration, for the framework and for its partners.
     strongly
-        The draws where an attack often pays for Russia.
+        The results with a high incentive to attack.
     """
     if ukraine_acts_first(scenario.framework):
         said = f"{ANYWAY}, {who} make {numbers[ADDED].more(of, LIKELY)}"
@@ -156,12 +156,12 @@ def added_sentence(
 
 
 def whole_sentence(numbers: Numbers, subject: str, further: str = "") -> str:
-    """What a framework achieves against monitors alone; not capital."""
+    """Return the sentence on a framework's gain over monitoring only, starting in lower case."""
     whole = "plan" if subject == "the plan" else "framework"
     both = instead(numbers[HOLDS], numbers[HOLDS + ALONE])
     return f"against monitors alone the whole {whole} keeps {numbers[GAINED].more()}: {both}{further}."
 
 
 def price_sentence(numbers: Numbers) -> str:
-    """The risk of direct war; not capital."""
+    """Return the sentence on the risk of direct war, starting in lower case."""
     return f"the price is a risk of direct war with those who respond: {numbers[WAR].cell(WAR)} a year."

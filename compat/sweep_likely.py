@@ -28,16 +28,16 @@ from experiments.study import Study, override
 from experiments.sweep import scenario_at
 
 FEWEST, USUAL_RUNS = 20, 100
-"""Runs a point below which nothing is simulated over draws unasked, and from which on all `DRAWS` are."""
+"""Runs per design point below which no posterior draws are simulated, and from which all `DRAWS` are."""
 SCREENED = 60
-"""Draws with which each of many assumptions is tried."""
+"""The number of posterior draws used to screen each assumption."""
 OFFERED = 40
 INDENT = "  "
-"""Stands before a command that can be copied."""
+"""The indentation of a suggested command."""
 
 
 class Guesser:
-    """Simulates design points over draws of the posterior, as few as the answer needs.
+    """Simulate over posterior draws those design points that the printed answer needs.
 
     Parameters
     ----------
@@ -71,7 +71,7 @@ class Guesser:
 
     @cached_property
     def _scenarios(self) -> list[Scenario]:
-        """Those of all design points of a study whose table shows them all, or that asks for all; else the first."""
+        """The scenarios of all design points if all are shown or requested, and otherwise only the first."""
         size = self.study.size()
         every = size <= MOST_ROWS or self._asked or self._options.posterior
         return [scenario_at(self.study, point) for point in range(size if every else 1)]
@@ -82,7 +82,7 @@ class Guesser:
 
     @cached_property
     def _simulator(self) -> Simulator:
-        """With fewer draws where few runs are asked for or a run is long, unless all are stored."""
+        """The simulator of posterior draws; it uses fewer draws for a study with few or long runs."""
         usual = Simulator(max(DRAWS, self._options.posterior or 0))
         if all(usual.knows(each, self._own) for each in self._scenarios):
             return usual
@@ -91,7 +91,7 @@ class Guesser:
         return Simulator(max(FEWEST, int(size), self._options.posterior or 0))
 
     def _with(self, settings: Mapping[str, Any]) -> list[Scenario]:
-        """The scenarios with some more settings; one that stands for several, as ``reliability`` does, replaces all."""
+        """Return the study's scenarios with additional settings, which override the study's own."""
         replaced = expanded(settings)
         own = {key: value for key, value in self.study.settings.items() if key not in replaced}
         study = override(self.study.model_copy(update={"settings": own}), "--change", settings=settings)
@@ -106,7 +106,7 @@ class Guesser:
         return {point: self._simulator.gain(each, self._own) for point, each in enumerate(scenarios)}
 
     def guess_all(self) -> None:
-        """Give every point its draws where they are stored, frameworks are compared, or that was asked for."""
+        """Simulate posterior draws for all design points, if frameworks are compared or the user asked for them."""
         scenarios, study = self._scenarios, self.study
         if len(scenarios) < study.size() or self.gains:
             return
@@ -117,14 +117,14 @@ class Guesser:
             self.gains = self._gains(scenarios)
 
     def answer(self, summary: Summary, prints: bool = True) -> None:
-        """Simulate what the first screen needs, and print it."""
+        """Simulate the posterior draws that the summary needs, and print the summary."""
         for lines in self.screens(summary):
             if prints:
                 with above_bars():
                     print(*lines, "", sep="\n", flush=True)
 
     def screens(self, summary: Summary) -> Iterator[list[str]]:
-        """The lines to print, piece by piece: what is known comes before what takes time."""
+        """Yield the output in blocks of lines, beginning with those that need no further simulation."""
         if not summary.numbers:
             yield summary.lines()
         elif self._options.assumptions:
@@ -146,7 +146,7 @@ class Guesser:
                 yield self._afterwards(summary)
 
     def _strongly(self) -> dict[int, Gain]:
-        """The same points where an attack often pays, as far as they are stored."""
+        """Return the cached results for a high incentive to attack, by design point."""
         if self.study.loss() is not None or self.study.varied() != ("framework",):
             return {}
         scenarios = enumerate(self._with(STRONGLY))
@@ -157,7 +157,7 @@ class Guesser:
         }
 
     def _sharing(self, summary: Summary) -> list[str]:
-        """The assumption on which the share of the partners rests, with a command that changes it."""
+        """Return a note on the assumption that most affects the partners' share of the gain."""
         settings, scenario = self._options.settings or {}, summary.scenario(summary.named)
         shared = ukraine_acts_first(scenario.framework) and not is_left_to_ukraine(scenario)
         if SHARING in self.study.settings or not shared:
@@ -175,7 +175,7 @@ class Guesser:
         return [*wrapped(f"{said}:"), INDENT + command]
 
     def _afterwards(self, summary: Summary) -> list[str]:
-        """The best guess of the point that the answer names, or the command that simulates it."""
+        """Return lines with the posterior estimate of the main design point, or a command that computes it."""
         point, options = summary.named, self._options
         scenario = summary.scenario(point)
         if not self._simulator.knows(scenario, self._own) and not self._simulates(scenario):
@@ -193,7 +193,7 @@ class Guesser:
         return [piece for line in lines for piece in wrapped(line)]
 
     def _assumptions(self, summary: Summary) -> list[str]:
-        """Every candidate at either end of its range, with fewer draws."""
+        """Simulate each candidate assumption at both ends of its range and return the lines to print."""
         points, tried = summary.points if summary.is_pair else [summary.named], []
         for settings in candidates(summary.scenario(points[0])):
             scenarios = self._with(settings)
@@ -223,7 +223,7 @@ class Guesser:
         ]
 
     def asked_json(self) -> dict[str, Any]:
-        """What ``--change`` or ``--assumptions`` found, as JSON has it."""
+        """Return the results of ``--change`` or ``--assumptions`` as JSON data."""
         if not self._asked:
             return {}
         summary = Summary(self.study, gains=self.gains)

@@ -1,4 +1,4 @@
-"""How the modules of this project are named in a checkout and in an installed package.
+"""Resolve the project's module names in a checkout, in an installed package and from earlier releases.
 
 A checkout has the folders ``environment``, ``agents`` ... at its top, and modules import each other as
 ``environment.log``. A wheel has one top-level name, since another package may be called ``agents``: its build
@@ -36,7 +36,7 @@ FOLDERS = (
     "compat",
 )
 PREFIX = __name__.removesuffix("packaging_support.names")
-"""What stands before the name of a folder here: nothing in a checkout, ``ceasefire.`` in an installed package."""
+"""The prefix of our module names: empty in a checkout, ``ceasefire.`` in an installed package."""
 
 _OURS = "|".join(FOLDERS)
 _IMPORT = re.compile(rf"^([ \t]*from )((?:{_OURS})(?:\.\w+)* import )".encode(), re.MULTILINE)
@@ -44,17 +44,17 @@ _INSTALLED = re.compile(rf"^([ \t]*from ){PACKAGE}\.((?:{_OURS})(?:\.\w+)* impor
 
 
 def as_installed(source: bytes) -> bytes:
-    """The text of a module as a wheel has it."""
+    """Rewrite the imports in a module's source for a wheel, by adding the prefix ``ceasefire.``."""
     return _IMPORT.sub(rf"\1{PACKAGE}.\2".encode(), source)
 
 
 def as_in_checkout(source: bytes) -> bytes:
-    """The text of a module as the checkout has it, so that digests of sources agree."""
+    """Remove the prefix ``ceasefire.`` from imports, so that a wheel and a checkout have equal source digests."""
     return _INSTALLED.sub(rb"\1\2", source)
 
 
 def checkout_name(module: str) -> str:
-    """The name of a module in the checkout, which is what results folders record."""
+    """Return a module's name without the package prefix, as results folders record it."""
     return module.removeprefix(PREFIX)
 
 
@@ -66,7 +66,7 @@ def load_module(name: str) -> ModuleType:
 
 
 def _exists(name: str) -> bool:
-    """Whether there is a module of that name; imports its parents."""
+    """Return whether a module can be found. This imports its parent packages."""
     try:
         return find_spec(name) is not None
     except ModuleNotFoundError:  # of a parent
@@ -74,7 +74,7 @@ def _exists(name: str) -> bool:
 
 
 class OtherNames(MetaPathFinder, Loader):
-    """Finds our modules under the name that they have in the other place.
+    """Import finder that makes our modules available both with and without the prefix ``ceasefire.``.
 
     It is asked last, so a package that somebody else calls ``agents`` keeps its name and its modules;
     ``from agents.russia import Russia`` still finds ours beside it.
@@ -83,7 +83,7 @@ class OtherNames(MetaPathFinder, Loader):
     def find_spec(
         self, fullname: str, path: Sequence[str] | None = None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        """The module of that name here, if there is one."""
+        """Return an import spec if `fullname` is an alias of one of our modules, and None otherwise."""
         here = _name_here(fullname)
         if not here or not _exists(here):
             return None
@@ -91,7 +91,7 @@ class OtherNames(MetaPathFinder, Loader):
         return ModuleSpec(fullname, self, is_package=bool(spec and spec.submodule_search_locations))
 
     def exec_module(self, module: ModuleType) -> None:
-        """Put the module itself in place of a copy. A package stays an empty one, so its modules are found here too."""
+        """Replace an alias with the real module. A package stays empty, so its submodules use this finder too."""
         here = _name_here(module.__name__)
         if here and not hasattr(module, "__path__"):
             sys.modules[module.__name__] = import_module(here)
@@ -100,25 +100,22 @@ class OtherNames(MetaPathFinder, Loader):
 
 
 def _name_here(fullname: str) -> str | None:
-    """What a module with a name of the other place is called here."""
+    """Return the real name of an aliased module, or None if `fullname` is not one of our aliases."""
     name = fullname if PREFIX else fullname.removeprefix(f"{PACKAGE}.")
     if name.partition(".")[0] not in FOLDERS or (not PREFIX and name == fullname):
         return None
     return PREFIX + name
 
 
-# -- names of earlier releases ---------------------------------------------------------------------
-
-
 @cache
 def former_places() -> dict[str, list[str]]:
-    """By former module, or ``module:name``: where it stands now."""
+    """Map each former module name, or ``module:name``, to its current locations."""
     table = tomllib.loads(Path(__file__).with_name("former_names.toml").read_text("utf-8"))
     return {old: [new] if isinstance(new, str) else new for old, new in table.items()}
 
 
 def former_names(module: str) -> Callable[[str], Any]:
-    """The ``__getattr__`` of a module, which finds the names that it had in earlier releases."""
+    """Return a module-level ``__getattr__`` that resolves the names that `module` had in earlier releases."""
     old = checkout_name(module)
 
     def find(name: str) -> Any:
@@ -137,12 +134,12 @@ def former_names(module: str) -> Callable[[str], Any]:
 
 
 class FormerNames(MetaPathFinder, Loader):
-    """Finds the modules and packages of earlier releases. It is asked after the files, so it costs nothing else."""
+    """Import finder for modules that were moved or renamed. It runs only if an ordinary import fails."""
 
     def find_spec(
         self, fullname: str, path: Sequence[str] | None = None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        """A module that once had this name, or a package that held one."""
+        """Return an import spec if `fullname` was a module or package in an earlier release, and None otherwise."""
         old = checkout_name(fullname)
         if not fullname.startswith(PREFIX) or "." not in old or old.partition(".")[0] not in FOLDERS:
             return None
@@ -150,7 +147,7 @@ class FormerNames(MetaPathFinder, Loader):
         return ModuleSpec(fullname, self, is_package=holds) if holds or old in former_places() else None
 
     def exec_module(self, module: ModuleType) -> None:
-        """Put today's module in its place; where no single one has all its names, let it look them up."""
+        """Replace a former module with its successor, or forward attribute access if its names were split up."""
         old = checkout_name(module.__name__)
         places = former_places().get(old, [])
         renamed = any(name.startswith(f"{old}:") for name in former_places())
@@ -160,12 +157,12 @@ class FormerNames(MetaPathFinder, Loader):
             vars(module)["__getattr__"] = former_names(module.__name__)
 
     def get_code(self, fullname: str) -> CodeType:
-        """What ``python -m`` runs under a former name: today's module."""
+        """Return code that runs the current module, so that ``python -m`` works with a former name."""
         today = PREFIX + former_places()[checkout_name(fullname)][0]
         return compile(f"import runpy; runpy.run_module({today!r}, run_name='__main__')", fullname, "exec")
 
 
 def install(finder: type[MetaPathFinder] = OtherNames) -> None:
-    """Make other names work in this process."""
+    """Add an import finder to ``sys.meta_path``, unless it is already there."""
     if not any(type(known).__name__ == finder.__name__ for known in sys.meta_path):
         sys.meta_path.append(finder())

@@ -15,6 +15,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from tests.support.timing import SecondsPerFile
+
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, BrowserContext
 
@@ -49,6 +51,15 @@ SLOW_MODULES = {
 """Modules whose tests are all slow, and the packages they need beyond the group `dev`."""
 EVERYTHING = "python3 -m uv sync --all-extras --group checks"
 IN_CI = os.environ.get("CI") == "true"
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--seconds-per-file", action="store_true", help="print the time spent in each test file")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    if config.getoption("--seconds-per-file"):
+        config.pluginmanager.register(SecondsPerFile())
 
 
 def _missing(packages: tuple[str, ...]) -> list[str]:

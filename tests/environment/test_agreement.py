@@ -102,6 +102,7 @@ REDUCED = {
     "no settling before an escalation": 12,
     "fatigue keeps its date": 44,
     "false alarms keep no case open": 28,
+    "no expanded attack is ordered": 0,
 }
 """One of each kind, and a configuration that shows it. It is tried first; a wrong number only costs time."""
 
@@ -119,7 +120,7 @@ def test_planted_faults_of_every_kind_are_noticed():
     assert [item.fault.name for item in caught if item.number is None] == []
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_fault_in_a_decision_of_an_agent_changes_the_compiled_run(tmp_path):
     """The others are planted in plain Python, since each of them would compile the model again."""
     (fault,) = [fault for fault in FAULTS if fault.name == "no expanded attack is ordered"]

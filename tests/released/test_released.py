@@ -286,7 +286,7 @@ def test_modules_that_were_joined_or_moved_keep_their_names(version: str) -> Non
         pytest.importorskip("solara", reason=f"some modules need extras: {EVERYTHING}")
     lost, gone = {}, {}
     for module, *names in map(str.split, MODULES[version].read_text("utf-8").splitlines()):
-        if module != "experiments.running.preload":  # prepares the process that imports it for forking
+        if module != "experiments.ready":  # prepares the process that imports it for forking
             loaded = importlib.import_module(module)
             lost[module] = " ".join(name for name in names if not hasattr(loaded, name))
             gone[module] = " ".join(name for name in GONE.get(module, "").split() if name in names)
@@ -403,6 +403,7 @@ def lost_outputs(
         )
 
 
+@pytest.mark.usefixtures("unrendered")
 @pytest.mark.parametrize("version", RELEASES)
 def test_output_keeps_its_keys_columns_and_exit_codes(
     version: str, run_once: Callable[[Commands], dict[str, Any]]
@@ -415,6 +416,7 @@ ARMS = "trace keys scenarios."
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("svg_only")  # the report embeds its figures as SVG
 @pytest.mark.parametrize("version", RELEASES)
 def test_output_of_the_other_commands_keeps_its_keys_and_columns(
     version: str, run_once: Callable[[Commands], dict[str, Any]]
