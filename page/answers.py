@@ -47,7 +47,8 @@ from page.estimates import (
 )
 from page.first_section import DAYS
 from page.grid import picture_data, positions
-from page.request import CeasefireRequest, explanation, playback
+from page.request import CeasefireRequest
+from page.stored_replays import stored_replays
 from page.texts import VARIANTS, doubts, first_reply, own_reply, reply
 
 if not TYPE_CHECKING:
@@ -220,32 +221,8 @@ def write_stories(folder: Path, count: int, with_reruns: bool, runs: int = RUNS)
     runs
         Cease-fires among which they are looked for.
     """
-    usual = CeasefireRequest.parse({})
-    lost, held = _replications(runs, held=False), _replications(runs, held=True)
-    opening = min(lost or held, key=lambda k: _dullness(playback(replace(usual, replication=k))))
-    others = (k for k in lost if k != opening)
-    chosen = [opening, *held[: count // 2], *others][:count]
-    listed: list[dict[str, Any]] = []
-    for request in (replace(usual, replication=k) for k in chosen):
-        story = {**playback(request), "why": explanation(request)}
-        name = f"{request.seed}-{request.replication}"
-        reruns = story["why"].get("reruns", ()) if with_reruns and not listed else ()
-        for rerun in reruns:
-            other = replace(request, settings=rerun["settings"])
-            write_json(
-                folder / f"run-{name}-{rerun['key']}.json", {**playback(other), "why": explanation(other)}
-            )
-        write_json(folder / f"run-{name}.json", story)
-        changes = {rerun["key"]: rerun["settings"] for rerun in reruns}
-        listed.append({"run": name, "ending": story["ending"], "reruns": changes})
-    write_json(folder / "runs.json", listed)
-
-
-def _dullness(story: Mapping[str, Any]) -> float:
-    """How little a cease-fire has to show: the first screen wants an attack, called partners and an end soon after."""
-    attacks = sum(any(level == 5 for _, level in spell["steps"]) for spell in story["spells"])
-    called = any("called" in tier for breach in story["breaches"] for tier in breach["tiers"])
-    return float(story["days"]) + 100 * (not attacks) + 40 * (not called) + 5 * attacks
+    for name, content in stored_replays(count, with_reruns, runs):
+        write_json(folder / f"{name}.json", content)
 
 
 def write_json(path: Path, content: Any) -> None:

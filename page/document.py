@@ -12,12 +12,12 @@ from typing import Any
 
 import jinja2
 
-from environment import frameworks, tables
+from environment import frameworks
 from experiments.identity import SEMANTICS
 from packaging_support.names import VERSION
 from page import first_section
 from page.first_section import CONTROLS, DAYS, USUAL, scene
-from page.texts import label
+from page.map import front_line as front_line
 
 SITE = Path(__file__).with_name("site")
 DATA = SITE / "data"
@@ -65,7 +65,7 @@ def single_file(data: Mapping[str, Any], documents: bool = False, url: str = "")
         path.name: _data_address("text/javascript", path.read_bytes().replace(b'from "./', b'from "'))
         for path in sorted(SITE.glob("*.js"))
     }
-    style = (SITE / "style.css").read_text("utf-8")
+    style = "".join((SITE / f"{name}.css").read_text("utf-8") for name in ("style", "replay", "seat"))
     return _render(data, files=True, documents=documents, url=url, modules=modules, style=style)
 
 
@@ -128,15 +128,3 @@ def findings_page() -> str:
         '<meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">'
         f"<style>{style}img {{ max-width: 100%; }} details {{ overflow-x: auto; }}</style><main>{body}</main></html>\n"
     )
-
-
-def front_line() -> dict[str, Any]:
-    """Where the map has its sectors, from the south to the north, and the places that are struck from afar."""
-    places: dict[str, Any] = {"sectors": tables.sectors(), "targets": tables.targets()}
-    return {
-        kind: [
-            {"name": each.name, "label": label(each.name), "lat": each.lat, "lon": each.lon}
-            for each in sectors
-        ]
-        for kind, sectors in places.items()
-    }

@@ -17,8 +17,8 @@ from environment.log import OPTIONS, Event, record
 from environment.model import CeasefireModel
 from environment.parameters import load_measures
 from environment.rules.draws import DAY, HOUR
+from page.map import at, label
 from page.playback import ENDINGS, LEVELS, Playback, idle, self_defence_sentence
-from page.texts import at, label
 
 PICKED = {"seed": 1, "replication": 25981}
 """The cease-fire that the page opens with. The picture says that it was picked."""

@@ -24,7 +24,7 @@ from analysis.one_run.history import (
 from environment.frameworks import Tier
 from environment.sentences import DESCRIPTIONS
 from page.choices import UNITED_STATES, calls_of
-from page.texts import at
+from page.map import at
 
 LEVELS = ("", "scattered fire", "shelling", "long-range strikes", "a local incursion", "a large attack")
 BEGINS = (

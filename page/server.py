@@ -188,11 +188,12 @@ class Endpoint(NamedTuple):
 
 def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[str, Endpoint]:
     """Load the model; returns what the page may ask of it, by name."""
-    from page import analysts
+    from page import analysts, seat
     from page.answers import quick_answer
     from page.request import CeasefireRequest, alone, explanation, next_replication, playback
 
     return {
+        **{name: Endpoint(handler) for name, handler in seat.ENDPOINTS.items()},
         "run": Endpoint(lambda data: playback(CeasefireRequest.parse(data))),
         "why": Endpoint(lambda data: explanation(CeasefireRequest.parse(data))),
         "next": Endpoint(

@@ -9,6 +9,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from environment.formatting import fixed
+from page.map import PLACES as PLACES
+from page.map import at as at
+from page.map import label as label
 
 VARIANTS = {
     "us": [["us", "nobody replaces it"], ["europe", "European states replace it"]],
@@ -26,12 +29,6 @@ MEANING = {
     "cautious": "Ukraine sees less to gain from breaking the cease-fire, and more to lose.",
     "hawkish": "Ukraine sees more to gain from breaking the cease-fire, and less to lose.",
 }
-PLACES = {
-    "Kherson and lower Dnipro": "at Kherson",
-    "Sloviansk and Siversk": "at Sloviansk",
-    "Vovchansk and Kharkiv border": "on the Kharkiv border",
-    "Sumy border": "on the Sumy border",
-}
 ARMS = {"plan": "With the plan", "acts": "With Ukraine alone", "monitors": "With monitoring only"}
 INTERVAL = "90% interval "
 SMALL = 0.015
@@ -40,16 +37,6 @@ VISIBLE = 0.01
 """Change from which on an answer also names an arm without partners: one square of 100."""
 
 type Answer = Mapping[str, Any]
-
-
-def at(sector: str) -> str:
-    """A sector as a sentence has it."""
-    return PLACES.get(sector, f"at {sector}")
-
-
-def label(sector: str) -> str:
-    """A sector as the map has it."""
-    return at(sector).removeprefix("at ").removeprefix("on the ")
 
 
 def in_hundred(share: float, other: float | None = None) -> str:

@@ -6,7 +6,7 @@ export const USUAL = { framework: "multi-tier", scenario: "baseline", text: "", 
 const [{ grid, questions, parameter_sets: sets }, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
 const CONTROLS = all("#beliefs fieldset");
 export const OPENING = { seed: "1", replication: stories[0].run.split("-")[1] };
-const PLAIN = { ...Object.fromEntries(CONTROLS.map((each) => [each.name, each.dataset.usual])), day: 365, square: null, q: "plan", part: "" };
+const PLAIN = { ...Object.fromEntries(CONTROLS.map((each) => [each.name, each.dataset.usual])), day: 365, square: null, q: "plan", part: "", seat: "", game: "", choices: "" };
 
 /** What makes a cease-fire apart from its random numbers; what is left out is usual. */
 export const one = (choice) => ({ ...Object.fromEntries(Object.keys(USUAL).map((key) => [key, choice[key] ?? USUAL[key]])), settings: { ...choice.settings } });
@@ -14,7 +14,7 @@ const changes = (choice) => Object.fromEntries(Object.entries(one(choice)).filte
 export const isUsual = (choice) => !Object.keys(changes(choice)).length;
 
 /** The section that an address opens at, unless it names one. */
-const section = (given) => (given.get("q") !== "own" && ["run", "hour", "cease-fire"].some((key) => given.has(key)) ? "stage" : given.has("q") ? "questions" : "answer");
+const section = (given) => (given.has("seat") ? "seat" : given.get("q") !== "own" && ["run", "hour", "cease-fire"].some((key) => given.has(key)) ? "stage" : given.has("q") ? "questions" : "answer");
 
 export function write(view) {
   const found = new URLSearchParams(Object.keys(PLAIN).filter((key) => view[key] !== PLAIN[key]).map((key) => [key, view[key]]));
@@ -91,9 +91,10 @@ export async function read(address) {
     hour: within("hour", given.get("hour"), 0, null, null),
     q: among("q", given.get("q"), [...Object.keys(questions), "own"], PLAIN.q),
     part: among("part", given.get("part"), ["", "sure", ...all("[data-part]").map((each) => each.dataset.part)], ""),
+    ...Object.fromEntries(["seat", "game", "choices"].map((key) => [key, given.get(key) ?? ""])), // seat.js checks them
     own: await choice("own") ?? watched,
     beside: await choice("beside"),
-    at: among("at", given.get("at"), ["answer", "questions", "stage"], section(given)),
+    at: among("at", given.get("at"), ["answer", "questions", "stage", "seat"], section(given)),
   };
   return { view, mended: [...mended] };
 }

@@ -4,15 +4,12 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator
 from pathlib import Path
 from typing import TYPE_CHECKING
 from urllib.parse import quote
 
 import pytest
 
-from experiments.parameter_sets import set_index
-from page.export import write_page
 from tests.support.browsers import PATIENCE, hosted, open_page
 from tests.support.page_server import ROOT, Served
 
@@ -20,20 +17,6 @@ if TYPE_CHECKING:
     from playwright.sync_api import Browser, BrowserContext, Page
 
 SIZES = {1280: 900, 390: 844}
-
-
-@pytest.fixture
-def opened(context: BrowserContext, served: Served) -> Page:
-    return open_page(context.new_page(), served.address)
-
-
-@pytest.fixture(scope="module")
-def exported(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """The address of an export under a sub-path of a web host."""
-    root = tmp_path_factory.mktemp("host")
-    write_page(str(root / "course"), "https://example.org/course")
-    with hosted(root) as address:
-        yield f"{address}course/"
 
 
 def numbers(page: Page) -> list[int]:
@@ -143,18 +126,6 @@ def test_own_settings_reach_a_friend_as_one_file(opened: Page, tmp_path: Path) -
         assert friend.inner_text(part) == opened.inner_text(part)
 
 
-def test_why_a_cease_fire_ended_takes_two_clicks(opened: Page) -> None:
-    opened.click("#collapses")
-    opened.get_by_role("button", name="Why does it").click(timeout=PATIENCE)
-    opened.wait_for_selector("#saves li", timeout=PATIENCE)
-    opened.wait_for_selector("#why:has-text('Why did it')", timeout=PATIENCE)
-    opened.locator("#saves li button").first.click()
-    opened.wait_for_selector("#which:has-text('The same cease-fire if')", timeout=PATIENCE)
-    address, which = opened.url, opened.inner_text("#which")
-    other = open_page(opened.context.new_page(), address)
-    assert other.inner_text("#which") == which
-
-
 def test_a_link_of_the_earlier_page_opens_the_nearest_view(context: BrowserContext, served: Served) -> None:
     a = {"framework": "multi-tier", "scenario": "baseline", "text": "", "settings": {}, "days": 60.0}
     a |= {"seed": "7", "replication": "3"}
@@ -165,35 +136,6 @@ def test_a_link_of_the_earlier_page_opens_the_nearest_view(context: BrowserConte
     page.get_by_role("button", name="Compare monitoring only with B").click()
     compared.get_by_text("the risk of direct war a year").wait_for(timeout=PATIENCE)
     assert "run=7-3" in page.url and "hour=48" in page.url and "view=" not in page.url
-
-
-@pytest.mark.parametrize(
-    ("address", "words", "flag"),
-    [
-        ("run=1-357", f"replication 357, parameter set {set_index(1, 357)})", False),
-        ("run=1-1600&cease-fire=" + quote('{"version":200}'), "replication 1600, parameter set 200)", True),
-        ("run=1-357&cease-fire=" + quote('{"fixed_parameters":true}'), "357, fixed parameters)", True),
-    ],
-    ids=["calibrated", "version", "fixed"],
-)
-def test_a_link_to_a_run_names_its_parameters(
-    context: BrowserContext, served: Served, address: str, words: str, flag: bool
-) -> None:
-    page = open_page(context.new_page(), f"{served.address}#{address}&part=settings")
-    assert words in page.inner_text("#which") and not page.inner_text("#notice")
-    page.wait_for_selector("#command:has-text('ceasefire run')")
-    assert ("--fixed-parameters" in page.inner_text("#command")) == flag
-
-
-def test_a_link_to_a_rerun_opens_from_an_export(context: BrowserContext, exported: str) -> None:
-    page = open_page(context.new_page(), exported)
-    page.get_by_role("button", name="Why does it").click()
-    page.locator("#saves li button").first.click()
-    page.wait_for_selector("#which:has-text('The same cease-fire if')")
-    other = open_page(context.new_page(), page.url)
-    assert other.inner_text("#which") == page.inner_text("#which")
-    unstored = open_page(context.new_page(), f"{exported}#run=9-9")
-    assert "ceasefire app" in unstored.inner_text("#which") and unstored.inner_text("#what")
 
 
 def test_an_export_answers_without_javascript_and_has_its_documents(browser: Browser, exported: str) -> None:
@@ -229,21 +171,6 @@ def test_the_line_of_the_manual_embeds_an_export_in_another_site(
     inner.click("#theme")
     inner.click("#another")
     inner.wait_for_selector("#play:has-text('Pause')")
-
-
-def test_it_plays_and_goes_from_event_to_event_by_keys(opened: Page) -> None:
-    opened.locator("#play").press("Enter")
-    opened.wait_for_selector("#play:has-text('Pause')")
-    opened.keyboard.press("Enter")
-    opened.locator("#hour").press("Home")
-    events, seen = opened.locator("#log li").all_text_contents(), []
-    while opened.locator("#after").is_enabled():
-        opened.keyboard.press("ArrowRight")
-        seen.append(opened.inner_text("#what"))
-        assert any(event.endswith(seen[-1]) for event in events) and len(seen) < len(events)
-    assert "collapses" in seen[-1]
-    opened.fill("#day", "3")
-    assert opened.inner_text("#when").startswith("Day 3")
 
 
 @pytest.mark.parametrize("width", SIZES)
