@@ -101,7 +101,7 @@ def describe_violator(values: Mapping[str, Any]) -> str:
 
 WIDTH = 44
 PATIENCE = ("patien", "discount", "peace_ends")
-MOTIVE = ("motive", "worth to the violator", "payoff.collapse", "war_value")
+MOTIVE = ("motive", "gain to the violator", "payoff.collapse", "war_value")
 RELATED = {
     **dict.fromkeys(("patient", "patience", "impatient", "impatience"), PATIENCE),
     **dict.fromkeys(("wait", "waiting"), (*PATIENCE, "delay")),
