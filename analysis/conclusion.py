@@ -9,20 +9,23 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.effects.contrasts import compare_alternatives, named_pair
 from analysis.effects.deterrence import effect_file, replications_text
 from analysis.effects.panel import build_panel
+from analysis.effects.robustness import compare_alternatives, named_pair
 from analysis.effects.study_tables import as_parquet, gains_json
 from analysis.estimate_table import CALIBRATED
 from analysis.estimates import CONFIDENCE
+from analysis.figures.alternatives import draw_alternatives
 from analysis.figures.estimates import draw_estimates
-from analysis.figures.maps import draw_alternatives, draw_study_maps
+from analysis.figures.maps import draw_study_maps
 from analysis.figures.sweep import draw_study
+from analysis.point_columns import with_cells
 from analysis.results import Results
 from analysis.results_folder import open_unchecked
 from analysis.stored_tables import refuse_all_failed, store_table
-from analysis.tables import csv_text, with_cells
+from analysis.table_files import csv_text
 from experiments.storage.folder import LIKELY, UKRAINE_ACTS_RUNS, store_file, store_files
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.solvers.closed_forms import ClosedForms
@@ -75,10 +78,10 @@ class Draft:
         figures |= draw_study(results, caption, drawn) | draw_study_maps(results, f"{about} {basis}", drawn)
         files = {f"figures/{name}": data for name, data in figures.items()}
         files |= theory.files() if theory else {}
-        return files | conclude_alternatives(study, results.core_runs, caption)
+        return files | alternatives_files(study, results.core_runs, caption)
 
 
-def conclude(
+def write_outputs(
     folder: Path,
     closed_form: Callable[[], ClosedForms | None] = lambda: None,
     report: Callable[[Study, pd.DataFrame, int], object] = lambda study, table, failed: None,
@@ -124,10 +127,14 @@ def conclude(
     return study, with_cells(own.all_effects), whole.failed
 
 
-def conclude_alternatives(study: Study, runs: pd.DataFrame, caption: str) -> dict[str, bytes]:
+def alternatives_files(study: Study, runs: pd.DataFrame, caption: str) -> dict[str, bytes]:
     """The files of a study of alternatives, by name in the folder; none for any other study."""
     if named_pair(study) is None:
         return {}
     table = compare_alternatives(build_panel(runs, study.varied(), study.outcomes), study.outcomes[0])
     figures = draw_alternatives(table, caption)
     return {ALTERNATIVES: csv_text(table).encode()} | {f"figures/{k}": data for k, data in figures.items()}
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -189,8 +189,8 @@ class Paired:
 
     @property
     def deciding(self) -> Any:
-        """How many pairs decide about it (`deciding_pairs`)."""
-        return deciding_pairs(self.influence)
+        """How many pairs decide about it (`effective_units`)."""
+        return effective_units(self.influence)
 
     @property
     def too_few_blocks(self) -> bool:
@@ -342,7 +342,7 @@ def skewness(values: Floats) -> Floats:
     return np.where(np.isfinite(ratios), ratios, 0.0)
 
 
-def deciding_pairs(influence: Floats) -> Floats:
+def effective_units(influence: Floats) -> Floats:
     """(k,): how many pairs decide about each mean, (sum e^2)^2 / sum e^4; nan where nothing varies.
 
     It is n for pairs that all deviate as much, and m where m of them are all that matters (the inverse of the
@@ -369,10 +369,12 @@ def rare_event_interval(values: Floats, most: float, confidence: float = CONFIDE
     largest = float(values.max())
     if np.count_nonzero(values) < SEEN:
         largest = max(most, largest)
-    return _with_one_more(float(values.sum()), float(np.sum(values**2)), largest, confidence)
+    return _mid_p_gamma_interval(float(values.sum()), float(np.sum(values**2)), largest, confidence)
 
 
-def _with_one_more(total: float, square: float, largest: float, confidence: float) -> tuple[float, float]:
+def _mid_p_gamma_interval(
+    total: float, square: float, largest: float, confidence: float
+) -> tuple[float, float]:
     """Low and high of a sum whose variance is `square`, by mid-p gamma intervals: one event more could have been seen.
 
     Fay and Kim (2017), Confidence intervals for directly standardized rates using mid-p gamma intervals, Biometrical
@@ -413,11 +415,11 @@ def compensated_rate(amount: Floats, over: Floats, blocks: Blocks = None) -> Est
     if np.count_nonzero(np.abs(parts) > 0.5) >= FEW:
         return ratio.to_estimate(few=0)
     square = max(float(np.sum(parts**2)), SYMMETRIC)
-    low, high = _with_one_more(max(value * total, 0.0), square, 1.0, CONFIDENCE)
+    low, high = _mid_p_gamma_interval(max(value * total, 0.0), square, 1.0, CONFIDENCE)
     return clustered_estimate(Estimate(value, low / total, high / total, float(ratio.error)), ratio)
 
 
-def held_share(alive: NDArray[np.bool_], blocks: Blocks = None) -> Estimate:
+def survival_share(alive: NDArray[np.bool_], blocks: Blocks = None) -> Estimate:
     """The share of cease-fires that held, with Wilson's interval; with that of rare events where few of many ended."""
     size, ended = len(alive), int(np.count_nonzero(~alive))
     estimate = share_estimate(alive, blocks)

@@ -24,7 +24,7 @@ from analysis.quantities import (
     LASTS,
     QUANTITIES,
     Arm,
-    complete_in_all,
+    common_replications,
     estimate,
     estimate_change,
 )
@@ -227,7 +227,7 @@ def arm_draws(arm: Arm) -> ArmDraws:
 
 def _paired(key: str, arms: Sequence[Arm]) -> list[Arm]:
     """Return the arms reduced to their common replications; empty if the quantity cannot be estimated from them."""
-    common = complete_in_all([arm.runs for arm in arms])
+    common = common_replications([arm.runs for arm in arms])
     paired = [replace(arm, runs=runs) for arm, runs in zip(arms, common, strict=True)]
     return paired if all(has_quantity(key, arm) for arm in paired) else []
 

@@ -8,8 +8,9 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from analysis.quantities import CHOICES, COURSES, HEADLINE_COLUMNS, KEPT, QUANTITIES, YEAR_RESIDUAL
-from analysis.quantities import RESIDUAL_COLUMNS as RESIDUALS
+from analysis.quantities import CHOICES, COURSES, HEADLINE_COLUMNS, KEPT, QUANTITIES
+from analysis.residuals import RESIDUAL_COLUMNS as RESIDUALS
+from analysis.residuals import YEAR_RESIDUAL
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
 from experiments.parameter_sets import COLUMN as PARAMETER_SET

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import TYPE_CHECKING
 
 import pandas as pd
 
 from analysis.effects.deterrence import effect_rows
 from analysis.results_folder import run_columns
 from experiments.study import Study
+from packaging_support.names import former_names
 
 
-class NarrowEnough:
+class PrecisionRule:
     """Which design points still have a wider interval of the primary effect than the study's precision asks for."""
 
     def __init__(self, study: Study) -> None:
@@ -30,3 +32,7 @@ class NarrowEnough:
         narrow = f"{len(table) - int(wide.sum())} of {len(table)} rows narrow"
         self.reached = f"widest interval {widest}, wanted {self._study.precision:g}, {narrow}"
         return {int(point) for point in table.loc[wide, "point"]}
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pandas as pd
 
-from analysis.effects.study_tables import beside
-from analysis.tables import csv_text, with_parameters
+from analysis.effects.study_tables import append_columns
+from analysis.point_columns import with_parameters
+from analysis.table_files import csv_text
 from environment.errors import RunFailed
 from experiments.storage.folder import BASELINES, store_file
 from experiments.storage.store import load
@@ -20,7 +21,7 @@ def store_table(
 ) -> None:
     """Write a table of design points: its own columns, one for each parameter, then some more."""
     table = with_parameters(table, study)
-    store_file(folder, name, csv_text(table if more is None else beside(table, more)).encode())
+    store_file(folder, name, csv_text(table if more is None else append_columns(table, more)).encode())
 
 
 def stored_runs(folder: Path, columns: Iterable[str] | None) -> tuple[pd.DataFrame, int]:

@@ -21,17 +21,8 @@ from analysis.estimate_table import (
     EstimateTable,
 )
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS, Row
-from analysis.quantities import (
-    BLOCK_COLUMN,
-    HOLDS,
-    LASTS,
-    RELIABILITY,
-    UNMEANT,
-    YEAR,
-    describe_key,
-    framework_title,
-    is_reliability,
-)
+from analysis.labels import RELIABILITY, describe_key, framework_title, is_reliability
+from analysis.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, YEAR
 from environment.formatting import fixed
 from environment.parameters import defaults, expanded
 from environment.plain_values import plain

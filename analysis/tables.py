@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-import io
-import math
 import re
 import textwrap
 import unicodedata
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -18,9 +14,9 @@ import pandas as pd
 from tabulate import tabulate
 
 from analysis.named_numbers import Number, finite
-
-if TYPE_CHECKING:
-    from experiments.study import Study
+from analysis.point_columns import Row, joined
+from analysis.table_files import csv_text
+from packaging_support.names import former_names
 
 MOST_ROWS = 120
 """Rows that a page shows; a longer table is complete as comma-separated values only."""
@@ -48,22 +44,8 @@ SPECIAL = {
 """Replacements for characters that pdfLaTeX reads as commands, prints as something else, or does not know."""
 MARKS = re.compile(r"""[\\`*_{}\[\]<>#|~^$@&'"]|(?<=-)-|(?<=\.)\.""")
 """What Markdown, or Pandoc's with its quotes, dashes and citations, reads as more than a letter."""
-MADE = datetime(2000, 1, 1)  # in every file, so that equal tables are equal bytes
-LONGEST_SHEET = 31  # characters of the name of a sheet of Excel
-LONGEST_NAME, LONGEST_LABEL = 32, 80  # characters of a variable of Stata, and of its label
 HEAD_WIDTH = 18  # letters
-FORMULA = re.compile(r"(?:[\t\r]|[\s\u200b\ufeff]*[=+\-@\uff1d\uff0b\uff0d\uff20]).", re.DOTALL)
-"""How a text begins that a spreadsheet takes for a formula, also in full-width signs; a dash alone is none."""
-DIGITS = 10
-"""Significant digits in files of comma-separated values: all that a mean carries, and the same every time."""
-OTHER = "other."
-"""Begins the columns of the second point of a comparison."""
-JOIN = ";"
-"""Stands between several parameters, and between their values, in the columns ``parameter`` and ``value``."""
-AT = "at:"
-"""Begins the column of a parameter in an inner table; a parameter may have the name of another column."""
 
-type Row = Mapping[Any, Any]
 type Columns = Mapping[str, Callable[[Row], str]]
 """Columns of a table: by heading, what makes its text from a row."""
 
@@ -227,91 +209,6 @@ def latex_text(text: object) -> str:
     )  # a row that begins with [ is an option of \\
 
 
-def csv_text(frame: pd.DataFrame) -> str:
-    """A frame as comma-separated values: fixed digits, empty where undefined, text that stays text in a spreadsheet."""
-    lines = [",".join(cell(spreadsheet_text(str(name))) for name in frame.columns)]
-    lines += [
-        ",".join(cell(spreadsheet_text(value)) for value in row) for row in frame.itertuples(index=False)
-    ]
-    return "\n".join(lines) + "\n"
-
-
-def cell(value: object) -> str:
-    """A value as it stands in a file of comma-separated values: fixed digits, empty where undefined."""
-    if isinstance(value, bool | np.bool_):
-        return "true" if value else "false"
-    if isinstance(value, float | np.floating):
-        number = float(value)
-        return "" if math.isnan(number) else format(number + 0.0, f".{DIGITS}g")  # + 0.0: no -0
-    text = str(value)
-    return '"' + text.replace('"', '""') + '"' if any(mark in text for mark in ',"\n') else text
-
-
-def spreadsheet_text(value: Any) -> Any:
-    """An apostrophe before text that a spreadsheet would calculate; numbers, also joined ones, stay as they are."""
-    if not isinstance(value, str) or not FORMULA.match(value):
-        return value
-    try:
-        float(value.partition(JOIN)[0])
-    except ValueError:
-        return f"'{value}"
-    return value
-
-
-def exported(frame: pd.DataFrame) -> dict[str, bytes]:
-    """The bytes of a table by the ending of its file; text stays text in each."""
-    return {".csv": csv_text(frame).encode(), ".xlsx": workbook({"Sheet1": frame}), ".dta": _stata(frame)}
-
-
-def write_copies(tables: Iterable[Path]) -> None:
-    """Write an Excel and a Stata file beside each of these CSV files."""
-    for table in tables:
-        files = exported(pd.read_csv(table, keep_default_na=False, na_values=[""]))
-        for ending in (".xlsx", ".dta"):
-            table.with_suffix(ending).write_bytes(files[ending])
-
-
-def workbook(sheets: Mapping[str, pd.DataFrame]) -> bytes:
-    """Tables as the sheets of one workbook, by name; text stays text."""
-    options = {"strings_to_formulas": False, "strings_to_urls": False, "in_memory": True}
-    file = io.BytesIO()
-    with pd.ExcelWriter(file, engine="xlsxwriter", engine_kwargs={"options": options}) as writer:
-        writer.book.set_properties({"created": MADE})
-        for name, frame in sheets.items():
-            frame.to_excel(writer, sheet_name=name[:LONGEST_SHEET], index=False, freeze_panes=(1, 0))
-    return file.getvalue()
-
-
-def _stata(frame: pd.DataFrame) -> bytes:
-    names = _variables([str(name) for name in frame.columns])
-    columns = {}
-    for name, column in zip(names, (frame[key] for key in frame.columns), strict=True):
-        if pd.api.types.is_numeric_dtype(column):
-            columns[name] = column.replace([np.inf, -np.inf], np.nan) if column.dtype.kind == "f" else column
-        else:  # of texts, perhaps with gaps
-            columns[name] = column.astype(object).where(column.notna(), "").astype(str).astype(object)
-    labels = {name: str(key)[:LONGEST_LABEL] for name, key in zip(names, frame.columns, strict=True)}
-    file = io.BytesIO()
-    pd.DataFrame(columns).to_stata(
-        file, write_index=False, version=118, time_stamp=MADE, variable_labels=labels
-    )
-    return file.getvalue()
-
-
-def _variables(names: list[str]) -> list[str]:
-    """Names that Stata allows, each once."""
-    variables: list[str] = []
-    for name in names:
-        plain = re.sub(r"\W", "_", name, flags=re.ASCII)
-        plain = unique = (plain if plain[:1].isalpha() else f"v_{plain}")[:LONGEST_NAME]
-        number = 2
-        while unique in variables:
-            unique = f"{plain[: LONGEST_NAME - 4]}_{number}"
-            number += 1
-        variables.append(unique)
-    return variables
-
-
 def stacked_key(key: str) -> str:
     """The last two parts of a dotted key, one above the other."""
     return "\n".join(key.replace("_", " ").split(".")[-2:])
@@ -333,96 +230,5 @@ def json_rows(table: pd.DataFrame) -> list[dict[str, Any]]:
     ]
 
 
-# -- Which design point a row is about --------------------------------------------------------------
-#
-# Inside, a table has a column of texts for each parameter, named `AT` and its key. Released files and frames have two
-# cells, ``parameter`` and ``value``, however many parameters a study varies: `joined` makes them, `places` reads them.
-
-
-def place_cells(values: Mapping[str, Any]) -> dict[str, str]:
-    """The cells of a row, from a value for each parameter; an empty one without a key where nothing is varied."""
-    return {AT + key: cell(value) for key, value in values.items()} or {AT: ""}
-
-
-def place_columns(names: Iterable[Any]) -> list[str]:
-    """Those among the columns of a table or a row that say which design point it is about."""
-    return [name for name in map(str, names) if name.startswith(AT)]
-
-
-def places(row: Row) -> dict[str, str]:
-    """By parameter, its value as text in a row of an inner table, or of a released one."""
-    if own := place_columns(row):
-        return {name.removeprefix(AT): row[name] for name in own}
-    keys = str(row["parameter"]).split(JOIN)
-    values = str(row["value"]).split(JOIN) if keys[1:] else [str(row["value"])]
-    if len(values) > len(keys):  # a value contains the separator: `with_parameters` has it whole
-        values = [cell(row[key]) for key in keys]
-    return dict(zip(keys, values, strict=True))
-
-
-def varied(rows: pd.DataFrame) -> pd.DataFrame:
-    """A column of texts for each parameter, by key; empty in a row that is about no point, as observe-only is."""
-    if own := place_columns(rows):
-        return rows[own].rename(columns=lambda name: name.removeprefix(AT)).reset_index(drop=True)
-    values = [*map(places, rows.to_dict("records"))]
-    names = next((each for each in values if "" not in each), values[0])
-    return pd.DataFrame(values, columns=[*names]).fillna("")
-
-
-def place_text(row: Row) -> str:
-    """The values of a row in a sentence or on an axis; empty where it is about no point."""
-    return ", ".join(filter(None, places(row).values()))
-
-
-def with_cells(table: pd.DataFrame) -> pd.DataFrame:
-    """An inner table with ``parameter`` and ``value`` too, before the columns that they repeat."""
-    own = place_columns(table)
-    if not own or "value" in table:
-        return table
-    keys, first = JOIN.join(varied(table).columns), [*table].index(own[0])
-    values = [JOIN.join(row) if any(row) else "" for row in table[own].to_numpy()]
-    cells = pd.DataFrame(
-        {"parameter": [keys if each else "" for each in values], "value": values}, table.index
-    )
-    return pd.concat([table.iloc[:, :first], cells, table.iloc[:, first:]], axis=1)
-
-
-def joined(table: pd.DataFrame) -> pd.DataFrame:
-    """A table as it is released: ``parameter`` and ``value`` in place of the columns of the parameters."""
-    return with_cells(table).drop(columns=place_columns(table))
-
-
-def own_name(framework: str, study: Study) -> str:
-    """What runs and tables call a framework that a study names by its file."""
-    return str(study.files.get(framework, {}).get("name") or framework)
-
-
-def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
-    """The table as `joined` releases it, then a column for each parameter that the study varies, named by its key.
-
-    Numbers are numbers; a cell is empty where a row is about no point.
-
-    Parameters
-    ----------
-    table
-        Says which point a row is about by its values, by ``point`` (and ``other``), or by ``arm``.
-    """
-    table, columns = joined(table), study.columns()
-    texts = (
-        [cell(own_name(str(value), study) if key == "framework" else value) for key, value in row.items()]
-        for row, _ in columns
-    )
-    names = {join.join(row): point for point, row in enumerate(texts) for join in (JOIN, ", ")}
-    if "point" in table and not {"parameter", "value"} <= {*table}:
-        points = {begin: table[key] for begin, key in (("", "point"), (OTHER, "other")) if key in table}
-    else:
-        points = {"": table["value" if "value" in table else "arm"].map(names)}
-    values = pd.DataFrame([full for _, full in columns])
-    more = [
-        values.reindex(numbers).set_axis(table.index).add_prefix(begin)
-        for begin, numbers in points.items()
-        if numbers.isin(values.index).any()
-    ]
-    return pd.concat(
-        [table, *(frame[frame.columns.difference(table.columns, sort=False)] for frame in more)], axis=1
-    )
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

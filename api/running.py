@@ -168,8 +168,8 @@ class Sweep:
             Called once, as soon as the runs behind the answer are stored. Other runs may still be going on.
         """
         self._warm()  # the imports below take a second, in which the workers load their libraries
-        from analysis.conclusion import Draft, conclude
-        from analysis.stopping_rule import NarrowEnough
+        from analysis.conclusion import Draft, write_outputs
+        from analysis.stopping_rule import PrecisionRule
 
         drafts: list[Draft] = []
 
@@ -183,24 +183,24 @@ class Sweep:
         def finish(folder: Path) -> None:
             whole = Draft(folder, None, self.closed_forms)
             if drafts:
-                conclude(folder, self.closed_forms, early=drafts[0])
+                write_outputs(folder, self.closed_forms, early=drafts[0])
             else:
-                conclude(folder, self.closed_forms, lambda *_: on_answer(whole.results), whole)
+                write_outputs(folder, self.closed_forms, lambda *_: on_answer(whole.results), whole)
             drafts.append(whole)
 
         self.simulate(
-            stop=NarrowEnough(self.study) if self.study.precision else None, first=begin, finish=finish
+            stop=PrecisionRule(self.study) if self.study.precision else None, first=begin, finish=finish
         )
         return drafts[-1].results
 
     def run_sampled(self) -> SampledResults:
         """Run a study over sampled points, write its tables and figures, and return its results."""
         self._warm()
-        from analysis.sensitivity.conclusion import Concluded, conclude_sampled
+        from analysis.sensitivity.conclusion import Concluded, write_sampled_outputs
         from analysis.sensitivity.sampled_results import SampledResults
 
         concluded: list[Concluded] = []
-        self.simulate(finish=lambda folder: concluded.append(conclude_sampled(folder)))
+        self.simulate(finish=lambda folder: concluded.append(write_sampled_outputs(folder)))
         return SampledResults(self.folder, concluded[0])
 
 

@@ -1,4 +1,6 @@
-"""The command line: every command with its options. What a command does is loaded when it is called."""
+"""Define every command and its options. A command's implementation is imported only when it runs."""
+
+# ruff: noqa: D301 - Click needs real \b and \f characters, so these docstrings cannot be raw strings
 
 from __future__ import annotations
 
@@ -30,28 +32,28 @@ from commands.stopping import guarded
 from packaging_support.names import VERSION
 
 COMMANDS = {
-    "Everyday commands": ("compare", "run", "sweep", "play", "talks", "app", "frameworks"),
+    "Everyday commands": ("compare", "run", "sweep", "play", "talks", "app", "list", "frameworks"),
     "Analyse and report": ("effects", "report", "brief", "trace", "verify"),
     "Solve and test the model": ("solve", "learn", "design", "validate", "predict"),
     "For maintainers": ("calibrate", "findings", "paper", "compile"),
 }
 YOUNG_OBJECTS = 20_000
-"""New objects between two collections of garbage."""
+"""Number of allocations that triggers a garbage collection while a command runs."""
 
 
 class Sections(click.Group):
-    """A group whose help lists its commands in sections; a command in none of them stands last."""
+    """A Click group whose help lists its commands under the headings of `COMMANDS`."""
 
     def main(self, args: Sequence[str] | None = None, *more: Any, **options: Any) -> Any:
-        """Run a command; as the whole program, with settings that a program which calls it may not want."""
+        """Run a command. When Ceasefire is the main program, also tune memory management for a fast start."""
         if args is None:
-            gc.set_threshold(YOUNG_OBJECTS)  # collecting slows loading and ending by seconds
+            gc.set_threshold(YOUNG_OBJECTS)  # frequent collections add seconds to start-up and exit
             atexit.register(gc.freeze)
-            os.environ.setdefault("ARROW_DEFAULT_MEMORY_POOL", "system")  # Arrow's own keeps what was freed
+            os.environ.setdefault("ARROW_DEFAULT_MEMORY_POOL", "system")  # Arrow's pool keeps freed memory
         return super().main(args, *more, **options)
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
-        """Write the sections."""
+        """Write the list of commands in the help text, section by section."""
         listed = {name for names in COMMANDS.values() for name in names}
         others = tuple(name for name in self.commands if name not in listed)
         width = formatter.width - 6 - max(map(len, self.commands))
@@ -77,12 +79,24 @@ def main() -> None:
       ceasefire run                    Simulate one cease-fire and explain how it ended.
       ceasefire app                    Explore the model in a browser.
 
-    `ceasefire COMMAND --help` describes a command.
+    A framework is a set of rules for responding to violations. "The plan" is the framework multi-tier, which Ukraine
+    and its partners are reported to have agreed. `ceasefire list` names the built-in studies, scenarios and frameworks,
+    and `ceasefire COMMAND --help` describes a command.
+    \f
+
+    Examples
+    --------
+    From Python, ``ceasefire.main`` takes the command-line arguments as a list.
+
+    >>> import ceasefire
+    >>> ceasefire.main(["list", "scenarios"], standalone_mode=False)  # doctest: +ELLIPSIS
+    Scenarios (ceasefire run --scenario NAME):
+      baseline ...
     """
 
 
 @main.command()
-@option("--framework", help="Shipped name or a TOML file.", default="multi-tier")
+@option("--framework", help="Response framework: a built-in name or a TOML file.", default="multi-tier")
 @scenario_option
 @setting
 @seed_option
@@ -90,13 +104,18 @@ def main() -> None:
 @fixed_parameters_option
 @option(
     "--engine",
-    help="Both engines give byte-identical logs. [default: compiled; mesa for a party written in Python]",
+    help="Simulation engine. Both give identical results. [default: compiled; mesa for a party written in Python]",
     type=Choice(["mesa", "compiled"]),
 )
-@option("--days", help="Horizon in days. [default: the scenario's]", type=float)
+@option("--days", help="Number of days to simulate. [default: set by the scenario]", type=float)
 @log_option
 @option("--events", help="Print the events hour by hour, then all outcomes.", is_flag=True)
-@option("--all", "everything", help="The same with daily counts and declined opportunities.", is_flag=True)
+@option(
+    "--all",
+    "everything",
+    help="Like --events, but also print daily counts and the opportunities to attack that were not taken.",
+    is_flag=True,
+)
 @explain_option
 @format_option
 @guarded
@@ -124,28 +143,39 @@ def run(**options: Any) -> None:
 @option(
     "--seat",
     "seats",
-    help="russia, ukraine, usa, coalition, or one state such as Germany. Repeat it for several players.",
+    help="Party to play: russia, ukraine, usa, coalition, or a state such as Germany. Repeat for several players.",
     multiple=True,
     metavar="NAME",
 )
 @option(
     "--start",
-    help="Start on day 0, or at the first crisis of a cease-fire that has one. [default: crisis for usa alone]",
+    help="Start on day 0 or at the first crisis. [default: crisis if usa is the only seat, otherwise beginning]",
     type=Choice(["beginning", "crisis"]),
 )
 @option(
-    "--every-decision", help="Play without standing orders, which delegate routine decisions.", is_flag=True
+    "--every-decision",
+    help="Take routine decisions yourself too, instead of giving standing orders.",
+    is_flag=True,
 )
-@option("--save", help="Where to save after each choice. [default: game-SEAT-N.json]", metavar="FILE")
+@option(
+    "--save",
+    help="File in which the game is saved after each choice. [default: game-SEAT-N.json]",
+    metavar="FILE",
+)
 @option("--resume", help="Continue a saved game, or repeat its debrief.", metavar="FILE")
-@option("--runs", help="Simulations of each option in the debrief.", type=IntRange(2, 100_000), default=400)
-@option("--framework", help="Built-in name or a TOML file.", default="multi-tier")
+@option(
+    "--runs",
+    help="Number of simulations with which the debrief evaluates each option.",
+    type=IntRange(2, 100_000),
+    default=400,
+)
+@option("--framework", help="Response framework: a built-in name or a TOML file.", default="multi-tier")
 @scenario_option
 @setting
 @seed_option
 @replication_option
 @fixed_parameters_option
-@option("--days", help="Horizon in days. [default: the scenario's]", type=float)
+@option("--days", help="Number of days to simulate. [default: set by the scenario]", type=float)
 @log_option
 @guarded
 def play(**options: Any) -> None:
@@ -163,6 +193,27 @@ def play(**options: Any) -> None:
     from commands.play import play_command
 
     play_command(**options)
+
+
+@main.command("list")
+@click.argument("kind", required=False, type=Choice(["studies", "scenarios", "frameworks"]))
+@format_option
+@guarded
+def list_built_ins(**options: Any) -> None:
+    """List the built-in studies, scenarios and frameworks.
+
+    A study is a question with the design that answers it. A scenario is a set of parameter values. A framework is a
+    set of rules for responding to violations. Name one kind to see a description of each entry.
+
+    \b
+    Examples:
+      ceasefire list
+      ceasefire list studies
+      ceasefire list frameworks --format json
+    """
+    from commands.listing import list_command
+
+    list_command(**options)
 
 
 @main.command("compile")
@@ -193,7 +244,7 @@ def frameworks(context: click.Context) -> None:
 @frameworks.command("list")
 @guarded
 def frameworks_list() -> None:
-    """List the shipped frameworks."""
+    """List the built-in frameworks."""
     from commands.frameworks import list_command
 
     list_command()
@@ -204,7 +255,10 @@ def frameworks_list() -> None:
 @setting
 @guarded
 def frameworks_show(**options: Any) -> None:
-    """Show a framework in plain English, clause by clause. NAME is a shipped framework or a TOML file."""
+    """Describe a framework clause by clause.
+
+    NAME is a built-in framework or a TOML file.
+    """
     from commands.frameworks import show_command
 
     show_command(**options)
@@ -214,7 +268,10 @@ def frameworks_show(**options: Any) -> None:
 @click.argument("file")
 @guarded
 def frameworks_check(**options: Any) -> None:
-    """Check a framework file. Each fault is printed on its own line; the exit code is then 2."""
+    """Check a framework file for errors.
+
+    Prints one line per error, and exits with code 2 if there is any.
+    """
     from commands.frameworks import check_command
 
     check_command(**options)
@@ -225,7 +282,7 @@ def frameworks_check(**options: Any) -> None:
 @option(
     "--from",
     "source",
-    help="Framework whose values it begins with.",
+    help="Framework to copy as a starting point.",
     default="multi-tier",
     metavar="NAME|FILE",
 )
@@ -242,16 +299,18 @@ def frameworks_new(**options: Any) -> None:
 @option("--out", help="Results folder. [default: results/<study>-seed<seed>]", metavar="DIR")
 @option(
     "--runs",
-    help="Runs per arm and design point. [default: the study's, else 400]",
+    help="Number of runs per arm and design point. [default: set by the study, otherwise 400]",
     type=IntRange(2, 10_000_000),
 )
 @posterior_option
 @sweep_options
 @guarded
 def sweep(**options: Any) -> None:
-    """Run a study: many paired simulations at every design point.
+    """Run a study over combinations of parameter values.
 
-    STUDY is a shipped study or a TOML file. Runs are stored in a results folder.
+    STUDY is a built-in study (see `ceasefire list studies`) or a TOML file. Each combination of values is a design
+    point. It is run in three arms on the same random numbers: with the framework, with Ukraine alone and with
+    monitoring only. Runs, tables and figures are stored in a results folder.
 
     \b
     Examples:
@@ -268,17 +327,19 @@ def sweep(**options: Any) -> None:
 @click.argument("names", nargs=-1, required=True, metavar="NAME [NAME ...]")
 @option("--out", help="Results folder. [default: results/compare-...]", metavar="DIR")
 @scenario_option
-@option("--runs", help="Runs per arm. [default: 400]", type=IntRange(2, 10_000_000))
+@option(
+    "--runs", help="Number of runs per framework and baseline. [default: 400]", type=IntRange(2, 10_000_000)
+)
 @option(
     "--change",
     "changes",
-    help="Say what a changed assumption does to the answer; keys as for --set. Several change together.",
+    help="Estimate how the result changes if a parameter has this value. Repeat to change several at once.",
     metavar="KEY=VALUE",
     multiple=True,
 )
 @option(
     "--assumptions",
-    help="List the five assumptions that move the answer most; takes about a minute.",
+    help="List the five assumptions that change the result most. Takes about a minute.",
     is_flag=True,
 )
 @posterior_option
@@ -309,21 +370,29 @@ def compare(**options: Any) -> None:
 @replication_option
 @option(
     "--engine",
-    help="Engine that runs the truces; both give the same log, byte for byte.",
+    help="Simulation engine for the cease-fires. Both give identical results.",
     type=Choice(["compiled", "mesa"]),
     default="compiled",
 )
-@option("--without-guarantees", help="Take every guarantee with a response off the table.", is_flag=True)
-@option("--days", help="Length of the course in days. [default: 1095]", type=float)
+@option("--without-guarantees", help="Negotiate without any security guarantee for Ukraine.", is_flag=True)
+@option(
+    "--days", help="Number of days to simulate, including talks and cease-fires. [default: 1095]", type=float
+)
 @log_option
 @option("--rounds", help="Also print every round and the bargaining solutions.", is_flag=True)
-@option("--all", "everything", help="The same with all events of the cease-fires.", is_flag=True)
+@option(
+    "--all", "everything", help="Like --rounds, but also print all events of the cease-fires.", is_flag=True
+)
 @explain_option
 @option("--out", help="Write a figure of all packages and the offers into this folder.", metavar="DIR")
 @format_option
 @guarded
 def talks(**options: Any) -> None:
-    """Simulate one negotiation and the cease-fires that follow."""
+    """Simulate one negotiation and the cease-fires that follow.
+
+    Russia and Ukraine bargain over packages of terms, which they value by simulated cease-fires. Prints whether they
+    agree, on which terms, and who made concessions.
+    """
     from commands.talks import talks_command
 
     talks_command(**options)
@@ -345,23 +414,27 @@ def verify(**options: Any) -> None:
 
 @main.command()
 @click.argument("folder", metavar="DIR")
-@option("--outcome", help="A column of the runs. [default: the study's primary outcome]", metavar="NAME")
+@option(
+    "--outcome",
+    help="Outcome to analyse, such as days_survived. [default: the study's primary outcome]",
+    metavar="NAME",
+)
 @option(
     "--contrast",
-    help="Compare points with observe-only, with each other, or both.",
+    help="Compare design points with monitoring only (observe-only), with each other (pairs), or both.",
     type=Choice(["observe-only", "pairs", "both"]),
     default="both",
 )
 @option(
     "--precision",
-    help="Width of interval for which the number of runs needed is reported.",
+    help="Report how many runs are needed for 95% intervals of this width.",
     type=FloatRange(0, 10, min_open=True),
     default=0.05,
     metavar="W",
 )
 @option(
     "--reach",
-    help="Report from which value of each parameter on outcomes improve by this share, e.g. 0.5.",
+    help="Report the parameter values at which outcomes improve by this share; 0.5 means by half.",
     type=FloatRange(0, 1, min_open=True),
     metavar="SHARE",
 )
@@ -380,10 +453,11 @@ def verify(**options: Any) -> None:
 @format_option
 @guarded
 def effects(**options: Any) -> None:
-    """Analyse a stored sweep: effects, comparisons, survival.
+    """Analyse a results folder: effects, comparisons and survival.
 
-    Prints a summary. Sections have contrasts corrected for multiple comparisons, tests of heterogeneity, the runs
-    needed for a given precision, the Pareto front of deterrence and risk of war, survival and hazard ratios.
+    DIR is a folder written by `sweep` or `compare`. Prints a summary. Further sections have contrasts corrected for
+    multiple comparisons, tests for equal effects (same), slopes (along), the runs needed for a given precision, the
+    Pareto front of deterrence and risk of direct war, survival and hazard ratios.
     """
     from commands.effects import effects_command
 
@@ -399,11 +473,11 @@ def effects(**options: Any) -> None:
 @option(
     "--all",
     "everything",
-    help="Renew everything that is published: the page with all its tables, the working paper, paper.pdf, beside it, "
-    "and the numbers that are part of the package.",
+    help="Regenerate everything that is published: the page with all its tables, the working paper (paper.pdf) "
+    "and the precomputed numbers in the package.",
     is_flag=True,
 )
-@option("--readme", help="Also write the headline figures into FILE, between its marks.", metavar="FILE")
+@option("--readme", help="Also update the marked block of headline figures in FILE.", metavar="FILE")
 @option(
     "--results",
     help="Folder of the stored runs; missing ones are simulated. [default: results/findings-RUNS-seedSEED-MODEL]",
@@ -411,7 +485,7 @@ def effects(**options: Any) -> None:
 )
 @option(
     "--runs",
-    help="Most runs per design point. Each study stops at the 400 runs of the published results.",
+    help="Maximum number of runs per design point. No study uses more than the 400 of the published results.",
     type=IntRange(2, 10_000_000),
     default=1000,
 )
@@ -419,7 +493,7 @@ def effects(**options: Any) -> None:
 @seed_option
 @guarded
 def findings(**options: Any) -> None:
-    """Write the page of current results, docs/findings.md."""
+    """Regenerate the page of current results, docs/findings.md."""
     from commands.findings import findings_command
 
     findings_command(**options)
@@ -429,20 +503,20 @@ def findings(**options: Any) -> None:
 @click.argument("names", nargs=-1, metavar="[FRAMEWORK ...]")
 @option(
     "--runs",
-    help="Runs for each case and incentive. The headline equals that of `compare` with as many runs.",
+    help="Number of runs per case and incentive to attack. With equal runs, the headline matches `compare`.",
     type=IntRange(20, 10_000_000),
     default=400,
 )
 @option(
     "--full",
-    help="Add the years of a guarantee's term, the worth of each part, and debated variants. Says how long it takes.",
+    help="Add results over several years, the contribution of each part of the framework, and debated variants.",
     is_flag=True,
 )
 @fixed_parameters_option
 @option(
     "--all",
     "everything",
-    help="Also print the five answers, every incentive and the loopholes.",
+    help="Also print the five answers, results by Russia's incentive to attack, and the framework's loopholes.",
     is_flag=True,
 )
 @option("--out", help="Copy the briefing into this folder too.", metavar="DIR")
@@ -464,11 +538,11 @@ def brief(**options: Any) -> None:
 
 @main.command()
 @click.argument("folder", metavar="DIR")
-@option("--out", help="Where to write. [default: report/ in the results folder]", metavar="DIR")
+@option("--out", help="Folder for the report. [default: report/ in the results folder]", metavar="DIR")
 @option("--partial", help="Report an unfinished sweep from the runs available.", is_flag=True)
 @option(
     "--licence",
-    help="Licence of your report, e.g. CC-BY-4.0. [default: none]",
+    help="Licence to state in your report, such as CC-BY-4.0. [default: none]",
     metavar="NAME",
     default="",
     show_default=False,
@@ -476,9 +550,10 @@ def brief(**options: Any) -> None:
 @format_option
 @guarded
 def report(**options: Any) -> None:
-    """Write an HTML and PDF report of a stored sweep.
+    """Write an HTML and PDF report of a results folder.
 
-    The report folder also holds the figures, tables for LaTeX, Word and spreadsheets, and every number by name.
+    DIR is a folder written by `sweep` or `compare`. The report comes with its figures, tables for LaTeX, Word and
+    spreadsheets, and a LaTeX macro for every number.
     """
     from commands.report import report_command
 
@@ -488,16 +563,18 @@ def report(**options: Any) -> None:
 @main.command()
 @click.argument("number")
 @option(
-    "--report", help="The report or its results folder. [default: every one under results/]", metavar="DIR"
+    "--report",
+    help="Report or results folder to search. [default: all reports under results/]",
+    metavar="DIR",
 )
 @format_option
 @guarded
 def trace(**options: Any) -> None:
     """Trace a reported number to its runs and recalculate it.
 
-    NUMBER is its name, its LaTeX macro or its printed value.
+    NUMBER is the number's name in the report, its LaTeX macro or its printed value.
     """
-    from commands.verify import trace_command
+    from commands.trace import trace_command
 
     trace_command(**options)
 
@@ -505,21 +582,31 @@ def trace(**options: Any) -> None:
 @main.command()
 @option(
     "--out",
-    help="Write posterior, ranks, tables (CSV, Excel, Stata) and figures into this folder.",
+    help="Write the posterior draws, diagnostics, tables (CSV, Excel, Stata) and figures into this folder.",
     metavar="DIR",
 )
-@option("--draws", help="Draws of the posterior.", type=IntRange(50, 20_000), default=200)
-@option("--sets", help="Parameter sets simulated.", type=IntRange(60, 100_000), default=500)
-@option("--unseen", help="Additional sets, to check the surrogate.", type=IntRange(20, 10_000), default=120)
+@option("--draws", help="Number of posterior draws.", type=IntRange(50, 20_000), default=200)
+@option(
+    "--sets",
+    help="Number of parameter sets simulated to train the surrogate model.",
+    type=IntRange(60, 100_000),
+    default=500,
+)
+@option(
+    "--unseen",
+    help="Number of further parameter sets on which the surrogate model is tested.",
+    type=IntRange(20, 10_000),
+    default=120,
+)
 @workers_option
 @seed_option
 @option("--all", "everything", help="Also print the fitted patterns and the diagnostics.", is_flag=True)
 @format_option
 @guarded
 def calibrate(**options: Any) -> None:
-    """Fit uncertain parameters to evidence.
+    """Fit the uncertain parameters to evidence from past cease-fires.
 
-    The fit is checked by simulation-based calibration (ranks of true values).
+    The fitting method is checked by simulation-based calibration, in which it must recover known parameter values.
     """
     from commands.calibrate import calibrate_command
 
@@ -529,7 +616,7 @@ def calibrate(**options: Any) -> None:
 @main.command()
 @option(
     "--signs",
-    help="Test the directions that theory expects instead: the shipped predictions, or those in FILE.",
+    help="Run directional tests: does each effect have the sign that theory predicts? FILE may list your own tests.",
     is_flag=False,
     flag_value="",
     metavar="[FILE]",
@@ -537,22 +624,24 @@ def calibrate(**options: Any) -> None:
 @option(
     "--events",
     "file",
-    help="Compare with a real cease-fire instead: ACLED, UCDP GED or daily counts (docs/events.md).",
+    help="Compare the model with event data on a real cease-fire: ACLED, UCDP GED or daily counts (docs/events.md).",
     metavar="FILE",
 )
-@option("--from", "start", help="First day of that cease-fire, e.g. 2025-06-12.", metavar="DATE")
+@option("--from", "start", help="First day of the real cease-fire, such as 2025-06-12.", metavar="DATE")
 @option("--to", "end", help="Last day to compare. [default: last day of the data]", metavar="DATE")
-@option("--country", help="Country that counts, if FILE has several.", multiple=True, metavar="NAME")
-@option("--framework", help="Framework to compare with --events. [default: observe-only]")
-@option("--scenario", help="Scenario to compare with --events. [default: baseline]")
+@option(
+    "--country", help="Use only the events in this country (may be repeated).", multiple=True, metavar="NAME"
+)
+@option("--framework", help="Framework to simulate for --events. [default: observe-only]")
+@option("--scenario", help="Scenario to simulate for --events. [default: baseline]")
 @option(
     "--runs",
-    help="Runs per pattern, or most pairs per sign. [default: 200; with --signs 800; with --events 1000]",
+    help="Runs per pattern, or maximum per directional test. [default: 200; with --signs 800; with --events 1000]",
     type=IntRange(2, 100_000),
 )
 @option(
     "--draws",
-    help="Draws of the shipped posterior that are simulated; 0 for none. [default: 40; with --events all]",
+    help="Number of posterior draws to simulate; 0 for none. [default: 40; with --events all]",
     type=IntRange(0, 10_000),
 )
 @option(
@@ -569,9 +658,9 @@ def calibrate(**options: Any) -> None:
 def validate(**options: Any) -> None:
     """Compare the model with evidence and theory.
 
-    Prints each pattern of the evidence with its target, result and verdict. With --signs, tests the direction of every
-    prediction of theory; the exit code is 1 if an effect is significant in the wrong direction. With --events, compares
-    a cease-fire in your data with simulated ones and estimates how long it may hold.
+    Prints each pattern observed in past cease-fires with its target, the model's result and a verdict. With --signs,
+    runs directional tests and exits with code 1 if an effect is significant in the wrong direction. With --events,
+    compares a cease-fire in your data with simulated ones and estimates how long it may last.
 
     \b
     Examples:
@@ -596,27 +685,40 @@ def validate(**options: Any) -> None:
 @option(
     "--events",
     "file",
-    help="Compare a real cease-fire with it: ACLED, UCDP GED or daily counts.",
+    help="Test the prediction against event data on a real cease-fire: ACLED, UCDP GED or daily counts.",
     metavar="FILE",
 )
-@option("--from", "start", help="First day of that cease-fire, e.g. 2027-03-01.", metavar="DATE")
+@option("--from", "start", help="First day of the real cease-fire, such as 2027-03-01.", metavar="DATE")
 @option(
-    "--to", "end", help="Last day on which it was in force. [default: last day of the data]", metavar="DATE"
+    "--to",
+    "end",
+    help="Last day on which the cease-fire was in force. [default: last day of the data]",
+    metavar="DATE",
 )
-@option("--country", help="Country that counts, if FILE has several.", multiple=True, metavar="NAME")
 @option(
-    "--prediction", "made", help="A prediction.json of your own instead of the shipped one.", metavar="FILE"
+    "--country", help="Use only the events in this country (may be repeated).", multiple=True, metavar="NAME"
+)
+@option(
+    "--prediction",
+    "made",
+    help="Use this prediction.json instead of the built-in prediction.",
+    metavar="FILE",
 )
 @option("--out", help="Simulate a new prediction with today's date into this folder.", metavar="DIR")
-@option("--runs", help="Cease-fires an arrangement, with --out.", type=IntRange(1, 100_000), default=1000)
+@option(
+    "--runs",
+    help="Number of runs per framework for a new prediction (with --out).",
+    type=IntRange(1, 100_000),
+    default=1000,
+)
 @workers_option
 @seed_option
 @guarded
 def predict(**options: Any) -> None:
-    """Test the model on a cease-fire that is still to come.
+    """Show or test the pre-registered prediction.
 
-    Prints how violations should change within a cease-fire, as ranges that were stored with their date. With --events,
-    compares a real cease-fire with them.
+    Prints the predicted ranges for how violations change in a future cease-fire, and the date on which they were
+    recorded. With --events, compares a real cease-fire with these ranges.
 
     \b
     Examples:
@@ -632,28 +734,32 @@ def predict(**options: Any) -> None:
 @option(
     "--framework",
     "names",
-    help="Framework that is solved; may be repeated. [default: multi-tier]",
+    help="Framework to solve (may be repeated). [default: multi-tier]",
     metavar="NAME|FILE",
     multiple=True,
 )
-@option("--all", "everything", help="Solve every shipped framework.", is_flag=True)
+@option("--all", "everything", help="Solve every built-in framework.", is_flag=True)
 @option(
     "--runs",
-    help="Cease-fires simulated for each rule of choice, at least 2; 0 for none.",
+    help="Number of runs per decision rule to compare with the solution: at least 2, or 0 to skip simulation.",
     type=IntRange(0, 1_000_000),
     default=500,
 )
 @option(
     "--tolerance",
-    help="Half the width of the bound on the value, in utility. [default: a small share of it]",
+    help="Largest error allowed in the optimal policy's value, in utility. [default: a small share of the value]",
     type=FloatRange(1e-6, 1e6),
 )
 @option(
     "--elsewhere",
-    help="Also run the policy outside the reduced scenario, one simplification removed at a time.",
+    help="Also simulate the optimal policy with the reduced scenario's simplifications removed one at a time.",
     is_flag=True,
 )
-@option("--game", help="Also solve the game of one case in which the responders choose.", is_flag=True)
+@option(
+    "--game",
+    help="Also solve a game about a single breach, in which the partners choose strategically too.",
+    is_flag=True,
+)
 @option("--out", help="Write policies, results and figures/ into this folder.", metavar="DIR")
 @setting
 @seed_option
@@ -665,9 +771,10 @@ def predict(**options: Any) -> None:
 @format_option
 @guarded
 def solve(**options: Any) -> None:
-    """Compute the optimal violator of a framework.
+    """Compute Russia's optimal policy against a framework.
 
-    Prints what that violator gains under the framework and under monitoring only.
+    Solves a reduced scenario exactly, and prints what Russia gains from violations under the framework and with
+    monitoring only.
     """
     from commands.solve import solve_command
 
@@ -675,16 +782,16 @@ def solve(**options: Any) -> None:
 
 
 @main.command()
-@option("--framework", help="Shipped name or a TOML file.", default="multi-tier")
+@option("--framework", help="Response framework: a built-in name or a TOML file.", default="multi-tier")
 @option(
     "--generations",
-    help="Generations of each of the six searches; one simulates 768 cease-fires.",
+    help="Number of generations in each of the six policy searches. A generation simulates 768 cease-fires.",
     type=IntRange(0, 100_000),
     default=36,
 )
 @option(
     "--runs",
-    help="Fresh cease-fires on which each policy is evaluated.",
+    help="Number of runs, not used in training, on which each policy is evaluated.",
     type=IntRange(2, 1_000_000),
     default=2000,
 )
@@ -709,30 +816,32 @@ def learn(**options: Any) -> None:
 @main.command()
 @option(
     "--budget",
-    help="Frameworks evaluated by the search, and as many by random search.",
+    help="Number of frameworks that the search evaluates. A random search of the same size is the benchmark.",
     type=IntRange(2, 1_000_000),
     default=60,
 )
-@option("--tiers", help="Number of tiers to search.", metavar="N|N-M", default="1-3")
+@option(
+    "--tiers", help="Number, or range, of tiers that a framework may have.", metavar="N|N-M", default="1-3"
+)
 @option(
     "--objectives",
-    help="At least two of exploitability,violence,war,cost, separated by commas. [default: all]",
+    help="Comma-separated objectives to minimise: two or more of exploitability,violence,war,cost. [default: all]",
     metavar="NAMES",
 )
 @option(
     "--without",
-    help="Measures to exclude, separated by commas, e.g. direct_intervention.",
+    help="Response measures to exclude, separated by commas, such as direct_intervention.",
     metavar="MEASURES",
 )
 @option(
     "--draws",
-    help="Parameter draws on which the best framework is compared with the plan; 0 for none.",
+    help="Number of parameter sets on which the best framework is compared with the plan; 0 for none.",
     type=IntRange(0, 100_000),
     default=10,
 )
 @option(
     "--runs",
-    help="Cease-fires simulated for each framework, with --simulated.",
+    help="Number of runs per framework (with --simulated).",
     type=IntRange(2, 1_000_000),
     default=300,
 )
@@ -743,7 +852,7 @@ def learn(**options: Any) -> None:
 )
 @option(
     "--simulated",
-    help="Evaluate by simulation with the scenario's own violator instead of exactly with the optimal one.",
+    help="Evaluate frameworks by simulation instead of solving for Russia's optimal policy.",
     is_flag=True,
 )
 @scenario_option
@@ -753,7 +862,7 @@ def learn(**options: Any) -> None:
 @option(
     "--all",
     "everything",
-    help="Print the Pareto front, single changes and the proposed clauses.",
+    help="Print the Pareto front, the effect of each single change to the plan, and the proposed clauses.",
     is_flag=True,
 )
 @format_option
@@ -761,7 +870,7 @@ def learn(**options: Any) -> None:
 def design(**options: Any) -> None:
     """Search for better response frameworks.
 
-    Multi-objective search (NSGA-II); also prints how the agreed plan could be improved.
+    Runs a multi-objective search (NSGA-II) over the clauses of a framework, and prints how the plan could be improved.
     """
     from commands.design import design_command
 
@@ -771,15 +880,17 @@ def design(**options: Any) -> None:
 @main.command()
 @option(
     "--results",
-    help="Folder with a results folder for each study. [default: results/paper, or results/paper-N with --runs N]",
+    help="Parent of the results folders. [default: results/paper, or results/paper-N with --runs N]",
     metavar="DIR",
 )
 @option("--out", help="Folder of the paper. [default: paper/ inside --results]", metavar="DIR")
 @option(
-    "--runs", help="Paired replications per design point, for a reduced paper.", type=IntRange(2, 10_000_000)
+    "--runs",
+    help="Number of runs per design point, to build a quicker, less precise paper.",
+    type=IntRange(2, 10_000_000),
 )
-@option("--make", help="First run missing sweeps.", is_flag=True)
-@option("--draft", help="Mark claims that do not hold instead of stopping.", is_flag=True)
+@option("--make", help="First run the studies whose results are missing.", is_flag=True)
+@option("--draft", help="Mark claims that the results do not support, instead of stopping.", is_flag=True)
 @option(
     "--archive",
     help="Also write the stored results behind the paper into a zip file, from which others can rebuild it.",
@@ -788,9 +899,9 @@ def design(**options: Any) -> None:
 @workers_option
 @guarded
 def paper(**options: Any) -> None:
-    """Build the working paper from stored results.
+    """Build the working paper from results folders.
 
-    Every number is computed and every claim is checked.
+    Every number is computed from the stored runs, and every claim is checked against those numbers.
     """
     from commands.paper import paper_command
 
@@ -799,8 +910,8 @@ def paper(**options: Any) -> None:
 
 @main.command()
 @option("--host", help="Address to listen on.", default="127.0.0.1")
-@option("--port", help="Port. [default: 8765, or the next free one]", type=IntRange(0, 65535))
-@option("--results", help="Folder of results folders.", default="results", metavar="DIR")
+@option("--port", help="Port to listen on. [default: 8765, or the next free one]", type=IntRange(0, 65535))
+@option("--results", help="Folder that contains your results folders.", default="results", metavar="DIR")
 @option("--open/--no-open", "show", help="Open a browser. [default: if there is a display]", default=None)
 @option(
     "--allow-host",
@@ -812,7 +923,7 @@ def paper(**options: Any) -> None:
 @option("--sessions", help="Maximum number of visitors at once.", type=IntRange(1, 1000), default=32)
 @option(
     "--keep",
-    help="Time for which the place of a visitor who asks nothing is kept.",
+    help="Time after which an idle visitor's session is released.",
     type=FloatRange(1, 86400),
     default=60,
     metavar="SECONDS",
@@ -824,13 +935,13 @@ def paper(**options: Any) -> None:
     multiple=True,
     metavar="FILE.py:NAME",
 )
-@option("--export", help="Write the page as files for any web host instead of serving it.", metavar="FOLDER")
-@option("--url", help="Where the exported folder will be on the web, for link previews.", metavar="ADDRESS")
+@option("--export", help="Export the web app as static files instead of serving it.", metavar="FOLDER")
+@option("--url", help="Public address of the exported folder, for link previews.", metavar="ADDRESS")
 @guarded
 def app(**options: Any) -> None:
-    """Open the model in a browser.
+    """Open the web app in a browser.
 
-    See how often cease-fires hold, watch one, and ask why it ended and what a change does.
+    See how many cease-fires last, change an assumption, and replay one cease-fire to see why it ended.
     """
     from commands.app import app_command
 

@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING
 
 from analysis.documents.effect_sections import Section, build_sections
 from analysis.documents.effect_summary import summary_lines
-from analysis.quantities import NO_RESIDUALS
+from analysis.residuals import NO_RESIDUALS
 from analysis.results import FIGURES, Results
-from analysis.tables import exported, json_rows, workbook
+from analysis.table_files import exported, workbook
+from analysis.tables import json_rows
 from commands.options import SECTIONS, check_out
 from environment.platforms import shell_quote
 

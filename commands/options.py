@@ -22,18 +22,18 @@ SECTIONS = (
     "reach", "headline", "contrasts", "differences", "pairs", "parts", "same", "along", "interactions", "precision",
     "front", "survival", "hazards",
 )  # fmt: skip
-"""What ``ceasefire effects`` prints by name."""
+"""The section names that ``ceasefire effects --section`` accepts."""
 
 type Command = Callable[..., Any]
 
 
 class PartOf(click.ParamType):  # type: ignore[type-arg]
-    """K/N: one of N parts, counted from 1."""
+    """The Click type of ``--part K/N``: part K of N, counted from 1."""
 
     name = "part"
 
     def convert(self, value: Any, param: Any, ctx: Any) -> tuple[int, int]:
-        """The number of the part and of all parts."""
+        """Parse ``K/N`` and return the pair (K, N)."""
         match = re.fullmatch(r"(\d{1,6})/(\d{1,6})", str(value))
         if match is None or not 1 <= int(match[1]) <= int(match[2]):
             self.fail(f"{value!r} is not K/N with K from 1 to N, such as 3/40.", param, ctx)
@@ -41,12 +41,12 @@ class PartOf(click.ParamType):  # type: ignore[type-arg]
 
 
 class Seed(click.ParamType):  # type: ignore[type-arg]
-    """A whole number from 0 to 2**64 - 1."""
+    """The Click type of a random seed: a whole number from 0 to 2**64 - 1."""
 
     name = "seed"
 
     def convert(self, value: Any, param: Any, ctx: Any) -> int:
-        """The seed, or an error that says what is allowed."""
+        """Parse a seed, or fail with a message that gives the allowed range."""
         try:
             number = int(str(value), 10)
         except ValueError:
@@ -57,7 +57,7 @@ class Seed(click.ParamType):  # type: ignore[type-arg]
 
 
 def parse_settings(pairs: tuple[str, ...], where: str = "--set") -> dict[str, str]:
-    """Values by dotted key, from ``--set KEY=VALUE`` options."""
+    """Parse ``--set KEY=VALUE`` options into a dictionary."""
     from environment.errors import BadInput
 
     settings: dict[str, str] = {}
@@ -70,7 +70,7 @@ def parse_settings(pairs: tuple[str, ...], where: str = "--set") -> dict[str, st
 
 
 def offered(*words: object, settings: Mapping[str, Any], **options: object) -> str:
-    """A command that an output offers, with the user's settings; options that are None are left out."""
+    """Return a shell command to suggest to the user, with their settings. Options that are None are omitted."""
     given = [word for name, value in options.items() if value is not None for word in (f"--{name}", value)]
     given += [word for key, value in settings.items() for word in ("--set", f"{key}={value}")]
     return shell_join(["ceasefire", *map(str, (*words, *given))])
@@ -82,19 +82,19 @@ def expand_home(text: str) -> str:
 
 
 def check_out(out: str | None, results: Path | None = None) -> Path | None:
-    """The folder that a command may write into, checked before the work; nothing is made yet.
+    """Check that the ``--out`` folder can be written to and return its path, without creating it.
 
     Parameters
     ----------
     out
-        As given with ``--out``; None if nothing is to be written.
+        The value of ``--out``; None if nothing is to be written.
     results
         The results folder that is read.
 
     Raises
     ------
     BadInput
-        For a file, a folder that cannot be made or written into, and anything in a results folder.
+        If the path is a file, is not writable, or lies inside a results folder.
     """
     from environment.errors import BadInput
     from experiments.storage.folder import LEDGER, is_ours
@@ -103,21 +103,23 @@ def check_out(out: str | None, results: Path | None = None) -> Path | None:
         return None
     folder = Path(out)
     if folder.is_symlink() and not folder.exists():
-        raise BadInput("--out", out, "a folder (this is a link to nothing)")
+        raise BadInput("--out", out, "a folder (this is a broken link)")
     nearest = next(path for path in (folder, *folder.absolute().parents) if path.exists())
     if not nearest.is_dir():
         raise BadInput("--out", out, f"a folder ({nearest} is a file)")
     if not is_writable(nearest):
-        raise BadInput("--out", out, f"a folder that can be written into ({nearest} cannot)")
+        raise BadInput("--out", out, f"a writable folder ({nearest} is not writable)")
     resolved, source = folder.resolve(), results.resolve() if results else None
     for path in (resolved, *resolved.parents):
         if path == source or ((path / LEDGER).is_file() and is_ours(path)):
-            raise BadInput("--out", out, f"a folder outside the results of a sweep ({path} holds one)")
+            raise BadInput(
+                "--out", out, f"a folder outside the results of a sweep ({path} is a results folder)"
+            )
     return folder
 
 
 def check_installed(what: str, extra: str, *libraries: str) -> None:
-    """Call `api.extras.check_installed` with the command that is running."""
+    """Raise an error with installation advice if the running command lacks an optional library."""
     from api import extras
     from environment.errors import as_typed
 
@@ -127,15 +129,19 @@ def check_installed(what: str, extra: str, *libraries: str) -> None:
 setting = option(
     "--set",
     "pairs",
-    help="Set a parameter, e.g. reliability=0.9 (may be repeated).",
+    help="Set a parameter, such as reliability=0.9 (may be repeated). `ceasefire run --explain` lists them.",
     multiple=True,
     metavar="KEY=VALUE",
 )
-seed_option = option("--seed", help="0 to 2**64 - 1.", type=Seed(), default="1")
-scenario_option = option("--scenario", help="Shipped name or a TOML file.", default="baseline")
+seed_option = option("--seed", help="Random seed, from 0 to 2**64 - 1.", type=Seed(), default="1")
+scenario_option = option(
+    "--scenario",
+    help="Scenario (a set of parameter values): a built-in name or a TOML file.",
+    default="baseline",
+)
 posterior_option = option(
     "--posterior",
-    help="Run the whole study at each of N posterior draws, as a sampled study.",
+    help="Run the whole study at each of N posterior draws of the calibrated parameters.",
     type=IntRange(2, 100_000),
     metavar="N",
 )
@@ -173,12 +179,16 @@ def sweep_options(command: Command) -> Command:
 
 
 SWEEP = (
-    option("--days", help="Horizon in days; survival is reported to this day. [default: 365]", type=float),
+    option(
+        "--days",
+        help="Number of days to simulate. Survival is reported up to this day. [default: 365]",
+        type=float,
+    ),
     fixed_parameters_option,
     workers_option,
     option(
         "--engine",
-        help="Both engines give byte-identical results. [default: compiled]",
+        help="Simulation engine. Both give identical results. [default: compiled]",
         type=Choice(["compiled", "mesa"]),
     ),
     option(
@@ -187,10 +197,14 @@ SWEEP = (
         metavar="ADDRESS",
     ),
     option(
-        "--resume", help="Resume an interrupted sweep, or add runs or points to a finished one.", is_flag=True
+        "--resume",
+        help="Resume an interrupted sweep, or add runs or design points to a finished one.",
+        is_flag=True,
     ),
     option(
-        "--recheck", help="Resume after simulating all stored runs again and comparing them.", is_flag=True
+        "--recheck",
+        help="Like --resume, but first check that simulating the stored runs again gives the same results.",
+        is_flag=True,
     ),
     option(
         "--part",
@@ -205,12 +219,16 @@ SWEEP = (
     ),
     option(
         "--precision",
-        help="Stop when the 95% interval of every primary effect is at most W wide, or after --runs.",
+        help="Add runs until every 95% interval of the effect on the primary outcome is at most W wide, up to --runs.",
         type=FloatRange(0, 10, min_open=True),
         metavar="W",
     ),
     setting,
-    option("--seed", type=Seed(), help="0 to 2**64 - 1. [default: the study's, else 1]"),
+    option(
+        "--seed",
+        type=Seed(),
+        help="Random seed, from 0 to 2**64 - 1. [default: set by the study, otherwise 1]",
+    ),
     option(
         "--all",
         "everything",
@@ -223,7 +241,7 @@ SWEEP = (
 
 @dataclass(frozen=True)
 class Options:
-    """The options that sweep and compare share; None takes the study's own or the default."""
+    """The options that ``sweep`` and ``compare`` share. None selects the study's value or the default."""
 
     out: str | Path | None = None
     runs: int | None = None

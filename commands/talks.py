@@ -11,7 +11,8 @@ import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
 from analysis.tables import json_rows
 from analysis.talks.agreement import format_talks
-from analysis.talks.negotiation import about, assumption_notes
+from analysis.talks.answer import assumption_notes
+from analysis.talks.negotiation import about
 from api.talks import Negotiation, TalksResults, sweep_talks, talks
 from commands.options import Options, check_out
 from commands.stopping import resumable, stoppable
@@ -66,7 +67,7 @@ def talks_command(
 
 
 def _write_figure(result: Negotiation, folder: Path) -> None:
-    from analysis.figures.talks import draw_talks_space, talks_space
+    from analysis.figures.talks_space import draw_talks_space, talks_space
 
     folder.mkdir(parents=True, exist_ok=True)
     caption = " ".join(

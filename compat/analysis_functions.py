@@ -13,8 +13,9 @@ import pandas as pd
 from analysis.effects import deterrence
 from analysis.effects.study_tables import headline_rows
 from analysis.estimates import CONFIDENCE, FEW, Estimate, Floats, Paired
+from analysis.point_columns import joined, with_parameters
 from analysis.sensitivity.over_draws import band_rows, pooled_rows
-from analysis.tables import csv_text, joined, with_parameters
+from analysis.table_files import csv_text
 from analysis.talks.agreement import talks_rows
 from compat.study_tables import StudyTables
 

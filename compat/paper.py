@@ -16,7 +16,8 @@ from analysis.documents.paper import plan
 from analysis.estimate_table import CHANGES
 from analysis.estimates import Estimate, Paired
 from analysis.figures.frame import BLUE, GREEN, RED, headline, house_style, rendered
-from analysis.quantities import Arm, Quantity, compensated, complete_in_all
+from analysis.quantities import Arm, Quantity, common_replications
+from analysis.residuals import adjusted_outcome
 from compat.study_tables import StudyTables
 
 if TYPE_CHECKING:
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
 
 def total(runs: Runs, *outcomes: str) -> Paired:
     """Return the mean of the sum of some outcomes."""
-    return Paired.mean(np.sum([compensated(runs, name) for name in outcomes], axis=0))
+    return Paired.mean(np.sum([adjusted_outcome(runs, name) for name in outcomes], axis=0))
 
 
 def level(quantity: Quantity, runs: Runs) -> Paired:
@@ -79,7 +80,7 @@ class StudyRuns(StudyTables):
         """Return a quantity at a design point, from the replications that the point `beside` also has."""
         row = plan.known("quantity", name, plan.SELECTIONS, self.name)
         own = plan.known("violator", violator or next(iter(self.arms)), self.arms, self.name)
-        arms = complete_in_all([*own[point], *own[point if beside is None else beside]])[:2]
+        arms = common_replications([*own[point], *own[point if beside is None else beside]])[:2]
         full, alone = (level(row.quantity, runs).by_block(Arm(runs).blocks) for runs in arms)
         if row.key in CHANGES:
             return (full - alone) / alone

@@ -13,25 +13,15 @@ import pandas as pd
 from analysis.documents.printed_sweep import change_word, strongest_and_weakest, wrapped
 from analysis.effects import study_tables
 from analysis.effects.deterrence import as_improvements
-from analysis.effects.reach import ATTACKS, reach_sentence
+from analysis.effects.reach import ATTACKS
+from analysis.effects.reach_text import reach_sentence
 from analysis.effects.study_tables import own_violator, rows_of_own_violator
 from analysis.estimates import CONFIDENCE
+from analysis.labels import RELIABILITY, describe_key, format_parameter, is_reliability, varies_reliability
 from analysis.likely import ACTS, ADDED, ALONE, GAINED, LEVELS, PREVENTED, VIOLENCE, Gain
-from analysis.quantities import (
-    ENDS,
-    HOLDS,
-    KEPT,
-    RELIABILITY,
-    TAKEN_HOLD,
-    YEAR,
-    describe_ceasefires,
-    describe_key,
-    describe_period,
-    format_parameter,
-    is_reliability,
-    varies_reliability,
-)
-from analysis.tables import cell, text_table
+from analysis.quantities import ENDS, HOLDS, KEPT, TAKEN_HOLD, YEAR, describe_ceasefires, describe_period
+from analysis.table_files import cell
+from analysis.tables import text_table
 from compat.likely import EUROPE, PLAN
 from compat.shown import (
     LIKELY,

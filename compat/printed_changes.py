@@ -9,10 +9,11 @@ from typing import Any
 from analysis.changes import CANDIDATES
 from analysis.documents.printed_sweep import wrapped
 from analysis.estimates import CONFIDENCE
-from analysis.likely import ADDED, LEVELS, ArmDraws, Gain, Guess
+from analysis.likely import ADDED, LEVELS, ArmDraws, Gain, PosteriorEstimate
 from analysis.named_numbers import finite
 from analysis.quantities import HOLDS
-from analysis.tables import cell, text_table
+from analysis.table_files import cell
+from analysis.tables import text_table
 from compat.printed_answer import Summary
 from compat.shown import ANYWAY, WAR, Shown, capital, from_to, guessed, signed
 from environment import frameworks
@@ -31,7 +32,7 @@ class Change:
     settings: Mapping[str, Any]
     arms: Mapping[int, Sequence[ArmDraws]]
 
-    def both(self, summary: Summary, point: int, key: str) -> tuple[Guess, Guess]:
+    def both(self, summary: Summary, point: int, key: str) -> tuple[PosteriorEstimate, PosteriorEstimate]:
         """Return a quantity at a design point after and before the change, on the same posterior draws."""
         size, gain = len(self.arms[point][0]), summary.gains[point]
         after, before = (
@@ -40,7 +41,7 @@ class Change:
         )
         return after, before
 
-    def answer(self, summary: Summary) -> tuple[Guess, Guess]:
+    def answer(self, summary: Summary) -> tuple[PosteriorEstimate, PosteriorEstimate]:
         """Return the main estimate after and before the change.
 
         This is the difference between two frameworks if two are compared, and the partners' contribution otherwise.
@@ -50,7 +51,7 @@ class Change:
         first, second = (self.both(summary, point, HOLDS) for point in summary.points)
         return second[0] - first[0], second[1] - first[1]
 
-    def moves(self, summary: Summary) -> Guess:
+    def moves(self, summary: Summary) -> PosteriorEstimate:
         """Return the amount by which the changed settings move the main estimate."""
         after, before = self.answer(summary)
         return after - before

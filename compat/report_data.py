@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from analysis.documents.report.report_data import ReplayCommands, ReportContext, report_context
-from analysis.tables import with_cells
+from analysis.point_columns import with_cells
 from compat.study_tables import StudyTables
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from analysis.effects.reach import ATTACKS
-from analysis.likely import ADDED, ALONE, GAINED, Gain, Guess, PosteriorDraws
+from analysis.likely import ADDED, ALONE, GAINED, Gain, PosteriorDraws, PosteriorEstimate
 from analysis.quantities import HOLDS, QUANTITIES, format_quantity
 from environment.formatting import between, fixed
 from experiments.scenario import Scenario, ukraine_acts_first
@@ -50,7 +50,7 @@ class Shown:
     likely: tuple[float, float] = (math.nan, math.nan)
 
     @classmethod
-    def difference(cls, guess: Guess) -> Shown:
+    def difference(cls, guess: PosteriorEstimate) -> Shown:
         """Convert a difference between posterior estimates for display."""
         return cls(guess.best, (guess.interval.low, guess.interval.high), guess.range())
 

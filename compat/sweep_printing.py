@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 import pandas as pd
 
-from analysis.conclusion import ALTERNATIVES, Draft, conclude
+from analysis.conclusion import ALTERNATIVES, Draft, write_outputs
 from analysis.effects.deterrence import replications_text
 from commands.sweep_results import alternatives_text, precision_sentence
 
@@ -34,10 +34,10 @@ class Conclusion:
             print(self._early.results)
 
     def finish(self, folder: Path) -> tuple[Study, pd.DataFrame, int]:
-        """Write all files; returns what `analysis.conclusion.conclude` does."""
+        """Write all files; returns what `analysis.conclusion.write_outputs` does."""
         if self._early is None:
             self.begin(folder, None)
-        return conclude(folder, self.closed_form, early=self._early)
+        return write_outputs(folder, self.closed_form, early=self._early)
 
 
 def print_more(study: Study, table: pd.DataFrame, folder: Path) -> None:

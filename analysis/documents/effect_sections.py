@@ -110,7 +110,7 @@ def build_sections(
         "pairs": lambda: results.contrasts(PAIRS, measured),
         "parts": lambda: _parts(results) if measured == results.outcomes[0] else pd.DataFrame(),
         "same": lambda: _homogeneity(results, measured),
-        "along": lambda: results.along(measured),
+        "along": lambda: results.slopes(measured),
         "interactions": lambda: results.interactions(measured),
         "precision": lambda: results.precision(width, measured),
         "front": lambda: results.front(measured),
@@ -139,7 +139,7 @@ def build_sections(
 
 
 def _homogeneity(results: Results, outcome: str) -> pd.DataFrame:
-    tested = results.same(outcome)
+    tested = results.homogeneity_test(outcome)
     return pd.DataFrame([vars(tested)]) if len(results.panel(outcome)) > 1 else pd.DataFrame()
 
 

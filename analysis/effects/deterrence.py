@@ -33,18 +33,11 @@ from analysis.estimates import (
     clustered_estimate,
     rare_event_interval,
 )
-from analysis.quantities import (
-    MOST_PER_EXCHANGE,
-    RESIDUALS,
-    WarRisk,
-    blocks_of,
-    compensated,
-    complete_in_all,
-    improvement_sign,
-    select_runs,
-    war_risk,
-)
-from analysis.tables import csv_text, joined, place_cells
+from analysis.labels import improvement_sign
+from analysis.point_columns import joined, place_cells
+from analysis.quantities import blocks_of, common_replications, select_runs
+from analysis.residuals import MOST_PER_EXCHANGE, RESIDUALS, WarRisk, adjusted_outcome, war_risk
+from analysis.table_files import csv_text
 from environment.errors import BadInput, nearest
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.running.progress import if_long
@@ -174,7 +167,7 @@ def added_risk(
 def added_war_risk(
     treated: WarRisk, control: WarRisk, confidence: float = CONFIDENCE, blocks: Blocks = None
 ) -> Estimate:
-    """The added risk of direct war, from `analysis.quantities.war_risk` of the same replications.
+    """The added risk of direct war, from `analysis.residuals.war_risk` of the same replications.
 
     Of chances it is the difference of their means, with a t interval corrected for skewness. Where fewer than `FEW`
     pairs decide, the interval is that of rare events if one side never ran a risk, and there is none otherwise. Of
@@ -219,7 +212,7 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     runs
         Runs as `experiments.storage.store.load` gives them.
     parameters
-        The parameters varied; each has a column (`analysis.tables.place_cells`).
+        The parameters varied; each has a column (`analysis.point_columns.place_cells`).
     outcomes
         The primary one first. An effect above 0 is a fall.
 
@@ -243,7 +236,7 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
             raise BadInput(f"outcomes.{number}", outcome, ", ".join(known), where="study", nearest=guess)
     nested = [arm for arm in NESTED if arm in set(runs["arm"])]
     points = {
-        point: dict(zip(arms, complete_in_all([*arms.values()]), strict=True))
+        point: dict(zip(arms, common_replications([*arms.values()]), strict=True))
         for point, arms in arms_by_point(runs, nested).items()
     }
     first = runs.drop_duplicates("point").set_index("point")
@@ -327,14 +320,14 @@ def arms_by_point(
 
 def effect_on(outcome: str, full: Runs, control: Runs) -> Estimate:
     """The effect on an outcome from the runs of the same replications under the framework and under observe-only."""
-    treated, before = (compensated(rows, outcome) for rows in (full, control))
+    treated, before = (adjusted_outcome(rows, outcome) for rows in (full, control))
     bounded = True if outcome in RESIDUALS else None
     return relative_fall(treated, before, bounded, FEW, blocks=blocks_of(full))
 
 
 def days_gained(full: Runs, control: Runs) -> Estimate:
     """Days that the framework adds to the mean time to the ending, within the horizon."""
-    days, before = (compensated(rows, "days_survived") for rows in (full, control))
+    days, before = (adjusted_outcome(rows, "days_survived") for rows in (full, control))
     return mean_difference(days, before, FEW, blocks=blocks_of(full))
 
 
@@ -343,12 +336,12 @@ def _effect_row(arms: dict[str, Runs], outcome: str) -> dict[str, float]:
     effect, wars, wars_before = effect_on(outcome, full, control), war_risk(full), war_risk(control)
     parts, blocks = dict.fromkeys(PARTS, NOTHING), blocks_of(full)
     if not math.isnan(effect.value) and all(arm in arms for arm in NESTED):
-        levels = [compensated(arms[arm], outcome) for arm in (OBSERVE_ONLY, *NESTED)]
+        levels = [adjusted_outcome(arms[arm], outcome) for arm in (OBSERVE_ONLY, *NESTED)]
         falls = (
             effect_part(upper, lower, levels[0], FEW, blocks=blocks) for upper, lower in pairwise(levels)
         )
         parts = dict(zip(PARTS, falls, strict=True))
-    days, days_before = (compensated(rows, "days_survived") for rows in (full, control))
+    days, days_before = (adjusted_outcome(rows, "days_survived") for rows in (full, control))
     gain, risk = days_gained(full, control), added_war_risk(wars, wars_before, blocks=blocks)
     means = {"war": wars.values, "war_before": wars_before.values, "days": days, "days_before": days_before}
     row = {"effect": effect.value, "low": effect.low, "high": effect.high}

@@ -13,29 +13,16 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 import pandas as pd
-from scipy import special
 
 from analysis.effects.deterrence import DIRECT_WAR, arms_by_point
 from analysis.estimates import (
-    CONFIDENCE,
-    FEWEST_BLOCKS,
-    NOTHING,
     Blocks,
-    Estimate,
     Floats,
     Paired,
-    t_quantile,
 )
-from analysis.quantities import (
-    BLOCK_COLUMN,
-    RESIDUALS,
-    blocks_of,
-    compensated,
-    complete_in_all,
-    has_residuals,
-    war_risk,
-)
-from analysis.tables import cell
+from analysis.quantities import BLOCK_COLUMN, blocks_of, common_replications
+from analysis.residuals import RESIDUALS, adjusted_outcome, has_residuals, war_risk
+from analysis.table_files import cell
 from environment.errors import BadInput, nearest
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
@@ -125,7 +112,7 @@ def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     design = runs[runs["arm"] == FULL].drop_duplicates("point").sort_values("point")
     values = design[list(parameters)].reset_index(drop=True)
     pairs = arms_by_point(runs).values()
-    arms = complete_in_all([arm[name] for name in (FULL, OBSERVE_ONLY) for arm in pairs])
+    arms = common_replications([arm[name] for name in (FULL, OBSERVE_ONLY) for arm in pairs])
     names = tuple(dict.fromkeys((*outcomes, DAYS)))
     return Panel(
         tuple(int(point) for point in design["point"]),
@@ -141,7 +128,7 @@ def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
 
 def _columns(arms: Sequence[Runs], names: Sequence[str]) -> dict[str, Floats]:
     """By outcome, one column an arm."""
-    columns = {name: np.column_stack([compensated(rows, name) for rows in arms]) for name in names}
+    columns = {name: np.column_stack([adjusted_outcome(rows, name) for rows in arms]) for name in names}
     columns[DIRECT_WAR] = np.column_stack([war_risk(rows).values for rows in arms])
     return columns
 
@@ -170,118 +157,6 @@ def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paire
     same = np.all(treated == control, axis=0)
     return Paired(np.where(same, 0.0, found.value), np.where(same, 0.0, found.influence), most).by_block(
         table.blocks
-    )
-
-
-# -- Runs needed for an interval of some width, and the differences that runs can detect -----------
-#
-# The error of an effect is s / sqrt(n), with s the standard deviation of the influences of the pairs
-# (`analysis.effects.panel`), so n = (2 z s / W)^2 for an interval that is W wide. From a pilot s is itself an
-# estimate; its interval, and with it that of n, comes from a jackknife of log s, which assumes no normality.
-
-POWER = 0.8
-"""Chance of detecting a true difference, by convention (Cohen 1988)."""
-FEWEST = 4
-"""Fewest pairs of a pilot for an estimate."""
-
-
-def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
-    """Pairs for an interval of full width `width`.
-
-    Parameters
-    ----------
-    influence
-        (n,): of the pairs of a pilot (`analysis.estimates.Paired`).
-    width
-        Width of the interval, above 0.
-    block
-        Mean number of pairs behind each influence, where influences are those of blocks.
-
-    Returns
-    -------
-    Estimate
-        Whole numbers of pairs, with the interval that the pilot leaves; nan from too small a pilot. They are at least
-        2, or enough for `FEWEST_BLOCKS` blocks, which is also the answer where no pair varies.
-    """
-    size = len(influence)
-    deviation = float(np.std(influence, ddof=1)) if size >= FEWEST else math.nan
-    if math.isnan(deviation):
-        return NOTHING
-
-    def pairs(units: float) -> float:
-        return float(np.ceil(block * max(np.ceil(units), 2 if block == 1 else FEWEST_BLOCKS)))
-
-    if deviation == 0:
-        return Estimate(pairs(0), pairs(0), pairs(0), 0.0)
-    reach = t_quantile(size) * _error_of_log(influence)
-    z = float(special.ndtri(0.5 + CONFIDENCE / 2))
-    value, low, high = (pairs((2 * z * s / width) ** 2) for s in deviation * np.exp([0.0, -reach, reach]))
-    return Estimate(value, low, high, math.nan)
-
-
-def _error_of_log(influence: Floats) -> float:
-    """Standard error of log s by the jackknife."""
-    size = len(influence)
-    squares = (influence - np.mean(influence)) ** 2
-    left_out = (np.sum(squares) - size / (size - 1) * squares) / (size - 2)
-    if not float(np.min(left_out)) > 0:  # one pair makes all the difference
-        return math.inf
-    logs = 0.5 * np.log(left_out)
-    return math.sqrt((size - 1) / size * float(np.sum((logs - np.mean(logs)) ** 2)))
-
-
-def detectable_difference(influence: Floats, runs: int | None = None, block: float = 1) -> float:
-    """Smallest true value that so many pairs show to be other than 0, with a power of `POWER`.
-
-    Parameters
-    ----------
-    influence
-        (n,): of the pairs of a pilot, e.g. of the difference of two effects.
-    runs
-        Number of pairs; those of the pilot by default.
-    block
-        As for `runs_needed`.
-
-    Returns
-    -------
-    float
-        (z of the confidence + z of the power) s / sqrt(runs).
-    """
-    size = len(influence) if runs is None else runs / block
-    if len(influence) < 2:
-        return math.nan
-    both = float(special.ndtri(0.5 + CONFIDENCE / 2) + special.ndtri(POWER))
-    return both * float(np.std(influence, ddof=1)) / math.sqrt(size)
-
-
-def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
-    """Runs needed at each point, and the smallest difference to the next point that these runs can show.
-
-    Returns
-    -------
-    DataFrame
-        ``point, label, pairs, effect, width`` (of the interval now), ``wanted, needed, needed_low, needed_high``,
-        and, of the difference to the next point of the study (nan at the last): ``step`` (the difference now),
-        ``step_needed`` (pairs for an interval of it that is `wanted` wide), ``detectable`` (at these pairs, with
-        a power of `POWER`).
-    """
-    effect = paired_estimates(table, outcome)
-    low, high = effect.interval()
-    steps = np.diff(effect.influence).T
-    undefined, block = [math.nan], table.size / max(1, len(effect.influence))
-    columns = {
-        "point": table.points, "label": table.labels, "pairs": table.size, "effect": effect.value,
-        "width": high - low, "wanted": width,
-    }  # fmt: skip
-    needed = pd.DataFrame([runs_needed(each, width, block).columns("needed") for each in effect.influence.T])
-    return (
-        pd.DataFrame(columns)
-        .join(needed)
-        .assign(
-            step=[*np.diff(effect.value), *undefined],
-            step_needed=[*(runs_needed(step, width, block).value for step in steps), *undefined],
-            detectable=[*map(detectable_difference, steps), *undefined],
-        )
     )
 
 

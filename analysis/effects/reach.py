@@ -20,24 +20,13 @@ import pandas as pd
 from analysis.effects.deterrence import arms_by_point
 from analysis.effects.study_tables import typed_arms
 from analysis.estimates import CONFIDENCE, Blocks, Floats, Paired, block_sums
-from analysis.quantities import (
-    ENDS,
-    KEPT,
-    QUANTITIES,
-    RELIABILITY,
-    Arm,
-    blocks_of,
-    compensated,
-    complete_in_all,
-    describe_incentive,
-    describe_key,
-    format_parameter,
-    improvement_sign,
-)
-from analysis.tables import cell
-from environment.parameters import schema
+from analysis.labels import improvement_sign
+from analysis.quantities import ENDS, KEPT, QUANTITIES, Arm, blocks_of, common_replications
+from analysis.residuals import adjusted_outcome
+from analysis.table_files import cell
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.keys import LOSS, VIOLATORS
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -288,7 +277,7 @@ def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> Re
     outcome
         A column of the runs, or `ATTACKS`.
     """
-    complete = complete_in_all([rows for _, *pair in arms for rows in pair])
+    complete = common_replications([rows for _, *pair in arms for rows in pair])
     above, below = ([_counted(rows, outcome) for rows in complete[side::2]] for side in (0, 1))
     sign = 1 if outcome == ATTACKS else improvement_sign(outcome)
     amount, over, before, over_before = (
@@ -304,7 +293,7 @@ def _counted(rows: Runs, outcome: str) -> tuple[Floats, Floats]:
     """(n,) amounts and what they are counted over: years in force, or runs."""
     if outcome == ATTACKS:
         return QUANTITIES[ATTACKS].sums(Arm(rows))
-    return compensated(rows, outcome), Arm(rows).each
+    return adjusted_outcome(rows, outcome), Arm(rows).each
 
 
 def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], target: float) -> pd.DataFrame:
@@ -324,96 +313,5 @@ def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], targe
     return pd.DataFrame(rows)
 
 
-# -- Answers as sentences and as a section ---------------------------------------------------------
-
-PROBABILITY = "probability"
-HALF = 0.5
-WHO = {
-    "reliability.coalition": "the coalition",
-    "reliability.usa": "the United States",
-    "reliability.ukraine": "Ukraine's forces",
-}
-"""Whose reliability a parameter is."""
-NAMES = {
-    ATTACKS: "expanded attacks a year",
-    "violence": "violence summed to the horizon",
-    "days_survived": "days survived",
-}
-PLURAL = ("expanded attacks", "days", "violations", "deadlines")
-"""How names in the plural begin."""
-
-
-def reach_sentence(row: Mapping[Any, Any]) -> str:
-    """One row of `analysis.effects.reach.reach_table` as a sentence."""
-    outcome, parameter = str(row["outcome"]), str(row["parameter"])
-    name = NAMES.get(outcome, describe_key(outcome))
-    many = name.startswith(PLURAL)
-    change = "rise" if outcome != ATTACKS and improvement_sign(outcome) < 0 else "fall"
-    changes = change if many else f"{change}s"
-    subject, by = f"{name[0].upper()}{name[1:]}", describe_target(float(row["target"]))
-    at = f" ({row['at']})" if row["at"] else ""
-    status = row["status"]
-    if status == TOO_FEW:
-        return f"These runs are too few to say at which {_plain(parameter)} {name} {changes} {by}{at}."
-    if status == EVERYWHERE:
-        tested = f"{_value(parameter, row['first'])} to {_value(parameter, row['last'])}"
-        tested += _unit(parameter)
-        return f"{subject} {changes} {by} or more at every {_plain(parameter)} tested, {tested}{at}."
-    if status == NOWHERE:
-        end = row["last"] if row["rising"] else row["first"]
-        return (
-            f"{subject} {'do' if many else 'does'} not {change} {by} within the range tested: the {change} at its end, "
-            f"{_place(parameter, end)}, is {100 * row['best']:.0f}%{_span(row)}{at}."
-        )
-    bound = "at least" if row["rising"] else "at most"
-    value = _value(parameter, row["value"])
-    span = f"[{_end(parameter, row['low'], row)}, {_end(parameter, row['high'], row)}]"
-    setting = f"{value} {span}{_unit(parameter)}"
-    kept, *ends = (100 * row.get(KEPT + end, math.nan) for end in ENDS)
-    if parameter == RELIABILITY and not math.isnan(kept):
-        known = "" if math.isnan(sum(ends)) else f" [{ends[0]:.0f}, {ends[1]:.0f}]"
-        once = f"partners keep {bound} {kept:.0f} of 100 commitments{known}"
-        return f"{subject} {changes} {by} once {once}, at a reliability of {setting}{at}."
-    return f"{subject} {changes} {by} once {_plain(parameter)} is {bound} {setting}{at}."
-
-
-def describe_target(target: float) -> str:
-    """``by half`` or ``by 30%``."""
-    return "by half" if math.isclose(target, HALF) else f"by {100 * target:g}%"
-
-
-def reach_lines(table: pd.DataFrame, drawn: bool = False) -> list[str]:
-    """Return each row as a line, with its incentive to attack; `drawn` if the main arm's is calibrated."""
-    rows = table.to_dict("records")
-    return [f"- {describe_incentive(row['violator'], drawn)}: {reach_sentence(row)}" for row in rows]
-
-
-def _plain(parameter: str) -> str:
-    return f"reliability of {WHO[parameter]}" if parameter in WHO else describe_key(parameter)
-
-
-def _value(parameter: str, value: float) -> str:
-    return format_parameter(parameter, value, percent=".0f")
-
-
-def _place(parameter: str, value: float) -> str:
-    return f"{_plain(parameter)} {_value(parameter, value)}{_unit(parameter)}"
-
-
-def _end(parameter: str, value: float, row: Mapping[Any, Any]) -> str:
-    """An end of an interval; one outside the range tested says so."""
-    if math.isfinite(value):
-        return _value(parameter, value)
-    return (
-        f"below {_value(parameter, row['first'])}" if value < 0 else f"above {_value(parameter, row['last'])}"
-    )
-
-
-def _unit(parameter: str) -> str:
-    spec = schema().get(parameter)
-    return "" if spec is None or spec.unit in (PROBABILITY, "share", "ratio") else f" {spec.unit}"
-
-
-def _span(row: Mapping[Any, Any]) -> str:
-    low, high = float(row["best_low"]), float(row["best_high"])
-    return "" if math.isnan(low) else f" [{100 * low:.0f}, {100 * min(high, 1.0):.0f}]"
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -2,19 +2,15 @@
 
 from __future__ import annotations
 
-import textwrap
-from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
 import numpy as np
 import pandas as pd
-from matplotlib.figure import Figure
-from matplotlib.ticker import LogLocator, PercentFormatter, ScalarFormatter
 
 from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimates import Floats
-from analysis.figures.frame import ARMS, POINT, caption_below, house_style, plain, rendered
-from environment.formatting import fixed, listed
+from packaging_support.names import former_names
 
 PRIMARY, DAYS = "violence", "days_survived"
 
@@ -110,81 +106,5 @@ def _earliest(runs: pd.DataFrame, ending: str) -> int:
     return int(places[np.argmin(runs[DAYS].to_numpy(float)[places])])
 
 
-# -- The figure: cumulative distributions, single runs marked on them --------------------------------
-
-WIDTH, HEIGHT = 7.4, 3.9
-CAPTION_WIDTH = 118
-FEW_DECADES = 100.0
-"""Ends of a logarithmic axis up to whose ratio 2 and 5 are labelled as well."""
-LABEL_WIDTH = 44
-"""Letters of a line of the legend."""
-ASIDE = ((8, 4), (-12, 4), (8, -10), (-12, -10))
-"""Where the number of a marked run stands, in points from its marker, one after the other."""
-
-
-def draw_spread(
-    arms: Sequence[tuple[str, Floats]], runs: Sequence[NotableRun], x_label: str, caption: str
-) -> dict[str, bytes]:
-    """The share of runs that have at most so much of an outcome.
-
-    Parameters
-    ----------
-    arms
-        (words, values) of the treated arm, of its control, and of more; at most as many as
-        `analysis.figures.frame.ARMS`.
-    runs
-        Single runs to mark, numbered from 1; each is a group ``point-NAME`` of the SVG.
-    x_label
-        The outcome with its unit.
-    caption
-        What the reader must know: runs, seed.
-
-    Returns
-    -------
-    dict
-        ``spread.svg``, ``spread.png`` and ``spread.pdf`` as bytes.
-    """
-    with house_style():
-        figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")
-        axes = figure.subplots()
-        most = max((float(values.max()) for _, values in arms if len(values)), default=1.0)
-        for (label, values), (colour, dashes, _) in zip(arms, ARMS, strict=False):
-            at, share = empirical_distribution(values)
-            at, share = np.concatenate((at[:1], at, [most])), np.concatenate(([0.0], share, [1.0]))
-            axes.step(
-                at,
-                share,
-                where="post",
-                color=colour,
-                ls=dashes,
-                lw=1.5,
-                label=textwrap.fill(plain(label), LABEL_WIDTH),
-            )
-        for number, run in enumerate(runs, start=1):
-            colour, _, marker = ARMS[0 if run.arm == "treated" else 1]
-            axes.plot(
-                [run.value], [run.below], marker, color=colour, mec="#fefefe", ms=9, gid=POINT + run.name
-            )
-            aside = ASIDE[number % len(ASIDE)]
-            axes.annotate(str(number), (run.value, run.below), aside, textcoords="offset points", fontsize=8)
-        axes.set_ylim(0.0, 1.08)
-        if all(len(values) and float(values.min()) > 0 for _, values in arms):
-            axes.set_xscale("log")
-            axes.xaxis.set_major_formatter(ScalarFormatter())
-            low, high = axes.get_xlim()
-            if high < FEW_DECADES * low:  # else powers of ten stand between plain numbers, or nothing does
-                axes.xaxis.set_minor_locator(LogLocator(subs=(2, 5)))
-                axes.xaxis.set_minor_formatter(ScalarFormatter())
-        axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
-        axes.set_yticks(np.linspace(0, 1, 6))
-        axes.set_xlabel(x_label + ", logarithmic scale" * (axes.get_xscale() == "log"))
-        axes.set_ylabel("share of runs with at most that")
-        axes.grid(alpha=0.25, linewidth=0.6)
-        axes.legend(loc="lower right")
-        caption_below(figure, plain(caption), CAPTION_WIDTH)
-        return rendered(figure, "spread", "How the outcome is spread over runs", _medians(arms, x_label))
-
-
-def _medians(arms: Sequence[tuple[str, Floats]], outcome: str) -> str:
-    medians = (f"{fixed(float(np.median(values)), 2)} under {label}" for label, values in arms if len(values))
-    return f"The median of {outcome} is {listed(list(medians))}."
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

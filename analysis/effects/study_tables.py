@@ -25,7 +25,9 @@ from analysis.estimate_table import (
 )
 from analysis.estimates import NOTHING
 from analysis.estimators import arm_draws, has_quantity
+from analysis.labels import improvement_sign
 from analysis.likely import LEVELS, ArmDraws, Gain
+from analysis.point_columns import place_cells
 from analysis.quantities import (
     HEADLINE,
     HOLDS,
@@ -33,11 +35,10 @@ from analysis.quantities import (
     QUANTITIES,
     UNMEANT,
     Arm,
-    complete_in_all,
+    common_replications,
     describe_ceasefires,
-    improvement_sign,
 )
-from analysis.tables import cell, place_cells
+from analysis.table_files import cell
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.keys import LOSS, VIOLATORS, violator_at
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
@@ -49,11 +50,6 @@ from packaging_support.names import former_names
 if TYPE_CHECKING:
     from analysis.quantities import Runs
     from experiments.study import Study
-
-
-# -- What is reported first, beside observe-only, by type of violator --------------------------------
-#
-# `analysis.quantities` says what they are. Old results folders give what their columns allow.
 
 
 def headline_rows(
@@ -161,11 +157,6 @@ def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
     return row
 
 
-# -- Who earns the gain: every point beside Ukraine acting alone -------------------------------------
-#
-# These runs have the seed, the replications and the violator of the study. Their column ``points`` lists the design
-# points that a run is paired with.
-
 ACTS, ADDED = "_ukraine_acts", "_added"
 """End the columns of a measure where Ukraine acts alone, and of what a design point adds to that."""
 PAIRS = "runs_ukraine_acts"
@@ -195,7 +186,7 @@ def _paired(runs: pd.DataFrame, acts: pd.DataFrame | None) -> Iterator[tuple[int
     arms = {} if acts is None else arms_by_point(runs)
     for point, own in ukraine_alone_by_point(acts):
         if point in arms:
-            yield point, complete_in_all([arms[point][FULL], own, arms[point][OBSERVE_ONLY]])
+            yield point, common_replications([arms[point][FULL], own, arms[point][OBSERVE_ONLY]])
 
 
 def effect_columns(effects: pd.DataFrame, runs: pd.DataFrame, acts: pd.DataFrame | None) -> pd.DataFrame:
@@ -251,14 +242,12 @@ def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) 
     return pd.DataFrame([rows.get(place, empty) for place in headline.index], headline.index, names)
 
 
-def beside(table: pd.DataFrame, more: pd.DataFrame) -> pd.DataFrame:
+def append_columns(table: pd.DataFrame, more: pd.DataFrame) -> pd.DataFrame:
     """A table with further columns after all of its own; a parameter of the same name keeps its column."""
     return pd.concat(
         [table, more[more.columns.difference(table.columns, sort=False)].set_axis(table.index)], axis=1
     )
 
-
-# -- Differences between two points in holding, attacks and direct war -------------------------------
 
 MOST_COMPARED = 12
 """Of more design points only each and the next are compared."""
@@ -304,13 +293,11 @@ def differences_view(table: EstimateTable, study: Study, gains: Mapping[int, Gai
             if table.basis == CALIBRATED:
                 row |= found.columns("best") | {"likely_low": between.p05, "likely_high": between.p95}
             elif point in gains and other in gains:
-                guess = gains[point].full.guess(key) - gains[other].full.guess(key)
-                row |= guess.interval.columns("best") | dict(zip(COLUMNS[-2:], guess.range(), strict=True))
+                gap = gains[point].full.posterior(key) - gains[other].full.posterior(key)
+                row |= gap.interval.columns("best") | dict(zip(COLUMNS[-2:], gap.range(), strict=True))
             rows.append(row)
     return pd.DataFrame(rows, columns=COLUMNS)
 
-
-# -- The means of each parameter set, and the posterior means with their 90% intervals ---------------
 
 LIKELY_ROWS = {
     **{
@@ -330,13 +317,13 @@ LIKELY_ROWS = {
 
 
 def likely_view(table: EstimateTable) -> pd.DataFrame:
-    """Return the rows of `guess_table` from a table of estimates over the calibrated parameter sets."""
+    """Return the rows of `posterior_table` from a table of estimates over the calibrated parameter sets."""
     rows = [
         (point, name, *table.row(key, point, baseline, arm)[:3], len({*at.arms[OWN].runs[PARAMETER_SET]}))
         for point, at in table.points.items()
         for name, (key, baseline, arm) in LIKELY_ROWS.items()
     ]
-    return pd.DataFrame(rows, columns=[*guess_table({})])
+    return pd.DataFrame(rows, columns=[*posterior_table({})])
 
 
 def gains_view(table: EstimateTable) -> dict[int, Gain]:
@@ -346,7 +333,7 @@ def gains_view(table: EstimateTable) -> dict[int, Gain]:
         if UKRAINE_ALONE in at.arms and all(
             has_quantity(key, at.arms[OWN]) for key in (*LEVELS, KEPT, "violence")
         ):
-            common = complete_in_all([at.arms[arm].runs for arm in (OWN, UKRAINE_ALONE, MONITORING_ONLY)])
+            common = common_replications([at.arms[arm].runs for arm in (OWN, UKRAINE_ALONE, MONITORING_ONLY)])
             gain = Gain(*(arm_draws(Arm(runs, at.days)) for runs in common))
             if len(gain):
                 gains[point] = gain
@@ -378,7 +365,7 @@ def stored_gains(folder: Path) -> dict[int, Gain]:
     return {int(point): Gain(*(arms[k] for k in own)) for point, own in data["points"].items()}
 
 
-def guess_table(gains: Mapping[int, Gain]) -> pd.DataFrame:
+def posterior_table(gains: Mapping[int, Gain]) -> pd.DataFrame:
     """One row a design point and a key of `analysis.likely.Gain.guesses`: best guess, likely range, and draws."""
     rows = [
         (point, key, draws.best(key), *draws.range(key), len(draws))

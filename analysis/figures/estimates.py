@@ -11,7 +11,7 @@ from matplotlib.ticker import PercentFormatter
 
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.figures.frame import BLUE, GREY, house_style, label_ends, plain, rendered
-from analysis.quantities import is_reliability
+from analysis.labels import is_reliability
 from analysis.study_answer import Line, StudyAnswer, capital, format_percent
 
 if TYPE_CHECKING:

@@ -6,8 +6,8 @@ import textwrap
 from typing import TYPE_CHECKING
 
 from analysis.figures.frame import BLUE, GREY, ORANGE, plain
+from analysis.labels import VIOLATION_NAMES
 from analysis.one_run.history import CeasefireHistory
-from analysis.quantities import VIOLATION_NAMES
 from environment.frameworks import caveats
 
 if TYPE_CHECKING:

@@ -27,7 +27,7 @@ from analysis.figures.frame import (
     plain,
     rendered,
 )
-from analysis.quantities import (
+from analysis.labels import (
     RELIABILITY,
     describe_key,
     format_parameter,
@@ -35,7 +35,7 @@ from analysis.quantities import (
     improvement_sign,
     is_reliability,
 )
-from analysis.tables import AT, own_name, place_text, places, varied, with_cells
+from analysis.point_columns import AT, own_name, place_text, places, varied, with_cells
 from environment.formatting import estimated, fixed
 from experiments.design import OBSERVE_ONLY
 from experiments.scenario import UKRAINE_ACTS

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import textwrap
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from itertools import pairwise
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -13,8 +11,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
-from agents.talks.preferences import REFUSED
+from agents.talks.bargaining import Floats
 from analysis.figures.frame import (
     BLUE,
     GREEN,
@@ -27,16 +24,11 @@ from analysis.figures.frame import (
     plain,
 )
 from analysis.figures.sweep import Line, at_words
-from analysis.quantities import is_reliability
-from analysis.tables import varied
+from analysis.labels import is_reliability
+from analysis.point_columns import varied
 from analysis.talks.agreement import PAIRED, WITH_TROOPS
-from analysis.talks.negotiation import POINTS, solutions
 from environment.formatting import estimated
-from environment.log import Event, Row, actor_name
-from environment.talks.model import AGREED
-from environment.talks.packages import PRINCIPALS
-from experiments.talks.course import Course
-from experiments.talks.setting import Setting
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -115,11 +107,11 @@ def plot_agreement(ax: Axes, table: pd.DataFrame, title: str, x_label: str = "")
     ax.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
     ax.set_xlabel(plain(x_label) or ", ".join(values.columns))
     ax.set_ylabel("Share, at fixed parameters (95% interval)")
-    _title(ax, title)
+    set_title(ax, title)
     return ax
 
 
-def _title(ax: Axes, title: str) -> None:
+def set_title(ax: Axes, title: str) -> None:
     ax.set_title(plain(title), loc="left", fontsize=10, fontweight="bold")
     ax.spines[["top", "right"]].set_visible(False)
 
@@ -251,161 +243,5 @@ def _wrapped(values: Sequence[str]) -> str:
     return "\n".join(textwrap.fill(part, LABEL_WIDTH, break_long_words=False) for part in parts)
 
 
-# -- One negotiation: every package by what each side gains over war, and the offers among them ------
-
-SPEAKERS = {"Russia": (ORANGE, "s"), "Ukraine": (BLUE, "o"), "United States": (PURPLE, "^")}
-"""Colour and marker of what each offers or tables."""
-
-MOST_DOTS = 2000
-"""Packages up to which each can be seen by itself."""
-
-
-@dataclass(frozen=True)
-class Offer:
-    """What was offered or tabled in a round: the place of the package among all, and who spoke."""
-
-    round: int
-    place: int
-    by: str
-
-
-@dataclass(frozen=True, eq=False)
-class TalksSpace:
-    """The first talks of a course in the space of gains.
-
-    Parameters
-    ----------
-    gains
-        (P, 2): of Russia and Ukraine over war, war-years, when the talks began.
-    open, zone
-        (P,): packages that nobody consulted vetoes, and those of them that both prefer to war.
-    front
-        Places of the open packages that no open package dominates, ascending.
-    offers
-        Round by round.
-    agreed, final
-        Place of the package agreed, or -1; (2,) what it brought both when it was agreed.
-    solutions
-        As `analysis.talks.negotiation.solutions` gives them.
-    """
-
-    gains: Floats
-    open: Bools
-    zone: Bools
-    front: Ints
-    offers: tuple[Offer, ...]
-    agreed: int
-    final: Floats
-    solutions: Mapping[str, Any]
-
-    @property
-    def drawn(self) -> Bools:
-        """(P,): packages that cross no absolute red line, which are off any scale."""
-        return np.asarray((self.gains > REFUSED / 2.0).all(axis=1))
-
-
-def talks_space(setting: Setting, course: Course) -> TalksSpace:
-    """The first talks of a course in the space of gains."""
-    first = course.meetings[0]
-    gains, places = np.ascontiguousarray(first.gains[:, PRINCIPALS]), np.flatnonzero(first.open)
-    return TalksSpace(
-        gains,
-        first.open,
-        np.asarray(zone(gains) & first.open),
-        np.asarray(places[pareto_front(gains[places])]) if len(places) else places,
-        tuple(_offers(setting.space.codes, course.rows)),
-        first.agreed if first.outcome == AGREED else -1,
-        first.final[first.agreed, PRINCIPALS],
-        solutions(setting, first),
-    )
-
-
-def _offers(codes: Ints, rows: Iterable[Row]) -> Iterable[Offer]:
-    places = {int(code): place for place, code in enumerate(codes)}
-    for row in rows:
-        if row.event == Event.TALKS_BEGIN and row.x > 1:
-            return
-        if row.event in (Event.OFFER, Event.TEXT_TABLED):
-            yield Offer(int(row.y), places[int(row.x)], str(actor_name(row.actor)))
-
-
-def draw_talks_space(seen: TalksSpace, caption: str) -> dict[str, bytes]:
-    """Packages, zone, offers, agreement and solutions as ``space.svg``, ``space.png`` and ``space.pdf``."""
-    with house_style():
-        figure = Figure(figsize=(7.0, 6.4), layout="constrained")
-        part: Any = figure.subfigures()  # keys stand between the drawing and the caption
-        finding = _draw_space(part.subplots(), seen)
-        part.legend(loc="outside lower center", ncols=3, frameon=False)
-        end = "The talks do not agree."
-        if seen.agreed >= 0:
-            russia, ukraine = seen.gains[seen.agreed]  # where the star is plotted
-            end = (
-                f"Valued at the start, the package agreed brings Russia {russia:.2f} and Ukraine {ukraine:.2f} "
-                "war-years more than war."
-            )
-        return captioned(figure, "space", finding, f"{finding}. {end}", caption)
-
-
-def plot_talks_space(ax: Axes, seen: TalksSpace) -> Axes:
-    """Plot packages, offers, agreement and solutions on `ax`, with a legend below it, and return `ax`."""
-    _title(ax, _draw_space(ax, seen))
-    ax.legend(loc="upper center", bbox_to_anchor=(0.5, -0.12), ncols=3, frameon=False, fontsize=8)
-    return ax
-
-
-def _draw_space(axes: Axes, seen: TalksSpace) -> str:
-    """Draw the space of gains and return its finding."""
-    _packages(axes, seen)
-    _talks(axes, seen)
-    axes.set_xlabel("gain of Russia over war (war-years)")
-    axes.set_ylabel("gain of Ukraine over war (war-years)")
-    inside = int((seen.drawn & seen.zone).sum())
-    return f"{inside} of {len(seen.gains)} packages suit both sides and are vetoed by nobody"
-
-
-def _packages(axes: Axes, seen: TalksSpace) -> None:
-    """Every package, the denser the darker; the quarter in which both gain; the front."""
-    size, alpha = (1, 0.15) if len(seen.gains) > MOST_DOTS else (16, 0.6)
-    for group, colour, marker, label in (
-        (seen.open & ~seen.zone, GREY, "o", "other packages"),
-        (~seen.open, PURPLE, "x", "vetoed by the US or Europe"),
-        (seen.zone, GREEN, "o", "zone of agreement"),
-    ):
-        if (group & seen.drawn).any():
-            x, y = seen.gains[group & seen.drawn].T
-            axes.scatter(x, y, size, colour, marker=marker, alpha=alpha, lw=0.6, rasterized=True)
-            axes.plot([], [], marker, color=colour, ms=5, label=label)
-    front = seen.front[seen.drawn[seen.front]]
-    x, y = seen.gains[front[np.argsort(seen.gains[front, 0], kind="stable")]].T
-    axes.plot(x, y, "-d", color="black", lw=1, ms=3, label="Pareto front")
-    axes.axhline(0.0, color=GREY, lw=0.8)
-    axes.axvline(0.0, color=GREY, lw=0.8)
-    axes.plot(0.0, 0.0, "P", color="black", mec="white", ms=8, label="no agreement: war goes on")
-
-
-def _talks(axes: Axes, seen: TalksSpace) -> None:
-    """Offers joined in their order, the first and the last with its round; the agreement; the solutions by letter."""
-    offers = [offer for offer in seen.offers if seen.drawn[offer.place]]
-    for pair in sorted({tuple(sorted((one.place, two.place))) for one, two in pairwise(offers)}):
-        axes.plot(*seen.gains[list(pair)].T, ":", color="black", lw=0.7)
-    for by, (colour, marker) in SPEAKERS.items():
-        places = sorted({offer.place for offer in offers if offer.by == by})
-        if places:
-            label = f"offered by {by}" if by != "United States" else "tabled by the United States"
-            axes.plot(*seen.gains[places].T, marker, color=colour, mec="black", mew=0.7, ms=7, label=label)
-    for offer in dict.fromkeys(offers[:1] + offers[-1:]):
-        axes.annotate(f"round {offer.round}", seen.gains[offer.place], (8, -10), textcoords="offset points")
-    if seen.agreed >= 0:
-        axes.plot(*seen.gains[seen.agreed], "*", color="black", mec="white", ms=14, label="agreement")
-    letters: dict[tuple[float, float], str] = {}
-    for name, solution in seen.solutions.items():
-        if solution:
-            at = solution["gains"]["Russia"], solution["gains"]["Ukraine"]
-            letters[at] = letters.get(at, "") + POINTS[name][0].upper()
-    for at, text in letters.items():
-        axes.plot(*at, "o", color="none", mec="black", ms=14)
-        beside = (-16, -12) if text.startswith("E") else (8, 6)  # often next to K
-        axes.annotate(text, at, beside, textcoords="offset points", weight="bold")
-    if letters:
-        names = "solutions: Nash, Kalai-Smorodinsky,\negalitarian, greatest welfare"
-        axes.plot([], [], "o", color="none", mec="black", ms=10, label=names)
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

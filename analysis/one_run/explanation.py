@@ -11,236 +11,21 @@ import itertools
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
-from analysis.one_run.choices import lead_reasons, main_reasons_to_decline, withheld_force
 from analysis.one_run.history import (
-    LEVEL_PHRASES,
-    CaseHistory,
     CeasefireHistory,
     Engine,
-    TierResponse,
     Violation,
     simulate_history,
 )
+from analysis.one_run.shortfall import shortfall
 from analysis.quantities import HOLDS, QUANTITIES, format_quantity
-from environment import tables
 from environment.compiler.kernel import PLAIN
-from environment.frameworks import Tier
 from experiments.compiled import run, simulate_many
 from experiments.engines import custom_parties
 from experiments.scenario import Scenario, partner_tiers, resolve
-
-# -- What was missing when a cease-fire ended early, read from its event log -------------------
-
-US = "United States"
-PROOF = ("proof", "speed")
-STRENGTH = ("coalition", "forces")
-"""Keys of the counterfactuals that supply evidence, and forces."""
-
-
-class Shortfall(NamedTuple):
-    """What was missing, in sentences, and the keys of the counterfactuals that would supply it."""
-
-    words: str
-    remedies: tuple[str, ...] = ()
-
-
-def shortfall(ceasefire: CeasefireHistory) -> Shortfall:
-    """Return what was missing when the cease-fire ended, after the origin of an attack that grew."""
-    missing, fatal = _missing(ceasefire), ceasefire.fatal
-    if ceasefire.ending != "collapse" or fatal is None or not fatal.grown:
-        return missing
-    (began, first), (grew, _) = fatal.steps[0], fatal.steps[-1]
-    origin = f"The attack grew from {LEVEL_PHRASES[first]} that had begun {grew - began:.0f} hours earlier."
-    return missing._replace(words=f"{origin} {missing.words}")
-
-
-def _missing(ceasefire: CeasefireHistory) -> Shortfall:
-    fatal, framework = ceasefire.fatal, ceasefire.scenario.framework
-    if ceasefire.ending == "abrogation":
-        return _renounced(ceasefire)
-    if ceasefire.ending == "direct_war":
-        last = next(event for event in reversed(ceasefire.events) if event["event"] == "exchange")
-        return Shortfall(
-            "Russia's violation was not halted before responding forces exchanged fire with it. "
-            f"This exchange had a chance of {last['chance']:.1%} of becoming direct war."
-        )
-    if fatal is None:
-        return Shortfall("No violation was under way.")
-    if not framework.tiers or fatal.side not in framework.binds.value:
-        return Shortfall(f"Nobody was bound to respond to the attack by {fatal.side}.", ("plan",))
-    cases = [
-        case
-        for case in ceasefire.cases
-        if case.accused == fatal.side
-        and case.closed >= fatal.steps[-1][0]
-        and (case.sector == fatal.sector or framework.case.scope.value != "sector")
-    ]
-    if cases:
-        return _in_case(ceasefire, cases[-1], fatal)
-    if unproven := _unproven(ceasefire, fatal):
-        return Shortfall(f"{unproven}, so no response was called.", PROOF)
-    return Shortfall(f"The attack by {fatal.side} opened no case, so no response was called.")
-
-
-def lead_state(tier: Tier) -> str | None:
-    """Name of the state without which a tier does nothing."""
-    if tier.decision.value != "lead" or tier.lead is None:
-        return None
-    lead = tier.lead.value
-    return next((state.name for state in tables.states() if state.iso3 == lead), None)
-
-
-def misses_quorum(response: TierResponse, tier: Tier) -> bool:
-    """Return whether a tier needs a quorum and the states that agreed to respond fall short of it."""
-    pledged = response.pledged / response.called if response.called else 0.0
-    return tier.decision.value == "quorum" and tier.quorum is not None and pledged < tier.quorum.value
-
-
-def subject(state: str) -> str:
-    """Return the name of a state as the subject of a sentence."""
-    return f"The {state}" if state.startswith("United ") else state
-
-
-def share_below(share: float, required: float) -> str:
-    """A share in per cent, with a decimal where it would round to what is required."""
-    return f"{share:.{0 if round(share, 2) != required else 1}%}"
-
-
-def _renounced(ceasefire: CeasefireHistory) -> Shortfall:
-    """Who renounced the cease-fire, and what it had seen of the partners until then."""
-    side, theirs = ceasefire.outcomes["abrogated_by"], partner_tiers(ceasefire.scenario.framework)
-    words = f"{side} renounced the cease-fire"
-    if not theirs:
-        return Shortfall(f"{words}, and no partner was bound to respond.", ("plan",))
-    lacked = "too little deterred it from war" if side == "Russia" else "it expected too little from peace"
-    called = [
-        case for case in ceasefire.cases if case.accused == "Russia" and any(k in case.tiers for k in theirs)
-    ]
-    if not called:
-        return Shortfall(f"{words}: {lacked}. Partners had not been called until then.")
-    missed = sum(not case.delivered(theirs) for case in called)
-    record = f"Partners had fallen short in {missed or 'none'} of {len(called)} calls."
-    return Shortfall(f"{words}: {lacked}. {record}", STRENGTH if missed else ())
-
-
-def _unproven(ceasefire: CeasefireHistory, fatal: Violation) -> str:
-    """Why an attack was not attributed to its author; empty if it was."""
-    last, _ = fatal.steps[-1]
-    later = [event for event in ceasefire.events if event["t"] >= last and event["sector"] == fatal.sector]
-    blamed = {event["actor"] for event in later if event["event"] == "verified"}
-    if fatal.side in blamed:
-        return ""
-    incident = next((event["evidence"] for event in later if event["event"] == "verification_begins"), None)
-    findings = {event["event"]: event for event in later if incident and event["evidence"] == incident}
-    if "dismissed" in findings:
-        return "Proof was missing: an inquiry dismissed the report of the attack"
-    if "verified" in findings:
-        return f"Proof was missing: an inquiry attributed the attack to {findings['verified']['actor']}"
-    return f"Proof was missing: the attack was not attributed to {fatal.side} in time"
-
-
-def _in_case(ceasefire: CeasefireHistory, case: CaseHistory, fatal: Violation) -> Shortfall:
-    """What each tier of the response to a case lacked."""
-    framework = ceasefire.scenario.framework
-    theirs = partner_tiers(framework)
-    missing: list[Shortfall] = []
-    if not theirs:
-        missing.append(Shortfall("Nobody but Ukraine was bound to respond.", ("plan",)))
-    elif (took := case.opened - case.breach) >= (due := framework.tiers[theirs[0] - 1].deadline_hours.value):
-        late = f"It took {took:.0f} hours to prove who attacked. Partners were due within {due:g}."
-        missing.append(Shortfall(late, PROOF[::-1]))
-    missing += _in_defence(case, fatal, theirs)
-    for number, response in sorted(case.tiers.items()):
-        if number in theirs:
-            tier = framework.tiers[number - 1]
-            missing += _of_partners(response, tier, number if len(theirs) > 1 else 0, ceasefire.end)
-    if uncalled := [number for number in theirs if number not in case.tiers]:
-        who = "Partners were" if uncalled == theirs else f"Tier {uncalled[0]} was"
-        if case.opened < fatal.steps[-1][0] and (unproven := _unproven(ceasefire, fatal)):
-            missing.insert(0, Shortfall(f"{unproven}, so {who.lower()} not called.", PROOF))
-        else:
-            missing.append(Shortfall(f"{who} not called before the cease-fire ended."))
-    if not missing:
-        arrived = max((case.tiers[k].delivered for k in theirs), key=lambda hour: (hour < math.inf, hour))
-        left = ceasefire.end - max(arrived, fatal.steps[-1][0])
-        return Shortfall(
-            "Only time was missing: partners arrived in the required strength, "
-            f"and did not halt the attack in the {left:.0f} hours that were left.",
-            ("speed", "forces"),
-        )
-    remedies = sorted((key for each in missing for key in each.remedies), key=lambda key: key != "us")
-    return Shortfall(" ".join(each.words for each in missing), tuple(remedies))
-
-
-def _in_defence(case: CaseHistory, fatal: Violation, theirs: Sequence[int]) -> list[Shortfall]:
-    """Return what Ukraine's own response lacked; `theirs` are the partners' tiers."""
-    own = [response for number, response in case.tiers.items() if number not in theirs]
-    if not fatal.defended and any(response.answers and not response.honoured for response in own):
-        return [Shortfall("Ukraine did not take the agreed local action.")]
-    if fatal.defended is False:
-        return [Shortfall("Ukraine's forces were not ready to counter the attack at once.")]
-    return []
-
-
-def _of_partners(response: TierResponse, tier: Tier, number: int, end: float) -> list[Shortfall]:
-    """Return what a tier of partners lacked at the hour `end`; `number` is 0 for the only one."""
-    missing, at = [], f" at tier {number}" if number else ""
-    if response.recalls:
-        again = f"Partners had to be called again{at}, {end - response.last_called:.0f} hours before the end."
-        missing.append(Shortfall(again, STRENGTH))
-    if response.answers and response.delivered == math.inf:
-        missing.append(_in_tier(response, tier, number))
-    if not withheld_force(response):
-        return missing
-    lead = lead_state(tier)
-    if lead is None or lead not in response.chosen:
-        return [*missing, Shortfall(f"The states that responded{at} supported without combat.", STRENGTH)]
-    words = (
-        f"{subject(lead)} supported without combat{lead_reasons(response, lead)}, so nobody used force{at}."
-    )
-    return [*missing, Shortfall(words, ("us",) if lead == US else STRENGTH)]
-
-
-def _in_tier(response: TierResponse, tier: Tier, number: int) -> Shortfall:
-    """What a tier of partners lacked that was called and not delivered; `number` is 0 for the only one."""
-    lead, called, honoured = lead_state(tier), response.answers, response.honoured
-    if lead is not None and lead in called and lead not in honoured:
-        words = f"{subject(lead)} did not join{lead_reasons(response, lead)}, so there was no joint response."
-        return Shortfall(words, ("us",) if lead == US else STRENGTH)
-    found = _too_few(response, tier, number)
-    return found._replace(words=f"{found.words} {main_reasons_to_decline(response)}".rstrip())
-
-
-def _too_few(response: TierResponse, tier: Tier, number: int) -> Shortfall:
-    """Return how far the strength at a tier fell short, and why."""
-    called, honoured = response.answers, response.honoured
-    absent = US in called and US not in honoured
-    remedies = ("us", *STRENGTH) if absent else STRENGTH
-    at = f" at tier {number}" if number else ""
-    who = "partners" if US in called else "coalition states"
-    if not honoured:
-        whom = (
-            f"None of {len(called)} {who} came" if len(called) > 1 else f"{next(iter(called))} did not come"
-        )
-        return Shortfall(f"{whom}{at}.", remedies)
-    away = len(called) - len(honoured)
-    stayed = f"{away} of {len(called)} {who} stayed away{', the United States among them' if absent else ''}"
-    pledged = response.pledged / response.called if response.called else 0.0
-    if tier.quorum and misses_quorum(response, tier):
-        agreed = f"{share_below(pledged, tier.quorum.value)} of the strength agreed to act{at}"
-        return Shortfall(f"{agreed}, {tier.quorum.value:.0%} is required: {stayed}.", remedies)
-    need = tier.required_strength.value
-    came = share_below(response.share, need) if response.arrivals else "None"
-    causes = [stayed] if away else []
-    if coming := len(honoured) - len(response.arrivals):
-        causes.append(f"{coming} {'was' if coming == 1 else 'were'} still on the way")
-    if pledged >= need and not coming:
-        causes.append("those who came brought only a part of their strength")
-    because = f": {', and '.join(causes)}" if causes else ""
-    return Shortfall(f"{came} of the strength arrived{at}, {need:.0%} is required{because}.", remedies)
-
+from packaging_support.names import former_names
 
 # -- What would have saved it ------------------------------------------------------------------------
 
@@ -521,3 +306,7 @@ def _fate(fatal: Violation, rerun: CeasefireHistory) -> str:
         return "The attack is still under way at the end."
     how = "halted" if violation.halted else "called off" if violation.called_off else "over"
     return f"The attack is {how} after {violation.end - hour:.0f} hours."
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -11,12 +11,13 @@ from typing import TYPE_CHECKING
 import pandas as pd
 
 from analysis.effects.deterrence import effect_file
+from analysis.figures.drivers import draw_drivers, draw_screening
+from analysis.figures.over_sample import draw_over_sample
 from analysis.figures.sweep import marks_of
+from analysis.point_columns import with_cells
 from analysis.results import Results
 from analysis.results_folder import open_unchecked, run_columns
 from analysis.sensitivity.drivers import (
-    draw_drivers,
-    draw_screening,
     interactions_table,
     main_quantity,
     ranks_text,
@@ -24,23 +25,16 @@ from analysis.sensitivity.drivers import (
     sensitivity_table,
 )
 from analysis.sensitivity.outputs import WAR, outputs
-from analysis.sensitivity.over_draws import band_rows, draw_over_sample, pooled_rows
-from analysis.sensitivity.regions import (
-    LEVEL,
-    chance_sentence,
-    region_sentence,
-    regions,
-    regions_table,
-    reversal_lines,
-    reversals,
-    reversals_table,
-)
+from analysis.sensitivity.over_draws import band_rows, pooled_rows
+from analysis.sensitivity.regions import chance_sentence, region_sentence, regions, regions_table
+from analysis.sensitivity.reversals import LEVEL, reversal_lines, reversals, reversals_table
 from analysis.stored_tables import store_table, stored_runs
-from analysis.tables import csv_text, with_cells
+from analysis.table_files import csv_text
 from experiments.plan import read_points
 from experiments.sampling import ASSUMPTIONS
 from experiments.storage.folder import store_file, store_files
 from experiments.study import Study, stored_study
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from analysis.sensitivity.outputs import Outputs
@@ -59,7 +53,7 @@ class Concluded:
     pooled: Results | None = None
 
 
-def conclude_sampled(folder: Path) -> Concluded:
+def write_sampled_outputs(folder: Path) -> Concluded:
     """Write the tables and figures of a sampled study from its stored runs.
 
     effect.csv and over-sample.csv always (the effect over all draws, one row a grid value); sensitivity.csv and, for
@@ -147,3 +141,7 @@ def _regions(folder: Path, results: list[Outputs]) -> list[str]:
             "Nowhere: neither over all points nor in a part of the space that the held-out half confirms."
         )
     return [*lines, ""]
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -29,6 +29,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimates import CONFIDENCE, Estimate
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -153,24 +154,26 @@ def sobol_indices(
     noise = float(ends.var(axis=2, ddof=1).mean()) if replications > 1 else math.nan
     variance = float(ends.mean(2).var()) - (noise / replications if replications > 1 else 0.0)
     columns = (
-        _interval("first", first, firsts)
-        | _interval("total", total, totals)
-        | _interval("interaction", total - first, totals - firsts)
-        | _interval("rank", np.where(np.isnan(total), np.nan, ranks(total)), ranks(totals))
+        interval_columns("first", first, firsts)
+        | interval_columns("total", total, totals)
+        | interval_columns("interaction", total - first, totals - firsts)
+        | interval_columns("rank", np.where(np.isnan(total), np.nan, ranks(total)), ranks(totals))
         | {"first_naive": naive[0][0], "total_naive": naive[1][0]}
         | {"variance": variance, "noise": noise, "rows": rows}
     )
     pairs = pd.DataFrame([*combinations(keys, 2)] if second_order else [], columns=["first", "second"])
-    additive, low, high = _interval("", first.sum(1, keepdims=True), firsts.sum(1, keepdims=True)).values()
+    additive, low, high = interval_columns(
+        "", first.sum(1, keepdims=True), firsts.sum(1, keepdims=True)
+    ).values()
     return SobolIndices(
-        _by_rank(columns, keys),
-        pairs.assign(**_interval("share", second, seconds)),
+        ranked_table(columns, keys),
+        pairs.assign(**interval_columns("share", second, seconds)),
         Estimate(float(additive[0]), float(low[0]), float(high[0]), math.nan),
         float(ends.mean()),
     )
 
 
-def _interval(name: str, value: Floats, resampled: Floats) -> dict[str, Floats]:
+def interval_columns(name: str, value: Floats, resampled: Floats) -> dict[str, Floats]:
     """Columns of estimates (1, d) with the percentiles of what the resamples (s, d) gave; nan where not known."""
     with warnings.catch_warnings():  # a quantity that never varies has no percentiles
         warnings.simplefilter("ignore", RuntimeWarning)
@@ -179,7 +182,7 @@ def _interval(name: str, value: Floats, resampled: Floats) -> dict[str, Floats]:
     return {name: value[0], f"{name}_low": low, f"{name}_high": high}
 
 
-def _by_rank(columns: dict[str, Floats], keys: Sequence[str]) -> pd.DataFrame:
+def ranked_table(columns: dict[str, Floats], keys: Sequence[str]) -> pd.DataFrame:
     """A row a parameter, in the order of `rank`."""
     return pd.DataFrame(columns, pd.Index(keys, name="parameter")).sort_values("rank", kind="stable")
 
@@ -190,77 +193,5 @@ def ranks(total: Floats) -> Floats:
     return ordered
 
 
-# -- Morris screening of a noisy model: which parameters matter at all -------------------------------
-#
-# The elementary effect of a step is the change of the output over the step (Morris 1991; mean of absolute values mu*
-# of Campolongo, Cariboni and Saltelli 2007). Both mu* and sigma are raised by noise; the variance of an effect over
-# its replications says by how much. `strength` is the root of the mean squared effect with that variance taken out, so
-# that noise alone gives 0 on average; parameters are ranked by it.
-
-FOLDED = math.sqrt(2 / math.pi)
-"""Mean of the absolute value of a normal variable, in its standard deviations."""
-
-
-def elementary(y: Floats, moved: Sequence[str], keys: Sequence[str], levels: int) -> Floats:
-    """(trajectories, d, r): the effect of each parameter's step, over its whole range, in each replication.
-
-    Parameters
-    ----------
-    y
-        (points, r) in the order of the sample.
-    moved
-        What each point is (`experiments.sampling.Drawn`).
-    levels
-        Of the grid: a step is levels / (2 (levels - 1)) of the range.
-    """
-    blocks = np.asarray(y, float).reshape(-1, len(keys) + 1, y.shape[1])
-    steps = np.array(moved).reshape(len(blocks), -1)[:, 1:]
-    place = {key: k for k, key in enumerate(keys)}
-    which = np.array([[place[step[1:]] for step in row] for row in steps])
-    signs = np.array([[1.0 if step[0] == "+" else -1.0 for step in row] for row in steps])
-    changes = np.diff(blocks, axis=1) * signs[:, :, None] / (levels / (2 * (levels - 1)))
-    effects: Floats = np.empty_like(changes)
-    np.put_along_axis(effects, which[:, :, None], changes, axis=1)
-    return effects
-
-
-def screening(effects: Floats, keys: Sequence[str]) -> pd.DataFrame:
-    """Screening measures from elementary effects.
-
-    Parameters
-    ----------
-    effects
-        (trajectories, d, r) of `elementary`; trajectories are independent of each other.
-
-    Returns
-    -------
-    DataFrame
-        A row a parameter, the strongest first. `mu`, `mu_star`: mean effect and mean absolute effect over the whole
-        range; `mu_star_noise`: what mu* would be if there were nothing but noise; `sigma`, `sigma_noise`: standard
-        deviation of effects, and the part of it that noise alone makes; `strength`: root mean square of the effects,
-        noise taken out (0 where noise explains all of it); `rank`: by strength, nan where the quantity never varies;
-        `rows`: trajectories. Intervals, in `_low` and `_high`, come from resampling trajectories.
-    """
-    count, _, r = effects.shape
-    means = effects.mean(2)
-    noise = effects.var(axis=2, ddof=1) / r if r > 1 else np.zeros_like(means)
-    weights = np.random.default_rng(1).multinomial(count, np.full(count, 1 / count), RESAMPLES) / count
-
-    def bounds(name: str, values: Floats) -> dict[str, Floats]:
-        return _interval(name, values.mean(0, keepdims=True), weights @ values)
-
-    squares = means**2 - noise
-    rank = ranks(squares.mean(0, keepdims=True))
-    if not effects.any():  # the quantity never varies: no parameter comes first
-        rank = np.full_like(rank, math.nan)
-    columns = (
-        bounds("mu", means)
-        | bounds("mu_star", np.abs(means))
-        | {"mu_star_noise": FOLDED * np.sqrt(noise).mean(0)}
-        | {"sigma": means.std(axis=0, ddof=1) if count > 1 else np.full(len(keys), math.nan)}
-        | {"sigma_noise": np.sqrt(noise.mean(0))}
-        | {name: np.sqrt(np.maximum(x, 0.0)) for name, x in bounds("strength", squares).items()}
-        | _interval("rank", rank, ranks(weights @ squares))
-        | {"rows": count}
-    )
-    return _by_rank(columns, keys)
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -14,7 +14,8 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import DIRECT_WAR
-from analysis.quantities import compensated, describe_key
+from analysis.labels import describe_key
+from analysis.residuals import adjusted_outcome
 from environment.errors import RunFailed
 from experiments.design import OBSERVE_ONLY
 from experiments.sampling import DRAW, START
@@ -143,7 +144,7 @@ def outputs(
 
     def by_point(rows: pd.DataFrame, name: str) -> Floats:
         """(points, replications): a column of an arm, nan where a run failed."""
-        return np.where(rows["status"] == "done", compensated(rows, name), np.nan).reshape(-1, width)
+        return np.where(rows["status"] == "done", adjusted_outcome(rows, name), np.nan).reshape(-1, width)
 
     treated, base = by_point(full, outcome), by_point(control, outcome)[baseline]
     risk = np.full_like(treated, np.nan)

@@ -11,13 +11,13 @@ import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.figures.frame import BLUE, GREY, plain
-from analysis.quantities import describe_key
+from analysis.labels import describe_key
+from analysis.point_columns import places
 from analysis.results import Results
 from analysis.results_folder import open_unchecked
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.drivers import main_quantity
 from analysis.sensitivity.outputs import QUANTITIES
-from analysis.tables import places
 from environment.formatting import fixed
 from experiments.sampling import OVER_SETS
 
@@ -58,7 +58,7 @@ class SampledResults(Result):
     def sensitivity(self) -> pd.DataFrame:
         """The sensitivity measures of every parameter; empty unless the design is Sobol' or Morris."""
         file = self.folder / "sensitivity.csv"
-        return pd.read_csv(file).fillna({"at": ""}) if file.is_file() else pd.DataFrame()
+        return pd.read_csv(file, converters={"at": str}) if file.is_file() else pd.DataFrame()
 
     @cached_property
     def pooled(self) -> Results | None:

@@ -17,7 +17,7 @@ from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.estimates import rate
 from analysis.estimators import FEWEST_SETS, difference, level, set_draws
 from analysis.figures.frame import BLUE, GREY, RED, house_style, plain, rendered
-from analysis.quantities import HOLDS, Arm, complete_in_all
+from analysis.quantities import HOLDS, Arm, common_replications
 from analysis.sensitivity.harm import (
     ENDINGS,
     MARGIN,
@@ -27,7 +27,7 @@ from analysis.sensitivity.harm import (
     harm_markers,
 )
 from analysis.study_answer import CONTRIBUTION, StudyAnswer, capital, format_percent, format_points
-from analysis.tables import csv_text
+from analysis.table_files import csv_text
 from experiments.parameter_sets import COLUMN
 
 if TYPE_CHECKING:
@@ -71,7 +71,7 @@ class Uncertainty(Result):
     def __init__(self, wording: StudyAnswer, parameters: pd.DataFrame, deployment_days: float = 0.0) -> None:
         self._wording, self._parameters, self._deployment_days = wording, parameters, deployment_days
         arms = wording.table.points[0].arms
-        common = complete_in_all([arm.runs for arm in arms.values()])
+        common = common_replications([arm.runs for arm in arms.values()])
         self._arms: dict[str, Arm] = {
             name: replace(arm, runs=runs) for (name, arm), runs in zip(arms.items(), common, strict=True)
         }

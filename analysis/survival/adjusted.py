@@ -21,7 +21,8 @@ import numpy as np
 
 from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimates import Floats, block_sums, t_quantile, too_few_blocks, wilson_interval
-from analysis.quantities import HOLDS, LASTS, QUANTITIES, YEAR, YEAR_RESIDUAL, Arm, estimate
+from analysis.quantities import HOLDS, LASTS, QUANTITIES, YEAR, Arm, estimate
+from analysis.residuals import YEAR_RESIDUAL
 
 CAUSES = ("collapse", "abrogation", DIRECT_WAR)
 """The endings of a cease-fire, in the order in which they are shown."""

@@ -6,8 +6,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from analysis.effects.deterrence import effect_file, effect_rows, replications
+from analysis.point_columns import with_cells
 from analysis.stored_tables import first_failure, store_table, stored_runs
-from analysis.tables import with_cells
 from analysis.talks.agreement import talks_rows
 from environment.errors import RunFailed
 from environment.frameworks import caveats

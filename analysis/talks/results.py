@@ -13,19 +13,17 @@ import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.talks.agreement import PAIRED, talks_rows
-from analysis.talks.negotiation import (
+from analysis.talks.answer import (
     PLAN,
     acceptance,
     answer_sentences,
     assumption_notes,
-    course_json,
-    course_lines,
     guarantee_groups,
     terms_rows,
     troop_groups,
     without_given_guarantee,
-    zone_error,
 )
+from analysis.talks.negotiation import course_json, course_lines, zone_error
 from environment.errors import BadInput
 from environment.formatting import estimated
 from environment.frameworks import caveats
@@ -152,7 +150,7 @@ class Negotiation(Result):
 
     def plot(self, ax: Axes | None = None) -> Axes:
         """Plot every package by both sides' gains over war, with the offers of the first talks; return the axes."""
-        from analysis.figures.talks import plot_talks_space, talks_space
+        from analysis.figures.talks_space import plot_talks_space, talks_space
 
         return plot_talks_space(axes_or_new(ax, (7.4, 6.0)), talks_space(self.setting, self.course))
 
@@ -196,8 +194,8 @@ class TalksResults(Result):
         self.study, self.table, self.failed = concluded or self._read()
 
     def _read(self) -> tuple[Study, pd.DataFrame, int]:
+        from analysis.point_columns import with_cells
         from analysis.results_folder import open_results
-        from analysis.tables import with_cells
         from analysis.talks.conclusion import stored_talks
 
         study = open_results(self.folder).study
@@ -220,7 +218,7 @@ class TalksResults(Result):
 
         The columns are the swept parameters, ``quantity``, ``estimate``, ``low`` and ``high``.
         """
-        from analysis.tables import varied
+        from analysis.point_columns import varied
 
         table = self.table
         parts = [
@@ -241,7 +239,7 @@ class TalksResults(Result):
 
     def answer(self) -> Answer:
         """Return how often talks agree and how many packages each side accepts, by design point."""
-        from analysis.tables import place_text, varied
+        from analysis.point_columns import place_text, varied
 
         sentences = [f"Across the design points, {self._finding}."]
         if self.table["accepts_ukraine_with_response"].notna().any():

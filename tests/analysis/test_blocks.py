@@ -10,10 +10,12 @@ import pandas as pd
 import pytest
 import statsmodels.api as sm
 
-from analysis.effects.contrasts import KINDS, contrasts, effect_slopes, homogeneity_test, interactions
+from analysis.effects.contrasts import KINDS, contrasts
 from analysis.effects.deterrence import effect_on, effect_rows
 from analysis.effects.front import pareto_front
-from analysis.effects.panel import build_panel, precision_table
+from analysis.effects.heterogeneity import effect_slopes, homogeneity_test, interactions
+from analysis.effects.panel import build_panel
+from analysis.effects.precision import precision_table
 from analysis.effects.reach import REACHED, TOO_FEW, reach_table, response_curves
 from analysis.estimates import FEWEST_BLOCKS, Paired, proportion, share_estimate
 from analysis.figures.survival import draw_incidence, draw_survival
@@ -25,10 +27,10 @@ from analysis.survival.curves import (
     named_arms,
     survival_by_arm,
     survival_table,
-    weibull_shape,
 )
 from analysis.survival.hazards import hazard_ratios
 from analysis.survival.restraint import daily_counts, estimate_restraint, restraint_from_logs
+from analysis.survival.weibull import weibull_shape
 from experiments.compiled import run
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.parameter_sets import BLOCK, replication_scenario

@@ -12,8 +12,8 @@ from analysis.likely import (
     ALONE,
     GAINED,
     PREVENTED,
-    Guess,
     PosteriorDraws,
+    PosteriorEstimate,
     Simulator,
     conditional_draws,
     ordered_draws,
@@ -55,7 +55,10 @@ def test_a_difference_and_a_ratio_keep_what_their_parts_share():
     """Two arms have the same large luck; the truth of their difference is 0.2 with a spread of 0.05."""
     rng = np.random.default_rng(2)
     level, gap, luck = rng.normal(5, 0.5, 4000), rng.normal(0.2, 0.05, 4000), rng.normal(0, 0.5, (2, 4000))
-    after, before = Guess.mean(level + gap + luck + rng.normal(0, 0.1, (2, 4000))), Guess.mean(level + luck)
+    after, before = (
+        PosteriorEstimate.mean(level + gap + luck + rng.normal(0, 0.1, (2, 4000))),
+        PosteriorEstimate.mean(level + luck),
+    )
     assert (after - before).range() == pytest.approx((0.2 - 1.645 * 0.05, 0.2 + 1.645 * 0.05), abs=0.01)
     assert (after - before).interval.error == pytest.approx(
         np.sqrt(0.05**2 + 0.1**2 / 2) / np.sqrt(4000), rel=0.1

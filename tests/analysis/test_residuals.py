@@ -11,14 +11,21 @@ import pandas as pd
 import pytest
 from scipy import special
 
-from analysis.effects.contrasts import homogeneity_test
 from analysis.effects.deterrence import added_war_risk, days_gained, effect_on, estimate_effects
+from analysis.effects.heterogeneity import homogeneity_test
 from analysis.effects.panel import Panel
 from analysis.estimates import Estimate
 from analysis.quantities import HEADLINE_COLUMNS as MEASURED
-from analysis.quantities import RESIDUAL_COLUMNS, RESIDUALS, compensated, has_residuals, held_chance, war_risk
 from analysis.quantities import Arm as Completed
 from analysis.quantities import headline_estimates as measures
+from analysis.residuals import (
+    RESIDUAL_COLUMNS,
+    RESIDUALS,
+    adjusted_outcome,
+    adjusted_survival,
+    has_residuals,
+    war_risk,
+)
 from environment import frameworks
 from environment.rules.incidents import chance_of_value, opportunity_value
 from experiments.compiled import simulate_many
@@ -109,15 +116,18 @@ def test_compensated_outcomes_follow_from_their_columns():
             "violations_5": [1, 0], "attacks_residual": [0.7, -0.2], "ending": ["direct_war", "survived"],
         }
     )  # fmt: skip
-    assert compensated(runs, "violence").tolist() == [50.0, 15.0]
-    assert compensated(runs, "days_survived").tolist() == [350.0, 362.0]
-    assert compensated(runs, "violations_5").tolist() == pytest.approx([0.3, 0.2])
+    assert adjusted_outcome(runs, "violence").tolist() == [50.0, 15.0]
+    assert adjusted_outcome(runs, "days_survived").tolist() == [350.0, 362.0]
+    assert adjusted_outcome(runs, "violations_5").tolist() == pytest.approx([0.3, 0.2])
     assert war_risk(runs).values.tolist() == [0.02, 0.0]
-    assert held_chance(runs).tolist() == pytest.approx([0.98, 0.9])
+    assert adjusted_survival(runs).tolist() == pytest.approx([0.98, 0.9])
     earlier = runs.drop(columns="violence_residual")
     assert has_residuals(runs) and not has_residuals(earlier)
-    assert compensated(earlier, "violence").tolist() == [300.0, 10.0]
-    assert war_risk(earlier).values.tolist() == [1.0, 0.0] and held_chance(earlier).tolist() == [0.0, 1.0]
+    assert adjusted_outcome(earlier, "violence").tolist() == [300.0, 10.0]
+    assert war_risk(earlier).values.tolist() == [1.0, 0.0] and adjusted_survival(earlier).tolist() == [
+        0.0,
+        1.0,
+    ]
 
 
 @pytest.mark.parametrize(
@@ -127,7 +137,7 @@ def test_most_of_the_variance_of_violence_and_attacks_is_luck(settings, violence
     """No residual covers the luck by which an incursion grows into an attack, so less is removed where they do."""
     runs = runs_of("observe-only", 400, settings)
     for name, least in (("violence", violence), ("violations_5", attacks)):
-        assert runs[name].var() > least * np.var(compensated(runs, name), ddof=1), name
+        assert runs[name].var() > least * np.var(adjusted_outcome(runs, name), ddof=1), name
 
 
 # -- coverage --------------------------------------------------------------------------------------

@@ -15,8 +15,9 @@ import pytest
 from click.testing import Result
 
 from analysis.effects.deterrence import estimate_effects, relative_fall
+from analysis.point_columns import with_parameters
 from analysis.results import FIGURES, Results
-from analysis.tables import csv_text, with_parameters
+from analysis.table_files import csv_text
 from environment.errors import BadInput, CeasefireError
 from experiments.compiled import simulate_many
 from experiments.scenario import resolve, without_response
@@ -66,7 +67,7 @@ def test_frames_are_tidy_and_agree_with_the_runs(results):
     assert results.effects()["effect"].to_numpy() == pytest.approx(again["effect"].to_numpy(), nan_ok=True)
     assert len(results.contrasts()) == 4 and len(results.contrasts("pairs")) == 6
     assert len(results.precision(0.1)) == len(results.front()) == 4 and len(results.interactions()) == 1
-    assert set(results.along()["parameter"]) == {"reliability", "verification.delay_hours"}
+    assert set(results.slopes()["parameter"]) == {"reliability", "verification.delay_hours"}
     endings = ["collapse", "abrogation", "direct_war"]
     total = results.survival()[["alive", *endings]].sum(axis=1)
     assert total.tolist() == pytest.approx([1] * (2 + 4))  # verification delay makes two comparison arms

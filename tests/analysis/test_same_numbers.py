@@ -11,7 +11,7 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.documents.printed_sweep import percent
-from analysis.effects.reach import reach_sentence
+from analysis.effects.reach_text import reach_sentence
 from analysis.figures import sweep as drawing
 from analysis.quantities import HEADLINE, QUANTITIES, format_quantity
 from analysis.results import Results

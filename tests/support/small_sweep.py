@@ -59,13 +59,13 @@ def run_here(engine: str, rounds: Any, deliver: Any, **_: Any) -> int:
 
 def _conclude(folder: Path) -> None:
     """Write the tables, and a file in place of the figure, which would take longer to draw than all runs."""
-    from analysis.conclusion import conclude
+    from analysis.conclusion import write_outputs
 
     with (
         patch("analysis.figures.sweep.draw", return_value={"effect.svg": b"<svg/>"}),
         patch("analysis.conclusion.draw_estimates", return_value={}),
     ):
-        conclude(folder)
+        write_outputs(folder)
 
 
 def main() -> None:

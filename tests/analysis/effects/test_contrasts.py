@@ -14,27 +14,12 @@ from scipy import stats
 from statsmodels.stats.multitest import multipletests
 
 from analysis import estimates
-from analysis.effects.contrasts import (
-    LEAST_RESAMPLES,
-    PAIRS,
-    contrasts,
-    effect_slopes,
-    homogeneity_test,
-    interactions,
-    p_values,
-    simultaneous_intervals,
-    wald_test,
-)
+from analysis.effects.contrasts import LEAST_RESAMPLES, PAIRS, contrasts, p_values, simultaneous_intervals
 from analysis.effects.deterrence import added_risk, effect_part, estimate_effects, relative_fall
 from analysis.effects.front import dominates, pareto_front
-from analysis.effects.panel import (
-    Panel,
-    build_panel,
-    detectable_difference,
-    paired_estimates,
-    precision_table,
-    runs_needed,
-)
+from analysis.effects.heterogeneity import effect_slopes, homogeneity_test, interactions, wald_test
+from analysis.effects.panel import Panel, build_panel, paired_estimates
+from analysis.effects.precision import detectable_difference, precision_table, runs_needed
 from analysis.estimates import Paired, corrected_interval
 from environment.errors import BadInput
 

@@ -14,7 +14,7 @@ from analysis.effects.study_tables import headline_table, read_headline
 from analysis.estimates import rate
 from analysis.quantities import HEADLINE, Arm, format_quantity, single_run_values
 from analysis.quantities import headline_estimates as measures
-from analysis.tables import csv_text
+from analysis.table_files import csv_text
 from experiments.design import typed_arm
 from experiments.keys import BESIDE, LOSS, VIOLATORS, describe_violator, violator_at
 from experiments.scenario import resolve

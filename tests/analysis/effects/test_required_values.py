@@ -17,10 +17,10 @@ from analysis.effects.reach import (
     ResponseCurve,
     crossing,
     find_target_value,
-    reach_sentence,
     reach_table,
     response_curves,
 )
+from analysis.effects.reach_text import reach_sentence
 
 VALUES = np.array([0.0, 0.2, 0.4, 0.6, 0.8, 1.0])
 

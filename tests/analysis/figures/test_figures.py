@@ -13,7 +13,7 @@ import pytest
 from matplotlib.figure import Figure
 
 from analysis.conclusion import Draft
-from analysis.effects.spread import NotableRun, draw_spread, empirical_distribution, notable_runs
+from analysis.effects.spread import NotableRun, empirical_distribution, notable_runs
 from analysis.figures import sweep
 from analysis.figures.frame import house_style, rendered, words_in
 from analysis.figures.maps import (
@@ -25,6 +25,7 @@ from analysis.figures.maps import (
     maps,
     undecided,
 )
+from analysis.figures.spread import draw_spread
 from analysis.results import Results
 from analysis.solvers.closed_forms import map_thresholds, reliability_threshold
 from experiments.scenario import resolve

@@ -12,7 +12,6 @@ from analysis.one_run.explanation import (
     explain_ending,
     negligible_change,
     reason,
-    shortfall,
     with_settings,
 )
 from analysis.one_run.history import (
@@ -23,6 +22,7 @@ from analysis.one_run.history import (
     CeasefireHistory,
     simulate_history,
 )
+from analysis.one_run.shortfall import shortfall
 from analysis.one_run.summary import LINES, WIDTH, outcome_lines, summary_lines
 from environment.choice_words import AGAINST
 from experiments.compiled import run, simulate_many

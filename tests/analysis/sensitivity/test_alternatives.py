@@ -9,7 +9,8 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.effects.contrasts import (
+from analysis.effects.panel import Panel
+from analysis.effects.robustness import (
     NOTHING,
     OPEN,
     REVERSED,
@@ -18,8 +19,7 @@ from analysis.effects.contrasts import (
     describe_findings,
     named_pair,
 )
-from analysis.effects.panel import Panel
-from analysis.figures.maps import draw_alternatives
+from analysis.figures.alternatives import draw_alternatives
 from commands.sweep_results import ALTERNATIVES, alternatives_text
 from experiments.design import build_design
 from experiments.scenario import resolve, without_response

@@ -8,7 +8,8 @@ from SALib.analyze import morris
 from SALib.analyze import sobol as salib
 from SALib.sample import sobol as design
 
-from analysis.sensitivity.indices import SobolIndices, elementary, screening, sobol_indices
+from analysis.sensitivity.indices import SobolIndices, sobol_indices
+from analysis.sensitivity.morris import elementary, screening
 from experiments.sampling import Sample, draw, unit_points
 
 FIRST, TOTAL = (0.3139, 0.4424, 0.0), (0.5576, 0.4424, 0.2437)

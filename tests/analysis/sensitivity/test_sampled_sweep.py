@@ -14,18 +14,11 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.sensitivity.conclusion import Concluded, _regions, conclude_sampled
+from analysis.sensitivity.conclusion import Concluded, _regions, write_sampled_outputs
 from analysis.sensitivity.outputs import Outputs, outputs, relative
 from analysis.sensitivity.over_draws import clustered_fall, spread
-from analysis.sensitivity.regions import (
-    Reversal,
-    chance_sentence,
-    region,
-    region_sentence,
-    regions,
-    reversal_lines,
-    reversals,
-)
+from analysis.sensitivity.regions import chance_sentence, region, region_sentence, regions
+from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
 from commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
 from experiments.plan import read_points
@@ -46,7 +39,7 @@ def study_of(sample: dict[str, Any], **more: Any) -> Study:
 def sweep(study: Study, folder: Path, **options: Any) -> Concluded:
     found: list[Concluded] = []
     options = {"workers": 2, "simulate": interacting, "resolve": resolve, "progress": False} | options
-    run_sweep(study, folder, finish=lambda done: found.append(conclude_sampled(done)), **options)
+    run_sweep(study, folder, finish=lambda done: found.append(write_sampled_outputs(done)), **options)
     return found[0]
 
 

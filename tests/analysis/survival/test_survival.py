@@ -16,15 +16,14 @@ from analysis.survival.curves import (
     CAUSES,
     COMPARISON_ARM,
     censored_incidence,
-    fit_weibull,
     half_alive,
     incidence,
     named_arms,
     survival,
-    weibull_shape,
 )
 from analysis.survival.hazards import clustered_errors, hazard_ratios, hazard_table, survival_records
 from analysis.survival.restraint import daily_counts, estimate_restraint, expected_count
+from analysis.survival.weibull import fit_weibull, weibull_shape
 from environment.errors import BadInput
 from environment.log import Event, Row
 from environment.rules.draws import DAY

@@ -10,15 +10,8 @@ import numpy as np
 import pytest
 
 from agents.talks.bargaining import solve
-from analysis.talks.negotiation import (
-    _solution_lines,
-    _table_share,
-    answer_json,
-    answer_sentences,
-    concessions,
-    talks_story,
-    terms_table,
-)
+from analysis.talks.answer import answer_json, answer_sentences, concessions, terms_table
+from analysis.talks.negotiation import _solution_lines, _table_share, talks_story
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.rules.draws import DAY
 from environment.talks.model import AGREED

@@ -1,0 +1,124 @@
+"""Module."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+import pandas as pd
+from scipy import special
+
+from analysis.effects.panel import Panel, paired_estimates
+from analysis.estimates import (
+    CONFIDENCE,
+    FEWEST_BLOCKS,
+    NOTHING,
+    Estimate,
+    Floats,
+    t_quantile,
+)
+
+POWER = 0.8
+"""Chance of detecting a true difference, by convention (Cohen 1988)."""
+FEWEST = 4
+"""Fewest pairs of a pilot for an estimate."""
+
+
+def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
+    """Pairs for an interval of full width `width`.
+
+    Parameters
+    ----------
+    influence
+        (n,): of the pairs of a pilot (`analysis.estimates.Paired`).
+    width
+        Width of the interval, above 0.
+    block
+        Mean number of pairs behind each influence, where influences are those of blocks.
+
+    Returns
+    -------
+    Estimate
+        Whole numbers of pairs, with the interval that the pilot leaves; nan from too small a pilot. They are at least
+        2, or enough for `FEWEST_BLOCKS` blocks, which is also the answer where no pair varies.
+    """
+    size = len(influence)
+    deviation = float(np.std(influence, ddof=1)) if size >= FEWEST else math.nan
+    if math.isnan(deviation):
+        return NOTHING
+
+    def pairs(units: float) -> float:
+        return float(np.ceil(block * max(np.ceil(units), 2 if block == 1 else FEWEST_BLOCKS)))
+
+    if deviation == 0:
+        return Estimate(pairs(0), pairs(0), pairs(0), 0.0)
+    reach = t_quantile(size) * _error_of_log(influence)
+    z = float(special.ndtri(0.5 + CONFIDENCE / 2))
+    value, low, high = (pairs((2 * z * s / width) ** 2) for s in deviation * np.exp([0.0, -reach, reach]))
+    return Estimate(value, low, high, math.nan)
+
+
+def _error_of_log(influence: Floats) -> float:
+    """Standard error of log s by the jackknife."""
+    size = len(influence)
+    squares = (influence - np.mean(influence)) ** 2
+    left_out = (np.sum(squares) - size / (size - 1) * squares) / (size - 2)
+    if not float(np.min(left_out)) > 0:  # one pair makes all the difference
+        return math.inf
+    logs = 0.5 * np.log(left_out)
+    return math.sqrt((size - 1) / size * float(np.sum((logs - np.mean(logs)) ** 2)))
+
+
+def detectable_difference(influence: Floats, runs: int | None = None, block: float = 1) -> float:
+    """Smallest true value that so many pairs show to be other than 0, with a power of `POWER`.
+
+    Parameters
+    ----------
+    influence
+        (n,): of the pairs of a pilot, e.g. of the difference of two effects.
+    runs
+        Number of pairs; those of the pilot by default.
+    block
+        As for `runs_needed`.
+
+    Returns
+    -------
+    float
+        (z of the confidence + z of the power) s / sqrt(runs).
+    """
+    size = len(influence) if runs is None else runs / block
+    if len(influence) < 2:
+        return math.nan
+    both = float(special.ndtri(0.5 + CONFIDENCE / 2) + special.ndtri(POWER))
+    return both * float(np.std(influence, ddof=1)) / math.sqrt(size)
+
+
+def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
+    """Runs needed at each point, and the smallest difference to the next point that these runs can show.
+
+    Returns
+    -------
+    DataFrame
+        ``point, label, pairs, effect, width`` (of the interval now), ``wanted, needed, needed_low, needed_high``,
+        and, of the difference to the next point of the study (nan at the last): ``step`` (the difference now),
+        ``step_needed`` (pairs for an interval of it that is `wanted` wide), ``detectable`` (at these pairs, with
+        a power of `POWER`).
+    """
+    effect = paired_estimates(table, outcome)
+    low, high = effect.interval()
+    steps = np.diff(effect.influence).T
+    undefined, block = [math.nan], table.size / max(1, len(effect.influence))
+    columns = {
+        "point": table.points, "label": table.labels, "pairs": table.size, "effect": effect.value,
+        "width": high - low, "wanted": width,
+    }  # fmt: skip
+    needed = pd.DataFrame([runs_needed(each, width, block).columns("needed") for each in effect.influence.T])
+    return (
+        pd.DataFrame(columns)
+        .join(needed)
+        .assign(
+            step=[*np.diff(effect.value), *undefined],
+            step_needed=[*(runs_needed(step, width, block).value for step in steps), *undefined],
+            detectable=[*map(detectable_difference, steps), *undefined],
+        )
+    )

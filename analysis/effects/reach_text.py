@@ -1,0 +1,106 @@
+"""Module."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from typing import Any
+
+import pandas as pd
+
+from analysis.effects.reach import ATTACKS, EVERYWHERE, NOWHERE, TOO_FEW
+from analysis.labels import RELIABILITY, describe_incentive, describe_key, format_parameter, improvement_sign
+from analysis.quantities import ENDS, KEPT
+from environment.parameters import schema
+
+PROBABILITY = "probability"
+HALF = 0.5
+WHO = {
+    "reliability.coalition": "the coalition",
+    "reliability.usa": "the United States",
+    "reliability.ukraine": "Ukraine's forces",
+}
+"""Whose reliability a parameter is."""
+NAMES = {
+    ATTACKS: "expanded attacks a year",
+    "violence": "violence summed to the horizon",
+    "days_survived": "days survived",
+}
+PLURAL = ("expanded attacks", "days", "violations", "deadlines")
+"""How names in the plural begin."""
+
+
+def reach_sentence(row: Mapping[Any, Any]) -> str:
+    """One row of `analysis.effects.reach.reach_table` as a sentence."""
+    outcome, parameter = str(row["outcome"]), str(row["parameter"])
+    name = NAMES.get(outcome, describe_key(outcome))
+    many = name.startswith(PLURAL)
+    change = "rise" if outcome != ATTACKS and improvement_sign(outcome) < 0 else "fall"
+    changes = change if many else f"{change}s"
+    subject, by = f"{name[0].upper()}{name[1:]}", describe_target(float(row["target"]))
+    at = f" ({row['at']})" if row["at"] else ""
+    status = row["status"]
+    if status == TOO_FEW:
+        return f"These runs are too few to say at which {_plain(parameter)} {name} {changes} {by}{at}."
+    if status == EVERYWHERE:
+        tested = f"{_value(parameter, row['first'])} to {_value(parameter, row['last'])}"
+        tested += _unit(parameter)
+        return f"{subject} {changes} {by} or more at every {_plain(parameter)} tested, {tested}{at}."
+    if status == NOWHERE:
+        end = row["last"] if row["rising"] else row["first"]
+        return (
+            f"{subject} {'do' if many else 'does'} not {change} {by} within the range tested: the {change} at its end, "
+            f"{_place(parameter, end)}, is {100 * row['best']:.0f}%{_span(row)}{at}."
+        )
+    bound = "at least" if row["rising"] else "at most"
+    value = _value(parameter, row["value"])
+    span = f"[{_end(parameter, row['low'], row)}, {_end(parameter, row['high'], row)}]"
+    setting = f"{value} {span}{_unit(parameter)}"
+    kept, *ends = (100 * row.get(KEPT + end, math.nan) for end in ENDS)
+    if parameter == RELIABILITY and not math.isnan(kept):
+        known = "" if math.isnan(sum(ends)) else f" [{ends[0]:.0f}, {ends[1]:.0f}]"
+        once = f"partners keep {bound} {kept:.0f} of 100 commitments{known}"
+        return f"{subject} {changes} {by} once {once}, at a reliability of {setting}{at}."
+    return f"{subject} {changes} {by} once {_plain(parameter)} is {bound} {setting}{at}."
+
+
+def describe_target(target: float) -> str:
+    """``by half`` or ``by 30%``."""
+    return "by half" if math.isclose(target, HALF) else f"by {100 * target:g}%"
+
+
+def reach_lines(table: pd.DataFrame, drawn: bool = False) -> list[str]:
+    """Return each row as a line, with its incentive to attack; `drawn` if the main arm's is calibrated."""
+    rows = table.to_dict("records")
+    return [f"- {describe_incentive(row['violator'], drawn)}: {reach_sentence(row)}" for row in rows]
+
+
+def _plain(parameter: str) -> str:
+    return f"reliability of {WHO[parameter]}" if parameter in WHO else describe_key(parameter)
+
+
+def _value(parameter: str, value: float) -> str:
+    return format_parameter(parameter, value, percent=".0f")
+
+
+def _place(parameter: str, value: float) -> str:
+    return f"{_plain(parameter)} {_value(parameter, value)}{_unit(parameter)}"
+
+
+def _end(parameter: str, value: float, row: Mapping[Any, Any]) -> str:
+    """An end of an interval; one outside the range tested says so."""
+    if math.isfinite(value):
+        return _value(parameter, value)
+    return (
+        f"below {_value(parameter, row['first'])}" if value < 0 else f"above {_value(parameter, row['last'])}"
+    )
+
+
+def _unit(parameter: str) -> str:
+    spec = schema().get(parameter)
+    return "" if spec is None or spec.unit in (PROBABILITY, "share", "ratio") else f" {spec.unit}"
+
+
+def _span(row: Mapping[Any, Any]) -> str:
+    low, high = float(row["best_low"]), float(row["best_high"])
+    return "" if math.isnan(low) else f" [{100 * low:.0f}, {100 * min(high, 1.0):.0f}]"

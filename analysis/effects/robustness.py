@@ -1,0 +1,111 @@
+"""Module."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import numpy as np
+import pandas as pd
+
+from analysis.effects.contrasts import p_values
+from analysis.effects.panel import Panel, paired_estimates
+
+if TYPE_CHECKING:
+    from numpy.typing import NDArray
+
+    from experiments.study import Study
+
+
+STANDS, REVERSED, OPEN, NOTHING = "stands", "reversed", "cannot be told", ""
+"""Same sign as under the reference assumption; the other sign; the interval holds 0; no finding to begin with."""
+
+
+def named_pair(study: Study) -> tuple[str, str] | None:
+    """The two named parameters of a study of alternatives, or None where it is no such study."""
+    names = study.varied()
+    return (names[0], names[1]) if len(names) == 2 and all(name in study.named for name in names) else None
+
+
+def compare_alternatives(table: Panel, outcome: str) -> pd.DataFrame:
+    """The effect of every case under every assumption, and what becomes of each finding.
+
+    Parameters
+    ----------
+    table
+        The runs of a study of two named parameters, complete in every combination, in the order of the design.
+    outcome
+        Any of the panel's.
+
+    Returns
+    -------
+    DataFrame
+        One row a combination: the two names; `effect` with `low` and `high`; `change` against the reference
+        case under the same assumption, with ``change_low`` and ``change_high``; `moved`, the effect's difference
+        from that under the reference assumption, with its interval, and `p_holm` of it over all rows;
+        `finding`: one of the words above.
+    """
+    first, second = (str(name) for name in table.values.columns)
+    rows, columns = (list(dict.fromkeys(table.values[name].astype(str))) for name in (first, second))
+    place = {(str(a), str(b)): k for k, (a, b) in enumerate(table.values.itertuples(index=False, name=None))}
+    order = np.array([[place[row, column] for column in columns] for row in rows])
+    effect = paired_estimates(table, outcome)
+    low, high = effect.interval()
+    places = order.ravel()
+    change = effect.difference(places, np.repeat(order[:, 0], len(columns)))
+    moved = effect.difference(places, np.tile(order[0], len(rows)))
+    data = {
+        first: np.repeat(rows, len(columns)),
+        second: np.tile(columns, len(rows)),
+        "pairs": table.size,
+        "effect": effect.value[places],
+        "low": low[places],
+        "high": high[places],
+        **change.columns("change"),
+        **moved.columns("moved"),
+        "p_holm": p_values(moved)["p_holm"],
+    }
+    table_of = pd.DataFrame(data)
+    table_of["finding"] = _words(table_of, order.shape)
+    return table_of
+
+
+def _words(table: pd.DataFrame, shape: tuple[int, ...]) -> NDArray[np.str_]:
+    """What becomes of the sign of each change under each assumption."""
+    low, high = (table[name].to_numpy(float).reshape(shape) for name in ("change_low", "change_high"))
+    sign = np.where(low > 0, 1, np.where(high < 0, -1, 0))
+    here = np.broadcast_to(sign[:1], shape)
+    words = np.where(sign == 0, OPEN, np.where(sign == here, STANDS, REVERSED))
+    return np.where(here == 0, NOTHING, words).ravel()
+
+
+def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[str]:
+    """One sentence a case: under how many assumptions its finding stands, and where it does not."""
+    first, second = (str(name) for name in table.columns[:2])
+    reference, plain = table[first].iloc[0], table[second].iloc[0]
+    lines = []
+    for case, rows in table[table[second] != plain].groupby(second, sort=False):
+        here, others = rows[rows[first] == reference].iloc[0], rows[rows[first] != reference]
+        if pd.isna(here["change_low"]):
+            lines.append(f"{case}: too few runs for an interval of the effect on {outcome}.")
+            continue
+        interval = f"[{here['change_low']:+.2f}, {here['change_high']:+.2f}]"
+        finding = f"{case}: effect on {outcome} {here['change']:+.2f} {interval}"
+        if here["finding"] == NOTHING:
+            clear = others[(others["change_low"] > 0) | (others["change_high"] < 0)]
+            more = (
+                "; the same under every other assumption"
+                if clear.empty
+                else "; distinguishable from 0 under "
+                + ", ".join(f"{row[first]} ({row['change']:+.2f})" for _, row in clear.iterrows())
+            )
+            lines.append(f"{finding} against {plain!r}, not distinguishable from 0{more}.")
+            continue
+        stands = int((others["finding"] == STANDS).sum())
+        doubt = [
+            f"{word} under " + ", ".join(f"{row[first]} ({row['change']:+.2f})" for _, row in part.iterrows())
+            for word in (REVERSED, OPEN)
+            if not (part := others[others["finding"] == word]).empty
+        ]
+        end = "; " + "; ".join(doubt) if doubt else ""
+        lines.append(f"{finding} against {plain!r}; stands under {stands} of {len(others)} others{end}.")
+    return lines

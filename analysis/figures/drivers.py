@@ -1,0 +1,178 @@
+"""Module."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+import pandas as pd
+from matplotlib.figure import Figure
+
+from analysis.estimates import mean_estimate
+from analysis.figures.frame import BLUE, GREEN, GREY, ORANGE, RED, captioned, house_style, panels, plain
+from analysis.labels import describe_key
+from analysis.sensitivity.drivers import Sensitivity, main_quantity, sensitivity_table
+from analysis.sensitivity.outputs import EFFECT, FALL, QUANTITIES, WAR
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+    from matplotlib.figure import SubFigure
+
+
+MOST_BARS, MOST_PAIRS, PANELS = 14, 8, 8
+BINS = 6
+"""Parts of equal size into which a parameter's values are put to show the mean effect in each."""
+ENDS = {"A", "B"}
+
+
+def draw_drivers(results: Sequence[Sensitivity], caption: str) -> dict[str, bytes]:
+    """The page as ``drivers.svg``, ``drivers.png`` and ``drivers.pdf``; empty where nothing varies.
+
+    Parameters
+    ----------
+    results
+        Of `sensitivities`; the first grid value is drawn.
+    caption
+        What the reader must know.
+    """
+    first = {each.quantity: each for each in results if each.at == results[0].at}
+    main = first[main_quantity(sensitivity_table(results))]
+    if not main.varies:
+        return {}
+    with house_style():
+        figure = Figure(figsize=(8.3, 11.2), layout="constrained")
+        parts: Any = figure.subfigures(2, 1, height_ratios=(1.3, 1))
+        _shares(parts[0], main, first.get(WAR))
+        _dependence(parts[1], main)
+        note = (
+            f"{plain(caption)} Bars: share of the variance over the sampled points that a parameter makes by "
+            "itself (first order) and with all its interactions (total order), the noise of single runs taken out; "
+            "whiskers: 95% intervals from resampling rows of the sample. Below: mean by parts of each parameter's "
+            "range, everything else varied, with 95% intervals; dotted: mean over all."
+        )
+        quantity, strongest = QUANTITIES[main.quantity], main.strongest
+        shares = [f"{name} {share:.0%}" for name, share in zip(strongest, main.table["total"], strict=False)]
+        seen = f"{quantity}: shares of the variance, interactions included. {', '.join(shares)}."
+        title = (
+            f"What moves the {quantity} most: {strongest[0]}, then {strongest[min(1, len(strongest) - 1)]}"
+        )
+        return captioned(figure, "drivers", title, seen, note)
+
+
+def _shares(part: SubFigure, main: Sensitivity, war: Sensitivity | None) -> None:
+    """Parameters at the left; at the right pairs of them, or else the same parameters' part in the risk of war."""
+    left, right = part.subplots(1, 2, gridspec_kw={"width_ratios": (1.5, 1)})
+    rows = main.table.iloc[:MOST_BARS]
+    names = [f"{describe_key(key)}  {rank}" for key, rank in zip(rows.index, _rank_ranges(rows), strict=True)]
+    title = f"{QUANTITIES[main.quantity]}: share by parameter\n(in brackets: 95% interval of its rank)"
+    _bars(left, rows, {"total": BLUE, "first": ORANGE}, names, title)
+    left.legend(loc="lower right")
+    pairs = main.sobol.pairs if main.sobol else rows.head(0)
+    if len(pairs):
+        pairs = pairs.sort_values("share", ascending=False, kind="stable").iloc[:MOST_PAIRS]
+        names = [
+            " with\n".join(map(describe_key, pair))
+            for pair in pairs[["first", "second"]].itertuples(index=False)
+        ]
+        title = "pairs: share that two make\nonly together"
+        _bars(right, pairs, {"share": GREEN}, names, title, fontsize=7)
+    elif war is not None and war.varies:
+        rows = war.table.loc[rows.index]
+        title = f"{QUANTITIES[WAR]}: total order\nof the same parameters"
+        _bars(right, rows, {"total": RED}, _rank_ranges(rows), title)
+    else:
+        right.set_visible(False)
+
+
+def _rank_ranges(rows: pd.DataFrame) -> list[str]:
+    return [f"({low:.0f}–{high:.0f})" for low, high in zip(rows["rank_low"], rows["rank_high"], strict=True)]
+
+
+def _bars(
+    axes: Axes, rows: pd.DataFrame, colours: Mapping[str, str], names: list[str], title: str, **text: Any
+) -> None:
+    """Shares of the variance with their intervals, the first row on top; one or two columns, each with its colour."""
+    place = np.arange(len(rows))[::-1]
+    height, shifts = (0.38, (0.2, -0.2)) if len(colours) > 1 else (0.6, (0.0,))
+    for (name, colour), shift in zip(colours.items(), shifts, strict=True):
+        axes.barh(place + shift, np.maximum(rows[name], 0), height, color=colour, label=f"{name} order")
+        axes.hlines(place + shift, rows[f"{name}_low"], rows[f"{name}_high"], color="black", lw=1)
+    axes.set_yticks(place, names, **text)
+    axes.axvline(0, color=GREY, lw=0.8)
+    axes.set_xlabel("share of the variance")
+    axes.set_title(title)
+
+
+def _dependence(part: SubFigure, main: Sensitivity) -> None:
+    """Mean effect against each of the strongest parameters."""
+    keys = main.table.index[:PANELS]
+    across = -(-len(keys) // 2)
+    grid = panels(part, len(keys), across, sharey=True)
+    ends = main.outputs.points["moved"].isin(ENDS).to_numpy() & main.used
+    y = main.outputs.quantity(main.quantity)[ends].mean(1)
+    for axes, key in zip(grid, keys, strict=True):
+        _means(axes, main.outputs.values[key][ends].reset_index(drop=True), y)
+        axes.set_title("\n".join(textwrap.wrap(describe_key(key), 24)))
+        axes.axhline(float(y.mean()), color=GREY, lw=0.7, ls=":")
+    for axes in grid[::across]:
+        axes.set_ylabel("mean " + ("effect" if main.quantity == EFFECT else "fall"))
+
+
+def _means(axes: Axes, x: pd.Series[Any], y: Any) -> None:
+    """Mean of a quantity with its interval, by parts of a parameter's range or by choice."""
+    numeric = pd.api.types.is_numeric_dtype(x)
+    if numeric and x.nunique() > BINS:
+        parts = pd.qcut(x, BINS, labels=False, duplicates="drop").to_numpy()
+        places = [float(x[parts == part].mean()) for part in np.unique(parts)]
+        line = "o-"
+    else:
+        names, parts = np.unique(x if numeric else x.astype(str), return_inverse=True)
+        places, line = [*range(len(names))], "o"
+        axes.set_xticks(places, [str(name)[:11] for name in names], fontsize=7)
+        axes.set_xlim(-0.5, len(names) - 0.5)
+    means = [mean_estimate(y[parts == part]) for part in np.unique(parts)]
+    axes.vlines(places, [m.low for m in means], [m.high for m in means], color=BLUE, lw=1.5)
+    axes.plot(places, [m.value for m in means], line, color=BLUE, ms=4)
+
+
+def draw_screening(results: Sequence[Sensitivity], caption: str) -> dict[str, bytes]:
+    """Strength of the strongest parameters and the noise floor, as ``screening.svg``, ``.png`` and ``.pdf``."""
+    first = {each.quantity: each for each in results if each.at == results[0].at and each.varies}
+    shown = [first[quantity] for quantity in (FALL, WAR) if quantity in first]
+    if not shown:
+        return {}
+    with house_style():
+        figure = Figure(figsize=(4.6 * len(shown) + 0.6, 6.2))
+        figure.set_layout_engine("constrained", w_pad=0.12)  # long names at the left edge
+        for axes, each in zip(np.atleast_1d(figure.subplots(1, len(shown))), shown, strict=True):
+            _strengths(axes, each)
+        note = (
+            f"{plain(caption)} Strength: root mean square of the elementary effects over the range of each "
+            "parameter, noise taken out; whiskers 95%. Crosses: mu*, which noise raises; broken line: mu* that noise "
+            "alone would give. Grey: not distinguishable from noise (unadjusted for the number of "
+            "parameters)."
+        )
+        strongest = (
+            f"{QUANTITIES[each.quantity]}, the strongest first: {', '.join(each.strongest)}. "
+            for each in shown
+        )
+        most = max(int((each.table["strength_low"] > 0).sum()) for each in shown)
+        title = f"{most} of {len(shown[0].table)} parameters matter beyond the noise of single runs"
+        return captioned(figure, "screening", title, "".join(strongest), note)
+
+
+def _strengths(axes: Axes, each: Sensitivity) -> None:
+    rows = each.table.iloc[: 2 * MOST_BARS]
+    place = np.arange(len(rows))[::-1]
+    colours = [BLUE if low > 0 else GREY for low in rows["strength_low"]]
+    axes.hlines(place, rows["strength_low"], rows["strength_high"], color=colours, lw=1.5)
+    axes.scatter(rows["strength"], place, c=colours, s=16, zorder=3, label="strength")
+    axes.scatter(rows["mu_star"], place, c=ORANGE, marker="x", s=14, label="mu*")
+    noise = float(each.table["mu_star_noise"].mean())
+    axes.axvline(noise, color=RED, lw=1, ls="--", label="mu* of noise alone")
+    axes.set_yticks(place, [*map(describe_key, rows.index)], fontsize=7)
+    axes.set_ylim(-0.7, len(rows) - 0.3)
+    axes.set_title(QUANTITIES[each.quantity])
+    axes.legend(loc="lower right", fontsize=7)

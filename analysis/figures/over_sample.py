@@ -1,0 +1,131 @@
+"""Module."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+import pandas as pd
+from matplotlib.figure import Figure
+from matplotlib.ticker import PercentFormatter
+
+from analysis.figures.frame import BLUE, GREY, ORANGE, RED, captioned, house_style, plain
+from analysis.figures.sweep import Line, at_words, numeric_names
+from analysis.labels import describe_key
+from analysis.point_columns import place_text, varied
+from analysis.sensitivity.outputs import EFFECT, WAR, Outputs
+from analysis.sensitivity.over_draws import MOSTLY_NOISE
+from environment.formatting import estimated
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+
+MOST_ROWS = 40
+
+
+def draw_over_sample(
+    table: pd.DataFrame,
+    outputs: Sequence[Outputs],
+    caption: str,
+    x_label: str = "",
+    marks: Sequence[Line] = (),
+) -> dict[str, bytes]:
+    """The figure as ``over-sample.svg`` and ``over-sample.png``.
+
+    Parameters
+    ----------
+    table
+        Of `analysis.sensitivity.over_draws.band_rows`.
+    outputs
+        The runs, in the same order.
+    """
+    values = varied(table)
+    curve = values.shape[1] == 1 and bool(numeric_names(values))
+    if len(table) > MOST_ROWS:
+        return {}
+    with house_style():
+        if len(table) == 1:
+            figure = Figure(figsize=(7.2, 3.4), layout="constrained")
+            _distribution(figure, table.iloc[0], outputs[0])
+        elif curve:
+            figure = Figure(figsize=(7.0, 4.2), layout="constrained")
+            axes = figure.subplots()
+            _curve(axes, table, values.iloc[:, 0].to_numpy(float), marks)
+            axes.set_xlabel(x_label or describe_key(values.columns[0]))
+        else:
+            figure = Figure(figsize=(7.2, 1.3 + 0.42 * len(table)), layout="constrained")
+            _rows(figure.subplots(), table)
+        note = (
+            f"{plain(caption)} Interval: of the effect over all draws, which count as clusters. Band: 95% of the "
+            "draws' own effects, their Monte-Carlo error taken out; none where that is all there is."
+        )
+        seen = "; ".join(
+            estimated(row["effect"], row["low"], row["high"], 2)
+            + (f" at {at_words(row)}" if place_text(row) else "")
+            for row in table.to_dict("records")
+        )
+        for axes in figure.axes[:1]:
+            (axes.yaxis if curve else axes.xaxis).set_major_formatter(PercentFormatter(1.0, decimals=0))
+        rows = table.sort_values("effect", kind="stable").to_dict("records")
+        title = f"The effect over all draws: {rows[-1]['effect']:.0%}"
+        if len(rows) > 1:
+            title += f" at {at_words(rows[-1])}, {rows[0]['effect']:.0%} at {at_words(rows[0])}"
+        elif not np.isnan(rows[0]["band_low"]):
+            title += f", of single draws {rows[0]['band_low']:.0%} to {min(1.0, rows[0]['band_high']):.0%}"
+        return captioned(figure, "over-sample", title, f"Effect: {seen}.", note)
+
+
+def _curve(axes: Axes, table: pd.DataFrame, x: Any, marks: Sequence[Line]) -> None:
+    order = np.argsort(x)
+    rows, x = table.iloc[order], x[order]
+    axes.fill_between(
+        x, rows["band_low"], rows["band_high"], color=ORANGE, alpha=0.25, lw=0, label="band of the draws"
+    )
+    axes.plot(x, rows["band_median"], ls="--", color=ORANGE, lw=1, label="median draw")
+    axes.fill_between(x, rows["low"], rows["high"], color=BLUE, alpha=0.3, lw=0, label="95% interval")
+    axes.plot(x, rows["effect"], "o-", color=BLUE, ms=3.5, lw=1.4, label="effect over all draws")
+    for mark in marks:
+        axes.axvline(mark.value, color=GREY, lw=0.7, ls=":", zorder=0)
+    axes.axhline(0, color=GREY, lw=0.8)
+    axes.set_ylabel("deterrence effect")
+    axes.legend(loc="best")
+
+
+def _rows(axes: Axes, table: pd.DataFrame) -> None:
+    place = np.arange(len(table))[::-1]
+    known = (table["noise_share"] < MOSTLY_NOISE).to_numpy()  # the band of the others is unknown
+    if known.any():
+        ends = table.loc[known, "band_low"], table.loc[known, "band_high"]
+        axes.hlines(place[known], *ends, color=ORANGE, lw=5, alpha=0.45, label="band of the draws")
+    axes.hlines(place, table["low"], table["high"], color=BLUE, lw=2, label="95% interval")
+    axes.plot(table["effect"], place, "o", color=BLUE, ms=5, label="effect over all draws")
+    axes.set_yticks(place, [*map(place_text, table.to_dict("records"))])
+    axes.axvline(0, color=GREY, lw=0.8)
+    axes.set_ylim(-0.6, len(table) - 0.4)
+    axes.set_xlabel(f"deterrence effect ({', '.join(describe_key(str(key)) for key in varied(table))})")
+    axes.legend(loc="lower left", bbox_to_anchor=(0, 1.0), ncols=3)
+
+
+def _distribution(figure: Figure, row: Any, outputs: Outputs) -> None:
+    """Estimates of single draws, left the effect, right the added war risk."""
+    left, right = figure.subplots(1, 2)
+    for axes, quantity, colour in ((left, EFFECT, BLUE), (right, WAR, RED)):
+        y = outputs.quantity(quantity)[outputs.draws].mean(1)
+        y = y[np.isfinite(y)]
+        if not len(y):
+            axes.set_visible(False)
+            continue
+        low, high = np.quantile(y, [0.005, 0.995])
+        axes.hist(np.clip(y, low, high), 30, color=colour, alpha=0.35)
+        axes.set_ylabel("draws")
+    left.axvspan(row["band_low"], row["band_high"], color=ORANGE, alpha=0.2, label="band of the draws")
+    left.axvline(row["effect"], color=BLUE, label="effect over all draws")
+    left.axvspan(row["low"], row["high"], color=BLUE, alpha=0.3)
+    left.axvline(0, color=GREY, lw=0.8)
+    left.set_xlabel("deterrence effect of a draw (estimate)")
+    left.legend(loc="lower left", bbox_to_anchor=(0, 1.0), ncols=2, frameon=False)
+    right.set_xlabel("added risk of direct war of a draw (estimate)")
+    right.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+    right.locator_params(axis="x", nbins=5)

@@ -1,0 +1,125 @@
+"""Module."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
+
+from experiments.what_ifs import is_what_if
+
+if TYPE_CHECKING:
+    from experiments.study import Study
+
+
+class OutcomeLabel(NamedTuple):
+    """One outcome of a run in words.
+
+    Parameters
+    ----------
+    key
+        Its name among the outcomes.
+    name, unit
+        Words for a reader.
+    """
+
+    key: str
+    name: str
+    unit: str
+
+
+OUTCOME_LABELS = (
+    OutcomeLabel("ending", "ending", ""),
+    OutcomeLabel("days_survived", "survived", "days"),
+    OutcomeLabel("violence", "violence", "line-days (1 = a day of open war along the whole line)"),
+    OutcomeLabel("violence_before", "  before the ending", "line-days"),
+    OutcomeLabel("violence_after", "  after the ending", "line-days"),
+    OutcomeLabel("recorded_per_day", "recorded by monitors, single shots and bursts", "a day"),
+    OutcomeLabel("violations_ordered", "violations ordered, both sides", ""),
+    OutcomeLabel("violations_unauthorised", "unordered flare-ups, both sides", ""),
+    OutcomeLabel("violations_retaliation", "retaliations by Ukraine", ""),
+    OutcomeLabel("cases", "cases", ""),
+    OutcomeLabel("tiers_called", "tiers called", ""),
+    OutcomeLabel("choices_decline", "partners' choices: decline", ""),
+    OutcomeLabel("choices_support", "partners' choices: support", ""),
+    OutcomeLabel("choices_force", "partners' choices: force", ""),
+    OutcomeLabel("us_decline", "of the United States: decline", ""),
+    OutcomeLabel("us_support", "of the United States: support", ""),
+    OutcomeLabel("us_force", "of the United States: force", ""),
+    OutcomeLabel("attacks_grown", "major attacks that grew from a lesser breach", ""),
+    OutcomeLabel("attacks_called_off", "major attacks that Russia called off", ""),
+    OutcomeLabel("deadlines_met", "deadlines met", ""),
+    OutcomeLabel("deadlines_missed", "deadlines missed (late responses included)", ""),
+    OutcomeLabel("false_responses", "cases opened against the wrong party", ""),
+    OutcomeLabel("wrong_attributions", "wrong attributions", ""),
+    OutcomeLabel("exchanges", "exchanges of fire with responders", ""),
+    OutcomeLabel("war_risk", "cumulative risk of direct war", ""),
+    OutcomeLabel("outage_hours", "infrastructure outage", "h"),
+    OutcomeLabel("ground_km2", "ground lost", "km2"),
+    OutcomeLabel("responder_cost", "cost to responders", "effort (1 = a delivery of military support)"),
+)
+"""The outcomes that are shown, in order; the first is how it ended."""
+
+
+MORE_IS_BETTER = ("days_survived", "relapse_days", "deadlines_met", "response_strength")
+"""Outcomes of which a rise is the improvement; of all others it is a fall."""
+
+
+def improvement_sign(outcome: str) -> int:
+    """-1 where more of an outcome is better, else 1: what a relative fall is multiplied by for a reader."""
+    return -1 if outcome in MORE_IS_BETTER else 1
+
+
+def format_outcome(value: object) -> str:
+    """A value of an outcome as it is shown."""
+    return f"{value:.2f}" if isinstance(value, float) else str(value).replace("_", " ")
+
+
+VIOLATION_NAMES = (
+    "harassing fire",
+    "sustained shelling",
+    "deep strikes",
+    "local incursions",
+    "expanded attacks",
+)
+"""Violations by level, as the outcomes ``violations_1`` to ``violations_5`` count them."""
+
+
+def describe_key(key: str) -> str:
+    """A dotted key or an outcome as words."""
+    kind, _, level = key.partition("_")
+    if kind == "violations" and level.isdigit():
+        return VIOLATION_NAMES[int(level) - 1]
+    return key.removeprefix("framework.").replace(".", " ").replace("_", " ")
+
+
+def describe_incentive(violator: str, drawn: bool) -> str:
+    """Name a type of violator by Russia's incentive to attack; `drawn` if the main arm draws it from the posterior."""
+    names = {"hardly": "low", "marginally": "calibrated" if drawn else "medium", "strongly": "high"}
+    return f"{names[violator]} incentive"
+
+
+RELIABILITY = "reliability"
+
+
+def is_reliability(key: str) -> bool:
+    """Whether a parameter is the reliability of all partners or of some; readers are shown it in per cent."""
+    parts = key.split(".")
+    return parts[0] == RELIABILITY or (is_what_if(key) and RELIABILITY in parts[2:])
+
+
+def varies_reliability(study: Study) -> bool:
+    """Whether a study varies the reliability of all partners alone, and by numbers rather than by named cases."""
+    return study.varied() == (RELIABILITY,) and RELIABILITY not in study.named
+
+
+def format_parameter(key: str, value: float, percent: str = ".3g", plain: str = ".3g") -> str:
+    """A number that a parameter takes, by one of two formats: a reliability in per cent, any other as it is."""
+    return f"{100 * value:{percent}}%" if is_reliability(key) else f"{value:{plain}}"
+
+
+def framework_title(framework: str, study: Study | None = None) -> str:
+    """The title of a shipped framework, or of one whose file a study names; else its name."""
+    from environment import frameworks
+
+    if study and framework in study.files:
+        return str(study.files[framework].get("title") or framework)
+    return frameworks.load(framework).title if framework in frameworks.shipped() else str(framework)

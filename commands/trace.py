@@ -1,0 +1,86 @@
+"""Module."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from environment.errors import BadInput, CeasefireError
+
+if TYPE_CHECKING:
+    from analysis.named_numbers import Number
+
+RESULTS = Path("results")
+"""Folder of results folders that is searched where nobody says which report."""
+MOST_CANDIDATES = 40
+
+
+class UnconfirmedNumber(CeasefireError):
+    """The stored runs do not give a reported number, or are damaged."""
+
+
+def trace_command(number: str, report: str | None, form: str) -> None:
+    """Find a number and say where it comes from.
+
+    Parameters
+    ----------
+    number
+        Its name, its macro, or its value as printed.
+    report
+        The report, or the results folder that it stands in; by default every one under ``results/``.
+    """
+    from analysis.documents.trace import as_json, as_text, full, trace
+
+    matches = _find(number, report)
+    if len(matches) > 1:
+        print(_as_json(matches) if form == "json" else _as_list(number, matches))
+        return
+    ((place, each),) = matches
+    traced = trace(place, each)
+    print(json.dumps(as_json(traced), indent=2) if form == "json" else "\n".join(as_text(traced)))
+    bad = [shard.name for shard in traced.shards if shard.fault]
+    if bad:
+        raise UnconfirmedNumber(
+            f"{bad[0]}: its bytes are not those in the ledger, so {each.name} cannot be trusted"
+        )
+    if not traced.outdated and not traced.equal:
+        now = full(traced.recalculated) if traced.recalculated else "nothing"
+        raise UnconfirmedNumber(f"{each.name} is reported as {full(each)}, and the stored runs give {now}")
+
+
+def _as_json(matches: Sequence[tuple[Path, Number]]) -> str:
+    return json.dumps([{"report": str(place), **each.as_json()} for place, each in matches], indent=2)
+
+
+def _as_list(number: str, matches: Sequence[tuple[Path, Number]]) -> str:
+    """The numbers that may be meant, and how to say which."""
+    names = {each.name for _, each in matches}
+    lines = [f"{number} is printed for {len(matches)} numbers; trace one by its name:"]
+    if len(names) == 1:
+        lines = [f"{names.pop()} stands in {len(matches)} reports; say which with --report:"]
+    for place, each in matches[:MOST_CANDIDATES]:
+        lines.append(f"  {each.name}  {each.text} {each.interval}  {each.what}  ({place})")
+    more = len(matches) - MOST_CANDIDATES
+    return "\n".join([*lines, *([f"  and {more} more"] if more > 0 else [])])
+
+
+def _find(number: str, report: str | None) -> list[tuple[Path, Number]]:
+    """The numbers that may be meant, each with its report."""
+    from analysis.documents.trace import candidates, reports_under, unknown_number
+    from analysis.named_numbers import JSON, read_numbers
+
+    if report is not None:
+        places = reports_under([Path(report)])
+        value, allowed = report, "a report, or a results folder with one (ceasefire report makes it)"
+    else:
+        places = reports_under([Path(), *(sorted(RESULTS.iterdir()) if RESULTS.is_dir() else ())])
+        value, allowed = "nothing", "a report (none is under results/; ceasefire report DIR makes one)"
+    if not places:
+        raise BadInput("--report", value, allowed)
+    known = {place: read_numbers(place / JSON) for place in places}
+    matches = [(place, each) for place, numbers in known.items() for each in candidates(numbers, number)]
+    if not matches:
+        raise unknown_number((name for numbers in known.values() for name in numbers), number)
+    return matches

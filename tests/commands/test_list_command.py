@@ -1,0 +1,49 @@
+"""`ceasefire list` names every built-in study, scenario and framework."""
+
+import json
+import re
+
+import pytest
+
+from environment import frameworks
+from experiments import scenario, study
+from tests.support.command_line import ceasefire, printed
+
+NAMES = {
+    "studies": [*study.shipped_studies()],
+    "scenarios": [*scenario.shipped()],
+    "frameworks": [*frameworks.shipped()],
+}
+
+
+def names_in(text):
+    return re.findall(r"^  (\S+)", text, re.MULTILINE)
+
+
+def test_the_list_has_every_name_that_the_other_commands_accept():
+    text = printed("list")
+    assert names_in(text) == [name for names in NAMES.values() for name in names]
+    assert max(map(len, text.splitlines())) <= 100
+    reliability = study.load_study("reliability")
+    assert reliability.title in text and reliability.question not in text
+
+
+@pytest.mark.parametrize("kind", NAMES)
+def test_one_kind_is_listed_with_the_same_descriptions_in_text_and_json(kind):
+    text, values = printed("list", kind), json.loads(printed("list", kind, "--format", "json"))
+    assert [*values] == [kind]
+    assert names_in(text) == [entry["name"] for entry in values[kind]] == NAMES[kind]
+    for entry in values[kind]:
+        assert entry["description"].strip()
+        assert " ".join(entry["description"].split()) in " ".join(text.split())
+
+
+def test_frameworks_are_listed_with_their_caveats():
+    caveats, text = frameworks.caveats(NAMES["frameworks"]), " ".join(printed("list").split())
+    assert caveats and all(caveat in text for caveat in caveats)
+
+
+def test_an_unknown_kind_is_refused_with_the_valid_ones():
+    done = ceasefire("list", "study")
+    assert done.exit_code == 2 and done.stdout == ""
+    assert all(kind in done.stderr for kind in NAMES)
