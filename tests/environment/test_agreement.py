@@ -96,12 +96,12 @@ def test_the_comparison_sees_what_the_log_rounds_away_and_an_engine_that_raises(
 # -- planted faults --------------------------------------------------------------------------------
 
 REDUCED = {
-    "deadline before arrival": 56,
-    "late at the deadline itself": 2,
+    "deadline before arrival": 4,
+    "late at the deadline itself": 37,
     "success by v": 0,
-    "no settling before an escalation": 12,
-    "fatigue keeps its date": 44,
-    "false alarms keep no case open": 28,
+    "no settling before an escalation": 18,
+    "fatigue keeps its date": 46,
+    "false alarms keep no case open": 56,
     "no expanded attack is ordered": 0,
 }
 """One of each kind, and a configuration that shows it. It is tried first; a wrong number only costs time."""
@@ -116,7 +116,7 @@ def test_the_function_of_a_planted_fault_has_the_old_code_once(fault):
 @pytest.mark.slow
 def test_planted_faults_of_every_kind_are_noticed():
     chosen = [fault for fault in FAULTS if fault.name in REDUCED]
-    caught = faults.try_all(chosen, 200, REDUCED)
+    caught = faults.try_all(chosen, 60, REDUCED)
     assert [item.fault.name for item in caught if item.number is None] == []
 
 

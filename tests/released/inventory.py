@@ -1,17 +1,16 @@
-"""What a release promises its users, read from its code: commands, keys of files, columns, imports.
+"""Record the public interface of a release: its commands, file keys, columns and Python API.
 
-Run it in a checkout of the release, with the release's own environment and nothing else on the path:
+Run this in a checkout of the release, with all extras installed:
 
-    python tests/released/inventory.py tests/released/0.3.0 [--quick]
+    python tests/released/inventory.py tests/released/VERSION [--quick]
 
-It writes inventory.json, modules.txt and files.tar.xz (the shipped frameworks, scenarios and studies, which users
-copy) into that folder. `tests/released/test_released.py` compares every later version with them. With `--quick` no command
-is run: what the folder says of their output stays.
+It writes inventory.json and files.tar.xz (the built-in frameworks, scenarios and studies, which users copy) into that
+folder. `test_released.py` checks every later version against them. With `--quick`, no command is run and the recorded
+outputs are kept. Releases up to 0.3.0 also promised their undocumented names, which their modules.txt lists.
 """
 
 from __future__ import annotations
 
-import ast
 import importlib
 import inspect
 import io
@@ -32,34 +31,16 @@ from unittest.mock import patch
 import click
 from click.testing import CliRunner
 
-MODULES = (
-    "agents.russia",
-    "agents.ukraine",
-    "analysis.results",
-    "environment.model",
-    "environment.parties",
-    "experiments.compose",
-    "experiments.running.runner",
-    "experiments.scenario",
-    "experiments.single",
-)
-"""What users import, in addition to what the documents name."""
-DOCUMENTS = ("*.md", "docs/*.md", "docs/*.ipynb", "examples/*.py")
-CONTRACT = "environment.parties"
-"""What parties of a user's own are written against: all of it counts."""
-EXAMPLES = ("README.md", "docs/*.md", "docs/*.ipynb", "examples/*.py")
-"""Files whose use of a class says which of its members users rely on."""
+API_REFERENCE = "docs/reference/api.md"
 SHIPPED = {
     "frameworks": "environment/data/frameworks/*.toml",
     "scenarios": "experiments/scenarios/*.toml",
     "studies": "experiments/studies/*.toml",
 }
 
-# -- commands --------------------------------------------------------------------------------------
-
 
 def commands(command: click.Command, name: str = "") -> dict[str, Any]:
-    """Every command by its words, each with its parameters as click describes them."""
+    """Return the parameters of a command and all its subcommands, by command name."""
     context = click.Context(command)
     found: dict[str, Any] = {
         name: {said["name"]: said for said in map(_parameter, command.get_params(context))}
@@ -85,17 +66,14 @@ def _parameter(parameter: click.Parameter) -> dict[str, Any]:
 
 
 def exit_codes() -> dict[str, int]:
-    """The exit code of each kind of error, and of what the command itself decides."""
+    """Return the exit code of each error class."""
     errors = importlib.import_module("environment.errors")
     kinds = [kind for _, kind in inspect.getmembers(errors, inspect.isclass) if hasattr(kind, "exit_code")]
     return {kind.__name__: kind.exit_code for kind in kinds}
 
 
-# -- keys of files ---------------------------------------------------------------------------------
-
-
 def _accepted(values: Iterable[Any], accepts: Callable[[Any], object]) -> list[Any]:
-    """The values that can be used by themselves."""
+    """Return the distinct values for which `accepts` raises no `CeasefireError`."""
     from environment.errors import CeasefireError
 
     found = []
@@ -110,7 +88,7 @@ def _accepted(values: Iterable[Any], accepts: Callable[[Any], object]) -> list[A
 
 
 def _candidates(spec: Any) -> Iterator[Any]:
-    """Default, choices and ends of the ranges of a parameter."""
+    """Yield a parameter's default, its choices and the ends of its ranges."""
     yield spec.value
     yield from spec.choices
     for end in (spec.low, spec.high, spec.min, spec.max):
@@ -119,7 +97,7 @@ def _candidates(spec: Any) -> Iterator[Any]:
 
 
 def scenario_keys() -> dict[str, list[Any]]:
-    """Every key that ``--set`` and a scenario's file take, with values that work."""
+    """Return valid example values for every key of ``--set`` and of scenario files."""
     from environment.parameters import schema
     from experiments.scenario import resolve
 
@@ -131,7 +109,7 @@ def scenario_keys() -> dict[str, list[Any]]:
 
 
 def talks_keys() -> dict[str, list[Any]]:
-    """Every key of the talks, with values that work."""
+    """Return valid example values for every setting of the negotiations."""
     from environment.talks.packages import schema, values
 
     return {
@@ -141,14 +119,14 @@ def talks_keys() -> dict[str, list[Any]]:
 
 
 def framework_keys() -> dict[str, list[list[Any]]]:
-    """Every key of a framework's file: shipped frameworks and values that each may have there."""
+    """Return, for every key of a framework file, pairs of a built-in framework and a value that is valid in it."""
     from environment import frameworks
 
-    laws = {name: frameworks.leaves(frameworks.load(name)) for name in frameworks.shipped()}
+    built_in = {name: frameworks.leaves(frameworks.load(name)) for name in frameworks.shipped()}
     found: dict[str, list[list[Any]]] = {}
     for key, leaf in frameworks.schema().items():
         values: list[Any] = [list(v) if isinstance(v, tuple) else v for v in
-                             (law[key].value for law in laws.values() if key in law)]  # fmt: skip
+                             (leaves[key].value for leaves in built_in.values() if key in leaves)]  # fmt: skip
         if leaf.kind is bool:
             values += [True, False]
         elif leaf.kind in (int, float):
@@ -157,13 +135,15 @@ def framework_keys() -> dict[str, list[list[Any]]]:
             values += [[each] if leaf.kind is tuple else each for each in leaf.choices]
         found[key] = []
         for value in _accepted(values, lambda _: None):
-            homes = _accepted(laws, lambda name, key=key, value=value: frameworks.load(name, {key: value}))
+            homes = _accepted(
+                built_in, lambda name, key=key, value=value: frameworks.load(name, {key: value})
+            )
             found[key] += [[homes[0], value]] if homes else []
     return found
 
 
 def study_keys() -> dict[str, list[str]]:
-    """Every key of a study's file by its dotted place, with its choices."""
+    """Return the allowed choices of every dotted key of a study file."""
     from experiments.study import Study
 
     schema = Study.model_json_schema()
@@ -186,58 +166,32 @@ def study_keys() -> dict[str, list[str]]:
     return {key: choices for key, choices in found.items() if key}
 
 
-# -- imports ---------------------------------------------------------------------------------------
+def imports(reference: str) -> dict[str, dict[str, dict[str, list[str]]]]:
+    """Return the parameters and members of each object in the tables of the API reference, by module and name.
 
-
-def documented(root: Path) -> dict[str, set[str]]:
-    """Modules that the documents name with dots, each with the names that follow it; "" stands for all of them."""
-    texts = " ".join(path.read_text("utf-8") for glob in DOCUMENTS for path in root.glob(glob))
-    found: dict[str, set[str]] = {}
-    for dotted in re.findall(rf"\b(?:{'|'.join(TOP)}|commands|page)(?:\.\w+)+", texts):
-        parts = [*dotted.split("."), ""]
-        for end in range(2, len(parts)):
-            if root.joinpath(*parts[:end]).with_suffix(".py").is_file():
-                found.setdefault(".".join(parts[:end]), set()).add(parts[end])
-    return found
-
-
-def imports(root: Path) -> dict[str, dict[str, dict[str, list[str]]]]:
-    """Public functions and classes of `MODULES` and the documents: parameters, and the members that examples use."""
-    texts = "".join(path.read_text("utf-8") for glob in EXAMPLES for path in sorted(root.glob(glob)))
-    used = set(re.findall(r"\.(\w+)", texts))
+    A method has an entry of its own, ``Class.method``, so that its parameters are recorded too.
+    """
     found: dict[str, dict[str, dict[str, list[str]]]] = {}
-    for module, named in (documented(root) | {each: {""} for each in MODULES}).items():
-        found[module] = {}
-        for name, thing in sorted(vars(importlib.import_module(module)).items()):
-            if name.startswith("_") or getattr(thing, "__module__", None) != module:
-                continue
-            if not named & {"", name}:
-                continue
-            if inspect.isclass(thing):
-                ours = [kind for kind in thing.__mro__ if kind.__module__.partition(".")[0] in TOP]
-                members = {member for kind in ours for member in vars(kind) if not member.startswith("_")}
-                members &= members if module == CONTRACT else used
-                found[module][name] = {"members": sorted(members)}
-            elif inspect.isfunction(thing):
-                found[module][name] = {"parameters": list(inspect.signature(thing).parameters)}
+    for module, name, cell in re.findall(
+        r"^\| `(ceasefire[\w.]*)\.(\w+)` \|[^|]*\|(.*)", reference, re.MULTILINE
+    ):
+        public = getattr(importlib.import_module(module), name)
+        members = {member: getattr(public, member) for member in re.findall(r"`(\w+)`", cell)}
+        entries = found.setdefault(module, {})
+        entries[name] = {"members": sorted({*members, *getattr(public, "_fields", ())})} | _parameters(public)
+        entries |= {f"{name}.{key}": _parameters(each) for key, each in members.items() if _parameters(each)}
     return found
 
 
-TOP = {"agents", "analysis", "environment", "experiments"}
+def _parameters(public: object) -> dict[str, list[str]]:
+    """Return the named parameters of a callable as an inventory entry, which is empty if there are none."""
+    try:
+        parameters = inspect.signature(public).parameters.values()
+    except (TypeError, ValueError):
+        return {}
+    named = [each.name for each in parameters if each.kind in (each.POSITIONAL_OR_KEYWORD, each.KEYWORD_ONLY)]
+    return {"parameters": named} if {*named} - {"self"} else {}
 
-
-def modules(root: Path) -> str:
-    """A line for each module, documented or not: its name, then its public functions and classes."""
-    lines = []
-    for path in (path for folder in (*TOP, "commands", "page") for path in (root / folder).rglob("*.py")):
-        module = ".".join(path.relative_to(root).with_suffix("").parts).removesuffix(".__init__")
-        body = ast.parse(path.read_bytes()).body
-        names = {each.name for each in body if isinstance(each, ast.FunctionDef | ast.ClassDef)}
-        lines.append(" ".join([module, *sorted(name for name in names if not name.startswith("_"))]))
-    return "".join(f"{line}\n" for line in sorted(lines))
-
-
-# -- what commands print and write -----------------------------------------------------------------
 
 GRID = """
 name = "tiny"
@@ -297,6 +251,7 @@ QUICK = {
     "verify": f"verify tiny {JSON}",
     "effects": f"effects tiny {JSON}",
     "predict": "predict",
+    "list": f"list {JSON}",
     "unknown framework": "run --framework nowhere",
     "unknown key": "run --set nowhere=1",
     "unknown option": "run --nowhere",
@@ -332,18 +287,18 @@ SMALLER = {
     "design": "--workers 1",
     "calibrate": "--workers 1",
 }
-"""Options added to the words of a release, which leave keys and columns as they are and take less time."""
+"""Options that make a recorded command faster without changing its keys or columns."""
 
 
 def as_run(name: str, words: str) -> str:
-    """The words with which a command of a release is run."""
+    """Adapt a recorded command line so that it is fast and produces all of its keys."""
     # Which kinds of event the first weeks have depends on the model; a year has them all.
     return f"{words.replace('run --days 20', 'run --days 365')} {SMALLER.get(name, '')}"
 
 
 @contextmanager
-def hasty() -> Iterator[None]:
-    """Let `design` try few changes of the plan, and `calibrate` few runs and draws; the columns are the same."""
+def reduced_searches() -> Iterator[None]:
+    """Reduce the work of `design` and `calibrate` without changing the columns that they write."""
     from analysis.evidence.calibration.space import settings
     from analysis.solvers.design import improve
 
@@ -362,8 +317,8 @@ def hasty() -> Iterator[None]:
         yield
 
 
-def furnish(folder: Path, framework: str) -> None:
-    """Write the files that the commands name; `framework` is the text of a shipped one."""
+def write_inputs(folder: Path, framework: str) -> None:
+    """Write the input files of the recorded commands; `framework` is the text of a built-in framework."""
     for name, text in FILES.items():
         (folder / name).write_text(text, "utf-8")
     own = re.sub(r'^name = ".*"$', 'name = "own"', framework, count=1, flags=re.MULTILINE)
@@ -371,7 +326,7 @@ def furnish(folder: Path, framework: str) -> None:
 
 
 def output(main: click.Command, words: str, folder: Path) -> dict[str, Any]:
-    """What a command leaves: its exit code, the keys of its JSON, and the columns of the files it writes."""
+    """Run a command and return its exit code, its JSON keys and the columns of the files that it wrote."""
     before = set(folder.rglob("*"))
     here = Path.cwd()
     os.chdir(folder)
@@ -392,7 +347,7 @@ def output(main: click.Command, words: str, folder: Path) -> dict[str, Any]:
 
 
 def keys(value: Any, place: str = "") -> set[str]:
-    """Every key of nested JSON by its dotted place; items of a list count as one."""
+    """Return the dotted path of every key in nested JSON. The items of a list share one path."""
     if isinstance(value, Mapping):
         inner = [(f"{place}.{key}".strip("."), each) for key, each in value.items()]
         return {name for name, _ in inner}.union(*(keys(each, name) for name, each in inner))
@@ -400,7 +355,7 @@ def keys(value: Any, place: str = "") -> set[str]:
 
 
 def columns(path: Path) -> list[str]:
-    """The columns of a table, the keys of a JSON file."""
+    """Return the columns of a table file or the keys of a JSON file."""
     if path.suffix == ".csv":
         return path.read_text("utf-8").partition("\n")[0].split(",")
     if path.suffix == ".parquet":
@@ -419,17 +374,14 @@ def columns(path: Path) -> list[str]:
 
 
 def events() -> list[str]:
-    """Names of the events of the log."""
+    """Return the names of all event types in the event log."""
     from environment.log import Event
 
     return [event.name.lower() for event in Event]
 
 
-# -- the whole -------------------------------------------------------------------------------------
-
-
 def offered(root: Path) -> dict[str, Any]:
-    """All of the release in a checkout that can be read without running a command."""
+    """Return the parts of the inventory that can be read without running a command."""
     import ceasefire
 
     return {
@@ -439,19 +391,19 @@ def offered(root: Path) -> dict[str, Any]:
         "framework_keys": framework_keys(),
         "talks_keys": talks_keys(),
         "study_keys": study_keys(),
-        "imports": imports(root),
+        "imports": imports((root / API_REFERENCE).read_text("utf-8")),
         "events": events(),
     }
 
 
 def outputs(root: Path) -> dict[str, Any]:
-    """What each command of the release in a checkout leaves."""
+    """Run every recorded command and return its exit code, keys and columns."""
     import ceasefire
 
     found: dict[str, Any] = {}
-    with tempfile.TemporaryDirectory() as place, hasty():
+    with tempfile.TemporaryDirectory() as place, reduced_searches():
         folder = Path(place)
-        furnish(folder, (root / SHIPPED["frameworks"].replace("*", "multi-tier")).read_text("utf-8"))
+        write_inputs(folder, (root / SHIPPED["frameworks"].replace("*", "multi-tier")).read_text("utf-8"))
         for name, words in (QUICK | SLOW).items():
             began = time.process_time()
             found[name] = output(ceasefire.main, as_run(name, words), folder) | {"words": words}
@@ -461,7 +413,7 @@ def outputs(root: Path) -> dict[str, Any]:
 
 
 def shipped(root: Path) -> bytes:
-    """The shipped data files of a checkout as an archive that is the same every time."""
+    """Return the built-in frameworks, scenarios and studies as a reproducible archive."""
     held = io.BytesIO()
     with tarfile.open(fileobj=held, mode="w:xz", preset=9) as archive:
         for kind, glob in SHIPPED.items():
@@ -485,12 +437,11 @@ def main(target: Path, quick: bool) -> None:
     found["outputs"] = json.loads(file.read_text("utf-8"))["outputs"] if quick else outputs(root)
     target.mkdir(parents=True, exist_ok=True)
     file.write_text(text_of(found), "utf-8", newline="\n")
-    (target / "modules.txt").write_text(modules(root), "utf-8", newline="\n")
     (target / "files.tar.xz").write_bytes(shipped(root))
 
 
 def text_of(found: Mapping[str, Mapping[str, Any] | list[str]]) -> str:
-    """An inventory as JSON with a line for each entry, so that a difference can be read."""
+    """Format an inventory as JSON with one entry per line, which keeps diffs readable."""
     parts = []
     for name, entries in sorted(found.items()):
         rows = sorted(entries.items()) if isinstance(entries, Mapping) else [(each, True) for each in entries]

@@ -1,4 +1,4 @@
-"""What a release promised still works: commands, keys of files, columns, imports, and its stored results.
+"""Backward compatibility of commands, file keys, columns, imports and stored results with every release.
 
 Each folder `tests/released/VERSION` holds the inventory of a release, made from its code by
 `tests/released/inventory.py`. A later version may add to it and never take away.
@@ -17,6 +17,7 @@ import tarfile
 import tomllib
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
+from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
@@ -44,20 +45,20 @@ STORED = sorted(path.name.removesuffix(".tar.xz") for path in (HERE / "results")
 
 @cache
 def released(version: str) -> dict[str, Any]:
-    """The inventory of a release."""
+    """Load the inventory of a release."""
     return json.loads((HERE / version / "inventory.json").read_text("utf-8"))
 
 
 @cache
 def files(version: str) -> dict[str, str]:
-    """The frameworks, scenarios and studies that a release shipped: their text by name."""
+    """Return the text of a release's built-in frameworks, scenarios and studies, by file name."""
     data = lzma.decompress((HERE / version / "files.tar.xz").read_bytes())
     with tarfile.open(fileobj=io.BytesIO(data)) as archive:
         return {member.name: archive.extractfile(member).read().decode() for member in archive}
 
 
 def refusals(values: dict[str, list[Any]], use: Callable[[str, Any], object]) -> list[str]:
-    """What of a release's keys and values is refused now, each with the reason."""
+    """Return an error message for each released key and value that is now rejected."""
     found = []
     for key, known in values.items():
         for value in known:
@@ -69,7 +70,7 @@ def refusals(values: dict[str, list[Any]], use: Callable[[str, Any], object]) ->
 
 
 def without(old: Any, new: Any, place: str = "") -> Iterator[str]:
-    """What nested names of a release are missing now."""
+    """Yield the nested names that are in `old` but not in `new`."""
     if isinstance(old, dict):
         for name, inner in old.items():
             where = f"{place} {name}".strip()
@@ -95,11 +96,8 @@ def test_citation_and_changelog_name_the_release_with_one_date() -> None:
     assert cited[0][0] == VERSION
 
 
-# -- commands --------------------------------------------------------------------------------------
-
-
 def lost_of_parameter(old: dict[str, Any], new: dict[str, Any]) -> Iterator[str]:
-    """In words, what a parameter of a command no longer does."""
+    """Yield a description of each incompatible change to a command-line parameter."""
     for field in ("opts", "secondary_opts", "choices"):
         yield from (f"{field}: {each}" for each in old.get(field) or () if each not in (new.get(field) or ()))
     if "choices" not in old and new.get("choices"):
@@ -115,7 +113,7 @@ def lost_of_parameter(old: dict[str, Any], new: dict[str, Any]) -> Iterator[str]
 
 
 def lost_commands(old: dict[str, Any], new: dict[str, Any]) -> Iterator[str]:
-    """In words, what of a release's command line is missing or works otherwise."""
+    """Yield a description of each released command or option that is missing or has changed incompatibly."""
     for words, parameters in old.items():
         if words not in new:
             yield f"ceasefire {words}"
@@ -151,7 +149,7 @@ ALTERED = {
     "ceasefire validate --signs default: False": "still off unless it is given",
     "ceasefire validate --draws default: 40": "still 40, but all of them with --events",
 }
-"""What works otherwise on purpose, each with the reason why no user loses anything."""
+"""Intended changes, each with the reason why it breaks nothing for users."""
 
 
 @pytest.mark.parametrize("version", RELEASES)
@@ -198,9 +196,6 @@ def test_a_command_ends_with_the_exit_code_of_what_stopped_it(
     assert ceasefire("verify", ".").exit_code == code
 
 
-# -- keys of files ---------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("version", RELEASES)
 def test_keys_of_a_scenario_still_take_their_values(version: str) -> None:
     keys = released(version)["scenario_keys"]
@@ -231,7 +226,7 @@ def test_keys_of_a_study_still_exist_with_their_choices(version: str) -> None:
 @pytest.mark.parametrize(
     ("version", "name"), [(version, name) for version in RELEASES for name in files(version)]
 )
-def test_a_file_that_a_release_shipped_can_be_used(version: str, name: str, tmp_path: Path) -> None:
+def test_built_in_files_of_each_release_still_load(version: str, name: str, tmp_path: Path) -> None:
     """Users copy shipped files and change them."""
     text, (kind, _, file) = files(version)[name], name.partition("/")
     if kind == "frameworks":
@@ -244,16 +239,14 @@ def test_a_file_that_a_release_shipped_can_be_used(version: str, name: str, tmp_
         assert study.size() > 0
 
 
-# -- imports ---------------------------------------------------------------------------------------
-
-
 def lost_imports(known: dict[str, Any]) -> Iterator[str]:
-    """In words, which names, parameters and members of a release's modules are missing."""
+    """Yield the released functions, classes, members and parameters that are missing."""
     for module, names in known.items():
         loaded = importlib.import_module(module)
         for name, said in names.items():
-            thing = getattr(loaded, name, None)
-            if thing is None:
+            try:
+                thing = attrgetter(name)(loaded)
+            except AttributeError:
                 yield f"{module}.{name}"
                 continue
             yield from (
@@ -293,7 +286,7 @@ def test_modules_that_were_joined_or_moved_keep_their_names(version: str) -> Non
     assert {module: names for module, names in lost.items() if names != gone[module]} == {}
 
 
-def test_former_names_lead_to_the_same_things() -> None:
+def test_former_names_are_aliases_of_the_current_objects() -> None:
     from agents.russia import Solved
     from environment import live, loop
 
@@ -304,7 +297,12 @@ def test_former_names_lead_to_the_same_things() -> None:
         importlib.import_module("environment.framework.never")
 
 
-NEED_EXTRAS = {"page.mesa": "solara"}
+NEED_EXTRAS = {
+    "page.mesa": "solara",
+    "ceasefire.page.mesa": "solara",
+    "ceasefire.game": "pettingzoo",
+    "ceasefire.game.spaces": "gymnasium",
+}
 """Documented modules that need an extra, each with a package of it. Any other must work without extras."""
 
 
@@ -330,21 +328,13 @@ def test_documented_imports_that_need_an_extra_still_work(version: str, module: 
     assert [*lost_imports({module: released(version)["imports"][module]})] == []
 
 
-def test_the_inventory_takes_its_modules_from_the_documents(tmp_path: Path) -> None:
-    (tmp_path / "analysis").mkdir()
-    for name in ("one", "two", "unnamed"):
-        (tmp_path / "analysis" / f"{name}.py").touch()
-    (tmp_path / "README.md").write_text("python -m analysis.one; `ceasefire.analysis.two.Thing`; page.png")
-    assert today.documented(tmp_path) == {"analysis.one": {""}, "analysis.two": {"Thing"}}
-
-
-def test_the_inventory_lists_each_module_with_its_public_names(tmp_path: Path) -> None:
-    (tmp_path / "page").mkdir()
-    (tmp_path / "page" / "__init__.py").touch()
-    (tmp_path / "page" / "one.py").write_text(
-        "from os import sep\ndef shown(): ...\ndef _own(): ...\nclass Part: ..."
-    )
-    assert today.modules(tmp_path) == "page\npage.one Part shown\n"
+def test_the_inventory_records_only_what_the_api_reference_lists() -> None:
+    table = "| `ceasefire.Game` | Unlike `run`. | `choose`, `outcomes` |\nSee `ceasefire.sweep`.\n"
+    (listed,) = today.imports(table).values()
+    assert [*listed] == ["Game", "Game.choose"]
+    assert listed["Game"]["members"] == ["choose", "outcomes"] and "seed" in listed["Game"]["parameters"]
+    listed["Game.choose"]["parameters"].append("move")
+    assert [*lost_imports({"ceasefire": listed})] == ["ceasefire.Game.choose(move=)"]
 
 
 def test_a_lost_name_member_or_parameter_is_named() -> None:
@@ -355,16 +345,13 @@ def test_a_lost_name_member_or_parameter_is_named() -> None:
     ]  # fmt: skip
 
 
-# -- what commands print and write -----------------------------------------------------------------
-
-
 @pytest.mark.parametrize("version", RELEASES)
 def test_events_of_the_log_keep_their_names(version: str) -> None:
     assert [*without([*released(version)["events"]], today.events())] == []
 
 
 def commands_of(version: str, names: Iterable[str]) -> dict[str, str]:
-    """The words of a release's commands by name; a command that is younger than the release is missing."""
+    """Return the command lines that a release recorded under `names`, skipping those that it did not have."""
     outputs = released(version)["outputs"]
     return {name: today.as_run(name, outputs[name]["words"]) for name in names if name in outputs}
 
@@ -379,7 +366,7 @@ def run_once(tmp_path_factory: pytest.TempPathFactory) -> Callable[[Commands], d
     @cache
     def run(commands: Commands) -> dict[str, Any]:
         folder = tmp_path_factory.mktemp("outputs")
-        today.furnish(folder, files(RELEASES[-1])["frameworks/multi-tier.toml"])
+        today.write_inputs(folder, files(RELEASES[-1])["frameworks/multi-tier.toml"])
         return {name: today.output(main, words, folder) for name, words in commands}
 
     return run
@@ -388,7 +375,7 @@ def run_once(tmp_path_factory: pytest.TempPathFactory) -> Callable[[Commands], d
 def lost_outputs(
     version: str, names: Iterable[str], run: Callable[[Commands], dict[str, Any]]
 ) -> Iterator[str]:
-    """In words, which exit codes, keys and columns of a release's commands are missing."""
+    """Yield the released exit codes, keys and columns that today's commands do not produce."""
     own = commands_of(version, names)
     latest = {name: words for each in RELEASES for name, words in commands_of(each, names).items()}
     shared = {name: latest[name] for name in names if name in latest}
@@ -425,24 +412,21 @@ def test_output_of_the_other_commands_keeps_its_keys_and_columns(
         for package in ("emcee", "pymoo", "rocrate", "sklearn", "typst"):
             pytest.importorskip(package)
     names = ("sweep", *today.SLOW)  # most of them read its folder
-    with today.hasty():
+    with today.reduced_searches():
         assert [each for each in lost_outputs(version, names, run_once) if not each.startswith(ARMS)] == []
-
-
-# -- stored results --------------------------------------------------------------------------------
 
 
 @pytest.fixture(scope="module", params=STORED)
 def stored(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A results folder of an earlier version."""
+    """Unpack a results folder that an earlier model version wrote."""
     place = tmp_path_factory.mktemp("stored")
     with tarfile.open(HERE / "results" / f"{request.param}.tar.xz") as archive:
         archive.extractall(place, filter="data")
     return place / request.param
 
 
-def said_of(folder: Path) -> str:
-    """What every command says of the version that made a folder."""
+def version_pattern(folder: Path) -> str:
+    """Return a regular expression for the message that names the model version of a results folder."""
     version = int(folder.name.rpartition("-")[2])
     current = "the current one." if version == SEMANTICS else f"this is model version {SEMANTICS}."
     made = rf"(?s)[Mm]ade by model version {version} \(ceasefire \S+, commit \w+\)"
@@ -450,7 +434,7 @@ def said_of(folder: Path) -> str:
 
 
 def printed(*words: str) -> str:
-    """What a command prints that ends well."""
+    """Run a command that must succeed and return its standard output."""
     done = ceasefire(*words)
     assert done.exit_code == 0, done.output
     return done.stdout
@@ -473,11 +457,11 @@ def test_stored_results_open_whole_and_say_which_version_made_them(stored: Path)
     effect = results.effects().query("outcome == 'violence'")["effect"].round(3)
     assert [*effect] == EFFECTS[stored.name]
     for found in (repr(results), printed("verify", str(stored)), printed("effects", str(stored))):
-        assert re.search(said_of(stored), found), found[:500]
+        assert re.search(version_pattern(stored), found), found[:500]
 
 
 @pytest.mark.parametrize("stored", ["semantics-7"], indirect=True)
-def test_stored_results_keep_their_best_guesses_and_what_partners_add(stored: Path) -> None:
+def test_version_7_results_keep_their_posterior_means_and_partners_contribution(stored: Path) -> None:
     """The numbers are those that the sweep printed and wrote."""
     results = Results(stored)
     guesses = results.likely().set_index("quantity")
@@ -506,12 +490,12 @@ def test_trace_of_stored_results_gives_commands_only_for_the_version_that_reprod
     monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
     reported = printed("report", str(stored))
     traced = printed("trace", "tiny.effect.0.5", "--report", str(stored))
-    assert re.search(said_of(stored), traced), traced
+    assert re.search(version_pattern(stored), traced), traced
     assert "calculated again from the stored runs" in traced
     assert traced.endswith(": equal\n")
     current = stored.name == f"semantics-{SEMANTICS}"
     assert ("ceasefire run " in traced, "ceasefire sweep " in traced) == (current, current)
-    assert current or re.search(said_of(stored), reported), reported
+    assert current or re.search(version_pattern(stored), reported), reported
     page = (stored / "report" / "report.html").read_text("utf-8")
     assert ("ceasefire run --framework" in page, "ceasefire sweep " in page) == (current, current)
 
