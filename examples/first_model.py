@@ -1,4 +1,4 @@
-"""One cease-fire as a Mesa model: run it for a month, look at its agents, run it to the end."""
+"""Run one cease-fire as a Mesa model, pausing after a month to inspect its agents."""
 
 from ceasefire import CeasefireModel
 

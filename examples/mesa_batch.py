@@ -1,4 +1,4 @@
-"""Mesa's batch_run: every combination of parameters with every seed, as a data frame.
+"""Run every combination of parameters and seeds with Mesa's `batch_run`, and summarise the outcomes.
 
 Each seed draws its own calibrated parameter set, which the column ``parameter_set`` names.
 """

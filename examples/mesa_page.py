@@ -1,4 +1,4 @@
-"""A cease-fire in Mesa's SolaraViz, with components of your own. Run it with: solara run examples/mesa_page.py"""
+"""Show a cease-fire in Mesa's SolaraViz with custom components: ``solara run examples/mesa_page.py``."""
 
 import pandas as pd
 import solara
@@ -10,8 +10,8 @@ from ceasefire.page.mesa import CONTROLS, OPENING, Layout, chart, clocks, front
 __all__ = ["Layout", "Page"]  # Solara looks for these names
 
 
-def doings(model):
-    """A component is a function of the model. This one counts the agents by what they are doing."""
+def activity_counts(model):
+    """Display the number of agents in each activity. Any function of the model can be a dashboard component."""
     table = pd.DataFrame(agent.doing() for agent in model.agents)
     solara.Markdown("\n".join(f"- {what}: {count}" for what, count in table["what"].value_counts().items()))
 
@@ -24,8 +24,11 @@ controls = {**CONTROLS, "verification.delay_hours": Slider("Hours to verify", 15
 
 @solara.component
 def Page():
-    """A model for each visitor; `page = SolaraViz(CeasefireModel())` would be one for all."""
+    """Display the dashboard, with a separate model for each visitor."""
     model = solara.use_memo(lambda: CeasefireModel(**OPENING), [])
     SolaraViz(
-        model, components=[front, clocks, chart, doings, violence], model_params=controls, name="Cease-fire"
+        model,
+        components=[front, clocks, chart, activity_counts, violence],
+        model_params=controls,
+        name="Cease-fire",
     )

@@ -1,4 +1,4 @@
-"""A party of one's own: a Russia that violates only while fewer than two breaches are on the record."""
+"""Compare the built-in Russia with a subclass that overrides one decision."""
 
 from ceasefire import CeasefireModel
 from ceasefire.agents.russia import Russia
@@ -6,10 +6,10 @@ from ceasefire.environment.parties import Situation
 
 
 class Wary(Russia):
-    """Decides as the shipped leadership does, but complies once it has been caught twice."""
+    """A Russia that follows the built-in rule until two breaches are confirmed, and then complies."""
 
     def at_opportunity(self, situation: Situation) -> int:
-        """Level of violation to order, 0 to comply."""
+        """Return the level of violation to order, or 0 to comply."""
         return 0 if self.model.totals.verified >= 2 else super().at_opportunity(situation)
 
 

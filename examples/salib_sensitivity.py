@@ -1,4 +1,4 @@
-"""SALib around the model: which of three parameters moves the violence of a quarter most (Morris screening)."""
+"""Rank three parameters by their effect on violence over 90 days, using SALib's Morris screening."""
 
 import numpy as np
 from SALib.analyze import morris
@@ -11,7 +11,7 @@ problem = {"num_vars": 3, "names": KEYS, "bounds": [[0, 1], [3, 48], [2, 4]]}
 
 
 def violence(point):
-    """Return the mean over the same eight cease-fires at every point, with the other parameters fixed."""
+    """Return the mean violence at the given parameter values, using the same eight seeds for every point."""
     settings = dict(zip(KEYS, point, strict=True))
     models = (CeasefireModel(days=90, seed=seed, fixed_parameters=True, **settings) for seed in range(8))
     return np.mean([model.run()["violence"] for model in models])

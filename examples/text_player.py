@@ -1,7 +1,7 @@
 """Let any function from prompt to reply, such as a language model, play a seat.
 
-Every reply is checked and stored. A bad one is asked again once; after a second, the game stops unfinished. A move is
-never guessed from prose. Replace `cautious` with a function that calls your model.
+Every reply is checked and stored. An invalid reply gets one retry; if that fails too, the game stops unfinished.
+A move is never guessed from prose. Replace `cautious` with a function that calls your model.
 """
 
 import json
@@ -12,7 +12,7 @@ import ceasefire
 FORM = 'Reply with one JSON object and nothing else: {{"reason": "one sentence", "option": one of {options}}}'
 
 
-def checked(reply: object, options: tuple[str, ...]) -> str:
+def parse_reply(reply: object, options: tuple[str, ...]) -> str:
     """Return the option that a reply names, or raise ValueError with what is wrong with the reply."""
     try:
         answer = json.loads(reply) if isinstance(reply, str) else None
@@ -26,7 +26,7 @@ def checked(reply: object, options: tuple[str, ...]) -> str:
 
 
 def play(game: ceasefire.Game, ask: Callable[[str], str]) -> list[dict]:
-    """Play until the end or until two replies in a row are bad, and return every prompt, reply and error."""
+    """Play until the end or until two replies in a row are invalid, and return every prompt, reply and error."""
     transcript = []
     while decision := game.decision:
         prompt = f"{game.briefing}\n\n{decision}\n\n{FORM.format(options=json.dumps(decision.options))}"
@@ -34,7 +34,7 @@ def play(game: ceasefire.Game, ask: Callable[[str], str]) -> list[dict]:
             entry = {"decision": decision.number, "prompt": prompt, "reply": ask(prompt), "error": None}
             transcript.append(entry)
             try:
-                option = checked(entry["reply"], decision.options)
+                option = parse_reply(entry["reply"], decision.options)
             except ValueError as error:
                 entry["error"] = str(error)
                 prompt += f"\n\nYour last reply could not be used: {error}."

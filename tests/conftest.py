@@ -43,7 +43,6 @@ SLOW_MODULES = {
     "test_game_environments.py": ("gymnasium", "pettingzoo"),
     "test_kills.py": ("duckdb",),
     "test_learning_search.py": ("cma",),
-    "test_notebook.py": ("ipykernel", "nbclient"),
     "test_paper.py": ("cma", "rocrate", "typst"),
     "test_report.py": ("rocrate", "typst"),
     "test_report_page.py": ("rocrate", "typst"),

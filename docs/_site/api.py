@@ -1,0 +1,36 @@
+"""Read the list of public objects in ``docs/reference/api.md`` and add their docstrings to that page."""
+
+from __future__ import annotations
+
+import inspect
+import pkgutil
+import re
+
+import click
+
+ROW = re.compile(r"^\| `(ceasefire\.[\w.]+)` \|([^|\n]*)\|(.*)$", re.MULTILINE)
+
+
+def public_objects(text: str) -> dict[str, list[str]]:
+    """Return the public members of each object that the page lists, by the object's dotted name."""
+    return {name: re.findall(r"`(\w+)`", members) for name, _, members in ROW.findall(text)}
+
+
+def directive(name: str, members: list[str]) -> str:
+    """Return the autodoc directive for a class or function, or an empty string for any other object."""
+    target = pkgutil.resolve_name(name)
+    if inspect.isclass(target):
+        return f".. autoclass:: {name}" + (f"\n   :members: {', '.join(members)}" if members else "")
+    return f".. autofunction:: {name}" if callable(target) and not isinstance(target, click.Command) else ""
+
+
+def with_docstrings(text: str) -> str:
+    """Return the page with each table linked to, and followed by, the docstrings of its objects."""
+    sections = []
+    for section in re.split(r"(?m)^(?=## )", text):
+        for name, members in public_objects(section).items():
+            if found := directive(name, members):
+                section = section.replace(f"| `{name}` |", f"| {{py:obj}}`~{name}` |")
+                section += f"\n```{{eval-rst}}\n{found}\n```\n\n"
+        sections.append(section)
+    return "".join(sections)

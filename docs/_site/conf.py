@@ -1,0 +1,38 @@
+"""Sphinx settings. The source folder is the repository, so links work both there and on the site."""
+
+import ceasefire
+
+project = "Ceasefire"
+release = ceasefire.__version__
+extensions = ["myst_nb", "sphinx.ext.autodoc", "numpydoc", "sphinx_copybutton", "docs._site.extension"]
+root_doc = "docs/index"
+include_patterns = ["*.md", "docs/**.md", "benchmarks/README.md", "paper/README.md"]
+exclude_patterns = [".*", "build", "results", "tests"]
+
+myst_heading_anchors = 4
+smartquotes_action = "qe"  # the default also turns --seed into a dash
+highlight_language = "none"
+
+default_role = "py:obj"
+autodoc_member_order = "bysource"
+autodoc_preserve_defaults = True
+maximum_signature_line_length = 100
+toc_object_entries_show_parents = "hide"
+numpydoc_show_class_members = False  # its tables would list the methods inherited from Mesa and pydantic
+
+nb_execution_mode = "force"
+nb_execution_in_temp = True
+nb_execution_raise_on_error = True
+nb_execution_timeout = 900  # the first simulation may compile the model
+nb_merge_streams = True
+nb_output_stderr = "remove"  # progress messages
+
+html_title = f"{project} {release}"
+html_theme = "pydata_sphinx_theme"
+html_theme_options = {"header_links_before_dropdown": 6, "navbar_align": "left"}
+html_sidebars: dict[str, list[str]] = {"docs/findings": []}
+html_show_copyright = False
+html_copy_source = False
+html_static_path = ["static"]
+html_css_files = ["site.css"]
+html_extra_path = ["root"]

@@ -1,0 +1,159 @@
+"""Run the examples of the README and the how-to guides. The site's build runs the tutorials.
+
+A guide's blocks run in order in one folder, at reduced size, so each can use the files written before it.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+import shutil
+from pathlib import Path
+
+import click
+import numpy as np
+import pandas as pd
+import pytest
+
+from ceasefire import main
+from environment.log import Event
+from experiments.compose import compose
+from experiments.design import build_design
+from experiments.scenario import resolve
+from experiments.study import Study, load_study, shipped_studies
+from experiments.sweep import design_of
+from experiments.talks.setting import resolve_talks
+from tests.support.command_line import ROOT, ceasefire, printed
+from tests.support.markdown import DOCUMENTS, commands, fences, text
+
+GUIDES = [name for name in DOCUMENTS if name.startswith("docs/how-to/") and fences(name)]
+SMALL_SOLUTION = (
+    "--set opportunities.value_points=1 --set readiness.wear=0 --set readiness.initial=1 "
+    "--set cohesion.fatigue_highest=0"
+)
+SMALL = {
+    "run": "--days 5",
+    "talks": "--days 200",
+    "compare": "--days 5 --runs 4 --workers 1",
+    "sweep": "--days 5 --runs 4 --workers 1",
+    "validate": "--runs 2 --workers 1",
+    "solve": f"--runs 2 {SMALL_SOLUTION}",
+    "design": f"--budget 4 --draws 0 --runs 2 --workers 1 {SMALL_SOLUTION}",
+    "learn": "--generations 1 --runs 40 --workers 1 --set scenario.days=5",
+}
+"""Options that make each command cheap. They override the documented ones."""
+
+
+def run_small(words: list[str]) -> None:
+    """Run a documented command at reduced size, and assert that it succeeds and prints something."""
+    options = SMALL.get(words[0], "").split()
+    if words[0] == "validate" and "--signs" not in words:
+        options += ["--draws", "1"]
+    done = ceasefire(*words, *options)
+    assert done.exit_code == 0 and done.stdout.strip(), f"{shlex.join(words)}\n{done.output[-2000:]}"
+
+
+def small_study(name: str) -> Study:
+    """Load a study and cut its design to two values per parameter, or a sample of eight."""
+    study = load_study(name)
+    changes = {
+        "parameters": {key: values[:2] for key, values in study.parameters.items()},
+        "sample": study.sample and study.sample.model_copy(update={"size": 8}),
+    }
+    return study.model_copy(update=changes)
+
+
+@pytest.fixture
+def reader_folder(tmp_path, monkeypatch, unrendered) -> None:
+    """Work in a folder that contains only the example programs, without rendering figures."""
+    shutil.copytree(ROOT / "examples", tmp_path / "examples")
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", GUIDES)
+def test_the_examples_of_a_guide_run(name: str, reader_folder, monkeypatch) -> None:
+    monkeypatch.setattr("commands.sweep.load_study", small_study)
+    variables = {}
+    for block in fences(name):
+        if block.language == "toml":
+            Path(block.body.splitlines()[0].removeprefix("# ")).write_text(block.body, "utf-8")
+        elif block.language == "python":
+            exec(block.body, variables)
+        for words in commands([block]):
+            run_small(words[1:])
+
+
+@pytest.mark.slow
+def test_the_commands_for_event_data_run(reader_folder) -> None:
+    days = pd.date_range("2025-03-01", "2025-08-15")
+    counts = np.random.default_rng(1).poisson(np.where(days < "2025-06-12", 40, 10))
+    pd.DataFrame({"date": days, "count": counts, "country": "Ukraine"}).to_csv("events.csv", index=False)
+    documented = commands(fences("docs/events.md"))
+    assert documented
+    for words in documented:
+        run_small(words[1:])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", shipped_studies())
+def test_a_built_in_study_has_a_valid_design(name: str) -> None:
+    study = load_study(name)
+    design = build_design(study, resolve_talks) if study.kind == "talks" else design_of(study)
+    assert design.size() > 0
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", shipped_studies())
+def test_a_built_in_study_runs_with_its_full_design(name: str, reader_folder) -> None:
+    assert printed("sweep", name, "--set", "scenario.days=5", "--runs", "2", "--workers", "1")
+
+
+@pytest.mark.parametrize("name", [name for name in DOCUMENTS if name.startswith("docs/")])
+def test_documented_commands_have_valid_options(name: str) -> None:
+    """Also covers pages whose commands need a server, a cluster or a PDF, and are run by other tests."""
+    for program, command, *words in (each for each in commands(fences(name)) if len(each) > 1):
+        if program == "ceasefire" and not command.startswith("-"):
+            main.commands[command].make_context(command, words, click.Context(main))
+
+
+@pytest.mark.parametrize("line", ["run --framwork none", "sweep reliabilty", "verify missing-folder"])
+def test_a_wrong_command_in_a_guide_would_fail(line: str, reader_folder) -> None:
+    with pytest.raises(AssertionError, match=line):
+        run_small(line.split())
+
+
+def test_the_readme_is_short_and_has_the_two_commands_that_ci_runs() -> None:
+    assert commands(fences("README.md")) == [["ceasefire", "sweep", "reliability"], ["pytest"]]
+    assert len(text("README.md").splitlines()) <= 90
+
+
+@pytest.mark.slow
+def test_the_readme_shows_the_real_output_of_its_python_example(reader_folder, capsys) -> None:
+    code, output = (block.body for block in fences("README.md") if block.language in ("python", "text"))
+    exec(code, {})
+    assert capsys.readouterr().out == output
+
+
+EXAMPLE = "examples/cautious_neighbour.py"
+
+
+def test_the_command_in_the_custom_agent_example_runs(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(ROOT)
+    (line,) = re.findall(r"^ +ceasefire (.*)$", text(EXAMPLE), re.MULTILINE)
+    done = ceasefire(*shlex.split(line))
+    assert done.exit_code == 0, done.output
+    assert done.stdout.startswith("In this simulation the cease-fire ")
+
+
+def test_the_cautious_neighbour_commits_only_short_minor_violations() -> None:
+    party = f"{ROOT / EXAMPLE}:CautiousNeighbour"
+    run = compose(resolve("multi-tier", settings={"rules.russia": party}, days=120), 1, 0)
+    run.run()
+    ordered = [row.level for row in run.log if row.event == Event.OPPORTUNITY and row.actor == 0]
+    assert set(ordered) == {0, 1, 2}
+    assert not any(row.event == Event.VIOLATION_ESCALATES and row.actor == 0 for row in run.log)
+    lasted = [row.x for row in run.log if row.event == Event.VIOLATION_ENDS and row.actor == 0]
+    assert lasted
+    assert max(lasted) <= 48.0
+    assert not any(row.event == Event.STRATEGIC_REVIEW and row.actor == 0 and row.x for row in run.log)

@@ -1,0 +1,73 @@
+"""Read code blocks, commands and tables from the project's Markdown files."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from typing import NamedTuple
+
+from tests.support.command_line import ROOT
+
+DOCUMENTS = sorted(p.relative_to(ROOT).as_posix() for p in (*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")))
+
+
+def text(name: str) -> str:
+    return (ROOT / name).read_text(encoding="utf-8")
+
+
+class Fence(NamedTuple):
+    """A code block with the heading above it. The language is empty for an indented block."""
+
+    heading: str
+    language: str
+    body: str
+
+
+def fences(name: str) -> list[Fence]:
+    found, heading, language = [], "", ""
+    body: list[str] | None = None
+    for line in text(name).splitlines():
+        if body is not None:
+            if line.startswith("```"):
+                found.append(Fence(heading, language, "\n".join(body) + "\n"))
+                body = None
+            else:
+                body.append(line)
+        elif line.startswith("```"):
+            language, body = line[3:].strip(), []
+        elif line.startswith("#"):
+            heading = line.lstrip("# ")
+        elif line.startswith("    "):
+            found.append(Fence(heading, "", line.strip() + "\n"))  # an indented block, line by line
+    assert body is None, f"{name}: a fenced block is not closed"
+    return found
+
+
+def commands(blocks: list[Fence]) -> list[list[str]]:
+    """Return every ``ceasefire`` and ``pytest`` command in the blocks as a list of words."""
+    found = []
+    for block in blocks:
+        if block.language not in ("", "sh", "console"):
+            continue
+        for line in block.body.replace("\\\n", " ").splitlines():
+            for part in line.removeprefix("$ ").split("&&"):
+                bare = re.sub(r"^python3 -m uv run (--extra \w+ )*", "", part.strip())
+                if re.match(r"(ceasefire|pytest)(\s|$)", bare):
+                    found.append(shlex.split(bare, comments=True))
+    return found
+
+
+def rows(name: str, heading: str) -> list[list[str]]:
+    """Return the cells of every table row under a heading, except the header rows."""
+    inside, found = False, []
+    for line in text(name).splitlines():
+        if line.startswith("#"):
+            inside = line.lstrip("# ") == heading
+        elif inside and line.startswith("|"):
+            found.append([cell.strip() for cell in line.strip("|").split(" | ")])
+    heads = {i - 1 for i, row in enumerate(found) if set("".join(row)) <= set("-| ")}
+    return [row for i, row in enumerate(found) if i not in heads and i - 1 not in heads]
+
+
+def ticked(cell: str) -> list[str]:
+    return re.findall(r"`([^`]+)`", cell)
