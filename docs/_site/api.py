@@ -5,6 +5,7 @@ from __future__ import annotations
 import inspect
 import pkgutil
 import re
+import textwrap
 
 import click
 
@@ -19,8 +20,15 @@ def public_objects(text: str) -> dict[str, list[str]]:
 def directive(name: str, members: list[str]) -> str:
     """Return the autodoc directive for a class or function, or an empty string for any other object."""
     target = pkgutil.resolve_name(name)
+    if inspect.isclass(target) and issubclass(target, tuple):  # its fields are explained in comments
+        source = textwrap.indent(inspect.getsource(target), " " * 6)
+        return f".. py:class:: {name}\n\n   .. code-block:: python\n\n{source}"
     if inspect.isclass(target):
-        return f".. autoclass:: {name}" + (f"\n   :members: {', '.join(members)}" if members else "")
+        # Autodoc would take an agent's compiled decisions for attributes, and omit their arguments.
+        methods = [member for member in members if callable(getattr(target, member))]
+        attributes = ", ".join(member for member in members if member not in methods)
+        head = f".. autoclass:: {name}" + (f"\n   :members: {attributes}" if attributes else "")
+        return "\n\n".join([head, *(f"   .. automethod:: {method}" for method in methods)])
     return f".. autofunction:: {name}" if callable(target) and not isinstance(target, click.Command) else ""
 
 

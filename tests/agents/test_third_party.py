@@ -1,4 +1,4 @@
-"""A party that a user adds to one model. The same class compiled into every run: recipe 5 in `test_docs.py`."""
+"""A party that a user adds to one model. The same class compiled into every run: recipe 5 in `test_recipes.py`."""
 
 import copy
 

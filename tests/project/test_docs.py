@@ -102,6 +102,13 @@ def test_the_reference_matches_the_frameworks_parameters_and_study_keys() -> Non
     assert listed("files", "Study files") == {*ceasefire.Study.model_fields, "frameworks"}
 
 
+def test_the_main_parameters_are_listed_with_their_defaults() -> None:
+    for key, shown, _ in rows("docs/reference/parameters.md", "The ten main parameters"):
+        if key != "`violator`":
+            default = schema()[key.strip("`").replace("reliability", "reliability.coalition")].value
+            assert type(default)(shown) == default, key
+
+
 def test_the_api_reference_lists_every_exported_name() -> None:
     exported = {f"ceasefire.{name}" for name in ceasefire.__all__}
     exported |= {f"ceasefire.game.{name}" for name in ceasefire.game.__all__ if name not in ceasefire.__all__}
