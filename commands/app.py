@@ -1,4 +1,4 @@
-"""What ``ceasefire app`` does: the page in the browser, or its files."""
+"""The ``ceasefire app`` command: serve the web app and the Mesa dashboard, or export the web app."""
 
 from __future__ import annotations
 
@@ -25,9 +25,12 @@ def app_command(
     panels: tuple[str, ...] = (),
     export: str | None = None,
     url: str | None = None,
+    dashboard: bool = False,
 ) -> None:
-    """Serve the page until Ctrl-C, or write it as files; parameters as the options of ``ceasefire app``."""
+    """Serve the web app until Ctrl-C, or export it. The arguments are the options of ``ceasefire app``."""
     if export is not None:
+        if dashboard:
+            raise BadInput("--export", export, "only without --dashboard, which needs a server")
         from commands.options import check_out
         from page.export import write_page
 
@@ -42,18 +45,20 @@ def app_command(
     show = has_display() if show is None else show
     rules = access_rules(host, names, sessions, keep)
     app, more = (
-        _with_panels(panels, Path(results), rules) if panels else (application(Path(results), rules), {})
+        _dashboard(panels, Path(results), rules)
+        if panels or dashboard
+        else (application(Path(results), rules), {})
     )
     try:
         with listen(host, port) as listener:
             serve(app, listener, host, rules, show, **more)
     except KeyboardInterrupt:
-        raise KeyboardInterrupt("The page is closed") from None
+        raise KeyboardInterrupt("The web app has stopped") from None
 
 
-def _with_panels(panels: tuple[str, ...], results: Path, rules: AccessRules) -> tuple[Any, dict[str, Any]]:
-    """Mesa's page, which shows panels beside the model, and what its server needs."""
-    check_installed("panels need further libraries", "app", *LIBRARIES)
+def _dashboard(panels: tuple[str, ...], results: Path, rules: AccessRules) -> tuple[Any, dict[str, Any]]:
+    """Return the Mesa dashboard's ASGI application with the user's panels, and its settings for uvicorn."""
+    check_installed("the Mesa dashboard needs further libraries", "app", *LIBRARIES)
     from page.mesa import load_panels
     from page.solara_server import SERVING, application
 

@@ -1,7 +1,5 @@
 """Define every command and its options. A command's implementation is imported only when it runs."""
 
-# ruff: noqa: D301 - Click needs real \b and \f characters, so these docstrings cannot be raw strings
-
 from __future__ import annotations
 
 import atexit
@@ -928,6 +926,7 @@ def paper(**options: Any) -> None:
     default=60,
     metavar="SECONDS",
 )
+@option("--dashboard", help="Serve the Mesa dashboard, with the web app at /page/.", is_flag=True)
 @option(
     "--panel",
     "panels",

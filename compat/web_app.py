@@ -1,10 +1,10 @@
-"""Released functions of `page.answers` and `page.grid` that the web app no longer uses."""
+"""Released functions of `page.answers`, `page.grid` and `page.first_section` that the web app no longer uses."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -19,11 +19,12 @@ from experiments.parameter_sets import BLOCK
 from experiments.scenario import Scenario
 from experiments.study import DEFAULT_SEED
 from page.estimates import Known, as_json, yearly_violations
-from page.first_section import DAYS
+from page.first_section import DAYS, Stored, headline
 from page.grid import picture_data, position_data, simulate_versions
 from page.request import CeasefireRequest
 
 ARMS = {"plan": "", "acts": ACTS, "monitors": ALONE}
+KINDS = ("anyway", "ukraine", "partners", "worse", "ends")
 
 
 def simulate_arms(scenarios: Sequence[Scenario], runs: int, seed: int = DEFAULT_SEED) -> list[Arm]:
@@ -122,3 +123,36 @@ def position(request: CeasefireRequest, simulator: Simulator, known: Known) -> d
 def grid(simulator: Simulator, runs: int, known: Known | None = None) -> dict[str, Any]:
     """Return `page.grid.picture_data`, which needs no simulator."""
     return picture_data(runs, known)
+
+
+class Square(NamedTuple):
+    """Whether one cease-fire is still in force under the plan, with Ukraine alone and with monitoring only."""
+
+    plan: bool
+    acts: bool
+    monitors: bool
+
+    @property
+    def kind(self) -> str:
+        """The category in `KINDS` that says whose response keeps the cease-fire in force, or that it has ended."""
+        if not self.plan:
+            return "worse" if self.acts else "ends"
+        return "partners" if not self.acts else "anyway" if self.monitors else "ukraine"
+
+    @property
+    def dotted(self) -> bool:
+        """Whether the cease-fire lasts with monitoring only but ends in one of the other two arms."""
+        return self.monitors and self.kind != "anyway"
+
+
+def squares(position: Stored, day: int = 365) -> list[Square]:
+    """Return the state of 100 precomputed cease-fires on a day, sorted by `Square.kind`."""
+    found = (Square(*(days >= day for days in square[2::2])) for square in position["squares"])
+    return sorted(found, key=lambda square: (KINDS.index(square.kind), not square.dotted))
+
+
+def scene(position: Stored, day: int = 365) -> dict[str, Any]:
+    """Return `page.first_section.headline` together with the number of squares of each kind."""
+    shown = squares(position, day)
+    counts = {kind: sum(square.kind == kind for square in shown) for kind in KINDS}
+    return headline(position, day) | counts | {"dotted": sum(square.dotted for square in shown)}

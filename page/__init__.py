@@ -1,4 +1,4 @@
-"""The page in the browser: a small server around files that also work on any web host."""
+"""The web app and the Mesa dashboard. The web app can be served locally or exported for any web host."""
 
 from packaging_support.names import FormerNames, install
 

@@ -1,20 +1,18 @@
-"""The page for analysts: settings compared, a framework checked, stored results, briefings, negotiations."""
+"""Endpoints of the web app's tools for analysts: settings, comparisons, framework files, logs and briefings."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import zip_longest
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
 
 from analysis.documents.briefing.briefing_files import page
 from analysis.documents.briefing.shipped import load as stored_briefing
-from analysis.effects.study_tables import rows_of_own_violator
-from analysis.estimate_table import FIXED, MONITORING_ONLY, OWN
+from analysis.estimate_table import MONITORING_ONLY, OWN
 from analysis.estimators import Row, difference
 from analysis.quantities import (
     HEADLINE,
@@ -23,21 +21,18 @@ from analysis.quantities import (
     describe_period,
     format_quantity,
 )
-from analysis.results import Results
 from environment import frameworks
-from environment.errors import BadInput, CeasefireError
+from environment.errors import BadInput
 from environment.framework_text import clauses
 from environment.log import lines
 from environment.parameters import COMBINED, Spec, devices_last, schema
 from environment.sentences import story
 from environment.toml_files import read_text
-from experiments.compiled import run, simulate_many
-from experiments.design import OBSERVE_ONLY, run_again
-from experiments.identity import SHORT
+from experiments.compiled import run
+from experiments.design import OBSERVE_ONLY
 from experiments.keys import LOSS, VIOLATORS, violator_at
-from experiments.parameter_sets import calibrated_digest, ordered_draws
+from experiments.parameter_sets import ordered_draws
 from experiments.scenario import shipped, title_and_summary
-from experiments.storage.folder import is_ours
 from packaging_support.names import former_names
 from page.estimates import RUNS, compared
 from page.request import MOST_DAYS, PLAN, CeasefireRequest, baseline_request, own_framework
@@ -46,8 +41,7 @@ if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
 
 MOST_PAIRS = 1000
-"""Most years that a comparison simulates per arm."""
-MOST_POINTS, MOST_FOLDERS = 500, 200
+"""Limit on the simulated years per arm of a comparison."""
 MAIN = (
     "violator", "reliability.coalition", "reliability.usa", "reliability.ukraine", "us.initial_stance",
     "verification.delay_hours", "verification.success", "monitoring.night", "opportunities.russia_per_day",
@@ -56,11 +50,8 @@ MAIN = (
 """Parameters that the form shows before anything is searched."""
 
 
-# -- what can be set -------------------------------------------------------------------------------
-
-
 def settings() -> dict[str, Any]:
-    """Every parameter with its meaning, range, status and source; frameworks and scenarios by name."""
+    """Return every parameter's description, range and source, and the titles of built-in frameworks and scenarios."""
     known = schema()
     combined = {
         "violator": Spec(
@@ -87,32 +78,33 @@ def settings() -> dict[str, Any]:
         }
         for spec in (combined | devices_last(known) | days).values()
     ]
-    laws = {name: frameworks.load(name).title for name in frameworks.shipped()}
+    titles = {name: frameworks.load(name).title for name in frameworks.shipped()}
     return {
         "parameters": specs,
-        "frameworks": laws,
-        "caveats": {name: frameworks.caveats([name]) for name in laws},
+        "frameworks": titles,
+        "caveats": {name: frameworks.caveats([name]) for name in titles},
         "scenarios": {name: title_and_summary(name)[0] for name in shipped()},
     }
 
 
 def framework_text(data: Mapping[str, Any]) -> dict[str, Any]:
-    """The text of a shipped framework under a name of its own, to be edited."""
+    """Return a built-in framework's TOML text for editing, renamed to ``my-NAME``."""
     name = CeasefireRequest.parse(data).framework
     text = read_text(frameworks.DATA / "frameworks" / f"{name}.toml")
     return {"text": text.replace(f'name = "{name}"', f'name = "my-{name}"', 1)}
 
 
 def check_framework(data: Mapping[str, Any]) -> dict[str, Any]:
-    """What is wrong with a framework's text, or its clauses in English."""
+    """Validate a framework's TOML text; return its errors, or its title and its clauses in English."""
     try:
-        law = own_framework(str(data.get("text", "")))
+        framework = own_framework(str(data.get("text", "")))
     except BadInput as fault:
         return {"faults": fault.lines()}
-    return {"faults": [], "title": law.title, "clauses": [clause.sentence for clause in clauses(law)]}
-
-
-# -- two settings beside each other ----------------------------------------------------------------
+    return {
+        "faults": [],
+        "title": framework.title,
+        "clauses": [clause.sentence for clause in clauses(framework)],
+    }
 
 
 def compare(data: Mapping[str, Any]) -> dict[str, Any]:
@@ -168,168 +160,22 @@ def _written(quantity: Quantity, row: Row) -> str:
 
 
 def log(data: Mapping[str, Any]) -> str:
-    """The whole event log of a cease-fire, byte for byte as ``ceasefire run --log`` writes it."""
+    """Return the event log of the requested cease-fire, exactly as ``ceasefire run --log`` writes it."""
     request = CeasefireRequest.parse(data)
     rows, _ = run(request.resolved, request.seed, request.replication)
     return "".join(f"{line}\n" for line in lines(rows))
 
 
-# -- stored results --------------------------------------------------------------------------------
-
-
-def folders(root: Path) -> list[str]:
-    """Names of the results folders that may be opened: folders of ours, and no links."""
-    try:
-        children = sorted(root.iterdir())
-    except OSError:
-        return []
-    return [path.name for path in children if not path.is_symlink() and path.is_dir() and _ours(path)][
-        :MOST_FOLDERS
-    ]
-
-
-def _ours(path: Path) -> bool:
-    try:
-        return is_ours(path)
-    except (OSError, CeasefireError):
-        return False
-
-
-def folder_of(root: Path, name: object) -> Path:
-    """A results folder of the list.
-
-    Raises
-    ------
-    BadInput
-        For any other name, and for a folder in which something is a link: it could lead anywhere.
-    """
-    if name not in folders(root):
-        raise BadInput("results folder", name, "one of the list")
-    folder = root / str(name)
-    linked = next((path.name for path in (*folder.iterdir(), *folder.glob("*/*")) if path.is_symlink()), None)
-    if linked:
-        raise BadInput("results folder", name, f"a folder without links ({linked} is a link)")
-    return folder
-
-
-@lru_cache(maxsize=2)
-def _results(folder: Path, changed: int) -> Results:
-    return Results(folder)
-
-
-def _opened(folder: Path) -> Results:
-    return _results(folder, max(path.stat().st_mtime_ns for path in folder.iterdir()))
-
-
-def stored(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
-    """A results folder: its question, its design points with what was measured, and its report if there is one."""
-    folder = folder_of(root, data.get("folder"))
-    results = _opened(folder)
-    table = rows_of_own_violator(results.headline(), results.study)
-    own = table[table["arm"] == "full"]
-    points = [
-        {
-            "point": int(row["point"]),
-            "values": ", ".join(map(str, results.study.rows()[int(row["point"])].values())),
-            **{
-                quantity.key: format_quantity(
-                    quantity, *(row[quantity.key + end] for end in ("", "_low", "_high"))
-                )
-                for quantity in HEADLINE
-                if quantity.key in row
-            },
-        }
-        for row in own.head(MOST_POINTS).to_dict("records")
-    ]
-    heads = {
-        quantity.key: quantity.head.format(year=describe_period(results.horizon)) for quantity in HEADLINE
-    }
-    return {
-        "title": results.study.title,
-        "question": results.study.question,
-        "made": str(results.made_by),
-        "caveats": results.study.caveats(),
-        "path": str(folder.relative_to(Path.cwd()) if folder.is_relative_to(Path.cwd()) else folder),
-        "varied": ", ".join(results.parameters),
-        "runs": len(results.runs),
-        "basis": results.basis,
-        "heads": heads,
-        "points": points,
-        "report": (folder / "report" / "report.html").is_file(),
-    }
-
-
-def stored_run(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
-    """The request for the first stored run of a design point, or of those that end early.
-
-    The request has the folder's kind of run. If the model has changed since, the command that shows the
-    run with the version that stored it is returned instead.
-    """
-    results = _opened(folder_of(root, data.get("folder")))
-    runs, study, point = results.runs, results.study, int(data.get("point", 0))
-    rows = runs[(runs["point"] == point) & (runs["arm"] == "full")]
-    if not len(rows):
-        raise BadInput("design point", point, "one of the table")
-    rows = rows[rows["status"] == "done"].sort_values("replication")
-    if data.get("ending") == "lost":
-        rows = rows[rows["ending"] != "survived"]
-    if not len(rows):
-        return {"words": "No further run of this point ends so."}
-    row = rows.iloc[0]
-    framework, settings = study.settings_at(study.rows()[point])
-    days = {} if study.days is None else {"scenario.days": study.days}
-    choice: dict[str, Any] = {
-        "framework": framework,
-        "scenario": study.scenario,
-        "settings": {**settings, **days},
-    }
-    choice |= {"seed": str(row["seed"]), "replication": str(row["replication"])}
-    choice["fixed_parameters"] = results.basis == FIXED
-    request = CeasefireRequest.parse(choice)
-    scenario, k = request.resolved, request.replication
-    digest = calibrated_digest(request.undrawn) if request.draws else scenario.digest()
-    if (
-        digest[:SHORT] != row["scenario"]
-        or simulate_many(scenario, request.seed, range(k, k + 1))["days_survived"][0] != row["days_survived"]
-    ):
-        command = f"{run_again(study, framework, settings, request.seed)} --replication {k}"
-        return {"words": "The model has changed since, so this run would take another course. With the version that "
-                f"stored it, this command shows it: {command}"}  # fmt: skip
-    return choice
-
-
-# -- briefing and talks ----------------------------------------------------------------------------
-
-
 @lru_cache(maxsize=16)
 def briefing(name: str) -> str:
-    """The briefing on a shipped framework as a page, from numbers that are part of the package.
+    """Return the precomputed briefing on a built-in framework as HTML.
 
     Raises
     ------
     BadInput
-        If this version of the model has none.
+        If there is no precomputed briefing for this framework and model version.
     """
     made = stored_briefing(name)
     if made is None:
-        raise BadInput("briefing", name, f"a shipped framework; `ceasefire brief {PLAN}` simulates one")
+        raise BadInput("briefing", name, f"a built-in framework; `ceasefire brief {PLAN}` simulates one")
     return page(made, command=f"ceasefire brief {name}")
-
-
-def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict[str, Any]:
-    """One negotiation, round by round, as ``ceasefire talks`` prints it.
-
-    Parameters
-    ----------
-    progress
-        Called with the number of cease-fires simulated for the negotiators, which takes a while the first time.
-    """
-    from analysis.talks.negotiation import course_lines
-    from experiments.talks.engine import course, prepare
-    from experiments.talks.setting import resolve_talks
-
-    request = CeasefireRequest.parse(data)
-    setting = resolve_talks(PLAN, request.scenario, {}, None)
-    worth = prepare(setting, progress)
-    negotiation = course(setting, request.seed, request.replication, "compiled")
-    return {"lines": "\n".join(course_lines(setting, worth, negotiation)).split("\n")}

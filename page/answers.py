@@ -1,7 +1,7 @@
 """The web app's precomputed answers, and the answer for a visitor's own settings.
 
-Every estimate is that of ``ceasefire compare`` with the same settings and its default runs and seed. `page.grid` adds
-the two pictures.
+Every estimate is that of ``ceasefire compare`` with the same settings and its default runs and seed. `page.grid` and
+`page.deterrence` add the data of the charts.
 
 ``python -m page.answers [RUNS]`` regenerates the precomputed answers; it is part of ``ceasefire findings --all``.
 """
@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import math
 import sys
 import tempfile
 from collections import Counter
@@ -25,14 +26,21 @@ from analysis.estimate_table import MONITORING_ONLY, EstimateTable
 from analysis.one_run.explanation import counterfactuals, negligible_change, with_settings
 from analysis.one_run.history import simulate_history
 from analysis.quantities import LASTS, YEAR, describe_period
-from environment.frameworks import caveats
+from environment.frameworks import caveats, shipped
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.identity import SEMANTICS
-from experiments.parameter_sets import calibrated_digest, ordered_draws, over_sets, replication_scenario
+from experiments.parameter_sets import (
+    BLOCK,
+    calibrated_digest,
+    ordered_draws,
+    over_sets,
+    replication_scenario,
+)
 from experiments.storage.journal import journal
 from experiments.study import DEFAULT_SEED
 from packaging_support.names import former_names
+from page.deterrence import SETS, deterrence_data
 from page.document import DATA
 from page.estimates import RUNS as RUNS
 from page.estimates import (
@@ -41,6 +49,7 @@ from page.estimates import (
     arms_of,
     as_json,
     compared,
+    framework_estimates,
     intervals,
     main_estimates,
     yearly_violations,
@@ -58,15 +67,15 @@ QUICK = RUNS
 """Runs per arm for a visitor's own settings."""
 TEMPTED = ("hardly", "strongly")
 LONG_YEARS = 7
-"""Years for which a line like that of Minsk is followed: from the first agreement to its end."""
+"""Horizon of the Minsk scenario in years: the time from the first Minsk agreement to its collapse."""
 STORED = 4
-"""Cease-fires that the page has ready before its server is."""
+"""Number of precomputed replays, which can be watched while the model is still loading."""
 PROBE = 60
-"""Cease-fires whose outcomes show whether stored answers are those of this model."""
+"""Number of runs that `fingerprint` simulates to detect a change in the model."""
 
 
 def questions() -> Mapping[str, Mapping[str, Any]]:
-    """The settings behind each question of the page; "plan" is the plan with its usual settings."""
+    """Return the settings of each "What if" question by its key; ``plan`` has the default settings."""
     usual = defaults()
     small = {}
     for level in ("harassing_fire", "sustained_shelling"):
@@ -144,11 +153,26 @@ def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
         if name not in known:
             known[name] = count(runs)
         numbers[name] = known[name]
-    return with_texts(numbers | {"grid": picture_data(runs, known)})
+    grid = picture_data(runs, known)
+    charts = {
+        "grid": grid,
+        "frameworks": framework_estimates(runs, known),
+        "deterrence": {name: _deterrence(name, runs, known) for name in grid["positions"]},
+    }
+    return with_texts(numbers | charts)
+
+
+def _deterrence(position: str, runs: int, known: Known) -> Any:
+    """Return the values of Russia's options for one set of assumptions, from `known` if they are there."""
+    name = f"deterrence {position}"
+    if name not in known:
+        print(f"ceasefire: Russia's options for the web app: {position}", file=sys.stderr, flush=True)
+        known[name] = deterrence_data(positions()[position], min(SETS, math.ceil(runs / BLOCK)))
+    return known[name]
 
 
 def with_texts(numbers: Mapping[str, Any]) -> dict[str, Any]:
-    """The numbers of the page with the sentences on them."""
+    """Return the precomputed numbers together with the sentences that are generated from them."""
     stored, tempted = numbers["questions"], numbers["tempted"]
     usual = stored["plan"]
     first = first_reply(usual["best"], tempted["strongly"])
@@ -198,8 +222,9 @@ def _replications(runs: int, held: bool) -> list[int]:
 
 def fingerprint() -> str:
     """Return a digest of what precomputed answers depend on: scenarios, parameter sets, and how some runs end."""
-    digest = hashlib.sha256(f"{SEMANTICS} {DAYS} {[*positions()]}".encode())
-    for request in (*map(CeasefireRequest.parse, questions().values()), *positions().values()):
+    digest = hashlib.sha256(f"{SEMANTICS} {DAYS} {SETS} {[*positions()]}".encode())
+    asked = [*questions().values(), *({"framework": name} for name in shipped())]
+    for request in (*map(CeasefireRequest.parse, asked), *positions().values()):
         digest.update(calibrated_digest(request.undrawn).encode())
     runs = over_sets(simulate_many, CeasefireRequest.parse({}).undrawn, DEFAULT_SEED, range(PROBE))
     for ending, days in zip(runs["ending"], runs["days_survived"], strict=True):
@@ -208,45 +233,45 @@ def fingerprint() -> str:
 
 
 def write_stories(folder: Path, count: int, with_reruns: bool, runs: int = RUNS) -> None:
-    """Write some cease-fires with the reasons for their endings, and a list of them.
+    """Write precomputed replays, with explanations of their endings, and their index ``runs.json``.
 
     Parameters
     ----------
     folder
-        ``data`` of a page.
+        The web app's ``data`` folder.
     count
-        How many; first one that has much to show in a short time, then some that held and some that did not.
+        Number of cease-fires.
     with_reruns
-        Whether the first is also written with each change, so that these can be watched without a server.
+        Whether to include the first cease-fire's counterfactual reruns, so that they can be watched without a server.
     runs
-        Cease-fires among which they are looked for.
+        Number of replications to choose the cease-fires from.
     """
     for name, content in stored_replays(count, with_reruns, runs):
         write_json(folder / f"{name}.json", content)
 
 
 def write_json(path: Path, content: Any) -> None:
-    """Write one file of the page."""
+    """Write content to a compact JSON file."""
     text = json.dumps(content, ensure_ascii=False, separators=(",", ":"), allow_nan=False)
     path.write_text(text + "\n", encoding="utf-8", newline="\n")
 
 
 def stale() -> bool:
-    """Whether the stored answers are those of another model, or of fewer runs."""
+    """Return whether the precomputed answers are missing, or come from another model or number of runs."""
     path = DATA / "answers.json"
     stored = json.loads(path.read_text("utf-8")) if path.is_file() else {}
     return (stored.get("model"), stored.get("runs")) != (fingerprint(), RUNS)
 
 
 def renew(folder: Path = DATA, runs: int = RUNS) -> None:
-    """Simulate what the page stores, and write it in place of what is there; it resumes after a stop.
+    """Regenerate the web app's precomputed data and replace the old files. An interrupted call resumes.
 
     Parameters
     ----------
     folder
-        ``data`` of a page, which need not exist.
+        The web app's ``data`` folder, which is created if necessary.
     runs
-        Cease-fires behind a number.
+        Runs per arm behind each estimate.
     """
     with journal(f"answers-{runs}") as kept, tempfile.TemporaryDirectory() as made:
         aside = Path(made)

@@ -1,4 +1,4 @@
-"""The page as HTML, with its numbers in it: for the server, and as one file that needs nothing else."""
+"""Render the web app's HTML with its precomputed results, for the server or as one self-contained file."""
 
 from __future__ import annotations
 
@@ -12,17 +12,18 @@ from typing import Any
 
 import jinja2
 
-from environment import frameworks
+from environment import frameworks, tables
 from experiments.identity import SEMANTICS
 from packaging_support.names import VERSION
-from page import first_section
-from page.first_section import CONTROLS, DAYS, USUAL, scene
+from page import explainer
+from page.design_form import design_form
+from page.first_section import ARM_LABELS, CONTROLS, DAYS, USUAL, headline, verdict
 from page.map import front_line as front_line
 
 SITE = Path(__file__).with_name("site")
 DATA = SITE / "data"
 ROOT = SITE.parent.parent
-"""The checkout, or the installed package."""
+"""Root folder of the repository or of the installed package."""
 PAPER, FINDINGS = ROOT / "docs" / "paper.pdf", ROOT / "docs" / "findings.md"
 REPORTS = ("unn2026", "paris2026")
 """The entries of references.bib that describe the plan."""
@@ -37,29 +38,31 @@ TEMPLATES.policies["json.dumps_kwargs"] = {"separators": (",", ":")}
 
 
 def stored(folder: Path = DATA, pattern: str = "*") -> dict[str, Any]:
-    """The files of a page's ``data``, by their names without the ending."""
+    """Load the JSON files of a data folder; return their contents by file name without the extension."""
     return {path.stem: json.loads(path.read_text("utf-8")) for path in sorted(folder.glob(f"{pattern}.json"))}
 
 
 @cache
-def served_page() -> str:
-    """The page whose scripts, style and cease-fires come from the server."""
-    return _render(stored(pattern="answers") | stored(pattern="runs"), files=False, documents=True)
+def served_page(dashboard: bool = False) -> str:
+    """Return the HTML that the server sends. With `dashboard`, it links to the Mesa dashboard one level up."""
+    return _render(
+        stored(pattern="answers") | stored(pattern="runs"), files=False, documents=True, dashboard=dashboard
+    )
 
 
 def single_file(data: Mapping[str, Any], documents: bool = False, url: str = "") -> str:
-    """The page with its scripts, style and data inside.
+    """Return the web app as HTML with its scripts, styles and data embedded.
 
-    It requests nothing, so it also works where a browser gives it no origin: from a disk, and in a sandboxed frame.
+    The file makes no requests, so it also works from a disk and in a sandboxed frame.
 
     Parameters
     ----------
     data
-        As `stored` gives them.
+        The result of `stored`.
     documents
-        Whether findings, paper, briefings and the picture for link previews lie beside it.
+        Whether the findings, paper, briefings and preview image are in the same folder.
     url
-        Address of its folder on the web, if that is known.
+        Public address of that folder, if known.
     """
     modules = {
         path.name: _data_address("text/javascript", path.read_bytes().replace(b'from "./', b'from "'))
@@ -69,19 +72,34 @@ def single_file(data: Mapping[str, Any], documents: bool = False, url: str = "")
     return _render(data, files=True, documents=documents, url=url, modules=modules, style=style)
 
 
-def _render(data: Mapping[str, Any], **values: Any) -> str:
+def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> str:
     answers = data["answers"]
     positions, versions = answers["grid"]["positions"], answers["grid"]["versions"]
-    scenes = {name: [scene(position, day) for day in DAYS] for name, position in positions.items()}
+    scenes = {name: [headline(position, day) for day in DAYS] for name, position in positions.items()}
     return TEMPLATES.get_template("index.html.j2").render(
-        data={**data, "front": front_line(), "scenes": scenes},
+        data={**data, "front": front_line(), "scenes": scenes, "design": design_form()},
         answers=answers,
         controls=CONTROLS,
         days=DAYS,
-        scene=scene(positions[USUAL]),
-        squares=first_section.squares(positions[USUAL]),
+        scene=headline(positions[USUAL]),
+        default=USUAL,
+        screens={
+            name: {
+                "options": explainer.options_chart(answers["deterrence"][name]),
+                "survival": explainer.survival_chart(position),
+            }
+            for name, position in positions.items()
+        },
+        compared=explainer.frameworks_chart(answers["frameworks"]),
+        arms=ARM_LABELS,
+        colours=explainer.COLOURS,
+        top=explainer.TOP,
+        bottom=explainer.BOTTOM,
+        left=explainer.LEFT,
+        coalition=sum(state.group == "coalition" for state in tables.states()),
+        dashboard=dashboard,
         versions=sorted(versions, key=lambda each: (each["monitors"], each["plan"])),
-        verdict=first_section.verdict(versions),
+        verdict=verdict(versions),
         tiers=frameworks.load("multi-tier").tiers,
         sources=_sources(),
         reports=_reports(),
@@ -91,13 +109,13 @@ def _render(data: Mapping[str, Any], **values: Any) -> str:
 
 
 def _sources() -> list[str]:
-    """What the clauses of the plan cite, where they are not assumed."""
+    """Return the sources cited by the plan's clauses, leaving out clauses that are assumptions."""
     clauses = frameworks.leaves(frameworks.load("multi-tier")).values()
     return [*dict.fromkeys(clause.source for clause in clauses if clause.status != "assumed")]
 
 
 def _reports() -> list[dict[str, str]]:
-    """Fields of the `REPORTS`, by name."""
+    """Return the BibTeX fields of each entry in `REPORTS`."""
     text = (ROOT / "references.bib").read_text("utf-8")
     entries = (text.partition(f"{{{key},\n")[2].partition("\n}")[0] for key in REPORTS)
     return [
@@ -112,7 +130,7 @@ def _data_address(kind: str, content: bytes) -> str:
 
 @cache
 def findings_page() -> str:
-    """docs/findings.md as a page with its figures inside; links to other files of the repository become text."""
+    """Return docs/findings.md as HTML with embedded figures. Links to other Markdown files become plain text."""
     from markdown_it import MarkdownIt
 
     text = re.sub(r"(?<!!)\[([^]]+)\]\([^):]+\.md[^)]*\)", r"\1", FINDINGS.read_text("utf-8"))

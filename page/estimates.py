@@ -13,10 +13,12 @@ from analysis.estimators import Row, difference
 from analysis.quantities import HOLDS, KEPT, Arm
 from analysis.study_answer import format_points
 from api.in_memory import results_in_memory
+from api.sweeps import comparison
+from environment.frameworks import caveats, shipped
 from experiments.parameter_sets import COLUMN
 from experiments.study import DEFAULT_SEED, override
 from experiments.sweep import COMPARE_RUNS
-from page.request import CeasefireRequest
+from page.request import PLAN, CeasefireRequest
 
 RUNS = COMPARE_RUNS
 """Runs per arm behind every estimate, as in ``ceasefire compare``."""
@@ -45,6 +47,32 @@ def compared(
     return results_in_memory(
         override(request.study(), "the web app", runs=runs, seed=seed, days=days), known
     ).table
+
+
+def framework_estimates(runs: int = RUNS, known: Known | None = None) -> dict[str, dict[str, Any]]:
+    """Compare the built-in frameworks at the default settings, except those that carry a caveat.
+
+    Returns
+    -------
+    dict
+        By framework: one-year survival (``holds``), the risk of direct war (``war``) and the paired difference in
+        survival from the plan (``more``), each as returned by `row_as_json`.
+    """
+    names = [PLAN, *(name for name in shipped() if name != PLAN and not caveats([name]))]
+    study = override(comparison(tuple(names), {}), "the web app", runs=runs, violators=())
+    table = results_in_memory(study, known).table
+    return {
+        name: {
+            **{key: row_as_json(table.row(key, point)) for key in (HOLDS, WAR)},
+            "more": row_as_json(table.between(HOLDS, point, 0)),
+        }
+        for point, name in enumerate(names)
+    }
+
+
+def row_as_json(row: Row) -> list[float | None]:
+    """Return an estimate, the ends of its 90% interval, and the ends of its 95% Monte Carlo interval."""
+    return as_json(row.estimate, row.p05, row.p95, row.low, row.high)
 
 
 def arms_of(table: EstimateTable) -> dict[str, Arm]:

@@ -1,12 +1,16 @@
-"""The first section of the page in words: its controls, and what it says at each of their positions."""
+"""The assumptions that a visitor can change, and the headline numbers for each combination of them."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from environment.formatting import fixed
+from packaging_support.names import former_names
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 SQUARES = 100
 TIMES = {
@@ -18,7 +22,7 @@ DAYS, YEAR = tuple(TIMES), 365
 
 @dataclass(frozen=True)
 class Option:
-    """A position of a control: its value in the address, its words, and what it changes."""
+    """One choice in a drop-down: its value in the URL, its label, and the settings or framework that it selects."""
 
     value: str
     words: str
@@ -27,7 +31,7 @@ class Option:
 
 
 class Control(NamedTuple):
-    """Something that nobody knows."""
+    """An assumption that the visitor can change: its label, its default value and its options."""
 
     question: str
     usual: str
@@ -35,63 +39,35 @@ class Control(NamedTuple):
 
 
 CONTROLS = {
-    "tempted": Control("How often does an attack pay for Russia?", "open", (
-        Option("hardly", "hardly ever", {"violator": "hardly"}),
-        Option("open", "leave it open"),
-        Option("strongly", "often", {"violator": "strongly"}),
+    "tempted": Control("Russia’s incentive to attack", "open", (
+        Option("hardly", "low", {"violator": "hardly"}),
+        Option("open", "calibrated"),
+        Option("strongly", "high", {"violator": "strongly"}),
     )),
-    "partners": Control("How reliable are the partners?", "0.41", (
+    "partners": Control("Reliability of the partners", "0.41", (
         Option("0.2", "20%", {"reliability": 0.2}),
-        Option("0.41", "as in past pacts"),
+        Option("0.41", "41%"),
         Option("0.6", "60%", {"reliability": 0.6}),
         Option("0.9", "90%", {"reliability": 0.9}),
     )),
-    "us": Control("Does the United States take part?", "agreed", (
-        Option("agreed", "as agreed"),
-        Option("without", "without the United States", framework="multi-tier-europe"),
+    "us": Control("Role of the United States", "agreed", (
+        Option("agreed", "takes part"),
+        Option("without", "stays out", framework="multi-tier-europe"),
     )),
 }  # fmt: skip
 USUAL = " ".join(control.usual for control in CONTROLS.values())
-"""The position that the page opens with; a position is named by the values of its controls."""
-KINDS = ("anyway", "ukraine", "partners", "worse", "ends")
-"""Kinds of squares in the order of the picture. The first three hold with the plan; the first two and the fourth hold
-where Ukraine acts alone."""
+"""Key of the default assumptions. A key joins the values of the three controls with spaces."""
+ARM_LABELS = {"monitors": "Monitoring only", "acts": "Ukraine alone", "plan": "The plan"}
+DURATION = {"monitors": 6, "acts": 4, "plan": 2}
+"""Index of each arm's duration in days within a precomputed square."""
 
 type Stored = Mapping[str, Any]
 
 
-class Square(NamedTuple):
-    """One cease-fire at some day: whether it holds with the plan, where Ukraine acts alone, and with monitors alone."""
-
-    plan: bool
-    acts: bool
-    monitors: bool
-
-    @property
-    def kind(self) -> str:
-        """One of `KINDS`."""
-        if not self.plan:
-            return "worse" if self.acts else "ends"
-        return "partners" if not self.acts else "anyway" if self.monitors else "ukraine"
-
-    @property
-    def dotted(self) -> bool:
-        """Whether it holds with monitors alone although its kind does not say so."""
-        return self.monitors and self.kind != "anyway"
-
-
-def squares(position: Stored, day: int = YEAR) -> list[Square]:
-    """The squares of a position at a day, in the order of the picture."""
-    found = (Square(*(days >= day for days in square[2::2])) for square in position["squares"])
-    return sorted(found, key=lambda square: (KINDS.index(square.kind), not square.dotted))
-
-
-def scene(position: Stored, day: int = YEAR) -> dict[str, Any]:
-    """The numbers and sentences beside the picture, by the name of their place. Every count is one of its squares."""
-    shown, k = squares(position, day), DAYS.index(day)
-    count = {arm: sum(getattr(square, arm) for square in shown) for arm in Square._fields}
-    count |= {kind: sum(square.kind == kind for square in shown) for kind in KINDS}
-    count["dotted"] = sum(square.dotted for square in shown)
+def headline(position: Stored, day: int = YEAR) -> dict[str, Any]:
+    """Return the numbers and phrases around the blocks of squares, for one set of assumptions and one of `DAYS`."""
+    k = DAYS.index(day)
+    count = {arm: sum(square[at] >= day for square in position["squares"]) for arm, at in DURATION.items()}
     exact = {arm: SQUARES * shares[k] for arm, shares in position["shares"].items()}
     likely, asked = position["likely"], position["asked"]["plan"]
 
@@ -102,14 +78,14 @@ def scene(position: Stored, day: int = YEAR) -> dict[str, Any]:
         interval = f" (90% interval {likely_range})" if day == YEAR and likely_range else ""
         return f"{size} {'fewer' if more < 0 and float(size) else 'more'}{interval}"
 
-    ranges = ", ".join(likely[arm] or "not known" for arm in reversed(Square._fields))
+    ranges = ", ".join(likely[arm] or "not known" for arm in ARM_LABELS)
     return count | {
         "time": TIMES[day],
         "added": gain("acts", likely["added"]),
         "gained": gain("monitors", likely["gained"]),
         "war": position["war"],
         "kept": fixed(SQUARES * position["kept"], 0),
-        "unrounded": ", ".join(fixed(exact[arm], 1) for arm in reversed(Square._fields)),
+        "unrounded": ", ".join(fixed(exact[arm], 1) for arm in ARM_LABELS),
         "ranges": f"Their 90% intervals over parameter sets are {ranges}."
         if day == YEAR
         else "The 90% intervals over parameter sets are given for one year only.",

@@ -1,4 +1,4 @@
-"""The gate: who may use a page. It stands in front of every request and every socket."""
+"""Access control for the web app and the Mesa dashboard: Host, Origin and token checks on every request."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from starlette.responses import PlainTextResponse, RedirectResponse, Response
 
 READING = ("GET", "HEAD")
 OWN_SITES = ("same-origin", "none")
-"""Values of Sec-Fetch-Site for what the page itself asks, and for an address that was typed."""
+"""Values of Sec-Fetch-Site for the page's own requests and for an address that the user typed."""
 UNUSED = (
     "accelerometer", "camera", "display-capture", "geolocation", "gyroscope", "hid", "microphone", "midi",
     "payment", "serial", "usb", "xr-spatial-tracking",
 )  # fmt: skip
-"""Abilities of a browser that no page here asks for."""
+"""Browser features that the Permissions-Policy header turns off."""
 HEADERS = {
     "x-content-type-options": "nosniff",
     "x-frame-options": "DENY",
@@ -32,23 +32,23 @@ POLICY = (
     "default-src 'self'; img-src 'self' data: blob:; object-src 'none'; frame-src 'none'; worker-src 'none'; "
     "frame-ancestors 'none'; base-uri 'self'; form-action 'none'"
 )
-"""Content-Security-Policy: scripts and styles come from files of the server alone, and no text is run as a program."""
+"""Content-Security-Policy that allows only the server's own script and style files, and no inline code."""
 
 
 @dataclass(frozen=True)
 class AccessRules:
-    """Who may use the page, and for how long.
+    """Access restrictions and visitor limits of a server.
 
     Parameters
     ----------
     names
         Host names of the server, in addition to the address that it listens on.
     token
-        Secret that a visitor has to present; empty if only this machine can connect.
+        Secret that visitors must present; empty if only local connections are accepted.
     sessions
-        How many visitors may use the model at once.
+        Maximum number of visitors who use the model at once.
     keep
-        Seconds that a visitor's place is kept after the last request.
+        Seconds after a visitor's last request during which the visitor counts towards that limit.
     """
 
     names: frozenset[str] = frozenset()
@@ -58,7 +58,7 @@ class AccessRules:
 
 
 def is_loopback(host: str) -> bool:
-    """Whether an address or a name can be reached from this machine alone."""
+    """Return whether a host name or IP address can be reached only from this machine."""
     if host == "localhost":
         return True
     try:
@@ -68,28 +68,28 @@ def is_loopback(host: str) -> bool:
 
 
 def url_host(host: str) -> str:
-    """An address as it stands in a URL."""
+    """Return a host as written in a URL, with brackets around an IPv6 address."""
     return f"[{host}]" if ":" in host and not host.startswith("[") else host
 
 
 class Gate:
-    """ASGI middleware that lets in the page itself, and no other site, name or machine.
+    """ASGI middleware that rejects unknown hosts, cross-site requests and missing tokens, and adds security headers.
 
     Parameters
     ----------
     app
-        What is behind it.
+        The ASGI application to protect.
     rules
-        Who is let in.
+        The allowed host names and the token.
     policy
-        Content-Security-Policy of answers that have none.
+        Content-Security-Policy for responses that do not set their own.
     """
 
     def __init__(self, app: Any, rules: AccessRules, policy: str = POLICY) -> None:
         self.app, self.rules, self.policy = app, rules, policy
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
-        """Answer, refuse, or pass on."""
+        """Check a request, then reject it or pass it to the application."""
         if scope["type"] not in ("http", "websocket"):
             await self.app(scope, receive, send)
             return
@@ -104,51 +104,51 @@ class Gate:
             await send(message)
 
         address = (scope.get("server") or ("", None))[0] or ""
-        # A literal address cannot be rebound by a name server, so the one that the connection arrived at is allowed.
+        # DNS rebinding cannot affect a literal IP address, so the server's own address is always allowed.
         hosts = {url_host(address), *self.rules.names}
         hosts |= {"127.0.0.1", "localhost", "[::1]"} if is_loopback(address) else set()
-        known = TrustedHostMiddleware(self._named, sorted(hosts), www_redirect=False)
+        known = TrustedHostMiddleware(self._authorise, sorted(hosts), www_redirect=False)
         await known(scope, receive, guarded)
 
-    async def _named(self, scope: Any, receive: Any, send: Any) -> None:
-        """Requests for a name of this server."""
+    async def _authorise(self, scope: Any, receive: Any, send: Any) -> None:
+        """Check the origin and token of a request whose Host header has been accepted."""
         connection = HTTPConnection(scope)
         answer = _check_origin(connection) or self._check_token(connection)
         await (answer or self.app)(scope, receive, send)
 
     def _check_token(self, connection: HTTPConnection) -> Response | None:
-        """The refusal of a visitor without the token; None for anybody else."""
+        """Return a 403 response, a redirect that stores a valid token in a cookie, or None to let the request pass."""
         address, port = connection.scope.get("server") or ("", 0)
-        token, name = self.rules.token, f"ceasefire-token-{port}"  # cookies do not tell ports apart
+        token, name = self.rules.token, f"ceasefire-token-{port}"  # cookies are shared across ports
         if not token:
-            words = "This server answers this machine only. Start it by `ceasefire app --host`."
+            words = "This server accepts only local connections. To allow others, use `ceasefire app --host`."
             return None if is_loopback(address) else PlainTextResponse(words, 403)
         tokens = connection.query_params.getlist("token")
         if tokens and connection.url.path == "/" and len(tokens) == 1 and _same(token, tokens[0]):
-            redirect = RedirectResponse("/", 303)  # the token leaves the address
+            redirect = RedirectResponse("/", 303)  # removes the token from the URL
             redirect.set_cookie(name, token, httponly=True, samesite="strict")
             return redirect
         if not tokens and _same(token, connection.cookies.get(name, "")):
             return None
         return PlainTextResponse(
-            "This page needs the address with the token that `ceasefire app` printed.", 403
+            "Access needs a token. Open the full address that `ceasefire app` printed.", 403
         )
 
 
 def _check_origin(connection: HTTPConnection) -> Response | None:
-    """The refusal of a request by another site; None for the page itself and for an address that was typed."""
+    """Return a 403 response if a request comes from another site or lacks a required Origin, otherwise None."""
     headers, scope = connection.headers, connection.scope
     origins, sites = headers.getlist("origin"), headers.getlist("sec-fetch-site")
     must = scope["type"] == "websocket" or scope["method"] not in READING
     own = f"http://{headers['host'].lower()}"
     if len(origins) > 1 or (must and not origins) or (origins and origins[0] != own):
-        return PlainTextResponse("Another site may not use this page.", 403)
+        return PlainTextResponse("Requests from other websites are not allowed.", 403)
     if len(sites) > 1 or (sites and sites[0] not in OWN_SITES):
-        words = "Another site led here. Type the address of this page into the address bar."
+        words = "Links from other websites are blocked. Type this page's address into the address bar."
         return PlainTextResponse(words, 403)
     return None
 
 
 def _same(token: str, other: str) -> bool:
-    """Whether a token is the right one; takes as long for a wrong one."""
+    """Compare two tokens in constant time."""
     return hmac.compare_digest(token.encode(), other.encode("utf-8", "replace"))

@@ -1,4 +1,4 @@
-"""Data for the web app's two pictures: 100 cease-fires at each position of the controls, and 100 parameter sets.
+"""Precompute survival and 100 example cease-fires for each set of assumptions, and survival by parameter set.
 
 Survival to one year and to five years is what ``ceasefire compare`` prints for these horizons. Both come from the same
 replications, and the 100 squares are picked among them so that their counts equal the estimates.
@@ -42,13 +42,13 @@ VERSIONS = 100
 STAGES = (48, 192)
 """Runs behind a parameter set's line. A set whose gain is not significant gets the next number of new runs."""
 WEIGHTS = {"year": 10_000, "other times": 100, "kinds": 1}
-"""What a square too many or too few costs when the 100 are picked."""
+"""Penalty for each square by which a count misses its target when the 100 example cease-fires are selected."""
 
 type Flags = NDArray[np.bool_]
 
 
 def positions() -> dict[str, CeasefireRequest]:
-    """The plan at every position of the controls, by the values of the three."""
+    """Return a request for every combination of the web app's three assumptions, keyed by their values."""
     found = {}
     for chosen in itertools.product(*(control.options for control in CONTROLS.values())):
         asked: dict[str, Any] = {"settings": {}}
@@ -83,14 +83,16 @@ def survival_to(day: float, durations: Floats, year: Paired, last: Paired) -> Pa
 
 
 def pick(features: Flags, counts: Floats, weights: Floats) -> NDArray[np.int64]:
-    """The `SQUARES` cease-fires whose counts are nearest to those wanted; the first ones of any that are alike.
+    """Select 100 runs whose feature counts best match some targets, by integer programming; return their indices.
+
+    Among runs with the same features, the earliest are taken. With fewer than 200 runs, a run may be repeated.
 
     Parameters
     ----------
     features
-        (m, cease-fires): what is counted. Of fewer than twice `SQUARES` cease-fires some may be picked twice.
+        Shape (features, runs): whether each run has each feature.
     counts, weights
-        (m,): how many should have each feature, and the cost of one too many or too few.
+        Shape (features,): the target counts, and the penalty for missing each by one.
     """
     kinds, kind_of, sizes = np.unique(features, axis=1, return_inverse=True, return_counts=True)
     (m, n), times = kinds.shape, math.ceil(2 * SQUARES / features.shape[1])
@@ -121,7 +123,7 @@ def _squares(followed: Sequence[Arm], shares: Floats) -> list[list[int]]:
     endings = np.array([[*map(ENDINGS.index, each.runs["ending"])] for each in followed])
     holds = days[:, None] >= np.array(DAYS)[:, None]
     plan, acts, monitors = holds
-    # The exceptions keep the shares that they have among all: luck that turns the other way, and direct war.
+    # Rare outcomes keep their frequencies: ending sooner despite a stronger response, and direct war.
     war = ~plan & (endings[0] == ENDINGS.index("direct_war"))
     rare = np.concatenate([acts & ~plan, monitors & ~plan, monitors & ~acts, war])
     times = [WEIGHTS["year" if day == YEAR else "other times"] for day in DAYS]
@@ -142,7 +144,7 @@ def _margin(share: Paired, arm: Arm) -> int:
 
 
 def position_data(request: CeasefireRequest, runs: int, known: Known) -> dict[str, Any]:
-    """Return what the web app stores for one position of its controls."""
+    """Return the survival curves, intervals, risk of direct war and example cease-fires for one set of assumptions."""
     year, long = compared(request, runs, known), compared(request, runs, known, DAYS[-1])
     followed, curves = arms_of(long), {}
     for name, arm in ARMS.items():
@@ -189,7 +191,7 @@ def simulate_versions(scenario: Scenario, replications: Mapping[int, range]) -> 
 
 
 def clear_sign(plan: Arm, monitors: Arm, looks: int) -> int:
-    """1 or -1 where chance does not explain the plan's gain or loss, else 0; all `looks` share one error of 5%.
+    """Return the sign of the plan's effect on survival if it is significant at 5% over all `looks`, otherwise 0.
 
     The paired interval is missing where a few runs carry most of the variance, so the exact sign test of the pairs
     that end differently (McNemar) stands beside it, and each gets half of the error.
@@ -225,7 +227,7 @@ def versions(size: int, stages: Sequence[int] = STAGES, known: Known | None = No
 
 
 def picture_data(runs: int, known: Known | None = None) -> dict[str, Any]:
-    """Return the data of both pictures. Fewer `runs` than the default also reduce the picture of parameter sets."""
+    """Return `position_data` for all assumptions, and survival by parameter set. Fewer `runs` also use fewer sets."""
     known = {} if known is None else known
     stored = {}
     for name, request in positions().items():

@@ -1,20 +1,16 @@
-"""The server of the page: its files, and the model's answers to its questions, within limits for each visitor."""
+"""The web app's ASGI application: static files, documents, and a JSON API that runs the model."""
 
 from __future__ import annotations
 
-import asyncio
 import json
 import logging
-import math
 import mimetypes
 import re
 import threading
-import time
-from collections import Counter, defaultdict, deque
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import asynccontextmanager, nullcontext
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import uuid4
 
 from starlette.applications import Starlette
@@ -28,120 +24,28 @@ from starlette.staticfiles import StaticFiles
 
 from environment.errors import CeasefireError
 from experiments.running.warmup import compile_in_background, is_compiled, warm
+from packaging_support.names import former_names
 from page.document import PAPER, SITE, findings_page, front_line, served_page, single_file, stored
 from page.gate import AccessRules, Gate
+from page.queues import Line, RequestRefused, Visitors
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 BODY_BYTES = 1 << 18
-"""Largest question; the largest that the page asks holds a framework's text."""
-WAITING = 6
-"""Questions of one visitor that may wait for each other."""
-SECONDS = 8.0
-"""What a slow question is expected to take until one of its kind has been timed."""
+"""Size limit of a request body. It leaves room for the text of a framework file."""
 COOKIE = re.compile(r"[0-9a-f-]{36}")
 COUNT = re.compile(r"compiled (\d+) of (\d+) functions")
 DOCUMENT = (
     "default-src 'none'; style-src 'unsafe-inline'; img-src 'self' data:; font-src data:; frame-ancestors 'none'; "
     "base-uri 'none'; form-action 'none'"
 )
-"""Content-Security-Policy of reports and briefings: documents without scripts, whoever wrote them."""
+"""Content-Security-Policy for reports and briefings, which blocks all scripts in them."""
 KINDS = {".js": "text/javascript", ".css": "text/css", ".json": "application/json", ".html": "text/html"}
 
 
-class RequestRefused(Exception):
-    """A request that is not answered now, with its HTTP status."""
-
-    def __init__(self, status: int, words: str) -> None:
-        super().__init__(words)
-        self.status = status
-
-
-class Visitors:
-    """Who uses the model: so many visitors at once, and each has one question answered at a time.
-
-    Parameters
-    ----------
-    rules
-        The limits.
-    clock
-        Seconds.
-    """
-
-    def __init__(self, rules: AccessRules, clock: Callable[[], float] = time.monotonic) -> None:
-        self.rules, self.clock = rules, clock
-        self._last: dict[str, float] = {}
-        self._waiting: Counter[str] = Counter()
-        self._turns: dict[str, asyncio.Lock] = {}
-
-    @asynccontextmanager
-    async def turn(self, visitor: str) -> AsyncIterator[None]:
-        """Wait until this visitor's earlier questions are answered.
-
-        Raises
-        ------
-        RequestRefused
-            If all places are taken, or too many questions wait.
-        """
-        now = self.clock()
-        for gone in [
-            who for who, last in self._last.items() if not self._waiting[who] and now - last > self.rules.keep
-        ]:
-            del self._last[gone], self._turns[gone], self._waiting[gone]
-        if visitor not in self._last and len(self._last) >= self.rules.sessions:
-            words = f"All {self.rules.sessions} places of this server are taken. Try again in a minute."
-            raise RequestRefused(503, f"{words} (`ceasefire app --sessions N` has more.)")
-        if self._waiting[visitor] >= WAITING:
-            raise RequestRefused(429, "Too many questions at once. Wait for an answer first.")
-        self._waiting[visitor] += 1
-        self._last[visitor] = now
-        try:
-            async with self._turns.setdefault(visitor, asyncio.Lock()):
-                yield
-        finally:
-            self._waiting[visitor] -= 1
-            self._last[visitor] = self.clock()
-
-
-class Line:
-    """The questions that keep all processors busy: one at a time, and each visitor can learn how long that takes.
-
-    Parameters
-    ----------
-    clock
-        Seconds.
-    """
-
-    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
-        self.clock, self._begun = clock, 0.0
-        self._waiting: list[tuple[str, str]] = []
-        self._took: defaultdict[str, deque[float]] = defaultdict(lambda: deque(maxlen=5))
-        self._turn = asyncio.Lock()
-
-    @asynccontextmanager
-    async def turn(self, visitor: str, name: str) -> AsyncIterator[None]:
-        """Wait until the questions before this one are answered."""
-        self._waiting.append((visitor, name))
-        try:
-            async with self._turn:
-                self._begun = self.clock()
-                yield
-                self._took[name].append(self.clock() - self._begun)
-        finally:
-            self._waiting.remove((visitor, name))
-
-    def wait(self, visitor: str) -> dict[str, int]:
-        """How many questions are ``ahead`` of a visitor's, and the ``seconds`` until its answer; empty without one."""
-        ahead = next((k for k, (who, _) in enumerate(self._waiting) if who == visitor), None)
-        if ahead is None:
-            return {}
-        first, *rest = (max(self._took[name], default=SECONDS) for _, name in self._waiting[: ahead + 1])
-        return {
-            "ahead": ahead,
-            "seconds": math.ceil(max(1.0, first - (self.clock() - self._begun)) + sum(rest)),
-        }
-
-
 class Model:
-    """The model behind the page. It is compiled once, in a process of its own; the page shows stored answers meanwhile.
+    """Load the simulation in the background, compiling it if necessary, while precomputed results are served.
 
     Parameters
     ----------
@@ -154,11 +58,11 @@ class Model:
         self.endpoints: Mapping[str, Endpoint] = {}
 
     def report_progress(self, done: int, of: int) -> None:
-        """Note how far the long work is that is under way."""
+        """Record the progress of a long task for the ``status`` endpoint."""
         self.done, self.of = done, of
 
     def begin(self) -> None:
-        """Get ready to answer, while the page can be read already; once, however often it is called."""
+        """Start loading the model in a background thread. Further calls do nothing."""
         if not self.begun:
             self.begun = True
             threading.Thread(target=self._prepare, name="preparation", daemon=True).start()
@@ -170,26 +74,25 @@ class Model:
                 if count := COUNT.search(line):
                     self.report_progress(int(count[1]), int(count[2]))
             process.wait()
-        warm(quiet=True)  # where the other process could not keep what it compiled
+        warm(quiet=True)  # compiles here if the other process could not write its cache
         self.report_progress(0, 0)
         endpoints = load_endpoints(self.root, self.report_progress)
-        endpoints["run"].answer(
-            {"settings": {"scenario.days": 1}}
-        )  # loads what the first request would wait for
+        endpoints["run"].answer({"settings": {"scenario.days": 1}})  # warms caches for the first visitor
         self.endpoints = endpoints
 
 
 class Endpoint(NamedTuple):
-    """What answers a request, and whether it keeps all processors busy."""
+    """An API handler, and whether it is slow enough to go through the shared queue."""
 
     answer: Callable[[Mapping[str, Any]], Any]
     slow: bool = False
 
 
 def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[str, Endpoint]:
-    """Load the model; returns what the page may ask of it, by name."""
-    from page import analysts, seat
+    """Import the model and return the API endpoints by name."""
+    from page import analysts, folders, negotiation, seat
     from page.answers import quick_answer
+    from page.design_comparison import compare_design
     from page.request import CeasefireRequest, alone, explanation, next_replication, playback
 
     return {
@@ -203,52 +106,55 @@ def load_endpoints(root: Path, progress: Callable[[int, int], None]) -> Mapping[
         "log": Endpoint(analysts.log),
         "framework": Endpoint(analysts.framework_text),
         "check": Endpoint(analysts.check_framework),
-        "folders": Endpoint(lambda data: analysts.folders(root)),
-        "stored": Endpoint(lambda data: analysts.stored(root, data), slow=True),
-        "stored-run": Endpoint(lambda data: analysts.stored_run(root, data), slow=True),
+        "folders": Endpoint(lambda data: folders.folders(root)),
+        "stored": Endpoint(lambda data: folders.stored(root, data), slow=True),
+        "stored-run": Endpoint(lambda data: folders.stored_run(root, data), slow=True),
         "answer": Endpoint(quick_answer, slow=True),
         "compare": Endpoint(analysts.compare, slow=True),
-        "talks": Endpoint(lambda data: analysts.talks(data, progress), slow=True),
+        "design": Endpoint(compare_design, slow=True),
+        "talks": Endpoint(lambda data: negotiation.talks(data, progress), slow=True),
     }
 
 
 def cookie_name(scope: Any) -> str:
-    """Name of the visitor's cookie; browsers do not tell the cookies of ports apart."""
+    """Return the name of the session cookie. It includes the port, because browsers share cookies across ports."""
     return f"ceasefire-visitor-{scope['server'][1]}"
 
 
 def visitor_of(request: Request) -> str:
-    """Who asks; empty without a cookie of ours."""
+    """Return the visitor's session id, or an empty string if the request has no valid session cookie."""
     cookie = request.cookies.get(cookie_name(request.scope), "")
     return cookie if COOKIE.fullmatch(cookie) else ""
 
 
 def application(results: Path, rules: AccessRules) -> Starlette:
-    """The page with the model behind it.
+    """Build the web app's ASGI application.
 
     Parameters
     ----------
     results
-        Folder that holds the results folders.
+        Folder that contains the results folders.
     rules
-        Who is let in, and how many.
+        Access restrictions and visitor limits.
     """
     for ending, kind in KINDS.items():
-        mimetypes.add_type(kind, ending)  # some systems say otherwise, and `nosniff` would stop the page
+        mimetypes.add_type(kind, ending)  # some systems have wrong types, which `nosniff` would block
     root = results.resolve()
     visitors, model, line = Visitors(rules), Model(root), Line()
 
     async def answer(name: str, request: Request) -> Any:
         visitor, data = visitor_of(request), await _body(request)
         if not visitor:
-            raise RequestRefused(403, "Open the page first.")
-        model.begin()  # beside Mesa's page nobody has asked for it before
+            raise RequestRefused(
+                403, "The session cookie is missing. Reload the web app, with cookies allowed."
+            )
+        model.begin()  # mounted under the Mesa dashboard, this app gets no start-up event
         if name == "status":
             return {"ready": bool(model.endpoints), "done": model.done, "of": model.of, **line.wait(visitor)}
         if not model.endpoints:
-            raise RequestRefused(503, "The model is being prepared.")
+            raise RequestRefused(503, "The model is still loading. Try again in a moment.")
         if name not in model.endpoints:
-            raise RequestRefused(404, "There is no such question.")
+            raise RequestRefused(404, "The web app has no such API endpoint.")
         endpoint = model.endpoints[name]
         async with visitors.turn(visitor), line.turn(visitor, name) if endpoint.slow else nullcontext():
             return await run_in_threadpool(endpoint.answer, data)
@@ -261,12 +167,12 @@ def application(results: Path, rules: AccessRules) -> Starlette:
         except CeasefireError as fault:
             return JSONResponse({"error": str(fault)}, 400)
         except (TypeError, ValueError, KeyError, AttributeError, OverflowError):
-            logging.getLogger(__name__).debug("a question that cannot be read", exc_info=True)
-            return JSONResponse({"error": "This question cannot be read."}, 400)
+            logging.getLogger(__name__).debug("malformed request", exc_info=True)
+            return JSONResponse({"error": "The request is malformed."}, 400)
 
     def index(request: Request) -> Response:
-        """Whoever opens the page gets a cookie, without which the model answers nobody."""
-        answer = HTMLResponse(served_page())
+        """Serve the page, and set the session cookie that the API requires."""
+        answer = HTMLResponse(served_page(dashboard=bool(request.scope.get("root_path"))))
         if not visitor_of(request):
             answer.set_cookie(cookie_name(request.scope), str(uuid4()), httponly=True, samesite="strict")
         return answer
@@ -282,7 +188,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
         return HTMLResponse(text, headers={"content-security-policy": DOCUMENT})
 
     async def report(request: Request) -> Response:
-        from page.analysts import folder_of
+        from page.folders import folder_of
 
         try:
             folder = await run_in_threadpool(folder_of, root, request.path_params["folder"])
@@ -294,7 +200,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
         return answer
 
     @asynccontextmanager
-    async def begun(app: Starlette) -> AsyncIterator[None]:
+    async def lifespan(app: Starlette) -> AsyncIterator[None]:
         model.begin()
         yield
 
@@ -313,7 +219,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
             Mount("/", StaticFiles(directory=SITE)),
         ],
         middleware=[Middleware(Gate, rules=rules), Middleware(GZipMiddleware, minimum_size=1000)],
-        lifespan=begun,
+        lifespan=lifespan,
     )
 
 
@@ -324,7 +230,7 @@ def _settings() -> dict[str, Any]:
 
 
 def _download(request: Request) -> Response:
-    """The page as one file, to be sent to somebody."""
+    """Serve the web app as one self-contained file to download."""
     text = single_file(stored() | {"settings": _settings()})
     return HTMLResponse(text, headers={"content-disposition": "attachment"})
 
@@ -338,8 +244,8 @@ async def _body(request: Request) -> dict[str, Any]:
     async for part in request.stream():
         body += part
         if len(body) > BODY_BYTES:
-            raise RequestRefused(413, "This question is too long.")
+            raise RequestRefused(413, "The request is too large.")
     data = json.loads(body or b"{}")
     if not isinstance(data, dict):
-        raise RequestRefused(400, "This question cannot be read.")
+        raise RequestRefused(400, "The request is malformed.")
     return data

@@ -1,4 +1,4 @@
-"""Serving a page: the socket that is listened on, its address, who is let in, the user's browser."""
+"""Run a local web server: open its socket, set its access rules, print its address and open a browser."""
 
 from __future__ import annotations
 
@@ -25,23 +25,23 @@ NAME = re.compile(r"([A-Za-z0-9.-]{1,253}|\[[0-9A-Fa-f:.]{2,45}\])(?::[0-9]{1,5}
 
 
 class CannotListen(CeasefireError):
-    """The address cannot be listened on."""
+    """The server cannot bind to the requested host and port."""
 
 
 def listen(host: str, port: int | None) -> socket.socket:
-    """Open a socket that listens.
+    """Return a listening socket.
 
     Parameters
     ----------
     host
-        Address or name.
+        IP address or host name.
     port
-        Port; where None, the usual one or the next that is free.
+        Port number. None selects 8765 or the next free port.
 
     Raises
     ------
     CannotListen
-        If nothing there is free, or it is not ours to listen on.
+        If the port is in use or the address cannot be bound.
     """
     for number in [port] if port is not None else range(USUAL_PORT, USUAL_PORT + PORTS):
         try:
@@ -49,18 +49,18 @@ def listen(host: str, port: int | None) -> socket.socket:
         except OSError as error:
             taken = error.errno in (errno.EADDRINUSE, errno.EACCES)
             if port is not None or not taken:
-                reason = (error.strerror or str(error)).lower() + "; give another by --port" * taken
+                reason = (error.strerror or str(error)).lower() + "; choose another with --port" * taken
                 raise CannotListen(f"cannot listen on {url_host(host)}:{number}: {reason}") from error
             continue
         if port is None and number != USUAL_PORT:
             print(f"port {USUAL_PORT} is in use; listening on {number}", file=sys.stderr)
         return listener
     last = USUAL_PORT + PORTS - 1
-    raise CannotListen(f"ports {USUAL_PORT} to {last} are all in use; give a free one by --port")
+    raise CannotListen(f"ports {USUAL_PORT} to {last} are all in use; choose a free one with --port")
 
 
 def _open_socket(host: str, port: int) -> socket.socket:
-    # The name itself would listen on one of two families, and the page may be asked for by the other.
+    # "localhost" could resolve to IPv6 here while the browser connects over IPv4.
     name = "127.0.0.1" if host == "localhost" else host.strip("[]")
     family, kind, protocol, _, address = socket.getaddrinfo(
         name, port, type=socket.SOCK_STREAM, flags=socket.AI_PASSIVE
@@ -77,21 +77,21 @@ def _open_socket(host: str, port: int) -> socket.socket:
 
 
 def access_rules(host: str, names: Sequence[str] = (), sessions: int = 32, keep: float = 60.0) -> AccessRules:
-    """Who is let in by a server that listens on a host: a token wherever others can reach it.
+    """Return a server's access rules, with a new random token if other machines can reach it.
 
     Parameters
     ----------
     host
-        Where it listens.
+        Address that the server listens on.
     names
-        Further names of this server, with or without a port.
+        Additional host names, with or without a port.
     sessions, keep
-        As `AccessRules`.
+        As in `AccessRules`.
 
     Raises
     ------
     BadInput
-        If one is no name.
+        If one of `names` is not a valid host name.
     """
     allowed = set()
     for name in names:
@@ -105,21 +105,21 @@ def access_rules(host: str, names: Sequence[str] = (), sessions: int = 32, keep:
 
 
 def serve(app: Any, listener: socket.socket, host: str, rules: AccessRules, show: bool, **more: Any) -> None:
-    """Serve until interrupted.
+    """Run an ASGI application with uvicorn until interrupted.
 
     Parameters
     ----------
     app
-        The ASGI application, with its gate.
+        The application, already wrapped in `page.gate.Gate`.
     listener
-        From `bound`.
+        The socket from `listen`.
     host
-        As the user gave it.
+        The host to print in the address.
     rules
-        Who is let in.
+        Access restrictions and visitor limits.
     show
         Whether to open the user's browser.
-    more
+    **more
         Further settings of uvicorn.
     """
     import uvicorn
@@ -142,15 +142,15 @@ def serve(app: Any, listener: socket.socket, host: str, rules: AccessRules, show
 
 
 def print_address(host: str, port: int, rules: AccessRules) -> str:
-    """Print the page's address, and what an open door means; the address."""
+    """Print and return the server's URL, with a warning if other machines can reach it."""
     everywhere = host.strip("[]") in ("0.0.0.0", "::", "")
     address = f"http://{url_host('127.0.0.1' if everywhere else host)}:{port}/"
     if rules.token:
         address += f"?token={rules.token}"
         other = f" From another machine, put this machine's address in place of 127.0.0.1 (port {port})."
         print(
-            "warning: other machines can reach this page. Whoever knows the address with its token can run models here "
-            "and read the results folders. It is not encrypted: whoever sees the network's traffic sees the token."
+            "warning: other machines can reach this page. Anyone who has the address and its token can run models here "
+            "and read the results folders. Traffic is not encrypted, so the token is visible on the network."
             + other
             * everywhere,
             file=sys.stderr,

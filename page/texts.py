@@ -1,7 +1,4 @@
-"""The sentences of the page on its numbers, and its names of places.
-
-Every sentence follows its numbers, whichever way an effect goes and however small it is.
-"""
+"""Generate the web app's sentences from estimates. The wording follows the sign and size of each effect."""
 
 from __future__ import annotations
 
@@ -18,12 +15,12 @@ VARIANTS = {
     "kept": [["kept", "reliable partners"], ["broken", "unreliable partners"]],
     "cautious": [["cautious", "more cautious"], ["hawkish", "more combative"]],
 }
-"""Questions with two answers, by the button that asks them."""
+"""Keys and labels of the "What if" questions that have two answers, by the key of their button."""
 MEANING = {
     "us": "The United States never takes part, nobody replaces it, and Russia knows it.",
     "europe": "Without the United States: it stays out, and European states take over the last tier.",
-    "small": "Scattered fire and shelling bring Russia twice as much and cost it half as much.",
-    "minsk": "As on the Donbas line before 2022: a shorter front, poor sight at night, and a truce that wears off.",
+    "small": "Harassing fire and shelling gain Russia twice as much and cost it half as much.",
+    "minsk": "As in Donbas before 2022: a shorter front, poor monitoring at night, and a truce that wears off.",
     "kept": "The coalition states and the United States each have a reliability of 90%.",
     "broken": "The coalition states and the United States each have a reliability of 20%.",
     "cautious": "Ukraine sees less to gain from breaking the cease-fire, and more to lose.",
@@ -34,13 +31,13 @@ INTERVAL = "90% interval "
 SMALL = 0.015
 """Size of a difference in survival below which it is shown with a decimal."""
 VISIBLE = 0.01
-"""Change from which on an answer also names an arm without partners: one square of 100."""
+"""Smallest change in a baseline's survival that an answer mentions."""
 
 type Answer = Mapping[str, Any]
 
 
 def in_hundred(share: float, other: float | None = None) -> str:
-    """A share as so many in 100: whole, unless it would look like none, all, or the other one."""
+    """Format a share as a count out of 100, adding decimals if it would round to 0, to 100 or to `other`."""
     digits = 0
     while digits < 2 and (
         (0 < share < 1 and fixed(100 * share, digits) in (fixed(0, digits), fixed(100, digits)))
@@ -51,7 +48,7 @@ def in_hundred(share: float, other: float | None = None) -> str:
 
 
 def between(ends: Sequence[float]) -> str:
-    """A range of shares, so many in 100."""
+    """Format an interval of shares as counts out of 100, such as ``86 to 92``."""
     return " to ".join(map(in_hundred, ends))
 
 
@@ -82,9 +79,9 @@ def moved(name: str, answer: Answer, usual: Answer, period: str = "a year") -> s
     now, before = answer[name]["holds"][0], usual[name]["holds"][0]
     _, low, high = answer[name]["more"]
     if now == before:
-        return f"{ARMS[name]}, {in_hundred(now)} in 100 last {period}, as many as usual."
+        return f"{ARMS[name]}, {in_hundred(now)} in 100 last {period}, the same as by default."
     if low is None or low <= 0 <= high:
-        usually = f"no clear difference from the usual {in_hundred(before)}"
+        usually = f"no clear difference from the default of {in_hundred(before)}"
         return f"{ARMS[name]}, about {in_hundred(now)} in 100 last {period}: {usually}."
     return (
         f"{ARMS[name]}, {in_hundred(now, before)} in 100 last {period} instead of {in_hundred(before, now)}."
@@ -122,26 +119,26 @@ def reply(key: str, answer: Answer, usual: Answer) -> str:
     parts = [MEANING[key]]
     if key in ("kept", "broken"):
         kept, usually = (in_hundred(each["plan"]["kept"]) for each in (best, before))
-        parts.append(f"They keep {kept} of 100 commitments, usually {usually}.")
+        parts.append(f"They keep {kept} of 100 commitments ({usually} by default).")
     parts.append(
         f"The partners' response makes {more(best['added'], ' of 100 last a year', INTERVAL)}, "
-        f"usually {more([before['added'][0], None, None])}."
+        f"compared with {more([before['added'][0], None, None])} by default."
     )
     others = (name for name in ARMS if name != "plan" and abs(best[name]["more"][0]) >= VISIBLE)
     parts += [moved(name, best, before) for name in ("plan", *others)]
     if key == "small":
         now, was = (each["plan"]["small"] for each in (answer, usual))
         parts.append(
-            f"Russia commits {now:.0f} such small violations a year with the plan, usually {was:.0f}."
+            f"Russia commits {now:.0f} such small violations a year with the plan ({was:.0f} by default)."
         )
     if key in ("kept", "broken"):
         now, was = (each["plan"]["attacks"] for each in (best, before))
-        parts.append(f"Large attacks a year with the plan: {now:.1f}, usually {was:.1f}.")
+        parts.append(f"Russia launches {now:.1f} major attacks a year with the plan ({was:.1f} by default).")
     if lasting := answer.get("lasting"):
         parts.append(
             "Minsk had monitors and no agreed response, so compare it with monitoring only: "
             f"{in_hundred(lasting['monitors'])} in 100 last {lasting['years']} years, and "
-            f"{in_hundred(lasting['plan'])} with the plan. The real one collapsed."
+            f"{in_hundred(lasting['plan'])} with the plan. The real Minsk cease-fire collapsed."
         )
     return " ".join(parts)
 

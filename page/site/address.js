@@ -1,20 +1,29 @@
-// The view and its address: beliefs, time, question, cease-fire and hour. What a link has out of range is brought into it.
+// Convert between the state of the web app (the view) and the URL fragment. Values out of range are corrected.
 
+import { decode, encode } from "./design.js";
 import { all, json } from "./dom.js";
 
 export const USUAL = { framework: "multi-tier", scenario: "baseline", text: "", settings: {}, version: null, fixed_parameters: false };
 const [{ grid, questions, parameter_sets: sets }, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
-const CONTROLS = all("#beliefs fieldset");
+export const CONTROLS = all("#beliefs select");
+/** Return the key under which results are precomputed for the assumptions of a view. */
+export const positionKey = (view) => CONTROLS.map((each) => view[each.name]).join(" ");
+const SECTIONS = all("main > section:not(#guess)").map((each) => each.id);
 export const OPENING = { seed: "1", replication: stories[0].run.split("-")[1] };
-const PLAIN = { ...Object.fromEntries(CONTROLS.map((each) => [each.name, each.dataset.usual])), day: 365, square: null, q: "plan", part: "", seat: "", game: "", choices: "" };
+const PLAIN = { ...Object.fromEntries(CONTROLS.map((each) => [each.name, each.dataset.usual])), day: 365, square: null, q: "plan", part: "", design: "", talks: null, seat: "", game: "", choices: "" };
 
-/** What makes a cease-fire apart from its random numbers; what is left out is usual. */
+/** Return the framework, scenario and settings of a cease-fire, with defaults for whatever is missing. */
 export const one = (choice) => ({ ...Object.fromEntries(Object.keys(USUAL).map((key) => [key, choice[key] ?? USUAL[key]])), settings: { ...choice.settings } });
 const changes = (choice) => Object.fromEntries(Object.entries(one(choice)).filter(([key, value]) => JSON.stringify(value) !== JSON.stringify(USUAL[key])));
 export const isUsual = (choice) => !Object.keys(changes(choice)).length;
 
-/** The section that an address opens at, unless it names one. */
-const section = (given) => (given.has("seat") ? "seat" : given.get("q") !== "own" && ["run", "hour", "cease-fire"].some((key) => given.has(key)) ? "stage" : given.has("q") ? "questions" : "answer");
+/** Return the section at which a link opens if it has no `at`. */
+function section(given) {
+  const anchor = SECTIONS.find((id) => given.get(id) === "");
+  if (anchor || given.has("seat")) return anchor ?? "seat";
+  if (given.get("q") !== "own" && ["run", "hour", "cease-fire"].some((key) => given.has(key))) return "stage";
+  return given.has("q") ? "questions" : ["design", "talks"].find((key) => given.has(key)) ?? "answer";
+}
 
 export function write(view) {
   const found = new URLSearchParams(Object.keys(PLAIN).filter((key) => view[key] !== PLAIN[key]).map((key) => [key, view[key]]));
@@ -27,7 +36,7 @@ export function write(view) {
   return String(found);
 }
 
-/** A link of the page with six tabs, in today's form. */
+/** Translate a `#view=` link of an earlier release. */
 function former({ tab, a, b, hours }) {
   const text = ({ days, settings, ...rest }) => JSON.stringify({ ...rest, settings: { ...settings, ...(days == null ? {} : { "scenario.days": days }) } });
   const both = ["ask", "ensembles"].includes(tab);
@@ -36,7 +45,7 @@ function former({ tab, a, b, hours }) {
   return new URLSearchParams({ "cease-fire": text(both ? b : a), run: `${seed}-${replication}`, part, ...(hours ? { hour: hours } : {}), ...(both ? { beside: text(a) } : {}) });
 }
 
-/** The view that an address names, and the names of what had to be changed in it. */
+/** Return the view of a URL fragment, and the names of the values that had to be corrected. */
 export async function read(address) {
   let given = new URLSearchParams(address);
   const mended = new Set();
@@ -85,16 +94,19 @@ export async function read(address) {
   const watched = await choice("cease-fire") ?? one({});
   const view = {
     ...watched, seed: whole("seed", seed, 64n), replication: whole("replication", replication, 32n),
-    ...Object.fromEntries(CONTROLS.map(({ name, elements }) => [name, among(name, given.get(name), [...elements].map((each) => each.value), PLAIN[name])])),
+    ...Object.fromEntries(CONTROLS.map(({ name, options }) => [name, among(name, given.get(name), [...options].map((each) => each.value), PLAIN[name])])),
     day: among("day", given.get("day"), grid.days, PLAIN.day),
     square: within("square", given.get("square"), 0, null, null),
     hour: within("hour", given.get("hour"), 0, null, null),
     q: among("q", given.get("q"), [...Object.keys(questions), "own"], PLAIN.q),
-    part: among("part", given.get("part"), ["", "sure", ...all("[data-part]").map((each) => each.dataset.part)], ""),
+    part: among("part", given.get("part"), ["", "sure", "talks", ...all("[data-part]").map((each) => each.dataset.part)], ""),
     ...Object.fromEntries(["seat", "game", "choices"].map((key) => [key, given.get(key) ?? ""])), // seat.js checks them
+    design: kept("design", given.get("design"), encode(decode(given.get("design")))),
+    talks: given.get("talks") ? Math.floor(within("talks", given.get("talks"), 0, 2 ** 32 - 1, 0)) : null,
     own: await choice("own") ?? watched,
     beside: await choice("beside"),
-    at: among("at", given.get("at"), ["answer", "questions", "stage", "seat"], section(given)),
+    at: among("at", given.get("at"), SECTIONS, section(given)),
   };
+  if (view.part === "talks") Object.assign(view, { part: "", at: "talks", talks: given.has("run") ? Number(view.replication) : 0 }); // links of release 0.3
   return { view, mended: [...mended] };
 }

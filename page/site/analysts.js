@@ -1,17 +1,14 @@
-// For analysts, folded away: every setting as a form, two settings compared, frameworks, results, briefings, talks.
+// Tools for analysts: a form with every setting, comparisons, a framework editor, results folders and briefings.
 
 import { USUAL, one } from "./address.js";
-import { $, api, files, json, link, make, save, waiting } from "./dom.js";
+import { $, api, files, json, link, make, save, table, waiting } from "./dom.js";
+import { csv } from "./download.js";
 
 const BASES = {
   calibrated: "These runs use the calibrated parameter sets.",
   fixed: "These runs use fixed parameters, so their numbers cannot be compared with the calibrated ones on the rest of this page.",
 };
 const quoted = (text) => (/^[\w./:=,+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
-const table = (head, rows) => make("div", { className: "table", tabIndex: 0 }, make("table", {},
-  make("thead", {}, make("tr", {}, ...head.map((textContent) => make("th", { textContent, scope: "col" })))),
-  make("tbody", {}, ...rows.map(([first, ...rest]) => make("tr", {},
-    make("th", { scope: "row" }, first), ...rest.map((cell) => make("td", {}, cell)))))));
 const select = (options, value, onchange, ariaLabel) => {
   const made = make("select", { onchange: () => onchange(made.value), ariaLabel }, ...options.map(([each, textContent]) => make("option", { value: each, textContent })));
   made.value = value;
@@ -20,7 +17,7 @@ const select = (options, value, onchange, ariaLabel) => {
 const button = (textContent, onclick) => make("button", { type: "button", textContent, onclick });
 const row = (...inside) => make("div", { className: "row" }, ...inside);
 
-/** What a setting belongs to: its meaning alone, such as "stance at the start", does not say whose. */
+/** Return the party or topic that a setting belongs to, as a prefix for its label. */
 function group(key) {
   const parts = key.replaceAll("_", " ").split(".");
   const first = { us: "United States", ladder: parts[1], measures: parts[1] }[parts[0]] ?? parts[0];
@@ -29,8 +26,8 @@ function group(key) {
 
 export function analysts({ watch, ask, place }) {
   let known, run;
-  let mine = one({}); // what the form says; becomes what is watched, compared or asked by a button
-  let beside = null; // what it is compared with: the usual plan where nothing else was kept
+  let mine = one({}); // the settings in the form
+  let beside = null; // settings A of a comparison; null means the defaults
   const drawn = {};
   const asked = (choice = mine) => ({ ...one(choice), seed: run?.seed ?? "1", replication: run?.replication ?? "0" });
   const calibrated = (choice) => one({ ...choice, fixed_parameters: false }); // estimates are never at fixed parameters
@@ -38,7 +35,6 @@ export function analysts({ watch, ask, place }) {
 
   const busy = (name, work, word) => waiting($("[role=status]", part(name)), work, word);
 
-  // ---------------------------------------------------------------- settings
   function flags(choice) {
     const file = choice.text ? `${/^name = "([^"]+)"/m.exec(choice.text)?.[1] ?? "my-framework"}.toml` : choice.framework;
     const words = ["--framework", file, ...(choice.scenario === USUAL.scenario ? [] : ["--scenario", choice.scenario])];
@@ -58,14 +54,14 @@ export function analysts({ watch, ask, place }) {
     input.value = mine.settings[key] ?? usual;
     const evidence = range ? ` · evidence ${range[0]} to ${range[1]}` : "";
     const item = make("label", {}, make("b", { textContent: `${group(key)}: ${meaning.replace(", or FILE.py:CLASS", "")}` }), input,
-      make("small", { textContent: `${key} · ${unit} · ${drawn ? "default" : "usual"} ${value}${evidence}`, title: `${source}. Allowed: ${allowed}` }));
+      make("small", { textContent: `${key} · ${unit} · default ${value}${evidence}`, title: `${source}. Allowed: ${allowed}` }));
     const mark = () => { item.className = key in mine.settings ? "changed" : ""; };
     input.onchange = () => {
       if (!input.reportValidity()) return;
       if (input.value === "") input.value = usual;
       if (input.value === usual) delete mine.settings[key];
       else mine.settings[key] = choices.length ? input.value : Number(input.value);
-      if (key === "violator") delete mine.settings["ladder.expanded_attack.loss"]; // it would go before the type
+      if (key === "violator") delete mine.settings["ladder.expanded_attack.loss"]; // it would override the violator type
       mark();
       commands();
     };
@@ -75,7 +71,7 @@ export function analysts({ watch, ask, place }) {
   function fields(word = "") {
     const wanted = word.trim().toLowerCase();
     const found = known.parameters.filter((s) => (wanted ? `${s.key} ${s.meaning}`.toLowerCase().includes(wanted) : s.main || s.key in mine.settings));
-    $("#fields").replaceChildren(...found.slice(0, 60).map(field), ...(found.length ? [] : ["No setting has this word."]));
+    $("#fields").replaceChildren(...found.slice(0, 60).map(field), ...(found.length ? [] : ["No setting matches this search."]));
   }
   /** A paragraph for each caveat on the built-in frameworks among some choices. */
   const caveats = (...choices) => [...new Set(choices.flatMap(({ framework, text }) => (text ? [] : known.caveats[framework])))]
@@ -83,30 +79,29 @@ export function analysts({ watch, ask, place }) {
   function settings() {
     const names = (kind) => Object.entries(known[kind]);
     const search = make("input", { type: "search", placeholder: `Search all ${known.parameters.length} settings`, ariaLabel: "Search settings", oninput: () => fields(search.value) });
-    const laws = select([...names("frameworks"), ...(mine.text ? [["", "your own framework"]] : [])], mine.text ? "" : mine.framework,
+    const frameworks = select([...names("frameworks"), ...(mine.text ? [["", "your own framework"]] : [])], mine.text ? "" : mine.framework,
       (framework) => { Object.assign(mine, { framework, text: "" }); settings(); });
-    const grounds = select(names("scenarios"), mine.scenario, (scenario) => { mine.scenario = scenario; commands(); });
+    const scenarios = select(names("scenarios"), mine.scenario, (scenario) => { mine.scenario = scenario; commands(); });
     const seed = make("input", { value: run.seed, inputMode: "numeric", pattern: "[0-9]{1,20}" });
     const number = make("input", { value: run.replication, inputMode: "numeric", pattern: "[0-9]{1,10}" });
     const chosen = () => ({ ...mine, seed: seed.value || "1", replication: number.value || "0" });
     $("#form").replaceChildren(
-      make("div", { className: "fields" }, ...[["Framework", laws], ["Scenario", grounds], ["Seed", seed], ["Replication", number]]
+      make("div", { className: "fields" }, ...[["Framework", frameworks], ["Scenario", scenarios], ["Seed", seed], ["Replication", number]]
         .map(([name, input]) => make("label", {}, make("b", { textContent: name }), input))),
       ...caveats(mine), search, make("div", { className: "fields", id: "fields" }),
       row(
-        button("Run this cease-fire", () => busy("settings", async () => { await watch(chosen()); return "It is above."; })),
+        button("Run this cease-fire", () => busy("settings", async () => { await watch(chosen()); return "The cease-fire is shown on the map above."; })),
         button("How often does it last?", () => busy("settings", async () => { await ask(calibrated(mine)); return "The answer is above, under “What if”."; })),
-        button("Usual settings", () => { mine = one({}); settings(); })),
+        button("Default settings", () => { mine = one({}); settings(); })),
       make("p", { textContent: "The same on the command line:" }), make("pre", { id: "command", tabIndex: 0 }));
     fields();
     commands();
   }
 
-  // ---------------------------------------------------------------- two settings compared
   function words(choice) {
     const set = Object.entries(choice.settings).map(([key, value]) => `${key}=${value}`);
-    const law = choice.text ? "your own framework" : known.frameworks[choice.framework];
-    return [law, ...(choice.scenario === USUAL.scenario ? [] : [choice.scenario]), ...set].join(", ");
+    const title = choice.text ? "your own framework" : known.frameworks[choice.framework];
+    return [title, ...(choice.scenario === USUAL.scenario ? [] : [choice.scenario]), ...set].join(", ");
   }
   function compare() {
     const [a, b] = [beside ?? one({}), mine].map(calibrated);
@@ -118,13 +113,12 @@ export function analysts({ watch, ask, place }) {
       const first = async () => watch({ ...(alone ? await api("alone", asked(b)) : a), ...number });
       const parting = found.example ? [
         make("p", {}, "Watch the first of them ", link("with A", () => busy("compare", first)), " or ", link("with B", () => watch({ ...b, ...number })),
-          ". Until then their course is the same:"),
+          ". These are the first events in which the two runs differ:"),
         make("ul", {}, ...found.parting.map((line, k) => make("li", { textContent: `${"AB"[k]}: ${line.trim()}` })))] : [];
       result.replaceChildren(
-        table([`${found.runs} calibrated runs each, seed ${run.seed} [95% Monte Carlo interval]`, `A: ${alone ? "monitoring only" : words(a)}`, `B: ${words(b)}`, "B less A, paired"], rows),
+        table([`${found.runs} calibrated runs each, seed ${run.seed} [95% Monte Carlo interval]`, `A: ${alone ? "monitoring only" : words(a)}`, `B: ${words(b)}`, "B minus A, paired"], rows),
         make("p", { textContent: `${found.apart} of ${found.runs} end differently.` }), ...parting,
-        row(button("Download (CSV)", () => save("comparison.csv", [["quantity", "a", "b", "change"], ...rows]
-          .map((line) => line.map((cell) => `"${cell.replaceAll('"', '""')}"`).join(",")).join("\n")))));
+        row(button("Download (CSV)", () => save("comparison.csv", csv([["quantity", "a", "b", "change"], ...rows])))));
     };
     part("compare").lastChild.replaceChildren(
       make("p", {}, make("b", { textContent: "A: " }), words(a)), make("p", {}, make("b", { textContent: "B, from the form: " }), words(b)), ...caveats(a, b),
@@ -135,7 +129,6 @@ export function analysts({ watch, ask, place }) {
       result);
   }
 
-  // ---------------------------------------------------------------- a framework of one's own
   async function framework() {
     const start = mine.text || (await api("framework", { framework: mine.framework })).text;
     const found = make("div", { ariaLive: "polite" });
@@ -147,12 +140,11 @@ export function analysts({ watch, ask, place }) {
       found.replaceChildren(make("ul", { className: faults.length ? "error" : "" }, ...(faults.length ? faults : clauses).map((textContent) => make("li", { textContent }))));
     };
     editor.oninput = () => { clearTimeout(last); last = setTimeout(() => busy("framework", check, "Checking"), 400); };
-    const use = button("Use it in the form", () => { mine.text = editor.value; settings(); desk.show("settings"); });
+    const use = button("Use it in the form", () => { mine.text = editor.value; settings(); tools.show("settings"); });
     part("framework").lastChild.replaceChildren(editor, row(use, button("Download (TOML)", () => save("my-framework.toml", editor.value))), found);
     await check();
   }
 
-  // ---------------------------------------------------------------- stored results
   async function results() {
     const folders = await api("folders");
     const box = make("div");
@@ -162,7 +154,7 @@ export function analysts({ watch, ask, place }) {
         const answer = await api("stored-run", { folder, point, ...more });
         if (answer.words) return answer.words;
         await watch(answer);
-        return "It is above.";
+        return "The cease-fire is shown on the map above.";
       });
       const keys = Object.keys(found.heads);
       const report = found.report ? [make("a", { href: `results/${encodeURIComponent(folder)}/report/report.html`, target: "_blank", textContent: "Open its report" })] : [];
@@ -178,7 +170,6 @@ export function analysts({ watch, ask, place }) {
       : make("p", { textContent: "There is no results folder yet. `ceasefire sweep reliability` makes one; `ceasefire app --results DIR` looks elsewhere." }), box);
   }
 
-  // ---------------------------------------------------------------- briefings, talks, downloads
   function briefing() {
     const links = Object.entries(known.frameworks).map(([name, textContent]) => make("li", {}, "documents" in document.documentElement.dataset
       ? make("a", { href: `briefing/${name}.html`, target: "_blank", textContent }) : `${textContent}: ceasefire brief ${name}`));
@@ -186,29 +177,19 @@ export function analysts({ watch, ask, place }) {
       make("ul", {}, ...links), ...caveats(...Object.keys(known.frameworks).map((framework) => ({ framework }))),
       make("p", { textContent: "For a framework of your own:" }), make("pre", { tabIndex: 0, textContent: "ceasefire brief FILE.toml" }));
   }
-  function talks() {
-    const course = make("pre", { tabIndex: 0 });
-    const another = (number) => busy("talks", async () => {
-      course.textContent = (await api("talks", { ...asked(), replication: String(number) })).lines.join("\n");
-      part("talks").lastChild.replaceChildren(row(button("Another negotiation", () => another(number + 1))), course,
-        make("p", { textContent: "The same on the command line, with every offer, and many of them:" }),
-        make("pre", { tabIndex: 0, textContent: `ceasefire talks --seed ${run.seed} --replication ${number} --all\nceasefire sweep talks` }));
-    });
-    return another(Number(run.replication));
-  }
   function downloads() {
     const name = `ceasefire-${run.seed}-${run.replication}`;
     const log = () => busy("downloads", async () => { save(`${name}.jsonl`, await api("log", asked(run))); });
     part("downloads").lastChild.replaceChildren(
-      row(...(files ? [] : [button("Event log of the cease-fire above (JSON Lines)", log)]), button("Its story (JSON)", () => save(`${name}.json`, JSON.stringify(run))),
+      row(...(files ? [] : [button("Event log of the cease-fire above (JSON Lines)", log)]), button("Its replay (JSON)", () => save(`${name}.json`, JSON.stringify(run))),
         ...["answers", "settings"].map((each) => button(`All ${each} (JSON)`, async () => save(`${each}.json`, JSON.stringify(await json(`data/${each}.json`)))))),
       make("p", { textContent: "Tables, figures and workbooks come from the command line:" }),
       make("pre", { tabIndex: 0, textContent: "ceasefire sweep reliability\nceasefire effects results/FOLDER\nceasefire report results/FOLDER\nceasefire --help" }),
-      make("p", { textContent: "Beliefs, will and fatigue of every party at any hour, from a function of yours beside the model in Mesa's page:" }),
+      make("p", { textContent: "To inspect any agent at any hour, add your own panel to the Mesa dashboard:" }),
       make("pre", { tabIndex: 0, textContent: "ceasefire app --panel FILE.py:NAME" }));
   }
 
-  const parts = { settings, compare, framework, results, briefing, talks, downloads };
+  const parts = { settings, compare, framework, results, briefing, downloads };
   async function fill(name) {
     known ??= await json("data/settings.json");
     await busy(name, () => parts[name](), "Loading");
@@ -221,14 +202,14 @@ export function analysts({ watch, ask, place }) {
       if (!drawn[name] || name === "compare" || name === "downloads") drawn[name] = fill(name);
     });
   }
-  const desk = {
-    /** What is watched now: the form begins with it. */
+  const tools = {
+    /** Fill the form with the settings of the cease-fire on the map. */
     follow(view, found) {
       run = found;
       mine = one({ ...view, version: null, fixed_parameters: view.fixed_parameters || view.version !== null, settings: { ...found.fitted, ...view.settings } });
       if (drawn.settings) fill("settings");
     },
-    /** Open a part. */
+    /** Open one of the tools. */
     async show(name, other) {
       beside = other ?? beside;
       if (!parts[name]) return;
@@ -238,5 +219,5 @@ export function analysts({ watch, ask, place }) {
       $("summary", part(name)).focus();
     },
   };
-  return desk;
+  return tools;
 }

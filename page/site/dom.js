@@ -1,13 +1,26 @@
-// What all parts of the page need: elements, files, and questions to the model.
+// Helpers shared by the whole web app: elements, data files, and requests to the server.
 
 export const $ = (query, root = document) => root.querySelector(query);
-export const all = (query) => [...document.querySelectorAll(query)];
+export const all = (query, root = document) => [...root.querySelectorAll(query)];
 
 export function make(name, properties = {}, ...inside) {
   const made = Object.assign(document.createElement(name), properties);
   made.append(...inside);
   return made;
 }
+
+/** Create an SVG element. */
+export function shape(name, attributes = {}, ...inside) {
+  const made = document.createElementNS("http://www.w3.org/2000/svg", name);
+  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
+  made.append(...inside);
+  return made;
+}
+
+export const table = (head, rows) => make("div", { className: "table", tabIndex: 0 }, make("table", {},
+  make("thead", {}, make("tr", {}, ...head.map((textContent) => make("th", { textContent, scope: "col" })))),
+  make("tbody", {}, ...rows.map(([first, ...rest]) => make("tr", {},
+    make("th", { scope: "row" }, first), ...rest.map((cell) => make("td", {}, cell)))))));
 
 export const link = (textContent, onclick, more = {}) => make("button", { className: "link", type: "button", textContent, onclick, ...more });
 
@@ -17,7 +30,7 @@ export function save(name, text) {
   URL.revokeObjectURL(address);
 }
 
-/** Whether the page stands on a web host, as files without the model behind it. */
+/** Whether this is a static export, which has no server to simulate. */
 export const files = "files" in document.documentElement.dataset;
 
 async function read(answer) {
@@ -25,29 +38,30 @@ async function read(answer) {
   if (!answer.ok) throw new Error(body.error ?? `${answer.status} ${answer.statusText}`);
   return body;
 }
-const inside = (id) => JSON.parse(document.getElementById(id)?.textContent ?? "null");
-/** A file of data, from the page itself if it stands there. */
-export const json = async (address) => inside(address) ?? read(await fetch(address));
+/** Return JSON data that is embedded in the page, or null. */
+export const embedded = (id) => JSON.parse(document.getElementById(id)?.textContent ?? "null");
+/** Return a data file, fetching it only if it is not embedded. */
+export const json = async (address) => embedded(address) ?? read(await fetch(address));
 /** In a downloaded page: the address of its view, and the model's answers that the view needs. */
-export const sent = inside("sent");
-/** The last question about the view and its answer, by kind. */
-export const latest = { run: null, why: null, answer: null, ...sent?.answers };
+export const sent = embedded("sent");
+/** The latest request and response of the endpoints that a downloaded page needs. */
+export const latest = { run: null, why: null, answer: null, design: null, talks: null, ...sent?.answers };
 const post = async (name, data = {}) => read(await fetch(`api/${name}`, { method: "POST", body: JSON.stringify(data) }));
 
 let ready;
 async function prepared() {
   for (;;) {
     const { ready: done, done: count, of } = await post("status");
-    $("#busy").textContent = done ? "" : `The model is being compiled, once${of ? `: ${count} of ${of} functions` : ""} …`;
+    $("#busy").textContent = done ? "" : `Loading the model (the first start also compiles it)${of ? `: ${count} of ${of} functions` : ""} …`;
     if (done) return;
     await new Promise((resolve) => { setTimeout(resolve, 700); });
   }
 }
 
-/** Ask the model; waits until it is compiled. */
+/** Call an endpoint of the server, after waiting until the model is loaded. */
 export async function api(name, data) {
   if (latest[name]?.question === JSON.stringify(data ?? {})) return latest[name].answer;
-  if (files) throw new Error("This needs the model: run `ceasefire app` on a machine of your own.");
+  if (files) throw new Error("This copy of the web app cannot simulate. Run `ceasefire app` on your own computer.");
   ready ??= prepared().catch((error) => { ready = undefined; throw error; });
   await ready;
   const answer = await post(name, data);
@@ -55,7 +69,7 @@ export async function api(name, data) {
   return answer;
 }
 
-/** Do something that takes a moment. An element says how long it will take, then what came of it. */
+/** Await `work`. The element `said` shows the expected wait, and then the returned text or the error. */
 export async function waiting(said, work, word = "Simulating") {
   Object.assign(said, { className: "", textContent: `${word} …` });
   let over = false;
@@ -63,7 +77,7 @@ export async function waiting(said, work, word = "Simulating") {
     const { done, of, ahead, seconds } = over || files ? {} : await post("status").catch(() => ({}));
     if (over) return;
     if (done < of) said.textContent = `${word}: ${done} of ${of} done …`;
-    else if (seconds) said.textContent = `${word}: about ${seconds} s${ahead ? `, with ${ahead} question${ahead > 1 ? "s" : ""} ahead of yours` : ""} …`;
+    else if (seconds) said.textContent = `${word}: about ${seconds} s${ahead ? `, with ${ahead} request${ahead > 1 ? "s" : ""} ahead of yours` : ""} …`;
     setTimeout(follow, 1000);
   };
   setTimeout(follow, 300);

@@ -1,9 +1,11 @@
-// The page: which beliefs, which question, which cease-fire, which hour. All of it stands in the address.
+// Start the web app: connect its sections to one shared view, which is kept in the URL fragment.
 
-import { isUsual, read, write } from "./address.js";
+import { isUsual, positionKey, read, write } from "./address.js";
 import { analysts } from "./analysts.js";
 import { $, all, api, files, json, link, sent, waiting } from "./dom.js";
-import { hundred } from "./hundred.js";
+import { designer } from "./designer.js";
+import { explainer } from "./explainer.js";
+import { negotiation } from "./negotiation.js";
 import { questions } from "./questions.js";
 import { replay } from "./replay.js";
 import { seat } from "./seat.js";
@@ -30,13 +32,21 @@ function remember(way, at) {
 }
 
 /** Return the visitor's assumptions as the plan's framework and settings. */
-const assumptions = () => data.grid.positions[all("#beliefs fieldset").map((each) => view[each.name]).join(" ")].asked.plan;
-const player = replay(view, { remember, assumptions, follow: (run) => desk.follow(view, run) });
+const assumptions = () => data.grid.positions[positionKey(view)].asked.plan;
+const player = replay(view, { remember, assumptions, follow: (run) => tools.follow(view, run) });
 const game = seat(view, { remember, assumptions });
 const { watch } = player;
 
-// ------------------------------------------------------------ the answers
-const picture = hundred(data.grid, scenes, view, { changed: () => { player.assume(); game.assume(); remember("replace", "answer"); }, watch });
+const design = designer(view, { remember, assumptions, watch });
+const talks = negotiation(view, { remember });
+const screens = explainer(data.grid, scenes, view, {
+  assumed(section) {
+    for (const each of [player, game, design]) each.assume();
+    remember("replace", section);
+  },
+  moved: () => remember("replace", "answer"),
+  watch,
+});
 const answer = questions(data, (q) => { view.q = q; remember("push", "questions"); reply(); });
 
 async function reply() {
@@ -48,8 +58,7 @@ async function reply() {
   }
 }
 
-// ------------------------------------------------------------ for analysts
-const desk = analysts({
+const tools = analysts({
   watch,
   async ask(own) {
     await api("answer", own);
@@ -61,7 +70,6 @@ const desk = analysts({
   place(part, beside) { Object.assign(view, { part, beside }); remember("replace"); },
 });
 
-// ------------------------------------------------------------ share, colours, history
 share(() => write(view), player.complete);
 
 const dark = matchMedia("(prefers-color-scheme: dark)");
@@ -75,11 +83,12 @@ $("#theme").onclick = () => { theme = $("#theme").textContent.toLowerCase(); opt
 dark.addEventListener("change", colours);
 colours();
 
-for (const each of all('nav a[href^="#"]')) { // the part after # of the address is the view
+for (const each of all(':is(nav, #beliefs) a[href^="#"]')) { // following these links would overwrite the view in the URL
   each.onclick = (event) => {
     event.preventDefault();
     const target = $(each.getAttribute("href"));
-    if (target.id === "analysts") { desk.show("settings"); return; }
+    if (target.id === "analysts") { tools.show("settings"); return; }
+    if (target.matches("details")) target.open = true;
     target.scrollIntoView();
     target.focus();
   };
@@ -90,17 +99,21 @@ $("#guess input").onkeydown = ({ key }) => { if (key === "Enter") $("#reveal").c
 async function begin(address, first = false) {
   const { view: found, mended } = await read(address);
   Object.assign(view, found);
-  picture.show();
+  screens.show();
+  design.show();
   if (view.square !== found.square) mended.push("square");
-  $("#notice").textContent = mended.length ? `Changed to what is allowed, since this link had them out of range or unknown: ${mended.join(", ")}.` : "";
+  $("#notice").textContent = mended.length ? `This link had unknown or out-of-range values, which were corrected: ${mended.join(", ")}.` : "";
   if (view.part === "sure") $("#sure").open = true;
-  if (first && view.at !== "answer") $(`#${view.at}`).scrollIntoView();
+  const arrive = () => first && address && address !== "guess" && $(`#${found.at}`).scrollIntoView();
+  arrive();
   reply();
+  talks.show();
   await Promise.all([player.show(), game.show()]);
+  if (found.at !== "answer") arrive(); // the sections above it may have grown
   remember("replace");
   if (view.part === "sure") $("#sure").scrollIntoView();
-  else if (view.part) await desk.show(view.part, view.beside);
+  else if (view.part) await tools.show(view.part, view.beside);
 }
 addEventListener("popstate", () => begin(location.hash.slice(1)));
 await begin(location.hash.slice(1) || (sent?.address ?? ""), true);
-document.documentElement.dataset.ready = Math.round(performance.now()); // milliseconds until all can be used
+document.documentElement.dataset.ready = Math.round(performance.now()); // milliseconds until the page is interactive

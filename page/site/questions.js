@@ -3,7 +3,7 @@
 import { $, all, make } from "./dom.js";
 
 export function questions({ questions: answers, variants }, choose) {
-  /** The question whose button gives an answer. */
+  /** Return the key of the button that an answer belongs to. */
   const button = (key) => Object.keys(variants).find((first) => variants[first].some(([k]) => k === key)) ?? key;
   let shown = "plan";
 

@@ -1,4 +1,4 @@
-// Share: a link where others can open it, and otherwise the page with this view as one file.
+// The Share dialog: a link to the current view, or the whole page as one file.
 
 import { $, all, files, latest, save } from "./dom.js";
 
@@ -11,7 +11,7 @@ function advice() {
   return `This address works while the server runs, for those who have opened it with its token. For anybody else, download the view. ${HOST}`;
 }
 
-/** `address` gives the view; `complete` asks the model for what the file should hold too. */
+/** `address()` returns the URL fragment; `complete()` fetches the results that a downloaded file needs. */
 export function share(address, complete) {
   const [dialog, field, said] = [$("#sharing"), $("#sharing input"), $("#sharing [role=status]")];
   $("#send").hidden = files;

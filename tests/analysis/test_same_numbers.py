@@ -16,7 +16,7 @@ from analysis.figures import sweep as drawing
 from analysis.quantities import HEADLINE, QUANTITIES, format_quantity
 from analysis.results import Results
 from analysis.study_answer import format_percent
-from page.analysts import stored
+from page.folders import stored
 from tests.support.command_line import printed, table_in
 
 pytestmark = pytest.mark.slow

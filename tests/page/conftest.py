@@ -7,12 +7,24 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from analysis.results import Results
+from api.sweeps import compare
 from page.export import write_page
 from tests.support.browsers import hosted, open_page
 from tests.support.page_server import Served
 
 if TYPE_CHECKING:
     from playwright.sync_api import BrowserContext, Page
+
+
+@pytest.fixture(scope="session")
+def default_comparison(tmp_path_factory: pytest.TempPathFactory) -> Results:
+    """Return the results of ``ceasefire compare multi-tier`` with its default runs and seed."""
+    results = compare(
+        "multi-tier", out=tmp_path_factory.mktemp("compare") / "results", workers=1, progress=False
+    )
+    assert isinstance(results, Results)
+    return results
 
 
 @pytest.fixture
@@ -22,7 +34,7 @@ def opened(context: BrowserContext, served: Served) -> Page:
 
 @pytest.fixture(scope="session")
 def exported(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """The address of an export under a sub-path of a web host."""
+    """Export the web app, serve it under a sub-path, and yield its address."""
     root = tmp_path_factory.mktemp("host")
     write_page(str(root / "course"), "https://example.org/course")
     with hosted(root) as address:

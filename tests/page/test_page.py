@@ -1,15 +1,21 @@
-"""The page in a real browser, served by ``ceasefire app`` and as exported files."""
+"""The web app in a real browser, served by ``ceasefire app`` and exported."""
 
 from __future__ import annotations
 
+import csv
 import json
 import re
 from pathlib import Path
 from typing import TYPE_CHECKING
 from urllib.parse import quote
+from xml.etree import ElementTree
 
 import pytest
 
+from analysis.results import Results
+from environment.framework_text import differences
+from environment.frameworks import Framework
+from page.request import own_framework
 from tests.support.browsers import PATIENCE, hosted, open_page
 from tests.support.page_server import ROOT, Served
 
@@ -20,30 +26,126 @@ SIZES = {1280: 900, 390: 844}
 
 
 def numbers(page: Page) -> list[int]:
-    """With monitors alone, where Ukraine acts, and with the plan."""
-    return [int(text) for text in page.locator("#answer-title b").all_inner_texts()]
+    """Return the numbers above the blocks: monitoring only, Ukraine alone, the plan."""
+    return [int(text) for text in page.locator("#hundred strong").all_inner_texts()]
 
 
 def counted(page: Page) -> list[int]:
-    """The same, as a reader counts them among the squares."""
-    anyway, ukraine, partners, worse = (
-        page.locator(f"#hundred [data-kind={kind}]").count()
-        for kind in ("anyway", "ukraine", "partners", "worse")
-    )
-    dotted = page.locator("#hundred [data-dotted]").count()
-    return [anyway + dotted, anyway + ukraine + worse, anyway + ukraine + partners]
+    """Return the number of filled squares in each block."""
+    return [block.locator(".lasts").count() for block in page.locator("#hundred svg").all()]
 
 
-def test_the_squares_are_the_numbers_and_a_link_shows_the_same(opened: Page) -> None:
+def assume(page: Page, **values: str) -> None:
+    for name, value in values.items():
+        page.select_option(f"#beliefs [name={name}]", value)
+
+
+def downloaded(page: Page, name: str) -> bytes:
+    """Click the button with this accessible name and return the file that it downloads."""
+    with page.expect_download() as download:
+        page.get_by_role("button", name=name).click()
+    return Path(download.value.path()).read_bytes()
+
+
+def test_the_headline_equals_compare(opened: Page, default_comparison: Results) -> None:
+    rows = default_comparison.answer().rows
+    assert [f"{count}%" for count in numbers(opened)] == [row[1].split()[0] for row in rows]
+    assert f"With the plan, {numbers(opened)[2]} of 100" in opened.inner_text("#answer-title")
+    gain, interval = rows[2][2].removeprefix("+").split(" (")
+    assert f"{gain} more (90% interval {interval}" in opened.inner_text("#answer")
+    assert rows[2][3] in opened.inner_text("#frameworks")
+
+
+def test_assumptions_change_each_section_or_it_says_otherwise(opened: Page) -> None:
+    opened.set_viewport_size({"width": 390, "height": 844})
+    before = {name: opened.inner_text(f"#{name}") for name in ("answer", "options", "survival", "design")}
+    assert not opened.locator("[data-unaffected]:visible").count()
+    opened.evaluate("() => document.querySelector('#survival').scrollIntoView()")
+    assume(opened, partners="0.9")
+    for part in ("#beliefs", "#survival .curves"):  # a phone shows the control and its effect together
+        box = opened.locator(part).bounding_box()
+        assert box and 0 <= box["y"] < 844 - box["height"] / 2
+    assert all(opened.inner_text(f"#{name}") != text for name, text in before.items())
+    for name in ("frameworks", "limits", "talks", "questions"):
+        assert "Your assumptions do not change" in opened.inner_text(f"#{name}")
+
+
+def test_charts_download_with_their_titles_and_data(opened: Page) -> None:
+    assume(opened, tempted="strongly")
+    charts = {
+        "answer": "blocks",
+        "options": "russia options",
+        "survival": "survival",
+        "frameworks": "frameworks",
+    }
+    for section, name in charts.items():
+        picture = ElementTree.fromstring(downloaded(opened, f"SVG of the chart: {name}"))
+        assert picture[0].text == opened.inner_text(f"#{section} h2")
+        assert ("attack: high" in " ".join(picture.itertext())) == (section != "frameworks")
+    rows = csv.DictReader(downloaded(opened, "Data (CSV) of the chart: blocks").decode().splitlines())
+    assert [round(100 * float(row["share_in_force"])) for row in rows] == numbers(opened)
+    assert downloaded(opened, "PNG of the chart: survival").startswith(b"\x89PNG")
+
+
+def test_a_plan_is_designed_compared_downloaded_and_shared(opened: Page, default_comparison: Results) -> None:
+    def designed() -> Framework:
+        return own_framework(downloaded(opened, "Download your plan").decode())
+
+    assert not differences(designed(), Framework.load("multi-tier"))
+    opened.get_by_label("Step 3: who is asked").select_option("Britain and France")
+    opened.get_by_label("Step 2: first hour").select_option("hour 96")
+    assert "Step 3: first hour" in opened.inner_text("#design-status")
+    measures = opened.get_by_label("Step 2: measures")
+    measures.locator("summary").click()
+    measures.get_by_label("sanctions").check()
+    _, second, third = designed().tiers
+    assert (third.called.value, third.decision.value, third.opens_hours.value) == (("GBR", "FRA"), "each", 96)
+    assert "sanctions" in second.measures.Russia.value and second.opens_hours.status == "assumed"
+    other = open_page(opened.context.new_page(), opened.url)
+    assert downloaded(other, "Download your plan") == downloaded(opened, "Download your plan")
+    opened.get_by_label("Number of steps").select_option("one step")  # leaves Ukraine alone
+    opened.click("#design-compare")
+    opened.wait_for_selector("#design-result h3:has-text('lower')")
+    _, alone, plan = default_comparison.answer().rows
+    result = opened.text_content("#design-result") or ""
+    assert f"Your plan: {alone[1]}" in result and f"The plan: {plan[1]}" in result
+    assume(opened, partners="0.9")
+    assert not opened.inner_text("#design-result") and "Compare again" in opened.inner_text("#design-status")
+
+
+def test_every_choice_in_the_designer_gives_a_valid_framework(opened: Page) -> None:
+    texts = opened.evaluate("""async () => {
+      const { PLAN, MEASURES, changed, decode, encode, field, form, toml } = await import("./design.js");
+      let plan = PLAN;
+      return Object.keys(PLAN).flatMap((key) => (form.choices[field(key)] ?? []).map(([value]) => {
+        plan = changed(plan, key, field(key) === MEASURES ? [value] : value);
+        return [toml(plan), toml(decode(encode(plan)))];
+      }));
+    }""")
+    assert len(texts) > 100
+    for text, from_link in texts:
+        assert own_framework(text).tiers and from_link == text
+
+
+def test_an_export_shows_a_negotiation_and_downloads_a_plan(context: BrowserContext, exported: str) -> None:
+    page = open_page(context.new_page(), f"{exported}#part=talks")
+    page.wait_for_selector("#negotiation svg circle")
+    first = page.inner_text("#negotiation")
+    assert "This negotiation ends" in first and "precomputed" in first and "talks=0" in page.url
+    page.click("#negotiate")
+    page.wait_for_selector("#negotiation:has-text('--replication 1')")
+    assert own_framework(downloaded(page, "Download your plan").decode()).name == "my-plan"
+    assert "cannot simulate" in page.inner_text("#design")
+
+
+def test_filled_squares_match_the_numbers_and_a_link_restores_them(opened: Page) -> None:
     usual = numbers(opened)
-    opened.route("**/*", lambda route: route.abort())  # stored answers need no server
     assert counted(opened) == usual
-    opened.get_by_label("often", exact=True).check()
-    opened.get_by_label("without the United States").check()
+    assume(opened, tempted="strongly", us="without")
     tempted = numbers(opened)
     assert counted(opened) == tempted and tempted[2] < usual[2]
     opened.locator("#years").press("End")
-    opened.locator("#hundred button").nth(40).click()
+    opened.locator("#hundred rect").nth(40).click()
     assert counted(opened) == numbers(opened) and numbers(opened)[2] < tempted[2]
     other = open_page(opened.context.new_page(), opened.url)
     assert other.inner_text("#answer") == opened.inner_text("#answer")
@@ -51,8 +153,8 @@ def test_the_squares_are_the_numbers_and_a_link_shows_the_same(opened: Page) -> 
     assert numbers(opened) == usual and "#" not in opened.url
 
 
-def test_a_square_can_be_watched_to_the_end_that_it_names(opened: Page) -> None:
-    opened.locator("#hundred [data-kind=partners]").last.click()
+def test_a_squares_replay_ends_on_the_stated_day(opened: Page) -> None:
+    opened.locator("#hundred [data-arm=acts] rect").last.click()
     day = re.search(r"With Ukraine alone it .* on day (\d+)", opened.inner_text("#square"))
     opened.get_by_label("Watch it: With Ukraine alone").click()
     named = re.search(r"Cease-fire (\d+), (parameter set \d+)", opened.inner_text("#square"))
@@ -85,7 +187,7 @@ def test_a_question_is_answered_by_a_click_and_back_returns(opened: Page) -> Non
     assert opened.inner_text("#reply") == first
 
 
-def test_a_link_to_the_united_states_opens_the_reading_it_always_had(
+def test_the_us_question_opens_with_no_replacement_for_the_us(
     context: BrowserContext, served: Served
 ) -> None:
     page = open_page(context.new_page(), f"{served.address}#q=us")
@@ -94,22 +196,25 @@ def test_a_link_to_the_united_states_opens_the_reading_it_always_had(
     assert page.inner_text("#reply p").startswith("Without the United States") and "q=europe" in page.url
 
 
-def test_values_of_a_link_are_brought_into_their_range(context: BrowserContext, served: Served) -> None:
+def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, served: Served) -> None:
     choice = {"framework": "other", "settings": {"reliability.usa": 7, "scenario.days": 20, "nothing": 1}}
     wrong = (
         f"day=9999&partners=5&tempted=x&square=1e9&hour=1e9&run=1--3&cease-fire={quote(json.dumps(choice))}"
     )
     page = open_page(context.new_page(), f"{served.address}#{wrong}")
-    assert "five years" in page.inner_text("#answer-title") and page.get_by_label("90%").is_checked()
+    assert (
+        "five years" in page.inner_text("#answer-title")
+        and page.input_value("#beliefs [name=partners]") == "0.9"
+    )
     assert "with reliability.usa = 1 (" in page.inner_text("#which") and "run=1-0&hour=480" in page.url
     assert all(name in page.inner_text("#notice") for name in ("day", "tempted", "nothing", "framework"))
 
 
-def test_own_settings_reach_a_friend_as_one_file(opened: Page, tmp_path: Path) -> None:
-    opened.get_by_label("60%").check()
+def test_a_downloaded_page_keeps_custom_settings_and_results(opened: Page, tmp_path: Path) -> None:
+    assume(opened, partners="0.6")
     opened.click('a[href="#analysts"]')
     opened.get_by_label("Search settings").fill("violator")
-    opened.get_by_label("how strongly an attack tempts").select_option("strongly")
+    opened.locator("#fields label:has-text('violator ·') select").select_option("strongly")
     opened.get_by_role("button", name="How often does it last?").click()
     opened.wait_for_selector("[data-part=settings] [role=status]:has-text(': about')")  # how long it takes
     opened.wait_for_selector("#reply:has-text('simulated just now')")
@@ -151,7 +256,7 @@ def test_an_export_answers_without_javascript_and_has_its_documents(browser: Bro
 
 
 @pytest.mark.parametrize("sandbox", ["", 'sandbox="allow-scripts"'])
-def test_the_line_of_the_manual_embeds_an_export_in_another_site(
+def test_the_documented_iframe_embeds_an_export(
     context: BrowserContext, exported: str, tmp_path: Path, sandbox: str
 ) -> None:
     line = re.search("<iframe .*</iframe>", (ROOT / "docs" / "console.md").read_text("utf-8"))
@@ -166,7 +271,7 @@ def test_the_line_of_the_manual_embeds_an_export_in_another_site(
     forbidden = inner.evaluate("() => { try { return !localStorage; } catch { return true; } }")
     assert forbidden == bool(sandbox)
     usual = numbers(inner)
-    inner.get_by_label("90%").check()
+    assume(inner, partners="0.9")
     assert counted(inner) == numbers(inner) != usual
     inner.click("#theme")
     inner.click("#another")
@@ -175,15 +280,21 @@ def test_the_line_of_the_manual_embeds_an_export_in_another_site(
 
 @pytest.mark.parametrize("width", SIZES)
 @pytest.mark.parametrize("colours", ["light", "dark"])
-def test_it_fits_and_can_be_read_by_everyone(
+def test_no_horizontal_overflow_and_no_axe_violations(
     browser: Browser, served: Served, width: int, colours: str
 ) -> None:
     from axe_playwright_python.sync_playwright import Axe
 
     context = browser.new_context(viewport={"width": width, "height": SIZES[width]}, color_scheme=colours)  # type: ignore[arg-type]
     page = open_page(context.new_page(), served.address)
-    page.click("#sure summary")
-    page.locator("#hundred button").last.click()
+    folded = page.locator(":is(#know, #frameworks, #design) details")
+    folded.evaluate_all("(all) => all.forEach((each) => { each.open = true; })")
+    page.click("#negotiate")
+    page.wait_for_selector("#negotiation h3")
+    page.get_by_label("Number of steps").select_option("one step")
+    page.click("#design-compare")
+    page.wait_for_selector("#design-result svg")
+    page.locator("#hundred rect").last.click()
     page.click("[data-q=kept]")
     page.get_by_role("button", name="Why does it").click()
     page.wait_for_selector("#saves li", timeout=PATIENCE)

@@ -1,4 +1,4 @@
-"""What the part for analysts asks the model, without a browser."""
+"""The endpoints behind the web app's tools for analysts, tested without a browser."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from api.sweeps import comparison, sweep
 from environment.errors import BadInput
 from experiments.parameter_sets import ordered_draws, set_index
 from experiments.scenario import resolve, without_response
-from page import analysts
+from page import analysts, folders
 from page.request import CeasefireRequest, alone, explanation, next_replication, playback
 
 
-def test_monitors_alone_are_settings_that_the_command_line_takes() -> None:
+def test_the_monitoring_only_request_resolves_to_the_baseline_scenario() -> None:
     for choice in (
         {},
         {"scenario": "minsk"},
@@ -28,7 +28,7 @@ def test_monitors_alone_are_settings_that_the_command_line_takes() -> None:
         assert alone(asked).resolved.digest() == without_response(asked.resolved).digest()
 
 
-def test_a_comparison_says_where_two_courses_part() -> None:
+def test_a_comparison_reports_the_first_differing_event() -> None:
     usual = CeasefireRequest.parse({"settings": {"scenario.days": 90.0}}).as_json()
     found = analysts.compare({"a": None, "b": usual, "runs": 60})
     assert [row["name"] for row in found["rows"]] and found["runs"] == 60
@@ -51,13 +51,13 @@ def test_a_framework_of_ones_own_is_checked_and_compared() -> None:
 
 def test_a_stored_run_can_be_watched(stored_sweep: Path) -> None:
     root, name = stored_sweep.parent, stored_sweep.name
-    assert name in analysts.folders(root)
-    found = analysts.stored(root, {"folder": name})
+    assert name in folders.folders(root)
+    found = folders.stored(root, {"folder": name})
     assert found["points"] and found["runs"]
-    asked = analysts.stored_run(root, {"folder": name, "point": 0})
+    asked = folders.stored_run(root, {"folder": name, "point": 0})
     assert "words" not in asked and CeasefireRequest.parse(asked).resolved
     with pytest.raises(BadInput, match="one of the list"):
-        analysts.stored(root, {"folder": "../" + name})
+        folders.stored(root, {"folder": "../" + name})
 
 
 def test_the_type_of_violator_is_among_the_settings() -> None:
@@ -83,11 +83,11 @@ def test_a_stored_row_replays_with_its_folders_kind_of_run(tmp_path: Path, fixed
         workers=1,
     )
     assert isinstance(results, Results)
-    found = analysts.stored(tmp_path, {"folder": "own"})
+    found = folders.stored(tmp_path, {"folder": "own"})
     assert found["basis"] == ("fixed" if fixed else "calibrated")
     assert found["points"][0]["holds"].startswith(f"{100 * results.table.row('holds', 0).estimate:.0f}%")
     story = playback(
-        CeasefireRequest.parse(analysts.stored_run(tmp_path, {"folder": "own", "ending": "lost"}))
+        CeasefireRequest.parse(folders.stored_run(tmp_path, {"folder": "own", "ending": "lost"}))
     )
     row = results.runs.query(f"arm == 'full' and replication == {story['replication']}").iloc[0]
     assert story["days"] == round(row["days_survived"], 2) < 365

@@ -1,10 +1,9 @@
-"""The answers of the page: stored ones are those of this model, and every sentence follows its numbers."""
+"""The web app's precomputed answers are up to date, and its sentences match their numbers."""
 
 from __future__ import annotations
 
 import json
 import re
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -13,12 +12,12 @@ from analysis.estimate_table import UKRAINE_ALONE
 from analysis.results import Results
 from api.in_memory import results_in_memory
 from api.running import configured
-from api.sweeps import compare, comparison
+from api.sweeps import comparison
 from page.answers import DATA, fingerprint, questions, quick_answer, with_texts
 from page.document import served_page
 from page.estimates import ARMS as TABLE_ARMS
 from page.first_section import USUAL as USUAL_POSITION
-from page.first_section import scene
+from page.first_section import headline
 from page.texts import ARMS, VARIANTS, in_hundred, more, moved, reply, risk
 
 
@@ -39,16 +38,16 @@ USUAL = answer(0.9, (0.0, 0.0, 0.0))
         (0.8, (-0.1, -0.12, -0.08), "80 in 100 last a year instead of 90"),
         (0.95, (0.05, 0.03, 0.07), "95 in 100 last a year instead of 90"),
         (0.902, (0.002, 0.001, 0.003), "90.2 in 100 last a year instead of 90.0"),
-        (0.91, (0.01, -0.01, 0.03), "no clear difference from the usual 90"),
-        (0.91, (0.01, None, None), "no clear difference from the usual 90"),
-        (0.9, (0.0, 0.0, 0.0), "as many as usual"),
+        (0.91, (0.01, -0.01, 0.03), "no clear difference from the default of 90"),
+        (0.91, (0.01, None, None), "no clear difference from the default of 90"),
+        (0.9, (0.0, 0.0, 0.0), "the same as by default"),
     ],
 )
 def test_a_sentence_follows_the_sign_and_size_of_an_effect(now: float, more: Any, words: str) -> None:
     assert words in moved("plan", answer(now, more), USUAL)
 
 
-def test_a_share_near_an_end_is_not_rounded_to_it() -> None:
+def test_a_share_is_not_rounded_to_0_or_100() -> None:
     assert [in_hundred(share) for share in (0, 0.001, 0.5, 0.998, 1)] == ["0", "0.1", "50", "99.8", "100"]
 
 
@@ -77,10 +76,9 @@ def test_stored_sentences_follow_from_the_stored_numbers(stored: dict[str, Any])
 
 
 @pytest.mark.slow
-def test_the_headline_is_what_compare_prints(stored: dict[str, Any], tmp_path: Path) -> None:
-    results = compare("multi-tier", out=tmp_path / "results", workers=1, progress=False)
-    assert isinstance(results, Results)
-    answer, said = stored["questions"]["plan"], scene(stored["grid"]["positions"][USUAL_POSITION])
+def test_the_headline_is_what_compare_prints(stored: dict[str, Any], default_comparison: Results) -> None:
+    results = default_comparison
+    answer, said = stored["questions"]["plan"], headline(stored["grid"]["positions"][USUAL_POSITION])
     for name, arm in TABLE_ARMS.items():
         row = results.table.row("holds", 0, arm=arm)
         assert answer[name]["holds"] == answer["best"][name]["holds"]
@@ -108,7 +106,7 @@ def test_questions_and_positions_with_the_same_settings_agree(stored: dict[str, 
         )
 
 
-def test_without_the_united_states_is_said_of_the_european_framework_alone(stored: dict[str, Any]) -> None:
+def test_only_the_european_framework_is_called_without_the_united_states(stored: dict[str, Any]) -> None:
     answers = stored["questions"]
     assert [key for key in answers if "without the united states" in answers[key]["text"].lower()] == [
         "europe"
@@ -136,5 +134,5 @@ def test_unreliable_partners_leave_ukraine_alone(monkeypatch: pytest.MonkeyPatch
     assert found["plan"]["holds"] == found["acts"]["holds"] == found["usual"]["acts"]["holds"]
 
 
-def test_stored_answers_are_those_of_this_model(stored: dict[str, Any]) -> None:
+def test_precomputed_answers_are_up_to_date(stored: dict[str, Any]) -> None:
     assert stored["model"] == fingerprint(), "stale: run `python -m page.answers`"

@@ -9,7 +9,8 @@ from analysis.likely import Guess
 from compat.likely import Simulator
 from experiments.compiled import simulate_many
 from experiments.scenario import resolve
-from page import answers, grid
+from page import answers, first_section, grid
+from page.document import stored
 from page.first_section import USUAL
 
 
@@ -19,6 +20,15 @@ def test_arms_run_the_parameters_that_they_are_given():
     assert [*arms["plan"].runs["violence"]] == [*simulate_many(scenario, 1, range(4))["violence"]]
     measured = answers.measure(arms, arms)
     assert [*measured] == ["plan", "acts", "monitors"] and measured["plan"]["more"][0] == 0
+
+
+def test_kinds_of_squares_add_up_to_the_headline():
+    for position in stored(pattern="answers")["answers"]["grid"]["positions"].values():
+        counts = first_section.scene(position)
+        assert sum(counts[kind] for kind in first_section.KINDS) == 100
+        assert counts["monitors"] == counts["anyway"] + counts["dotted"]
+        assert counts["acts"] == counts["anyway"] + counts["ukraine"] + counts["worse"]
+        assert counts["plan"] == counts["anyway"] + counts["ukraine"] + counts["partners"]
 
 
 def test_lasting_extends_one_year_survival():

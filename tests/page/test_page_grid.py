@@ -1,4 +1,4 @@
-"""The pictures of the page: squares are real cease-fires, and their counts are the numbers of the command line."""
+"""The web app's squares are simulated cease-fires whose counts equal the estimates of ``ceasefire compare``."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from environment.log import ENDINGS
 from experiments.parameter_sets import set_index
 from page import grid
 from page.document import findings_page, served_page, single_file, stored
-from page.first_section import DAYS, KINDS, USUAL, YEAR, scene, verdict
+from page.first_section import DAYS, USUAL, YEAR, headline, verdict
 from page.request import CeasefireRequest, playback
 
 
@@ -27,16 +27,12 @@ def positions():
     return stored(pattern="answers")["answers"]["grid"]["positions"]
 
 
-def test_every_count_is_its_share_at_every_position_and_time(positions):
+def test_square_counts_match_survival_for_all_assumptions_and_times(positions):
     assert list(positions) == list(grid.positions())
     for name, position in positions.items():
         assert len({square[1] for square in position["squares"]}) == 100
         for k, day in enumerate(DAYS):
-            said = scene(position, day)
-            assert sum(said[kind] for kind in KINDS) == 100
-            assert said["monitors"] == said["anyway"] + said["dotted"]
-            assert said["acts"] == said["anyway"] + said["ukraine"] + said["worse"]
-            assert said["plan"] == said["anyway"] + said["ukraine"] + said["partners"]
+            said = headline(position, day)
             for arm, shares in position["shares"].items():
                 rare = arm == "plan" and day < YEAR  # too few end so early to meet every count
                 assert abs(said[arm] - round(100 * shares[k])) <= rare, (name, day, arm)
@@ -45,7 +41,7 @@ def test_every_count_is_its_share_at_every_position_and_time(positions):
 def test_a_gain_is_the_estimate_and_never_a_difference_of_rounded_counts(positions):
     for position in positions.values():
         said, year = (
-            scene(position),
+            headline(position),
             {arm: shares[DAYS.index(YEAR)] for arm, shares in position["shares"].items()},
         )
         for gain, baseline in (("added", "acts"), ("gained", "monitors")):
@@ -56,14 +52,14 @@ def test_a_gain_is_the_estimate_and_never_a_difference_of_rounded_counts(positio
 
 def test_the_page_names_the_command_of_each_position(positions):
     for name, request in grid.positions().items():
-        _, _, framework, *flags = shlex.split(scene(positions[name])["command"])
+        _, _, framework, *flags = shlex.split(headline(positions[name])["command"])
         assert framework == request.framework
         assert flags[1::2] == [f"{key}={value}" for key, value in request.settings.items()]
 
 
 @pytest.mark.parametrize("name", [USUAL, "strongly 0.9 without"])
 def test_a_square_ends_as_stored_when_it_is_watched(positions, name):
-    """Also a probe: stored squares of another model fail here."""
+    """This also fails if the squares were precomputed with another model."""
     position = positions[name]
     for index, replication, *ends in [each for each in position["squares"] if each[2] < 2 * YEAR][:3]:
         for arm, day, ending in zip(grid.ARMS, ends[::2], ends[1::2], strict=True):
@@ -86,7 +82,7 @@ def test_a_position_has_the_survival_of_compare_at_one_year_and_at_five():
         assert shares == pytest.approx(
             [table.row(key, 0, arm=arm).estimate for key in ("holds", "lasts")], abs=1e-6
         )
-    assert sum(scene(position)[kind] for kind in KINDS) == 100
+    assert len(position["squares"]) == 100
     assert [(each["runs"], each["clear"]) for each in grid.versions(2, [2, 3])] == [(3, 0), (3, 0)]
 
 
@@ -97,7 +93,7 @@ def test_survival_at_other_times_follows_the_endings():
     assert found == pytest.approx([1, 0.8, 0.6, 0.45, 0.3])
 
 
-def test_the_weightier_count_is_met_where_both_cannot_be():
+def test_pick_meets_the_higher_weighted_of_two_conflicting_targets():
     first = np.arange(200) < 120
     picked = grid.pick(np.array([first, first]), np.array([30.0, 50.0]), np.array([1.0, 2.0]))
     assert (len(set(picked)), first[picked].sum()) == (100, 50)
@@ -108,7 +104,7 @@ def test_the_sentence_on_parameter_sets_gives_ranges_and_counts_no_votes():
     assert re.findall(r"\d+", words) == ["4", "40", "60", "100", "40", "80"]
 
 
-def test_a_gain_within_chance_does_not_count_for_the_plan():
+def test_clear_sign_is_zero_for_an_insignificant_gain():
     def arm(held):
         days = np.where(np.arange(200) < held, 365.0, 9.0)
         return Arm({"days_survived": days, "ending": ["collapse"] * 200, "replication": np.arange(200)})
@@ -116,14 +112,15 @@ def test_a_gain_within_chance_does_not_count_for_the_plan():
     assert [grid.clear_sign(arm(held), arm(100), 2) for held in (109, 103, 100, 91)] == [1, 0, 0, -1]
 
 
-def test_the_numbers_and_squares_stand_in_the_html(positions):
-    page, said = served_page(), scene(positions[USUAL])
+def test_the_html_contains_the_numbers_and_squares(positions):
+    page, said = served_page(), headline(positions[USUAL])
     title = re.sub("<.*?>", "", re.search(r'id="answer-title".*?>(.*?)</h2>', page)[1])
-    assert re.findall(r"\d+", title) == [str(n) for n in (100, said["monitors"], said["acts"], said["plan"])]
-    squares = re.findall(r'data-kind="(\w+)"', page.partition('id="hundred"')[2].partition("</div>")[0])
-    assert [squares.count(kind) for kind in KINDS] == [said[kind] for kind in KINDS]
-    assert "precomputed" in page.partition('id="answer"')[2].partition("</section>")[0]
-    assert re.findall(r"(\d+) hours", re.search(r'class="lead">(.*?)</p>', page)[1]) == ["24", "72"]
+    assert re.findall(r"\d+", title) == [str(n) for n in (said["plan"], 100)]
+    blocks = re.findall(r'data-arm="(\w+)"(.*?)</figure>', page, re.S)
+    assert {arm: block.count('"lasts"') for arm, block in blocks} == {arm: said[arm] for arm in grid.ARMS}
+    for section in ("answer", "options", "survival", "frameworks"):
+        assert "Precomputed" in page.partition(f'<section id="{section}"')[2].partition("</section>")[0]
+    assert re.findall(r"(\d+) hours", re.search(r'class="steps">(.*?)</ol>', page, re.S)[1]) == ["24", "72"]
     assert "Financial Times" in page and "Paris Declaration: Robust" in unescape(page)
 
 

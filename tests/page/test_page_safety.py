@@ -1,4 +1,4 @@
-"""Who may use the page: its own tabs on this machine, and others with a token; and how much of it."""
+"""Access control and visitor limits of the web app and the Mesa dashboard."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 
 from page.gate import AccessRules
-from page.server import SECONDS, WAITING, Line, RequestRefused, Visitors
+from page.queues import SECONDS, WAITING, Line, RequestRefused, Visitors
 from page.serving import CannotListen, access_rules, listen
 from tests.support.page_server import PATIENCE, ROOT, Answer, Served, free_port, running, socket_headers
 
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture(scope="module")
 def solara_run(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
-    """`solara run app.py`, which is Solara's own command and server."""
+    """Serve the dashboard with ``solara run app.py``."""
     words = [str(Path(sys.executable).parent / "solara"), "run", str(ROOT / "app.py"), "--no-open"]
     words += ["--no-check-version", "--host", "127.0.0.1"]
     with running(tmp_path_factory.mktemp("solara"), command=words, port=free_port()) as found:
@@ -36,13 +36,13 @@ def solara_run(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
 
 @pytest.fixture(params=["served", "solara_run"])
 def server(request: pytest.FixtureRequest) -> Served:
-    """Each of the two pages."""
+    """Return the web app's server and the dashboard's server in turn."""
     found: Served = request.getfixturevalue(request.param)
     return found
 
 
 def question(server: Served, name: str, data: Any = None, *headers: str, cookie: str = "") -> Answer:
-    """Ask the model as the page does."""
+    """Send an API request with the headers that the web app sends."""
     body = json.dumps(data or {}).encode()
     cookie = cookie or server.ask().cookie
     lines = (f"Origin: {server.base}", f"Cookie: {cookie}", f"Content-Length: {len(body)}", *headers)
@@ -50,7 +50,7 @@ def question(server: Served, name: str, data: Any = None, *headers: str, cookie:
 
 
 def wait_for_model(server: Served) -> None:
-    """Wait until the model answers: it is loaded while the page can be read already."""
+    """Wait until the server has loaded the model."""
     limit = time.monotonic() + PATIENCE
     while not json.loads(question(server, "status").text)["ready"]:
         assert time.monotonic() < limit, server.errors
@@ -67,7 +67,7 @@ def test_the_page_is_served_to_this_machine(server: Served) -> None:
 
 
 @pytest.mark.parametrize("host", ["other.example", "127.0.0.1.other.example", "localhost.other.example:1"])
-def test_another_name_is_refused(server: Served, host: str) -> None:
+def test_an_unknown_host_is_refused(server: Served, host: str) -> None:
     answer = server.ask(host=host)
     assert answer.status == 400 and "<h1>" not in answer.text
 
@@ -83,7 +83,7 @@ def test_another_site_is_refused(server: Served) -> None:
     assert server.ask("/", "Sec-Fetch-Site: none").status == 200
 
 
-def test_a_socket_and_a_question_need_an_origin(served: Served, solara_run: Served) -> None:
+def test_websockets_and_api_requests_need_an_origin(served: Served, solara_run: Served) -> None:
     assert solara_run.ask(SOCKET, *socket_headers(None)).status == REFUSED
     assert served.ask("/api/status", "Content-Length: 0", method="POST").status == REFUSED
 
@@ -96,12 +96,12 @@ def test_other_files_are_not_served(served: Served, path: str) -> None:
     assert answer.status == 404 and "import" not in answer.text
 
 
-def test_a_question_needs_the_cookie_of_the_page(served: Served) -> None:
+def test_api_requests_need_the_session_cookie(served: Served) -> None:
     assert question(served, "status", cookie="none=1").status == REFUSED
     assert question(served, "status").status == 200
 
 
-def test_nothing_in_a_question_names_a_file(served: Served, tmp_path: Path) -> None:
+def test_api_requests_with_file_paths_or_bad_values_are_rejected(served: Served, tmp_path: Path) -> None:
     (tmp_path / "party.py").write_text("raise SystemExit(7)")
     wait_for_model(served)
     file = tmp_path / "party.py"
@@ -122,7 +122,7 @@ def test_nothing_in_a_question_names_a_file(served: Served, tmp_path: Path) -> N
     assert question(served, "nothing").status == 404
 
 
-def test_an_open_door_needs_the_token(tmp_path: Path) -> None:
+def test_a_server_on_all_interfaces_needs_the_token(tmp_path: Path) -> None:
     with running(tmp_path, "--host", "0.0.0.0", "--allow-host", "page.example") as server:
         assert "other machines" in server.errors and "token=" in server.address
         assert server.ask().status == REFUSED
@@ -133,7 +133,7 @@ def test_an_open_door_needs_the_token(tmp_path: Path) -> None:
 
 
 class Clock:
-    """Seconds that pass as a test says."""
+    """A clock that the test advances by hand."""
 
     now = 0.0
 
@@ -142,12 +142,12 @@ class Clock:
 
 
 def done(work: Coroutine[Any, Any, Any]) -> Any:
-    """Run it in a thread of its own: the browser of other tests may have a loop in this one."""
+    """Run a coroutine in a new thread, because Playwright may have an event loop in this one."""
     with ThreadPoolExecutor(1) as aside:
         return aside.submit(asyncio.run, work).result()
 
 
-def test_places_and_questions_of_visitors_are_limited() -> None:
+def test_visitors_and_their_pending_requests_are_limited() -> None:
     clock = Clock()
     visitors = Visitors(AccessRules(sessions=2, keep=60), clock)
 
@@ -164,14 +164,14 @@ def test_places_and_questions_of_visitors_are_limited() -> None:
         return await asyncio.gather(*(wait() for _ in range(WAITING + 1)), return_exceptions=True)
 
     done(ask("a", "b", "a"))
-    with pytest.raises(RequestRefused, match="All 2 places"):
+    with pytest.raises(RequestRefused, match="limit of 2 visitors"):
         done(ask("c"))
     clock.now = 61
     done(ask("c"))
     assert [type(each) for each in done(many())].count(RequestRefused) == 1
 
 
-def test_a_visitor_learns_how_long_a_question_will_take() -> None:
+def test_the_queue_estimates_waiting_times() -> None:
     clock = Clock()
     line = Line(clock)
 
@@ -199,7 +199,7 @@ def test_a_port_in_use_is_named() -> None:
 
 
 @pytest.mark.parametrize("name", ["*", "http://page.example", "a b", ""])
-def test_a_name_that_is_none_is_refused(name: str) -> None:
+def test_an_invalid_allowed_host_is_rejected(name: str) -> None:
     with pytest.raises(Exception, match="--allow-host"):
         access_rules("127.0.0.1", [name])
     with suppress(ValueError):

@@ -1,4 +1,4 @@
-"""Takes the pictures of the documentation from the real page: ``python -m tests.support.screenshots [FOLDER]``."""
+"""Take the documentation's screenshots of the web app: ``python -m tests.support.screenshots [FOLDER]``."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from tests.support.browsers import PATIENCE, launched, open_page
+from tests.support.browsers import launched, open_page
 from tests.support.page_server import ROOT, running
 
 FOLDER = ROOT / "docs" / "page"
@@ -24,7 +24,7 @@ COLOURS = 160
 
 
 def smaller(path: Path) -> None:
-    """Fewer colours: a fifth of the bytes, and nothing that the eye misses."""
+    """Reduce an image's palette in place, which cuts the file to about a fifth."""
     from PIL import Image
 
     with Image.open(path) as picture:
@@ -33,7 +33,7 @@ def smaller(path: Path) -> None:
 
 
 def main(folder: Path = FOLDER) -> None:
-    """The page at both widths in light and dark colours, in forced colours, and on paper."""
+    """Save screenshots at both widths in light and dark mode, in forced colours, and as printed."""
     folder.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory() as own, running(Path(own)) as served, launched() as browser:
         for name, (width, media) in PICTURES.items():
@@ -41,18 +41,14 @@ def main(folder: Path = FOLDER) -> None:
             page = context.new_page()
             page.emulate_media(**media)
             open_page(page, served.address)
-            if name == "1280-dark":
-                page.get_by_label("often", exact=True).check()
-                page.locator("#hundred [data-kind=partners]").first.click()
-                page.get_by_role("button", name="Why does it").click()
-                page.wait_for_selector("#saves li", timeout=PATIENCE)
             path = folder / f"{name}.png"
-            page.screenshot(path=path, full_page=True, animations="disabled")
+            height = page.evaluate("() => document.querySelector('#limits').offsetTop")
+            clip = {"x": 0, "y": 0, "width": width, "height": height}
+            page.screenshot(path=path, clip=clip, full_page=True, animations="disabled")
             smaller(path)
             if name == "1280-light":
-                page.screenshot(
-                    path=folder / FIRST, clip={"x": 0, "y": 0, "width": width, "height": 915}, full_page=True
-                )
+                page.evaluate("() => scrollTo(0, document.querySelector('#beliefs').offsetTop)")
+                page.screenshot(path=folder / FIRST, clip=clip | {"height": 830})
                 smaller(folder / FIRST)
             context.close()
             print(path, flush=True)

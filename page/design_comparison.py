@@ -1,0 +1,86 @@
+"""Compare a plan from the designer with the reported plan, under the visitor's assumptions."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from dataclasses import replace
+from functools import lru_cache
+from typing import Any
+
+from analysis.estimate_table import WAR, EstimateTable
+from analysis.estimators import Row, difference
+from analysis.quantities import HOLDS
+from analysis.study_answer import format_points
+from page.estimates import RUNS, arms_of, compared, row_as_json
+from page.explainer import SHORT_TITLES, survival_text
+from page.request import CeasefireRequest
+from page.texts import risk
+
+
+def compare_design(data: Mapping[str, Any]) -> dict[str, Any]:
+    """Compare the framework in a request's ``text`` with its built-in ``framework``, as ``ceasefire compare`` does.
+
+    Returns
+    -------
+    dict
+        A ``title``, a ``note`` on the paired differences, and the estimates of both ``plans``.
+    """
+    asked = {key: data[key] for key in ("framework", "text", "settings") if key in data}
+    return _comparison(json.dumps(asked), RUNS)
+
+
+@lru_cache(maxsize=4)
+def _reference(request: str, runs: int) -> tuple[EstimateTable, dict[str, bytes]]:
+    """Return a built-in framework's estimates and its runs, whose baselines most designs share."""
+    known: dict[str, bytes] = {}
+    return compared(CeasefireRequest.parse(json.loads(request)), runs, known), known
+
+
+@lru_cache(maxsize=64)
+def _comparison(asked: str, runs: int) -> dict[str, Any]:
+    request = CeasefireRequest.parse(json.loads(asked))
+    request.study()  # rejects an invalid framework before anything is simulated
+    plan, known = _reference(json.dumps(replace(request, text="").as_json()), runs)
+    own = compared(request, runs, dict(known))
+    survival, war = (difference(key, arms_of(own)["plan"], arms_of(plan)["plan"]) for key in (HOLDS, WAR))
+    return {
+        "title": verdict(survival, war),
+        "note": f"Your plan changes one-year survival by {_change(survival, 1)} and the risk of direct war by "
+        f"{_change(war, 2)}. Each plan was simulated {runs} times on the same random numbers.",
+        "plans": [
+            _plan("Your plan", own),
+            _plan(SHORT_TITLES.get(request.framework, request.framework), plan),
+        ],
+    }
+
+
+def verdict(survival: Row, war: Row) -> str:
+    """Return a title that names each paired difference only if it exceeds the Monte Carlo error."""
+
+    def direction(row: Row, up: str, down: str, unclear: str) -> str:
+        return up if row.low > 0 else down if row.high < 0 else unclear
+
+    lasts = direction(survival, "higher", "lower", "not clearly different")
+    risky = direction(war, "higher", "lower", "not clearly different")
+    if lasts == risky:
+        return f"With your plan, survival and the risk of direct war are {lasts}"
+    return f"With your plan, survival is {lasts} and the risk of direct war is {risky}"
+
+
+def _change(row: Row, digits: int) -> str:
+    value, low, high = (
+        format_points(each, digits, signed=True) for each in (row.estimate, row.low, row.high)
+    )
+    return f"{value} percentage points" + (
+        f" (95% Monte Carlo interval {low} to {high})" if low != high else ""
+    )
+
+
+def _plan(label: str, table: EstimateTable) -> dict[str, Any]:
+    holds, war = (row_as_json(table.row(key, 0))[:3] for key in (HOLDS, WAR))
+    return {
+        "label": label,
+        "survival": {"numbers": holds, "text": survival_text(holds)},
+        "war": {"numbers": war, "text": risk(war)},
+    }

@@ -1,0 +1,75 @@
+// A visitor's plan as values by dotted key: keep it valid, store it in the address, and write it as a framework file.
+
+import { json } from "./dom.js";
+
+export const form = await json("data/design.json");
+export const TIERS = ["tier_1", "tier_2", "tier_3"];
+export const PLAN = { steps: TIERS.length, ...Object.fromEntries(Object.entries(form.plan).map(([key, leaf]) => [key, leaf.value])) };
+export const MEASURES = "measures.Russia";
+const HOURS = ["opens_hours", "deadline_hours"];
+
+export const field = (key) => key.replace(/^tier_\d\./, "");
+const canonical = (value) => JSON.stringify(Array.isArray(value) ? [...value].sort() : value);
+export const same = (a, b) => canonical(a) === canonical(b);
+
+/** Return the plan with one value changed, and with other values moved as far as a valid framework requires. */
+export function changed(plan, key, value) {
+  const next = { ...plan, [key]: same(value, PLAN[key]) ? PLAN[key] : value };
+  const [step, edge] = [TIERS.indexOf(key.split(".")[0]), HOURS.indexOf(field(key))];
+  TIERS.forEach((tier, k) => {
+    if (next[`${tier}.decision`] === "lead" && !next[`${tier}.called`].includes("usa")) next[`${tier}.decision`] = "each";
+    if (edge < 0) return;
+    HOURS.forEach((name, e) => { // hours may not run backwards, within a step or from one step to the next
+      const other = `${tier}.${name}`;
+      if (k >= step && e >= edge) next[other] = Math.max(next[other], value);
+      if (k <= step && e <= edge) next[other] = Math.min(next[other], value);
+    });
+  });
+  return next;
+}
+
+/** Return the differences from the reported plan as JSON, or "" if there are none. */
+export function encode(plan) {
+  const changes = Object.entries(plan).filter(([key, value]) => !same(value, PLAN[key]));
+  return changes.length ? JSON.stringify(Object.fromEntries(changes)) : "";
+}
+
+/** Rebuild a plan from the result of `encode`, leaving out whatever the form does not offer. */
+export function decode(text) {
+  let changes;
+  try {
+    changes = { ...JSON.parse(text) };
+  } catch {
+    return PLAN;
+  }
+  const offered = (key, value) => form.choices[field(key)]?.some(([choice]) => same(choice, value));
+  const allowed = (key, value) => (field(key) === MEASURES
+    ? Array.isArray(value) && value.length && new Set(value).size === value.length && value.every((each) => offered(key, each)) : offered(key, value));
+  return Object.keys(PLAN).filter((key) => allowed(key, changes[key])).reduce((plan, key) => changed(plan, key, changes[key]), PLAN);
+}
+
+/** Return the values that follow from the form: each step's name, lead state and expected hour of arrival. */
+function derived(plan) {
+  const values = {};
+  let expected = 0;
+  TIERS.forEach((tier, k) => {
+    const [[from, to], [planFrom, planTo]] = [plan, PLAN].map((each) => HOURS.map((name) => each[`${tier}.${name}`]));
+    const share = (PLAN[`${tier}.expected_hours`] - planFrom) / (planTo - planFrom);
+    expected = Math.max(expected, from + share * (to - from));
+    Object.assign(values, { [`${tier}.name`]: `Step ${k + 1}`, [`${tier}.expected_hours`]: expected, [`${tier}.lead`]: plan[`${tier}.decision`] === "lead" ? "USA" : null });
+  });
+  return values;
+}
+
+/** Return the text of a framework file. Unchanged values keep the sources of the reported plan. */
+export function toml(plan) {
+  const { steps, ...values } = { name: "my-plan", title: "Your plan", summary: "A variant of the reported plan, designed in the web app.", ...plan, ...derived(plan) };
+  const tables = {};
+  for (const [key, value] of Object.entries(values)) {
+    const [, table = "", name] = /^(?:(\w+)\.)?(.*)$/.exec(key);
+    if (value === null || TIERS.indexOf(table) >= steps) continue;
+    const text = same(value, PLAN[key]) ? `{ ${Object.entries(form.plan[key]).filter(([, each]) => each !== "").map(([part, each]) => `${part} = ${JSON.stringify(each)}`).join(", ")} }` : JSON.stringify(value);
+    tables[table] = `${tables[table] ?? (table && `[${table}]\n`)}${name} = ${text}\n`;
+  }
+  return Object.values(tables).join("\n");
+}
