@@ -49,12 +49,13 @@ def place(points: Sequence[Point], texts: Sequence[str], corner: Point, opposite
         hidden = sum(map(label.overlaps, labels)) + sum(label.covers(*each, DOT, DOT) for each in points)
         crossed = any(label.covers(*each) for each in leaders)
         crosses = any(other.covers(*each) for each in _leader(point, label) for other in labels)
-        return 1000 * (outside + hidden) + 200 * (crossed + crosses) + math.dist(point, label[:2])
+        distance = math.dist(point, label[:2]) + abs(label.y - point[1]) / 2
+        return 1000 * (outside + hidden) + 200 * (crossed + crosses) + distance
 
     for (x, y), text in zip(points, texts, strict=True):
         candidates = (
             Label(x + side * gap, y + step * LINE / 3, side * LETTER * len(text))
-            for side, gap, step in itertools.product((1, -1), (12, 4, 28), range(-18, 19))
+            for side, gap, step in itertools.product((1, -1), (12, 4, 28, -8, -20), range(-18, 19))
         )
         labels.append(min((cost((x, y), each), -each.width, each) for each in candidates)[-1])
         leaders += _leader((x, y), labels[-1])
