@@ -2,8 +2,10 @@
 
 >>> import ceasefire
 >>> one = ceasefire.run(scenario="certain", days=30)  # one cease-fire: .outcomes, .log, .text
->>> results = ceasefire.compare("multi-tier", reliability=0.6)  # doctest: +SKIP
->>> results = ceasefire.sweep({"reliability": [0, 0.5, 1]})  # doctest: +SKIP
+>>> results = ceasefire.compare("multi-tier", reliability=0.6, runs=8, days=30, workers=1)
+>>> results = ceasefire.sweep({"reliability": [0, 0.5, 1]}, runs=8, days=30, workers=1)
+
+These examples are small so that they run quickly. The defaults are 400 runs of 365 days, on all cores.
 
 Every result prints its answer and has ``summary()`` and ``plot()``. Settings are keywords, with the keys of
 ``ceasefire run --set``. ``CeasefireModel(reliability=0.9)`` is one cease-fire as a Mesa model, and
@@ -21,7 +23,7 @@ ROOT = Path(__file__).resolve().parent
 
 
 def _use_checkout() -> None:
-    """Let the folders beside this file be imported; fail where another package already has one of their names."""
+    """Put this checkout on the import path. Raise ImportError if another package shadows one of its folders."""
     if str(ROOT) not in sys.path[:1]:
         sys.path.insert(0, str(ROOT))
     for name in sorted(path.parent.name for path in ROOT.glob("*/__init__.py")):
@@ -30,7 +32,7 @@ def _use_checkout() -> None:
         if found != ROOT / name:
             raise ImportError(
                 f"the package {name!r} resolves to {found}, not to {ROOT / name}: import ceasefire first, remove the "
-                f"package that shadows it, or install Ceasefire, which then has no other name than `ceasefire`"
+                f"package that shadows it, or install Ceasefire, which then uses only the name `ceasefire`"
             )
 
 

@@ -1,7 +1,7 @@
-"""From results to claims.
+"""Turn stored runs into estimates, tables, figures and documents.
 
-Jupyter sets MPLBACKEND for every command in a cell, and matplotlib refuses to load where that backend is not installed.
-No figure of ours needs it (`analysis.figures.frame`), so a name that matplotlib does not know is left aside.
+Jupyter sets MPLBACKEND for every command in a cell, and Matplotlib refuses to load if that backend is not installed.
+Saved figures need no backend (`analysis.figures.frame`), so this module ignores an unknown one.
 """
 
 import os

@@ -75,7 +75,13 @@ class Result(ABC):
 
     @abstractmethod
     def answer(self) -> Answer:
-        """Return the short answer that the result prints."""
+        """Return the short answer that the result prints.
+
+        Returns
+        -------
+        Answer
+            The question, up to three sentences, one table and its notes.
+        """
 
     @abstractmethod
     def summary(self) -> pd.DataFrame:

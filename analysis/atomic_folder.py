@@ -1,4 +1,4 @@
-"""A folder of files put in place whole: written aside, then renamed; what is another's is not replaced."""
+"""Replace an output folder atomically, without overwriting unrelated files."""
 
 from __future__ import annotations
 
@@ -14,54 +14,56 @@ from experiments.storage.copied_files import is_system_file
 
 
 def refuse_others(out: Path, names: Collection[str] | None, allowed: str) -> None:
-    """Refuse to replace anything but an earlier folder of the same kind; system files such as .DS_Store do not count.
+    """Check that `out` is missing, empty, or contains only earlier output of the same kind.
+
+    System files such as .DS_Store are ignored.
 
     Parameters
     ----------
     names
-        Files that are known to be of it; None where it does not say.
+        The files of the earlier output; None if the folder is not recognised as such output.
     allowed
-        In words, what may be replaced.
+        A description of acceptable folders, for the error message.
 
     Raises
     ------
     BadInput
-        If it is a file or a link, or holds a link or a file that is not named.
+        If `out` is a file or a link, or contains a link or a file that is not in `names`.
     """
     if out.is_symlink() or (out.exists() and not out.is_dir()):
         raise BadInput("--out", str(out), f"{allowed} (this is a file or a link; nothing was written)")
     if not out.is_dir() or all(map(is_system_file, out.iterdir())):
         return
     if names is None:
-        raise BadInput("--out", str(out), f"{allowed} (this one is of something else; nothing was written)")
+        raise BadInput("--out", str(out), f"{allowed} (this folder has other contents; nothing was written)")
     for path in sorted(out.rglob("*")):
         name = path.relative_to(out).as_posix()
         if path.is_symlink() or not (path.is_dir() or name in names or is_system_file(path)):
-            what = "a link" if path.is_symlink() else "none of its files"
+            what = "a link" if path.is_symlink() else "an unrelated file"
             raise BadInput(
                 "--out", str(out), f"{allowed} and nothing else ({name} is {what}; nothing was written)"
             )
 
 
 def place_whole(target: Path, files: Mapping[str, bytes], beside: Path, prefix: str) -> None:
-    """Write a folder aside and put it in place of the last one, so that it is there whole or not at all.
+    """Write files into a temporary folder and rename it to `target`, so that no partial output is visible.
 
     Parameters
     ----------
     target
-        What is there is replaced, all of it: whether it may be is for the caller to say.
+        The folder to replace. The caller must check that its contents may be deleted.
     files
-        Bytes by relative name.
+        The contents of each file, by relative path.
     beside
-        Folder in which to write aside, on the same file system; made if it is not there.
+        The parent of the temporary folder, on the same file system. It is created if necessary.
     prefix
-        Of the name of the folder aside.
+        The start of the temporary folder's name.
     """
     beside.mkdir(parents=True, exist_ok=True)
-    aside = beside / f"{prefix}{uuid.uuid4().hex[:8]}"
-    aside.mkdir()  # not mkdtemp: on Windows the files would inherit its access for the owner only
+    staging = beside / f"{prefix}{uuid.uuid4().hex[:8]}"
+    staging.mkdir()  # not mkdtemp: on Windows the files would inherit its access for the owner only
     try:
-        new, old = aside / "new", aside / "old"
+        new, old = staging / "new", staging / "old"
         for name, data in files.items():
             path = new / name
             path.parent.mkdir(parents=True, exist_ok=True)
@@ -79,4 +81,4 @@ def place_whole(target: Path, files: Mapping[str, bytes], beside: Path, prefix: 
             raise
         flush_folder(target.absolute().parent)
     finally:
-        shutil.rmtree(aside, ignore_errors=True)
+        shutil.rmtree(staging, ignore_errors=True)

@@ -18,9 +18,9 @@ if TYPE_CHECKING:
     from analysis.estimates import Floats
 
 DRAWS = 4000
-"""Posterior draws over all sets together. They locate a 5th percentile to 3% of a standard deviation."""
+"""Total number of posterior draws, enough to locate a 5th percentile within 3% of a standard deviation."""
 MOST_ATOMS = 48
-"""Runs of other sets that enter one posterior draw."""
+"""Maximum number of pooled runs in one draw from the Dirichlet process (the stick-breaking truncation)."""
 SEED = 20_261
 """Seed of the posterior draws, so that the same runs always give the same interval."""
 CORRELATIONS = np.linspace(0, 1, 1001)[1:-1] ** 2
@@ -32,7 +32,7 @@ def intraclass_correlation(sets: NDArray[np.int64], values: Floats) -> float:
 
     Products of two runs of one set estimate the variance between sets without bias, but often come out negative where
     it is small. The result is therefore the posterior mean under a uniform prior on 0 to 1. It is never 0, and it is
-    larger where the runs say less.
+    larger where the runs are less informative.
 
     Parameters
     ----------

@@ -1,4 +1,4 @@
-"""What changed assumptions do to the answer of a comparison."""
+"""Estimate how changed assumptions alter the result of a comparison."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 CHANGE = "change"
-"""The parameter of the study that runs the changes; it varies fastest."""
+"""Name of the swept parameter that numbers the changes. It varies fastest among the design points."""
 MOST_SHOWN = 5
 CANDIDATES: Mapping[str, tuple[str, Sequence[Any]]] = {
     "reliability": ("partners' reliability", (0.22, 0.745)),
@@ -42,7 +42,10 @@ CANDIDATES: Mapping[str, tuple[str, Sequence[Any]]] = {
     "opportunities.value_sigma": ("spread of opportunities' values", ()),
     "us.initial_stance": ("initial stance of the United States", ("disengaged", "committed")),
 }
-"""Uncalibrated assumptions that matter in sweeps: a description, and the values tried if not the ends of its range."""
+"""The uncalibrated parameters that ``--assumptions`` tries, each with a description and the values to try.
+
+If no values are given, the ends of the parameter's range are tried.
+"""
 
 
 @dataclass(frozen=True, repr=False)
@@ -50,6 +53,8 @@ class ChangeResults(Result):
     """A comparison, and how its answer moves when assumptions change.
 
     The *answer* is the partners' contribution or, if two frameworks are compared, the difference in their survival.
+
+    `ceasefire.compare` returns this class when it is given `changes` or `assumptions`.
 
     Attributes
     ----------
@@ -59,6 +64,13 @@ class ChangeResults(Result):
         The estimates of every framework under every change.
     changes : sequence of mappings
         The settings of each change.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> changed = ceasefire.compare(changes={"reliability": 0.9}, runs=8, days=30, workers=1)
+    >>> changed.summary().index.tolist()
+    ['reliability = 0.9']
     """
 
     results: Results
@@ -66,7 +78,14 @@ class ChangeResults(Result):
     changes: Sequence[Mapping[str, Any]]
 
     def summary(self) -> pd.DataFrame:
-        """Return how far each change moves the answer, with its uncertainty, the largest move first."""
+        """Return the effect of each changed assumption on the result, largest first.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per change: the ``estimate`` as a difference of shares, its 90% interval over parameter
+            sets (``p05``, ``p95``) and its Monte Carlo standard error (``mc_error``).
+        """
         rows = [self._moves[k]._asdict() for k in self._ranked]
         index = pd.Index([_describe(self.changes[k]) for k in self._ranked], name=CHANGE)
         return pd.DataFrame(rows, index)[["estimate", "p05", "p95", "mc_error"]]
@@ -76,7 +95,18 @@ class ChangeResults(Result):
         return self._single() if len(self.changes) == 1 else self._ranking()
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot how far the changes move the answer, with 95% Monte Carlo intervals, and return the axes."""
+        """Plot the effect of each change on the result, with 95% Monte Carlo intervals.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. The default is a new figure.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
         shown = self._ranked[: 2 * MOST_SHOWN]
         axes = axes_or_new(ax, (7.4, 1.8 + 0.4 * len(shown)))
         for y, row in enumerate(self._moves[k] for k in shown):
@@ -120,7 +150,7 @@ class ChangeResults(Result):
 
     @cached_property
     def _answer_arms(self) -> list[tuple[int, str]]:
-        """The two arms whose difference in survival is the answer."""
+        """The (design point, arm) pairs whose difference in survival is the main result."""
         points, named = [*self.results.table.points], self.results.wording.named
         return (
             [(points[1], OWN), (points[0], OWN)]

@@ -32,16 +32,16 @@ if TYPE_CHECKING:
     from experiments.study import Study
 
 HEADLINE = "headline.csv"
-"""File of a results folder with survival, attacks, war and violence in every arm."""
+"""Name of the CSV file with survival, major attacks, risk of direct war and violence in every arm."""
 ALTERNATIVES = "alternatives.csv"
-"""File of a results folder with the effects of a study of alternatives."""
+"""Name of the CSV file that compares effects under alternative assumptions."""
 
 
 class Draft:
     """The results of the runs stored so far, and the figures made from them.
 
-    The runs of the study's own violator are enough for the answer, the effects and the figures, so these can be made
-    while the other runs go on.
+    The answer, the effects and the figures need only the runs at the study's main incentive to attack, so they can be
+    made while the other incentives are still being simulated.
 
     Parameters
     ----------
@@ -62,7 +62,7 @@ class Draft:
 
     @cached_property
     def files(self) -> dict[str, bytes]:
-        """The figures and the tables that they rest on, by name in the folder. Rendering takes seconds."""
+        """The contents of the figures and their data files, by path in the results folder."""
         results, study = self.results, self.results.study
         calibrated = results.basis == CALIBRATED
         theory = self._closed_form() if len(study.varied()) == 2 or not calibrated else None
@@ -128,7 +128,7 @@ def write_outputs(
 
 
 def alternatives_files(study: Study, runs: pd.DataFrame, caption: str) -> dict[str, bytes]:
-    """The files of a study of alternatives, by name in the folder; none for any other study."""
+    """Return the table and figure of a study of alternative assumptions, by path; empty for other studies."""
     if named_pair(study) is None:
         return {}
     table = compare_alternatives(build_panel(runs, study.varied(), study.outcomes), study.outcomes[0])

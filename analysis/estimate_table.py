@@ -37,9 +37,9 @@ ATTACKS, WAR = "attacks", "war"
 COMPARED = (HOLDS, LASTS, QUIET, ATTACKS, WAR, VIOLENCE)
 """The quantities that are listed both as levels and as differences from the baselines."""
 SHARES = {PREVENTED: VIOLENCE, SPARED: ATTACKS}
-"""The quantities that are shares of a baseline's amount, and what each is a share of."""
+"""Maps each "share prevented" quantity to the quantity of which it is a share."""
 CHANGES = {f"{key}-change": key for key in (ATTACKS, "shelling", "strikes", "incursions", "lesser")}
-"""The relative changes of yearly rates against a baseline, and the rate of each. `EstimateTable.frame` omits them."""
+"""Maps each relative change from a baseline to its yearly rate. `EstimateTable.frame` omits these changes."""
 SPLIT = ("deterred", "halted", "deterred-share")
 """The parts of a gain in survival to the horizon, in the order of `analysis.estimators.split_gain`."""
 WITHOUT_RESPONSE = ("none", OBSERVE_ONLY)
@@ -81,12 +81,12 @@ class PointArms:
 
     @property
     def days(self) -> float:
-        """The horizon of the runs."""
+        """The number of days for which the runs were simulated."""
         return self.arms[OWN].days
 
 
 class EstimateTable:
-    """The estimates of a study for one type of violator. A row is computed when it is first selected.
+    """The estimates of a study at one level of Russia's incentive to attack. Rows are computed on first use.
 
     Parameters
     ----------
@@ -99,7 +99,7 @@ class EstimateTable:
     horizon : float, optional
         The days simulated. It is needed only where no cease-fire of a point reached the horizon.
     violator : str, optional
-        A further type of violator that the study ran. By default, the study's own.
+        The key of another incentive that the study ran, such as "strongly". The default is the main one.
     """
 
     def __init__(
@@ -156,7 +156,7 @@ class EstimateTable:
         return self._rows[key]
 
     def between(self, quantity: str, point: int, other: int, baseline: str = "", arm: str = OWN) -> Row:
-        """Estimate a quantity of the catalogue at one design point minus the same quantity at another.
+        """Estimate a quantity at one design point minus the same quantity at another.
 
         With a baseline, this is the difference between the two points' differences from it.
         """
@@ -213,12 +213,12 @@ class EstimateTable:
 def _points(
     runs: pd.DataFrame,
     parameters: Sequence[str],
-    acts: pd.DataFrame | None,
+    ukraine_alone: pd.DataFrame | None,
     horizon: float | None,
     violator: str,
 ) -> Iterator[tuple[int, PointArms]]:
     full, control = (typed_arm(arm, violator) if violator else arm for arm in (FULL, OBSERVE_ONLY))
-    alone = dict(ukraine_alone_by_point(acts))
+    alone = dict(ukraine_alone_by_point(ukraine_alone))
     for point, own in arms_by_point(runs, (full,), control).items():
         treated = own[full]
         if not len(Arm(treated)):
@@ -234,9 +234,11 @@ def _points(
         yield point, PointArms(framework, values, int(treated["baseline"][0]), arms)
 
 
-def ukraine_alone_by_point(acts: pd.DataFrame | None) -> Iterator[tuple[int, Runs]]:
+def ukraine_alone_by_point(ukraine_alone: pd.DataFrame | None) -> Iterator[tuple[int, Runs]]:
     """Yield each design point with the runs of Ukraine alone that it is paired with."""
-    for points, rows in () if acts is None else acts.groupby("points", sort=False, observed=True):
+    for points, rows in (
+        () if ukraine_alone is None else ukraine_alone.groupby("points", sort=False, observed=True)
+    ):
         columns = {str(name): rows[name].to_numpy() for name in rows}
         yield from ((int(point), columns) for point in str(points).split())
 

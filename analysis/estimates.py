@@ -1,21 +1,17 @@
-"""Estimates with their intervals, the one place for them: of what runs decide together, of means, of shares.
+"""Compute confidence intervals for means, ratios, proportions and rates from paired runs.
 
-The runs of one replication share their random numbers across all settings of a study. A `Paired` estimate therefore
-keeps what each replication adds to its error, and so do its differences and ratios: what two design points have in
-common cancels (delta method; Cochran, Sampling Techniques, 3rd ed., 6.3-6.4). An `Estimate` is the end of it: a number
-with its interval.
+The runs of one replication share their random numbers across all design points. A `Paired` estimate therefore keeps
+each replication's influence on its error, so that shared noise cancels in differences and ratios (delta method;
+Cochran, Sampling Techniques, 3rd ed., 6.3-6.4). An `Estimate` is the final number with its interval.
 
-Most are Student's t intervals of means of skewed numbers, corrected for skewness.
-
-What a cease-fire costs is skewed: most runs are quiet and a few end in war. The plain t interval then holds the
-truth too seldom (.87 rather than .95 with 100 pairs of which one in twenty ends), because estimate and error
-are small together. Hall's transformation of the t statistic takes that out to second order and is still a
-formula: Hall (1992), On the removal of skewness by transformation, Journal of the Royal Statistical Society B
-54: 221-228. Without skewness it is the t interval. No formula helps where hardly any run ends: with fewer than
-five endings in an arm an interval is a guess.
+Most intervals are Student's t intervals corrected for skewness. Outcomes are skewed because most runs are quiet and a
+few end in war. The plain t interval then covers too rarely (87% instead of 95% with 100 pairs of which one in twenty
+ends), because the estimate and its error tend to be small together. Hall's transformation of the t statistic removes
+this to second order: Hall (1992), On the removal of skewness by transformation, Journal of the Royal Statistical
+Society B 54: 221-228. No formula is reliable with fewer than five endings in an arm.
 
 Calibrated runs share a parameter set within a block of replications, so the block is their independent unit. Functions
-that take ``blocks`` (`analysis.quantities.blocks_of`) then sum over each block first, which gives the cluster-robust
+that take ``blocks`` (`analysis.quantities.blocks_of`) sum over each block first, which gives the cluster-robust
 standard error (Liang and Zeger 1986, Biometrika 73: 13-22). With ``blocks=None`` every run is a unit.
 """
 
@@ -40,34 +36,39 @@ if TYPE_CHECKING:
 
 type Floats = NDArray[np.float64]
 type Blocks = NDArray[np.int64] | None
-"""The block of every run, or None where runs are independent."""
+"""The block (cluster) number of every run, or None if the runs are independent."""
 
 CONFIDENCE = 0.95
 SYMMETRIC = 1e-6
-"""Skewness below which there is nothing to correct, and the formula would lose its digits."""
+"""Skewness below which Hall's correction is skipped, because it is negligible and numerically unstable."""
 
 
 FEW = 10
-"""Fewest deciding pairs with which intervals, of one comparison or of many at once, hold as often as they say."""
+"""Minimum effective number of pairs (`effective_units`) at which intervals reach their nominal coverage."""
 FEWEST_BLOCKS = 10
-"""Fewest blocks from which calibrated runs get an interval or a test."""
+"""Minimum number of blocks (parameter sets) for an interval or a test from calibrated runs."""
 FEW_DECIDING_BLOCKS = 2
-"""Fewest deciding blocks for an interval. Measured coverage does not fall with fewer than `FEW` of them, and that limit
-would remove half of the intervals of a change in the risk of direct war from 100 blocks."""
+"""Minimum effective number of blocks (`effective_units`) for an interval.
+
+Measured coverage does not fall below `FEW` blocks, and that stricter limit would remove half of the intervals for a
+change in the risk of direct war from 100 blocks.
+"""
 SEEN = 5
-"""Fewest rare events of which the largest stands for what the next one could add."""
-NO_INTERVAL = f"Numbers without an interval rest on fewer than {FEW} deciding pairs."
-"""What a reader must know where `blank_unreliable` left something out."""
+"""Minimum number of rare events at which the largest one observed is used as the size of a further event."""
+NO_INTERVAL = (
+    f"Numbers without an interval are dominated by fewer than {FEW} pairs of runs; more runs are needed."
+)
+"""Note for tables from which `blank_unreliable` removed intervals, for runs at fixed parameters."""
 NO_CLUSTERED_INTERVAL = (
     f"Too few runs for some intervals: an interval needs at least {FEWEST_BLOCKS} parameter sets, "
     "and no single set may dominate its error."
 )
-"""The same note for calibrated runs."""
+"""Note for tables from which `blank_unreliable` removed intervals, for calibrated runs."""
 
 
 @dataclass(frozen=True)
 class Estimate:
-    """A number with its interval and its standard error (nan where it cannot be had)."""
+    """A point estimate with its confidence interval and standard error. Unknown parts are NaN."""
 
     value: float
     low: float
@@ -75,17 +76,17 @@ class Estimate:
     error: float
 
     def within(self, least: float, most: float) -> Estimate:
-        """The same where nothing can lie outside two ends; what is not known stays so."""
+        """Return the estimate with its value and interval clipped to the range from `least` to `most`."""
         value, low, high = (float(end) for end in np.clip((self.value, self.low, self.high), least, most))
         return Estimate(value, low, high, self.error)
 
     def times(self, factor: float) -> Estimate:
-        """The same in another unit, or with the other sign."""
+        """Return the estimate multiplied by a factor, which may be negative."""
         low, high = (self.low, self.high) if factor >= 0 else (self.high, self.low)
         return Estimate(factor * self.value, factor * low, factor * high, abs(factor) * self.error)
 
     def columns(self, name: str) -> dict[str, float]:
-        """Value and interval as columns of a table: ``name``, ``name_low`` and ``name_high``."""
+        """Return the value and interval under the keys ``name``, ``name_low`` and ``name_high``."""
         return {name: self.value, f"{name}_low": self.low, f"{name}_high": self.high}
 
 
@@ -94,16 +95,18 @@ NOTHING = Estimate(math.nan, math.nan, math.nan, math.nan)
 
 @dataclass(frozen=True)
 class Paired:
-    """A number calculated from means over n replications, or k such numbers; what is calculated from them is one again.
+    """One or k estimates from n paired replications, with each replication's influence on their error.
+
+    Arithmetic on these objects propagates the influences by the delta method.
 
     Parameters
     ----------
     value
         A number, or (k,).
     influence
-        (n,) or (n, k), of mean 0: the error of `value` is that of the mean of these, to first order.
+        Shape (n,) or (n, k), with mean 0. To first order, the error of `value` is the error of their mean.
     most
-        What the values cannot exceed, one or (k,): no interval goes beyond. Arithmetic forgets it.
+        An upper bound on each value, at which intervals are cut. Results of arithmetic have no bound.
     clustered
         Whether the rows of `influence` are blocks of replications (`by_block`).
 
@@ -122,13 +125,13 @@ class Paired:
 
     @classmethod
     def mean(cls, values: Floats) -> Paired:
-        """The mean over replications of (n,) or (n, k) values; nan of none."""
+        """Estimate the mean over replications of values of shape (n,) or (n, k); NaN if n is 0."""
         value = _mean(values)
         return cls(value, values - value)
 
     @classmethod
     def ratio(cls, amount: Floats, over: Floats) -> Paired:
-        """Mean amount over the mean of what it is counted over; nan where there is nothing to count it over."""
+        """Estimate ``mean(amount) / mean(over)``; NaN where the denominator is not positive."""
         base = _positive(_mean(over))
         value = _mean(amount) / base
         return cls(value, (amount - value * over) / base)
@@ -156,22 +159,22 @@ class Paired:
         return self._derived(factor * self.value, factor * self.influence)
 
     def __truediv__(self, other: Paired) -> Paired:
-        """Not known where the divisor is not above 0."""
+        """Divide by another estimate; NaN where the divisor is not positive."""
         base = _positive(other.value)
         value = self.value / base
         return self._derived(value, (self.influence - value * other.influence) / base)
 
     def __getitem__(self, places: Any) -> Paired:
-        """One or some of k numbers."""
+        """Select some of the k estimates by index."""
         most = self.most[places] if isinstance(self.most, np.ndarray) else self.most
         return Paired(self.value[places], self.influence[:, places], most, self.clustered)
 
     def difference(self, first: Sequence[int] | Places, second: Sequence[int] | Places) -> Paired:
-        """The values at some places less those at others."""
+        """Return the estimates at the indices `first` minus those at the indices `second`."""
         return self[np.asarray(first, int)] - self[np.asarray(second, int)]
 
     def combined(self, weights: Floats) -> Paired:
-        """Linear combinations: `weights` is (k, m); one that rests on what is not known is nan."""
+        """Return m linear combinations of the estimates, given (k, m) weights; NaN if one uses a NaN estimate."""
         known = np.isfinite(self.value) & np.isfinite(self.influence).all(axis=0)
         lost = (weights[~known] != 0).any(axis=0)
         value, influence = (np.where(known, each, 0.0) @ weights for each in (self.value, self.influence))
@@ -179,48 +182,48 @@ class Paired:
 
     @property
     def error(self) -> Any:
-        """The standard error; nan from fewer than two pairs."""
+        """The standard error; NaN with fewer than two pairs."""
         return standard_error(self.influence)
 
     @property
     def covariance(self) -> Floats:
-        """(k, k): of the estimates."""
+        """The (k, k) covariance matrix of the estimates."""
         return np.atleast_2d(np.cov(self.influence, rowvar=False)) / len(self.influence)
 
     @property
     def deciding(self) -> Any:
-        """How many pairs decide about it (`effective_units`)."""
+        """The effective number of pairs or blocks behind the standard error (`effective_units`)."""
         return effective_units(self.influence)
 
     @property
     def too_few_blocks(self) -> bool:
-        """Whether the units are blocks, and too few for any interval or test."""
+        """Whether the runs are clustered in too few blocks for an interval or a test."""
         return self.clustered and len(self.influence) < FEWEST_BLOCKS
 
     def unreliable(self, few: int = FEW) -> Any:
-        """Return where too few units decide for an interval: fewer than `few` pairs, or too few blocks."""
+        """Return which estimates have too few effective pairs (under `few`) or blocks for an interval."""
         least = min(few, FEW_DECIDING_BLOCKS) if self.clustered else few
         return (self.deciding < least) | self.too_few_blocks
 
     @property
     def statistic(self) -> Any:
-        """The t statistic of the null that it is 0, without its skewness; tests with it agree with the intervals."""
+        """The skewness-corrected t statistic for a true value of 0. Tests that use it agree with the intervals."""
         with np.errstate(divide="ignore", invalid="ignore"):
             return hall_transform(self.value / self.error, skewness(self.influence), len(self.influence))
 
     def interval(self, confidence: float = CONFIDENCE, few: int = 0) -> tuple[Any, Any]:
-        """Low and high; nan where fewer than `few` pairs decide."""
+        """Return the lower and upper confidence limits; NaN with fewer than `few` effective pairs."""
         low, high = corrected_interval(self.value, self.influence, confidence=confidence)
-        low, high, guessed = np.minimum(low, self.most), np.minimum(high, self.most), self.unreliable(few)
-        return np.where(guessed, math.nan, low), np.where(guessed, math.nan, high)
+        low, high, unreliable = np.minimum(low, self.most), np.minimum(high, self.most), self.unreliable(few)
+        return np.where(unreliable, math.nan, low), np.where(unreliable, math.nan, high)
 
     def columns(self, name: str) -> dict[str, Floats]:
-        """Values and intervals as columns of a table: ``name``, ``name_low`` and ``name_high``."""
+        """Return the values and intervals under the keys ``name``, ``name_low`` and ``name_high``."""
         low, high = self.interval()
         return {name: self.value, f"{name}_low": low, f"{name}_high": high}
 
     def to_estimate(self, confidence: float = CONFIDENCE, few: int = FEW) -> Estimate:
-        """A single number with its interval; without one where fewer than `few` pairs decide."""
+        """Convert a single value to an `Estimate`, whose interval is NaN with fewer than `few` effective pairs."""
         ends = (np.minimum(self.value, self.most), *self.interval(confidence, few), self.error)
         return Estimate(*map(float, ends))
 
@@ -235,7 +238,7 @@ def block_sums(values: Floats, blocks: Blocks) -> Floats:
 
 
 def too_few_blocks(blocks: Blocks) -> bool:
-    """Return whether runs come in blocks, and in too few for an interval or a test."""
+    """Return whether runs are clustered in too few blocks for an interval or a test."""
     return blocks is not None and len(np.unique(blocks)) < FEWEST_BLOCKS
 
 
@@ -256,13 +259,13 @@ def _positive(value: Any) -> Any:
 
 
 def t_estimate(value: float, error: float, freedom: float, confidence: float = CONFIDENCE) -> Estimate:
-    """An estimate whose error is known to some degrees of freedom, with its t interval."""
+    """Return an estimate with its t interval, given its standard error and degrees of freedom."""
     reach = float(special.stdtrit(freedom, 0.5 + confidence / 2)) * error if freedom > 0 else math.nan
     return Estimate(value, value - reach, value + reach, error)
 
 
 def mean_estimate(values: Floats, confidence: float = CONFIDENCE) -> Estimate:
-    """The mean of independent values, as far as they are known, with its t interval."""
+    """Return the mean of independent values with its t interval, ignoring NaN."""
     known = values[~np.isnan(values)]
     if len(known) < 2:
         return Estimate(float(known[0]) if len(known) else math.nan, math.nan, math.nan, math.nan)
@@ -274,7 +277,7 @@ def mean_estimate(values: Floats, confidence: float = CONFIDENCE) -> Estimate:
 def wilson_interval(
     counts: Floats | NDArray[np.int64], size: Floats | int, confidence: float = CONFIDENCE
 ) -> tuple[Floats, Floats, Floats]:
-    """Shares of so many runs with low and high, by the score interval (Wilson 1927); nan where there are no runs."""
+    """Return proportions with the limits of their score intervals (Wilson 1927); NaN where `size` is 0."""
     z2 = float(special.ndtri(0.5 + confidence / 2)) ** 2
     with np.errstate(divide="ignore", invalid="ignore"):
         runs = np.asarray(size, float)
@@ -286,7 +289,7 @@ def wilson_interval(
 
 
 def proportion(count: float, size: int, confidence: float = CONFIDENCE) -> Estimate:
-    """How many of so many, as a share with Wilson's interval."""
+    """Return the proportion ``count / size`` with Wilson's interval."""
     share, low, high = (float(each[0]) for each in wilson_interval(np.array([count]), size, confidence))
     return Estimate(share, low, high, math.sqrt(share * (1 - share) / size) if size else math.nan)
 
@@ -330,12 +333,12 @@ def share_estimate(
 
 
 def t_quantile(size: int, confidence: float = CONFIDENCE) -> float:
-    """Two-sided quantile of Student's t for the mean of so many numbers; nan from fewer than two."""
+    """Return the two-sided critical value of Student's t for a mean of `size` values; NaN for fewer than two."""
     return float(special.stdtrit(size - 1, 0.5 + confidence / 2)) if size > 1 else math.nan
 
 
 def skewness(values: Floats) -> Floats:
-    """(k,): skewness of each column of (n, k) numbers of mean 0; 0 where nothing varies."""
+    """Return the skewness of each column of centred (n, k) values; 0 for a constant column."""
     second, third = np.mean(values**2, axis=0), np.mean(values**3, axis=0)
     with np.errstate(divide="ignore", invalid="ignore"):
         ratios: Floats = np.where(second > 0, third / second**1.5, 0.0)
@@ -343,10 +346,10 @@ def skewness(values: Floats) -> Floats:
 
 
 def effective_units(influence: Floats) -> Floats:
-    """(k,): how many pairs decide about each mean, (sum e^2)^2 / sum e^4; nan where nothing varies.
+    """Return the effective number of observations behind each column's variance, (sum e^2)^2 / sum e^4.
 
-    It is n for pairs that all deviate as much, and m where m of them are all that matters (the inverse of the
-    kurtosis, times n). Below `FEW` an interval, whatever its formula, is a guess.
+    This is n divided by the kurtosis. It equals n if all observations deviate equally, and m if only m of them deviate.
+    It is NaN for a constant column. Below `FEW`, no interval is reliable.
     """
     second, fourth = np.sum(influence**2, axis=0), np.sum(influence**4, axis=0)
     with np.errstate(divide="ignore", invalid="ignore"):
@@ -355,16 +358,16 @@ def effective_units(influence: Floats) -> Floats:
 
 
 def rare_event_interval(values: Floats, most: float, confidence: float = CONFIDENCE) -> tuple[float, float]:
-    """Low and high of a sum of numbers that are rarely above 0: weighted Poisson events.
+    """Return confidence limits for a sum of mostly zero values, treated as weighted Poisson events.
 
-    With fewer than `SEEN` events they hold more often than they say.
+    The interval is conservative with fewer than `SEEN` events.
 
     Parameters
     ----------
     values
         (n,), never negative.
     most
-        What the next event could add, where fewer than `SEEN` say so themselves.
+        The assumed size of a further event, used if fewer than `SEEN` events were observed.
     """
     largest = float(values.max())
     if np.count_nonzero(values) < SEEN:
@@ -375,7 +378,7 @@ def rare_event_interval(values: Floats, most: float, confidence: float = CONFIDE
 def _mid_p_gamma_interval(
     total: float, square: float, largest: float, confidence: float
 ) -> tuple[float, float]:
-    """Low and high of a sum whose variance is `square`, by mid-p gamma intervals: one event more could have been seen.
+    """Return mid-p gamma limits for a sum with variance `square`, allowing for one more event of size `largest`.
 
     Fay and Kim (2017), Confidence intervals for directly standardized rates using mid-p gamma intervals, Biometrical
     Journal 59: 377-387.
@@ -383,7 +386,7 @@ def _mid_p_gamma_interval(
     total_then, square_then = total + largest, square + largest**2
 
     def below(x: float) -> float:
-        """Mean of the distribution functions of the sum as it is and with one event more."""
+        """Return the mean of the gamma distribution functions at x with and without one more event."""
         now = float(special.gammainc(total**2 / square, x * total / square)) if total > 0 else 1.0
         then = float(special.gammainc(total_then**2 / square_then, x * total_then / square_then))
         return (now + then) / 2
@@ -400,11 +403,11 @@ def _mid_p_gamma_interval(
 
 
 def compensated_rate(amount: Floats, over: Floats, blocks: Blocks = None) -> Estimate:
-    """Events per unit of something else, less the luck whose chance is known.
+    """Estimate an event rate from counts that were adjusted by their residuals (`analysis.residuals`).
 
-    What is left varies little, but for events that came against all expectation, each of which counts whole. Where
-    fewer than `FEW` runs have one, a t interval would depend on whether the sample happens to hold any; this one allows
-    for one event more.
+    Adjusted counts vary little, except where an improbable event occurred and counts in full. If fewer than `FEW` runs
+    have such an event, a t interval would depend on whether the sample happens to contain one, so the interval allows
+    for one more event instead.
     """
     ratio = Paired.ratio(amount, over)
     value = float(ratio.value)
@@ -420,7 +423,7 @@ def compensated_rate(amount: Floats, over: Floats, blocks: Blocks = None) -> Est
 
 
 def survival_share(alive: NDArray[np.bool_], blocks: Blocks = None) -> Estimate:
-    """The share of cease-fires that held, with Wilson's interval; with that of rare events where few of many ended."""
+    """Return the share of cease-fires that lasted, with Wilson's interval or, if few ended, a rare-event interval."""
     size, ended = len(alive), int(np.count_nonzero(~alive))
     estimate = share_estimate(alive, blocks)
     if ended < SEEN <= size / 20 and not too_few_blocks(blocks):
@@ -430,10 +433,10 @@ def survival_share(alive: NDArray[np.bool_], blocks: Blocks = None) -> Estimate:
 
 
 def rate(amount: Floats, time: Floats, most: float = 1.0, blocks: Blocks = None) -> Estimate:
-    """An amount per unit of time over all runs, with the interval of a ratio of means.
+    """Estimate the total amount divided by the total time, with the interval of a ratio of means.
 
-    The ratio is linearised, and its t interval corrected for skewness. Where most amounts are 0 and fewer
-    than `FEW` runs decide, it is that of rare events, each worth `most` while few were seen.
+    The ratio is linearised and its t interval is corrected for skewness. If most amounts are 0 and there are fewer than
+    `FEW` effective runs, `rare_event_interval` is used, with `most` as the size of an unobserved event.
     """
     rarely = 2 * np.count_nonzero(amount) < len(amount)
     ratio = Paired.ratio(amount, time).by_block(blocks)
@@ -442,7 +445,7 @@ def rate(amount: Floats, time: Floats, most: float = 1.0, blocks: Blocks = None)
         return NOTHING
     if (
         math.isnan(estimate.low) and (amount < 0).any()
-    ):  # amounts less their residuals are no counts of events
+    ):  # negative adjusted amounts cannot be treated as event counts
         return estimate.within(0.0, math.inf)
     if not amount.any() or math.isnan(estimate.low) or (rarely and ratio.deciding < FEW):
         ends = rare_event_interval(block_sums(amount, blocks), most)
@@ -453,10 +456,10 @@ def rate(amount: Floats, time: Floats, most: float = 1.0, blocks: Blocks = None)
 
 
 def shrunk_quantiles(means: Floats, errors: Floats, at: Sequence[float]) -> Floats:
-    """(q, b): quantiles over b sets of draws without their sampling error, from (b, draws) estimates and variances.
+    """Estimate quantiles of true values from noisy estimates, by shrinking the estimates towards their mean.
 
-    Estimates are drawn towards their mean until they are as far apart as the true values (Louis 1984, JASA 79:
-    393-398).
+    Shrinkage matches their variance to that of the true values (Louis 1984, JASA 79: 393-398). `means` and their
+    sampling variances `errors` have shape (samples, draws). The result has shape (quantiles, samples).
     """
     total = means.var(axis=1, ddof=1)
     truth = np.maximum(0.0, total - errors.mean(1))
@@ -469,20 +472,20 @@ def shrunk_quantiles(means: Floats, errors: Floats, at: Sequence[float]) -> Floa
 def blank_unreliable(
     table: pd.DataFrame, deciding: Floats, columns: Iterable[str], blocks: Blocks = None
 ) -> pd.DataFrame:
-    """Return a table without the intervals and p-values of rows that too few pairs, or blocks, decide."""
+    """Return a table with NaN for the intervals and p-values of rows with too few effective pairs or blocks."""
     few = np.asarray(deciding, float) < (FEW if blocks is None else FEW_DECIDING_BLOCKS)
     return table.assign(**{name: table[name].where(~few) for name in table.columns if name in {*columns}})
 
 
 def hall_transform(t: Floats, skew: Floats, size: int) -> Floats:
-    """Hall's transformation of a t statistic: what it would be without skewness, to second order."""
+    """Return Hall's transformation of a t statistic, which removes its skewness to second order."""
     root = math.sqrt(size)
     done: Floats = t + skew * t**2 / (3 * root) + skew**2 * t**3 / (27 * size) + skew / (6 * root)
     return done
 
 
 def inverse_hall_transform(x: Floats | float, skew: Floats, size: int) -> Floats:
-    """The t statistic of which `hall_transform` makes x."""
+    """Return the t statistic that `hall_transform` maps to x."""
     root = math.sqrt(size)
     with np.errstate(divide="ignore", invalid="ignore"):
         curved = 3 * root / skew * (np.cbrt(1 + skew * (x - skew / (6 * root)) / root) - 1)
@@ -491,7 +494,7 @@ def inverse_hall_transform(x: Floats | float, skew: Floats, size: int) -> Floats
 
 
 def standard_error(influence: Floats) -> Floats:
-    """Standard errors of the means of (n,) or (n, k) numbers; exactly 0 where all are 0, nan from one row."""
+    """Return the standard error of the mean of each column; NaN with fewer than two rows."""
     size = len(influence)
     if size < 2:
         return np.full(influence.shape[1:], math.nan)
@@ -503,16 +506,16 @@ def standard_error(influence: Floats) -> Floats:
 def corrected_interval(
     value: Floats, influence: Floats, quantile: float | Floats | None = None, confidence: float = CONFIDENCE
 ) -> tuple[Floats, Floats]:
-    """Low and high of estimates whose errors are those of the means of their influences.
+    """Return skewness-corrected confidence limits for estimates with the given influences.
 
     Parameters
     ----------
     value
-        (k,).
+        The k estimates.
     influence
-        (n, k), of mean 0.
+        The centred influence of each replication on each estimate, of shape (n, k).
     quantile
-        Of the straightened statistic, one or (k,); that of t by default.
+        The critical value of the corrected statistic, or one per estimate. The default is from Student's t.
     """
     size = len(influence)
     if size < 2:

@@ -39,7 +39,7 @@ FEWEST_RUNS = FEWEST_SETS * BLOCK
 
 
 class Row(NamedTuple):
-    """One estimate with its uncertainty. What the runs cannot tell is NaN.
+    """One estimate with its uncertainty. Parts that cannot be estimated from the runs are NaN.
 
     Attributes
     ----------
@@ -80,7 +80,7 @@ def has_quantity(key: str, arm: Arm) -> bool:
 
 
 def level(key: str, arm: Arm) -> Row:
-    """Estimate a quantity of the catalogue in one arm."""
+    """Estimate the quantity named `key` (see `analysis.quantities.QUANTITIES`) in one arm."""
     if not has_quantity(key, arm):
         return Row()
     return _row(estimate(QUANTITIES[key], arm), set_draws(key, [arm]), (0.0, _largest(key)), len(arm))
@@ -266,7 +266,7 @@ def _by_set(key: str, arm: Arm, sets: NDArray[np.int64]) -> Paired:
 
 
 def _draws(sets: NDArray[np.int64], values: Floats, least: int = DRAWS) -> Floats:
-    """Draw the true means of the parameter sets from one value a run; see `set_draws`."""
+    """Draw the true means of the parameter sets from their posterior, given one value per run."""
     known = np.isfinite(values) & (np.bincount(sets)[sets] > 1)
     numbers, used = np.unique(sets[known], return_inverse=True)
     if len(numbers) < 2:

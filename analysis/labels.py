@@ -1,4 +1,4 @@
-"""Module."""
+"""Name and format outcomes, parameters and frameworks for readers."""
 
 from __future__ import annotations
 
@@ -11,15 +11,7 @@ if TYPE_CHECKING:
 
 
 class OutcomeLabel(NamedTuple):
-    """One outcome of a run in words.
-
-    Parameters
-    ----------
-    key
-        Its name among the outcomes.
-    name, unit
-        Words for a reader.
-    """
+    """The key of a run's outcome, with the name and unit under which it is printed."""
 
     key: str
     name: str
@@ -34,16 +26,16 @@ OUTCOME_LABELS = (
     OutcomeLabel("violence_after", "  after the ending", "line-days"),
     OutcomeLabel("recorded_per_day", "recorded by monitors, single shots and bursts", "a day"),
     OutcomeLabel("violations_ordered", "violations ordered, both sides", ""),
-    OutcomeLabel("violations_unauthorised", "unordered flare-ups, both sides", ""),
+    OutcomeLabel("violations_unauthorised", "unauthorised flare-ups, both sides", ""),
     OutcomeLabel("violations_retaliation", "retaliations by Ukraine", ""),
     OutcomeLabel("cases", "cases", ""),
     OutcomeLabel("tiers_called", "tiers called", ""),
     OutcomeLabel("choices_decline", "partners' choices: decline", ""),
     OutcomeLabel("choices_support", "partners' choices: support", ""),
     OutcomeLabel("choices_force", "partners' choices: force", ""),
-    OutcomeLabel("us_decline", "of the United States: decline", ""),
-    OutcomeLabel("us_support", "of the United States: support", ""),
-    OutcomeLabel("us_force", "of the United States: force", ""),
+    OutcomeLabel("us_decline", "US choices: decline", ""),
+    OutcomeLabel("us_support", "US choices: support", ""),
+    OutcomeLabel("us_force", "US choices: force", ""),
     OutcomeLabel("attacks_grown", "major attacks that grew from a lesser breach", ""),
     OutcomeLabel("attacks_called_off", "major attacks that Russia called off", ""),
     OutcomeLabel("deadlines_met", "deadlines met", ""),
@@ -56,20 +48,20 @@ OUTCOME_LABELS = (
     OutcomeLabel("ground_km2", "ground lost", "km2"),
     OutcomeLabel("responder_cost", "cost to responders", "effort (1 = a delivery of military support)"),
 )
-"""The outcomes that are shown, in order; the first is how it ended."""
+"""The outcomes that are printed for a single run, in order."""
 
 
 MORE_IS_BETTER = ("days_survived", "relapse_days", "deadlines_met", "response_strength")
-"""Outcomes of which a rise is the improvement; of all others it is a fall."""
+"""Outcomes for which an increase is an improvement. For all others, a decrease is."""
 
 
 def improvement_sign(outcome: str) -> int:
-    """-1 where more of an outcome is better, else 1: what a relative fall is multiplied by for a reader."""
+    """Return the factor that turns a relative fall in an outcome into an improvement: -1 if more is better, else 1."""
     return -1 if outcome in MORE_IS_BETTER else 1
 
 
 def format_outcome(value: object) -> str:
-    """A value of an outcome as it is shown."""
+    """Format an outcome for printing: floats with two decimals, and names with spaces for underscores."""
     return f"{value:.2f}" if isinstance(value, float) else str(value).replace("_", " ")
 
 
@@ -78,13 +70,13 @@ VIOLATION_NAMES = (
     "sustained shelling",
     "deep strikes",
     "local incursions",
-    "expanded attacks",
+    "major attacks",
 )
-"""Violations by level, as the outcomes ``violations_1`` to ``violations_5`` count them."""
+"""Names of the five levels of violation, which the outcomes ``violations_1`` to ``violations_5`` count."""
 
 
 def describe_key(key: str) -> str:
-    """A dotted key or an outcome as words."""
+    """Turn a parameter key or an outcome name into a readable label."""
     kind, _, level = key.partition("_")
     if kind == "violations" and level.isdigit():
         return VIOLATION_NAMES[int(level) - 1]
@@ -101,23 +93,23 @@ RELIABILITY = "reliability"
 
 
 def is_reliability(key: str) -> bool:
-    """Whether a parameter is the reliability of all partners or of some; readers are shown it in per cent."""
+    """Return whether a parameter is the reliability of some or all partners, which is shown in per cent."""
     parts = key.split(".")
     return parts[0] == RELIABILITY or (is_what_if(key) and RELIABILITY in parts[2:])
 
 
 def varies_reliability(study: Study) -> bool:
-    """Whether a study varies the reliability of all partners alone, and by numbers rather than by named cases."""
+    """Return whether a study sweeps only the partners' reliability, over numeric values."""
     return study.varied() == (RELIABILITY,) and RELIABILITY not in study.named
 
 
 def format_parameter(key: str, value: float, percent: str = ".3g", plain: str = ".3g") -> str:
-    """A number that a parameter takes, by one of two formats: a reliability in per cent, any other as it is."""
+    """Format a parameter value: a reliability in per cent with the format `percent`, any other with `plain`."""
     return f"{100 * value:{percent}}%" if is_reliability(key) else f"{value:{plain}}"
 
 
 def framework_title(framework: str, study: Study | None = None) -> str:
-    """The title of a shipped framework, or of one whose file a study names; else its name."""
+    """Return the title of a built-in framework or of a study's framework file, or else the name itself."""
     from environment import frameworks
 
     if study and framework in study.files:

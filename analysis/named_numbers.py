@@ -1,8 +1,8 @@
-"""Numbers with a name: what each is, how sure it is, where it stands, which runs it comes from, and how it is printed.
+"""Give each reported number a name, an interval and a source, so that it can be cited and traced.
 
-Every number of a table is registered under a dotted lower-case name, such as ``reliability.effect.0.41``. A
-registry is written as ``numbers.json`` for scripts and as ``numbers.tex`` for LaTeX, one macro a number
-(digits are not allowed in the names of macros, so they are spelled out), so that no number need be typed by hand.
+Every number in a table is registered under a dotted lower-case name, such as ``reliability.effect.0.41``. A registry is
+written as ``numbers.json`` for scripts and as ``numbers.tex`` for LaTeX, with one macro per number. Digits are spelled
+out in macro names, because LaTeX does not allow them.
 """
 
 from __future__ import annotations
@@ -19,30 +19,30 @@ from environment.errors import BadInput
 from environment.formatting import between, fixed
 
 JSON, TEX = "numbers.json", "numbers.tex"
-"""Files of the numbers of a document."""
+"""Names of the files that list a document's numbers."""
 NAME = re.compile(r"[a-z][a-z0-9_-]*(\.[a-z0-9_|+-]+)+")
-"""What a name looks like: the study, then what is measured, then where."""
+"""Pattern of a number's name: study, quantity and design point, separated by dots."""
 PREFIX = "Cf"
-"""Begins every macro, so that none is one of LaTeX's own."""
+"""Prefix of every generated LaTeX macro, which avoids clashes with existing macros."""
 SCOPE = "\\CfPrefix"
-"""A macro that an author defines to put another prefix in its place, for two reports of one study."""
+"""LaTeX macro with which an author replaces `PREFIX`, in order to cite two reports of one study."""
 PERCENT = "Percent"
-"""Ends the macro of a share in per cent."""
+"""Suffix of the macro that prints a share in per cent."""
 ENDINGS = (f"{PERCENT}Interval", "Interval", PERCENT)
-"""Of the further macros of a number."""
+"""Suffixes of the additional macros that print a number's interval or percentage."""
 DIGITS = ("Zero", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine")
 SPELLED = {**{str(number): word for number, word in enumerate(DIGITS)}, "|": "Or", "+": "Plus"}
 NUMERAL = re.compile(r"-?\d+(\.\d+)?(e[+-]?\d+)?")
 SIGNIFICANT = 10
-"""Significant digits of a value that is kept, as in effect.csv."""
+"""Number of significant digits that are stored, as in effect.csv."""
 MINUS = "\N{MINUS SIGN}"
 UNDEFINED = "n/a"
-"""How a number is set that cannot be had, e.g. the interval of a single run."""
+"""Text printed for an undefined number, such as the interval of a single run."""
 
 
 @dataclass(frozen=True)
 class Number:
-    """One number that is reported.
+    """A reported number with its interval, description and provenance.
 
     Parameters
     ----------
@@ -55,7 +55,7 @@ class Number:
     unit
         In words; empty for a share or a ratio.
     what
-        What it is, in a sentence a reader understands without the table.
+        A description that can be understood without the table.
     study, seed, runs
         Name of the study, its seed, and the replications that the number rests on.
     source
@@ -67,7 +67,7 @@ class Number:
     former
         Names that earlier releases gave it; a registry has an entry for each.
     same_as
-        In such an entry, the name of today.
+        If this entry is an alias under a former name, the current name.
     """
 
     name: str
@@ -98,21 +98,21 @@ class Number:
 
     @property
     def shown(self) -> Number:
-        """The same as a table shows it."""
+        """The number as tables show it: multiplied by 100 if it is a percentage."""
         if not self.in_percent:
             return self
         scaled = {key: round_significant(100 * getattr(self, key)) for key in ("value", "low", "high")}
         return Number(self.name, scaled["value"], scaled["low"], scaled["high"], max(0, self.digits - 2))
 
     def as_json(self) -> dict[str, Any]:
-        """All fields as plain JSON values, with `text` and `interval`; null for what is not a number."""
+        """Return all fields, with `text` and `interval`, as JSON values. NaN becomes null."""
         values = {key: finite(value) for key, value in asdict(self).items() if key != "former"}
         return values | {"replay": list(self.replay), "text": self.text, "interval": self.interval}
 
 
 @dataclass(frozen=True)
 class Selector:
-    """Where a number stands: a file of comma-separated values, a row by what is in it, a column.
+    """The location of a number in a CSV file.
 
     Parameters
     ----------
@@ -134,12 +134,12 @@ class Selector:
 
     @classmethod
     def parse(cls, text: str) -> Selector:
-        """Read a selector back from its text.
+        """Parse a selector from the form ``FILE: KEY=VALUE, ..., column NAME``.
 
         Raises
         ------
         BadInput
-            If the text is not one of a selector.
+            If the text does not have that form.
         """
         parts = re.fullmatch(r"([^:]+): (.*), column ([^,]+)", text)
         if not parts:
@@ -148,16 +148,16 @@ class Selector:
         return cls(parts[1], tuple((key, value) for key, _, value in pairs), parts[3])
 
     def find(self, rows: Iterable[Mapping[str, str]]) -> str:
-        """The cell among the rows of the file (texts, as `csv.DictReader` gives them).
+        """Return the selected cell from the rows of a CSV file, as `csv.DictReader` gives them.
 
         Raises
         ------
         BadInput
-            If no row or more than one is meant, or there is no such column.
+            Unless exactly one row matches and the column exists.
         """
         selected = [row for row in rows if self._selects(row)]
         if len(selected) != 1:
-            raise BadInput("source", str(self), f"one row; {len(selected)} are like that", where=self.file)
+            raise BadInput("source", str(self), f"one row; {len(selected)} rows match", where=self.file)
         if self.column not in selected[0]:
             raise BadInput("column", self.column, ", ".join(selected[0]), where=self.file)
         return selected[0][self.column]
@@ -172,29 +172,29 @@ class Selector:
 
 
 def number(name: str, value: float, **fields: Any) -> Number:
-    """A number with its value and interval rounded; `fields` are the others of `Number`, the study begins the name."""
+    """Create a `Number` with rounded value and interval. Its study defaults to the first part of `name`."""
     ends = {end: round_significant(float(fields.get(end, math.nan))) for end in ("low", "high")}
     own = {"study": name.partition(".")[0], **fields, **ends}
     return Number(name, round_significant(float(value)), **own)
 
 
 def finite(value: Any) -> Any:
-    """A value as JSON can hold it: null for what is not a number."""
+    """Return None for NaN and infinity, which JSON cannot represent, and any other value unchanged."""
     return None if isinstance(value, float) and not math.isfinite(value) else value
 
 
 def round_significant(value: float) -> float:
-    """A value rounded to `SIGNIFICANT` digits, so that it is the same in every file."""
+    """Round a value to `SIGNIFICANT` digits, so that it is identical in every file."""
     return float(f"{value + 0.0:.{SIGNIFICANT}g}")
 
 
 def name_of(*parts: object) -> str:
-    """A name from its parts; what a name may not hold becomes a hyphen.
+    """Join parts into a dotted number name, replacing characters that are not allowed by hyphens.
 
     Raises
     ------
     BadInput
-        If nothing usable is left.
+        If the result is not a valid name.
     """
     name = ".".join(map(part_of, parts))
     if not NAME.fullmatch(name):
@@ -203,18 +203,18 @@ def name_of(*parts: object) -> str:
 
 
 def part_of(part: object) -> str:
-    """What a part becomes in a name; texts that differ only in signs or capitals become the same."""
+    """Return one part of a number's name in lower case, with hyphens for characters that are not allowed."""
     text = str(part).lower()
     return text if NUMERAL.fullmatch(text) else re.sub(r"[^a-z0-9_.|+-]+", "-", text).strip("-.") or "-"
 
 
 def macro(name: str) -> str:
-    """The name of the LaTeX macro of a number: letters only, ``CfReliabilityEffectAtZeroPointFourOne``.
+    """Return the name of a number's LaTeX macro, such as ``CfReliabilityEffectAtZeroPointFourOne``.
 
     Parameters
     ----------
     name
-        As `name_of` gives it. What follows the second dot says where, and comes after ``At``.
+        The number's dotted name. The part after the second dot is the design point, which follows ``At``.
     """
     study, what, *rest = name.split(".", 2)
     where = "At" + "And".join(_letters(part) for part in _places(rest[0])) if rest else ""
@@ -222,7 +222,7 @@ def macro(name: str) -> str:
 
 
 def _places(text: str) -> list[str]:
-    """The parts of what says where; a dot between digits is a decimal point."""
+    """Split a text at its dots, except at decimal points."""
     return re.split(r"\.(?!\d)|(?<!\d)\.", text)
 
 
@@ -234,7 +234,7 @@ def _letters(part: str) -> str:
 
 
 def macros(names: Iterable[str]) -> dict[str, str]:
-    """The macro of every name; where two would be equal, the later ones get letters at their end."""
+    """Return a unique LaTeX macro name for each number name, appending "Again" to resolve clashes."""
     by_name: dict[str, str] = {}
     taken: set[str] = set()
     for name in names:
@@ -247,7 +247,7 @@ def macros(names: Iterable[str]) -> dict[str, str]:
 
 
 def registry(numbers: Iterable[Number]) -> dict[str, Number]:
-    """Numbers by name, in order, then by their former names.
+    """Return a dictionary of numbers by name, followed by aliases under their former names.
 
     Raises
     ------
@@ -259,7 +259,7 @@ def registry(numbers: Iterable[Number]) -> dict[str, Number]:
     def enter(number: Number) -> None:
         known = by_name.setdefault(number.name, number)
         if known is not number and known != number:
-            raise BadInput("name", number.name, "a name of its own for each number")
+            raise BadInput("name", number.name, "a unique name for each number")
 
     for number in numbers:
         enter(number)
@@ -270,21 +270,21 @@ def registry(numbers: Iterable[Number]) -> dict[str, Number]:
 
 
 def numbers_json(numbers: Mapping[str, Number]) -> str:
-    """The text of numbers.json: name -> fields, `text`, `interval` and `macro`."""
+    """Return the contents of numbers.json, which maps each name to the number's fields and macro."""
     names = macros(numbers)
     entries = {name: number.as_json() | {"macro": names[name]} for name, number in numbers.items()}
     return json.dumps(entries, indent=1, ensure_ascii=False, allow_nan=False) + "\n"
 
 
 def numbers_tex(numbers: Mapping[str, Number], document: str = "report", scoped: bool = False) -> str:
-    """The text of numbers.tex: a macro for each number and, with ``Interval``, one for its interval.
+    """Return the contents of numbers.tex, with a LaTeX macro for each number and for its interval.
 
     Parameters
     ----------
     document
-        Whose numbers they are; the command of this name makes the file.
+        The command that writes the file, such as "report".
     scoped
-        Whether the macros begin with the text of `SCOPE` where that is defined.
+        Whether an author can change the macros' prefix by defining `SCOPE`.
     """
     names = macros(numbers)
     lines = [
@@ -304,7 +304,7 @@ def numbers_tex(numbers: Mapping[str, Number], document: str = "report", scoped:
 
 
 def _definitions(own: str, number: Number) -> Iterator[tuple[str, str, str]]:
-    """Name, text and comment of each macro of a number."""
+    """Yield the name, body and comment of each LaTeX macro of a number."""
     yield own, _tex(number.text), f"% {number.name}"
     texts = {"Interval": number.interval}
     if number.in_percent:
@@ -315,17 +315,17 @@ def _definitions(own: str, number: Number) -> Iterator[tuple[str, str, str]]:
 def number_files(
     numbers: Mapping[str, Number], document: str = "report", scoped: bool = False
 ) -> dict[str, bytes]:
-    """The numbers of a document as files, ``numbers.json`` and ``numbers.tex``; parameters as of `numbers_tex`."""
+    """Return the contents of ``numbers.json`` and ``numbers.tex`` by file name; see `numbers_tex`."""
     return {JSON: numbers_json(numbers).encode(), TEX: numbers_tex(numbers, document, scoped).encode()}
 
 
 def read_numbers(path: Path) -> dict[str, Number]:
-    """A registry from its numbers.json.
+    """Read a numbers.json file and return its numbers by name.
 
     Raises
     ------
     BadInput
-        If the file cannot be read or is not one.
+        If the file is unreadable or malformed.
     """
     later = {"in_percent": False, "same_as": ""}  # files of earlier releases lack them
     keys = [each.name for each in fields(Number) if each.name != "former"]
@@ -343,15 +343,15 @@ def read_numbers(path: Path) -> dict[str, Number]:
 
 
 def _tex(text: str) -> str:
-    """A number as LaTeX prints it: a minus sign is no hyphen."""
+    """Replace hyphens in a formatted number by LaTeX minus signs."""
     return text.replace("-", r"\ensuremath{-}")
 
 
 def printed(number: Number) -> dict[str, str]:
-    """The texts with which a number can be printed: as it is, its interval, both in per cent, all with the sign turned.
+    """Return all formatted versions of a number and its interval, plain and in per cent, for use in templates.
 
-    A fall is printed with its sign turned: "falls by 0.4", not "rises by -0.4". Where the direction is not known
-    beforehand, a rise is printed with a plus: the texts that begin with ``signed``.
+    Keys that start with ``less_`` have the sign reversed, for sentences such as "falls by 0.4". Keys that start with
+    ``signed_`` show a plus before positive values.
     """
     texts, percent = {"what": number.what, "unit": number.unit}, max(0, number.digits - 2)
     forms = (("text", "interval", 1, number.digits), ("percent", "percent_interval", 100, percent))
@@ -372,7 +372,7 @@ def printed(number: Number) -> dict[str, str]:
 
 
 def number_text(value: float, digits: int) -> str:
-    """A number with fixed decimals, thousands set apart, and no sign where it rounds to zero."""
+    """Format a number with fixed decimals and thousands separators, and without a sign if it rounds to zero."""
     if not math.isfinite(value):
         return UNDEFINED
     return f"{round(value, digits) + 0.0:,.{digits}f}".replace("-", MINUS)

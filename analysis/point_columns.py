@@ -1,4 +1,9 @@
-"""Module."""
+"""Convert between the two ways in which a table identifies the design point of a row.
+
+Internal tables have one text column per swept parameter, named `AT` plus its key. Public files and data frames have the
+two columns ``parameter`` and ``value``, however many parameters a study sweeps. `joined` converts to the public form,
+and `places` reads both.
+"""
 
 from __future__ import annotations
 
@@ -13,24 +18,24 @@ if TYPE_CHECKING:
     from experiments.study import Study
 
 OTHER = "other."
-"""Begins the columns of the second point of a comparison."""
+"""Prefix of the columns that describe the second design point of a comparison."""
 AT = "at:"
-"""Begins the column of a parameter in an inner table; a parameter may have the name of another column."""
+"""Prefix of parameter columns in internal tables, which prevents clashes with other column names."""
 type Row = Mapping[Any, Any]
 
 
 def place_cells(values: Mapping[str, Any]) -> dict[str, str]:
-    """The cells of a row, from a value for each parameter; an empty one without a key where nothing is varied."""
+    """Return the internal parameter columns of a row, given its parameter values; one empty cell if there are none."""
     return {AT + key: cell(value) for key, value in values.items()} or {AT: ""}
 
 
 def place_columns(names: Iterable[Any]) -> list[str]:
-    """Those among the columns of a table or a row that say which design point it is about."""
+    """Return those column names that hold swept parameters in an internal table."""
     return [name for name in map(str, names) if name.startswith(AT)]
 
 
 def places(row: Row) -> dict[str, str]:
-    """By parameter, its value as text in a row of an inner table, or of a released one."""
+    """Return the swept parameter values of a row as text, by key."""
     if own := place_columns(row):
         return {name.removeprefix(AT): row[name] for name in own}
     keys = str(row["parameter"]).split(JOIN)
@@ -41,7 +46,7 @@ def places(row: Row) -> dict[str, str]:
 
 
 def varied(rows: pd.DataFrame) -> pd.DataFrame:
-    """A column of texts for each parameter, by key; empty in a row that is about no point, as observe-only is."""
+    """Return a data frame with each row's swept parameter values as text. Baseline rows have empty cells."""
     if own := place_columns(rows):
         return rows[own].rename(columns=lambda name: name.removeprefix(AT)).reset_index(drop=True)
     values = [*map(places, rows.to_dict("records"))]
@@ -50,12 +55,12 @@ def varied(rows: pd.DataFrame) -> pd.DataFrame:
 
 
 def place_text(row: Row) -> str:
-    """The values of a row in a sentence or on an axis; empty where it is about no point."""
+    """Return a row's swept parameter values as a comma-separated label; empty for a baseline row."""
     return ", ".join(filter(None, places(row).values()))
 
 
 def with_cells(table: pd.DataFrame) -> pd.DataFrame:
-    """An inner table with ``parameter`` and ``value`` too, before the columns that they repeat."""
+    """Return an internal table with the public columns ``parameter`` and ``value`` added."""
     own = place_columns(table)
     if not own or "value" in table:
         return table
@@ -68,24 +73,24 @@ def with_cells(table: pd.DataFrame) -> pd.DataFrame:
 
 
 def joined(table: pd.DataFrame) -> pd.DataFrame:
-    """A table as it is released: ``parameter`` and ``value`` in place of the columns of the parameters."""
+    """Return a table with its internal parameter columns replaced by ``parameter`` and ``value``."""
     return with_cells(table).drop(columns=place_columns(table))
 
 
 def own_name(framework: str, study: Study) -> str:
-    """What runs and tables call a framework that a study names by its file."""
+    """Return the name under which results list a framework that a study refers to by its file."""
     return str(study.files.get(framework, {}).get("name") or framework)
 
 
 def with_parameters(table: pd.DataFrame, study: Study) -> pd.DataFrame:
-    """The table as `joined` releases it, then a column for each parameter that the study varies, named by its key.
+    """Return a table in its public form, with an additional column for each swept parameter.
 
-    Numbers are numbers; a cell is empty where a row is about no point.
+    The new columns are named by key and keep numbers numeric. They are empty in baseline rows.
 
     Parameters
     ----------
     table
-        Says which point a row is about by its values, by ``point`` (and ``other``), or by ``arm``.
+        Identifies design points by parameter values, by ``point`` (and ``other``), or by ``arm``.
     """
     table, columns = joined(table), study.columns()
     texts = (

@@ -1,4 +1,11 @@
-"""Module."""
+"""Reduce the variance of outcomes by subtracting residuals whose mean is known to be zero.
+
+A run records how much its outcomes deviate from expectation at three random draws whose probabilities it knows
+(`environment.outcomes`): the value of an opportunity, the success of a major attack, and direct war. These residuals
+have mean zero under every framework, so an outcome minus its residual has the same mean and a smaller variance (a
+control variate with a known coefficient). Stored outcomes are not adjusted. Runs of early model versions lack the
+residuals, and estimates then use their raw outcomes.
+"""
 
 from __future__ import annotations
 
@@ -23,27 +30,26 @@ RESIDUALS = {
     "days_survived": "days_residual",
     "violations_5": "attacks_residual",
 }
-"""What outcomes owe to luck, by outcome. None of these outcomes is negative, so neither are their means."""
+"""The residual column of each outcome that has one. These outcomes, and hence their means, are never negative."""
 RESIDUAL_COLUMNS = (*dict.fromkeys(RESIDUALS.values()), HELD, WAR_RISK)
-"""Columns of the runs that estimates need beside the outcomes themselves."""
+"""The columns of the runs that variance reduction needs."""
 YEAR_RESIDUAL = "year_residual"
-"""The part of `HELD` that falls in the first year. Runs of model version 7 or earlier lack it."""
+"""Column with the survival residual of the first year. Runs of model version 7 or earlier lack it."""
 MOST_PER_EXCHANGE = 0.09
-"""Highest chance of direct war an exchange of fire in the evidence: bounds the risk where few were seen."""
+"""Highest probability of direct war per exchange of fire in the evidence; bounds the risk if few were observed."""
 NO_RESIDUALS = (
-    "These runs lack the residuals of random endings: estimates use the endings as drawn, with wider "
-    "intervals."
+    "These runs come from a model version without variance reduction, so their intervals are wider."
 )
-"""What a reader of an earlier version's results must know."""
+"""Note printed with results of model versions that stored no residuals."""
 
 
 def has_residuals(runs: Runs) -> bool:
-    """Whether runs have the residuals."""
+    """Return whether the runs have all the residual columns used for variance reduction."""
     return all(name in runs for name in RESIDUAL_COLUMNS)
 
 
 def adjusted_outcome(runs: Runs, name: str) -> Floats:
-    """(n,): an outcome of every run as estimates use it; in a single run it can be negative."""
+    """Return each run's outcome minus its residual, if it has one. Single values can be negative."""
     values: Floats = np.asarray(runs[name], np.float64)
     if name in RESIDUALS and has_residuals(runs):
         return values - np.asarray(runs[RESIDUALS[name]], np.float64)
@@ -52,14 +58,15 @@ def adjusted_outcome(runs: Runs, name: str) -> Floats:
 
 @dataclass(frozen=True)
 class WarRisk:
-    """The risk of direct war of every run: the sum of the chances at its exchanges of fire, or the wars as drawn.
+    """The risk of direct war in each run.
 
     Parameters
     ----------
     values
-        (n,).
+        One value per run.
     chances
-        Whether they are chances; else 1 where a run ended in direct war.
+        True if each value is the sum of the probabilities of war at the run's exchanges of fire. False if it is 1 for a
+        run that ended in direct war and 0 otherwise.
     """
 
     values: Floats
@@ -67,13 +74,13 @@ class WarRisk:
 
 
 def war_risk(runs: Runs) -> WarRisk:
-    """The risk of direct war of every run."""
+    """Return each run's risk of direct war: summed probabilities if stored, otherwise a 0/1 indicator."""
     if has_residuals(runs):
         return WarRisk(np.asarray(runs[WAR_RISK], np.float64), True)
     return WarRisk(np.asarray(np.asarray(runs[ENDING]) == "direct_war", np.float64), False)
 
 
 def adjusted_survival(runs: Runs) -> Floats:
-    """(n,): whether the cease-fire held to the horizon, less what that owes to luck; can lie outside 0 and 1."""
+    """Return each run's 0/1 indicator of survival to the horizon minus its residual, which may leave that range."""
     held: Floats = np.asarray(np.asarray(runs[ENDING]) == "survived", np.float64)
     return held - np.asarray(runs[HELD], np.float64) if has_residuals(runs) else held

@@ -1,4 +1,4 @@
-"""The reader of a results folder: checks that it is complete, and finds the shards of a design point."""
+"""Open a results folder, check that it is complete and undamaged, and read its runs."""
 
 from __future__ import annotations
 
@@ -36,21 +36,21 @@ if TYPE_CHECKING:
     import pandas as pd
 
 FIXED = ("framework", "arm", "point", "baseline", "replication", "status", "ending", "days_survived")
-"""Columns of every run that say what it is and how it ended."""
+"""The columns that identify a run and record how it ended."""
 
 
 @dataclass(frozen=True)
 class ResultsFolder:
-    """A results folder that may be reported.
+    """An open results folder, with its study, provenance and checksums.
 
     Parameters
     ----------
     study
-        As it was swept.
+        The study as it was run.
     provenance
-        What provenance.json says.
+        The contents of provenance.json.
     entries
-        The ledger, by file name.
+        The checksum entry of each file, by file name.
     missing
         Describes what is missing; empty for a complete folder.
     changed
@@ -66,17 +66,17 @@ class ResultsFolder:
 
     @property
     def seed(self) -> int:
-        """The seed of all its runs."""
+        """The random seed of the sweep."""
         return int(self.provenance["seed"])
 
     @property
     def sampled(self) -> bool:
-        """Whether its points are drawn: its own tables then say what they show together."""
+        """Whether the study's design points are a random sample rather than a grid."""
         return getattr(self.study, "sample", None) is not None
 
     @cached_property
     def groups(self) -> list[dict[str, Any]]:
-        """The scenarios in order: ``group, arm, point`` (None under observe-only), ``digest``."""
+        """One record per scenario: ``group``, ``arm``, ``point`` (None for monitoring only) and ``digest``."""
         return [dict(group) for group in self.provenance["scenarios"]]
 
     def has_intact(self, name: str) -> bool:
@@ -91,13 +91,13 @@ class ResultsFolder:
         return f"The runs are intact. These files have changed or are missing, and are not used: {names}."
 
     def baseline_of(self, point: int) -> int:
-        """Number of the observe-only scenario that a design point is compared with."""
+        """Return the number of the monitoring-only scenario that a design point is compared with."""
         group = next(group["group"] for group in self.groups if group["point"] == point)
         shard = next(name for name in self.shards_of(None) if group_of(name) == group)
         return int(load(self.folder, ("baseline",), {Path(shard).stem})["baseline"].iloc[0])
 
     def shards_of(self, point: int | None) -> list[str]:
-        """Files of the runs behind a design point, its comparison arm's included; all of them for None."""
+        """Return the files with the runs of a design point and its baseline; all run files if `point` is None."""
         names = [name for name in sorted(self.entries) if name.startswith(RUNS + "/")]
         if point is None:
             return names
@@ -105,18 +105,18 @@ class ResultsFolder:
         numbers = {group["group"] for group in self.groups if group["point"] == point}
         numbers.add(controls[self.baseline_of(point)])
         shared = [g for g in self.groups if g["arm"].startswith(f"{OBSERVE_ONLY}-") and g["point"] != point]
-        if shared:  # observe-only with another violator belongs to the first point that it is compared with
+        if shared:  # a baseline at another incentive is filed under the first design point that uses it
             own = self.baseline_of(point)
             numbers |= {group["group"] for group in shared if self.baseline_of(group["point"]) == own}
         return [name for name in names if group_of(name) in numbers]
 
     def runs(self, point: int | None = None) -> pd.DataFrame:
-        """The runs behind a design point, or all of them, one row a run.
+        """Load the runs of a design point and its baseline, or all runs, with one row per run.
 
         Raises
         ------
         CeasefireError
-            If a shard is not what the ledger says.
+            If a file of runs does not match its checksum.
         """
         columns = (
             None if self.study.kind == "talks" else run_columns(self.study, "scenario", "error", "command")
@@ -174,7 +174,7 @@ def ukraine_alone_frame(
 
 
 def run_columns(study: Study, *more: str) -> tuple[str, ...]:
-    """Columns of the runs of a study that effects and headline measures need, and some more."""
+    """Return the columns of the runs that a study's estimates need, followed by `more`."""
     needed = (
         *FIXED,
         *HEADLINE_COLUMNS,
@@ -192,22 +192,21 @@ def run_columns(study: Study, *more: str) -> tuple[str, ...]:
 
 
 def group_of(name: str) -> int:
-    """Number of the scenario that a shard is of, from the name of its file."""
+    """Return the number of the scenario whose runs a shard file contains, given the file's name."""
     return int(Path(name).stem.partition("-")[0])
 
 
 def open_results(
     folder: Path, partial: bool | None = None, *, runs_alone: bool = False, strict: bool = False
 ) -> ResultsFolder:
-    """Check a results folder and open it; reports and analyses of stored runs begin here.
+    """Verify a results folder and return it as a `ResultsFolder`.
 
     Parameters
     ----------
     partial
-        Whether a sweep that has not ended may be read, of its complete shards; None where there is no such
-        choice.
+        Whether to accept an unfinished sweep. None also refuses it, but without suggesting ``--partial``.
     runs_alone
-        Whether the runs are enough: `experiments.sweep.run_sweep` by itself writes no effect.csv.
+        Whether to accept a folder with all its runs but no tables, as `experiments.sweep.run_sweep` writes it.
     strict
         Whether to refuse a folder whose derived files have changed. By default they are named on standard error and
         not used.
@@ -219,7 +218,7 @@ def open_results(
     FolderInUse
         If a sweep is writing into it.
     CeasefireError
-        If a file that is rested on is damaged, or the sweep has not ended.
+        If a required file is damaged, or the sweep is unfinished.
     """
     report = inspect_folder(folder)
     if report.being_written:
@@ -237,7 +236,7 @@ def open_results(
 
 
 def open_unchecked(folder: Path, missing: str = "") -> ResultsFolder:
-    """Open a results folder without checking it; what is read later is compared with its ledger.
+    """Open a results folder without verifying all its files. Runs are still verified when they are read.
 
     Raises
     ------
@@ -248,15 +247,15 @@ def open_unchecked(folder: Path, missing: str = "") -> ResultsFolder:
     """
     entries = scan_ledger(folder).entries
     if not any(name.startswith(RUNS + "/") for name in entries):
-        raise BadInput("DIR", str(folder), "a results folder with at least one whole shard")
+        raise BadInput("DIR", str(folder), "a results folder with at least one complete file of runs")
     for name in (STUDY_FILE, PROVENANCE):
-        fault = describe_damage(folder, entries[name]) if name in entries else "is not in the ledger"
+        fault = describe_damage(folder, entries[name]) if name in entries else "has no recorded checksum"
         if fault:
             repair = folder_advice(folder).repair(name if name in entries else LEDGER)
             raise CeasefireError(f"{folder / name} {fault}. What to do: {repair}")
     provenance = read_provenance(folder)
     if provenance is None:
-        raise CeasefireError(f"{folder / PROVENANCE} does not say of which sweep the folder is")
+        raise CeasefireError(f"{folder / PROVENANCE} does not identify the sweep that wrote this folder")
     return ResultsFolder(folder, stored_study(folder), provenance, entries, missing)
 
 
@@ -287,6 +286,6 @@ def _describe_missing(folder: Path, report: Report, partial: bool | None, runs_a
 def _matters(fault: Fault) -> bool:
     """Return whether a fault concerns a file of the sweep, rather than its report or a file that was added.
 
-    A truncated last line of the ledger does not count, because the file that it named has a fault of its own.
+    A truncated last line of the checksum file does not count, because the file that it named has a fault of its own.
     """
     return fault.do != MOVE and fault.what != TORN and fault.file.partition("/")[0] != REPORT

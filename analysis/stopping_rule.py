@@ -1,4 +1,4 @@
-"""Decide when a sweep that stops by precision has enough runs."""
+"""Decide when a sweep with a target precision has enough runs."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from packaging_support.names import former_names
 
 
 class PrecisionRule:
-    """Which design points still have a wider interval of the primary effect than the study's precision asks for."""
+    """A stopping rule that adds runs until each interval of the primary effect is within the study's precision."""
 
     def __init__(self, study: Study) -> None:
         self._study = study
@@ -22,15 +22,15 @@ class PrecisionRule:
         self.reached = ""
 
     def __call__(self, runs: pd.DataFrame) -> set[int]:
-        """Look at the runs so far; where all of a point's runs failed, more would not help."""
+        """Return the design points that need more runs, except those at which every run failed."""
         if (runs["status"] == "failed").all():
             return set()
         table = effect_rows(runs, self._study.varied(), self._study.outcomes[:1])
         width = table["high"] - table["low"]  # unknown widths are not narrow
         widest = "unknown" if width.isna().any() else f"{width.max():.3f}"
         wide = ~(width <= self._study.precision) & (table["runs"] > 0)
-        narrow = f"{len(table) - int(wide.sum())} of {len(table)} rows narrow"
-        self.reached = f"widest interval {widest}, wanted {self._study.precision:g}, {narrow}"
+        narrow = f"{len(table) - int(wide.sum())} of {len(table)} design points done"
+        self.reached = f"widest interval {widest}, target {self._study.precision:g}, {narrow}"
         return {int(point) for point in table.loc[wide, "point"]}
 
 

@@ -19,13 +19,13 @@ from experiments.study import Study
 def store_table(
     folder: Path, name: str, table: pd.DataFrame, study: Study, more: pd.DataFrame | None = None
 ) -> None:
-    """Write a table of design points: its own columns, one for each parameter, then some more."""
+    """Store a table of design points as CSV, adding a column per swept parameter and the columns of `more`."""
     table = with_parameters(table, study)
     store_file(folder, name, csv_text(table if more is None else append_columns(table, more)).encode())
 
 
 def stored_runs(folder: Path, columns: Iterable[str] | None) -> tuple[pd.DataFrame, int]:
-    """The runs of a results folder, and how many of them failed; fails if all did, with the first error."""
+    """Return the runs of a results folder and the number that failed. Raise `RunFailed` if all did."""
     runs = load(folder, None if columns is None else tuple(dict.fromkeys(columns)), categories=True)
     failed = int((runs["status"] == "failed").sum())
     refuse_all_failed(folder, failed, len(runs))
@@ -39,7 +39,7 @@ def refuse_all_failed(folder: Path, failed: int, runs: int) -> None:
 
 
 def first_failure(folder: Path) -> str:
-    """The first failed run: its error, and the command that replays it."""
+    """Return a message with the error of the first failed run and the command that replays it."""
     runs = load(folder, ("status", "error", "command"))
     if not (runs["status"] == "failed").any():
         runs = load(folder, ("status", "error", "command"), within=BASELINES)

@@ -1,4 +1,4 @@
-"""Word the answer of a sweep or a comparison: at most three sentences, one table and three notes."""
+"""Write the short answer of a sweep or a comparison: at most three sentences, one table and three notes."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
 PLAN = "multi-tier"
 MOST_ROWS = 12
-"""Design points that the table shows. Of more points, it shows those with the highest and the lowest survival."""
+"""Maximum number of design points in the table. Larger studies show those with the highest and lowest survival."""
 CLEAR = 2.0
 """Number of Monte Carlo standard errors that a difference must exceed to be stated as a rise or a fall."""
 CONTRIBUTION = "partners' contribution"
@@ -97,8 +97,6 @@ class StudyAnswer:
         index = [line.arm or self._key(line.point) for line in lines]
         return pd.DataFrame(rows, pd.Index(index, name=", ".join(self.table.parameters), dtype=object))
 
-    # -- the main table ------------------------------------------------------------------------------
-
     @property
     def calibrated(self) -> bool:
         """Whether the runs drew calibrated parameter sets."""
@@ -106,7 +104,7 @@ class StudyAnswer:
 
     @property
     def basis_words(self) -> str:
-        """The kind of the runs, as it follows the word "runs" in a sentence."""
+        """A phrase that says how parameters were chosen, such as "at fixed parameters"."""
         return f"over {self.sets}" if self.calibrated else "at fixed parameters"
 
     def row(self, line: Line, quantity: str, baseline: str = "") -> Row:
@@ -215,11 +213,9 @@ class StudyAnswer:
         name = f"{self.interval_name} " * named
         return f" ({name}{format_points(low, digits)} to {format_points(high, digits)})"
 
-    # -- the sentences -------------------------------------------------------------------------------
-
     @cached_property
     def axis(self) -> str | None:
-        """The swept parameter, if there is only one and it takes at least two numbers."""
+        """The swept parameter, if there is only one and it has at least two numeric values; otherwise None."""
         values = [[*point.values.values()] for point in self.table.points.values()]
         numeric = all(
             len(own) == 1 and not isinstance(own[0], str) and not pd.api.types.is_bool(own[0])
@@ -379,10 +375,8 @@ class StudyAnswer:
             )
         return sentences
 
-    # -- the notes -----------------------------------------------------------------------------------
-
     def notes(self) -> list[str]:
-        """Return what the reader of the table must know: at most three notes, and any caveat on a framework."""
+        """Return the notes below the table: intervals, Monte Carlo error, assumptions and framework caveats."""
         notes = (self.basis_note(), self._error_note(), self._assumption_note())
         return [*filter(None, notes), *self.study.caveats()]
 

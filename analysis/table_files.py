@@ -1,4 +1,4 @@
-"""Module."""
+"""Write data frames as reproducible CSV, Excel and Stata files in which text is never read as a formula."""
 
 from __future__ import annotations
 
@@ -13,19 +13,19 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-MADE = datetime(2000, 1, 1)  # in every file, so that equal tables are equal bytes
-LONGEST_SHEET = 31  # characters of the name of a sheet of Excel
-LONGEST_NAME, LONGEST_LABEL = 32, 80  # characters of a variable of Stata, and of its label
+MADE = datetime(2000, 1, 1)  # a fixed creation date makes files reproducible
+LONGEST_SHEET = 31  # Excel's limit on sheet names
+LONGEST_NAME, LONGEST_LABEL = 32, 80  # Stata's limits on variable names and labels
 FORMULA = re.compile(r"(?:[\t\r]|[\s\u200b\ufeff]*[=+\-@\uff1d\uff0b\uff0d\uff20]).", re.DOTALL)
-"""How a text begins that a spreadsheet takes for a formula, also in full-width signs; a dash alone is none."""
+"""Matches the start of text that a spreadsheet would read as a formula, including full-width signs."""
 DIGITS = 10
-"""Significant digits in files of comma-separated values: all that a mean carries, and the same every time."""
+"""Number of significant digits in CSV files: more than any estimate needs, and few enough to be reproducible."""
 JOIN = ";"
-"""Stands between several parameters, and between their values, in the columns ``parameter`` and ``value``."""
+"""Separator between several parameters, or their values, in the columns ``parameter`` and ``value``."""
 
 
 def csv_text(frame: pd.DataFrame) -> str:
-    """A frame as comma-separated values: fixed digits, empty where undefined, text that stays text in a spreadsheet."""
+    """Return a data frame as CSV text, with `DIGITS` significant digits, empty cells for NaN and formulas escaped."""
     lines = [",".join(cell(spreadsheet_text(str(name))) for name in frame.columns)]
     lines += [
         ",".join(cell(spreadsheet_text(value)) for value in row) for row in frame.itertuples(index=False)
@@ -34,7 +34,7 @@ def csv_text(frame: pd.DataFrame) -> str:
 
 
 def cell(value: object) -> str:
-    """A value as it stands in a file of comma-separated values: fixed digits, empty where undefined."""
+    """Format one value as a CSV cell: empty for NaN, and quoted if necessary."""
     if isinstance(value, bool | np.bool_):
         return "true" if value else "false"
     if isinstance(value, float | np.floating):
@@ -45,7 +45,7 @@ def cell(value: object) -> str:
 
 
 def spreadsheet_text(value: Any) -> Any:
-    """An apostrophe before text that a spreadsheet would calculate; numbers, also joined ones, stay as they are."""
+    """Put an apostrophe before text that a spreadsheet would evaluate as a formula. Numbers are unchanged."""
     if not isinstance(value, str) or not FORMULA.match(value):
         return value
     try:
@@ -56,7 +56,7 @@ def spreadsheet_text(value: Any) -> Any:
 
 
 def exported(frame: pd.DataFrame) -> dict[str, bytes]:
-    """The bytes of a table by the ending of its file; text stays text in each."""
+    """Return the contents of a table's CSV, Excel and Stata files, by file extension."""
     return {".csv": csv_text(frame).encode(), ".xlsx": workbook({"Sheet1": frame}), ".dta": _stata(frame)}
 
 
@@ -69,7 +69,7 @@ def write_copies(tables: Iterable[Path]) -> None:
 
 
 def workbook(sheets: Mapping[str, pd.DataFrame]) -> bytes:
-    """Tables as the sheets of one workbook, by name; text stays text."""
+    """Return an Excel workbook with one named sheet per table."""
     options = {"strings_to_formulas": False, "strings_to_urls": False, "in_memory": True}
     file = io.BytesIO()
     with pd.ExcelWriter(file, engine="xlsxwriter", engine_kwargs={"options": options}) as writer:
@@ -85,7 +85,7 @@ def _stata(frame: pd.DataFrame) -> bytes:
     for name, column in zip(names, (frame[key] for key in frame.columns), strict=True):
         if pd.api.types.is_numeric_dtype(column):
             columns[name] = column.replace([np.inf, -np.inf], np.nan) if column.dtype.kind == "f" else column
-        else:  # of texts, perhaps with gaps
+        else:  # text, possibly with missing values
             columns[name] = column.astype(object).where(column.notna(), "").astype(str).astype(object)
     labels = {name: str(key)[:LONGEST_LABEL] for name, key in zip(names, frame.columns, strict=True)}
     file = io.BytesIO()
@@ -96,7 +96,7 @@ def _stata(frame: pd.DataFrame) -> bytes:
 
 
 def _variables(names: list[str]) -> list[str]:
-    """Names that Stata allows, each once."""
+    """Convert column names to valid, unique Stata variable names."""
     variables: list[str] = []
     for name in names:
         plain = re.sub(r"\W", "_", name, flags=re.ASCII)

@@ -1,4 +1,4 @@
-"""Tables as files and on pages: text, CSV, Excel, Stata, LaTeX, Markdown; text stays text in each."""
+"""Render tables as plain text, LaTeX, Markdown and JSON, escaping their text for each format."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from analysis.table_files import csv_text
 from packaging_support.names import former_names
 
 MOST_ROWS = 120
-"""Rows that a page shows; a longer table is complete as comma-separated values only."""
+"""Maximum number of rows that a document shows of a table. Its CSV file has all rows."""
 SPECIAL = {
     "\\": r"\textbackslash{}",
     "&": r"\&",
@@ -43,16 +43,16 @@ SPECIAL = {
 }
 """Replacements for characters that pdfLaTeX reads as commands, prints as something else, or does not know."""
 MARKS = re.compile(r"""[\\`*_{}\[\]<>#|~^$@&'"]|(?<=-)-|(?<=\.)\.""")
-"""What Markdown, or Pandoc's with its quotes, dashes and citations, reads as more than a letter."""
-HEAD_WIDTH = 18  # letters
+"""Matches the characters that Markdown or Pandoc would interpret as markup."""
+HEAD_WIDTH = 18  # characters
 
 type Columns = Mapping[str, Callable[[Row], str]]
-"""Columns of a table: by heading, what makes its text from a row."""
+"""Maps each column heading to a function that formats the column's cell from a row."""
 
 
 @dataclass(frozen=True)
 class Cell:
-    """A cell: its text, and the name of the number in it, if it is one."""
+    """The text of a table cell and, if it shows a registered number, that number's name."""
 
     text: str
     number: str = ""
@@ -60,26 +60,26 @@ class Cell:
 
 @dataclass(frozen=True)
 class Table:
-    """A table of texts, with its caption where it has one.
+    """A formatted table with an optional title and caption.
 
     Parameters
     ----------
     heads
-        One for each column.
+        The column headings.
     rows
         Cells in the order of `heads`; only the first `MOST_ROWS` of a long table.
     align
-        A letter a column: l, r for numbers, or p for running text that takes the room that is left.
+        One letter per column: l for left, r for right, or p for a paragraph that fills the remaining width.
     name
         Stem of its files.
     title, caption
-        What it is; what the reader must know (runs, interval, seed).
+        The title, and a caption that gives the number of runs, the kind of interval and the seed.
     frame
-        All rows with all digits.
+        All rows, unrounded.
     numbers
-        The numbers in it.
+        The registered numbers that the table shows.
     groups
-        A name for each column of numbers; a page keeps neighbours of one name together.
+        A group name for each numeric column. Adjacent columns of one group stay together when the table is split.
     """
 
     heads: tuple[str, ...]
@@ -94,18 +94,18 @@ class Table:
 
     @classmethod
     def of(cls, columns: Mapping[str, Iterable[str]], align: str = "l") -> Table:
-        """From the texts of each column, by heading."""
+        """Build a table from a mapping of column headings to cell texts."""
         return text_table([*columns], align, zip(*columns.values(), strict=True))
 
     @classmethod
     def by_row(cls, rows: Sequence[Row] | pd.DataFrame, columns: Columns, align: str = "l") -> Table:
-        """From rows of values, and how each column shows them."""
+        """Build a table from rows of values and a formatting function for each column."""
         records = rows.to_dict("records") if isinstance(rows, pd.DataFrame) else rows
         return cls.of({head: map(text, records) for head, text in columns.items()}, align)
 
     @property
     def note(self) -> str:
-        """The caption, and what a page leaves out."""
+        """The caption, with a remark if the table shows only its first rows."""
         if len(self.frame) <= len(self.rows):
             return self.caption
         return (
@@ -114,23 +114,23 @@ class Table:
 
     @property
     def texts(self) -> int:
-        """Columns at the left that are words, not numbers."""
+        """The number of leading columns that contain text rather than numbers."""
         return len(self.align) - len(self.align.lstrip("lp"))
 
     @property
     def body(self) -> list[list[str]]:
-        """The texts of its rows."""
+        """The cell texts, row by row."""
         return [[one.text for one in row] for row in self.rows]
 
     def text(self, style: str = "simple", widths: Sequence[int | None] | None = None) -> str:
-        """The table as plain text, without its caption.
+        """Return the table as plain text, without its caption.
 
         Parameters
         ----------
         style
-            ``simple`` has a rule below the heads, ``plain`` none, ``github`` and ``pipe`` bars between the columns.
+            A ``tabulate`` format, such as "simple", "plain", "github" or "pipe".
         widths
-            Letters after which the cells of each column are wrapped.
+            The width in characters at which each column wraps.
         """
         sides = ["right" if letter == "r" else "left" for letter in self.align] if self.rows else None
         return tabulate(
@@ -138,15 +138,15 @@ class Table:
         )
 
     def csv(self) -> str:
-        """The text of its file of comma-separated values: fixed digits, empty where undefined."""
+        """Return all rows of the table as CSV text."""
         return csv_text(self.frame)
 
     def plain(self) -> dict[str, Any]:
-        """Heads, sides and texts as JSON holds them."""
+        """Return the headings, alignments and cell texts as JSON values."""
         return {"heads": list(self.heads), "align": self.align, "rows": self.body}
 
     def tabular(self, **layout: Any) -> str:
-        """The table for LaTeX without caption, label and place, for a float of the author's own."""
+        """Return the table as a LaTeX ``tabular`` without caption or label, for use in the author's own float."""
         sides = [escape_latex if side == "p" else latex_text for side in self.align]
         rows = [[side(text) for side, text in zip(sides, row, strict=True)] for row in self.body]
         frame = pd.DataFrame(rows, columns=[*map(latex_text, self.heads)], dtype=object)
@@ -155,7 +155,7 @@ class Table:
         return text
 
     def markdown(self) -> str:
-        """The table for Markdown without its caption: Quarto and Pandoc set it in PDF, Word and HTML alike."""
+        """Return the table as Markdown for Quarto or Pandoc, without its caption."""
         return markdown_table(self.heads, self.body, self.align)
 
 
@@ -167,7 +167,7 @@ def text_table(
     title: str = "",
     caption: str = "",
 ) -> Table:
-    """A table of texts alone; parameters as of `Table`. Short rows are filled, and `align` by its last letter."""
+    """Build a `Table` from rows of text, padding short rows and repeating the last letter of `align` as needed."""
     body = [[*row, *[""] * (len(heads) - len(row))] for row in rows]
     align = align.ljust(len(heads), align[-1])
     frame = pd.DataFrame(body, columns=[*heads], dtype=object)
@@ -177,12 +177,12 @@ def text_table(
 
 
 def markdown_table(heads: Sequence[str], rows: Sequence[Sequence[str]], align: str) -> str:
-    """A pipe table of Markdown; nothing in a cell is a mark.
+    """Return a Markdown pipe table with all markup in its cells escaped.
 
     Parameters
     ----------
     align
-        A letter a column: ``r`` is set to the right.
+        One letter per column; ``r`` aligns it to the right.
     """
     head, *body = [[MARKS.sub(r"\\\g<0>", " ".join(text.split())) for text in row] for row in (heads, *rows)]
     sides = ["right" if letter == "r" else "left" for letter in align]
@@ -202,7 +202,7 @@ def escape_latex(text: str) -> str:
 
 
 def latex_text(text: object) -> str:
-    """A text as LaTeX prints it: nothing in it is a command, a minus sign is no hyphen."""
+    """Escape a table cell for LaTeX, and turn hyphens before numbers into minus signs."""
     escaped = re.sub(r"(?<![\w.-])-(?=\d)", r"\\ensuremath{-}", escape_latex(str(text)))
     return (
         "{}" + escaped if escaped.startswith("[") else escaped
@@ -210,17 +210,17 @@ def latex_text(text: object) -> str:
 
 
 def stacked_key(key: str) -> str:
-    """The last two parts of a dotted key, one above the other."""
+    """Return the last two parts of a dotted key on two lines, for a narrow column heading."""
     return "\n".join(key.replace("_", " ").split(".")[-2:])
 
 
 def narrow_head(head: str, width: int = HEAD_WIDTH) -> str:
-    """A heading over a few lines, as narrow as its column."""
+    """Wrap a column heading to `width` characters."""
     return "\n".join(textwrap.wrap(head, width))
 
 
 def json_rows(table: pd.DataFrame) -> list[dict[str, Any]]:
-    """The rows of a table as JSON has them; what is not known is None."""
+    """Return the rows of a data frame as JSON-ready dictionaries, with None for NaN."""
     return [
         {
             str(name): finite(value.item() if isinstance(value, np.generic) else value)

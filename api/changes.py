@@ -21,7 +21,7 @@ from experiments.study import Study, parse_study
 from experiments.sweep import scenario_at
 
 SCREENING_RUNS = 240
-"""Runs with which each of many assumptions is tried: 60 parameter sets."""
+"""Number of runs per tried value when assumptions are ranked. It covers 60 parameter sets."""
 
 
 def candidates(scenario: Scenario) -> Iterator[dict[str, Any]]:
@@ -50,7 +50,7 @@ def changed_study(
         raise BadInput("--assumptions" if assumptions else "--change", "given", allowed)
     named = {}
     for number, own in enumerate(tried):
-        # A key that stands for several, as reliability does, replaces them all.
+        # A shorthand key such as `reliability` overrides all the settings that it expands to.
         named[str(number)] = {key: x for key, x in study.settings.items() if key not in expanded(own)} | own
     fields = study.model_dump(exclude={"precision"}, exclude_none=True, mode="json")
     fields |= {"named": {CHANGE: named}, "settings": {}, "violators": [], "arms": ["full"]}
@@ -73,11 +73,11 @@ def run_changes(results: Results, changed: tuple[Study, list[Any]], execution: E
     study, tried = changed
     most = max(
         len(point.arms[""]) for point in results.table.points.values()
-    )  # fewer where precision stopped it
+    )  # a target precision may have stopped the sweep early
     study = study.model_copy(update={"runs": min(study.runs, most)})
     with TemporaryDirectory(prefix="ceasefire-") as name:
-        aside = replace(execution, out=Path(name, "changes"), resume=False, recheck=False)
-        after = Results.from_folder(open_unchecked(Sweep(study, aside).simulate()))
+        temporary = replace(execution, out=Path(name, "changes"), resume=False, recheck=False)
+        after = Results.from_folder(open_unchecked(Sweep(study, temporary).simulate()))
         if after.failed:
             raise RunFailed(
                 f"{after.failed} runs with the changed settings failed. {first_failure(after.folder)}"

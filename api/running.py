@@ -27,7 +27,7 @@ USUAL_OUTCOMES = {
 
 @dataclass(frozen=True)
 class Execution:
-    """Where a study is stored and what runs it. None of this changes a result; see `ceasefire.sweep`."""
+    """The output folder and computing options of a sweep, none of which affects results; see `ceasefire.sweep`."""
 
     out: str | Path | None = None
     workers: int | None = None
@@ -52,11 +52,13 @@ def configured(
     """Return a study with the caller's choices applied and checked; None keeps the study's own value."""
     if posterior is not None:
         if study.sample or fixed_parameters:
-            allowed = "a study without a sample of its own, and without --fixed-parameters"
+            allowed = "a study that does not already sample parameters, and no --fixed-parameters"
             raise BadInput("--posterior", posterior, allowed, where=study.name)
         study = override(study, "--posterior", sample={"method": "posterior", "size": posterior})
     if split and study.kind == "talks":
-        raise BadInput("--split", "given", "a study of cease-fires: talks have no nested arms")
+        raise BadInput(
+            "--split", "given", "a study of cease-fires: the effect on talks cannot be split into parts"
+        )
     runs = PRECISION_LIMIT if precision and runs is None else runs
     seed = next(each for each in (seed, study.seed, DEFAULT_SEED) if each is not None)
     study = override(
@@ -67,7 +69,7 @@ def configured(
 
 
 def continue_study(folder: Path, study: Study, limited: bool) -> Study:
-    """Return a study with the nested arms and the fixed number of runs of the folder that it resumes.
+    """Return a study that adopts the extra arms and the number of runs of the results folder that it resumes.
 
     Parameters
     ----------
@@ -142,7 +144,7 @@ class Sweep:
         return closed_forms(self.study, self.design.scenarios, self.folder)
 
     def simulate(self, **more: Any) -> Path:
-        """Store the runs that the folder lacks, and return it; `more` goes to `experiments.sweep.run_sweep`."""
+        """Simulate and store the missing runs, and return the folder. `more` goes to `experiments.sweep.run_sweep`."""
         from experiments.sweep import run_sweep
 
         self._warm()

@@ -49,6 +49,8 @@ class Run(Result):
     The explanation repeats the run with one thing changed, on the same parameter set and random numbers. These reruns
     are made when they are first needed.
 
+    `ceasefire.run` returns this class.
+
     Attributes
     ----------
     scenario : Scenario
@@ -61,6 +63,15 @@ class Run(Result):
         They identify the random numbers and the parameter set.
     engine : callable
         Simulates the reruns.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> one = ceasefire.run(scenario="certain", days=30, fixed_parameters=True)
+    >>> one.outcomes["ending"]
+    'survived'
+    >>> one.log.query("event == 'tier_opened'")["tier"].astype(int).tolist()
+    [1, 2, 3]
     """
 
     scenario: Scenario
@@ -105,7 +116,7 @@ class Run(Result):
 
     @cached_property
     def explanation(self) -> Explanation | None:
-        """What was missing and which change would have saved the cease-fire; None if it lasted."""
+        """Why the cease-fire ended early and which change would have saved it; None if it lasted."""
         return explain_ending(self.history, self.engine)
 
     def _variants(self) -> list[tuple[str, str, float]]:
@@ -123,7 +134,13 @@ class Run(Result):
         ]
 
     def answer(self) -> Answer:
-        """Return how the cease-fire ended and why, with the endings of its reruns."""
+        """Return how the cease-fire ended and why, with the endings of its reruns.
+
+        Returns
+        -------
+        Answer
+            The sentences, table and notes that are printed.
+        """
         return Answer(
             "How did this simulated cease-fire end, and why?",
             [f"The {ending_sentence(self.history)}", *why_sentences(self.comparison, self.explanation)],
@@ -137,13 +154,40 @@ class Run(Result):
         )
 
     def summary(self) -> pd.DataFrame:
-        """Return the columns ``run``, ``ending`` and ``days_survived`` for this run and each rerun."""
+        """Return the ending of this run and of each counterfactual rerun.
+
+        Returns
+        -------
+        pandas.DataFrame
+            The columns ``run``, ``ending`` and ``days_survived``.
+
+        Examples
+        --------
+        >>> one.summary()["run"].tolist()
+        ['as simulated', 'with monitoring only']
+        """
         import pandas as pd
 
         return pd.DataFrame(self._variants(), columns=["run", "ending", "days_survived"])
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot both sides' violations over time on `ax`, or on a new figure, and return the axes."""
+        """Plot both sides' violations by level over time.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. The default is a new figure.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+
+        Examples
+        --------
+        >>> one.plot().get_xlabel()
+        'Days since the cease-fire took effect'
+        """
         from analysis.figures.one_run import plot_violations
 
         return plot_violations(axes_or_new(ax), self.history, f"The {ending_sentence(self.history)}")
@@ -191,6 +235,7 @@ def run(
     Returns
     -------
     Run
+        The cease-fire. Print it to see how it ended and why.
 
     Raises
     ------
@@ -245,6 +290,7 @@ def build(
     Returns
     -------
     CeasefireModel
+        The model at hour 0. Call ``run()`` to simulate it to the end.
 
     Raises
     ------

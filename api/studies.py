@@ -20,7 +20,7 @@ WHERE = "study"
 
 
 class Study(study_model.Study):
-    """A question, and the design that answers it.
+    """A research question with the parameter values and frameworks to simulate. `ceasefire.sweep` runs it.
 
     Parameters
     ----------
@@ -50,15 +50,75 @@ class Study(study_model.Study):
     @classmethod
     @names_arguments
     def load(cls, source: str | Path) -> Study:
-        """Return a built-in study, given its name, or the study in a TOML file."""
+        """Load a built-in study or a study file.
+
+        Parameters
+        ----------
+        source : str or Path
+            A name from ``ceasefire list studies``, or the path of a TOML file.
+
+        Returns
+        -------
+        Study
+            The study, including the contents of the framework and scenario files that it names.
+
+        Raises
+        ------
+        BadInput
+            If the name is unknown, or the file is unreadable or invalid.
+
+        Examples
+        --------
+        >>> ceasefire.Study.load("reliability").framework
+        'multi-tier'
+        """
         return cls(**_fields(load_study(source)))
 
     def replace(self, **changes: Any) -> Study:
-        """Return a copy with some fields replaced. A new design replaces the old one, and `runs` a `precision`."""
+        """Return a copy of the study with some fields replaced.
+
+        Parameters
+        ----------
+        **changes
+            New values by field. ``parameters``, ``points`` or ``frameworks`` replaces the whole design, and
+            ``runs`` removes a target precision.
+
+        Returns
+        -------
+        Study
+            The changed copy.
+
+        Raises
+        ------
+        BadInput
+            If a field is unknown or its value is not allowed.
+
+        Examples
+        --------
+        >>> ceasefire.Study.load("reliability").replace(parameters={"reliability": [0.3, 0.6]}).size()
+        2
+        """
         return type(self)(**replaced_fields(self, changes))
 
     def save(self, path: str | Path) -> Path:
-        """Write the study as a TOML file that ``ceasefire sweep`` reads, and return its path."""
+        """Write the study as a TOML file that ``ceasefire sweep`` reads.
+
+        Parameters
+        ----------
+        path : str or Path
+            The file to write. An existing file is overwritten.
+
+        Returns
+        -------
+        pathlib.Path
+            The path of the file.
+
+        Examples
+        --------
+        >>> path = ceasefire.Study(parameters={"reliability": [0.2, 0.8]}, runs=100).save("mine.toml")
+        >>> ceasefire.Study.load(path).runs
+        100
+        """
         from experiments.plan import study_toml
 
         Path(path).write_text(study_toml(self), "utf-8", newline="\n")

@@ -80,8 +80,8 @@ def compare(
     Examples
     --------
     >>> import ceasefire
-    >>> results = ceasefire.compare("multi-tier", reliability=0.6, runs=8, days=30)  # doctest: +SKIP
-    >>> results.summary().index.tolist()  # doctest: +SKIP
+    >>> results = ceasefire.compare("multi-tier", reliability=0.6, runs=8, days=30, workers=1)
+    >>> results.summary().index.tolist()
     ['monitoring only', 'Ukraine alone', 'multi-tier']
     """
     study = comparison(frameworks, _settings(settings, keywords), str(scenario))
@@ -135,7 +135,7 @@ def sweep(
     settings : mapping, optional
         Parameter values by key that apply at every design point.
     framework, scenario : str, Path or Framework, optional
-        In place of the study's own.
+        Overrides the study's framework or scenario.
     runs, seed, days : optional
         Runs per arm and design point, the seed, and the horizon. The defaults are the study's own, or else 400, 1 and
         365.
@@ -175,8 +175,8 @@ def sweep(
     Examples
     --------
     >>> import ceasefire
-    >>> results = ceasefire.sweep({"reliability": [0, 0.5, 1]}, runs=8, days=30)  # doctest: +SKIP
-    >>> results.summary().index.tolist()  # doctest: +SKIP
+    >>> results = ceasefire.sweep({"reliability": [0, 0.5, 1]}, runs=8, days=30, workers=1)
+    >>> results.summary().index.tolist()
     ['monitoring only', 'Ukraine alone', 0.0, 0.5, 1.0]
     """
     given, loaded = _settings(settings, keywords), as_study(study)
@@ -228,7 +228,7 @@ def comparison(frameworks: tuple[Any, ...], settings: Mapping[str, Any], scenari
 def check_complete(folder: Path, failed: int) -> Path:
     """Return the folder of a sweep, or raise `RunFailed` if some of its runs failed."""
     if failed:
-        raise RunFailed(f"{failed} runs failed; the rest is complete in {folder}")
+        raise RunFailed(f"{failed} runs failed; all other runs are stored in {folder}")
     return folder
 
 

@@ -74,6 +74,7 @@ def talks(
     Returns
     -------
     Negotiation
+        The negotiation. Print it to see whether the parties agreed, and on which terms.
 
     Raises
     ------
@@ -93,8 +94,8 @@ def talks(
     framework = WITHOUT_GUARANTEE if without_guarantees else "multi-tier"
     setting = resolve_talks(framework, str(scenario), plain_settings(settings) | keywords, days)
     warm()
-    with progress_bar() if progress else nullcontext() as told:
-        worth = prepare(setting, told)
+    with progress_bar() if progress else nullcontext() as report_progress:
+        worth = prepare(setting, report_progress)
     negotiation = course(setting, seed, replication, engine)
     return Negotiation(setting, worth, negotiation, seed, replication, _origin(worth))
 
@@ -172,19 +173,21 @@ def _checked_engine(engine: str | None) -> str:
 def _check_study(study: Study) -> None:
     if study.precision:
         raise BadInput(
-            "--precision", study.precision, "nothing: a study of the talks has a fixed number of runs"
+            "--precision", study.precision, "no value, because a study of talks has a fixed number of runs"
         )
     check_outcomes(study, OUTCOMES)
     if study.arms != ("full",):
-        raise BadInput("arms", list(study.arms), 'arms = ["full"]: talks have no other', where=study.name)
+        raise BadInput(
+            "arms", list(study.arms), 'arms = ["full"]: talks have no other arms', where=study.name
+        )
 
 
 def _simulate_package_values(settings: Sequence[Setting], progress: bool) -> None:
     """Simulate the package values of each design point on all cores. Workers then read them from the cache."""
-    with progress_bar() if progress else nullcontext(lambda done, of: None) as told:
+    with progress_bar() if progress else nullcontext(lambda done, of: None) as report_progress:
         total = len(settings)
         for number, setting in enumerate(settings):
-            prepare(setting, lambda done, of, number=number: told(number * of + done, total * of))  # type: ignore[misc]
+            prepare(setting, lambda done, of, number=number: report_progress(number * of + done, total * of))  # type: ignore[misc]
 
 
 @contextmanager
@@ -194,7 +197,7 @@ def progress_bar() -> Iterator[Told]:
 
         @cache
         def opened() -> Any:
-            return stack.enter_context(bar(0, "simulating what packages are worth", "cease-fire", quiet=1.0))
+            return stack.enter_context(bar(0, "simulating package values", "cease-fire", quiet=1.0))
 
         def update(done: int, of: int) -> None:
             shown = opened()  # where everything is stored, nothing is reported and no bar appears

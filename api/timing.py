@@ -8,9 +8,9 @@ import time
 from experiments.design import Shard
 
 PROBED, PROBE_RUNS = 6, 20
-"""Scenarios, and runs of each, that are timed for a forecast."""
+"""Number of scenarios, and of runs per scenario, that are timed to forecast a sweep's duration."""
 USUAL_RUNS = 100
-"""Cease-fires under the plan that show how fast this machine is."""
+"""Number of runs under the plan that are timed to measure this machine's speed."""
 
 
 def expected_seconds(shards: list[Shard], size: int, seed: int) -> float:

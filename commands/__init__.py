@@ -1,4 +1,4 @@
-"""What each command does once its options are read: adapters between the user and the rooms."""
+"""Implement the commands: pass their options to the library and print the results."""
 
 from packaging_support.names import FormerNames, install
 

@@ -602,7 +602,7 @@ def trace(**options: Any) -> None:
 @format_option
 @guarded
 def calibrate(**options: Any) -> None:
-    """Fit the uncertain parameters to evidence from past cease-fires.
+    """Fit uncertain parameters to evidence from past cease-fires.
 
     The fitting method is checked by simulation-based calibration, in which it must recover known parameter values.
     """

@@ -1,4 +1,4 @@
-"""What ``ceasefire effects`` does: what a stored sweep says, with every interval and correction."""
+"""``ceasefire effects``: print and export the statistical analyses of a results folder."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ if TYPE_CHECKING:
 
 CONTRASTS = ("observe-only", "pairs", "both")
 PRECISION = 0.05
-"""Width of interval that runs needed are counted for, by default."""
+"""Default interval width for which the required number of runs is reported."""
 HALF = 0.5
 WORKBOOK = "effects.xlsx"
-"""All tables as sheets of one workbook."""
+"""Name of the Excel file that has every table as a sheet."""
 
 
 def _sheets(results: Results, sections: Sequence[Section]) -> dict[str, pd.DataFrame]:
-    """All sections as sheets, after one that says what each is about."""
+    """Return the workbook's sheets by name: a contents sheet, then one per section."""
     import pandas as pd
 
     about = [("study", results.study.title, results.study.question), ("made by", results.made_by, "")]
@@ -49,9 +49,9 @@ def effects_command(
     named: Sequence[str] = (),
     everything: bool = False,
 ) -> None:
-    """Print the summary of a results folder, or sections of it; parameters as the options of ``ceasefire effects``.
+    """Run ``ceasefire effects``: print the summary of a results folder, or the selected sections.
 
-    Options that only a section uses ask for that section.
+    An option that only one section uses also selects that section.
     """
     target = check_out(out, Path(folder))
     results = Results(folder)
@@ -82,7 +82,9 @@ def effects_command(
         again = f"ceasefire effects {shell_quote(folder)}"
         print(*summary_lines(results, outcome, precision), "", sep="\n")
         print(
-            f"More, one at a time or with --all: {again} --section NAME", f"  {', '.join(SECTIONS)}", sep="\n"
+            f"For more, add --all or choose a section: {again} --section NAME",
+            f"  {', '.join(SECTIONS)}",
+            sep="\n",
         )
     else:
         print(

@@ -26,7 +26,7 @@ def _load(name: str, settings: Mapping[str, Any]) -> Framework:
 
 
 def list_command() -> None:
-    """Print the shipped frameworks, a line each."""
+    """Print the name and title of each built-in framework."""
     for name in shipped():
         print(f"{name:<20} {_load(name, {}).title}")
     print("", *(textwrap.fill(caveat, WIDTH) for caveat in caveats(shipped())), sep="\n")
@@ -39,7 +39,7 @@ def show_command(name: str, settings: Mapping[str, Any]) -> None:
 
 
 def check_command(file: str) -> None:
-    """Say that a file is a valid framework, and what it says."""
+    """Validate a framework file and print its description, or raise an error that lists all its faults."""
     try:
         framework = _load(file, {})
     except BadInput as fault:
@@ -50,19 +50,19 @@ def check_command(file: str) -> None:
 
 
 def new_command(name: str, source: str) -> None:
-    """Write a framework file to begin with.
+    """Write a commented framework file for the user to edit.
 
     Parameters
     ----------
     name
-        Of the framework, or the path of its file.
+        The name of the new framework, or the path of its file.
     source
-        The framework whose values it has.
+        The framework to copy.
     """
     path = Path(name if is_toml(name) else f"{name}.toml")
     own = path.stem if not is_toml(name) else name_of(path)
     if own in shipped():
-        raise BadInput("NAME", name, "a name that no shipped framework has")
+        raise BadInput("NAME", name, "a name that no built-in framework has")
     text = template(_load(source, {}), own, source, str(path))
     from_text(text, str(path))
     if not path.parent.is_dir():
@@ -72,7 +72,7 @@ def new_command(name: str, source: str) -> None:
             file.write(text)
     except FileExistsError:
         raise BadInput("NAME", name, f"a new file ({path} exists; nothing was written)") from None
-    print(f"{path}: written. Change it, then: ceasefire frameworks check {path}")
+    print(f"{path}: written. Edit it, then run: ceasefire frameworks check {path}")
     for caveat in caveats([source]):
         print(textwrap.fill(caveat, WIDTH))
 
@@ -83,25 +83,25 @@ HEAD = """\
 Check it with `ceasefire frameworks check {file}`, read it back in English with
 `ceasefire frameworks show {file}`, and run it with `ceasefire run --framework {file}`.
 
-A table without [tier_N], and any key in it, may be left out: it then has the value of the agreed plan.
+You may omit any table other than [tier_N], or any key in such a table. It then has its value in multi-tier.
 To name a source, write a table in place of a value:
   deadline_hours = {{ value = 24, unit = "h", status = "stated", source = "Title, date" }}
-with status stated (in the source), inferred (read out of it) or assumed (judgement).
+with status stated (in the source), inferred (derived from the source) or assumed (judgement).
 
 Measures: {measures}."""
 
 
 def template(framework: Framework, name: str, source: str, file: str) -> str:
-    """The text of a framework file with the values of a framework, which reads back to them.
+    """Return the commented TOML text of a new framework that copies the values of `framework`.
 
     Parameters
     ----------
     name
-        Of the new framework.
+        The name of the new framework.
     source
-        What it is made from, in words.
+        The name of the copied framework, for the opening comment.
     file
-        Where it will be, for the commands in its head.
+        The path of the new file, for the commands in the opening comment.
     """
     measures = ", ".join(load_measures())
     head = HEAD.format(title=name, source=source, file=file, measures=measures)
@@ -112,12 +112,12 @@ def template(framework: Framework, name: str, source: str, file: str) -> str:
 
 
 def _title(name: str) -> str:
-    """A name as a title: ``two-days`` as ``Two days``."""
+    """Turn a name into a title: ``two-days`` becomes ``Two days``."""
     return name[:1].upper() + name[1:].replace("-", " ").replace("_", " ")
 
 
 def _values(framework: Framework) -> Iterator[str]:
-    """Every value in the order of the schema, under the heading of its table."""
+    """Yield the TOML lines of all of a framework's values, in schema order and under their table headings."""
     table = ""
     for key, leaf in leaves(framework).items():
         part, _, rest = key.partition(".")
@@ -131,7 +131,7 @@ def _values(framework: Framework) -> Iterator[str]:
 
 
 def _heading(framework: Framework, part: str) -> Iterator[str]:
-    """What a table is about, its name, and the name of a tier."""
+    """Yield the opening lines of a TOML table: a comment, its heading and, for a tier, its name."""
     about = table_of(Framework.model_fields[part])
     yield f"# {((about and about.__doc__) or '').strip().splitlines()[0]}"
     yield f"[{part}]"

@@ -1,4 +1,4 @@
-"""``ceasefire run``: one cease-fire on one screen with why it ended as it did, or event by event."""
+"""``ceasefire run``: simulate one cease-fire and print a one-screen explanation or its events."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ def run_command(
     form: str,
     fixed_parameters: bool = False,
 ) -> None:
-    """Run one cease-fire and print it; parameters as the options of ``ceasefire run``."""
+    """Simulate one cease-fire and print it. The arguments are the options of ``ceasefire run``."""
     if explain is not None:
         print(_explained(explain))
         return
@@ -85,7 +85,7 @@ def run_command(
 
 
 def _explained(wanted: str) -> str:
-    """A key of the scenario or the framework described, or those that a word is found in."""
+    """Return the ``--explain`` text: the description of a parameter, or the parameters that match a word."""
     from environment.parameters import devices_last
     from experiments.keys import clauses, explain_parameters, meanings_of
     from experiments.scenario import explain
@@ -96,21 +96,21 @@ def _explained(wanted: str) -> str:
 
 
 def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]], chances: str) -> str:
-    """The measures that are reported first, under the framework and under observe-only on the same random numbers.
+    """Return a text table of one run's main quantities under the framework and with monitoring only.
 
     Parameters
     ----------
     arms
         Outcomes by the name of the framework.
     chances
-        The command that gives them over many cease-fires.
+        The command to suggest for estimates over many runs.
     """
     days = float(scenario.values["scenario.days"])
     values = [single_run_values(outcomes, days) for outcomes in arms.values()]
     body = []
     for measure in HEADLINE:
         words = measure.words.format(year=describe_period(days)).replace(
-            "the chance that the cease-fire holds", "it held"
+            "the chance that the cease-fire lasts", "it lasted"
         )
         cells = [format_quantity(measure, each[measure.key]) for each in values]
         if measure.key == "holds":
@@ -122,7 +122,7 @@ def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]]
     table = tabulate(body, ["", *arms], disable_numparse=True, tablefmt="plain")
     return (
         f"What happened, with {describe_parameters(scenario)}\n{table}\n"
-        f"  One cease-fire: chances with intervals, by type of violator, are given by `{chances}`."
+        f"  This is a single cease-fire. For probabilities with intervals, run `{chances}`."
     )
 
 
@@ -135,7 +135,7 @@ def _ended(outcomes: Mapping[str, Outcome], held: bool) -> str:
 def summary(
     scenario: Scenario, seed: int, replication: int, outcomes: Mapping[str, Outcome]
 ) -> dict[str, Any]:
-    """The outcome of a run as plain JSON values.
+    """Return the identity and outcomes of a run as JSON values.
 
     Returns
     -------

@@ -1,4 +1,4 @@
-"""How a command ends: errors as one message and an exit code, Ctrl-C, and what is kept to resume."""
+"""Handle errors and interruptions of commands: print one message, set the exit code and say how to resume."""
 
 from __future__ import annotations
 
@@ -23,19 +23,21 @@ if TYPE_CHECKING:
 
 DONE, FAILED, INTERRUPTED, TERMINATED = 0, 1, 130, 143
 PART = "CEASEFIRE_PART_OF"
-"""Set in the environment of a command that another one runs, which then reports an interruption itself: its
-process id."""
+"""Environment variable with the process id of the parent command, set when one command runs another.
+
+The child then leaves it to the parent to report an interruption.
+"""
 FILES = {"file", "framework", "names", "scenario", "study"}
-"""Options and arguments that may be a TOML file of the user's."""
+"""Names of the options and arguments whose value may be the path of a TOML file."""
 UNDONE = "Nothing was finished; the same command starts again"
 GRACE = 1.2
-"""Seconds for a command to end by itself after Ctrl-C."""
+"""Seconds that a command is given to exit after Ctrl-C before it is terminated."""
 SWEEP_GRACE = 20.0
-"""The same for a sweep, which waits for its workers and for the shards that are being written."""
+"""Seconds that a sweep is given after Ctrl-C to stop its workers and finish writing files."""
 
 
 def _check_files(options: Mapping[str, Any]) -> None:
-    """Read the TOML files among the options, so that one past a limit is rejected before heavy libraries load."""
+    """Parse the TOML files among the options, to reject invalid or oversized ones before slow imports."""
     from environment.toml_files import is_toml, read_toml
     from experiments.study_toml import read_study_toml
 
@@ -47,7 +49,7 @@ def _check_files(options: Mapping[str, Any]) -> None:
 
 @contextmanager
 def interruption_noticed() -> Iterator[None]:
-    """Raise KeyboardInterrupt where Ctrl-C came out as another error or was lost, as by Numba while it compiles."""
+    """Raise KeyboardInterrupt after Ctrl-C even if a library such as Numba swallows it or raises another error."""
     from environment.errors import CeasefireError
 
     before, interrupted = signal.getsignal(signal.SIGINT), threading.Event()
@@ -60,7 +62,7 @@ def interruption_noticed() -> Iterator[None]:
         before(number, frame)
 
     def lost(fault: sys.UnraisableHookArgs) -> None:
-        """Python only prints what is raised in a destructor or a callback: come back to it a little later."""
+        """Resend Ctrl-C after a short delay if it arrived in a destructor or callback, where Python ignores errors."""
         if not issubclass(fault.exc_type, KeyboardInterrupt):
             shown(fault)
             return
@@ -112,13 +114,13 @@ def _termination_interrupts(terminated: threading.Event) -> Iterator[None]:
 
 
 def _end_with(caller: int) -> None:
-    """End a `PART` when the command that runs it was killed; else it would hold the folder that is to be resumed."""
+    """Exit when the parent command dies, so that this process does not keep the results folder locked."""
     if wait_for_parent(caller):
         os._exit(TERMINATED)
 
 
 def guarded(command: Callable[..., None]) -> Callable[..., None]:
-    """Turn the project's errors into one message and an exit code; never a traceback for bad input."""
+    """Decorate a command so that expected errors give one message and an exit code instead of a traceback."""
 
     @functools.wraps(command)
     @tolerant_output()
@@ -145,7 +147,7 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
             if PART not in os.environ:
                 click.echo(f"ceasefire: interrupted. {str(stopped) or UNDONE}", err=True)
             sys.exit(TERMINATED if terminated.is_set() else INTERRUPTED)
-        except BrokenPipeError:  # of a pipe that was named as a file, as in --log /dev/stdout
+        except BrokenPipeError:  # the reader of an output file has gone, as with --log /dev/stdout
             sys.exit(DONE)
         except OSError as error:
             click.echo(f"ceasefire: {error.strerror or error}: {error.filename or ''}".rstrip(": "), err=True)
@@ -156,24 +158,24 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
 
 @contextmanager
 def stoppable(kept: Callable[[], str], grace: float = GRACE) -> Iterator[None]:
-    """End what runs inside soon after Ctrl-C, compiled code and workers included.
+    """Ensure that the enclosed code, including compiled code and workers, stops soon after Ctrl-C.
 
-    Python reacts to a signal only between two of its own instructions, and compiled code may take minutes. So a
-    thread of its own hears of the signal as well, and ends the process where the command does not.
+    Python handles a signal only between bytecode instructions, and compiled code may run for minutes. A watchdog thread
+    therefore also receives the signal, and terminates the process if the command does not stop.
 
     Parameters
     ----------
     kept
-        Says what is kept and how to resume.
+        Returns a message on which results are saved and how to resume.
     grace
-        Seconds for the command to end by itself.
+        Seconds to wait before terminating the process.
 
     Raises
     ------
     KeyboardInterrupt
-        With that sentence.
+        After Ctrl-C, with the message from `kept`.
     """
-    if threading.current_thread() is not threading.main_thread():  # signals reach the main thread alone
+    if threading.current_thread() is not threading.main_thread():  # only the main thread receives signals
         yield
         return
     from socket import socketpair
@@ -190,7 +192,7 @@ def stoppable(kept: Callable[[], str], grace: float = GRACE) -> Iterator[None]:
             yield
     except KeyboardInterrupt as stopped:
         end_children()
-        for bar in list(getattr(tqdm, "_instances", ())):  # so that the message stands in a line of its own
+        for bar in list(getattr(tqdm, "_instances", ())):  # start the message on a new line
             bar.close()
         raise KeyboardInterrupt(str(stopped) or kept()) from None
     finally:
@@ -200,7 +202,7 @@ def stoppable(kept: Callable[[], str], grace: float = GRACE) -> Iterator[None]:
 
 
 def end_children() -> None:
-    """End every process that this one has started to share its work."""
+    """Kill all worker processes that this process has started."""
     from multiprocessing import active_children
 
     for child in active_children():
@@ -221,16 +223,16 @@ def _watch(receiver: socket, ended: threading.Event, kept: Callable[[], str], gr
 
 @contextmanager
 def resumable(folder: Path) -> Iterator[None]:
-    """Add to what cuts a sweep short which runs are kept, and the command that resumes it.
+    """Add the command that resumes a sweep to any error or interruption that stops it.
 
     Raises
     ------
     KeyboardInterrupt, OSError, RunFailed
-        As they come, with that sentence.
+        With the original message, the location of the saved runs and the command that resumes the sweep.
     """
     from environment.errors import BadInput, FolderInUse, RunFailed
 
-    in_program = click.get_current_context(silent=True) is None  # whose process is not ours to end
+    in_program = click.get_current_context(silent=True) is None  # never terminate a caller's process
     try:
         with nullcontext() if in_program else stoppable(lambda: _resume(folder), SWEEP_GRACE):
             yield
@@ -250,7 +252,7 @@ def resumable(folder: Path) -> Iterator[None]:
 def sweep_and_conclude[Found](
     run: Callable[..., Path], folder: Path, conclusion: Callable[[Path], Found]
 ) -> Found:
-    """Run a sweep and conclude it while its folder is held; an interruption names the command that resumes it."""
+    """Run a sweep, call `conclusion` on its folder while that is still locked, and return the result of that call."""
     conclusions: list[Found] = []
     with resumable(folder):
         run(finish=lambda folder: conclusions.append(conclusion(folder)))
@@ -268,5 +270,5 @@ def _resume(folder: Path) -> str:
     if not any(word == "--out" or word.startswith("--out=") for word in words):
         words += ["--out", str(folder)]
     return (
-        f"What was finished is kept in {folder}; go on with: {shell_join(['ceasefire', *words, '--resume'])}"
+        f"Completed runs are kept in {folder}; resume with: {shell_join(['ceasefire', *words, '--resume'])}"
     )

@@ -23,7 +23,7 @@ else:
 
 
 def band_line(row: Mapping[Any, Any]) -> str:
-    """How effects differ between the draws at one grid value, in a sentence: a row of over-sample.csv."""
+    """Return a sentence on how the effect varies between sampled parameter sets, from a row of over-sample.csv."""
     at = f"{row['parameter']} {row['value']}: " if row["value"] != "" else ""
     if row["band_low"] == row["band_high"] and math.isnan(row["noise_share"]):
         return (
@@ -32,10 +32,12 @@ def band_line(row: Mapping[Any, Any]) -> str:
     if math.isnan(row["noise_share"]):
         return f"{at}too few runs are complete to show how effects differ between the draws."
     band = f"{row['band_low']:.2f} to {row['band_high']:.2f} (median {row['band_median']:.2f})"
-    noise = f"{row['noise_share']:.0%} of the variance of their estimates is Monte-Carlo error and taken out"
+    noise = (
+        f"{row['noise_share']:.0%} of the variance of their estimates is Monte Carlo error, which was removed"
+    )
     if row["noise_share"] >= MOSTLY_NOISE:
         return f"{at}how effects differ between draws is unknown: {noise}. More runs would show it."
-    return f"{at}95% of the draws have effects within {band}, ends on the safe side; {noise}."
+    return f"{at}95% of the draws have effects within {band}, a conservative range; {noise}."
 
 
 def sampled_json(concluded: Concluded, folder: Path) -> dict[str, Any]:
@@ -84,4 +86,4 @@ def print_sampled(
     )
     for row in concluded.over.to_dict("records"):
         print(band_line(row))
-    print("", f"Seed {study.seed}, {study.runs} pairs a point.", sep="\n")
+    print("", f"Seed {study.seed}, {study.runs} paired runs per point.", sep="\n")

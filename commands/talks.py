@@ -43,7 +43,7 @@ def talks_command(
     form: str,
     rounds: bool = False,
 ) -> None:
-    """Simulate one negotiation and print it; parameters as the options of ``ceasefire talks``."""
+    """Simulate one negotiation and print it. The arguments are the options of ``ceasefire talks``."""
     if explain is not None:
         print(_explained(explain))
         return
@@ -78,7 +78,7 @@ def _write_figure(result: Negotiation, folder: Path) -> None:
 
 
 def _explained(word: str) -> str:
-    """A key of the talks described, or those that a word is found in."""
+    """Return the ``--explain`` text: the description of a negotiation parameter, or those that match a word."""
     return explain_parameters(word, meanings_of(schema()), explained, "ceasefire talks --explain")
 
 

@@ -1,4 +1,4 @@
-"""Module."""
+"""``ceasefire trace``: find a reported number and recalculate it from the stored runs."""
 
 from __future__ import annotations
 
@@ -13,23 +13,23 @@ if TYPE_CHECKING:
     from analysis.named_numbers import Number
 
 RESULTS = Path("results")
-"""Folder of results folders that is searched where nobody says which report."""
+"""The folder that is searched for reports if ``--report`` is not given."""
 MOST_CANDIDATES = 40
 
 
 class UnconfirmedNumber(CeasefireError):
-    """The stored runs do not give a reported number, or are damaged."""
+    """The stored runs are damaged or do not reproduce a reported number."""
 
 
 def trace_command(number: str, report: str | None, form: str) -> None:
-    """Find a number and say where it comes from.
+    """Find a reported number, recalculate it and print its source. If several match, list them instead.
 
     Parameters
     ----------
     number
         Its name, its macro, or its value as printed.
     report
-        The report, or the results folder that it stands in; by default every one under ``results/``.
+        A report or its results folder. By default, all reports under ``results/`` are searched.
     """
     from analysis.documents.trace import as_json, as_text, full, trace
 
@@ -43,7 +43,7 @@ def trace_command(number: str, report: str | None, form: str) -> None:
     bad = [shard.name for shard in traced.shards if shard.fault]
     if bad:
         raise UnconfirmedNumber(
-            f"{bad[0]}: its bytes are not those in the ledger, so {each.name} cannot be trusted"
+            f"{bad[0]}: the file does not match its checksum, so {each.name} cannot be trusted"
         )
     if not traced.outdated and not traced.equal:
         now = full(traced.recalculated) if traced.recalculated else "nothing"
@@ -55,11 +55,11 @@ def _as_json(matches: Sequence[tuple[Path, Number]]) -> str:
 
 
 def _as_list(number: str, matches: Sequence[tuple[Path, Number]]) -> str:
-    """The numbers that may be meant, and how to say which."""
+    """Format a list of the numbers that match an ambiguous query, with advice on how to select one."""
     names = {each.name for _, each in matches}
     lines = [f"{number} is printed for {len(matches)} numbers; trace one by its name:"]
     if len(names) == 1:
-        lines = [f"{names.pop()} stands in {len(matches)} reports; say which with --report:"]
+        lines = [f"{names.pop()} appears in {len(matches)} reports; choose one with --report:"]
     for place, each in matches[:MOST_CANDIDATES]:
         lines.append(f"  {each.name}  {each.text} {each.interval}  {each.what}  ({place})")
     more = len(matches) - MOST_CANDIDATES
@@ -67,7 +67,7 @@ def _as_list(number: str, matches: Sequence[tuple[Path, Number]]) -> str:
 
 
 def _find(number: str, report: str | None) -> list[tuple[Path, Number]]:
-    """The numbers that may be meant, each with its report."""
+    """Return the reported numbers that match a name, macro or value, each with the path of its report."""
     from analysis.documents.trace import candidates, reports_under, unknown_number
     from analysis.named_numbers import JSON, read_numbers
 

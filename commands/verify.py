@@ -1,4 +1,4 @@
-"""Stored results checked: ``ceasefire verify`` a folder, ``ceasefire trace`` a reported number."""
+"""``ceasefire verify``: check the files of a results folder against their checksums."""
 
 from __future__ import annotations
 
@@ -17,11 +17,11 @@ if TYPE_CHECKING:
 
 
 class DamagedResults(CeasefireError):
-    """The folder is damaged or incomplete."""
+    """A results folder is damaged or incomplete."""
 
 
 def verify_command(folder: str, form: str = "text") -> None:
-    """Check a results folder and say what is wrong with it."""
+    """Check a results folder and print each problem with its remedy. Raise `DamagedResults` if there is any."""
     from experiments.storage.store import folder_advice, inspect_folder
 
     report = inspect_folder(Path(folder))
@@ -34,7 +34,7 @@ def verify_command(folder: str, form: str = "text") -> None:
         for fault in report.faults:
             print(f"{fault.file}: {fault.what}. What to do: {fault.do}.")
         print(
-            f"{report.files} files are what was written, with {report.rows} runs in {report.shards} shards."
+            f"{report.files} files match their checksums, with {report.rows} runs in {report.shards} shards."
         )
         if not report.finished and (report.expected is not None or not report.faults):
             print(_shortfall(report, folder_advice(Path(folder)).finish()))
@@ -52,9 +52,9 @@ def _verdict(report: Report) -> str:
 
 
 def _shortfall(report: Report, advice: str) -> str:
-    do = "a sweep is writing it just now" if report.being_written else advice
+    do = "a sweep is still writing to it" if report.being_written else advice
     if report.expected is None:
-        return f"incomplete: {report.shards} shards, of how many is not known; {do}"
+        return f"incomplete: {report.shards} shards of an unknown total; {do}"
     if report.shards == report.expected:
         return (
             f"incomplete: all {report.expected} shards so far are stored, but the sweep has not ended; {do}"

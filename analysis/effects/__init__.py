@@ -1,1 +1,1 @@
-"""Deterrence effects from stored runs: estimates, intervals, comparisons and what they rest on."""
+"""Estimate, compare and test deterrence effects from stored runs."""

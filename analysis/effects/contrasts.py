@@ -1,11 +1,11 @@
-"""Comparisons of a study's effects: against observe-only, among its points, and under other assumptions.
+"""Compare a study's design points with monitoring only and with each other, correcting for multiple testing.
 
-A comparison is reported in three ways (difference of means, ratio of means, relative fall), each with its own
-interval and with one that holds for all comparisons of the table at once. The p-values test that two
-relative falls are the same; they are corrected by Holm (1979), which bounds the chance of any false
-rejection, and by Benjamini and Hochberg (1995), which bounds the share of false ones among the rejected.
+Each comparison is reported as a difference of means, a ratio of means and a relative fall, with its own interval. The
+relative fall also gets a simultaneous interval. The p-values test whether two relative falls are equal. They are
+corrected by Holm (1979), which controls the family-wise error rate, and by Benjamini and Hochberg (1995), which
+controls the false discovery rate.
 
-For calibrated runs, the units that are counted, resampled and permuted below are blocks of pairs (`Paired.by_block`).
+For calibrated runs, the units that are counted and resampled are blocks of pairs (`Paired.by_block`).
 """
 
 from __future__ import annotations
@@ -40,22 +40,22 @@ INFERENCES = (
     "difference_low", "difference_high", "ratio_low", "ratio_high", "effect_low", "effect_high", "all_low", "all_high",
     "p", "p_holm", "p_bh", "p_all",
 )  # fmt: skip
-"""Columns of `contrasts` that are guesses where few pairs decide."""
+"""The interval and p-value columns of `contrasts`, which are unreliable with few effective pairs."""
 LEAST_RESAMPLES, MOST_RESAMPLES = 2000, 10_000
 WORK = 20_000_000
-"""Numbers drawn up to which resamples are many: the rarest of them decide about many comparisons."""
+"""Budget of random draws that sets the number of bootstrap resamples. Simultaneous intervals need many."""
 SEED = 1
 MOST_POINTS = 60
-"""Points of a study up to which all pairs of them are compared: beyond, a table is no answer."""
+"""Maximum number of design points for which all pairs are compared. Above it, only consecutive points are."""
 CHUNK = 4_000_000
-"""Weights of resamples that are held in memory at once."""
+"""Maximum number of bootstrap weights in memory at once."""
 HELD = 2_000_000
-"""Statistics of resamples that are computed at once."""
+"""Maximum number of bootstrap statistics computed at once."""
 
 
 @dataclass(frozen=True)
 class SimultaneousIntervals:
-    """Low and high of intervals that hold all at once, and p-values corrected likewise, each (k,)."""
+    """Simultaneous confidence limits for k comparisons, and the matching corrected p-values."""
 
     low: Floats
     high: Floats
@@ -63,28 +63,29 @@ class SimultaneousIntervals:
 
 
 def contrasts(table: Panel, outcome: str, kind: str = CONTROL) -> pd.DataFrame:
-    """One row a comparison.
+    """Return a table of comparisons with their intervals and corrected p-values.
 
     Parameters
     ----------
     table
         The runs.
     outcome
-        Any of the panel's.
+        The name of an outcome in the panel.
     kind
-        ``observe-only``: every point against its own; ``pairs``: every two points, each first taken against its
-        own observe-only.
+        ``observe-only`` compares each design point with its monitoring-only baseline. ``pairs`` compares these results
+        between every two design points.
 
     Returns
     -------
     DataFrame
-        ``first, second, point, other, outcome, pairs, deciding`` (pairs or blocks that decide: below 10 pairs or
-        2 blocks trust none of the intervals and p-values of the row); `difference` of means, `ratio` of means and
-        `effect` (relative fall; of two points the difference of their relative falls), each with ``_low`` and
-        ``_high``; ``error`` of the effect; ``all_low, all_high``: the interval of the effect that holds for all
-        rows at once; ``p, p_holm, p_bh`` and ``p_all``, which goes with the interval for all rows and rests on no
-        assumption about tails: with few endings trust it rather than Holm's. Where two arms are equal by
-        construction there is nothing to test: p is nan, and the row is not counted among the comparisons.
+        One row per comparison, identified by ``first, second, point, other, outcome, pairs``. ``difference`` and
+        ``ratio`` of means and ``effect`` (the relative fall, or the difference between two) each have ``_low`` and
+        ``_high``. ``error`` is the effect's standard error, and ``all_low, all_high`` are its simultaneous interval.
+        The p-values are ``p, p_holm, p_bh`` and ``p_all``. The last matches the simultaneous interval and assumes
+        nothing about tails, so prefer it to Holm's if endings are few.
+
+        ``deciding`` is the effective sample size. Below 10 pairs or 2 blocks, the row's intervals and p-values are
+        unreliable. Arms that are identical by construction have NaN p-values and do not count as a comparison.
     """
     points = range(len(table))
     first: Sequence[int] = points
@@ -111,8 +112,8 @@ def contrasts(table: Panel, outcome: str, kind: str = CONTROL) -> pd.DataFrame:
 
 
 def p_values(each: Paired) -> dict[str, Floats]:
-    """Two-sided p-values that each value is 0, plain, by Holm and by BH; they agree with the intervals."""
-    from statsmodels.stats.multitest import multipletests  # loads much that a sweep does without
+    """Return two-sided p-values for true values of 0: uncorrected, and by Holm and Benjamini-Hochberg."""
+    from statsmodels.stats.multitest import multipletests  # slow to import, and a sweep does not need it
 
     plain = 2 * special.stdtr(max(1, len(each.influence) - 1), -np.abs(each.statistic))
     plain = np.where((each.error > 0) & (not each.too_few_blocks), plain, math.nan)
@@ -125,14 +126,13 @@ def p_values(each: Paired) -> dict[str, Floats]:
 
 
 def simultaneous_intervals(each: Paired, seed: int = SEED) -> SimultaneousIntervals:
-    """Intervals that hold the truth all at once, and the p-values that go with them.
+    """Compute simultaneous bootstrap confidence intervals and the matching p-values.
 
-    Pairs are drawn again with replacement, the same ones for every comparison, and statistics are straightened
-    (`analysis.estimates`). Every comparison is measured by its own distribution over resamples, so that one of
-    which a few runs decide does not widen all others (balanced intervals: Beran 1988, Journal of the American
-    Statistical Association 83: 679-686; the p-values are the min-p of Westfall and Young 1993). Unlike
-    Bonferroni's bound this uses that comparisons on common random numbers move together, and it does not take
-    the far tails of a skewed statistic for those of a t.
+    All comparisons use the same resampled pairs, and their t statistics are corrected for skewness. Each is judged
+    against its own bootstrap distribution, so that a comparison dominated by a few runs does not widen the others
+    (balanced intervals: Beran 1988, Journal of the American Statistical Association 83: 679-686; the p-values are the
+    min-p of Westfall and Young 1993). Unlike Bonferroni's bound, this uses the correlation from common random numbers
+    and does not assume t-distributed tails.
     """
     error, size = each.error, len(each.influence)
     moving = np.flatnonzero(np.isfinite(error) & (error > 0))
@@ -163,7 +163,7 @@ def simultaneous_intervals(each: Paired, seed: int = SEED) -> SimultaneousInterv
 
 
 def _tails(drawn: Floats, statistics: Floats) -> Floats:
-    """(m, k): share of resamples (sorted, by comparison) in which the statistic is at least so large."""
+    """Return the share of bootstrap statistics (`drawn`, sorted per column) at or above each of `statistics`."""
     columns = [
         len(drawn) - np.searchsorted(drawn[:, k], statistics[:, k], side="left")
         for k in range(drawn.shape[1])
@@ -172,7 +172,7 @@ def _tails(drawn: Floats, statistics: Floats) -> Floats:
 
 
 def _deviations(influence: Floats, resamples: int, seed: int) -> Floats:
-    """(resamples, k): straightened statistics of every resample, in absolute value."""
+    """Return the absolute skewness-corrected t statistics of bootstrap resamples, of shape (resamples, k)."""
     size, skew = len(influence), skewness(influence)
     deviations = []
     for weights in _weights(size, resamples, seed):
@@ -185,7 +185,7 @@ def _deviations(influence: Floats, resamples: int, seed: int) -> Floats:
 
 
 def _weights(size: int, resamples: int, seed: int) -> Iterator[Floats]:
-    """(at most `CHUNK` / size, size): the share of every pair in every resample, whatever is compared."""
+    """Yield bootstrap weights in chunks, with one row per resample and one column per pair."""
     if resamples * size <= CHUNK:
         yield _kept_weights(size, resamples, seed)
         return
@@ -194,7 +194,7 @@ def _weights(size: int, resamples: int, seed: int) -> Iterator[Floats]:
         yield _drawn_weights(random, size, min(step, resamples - first))
 
 
-@lru_cache(maxsize=1)  # the next table of as many pairs has the same
+@lru_cache(maxsize=1)  # tables with equal numbers of pairs share their weights
 def _kept_weights(size: int, resamples: int, seed: int) -> Floats:
     weights = _drawn_weights(np.random.default_rng(seed), size, resamples)
     weights.flags.writeable = False

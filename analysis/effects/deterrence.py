@@ -1,10 +1,11 @@
-"""Deterrence effects from stored runs: how much, how sure, through which mechanism, at what risk.
+"""Estimate deterrence effects, their parts and the added risk of direct war from stored runs.
 
-Outcomes are read without the luck of the two random endings (`analysis.quantities`).
-Everything is paired: a replication counts where it is complete in every arm of its design point.
-The arms are nested (observe-only A0, ladder weighed at opportunities A1, at reviews too A2, in
-full A3), so the falls from one to the next are general deterrence, immediate deterrence and
-denial, and add up to the effect.
+Outcomes are adjusted for variance reduction (`analysis.residuals`). All estimates are paired: a replication counts only
+if it is complete in every arm of its design point.
+
+The arms are nested. A0 has monitoring only. In A1, Russia weighs the response when an opportunity arises, and in A2
+also when it reviews a violation. A3 is the full framework. The falls from each arm to the next are general deterrence,
+immediate deterrence and denial, which add up to the effect.
 """
 
 from __future__ import annotations
@@ -67,7 +68,7 @@ COLUMNS = (
     "direct_war_high",
 )
 PARTS = ("general", "immediate", "denial")
-"""Parts of the effect: the falls from one arm of the ladder to the next."""
+"""The parts of the effect: general deterrence, immediate deterrence and denial."""
 DIRECT_WAR = "direct_war"
 
 
@@ -79,25 +80,24 @@ def relative_fall(
     confidence: float = CONFIDENCE,
     blocks: Blocks = None,
 ) -> Estimate:
-    """The effect 1 - mean(treated) / mean(control), paired, with its interval.
+    """Estimate the effect 1 - mean(treated) / mean(control) from paired runs, with its interval.
 
     Parameters
     ----------
     treated, control
-        Outcomes of the same replications under the framework and under observe-only.
+        Outcomes of the same replications under the framework and with monitoring only.
     bounded
-        Whether the mean cannot be negative, so that the effect is at most 1; by default, where no run is.
+        Whether the effect is at most 1 because the mean cannot be negative. By default, true if no run is negative.
     few
-        Fewest deciding pairs for which there is an interval.
+        The minimum effective number of pairs for an interval.
     blocks
         The block of each replication (`analysis.quantities.blocks_of`), here and in the functions below.
 
     Returns
     -------
     Estimate
-        Exactly 0 with interval [0, 0] if all pairs are equal; nan where the control has no
-        positive mean (a share of nothing says nothing); no interval from a single pair, nor where
-        nothing is left in any treated run: how rare it is they cannot say.
+        Exactly 0 with the interval [0, 0] if all pairs are equal, and NaN if the control mean is not positive. There is
+        no interval from a single pair, or if the outcome is 0 in every treated run.
     """
     size = len(control)
     if size and bool(np.array_equal(treated, control)):
@@ -117,14 +117,14 @@ def effect_part(
     confidence: float = CONFIDENCE,
     blocks: Blocks = None,
 ) -> Estimate:
-    """A part of the effect, (mean(upper) - mean(lower)) / mean(control), paired, with its interval.
+    """Estimate a part of the effect, (mean(upper) - mean(lower)) / mean(control), from paired runs.
 
     Parameters
     ----------
     upper, lower
         Outcomes of the same replications in two neighbouring arms.
     control
-        Under observe-only.
+        Their outcomes with monitoring only.
     """
     if len(control) and bool(np.array_equal(upper, lower)):
         return Estimate(0.0, 0.0, 0.0, 0.0)
@@ -137,16 +137,16 @@ def added_risk(
     confidence: float = CONFIDENCE,
     blocks: Blocks = None,
 ) -> Estimate:
-    """The paired difference of two proportions, with the adjusted Wald interval.
+    """Estimate the paired difference between two proportions, with the adjusted Wald interval.
 
-    One run is added to each of the two cells in which the arms differ, and two to their number, as Bonett
-    and Price (2012, Journal of Educational and Behavioral Statistics 37: 479-488) advise; the interval stays
-    honest where there are few or no wars. Blocks widen it by the design effect.
+    One run is added to each of the two discordant cells, as Bonett and Price advise (2012, Journal of Educational and
+    Behavioral Statistics 37: 479-488), so the interval keeps its coverage with few or no events. With blocks, it is
+    widened by the design effect.
 
     Parameters
     ----------
     treated, control
-        Whether the same replications ended so, under the framework and under observe-only.
+        Whether the event occurred in each replication, under the framework and with monitoring only.
     """
     size = len(control)
     if not size:
@@ -167,11 +167,11 @@ def added_risk(
 def added_war_risk(
     treated: WarRisk, control: WarRisk, confidence: float = CONFIDENCE, blocks: Blocks = None
 ) -> Estimate:
-    """The added risk of direct war, from `analysis.residuals.war_risk` of the same replications.
+    """Estimate the risk of direct war under a framework minus that under its baseline, from paired runs.
 
-    Of chances it is the difference of their means, with a t interval corrected for skewness. Where fewer than `FEW`
-    pairs decide, the interval is that of rare events if one side never ran a risk, and there is none otherwise. Of
-    events as drawn it is `added_risk`.
+    For summed probabilities this is a difference of means with a skewness-corrected t interval. With fewer than `FEW`
+    effective pairs, a rare-event interval is used if one arm has no risk at all, and otherwise there is no interval.
+    For 0/1 indicators of war, it is `added_risk`.
     """
     above, below = treated.values, control.values
     if not treated.chances:
@@ -198,14 +198,14 @@ def added_war_risk(
 def mean_difference(
     treated: Floats, control: Floats, few: int = 0, confidence: float = CONFIDENCE, blocks: Blocks = None
 ) -> Estimate:
-    """The paired difference of means, e.g. of restricted mean survival; t interval corrected for skewness."""
+    """Estimate the paired difference of two means, with a skewness-corrected t interval."""
     if len(control) < 2:
         return NOTHING
     return Paired.mean(treated - control).by_block(blocks).to_estimate(confidence, few)
 
 
 def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> pd.DataFrame:
-    """Effect rows, the first outcome's first, in the order of the design.
+    """Estimate the effect at every design point, and return one row per outcome and point.
 
     Parameters
     ----------
@@ -220,9 +220,9 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     -------
     DataFrame
         What `effect_file` takes, and also: `point`; intervals of the parts of the effect (``general_low`` ...);
-        `error` (Monte-Carlo standard error of the effect); risks of direct war (`war`, `war_before`) and restricted
+        `error` (Monte Carlo standard error of the effect); risks of direct war (`war`, `war_before`) and restricted
         mean survival in days (`days`, `days_before`) under the framework and under observe-only; `days_gained` with
-        its interval. A number on which fewer than `FEW` pairs decide has no interval.
+        its interval. An estimate with fewer than `FEW` effective pairs has no interval.
 
     Raises
     ------
@@ -232,8 +232,8 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     for number, outcome in enumerate(outcomes):
         if outcome not in runs.columns:
             known = [str(name) for name in runs.select_dtypes("number").columns]
-            guess = nearest(outcome, known)
-            raise BadInput(f"outcomes.{number}", outcome, ", ".join(known), where="study", nearest=guess)
+            suggestion = nearest(outcome, known)
+            raise BadInput(f"outcomes.{number}", outcome, ", ".join(known), where="study", nearest=suggestion)
     nested = [arm for arm in NESTED if arm in set(runs["arm"])]
     points = {
         point: dict(zip(arms, common_replications([*arms.values()]), strict=True))
@@ -257,18 +257,18 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
 
 
 def missing_interval_note(table: pd.DataFrame, calibrated: bool = False) -> str:
-    """A sentence for the reader where an effect has no interval; else empty."""
+    """Return a note for the reader if some effect in the table has no interval; otherwise an empty string."""
     note = NO_CLUSTERED_INTERVAL if calibrated else NO_INTERVAL
     return note if (table["effect"].notna() & table["low"].isna()).any() else ""
 
 
 def has_parts(table: pd.DataFrame) -> bool:
-    """Whether the nested arms were run, so that the effect has its parts."""
+    """Return whether a table of effects is split into general deterrence, immediate deterrence and denial."""
     return bool(table[list(PARTS)].notna().any(axis=None))
 
 
 def as_improvements(table: pd.DataFrame) -> pd.DataFrame:
-    """The rows as a reader is shown them: an effect above 0 is an improvement, also where more is better.
+    """Return a table of effects with signs changed so that a positive effect is always an improvement.
 
     `effect.csv` keeps relative falls, in which a cease-fire that lasts longer has a negative effect.
     """
@@ -284,21 +284,21 @@ def as_improvements(table: pd.DataFrame) -> pd.DataFrame:
 
 
 def effect_file(table: pd.DataFrame) -> pd.DataFrame:
-    """The columns that effect.csv begins with."""
+    """Select the leading columns of effect.csv from a table of effects."""
     return joined(table)[[*COLUMNS]]
 
 
 def effect_csv(table: pd.DataFrame) -> str:
-    """The text of effect.csv: fixed columns, fixed number of digits, empty where undefined."""
+    """Return a table of effects as the CSV text of effect.csv."""
     return csv_text(effect_file(table))
 
 
 def arms_by_point(
     runs: pd.DataFrame, names: Sequence[str] = (FULL,), control: str = OBSERVE_ONLY
 ) -> dict[int, dict[str, Runs]]:
-    """Completed runs of every design point by arm, those that it is compared with under `OBSERVE_ONLY`.
+    """Group completed runs by design point and arm. Each point's baseline has the key `OBSERVE_ONLY`.
 
-    They are arrays by column, since a frame for each of thousands of points takes minutes.
+    The runs are returned as arrays by column, because building a data frame for thousands of points takes minutes.
     """
     done = runs[(runs["status"] == "done") & runs["arm"].isin([control, *names])]
     columns = {str(name): done[name].to_numpy() for name in done.columns}
@@ -319,14 +319,14 @@ def arms_by_point(
 
 
 def effect_on(outcome: str, full: Runs, control: Runs) -> Estimate:
-    """The effect on an outcome from the runs of the same replications under the framework and under observe-only."""
+    """Estimate the relative fall in an outcome from paired runs under a framework and under its baseline."""
     treated, before = (adjusted_outcome(rows, outcome) for rows in (full, control))
     bounded = True if outcome in RESIDUALS else None
     return relative_fall(treated, before, bounded, FEW, blocks=blocks_of(full))
 
 
 def days_gained(full: Runs, control: Runs) -> Estimate:
-    """Days that the framework adds to the mean time to the ending, within the horizon."""
+    """Estimate the days that a framework adds to mean survival within the horizon."""
     days, before = (adjusted_outcome(rows, "days_survived") for rows in (full, control))
     return mean_difference(days, before, FEW, blocks=blocks_of(full))
 
@@ -354,12 +354,12 @@ def _effect_row(arms: dict[str, Runs], outcome: str) -> dict[str, float]:
 
 
 def replications(study: Study, table: pd.DataFrame) -> int:
-    """Paired replications a point: those of the study, or the most that precision took."""
+    """Return the number of runs per design point, or the largest number if the study stopped by precision."""
     return study.runs if study.precision is None else int(table["runs"].max())
 
 
 def replications_text(study: Study, table: pd.DataFrame) -> str:
-    """The same in text, from the fewest to the most of any point."""
+    """Format the number of runs per design point, as a range if the points differ in it."""
     least, most = int(table["runs"].min()), replications(study, table)
     return str(most) if study.precision is None or least == most else f"{least} to {most}"
 

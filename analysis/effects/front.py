@@ -1,8 +1,7 @@
-"""Deterrence against the risk of direct war: which points of a study no other point beats on both.
+"""Find the Pareto front of deterrence and the risk of direct war among a study's design points.
 
-A point *dominates* another where its effect is at least as large and its added risk at most as large, and one
-of the two is better. What is on the front in one sample may be there by luck, so every point has the share
-of resamples in which it is.
+One point *dominates* another if its effect is no smaller, its added risk is no larger, and one of the two is better.
+Monte Carlo error can put a point on the front, so each point also gets a bootstrap probability of being there.
 """
 
 from __future__ import annotations
@@ -28,12 +27,12 @@ RESAMPLES = 2000
 
 
 def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
-    """The points of a study by effect and added risk of direct war.
+    """Return each design point's effect and added risk of direct war, and whether it is on the Pareto front.
 
     Returns
     -------
     DataFrame
-        One row a point: ``point, label, effect, low, high, risk, risk_low, risk_high``, ``on_front`` in these
+        One row per point: ``point, label, effect, low, high, risk, risk_low, risk_high``, ``on_front`` in these
         runs, ``chance`` of being on it (share of bootstrap resamples of the replications, the same ones at every
         point), and ``beaten_by``: the labels of the points that dominate it in at least `CONFIDENCE` of them. A
         point without an effect is on no front, and its chance is nan. Calibrated runs are resampled in whole blocks;
@@ -50,7 +49,7 @@ def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
         for above, below in zip(wars, wars_before, strict=True)
     ]
     risk = np.array([each.value for each in risks])
-    often, dominated = _often(table, outcome, seed)
+    often, dominated = _bootstrap_front(table, outcome, seed)
     if effect.too_few_blocks:
         often, dominated = often * math.nan, dominated * math.nan
     known = np.isfinite(effect.value)
@@ -69,12 +68,12 @@ def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
 
 
 def dominates(effect: Floats, risk: Floats) -> NDArray[np.bool_]:
-    """Who beats whom.
+    """Return which design points Pareto-dominate which others.
 
     Parameters
     ----------
     effect, risk
-        (b, p): of p points in b samples; a point without a number beats nobody and is beaten by nobody.
+        The values of p points in b samples, of shape (b, p). A point with NaN neither dominates nor is dominated.
 
     Returns
     -------
@@ -87,10 +86,10 @@ def dominates(effect: Floats, risk: Floats) -> NDArray[np.bool_]:
     return dominated
 
 
-def _often(table: Panel, outcome: str, seed: int) -> tuple[Floats, Floats]:
-    """(p,): share of resamples in which a point is on the front; (p, p): in which one dominates another."""
+def _bootstrap_front(table: Panel, outcome: str, seed: int) -> tuple[Floats, Floats]:
+    """Return bootstrap probabilities that each point is on the front, and that each point dominates each other one."""
     points, random = len(table), np.random.default_rng(seed)
-    alone, ruled = np.zeros(points), np.zeros((points, points))
+    on_front, dominance = np.zeros(points), np.zeros((points, points))
     columns = [
         table.treated[outcome],
         table.control[outcome],
@@ -106,9 +105,9 @@ def _often(table: Panel, outcome: str, seed: int) -> tuple[Floats, Floats]:
         above, below, war, war_before = np.split(weights @ stacked, 4, axis=1)
         with np.errstate(divide="ignore", invalid="ignore"):
             beats = dominates(1 - above / below, war - war_before)
-        alone += np.count_nonzero(~beats.any(axis=1), axis=0)
-        ruled += beats.sum(axis=0)
-    return alone / RESAMPLES, ruled / RESAMPLES
+        on_front += np.count_nonzero(~beats.any(axis=1), axis=0)
+        dominance += beats.sum(axis=0)
+    return on_front / RESAMPLES, dominance / RESAMPLES
 
 
 if not TYPE_CHECKING:

@@ -1,4 +1,10 @@
-"""Module."""
+"""Test whether an effect varies between design points, and estimate its slopes and interactions.
+
+Design points share their random numbers, so their effects are correlated. Up to `MOST_PERMUTED` pairs, joint tests
+permute the points within each replication. This is exact if the points are exchangeable, however skewed the outcome.
+With more pairs, a Wald test uses the estimated covariance (Cochran's Q is the special case without covariance). For n
+pairs and k restrictions, (n - k) / (k (n - 1)) W follows F(k, n - k), Hotelling's distribution.
+"""
 
 from __future__ import annotations
 
@@ -25,25 +31,25 @@ if TYPE_CHECKING:
 
 
 MOST_PERMUTED = 2000
-"""Pairs up to which joint tests are permutation tests: with skewed outcomes a Wald test needs more."""
+"""Maximum number of pairs for a permutation test. With skewed outcomes, the Wald test is reliable only above it."""
 PERMUTATIONS = 2000
 EXCHANGED_AT_ONCE = 2_000_000
-"""Numbers that are exchanged at once."""
+"""Maximum number of permuted values in memory at once."""
 SAME = 1e-9
-"""Share of the largest eigenvalue of a covariance below which a direction does not vary at all."""
+"""Relative tolerance below which an eigenvalue or a difference counts as zero."""
 
 
 @dataclass(frozen=True)
 class HypothesisTest:
-    """A hypothesis in words and what the runs say of it.
+    """The result of a joint hypothesis test.
 
     Parameters
     ----------
     null
-        What is tested.
+        The null hypothesis in words.
     statistic, restrictions, p
-        Wald's statistic, its number of independent restrictions, and the p-value of the test; nan (and no restriction)
-        where nothing varies, or where there are too few pairs to determine in which directions.
+        The Wald statistic, its number of independent restrictions, and the p-value. They are NaN, 0 and NaN if nothing
+        varies or there are too few pairs to estimate the covariance.
     """
 
     null: str
@@ -53,7 +59,7 @@ class HypothesisTest:
 
 
 def homogeneity_test(table: Panel, outcome: str) -> HypothesisTest:
-    """The null that the effect is the same at all points of the panel."""
+    """Test whether the effect on an outcome is equal at all design points of a panel."""
     effect = paired_estimates(table, outcome)
     null = f"the effect on {outcome} is the same at all {len(table)} points"
     return joint_test(null, effect, _orthogonal(np.ones((len(table), 1))), np.zeros(len(table), np.int64))
@@ -62,16 +68,16 @@ def homogeneity_test(table: Panel, outcome: str) -> HypothesisTest:
 def joint_test(
     null: str, effect: Paired, weights: Floats, groups: NDArray[np.int64], line: Floats | None = None
 ) -> HypothesisTest:
-    """The null that some combinations of the effects are 0, all at once.
+    """Test whether several linear combinations of p effects are all 0.
 
     Parameters
     ----------
     weights
-        (p, k): the combinations, orthonormal.
+        Orthonormal weights of shape (p, k), one column per combination.
     groups
-        (p,): points of one group are alike under the null, so that they can be exchanged.
+        The group of each design point. Points in one group are exchangeable under the null hypothesis.
     line
-        (p,): what the null itself has the effects differ by; nothing by default.
+        The fitted effects under the null hypothesis, which are subtracted before permuting. The default is 0.
     """
     test = wald_test(null, effect.combined(weights))
     size = len(effect.influence)
@@ -82,7 +88,7 @@ def joint_test(
 
 
 def _permuted(values: Floats, weights: Floats, groups: NDArray[np.int64]) -> float:
-    """Share of permutations within pairs whose combinations of means are at least as large as those seen."""
+    """Return the permutation p-value: the share of within-pair permutations with a statistic at least as large."""
     random, inside = np.random.default_rng(SEED), [np.flatnonzero(groups == g) for g in np.unique(groups)]
     seen = float(np.sum((values.mean(axis=0) @ weights) ** 2))
     step, larger = max(1, EXCHANGED_AT_ONCE // values.size), 0
@@ -97,10 +103,10 @@ def _permuted(values: Floats, weights: Floats, groups: NDArray[np.int64]) -> flo
 
 
 def wald_test(null: str, each: Paired) -> HypothesisTest:
-    """The null that all values are 0, on the directions in which the runs vary.
+    """Test whether all estimates are 0 by a Wald test, ignoring directions without variance.
 
-    So many pairs vary in one direction less than there are pairs. Where they do in all of these and there are more
-    values still, the directions are those of the sample and not of the model, and the statistic has no known law.
+    The sample covariance of n pairs has rank at most n - 1. If it reaches that rank and there are more estimates still,
+    the statistic has no known distribution and the result is NaN.
     """
     if each.too_few_blocks or not len(each.value) or not np.isfinite(each.value).all():
         return HypothesisTest(null, math.nan, 0, math.nan)
@@ -122,15 +128,15 @@ def wald_test(null: str, each: Paired) -> HypothesisTest:
 
 
 def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
-    """How the effect changes with each numeric parameter, the others held where they are.
+    """Regress the effect on each swept numeric parameter, holding the others fixed.
 
     Returns
     -------
     DataFrame
-        One row a parameter that takes at least two numbers: ``parameter, values, slope, low, high`` (least squares
-        over the points, with a term of its own for every setting of the other parameters; effect per unit of the
-        parameter), ``p_same`` (null: along the parameter the effect does not change at all, at any setting of the
-        others) and ``p_line`` (null: it changes as a straight line of one slope; nan with two values alone).
+        One row per parameter with at least two numeric values: ``parameter, values, slope, low, high``. The slope is
+        fitted by least squares, with an intercept for each setting of the other parameters. ``p_same`` tests that the
+        effect does not depend on the parameter. ``p_line`` tests that it is linear with one common slope, and is NaN
+        with only two values.
     """
     effect = paired_estimates(table, outcome)
     rows = []
@@ -155,14 +161,14 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
 
 
 def _settings(values: pd.DataFrame) -> NDArray[np.int64]:
-    """(p,): number of the combination of values at each point."""
+    """Number the distinct combinations of parameter values, and return the number of each design point."""
     if values.empty or not len(values.columns):
         return np.zeros(len(values), np.int64)
     return values.astype(str).agg("\0".join, axis=1).factorize()[0].astype(np.int64)
 
 
 def _orthogonal(design: Floats) -> Floats:
-    """(p, k): an orthonormal basis of what the columns of a design (p, m) leave over."""
+    """Return an orthonormal basis of the orthogonal complement of a design matrix's columns."""
     left, scale, _ = np.linalg.svd(design, full_matrices=True)
     rank = int(np.count_nonzero(scale > SAME * scale[0]))
     rest: Floats = left[:, rank:]
@@ -170,7 +176,7 @@ def _orthogonal(design: Floats) -> Floats:
 
 
 def interactions(table: Panel, outcome: str) -> pd.DataFrame:
-    """Differences in differences of the effect, in a study of two or more parameters.
+    """Estimate interactions between swept parameters as differences in differences of the effect.
 
     Returns
     -------
@@ -204,7 +210,7 @@ def interactions(table: Panel, outcome: str) -> pd.DataFrame:
 def _squares(
     values: pd.DataFrame, inside: NDArray[np.int64], first: str, second: str
 ) -> list[tuple[dict[str, Any], Floats]]:
-    """Every four points that are corners of a cell of the grid, with the weights of their effects."""
+    """Return each cell of a two-parameter grid, with the weights that give its difference in differences."""
     place = {(values[first].iloc[k], values[second].iloc[k]): int(k) for k in inside}
     one, two = (list(dict.fromkeys(values[name].iloc[inside])) for name in (first, second))
     squares = []

@@ -1,7 +1,7 @@
-"""The runs of a sweep as a panel: the same replications under every design point, and what each pair says.
+"""Arrange a sweep's runs as a panel of replications by design points.
 
-With the influences of all points side by side (`analysis.estimates.Paired`), any function of several effects
-(differences, sums, tests) has the covariance that common random numbers give.
+With the influences of all points side by side (`analysis.estimates.Paired`), any difference, sum or test of several
+effects accounts for the covariance from common random numbers.
 """
 
 from __future__ import annotations
@@ -35,17 +35,17 @@ if TYPE_CHECKING:
 
 DAYS = "days_survived"
 SCALES = ("difference", "log_ratio", "effect")
-"""Difference of means, logarithm of their ratio, and 1 - ratio."""
+"""The scales of comparison: difference of means, logarithm of their ratio, and 1 minus their ratio."""
 FIXED = (
     "framework", "scenario", "arm", "point", "baseline", "replication", "seed", "status", "error", "command",
     PARAMETER_SET, BLOCK_COLUMN,
 )  # fmt: skip
-"""Columns of every run that say which run it is and whether it was done."""
+"""The columns that identify a run or record its status, and so are not outcomes."""
 
 
 @dataclass(frozen=True)
 class Panel:
-    """Outcomes of n replications that are complete under all of p design points.
+    """The outcomes of n replications that are complete at all p design points.
 
     Parameters
     ----------
@@ -54,12 +54,12 @@ class Panel:
     values
         (p rows): the parameters varied, one column each.
     replications
-        (n,).
+        The n replication numbers.
     treated, control
-        By outcome, (n, p): under the framework in full, and under its observe-only, as estimates use them
-        (`analysis.quantities`). `direct_war` is the risk of direct war.
+        For each outcome, its (n, p) values under the framework and with monitoring only, adjusted for variance
+        reduction (`analysis.residuals`). The key ``direct_war`` has the risk of direct war.
     compensated
-        Whether they leave out the luck of random endings.
+        Whether the runs had residuals for that adjustment.
     blocks
         (n,): the block of each replication, which is then the independent unit; None at fixed parameters.
     """
@@ -78,23 +78,23 @@ class Panel:
 
     @property
     def size(self) -> int:
-        """Number of pairs at each point."""
+        """The number of paired replications at each design point."""
         return len(self.replications)
 
 
 def outcomes_in(runs: pd.DataFrame, parameters: Sequence[str]) -> list[str]:
-    """The outcomes that runs have: columns of numbers that say what came of a run, not which one it is."""
+    """Return the names of the runs' numeric outcome columns."""
     numbers = runs.select_dtypes(["number", "bool"]).columns
     return [str(name) for name in numbers if name not in FIXED and name not in parameters]
 
 
 def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str]) -> Panel:
-    """Runs of a results folder as a panel.
+    """Arrange the runs of a results folder as a `Panel`.
 
     Parameters
     ----------
     runs
-        As `experiments.storage.store.load` gives them.
+        The runs, as `experiments.storage.store.load` returns them.
     parameters
         The parameters varied.
     outcomes
@@ -103,7 +103,7 @@ def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     Raises
     ------
     BadInput
-        For an outcome that no run has, and for a column that is none (`outcomes_in`).
+        If one of `outcomes` is not a numeric outcome of the runs.
     """
     known = outcomes_in(runs, parameters)
     for outcome in outcomes:
@@ -127,19 +127,18 @@ def build_panel(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
 
 
 def _columns(arms: Sequence[Runs], names: Sequence[str]) -> dict[str, Floats]:
-    """By outcome, one column an arm."""
+    """Return, for each outcome, an array with one row per replication and one column per arm."""
     columns = {name: np.column_stack([adjusted_outcome(rows, name) for rows in arms]) for name in names}
     columns[DIRECT_WAR] = np.column_stack([war_risk(rows).values for rows in arms])
     return columns
 
 
 def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paired:
-    """An outcome of every point against its observe-only, on one of the `SCALES`.
+    """Compare an outcome at every design point with monitoring only, on one of the `SCALES`.
 
-    Equal pairs are 0 on every scale, to the last bit; where the mean under observe-only (or, for the
-    logarithm, either mean) is not above 0, everything is nan. Where nothing is left in any run under the
-    framework the effect is 1 and its influences are nan: how rare it is such runs cannot say. Calibrated runs have one
-    influence for each block.
+    Identical arms give exactly 0. A ratio is NaN if the baseline mean is not positive, and its logarithm if either mean
+    is not. If the outcome is 0 in every run under the framework, the effect is 1 and its error is NaN. Calibrated runs
+    have one influence per block.
     """
     treated, control, most = table.treated[outcome], table.control[outcome], np.full(len(table), math.inf)
     if scale == "difference":
@@ -153,7 +152,7 @@ def paired_estimates(table: Panel, outcome: str, scale: str = "effect") -> Paire
         fall = 1 - Paired.ratio(treated, control)
         found = Paired(fall.value, np.where(treated.any(axis=0), fall.influence, math.nan))
         never_negative = (treated >= 0).all(axis=0) | (table.compensated and outcome in RESIDUALS)
-        most[never_negative] = 1.0  # what cannot be negative falls by all at most
+        most[never_negative] = 1.0  # a non-negative outcome can fall by at most 100%
     same = np.all(treated == control, axis=0)
     return Paired(np.where(same, 0.0, found.value), np.where(same, 0.0, found.influence), most).by_block(
         table.blocks

@@ -1,4 +1,9 @@
-"""Module."""
+"""Estimate the runs needed for a given interval width, and the smallest detectable differences.
+
+An effect's standard error is s / sqrt(n), where s is the standard deviation of the pairs' influences. An interval of
+width W therefore needs n = (2 z s / W)^2 pairs. A pilot only estimates s, so n gets an interval from a jackknife of log
+s, which does not assume normality.
+"""
 
 from __future__ import annotations
 
@@ -19,18 +24,18 @@ from analysis.estimates import (
 )
 
 POWER = 0.8
-"""Chance of detecting a true difference, by convention (Cohen 1988)."""
+"""The conventional statistical power (Cohen 1988)."""
 FEWEST = 4
-"""Fewest pairs of a pilot for an estimate."""
+"""Minimum number of pairs in a pilot sample."""
 
 
 def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
-    """Pairs for an interval of full width `width`.
+    """Estimate the number of paired runs needed for an interval of full width `width`.
 
     Parameters
     ----------
     influence
-        (n,): of the pairs of a pilot (`analysis.estimates.Paired`).
+        The influence of each pair of a pilot sample (`analysis.estimates.Paired`).
     width
         Width of the interval, above 0.
     block
@@ -59,23 +64,23 @@ def runs_needed(influence: Floats, width: float, block: float = 1) -> Estimate:
 
 
 def _error_of_log(influence: Floats) -> float:
-    """Standard error of log s by the jackknife."""
+    """Return the jackknife standard error of the logarithm of the standard deviation."""
     size = len(influence)
     squares = (influence - np.mean(influence)) ** 2
     left_out = (np.sum(squares) - size / (size - 1) * squares) / (size - 2)
-    if not float(np.min(left_out)) > 0:  # one pair makes all the difference
+    if not float(np.min(left_out)) > 0:  # a single pair accounts for all the variance
         return math.inf
     logs = 0.5 * np.log(left_out)
     return math.sqrt((size - 1) / size * float(np.sum((logs - np.mean(logs)) ** 2)))
 
 
 def detectable_difference(influence: Floats, runs: int | None = None, block: float = 1) -> float:
-    """Smallest true value that so many pairs show to be other than 0, with a power of `POWER`.
+    """Return the smallest true difference that `runs` pairs detect with power `POWER`.
 
     Parameters
     ----------
     influence
-        (n,): of the pairs of a pilot, e.g. of the difference of two effects.
+        The influence of each pair of a pilot sample on the difference.
     runs
         Number of pairs; those of the pilot by default.
     block
@@ -94,7 +99,7 @@ def detectable_difference(influence: Floats, runs: int | None = None, block: flo
 
 
 def precision_table(table: Panel, outcome: str, width: float) -> pd.DataFrame:
-    """Runs needed at each point, and the smallest difference to the next point that these runs can show.
+    """Return the runs needed at each design point, and the smallest detectable difference from the next point.
 
     Returns
     -------

@@ -1,9 +1,8 @@
-"""Inverse answers: the value of a swept parameter from which on an outcome has improved by a target share.
+"""Find the value of a swept parameter at which an outcome improves by a target share.
 
-The effect at each value tested is a ratio of means over the same replications, read without the luck of random endings
-(`analysis.quantities`). Between two values the curve is a straight line. The interval comes from resampling
-whole replications, each with its runs at every value and under observe-only: percentiles of the answers. Calibrated
-runs are resampled in whole blocks. An answer outside the range tested is reported as such.
+The effect at each tested value is a paired ratio of means, adjusted for variance reduction (`analysis.residuals`), and
+is interpolated linearly between values. The interval is a percentile bootstrap over whole replications, or over blocks
+for calibrated runs. A threshold outside the tested range is reported as such.
 """
 
 from __future__ import annotations
@@ -34,29 +33,29 @@ if TYPE_CHECKING:
     from analysis.quantities import Runs
 
 ATTACKS = "attacks"
-"""Expanded attacks a year while the cease-fire is in force: the measure that stands beside a study's own outcomes."""
+"""Key of major attacks per year in force, which can be analysed like an outcome."""
 REACHED, EVERYWHERE, NOWHERE, TOO_FEW = "reached", "everywhere", "nowhere", "too few runs"
-"""The target is met from a value on, at every value tested, or not at the last one; or the runs are too few."""
+"""Search results: the target is met beyond a threshold, at all values, not even at the last, or runs are too few."""
 TYPES = tuple(VIOLATORS)
 RESAMPLES = 2000
 GROUPS = 2000
-"""Most units that are resampled: more replications are put together in groups of equal size first."""
+"""Number of equal groups into which replications are merged before resampling, if there are many."""
 CHUNK = 2_000_000
 SEED = 1
 
 
 @dataclass(frozen=True)
 class ResponseCurve:
-    """What a parameter does to an outcome: (n, p) amounts, and the time or number of runs they are counted over.
+    """An outcome at p values of a parameter in n replications, as (n, p) numerators and denominators.
 
     Parameters
     ----------
     values
-        (p,), ascending.
+        The parameter values, ascending.
     amount, time
-        Under the framework.
+        The numerator and denominator under the framework.
     amount_before, time_before
-        Of the same replications under observe-only.
+        The numerator and denominator with monitoring only.
     sign
         -1 where a rise is the improvement.
     kept
@@ -75,7 +74,7 @@ class ResponseCurve:
     blocks: Blocks = None
 
     def kept_at(self, value: float) -> float:
-        """What partners keep at a value, on a straight line between those tested; nan where that is not known."""
+        """Interpolate the share of commitments that partners keep at a parameter value; NaN if unknown."""
         if self.kept is None or not math.isfinite(value):
             return math.nan
         return float(np.interp(value, self.values, self.kept))
@@ -84,7 +83,7 @@ class ResponseCurve:
         return len(self.amount)
 
     def improvement(self, weights: Floats | None = None) -> Floats:
-        """(k, p): the improvement against observe-only under (k, n) weights of the replications, equal by default."""
+        """Return the (k, p) improvements over monitoring only for (k, n) replication weights, equal by default."""
         shares = np.ones((1, len(self))) if weights is None else weights
         with np.errstate(divide="ignore", invalid="ignore"):
             treated = (shares @ self.amount) / (shares @ self.time)
@@ -93,18 +92,18 @@ class ResponseCurve:
         return np.where(np.isfinite(falls), falls, math.nan)
 
     def paired(self) -> Paired:
-        """The improvement at each value, with its error."""
+        """Return the improvement at each parameter value as a paired estimate."""
         left = Paired.ratio(self.amount, self.time) / Paired.ratio(self.amount_before, self.time_before)
         return Paired(
             self.improvement()[0], np.nan_to_num(-self.sign * left.influence, posinf=0.0, neginf=0.0)
         ).by_block(self.blocks)
 
     def influence(self) -> Floats:
-        """(n, p): the influence of each replication, or of each block, on the improvement."""
+        """Return the influence of each replication, or block, on the improvement at each parameter value."""
         return self.paired().influence
 
     def grouped(self) -> ResponseCurve:
-        """The same curve with at most `GROUPS` rows, each the sum of as many replications or blocks."""
+        """Return the curve with its rows summed by block and, if there are many, into `GROUPS` groups."""
         parts = (self.amount, self.time, self.amount_before, self.time_before)
         if self.blocks is not None:
             above, time, before, time_before = (block_sums(part, self.blocks) for part in parts)
@@ -121,7 +120,7 @@ class ResponseCurve:
 
 @dataclass(frozen=True)
 class TargetValue:
-    """Where a target is reached.
+    """The parameter value at which an outcome improves by a target share.
 
     Parameters
     ----------
@@ -146,10 +145,10 @@ class TargetValue:
 
 
 def crossing(values: Floats, improvement: Floats, target: float) -> Floats:
-    """(k,): the value from which on (k, p) improvements are at least the target.
+    """Return, for each of k curves, the parameter value beyond which the improvement stays at or above the target.
 
-    It is -inf where they are at every value, and inf where the last one is below. Between two values the improvement
-    is taken to be a straight line.
+    Curves are interpolated linearly. The result is -inf if the target is met everywhere, and inf if it is not met at
+    the last value.
     """
     below = ~(improvement >= target)
     last = np.where(below.any(axis=1), len(values) - 1 - np.argmax(below[:, ::-1], axis=1), -1)
@@ -163,12 +162,12 @@ def crossing(values: Floats, improvement: Floats, target: float) -> Floats:
 
 
 def find_target_value(curve: ResponseCurve, target: float) -> TargetValue:
-    """The value of the parameter from which on the outcome has improved by the target.
+    """Find the parameter value at which an outcome improves by the target share, with a bootstrap interval.
 
     Parameters
     ----------
     target
-        Share of the outcome under observe-only, above 0: .5 for a fall by half.
+        The improvement over monitoring only; 0.5 means a fall by half.
     """
     found = curve.paired()
     improvement = found.value
@@ -190,10 +189,10 @@ def find_target_value(curve: ResponseCurve, target: float) -> TargetValue:
     value = float(crossing(values, improvement[None, order], target)[0])
     if not math.isfinite(value):
         place = 0 if value < 0 else len(values) - 1
-        decided = _decided(found[order][[place]])
+        decided = _is_reliable(found[order][[place]])
         return replace(known_end, status=(EVERYWHERE if value < 0 else NOWHERE) if decided else TOO_FEW)
     left = int(np.searchsorted(values, value, side="right")) - 1
-    if not _decided(found[order][[left, min(left + 1, len(values) - 1)]]):
+    if not _is_reliable(found[order][[left, min(left + 1, len(values) - 1)]]):
         return known_end
     answers = np.concatenate(
         [crossing(values, part[:, order], target) for part in _resampled(curve.grouped())]
@@ -201,25 +200,25 @@ def find_target_value(curve: ResponseCurve, target: float) -> TargetValue:
     tail = (1 - CONFIDENCE) / 2
     span = np.quantile(
         answers, [tail, 1 - tail], method="inverted_cdf"
-    )  # no mean of a number and an infinite one
+    )  # no interpolation, since values may be infinite
     least, most = (float(each) for each in (span if rising else -span[::-1]))
     return replace(known_end, status=REACHED, value=value if rising else -value, low=least, high=most)
 
 
-def _decided(some: Paired) -> bool:
-    """Whether enough replications decide about each number; one that does not vary is certain."""
+def _is_reliable(some: Paired) -> bool:
+    """Return whether all estimates rest on enough effective replications, and at least one of them varies."""
     return not some.unreliable().any() and bool(some.influence.any())
 
 
 def _resampled(curve: ResponseCurve) -> Iterator[Floats]:
-    """(k, p) improvements of resampled replications, `RESAMPLES` in all."""
+    """Yield the improvements of `RESAMPLES` bootstrap resamples, in chunks of shape (resamples, values)."""
     for counts in _counts(len(curve)):
         yield curve.improvement(counts.astype(float))
 
 
-@lru_cache(maxsize=1)  # curves of one sweep have as many replications, at most `GROUPS`
+@lru_cache(maxsize=1)  # all curves of a sweep have the same number of rows
 def _counts(size: int) -> tuple[NDArray[np.int16], ...]:
-    """(k, size) each: how often each replication is in each of the next k resamples."""
+    """Return chunks of bootstrap counts: how often each replication occurs in each resample."""
     random, step, counts = np.random.default_rng(SEED), max(1, CHUNK // size), []
     for first in range(0, RESAMPLES, step):
         number = min(step, RESAMPLES - first)
@@ -231,18 +230,18 @@ def _counts(size: int) -> tuple[NDArray[np.int16], ...]:
 def response_curves(
     runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequence[str], loss: float | None = None
 ) -> Iterator[tuple[dict[str, str], ResponseCurve]]:
-    """Every curve of a sweep with its place: outcome, type of violator, parameter, and where the others stand.
+    """Yield each response curve of a sweep, labelled by outcome, incentive, parameter and other settings.
 
     Parameters
     ----------
     runs
-        As `experiments.storage.store.load` gives them.
+        The runs, as `experiments.storage.store.load` returns them.
     parameters
         The parameters varied; only those that take at least two numbers have curves.
     outcomes
         Columns of the runs, or `ATTACKS`.
     loss
-        As of `analysis.effects.study_tables.headline_rows`.
+        As for `analysis.effects.study_tables.headline_rows`.
     """
     typed = sorted(typed_arms(runs, loss), key=lambda arms: TYPES.index(arms[0]))
     arms = {names: arms_by_point(runs, (names[2],), names[1]) for names in typed}
@@ -268,7 +267,7 @@ def response_curves(
 
 
 def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> ResponseCurve:
-    """A curve from runs, as far as a replication is complete at every value.
+    """Build a response curve from the replications that are complete at every parameter value.
 
     Parameters
     ----------
@@ -290,16 +289,17 @@ def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> Re
 
 
 def _counted(rows: Runs, outcome: str) -> tuple[Floats, Floats]:
-    """(n,) amounts and what they are counted over: years in force, or runs."""
+    """Return each run's numerator and denominator of an outcome: years in force for attacks, otherwise 1."""
     if outcome == ATTACKS:
         return QUANTITIES[ATTACKS].sums(Arm(rows))
     return adjusted_outcome(rows, outcome), Arm(rows).each
 
 
 def reach_table(curves: Iterator[tuple[Mapping[str, str], ResponseCurve]], target: float) -> pd.DataFrame:
-    """One row a curve: its place, the target, the fields of `TargetValue`, the ends of the range and the runs.
+    """Return one row per response curve, with the parameter value at which it reaches the target (`TargetValue`).
 
-    ``kept``, ``kept_low`` and ``kept_high`` are what partners really keep at the value and at the ends of its interval.
+    ``kept``, ``kept_low`` and ``kept_high`` are the shares of commitments that partners keep at that value and at the
+    limits of its interval.
     """
     rows: list[dict[str, Any]] = []
     for place, curve in curves:

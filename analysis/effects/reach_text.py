@@ -1,4 +1,4 @@
-"""Module."""
+"""Describe in sentences the parameter values at which outcomes reach a target."""
 
 from __future__ import annotations
 
@@ -20,18 +20,18 @@ WHO = {
     "reliability.usa": "the United States",
     "reliability.ukraine": "Ukraine's forces",
 }
-"""Whose reliability a parameter is."""
+"""The party to which each reliability parameter refers."""
 NAMES = {
-    ATTACKS: "expanded attacks a year",
+    ATTACKS: "major attacks a year",
     "violence": "violence summed to the horizon",
     "days_survived": "days survived",
 }
-PLURAL = ("expanded attacks", "days", "violations", "deadlines")
-"""How names in the plural begin."""
+PLURAL = ("major attacks", "days", "violations", "deadlines")
+"""Prefixes of the outcome names that take a plural verb."""
 
 
 def reach_sentence(row: Mapping[Any, Any]) -> str:
-    """One row of `analysis.effects.reach.reach_table` as a sentence."""
+    """Return a sentence that describes one row of `analysis.effects.reach.reach_table`."""
     outcome, parameter = str(row["outcome"]), str(row["parameter"])
     name = NAMES.get(outcome, describe_key(outcome))
     many = name.startswith(PLURAL)
@@ -65,7 +65,7 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
 
 
 def describe_target(target: float) -> str:
-    """``by half`` or ``by 30%``."""
+    """Format a target share as ``by half`` or ``by 30%``."""
     return "by half" if math.isclose(target, HALF) else f"by {100 * target:g}%"
 
 
@@ -88,7 +88,7 @@ def _place(parameter: str, value: float) -> str:
 
 
 def _end(parameter: str, value: float, row: Mapping[Any, Any]) -> str:
-    """An end of an interval; one outside the range tested says so."""
+    """Format a confidence limit, as "below" or "above" the tested range if it lies outside."""
     if math.isfinite(value):
         return _value(parameter, value)
     return (

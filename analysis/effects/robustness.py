@@ -1,4 +1,9 @@
-"""Module."""
+"""Check whether findings keep their sign under alternative assumptions.
+
+Such a study sweeps two named parameters, an assumption and a case, and the first value of each is the reference. A
+case's *change* is its effect minus that of the reference case under the same assumption. A finding stands under an
+assumption if this change has the same sign as under the reference assumption.
+"""
 
 from __future__ import annotations
 
@@ -17,32 +22,32 @@ if TYPE_CHECKING:
 
 
 STANDS, REVERSED, OPEN, NOTHING = "stands", "reversed", "cannot be told", ""
-"""Same sign as under the reference assumption; the other sign; the interval holds 0; no finding to begin with."""
+"""Verdicts on a finding: same sign, opposite sign, interval includes 0, and no finding under the reference."""
 
 
 def named_pair(study: Study) -> tuple[str, str] | None:
-    """The two named parameters of a study of alternatives, or None where it is no such study."""
+    """Return the two named parameters (assumption and case) of a study of alternatives; None for other studies."""
     names = study.varied()
     return (names[0], names[1]) if len(names) == 2 and all(name in study.named for name in names) else None
 
 
 def compare_alternatives(table: Panel, outcome: str) -> pd.DataFrame:
-    """The effect of every case under every assumption, and what becomes of each finding.
+    """Estimate the effect of every case under every assumption, and judge whether each finding keeps its sign.
 
     Parameters
     ----------
     table
         The runs of a study of two named parameters, complete in every combination, in the order of the design.
     outcome
-        Any of the panel's.
+        The name of an outcome in the panel.
 
     Returns
     -------
     DataFrame
-        One row a combination: the two names; `effect` with `low` and `high`; `change` against the reference
+        One row per combination: the two names; `effect` with `low` and `high`; `change` against the reference
         case under the same assumption, with ``change_low`` and ``change_high``; `moved`, the effect's difference
         from that under the reference assumption, with its interval, and `p_holm` of it over all rows;
-        `finding`: one of the words above.
+        `finding`: `STANDS`, `REVERSED`, `OPEN` or `NOTHING`.
     """
     first, second = (str(name) for name in table.values.columns)
     rows, columns = (list(dict.fromkeys(table.values[name].astype(str))) for name in (first, second))
@@ -65,12 +70,12 @@ def compare_alternatives(table: Panel, outcome: str) -> pd.DataFrame:
         "p_holm": p_values(moved)["p_holm"],
     }
     table_of = pd.DataFrame(data)
-    table_of["finding"] = _words(table_of, order.shape)
+    table_of["finding"] = _verdicts(table_of, order.shape)
     return table_of
 
 
-def _words(table: pd.DataFrame, shape: tuple[int, ...]) -> NDArray[np.str_]:
-    """What becomes of the sign of each change under each assumption."""
+def _verdicts(table: pd.DataFrame, shape: tuple[int, ...]) -> NDArray[np.str_]:
+    """Return the verdict (`STANDS`, `REVERSED`, `OPEN` or `NOTHING`) for each case under each assumption."""
     low, high = (table[name].to_numpy(float).reshape(shape) for name in ("change_low", "change_high"))
     sign = np.where(low > 0, 1, np.where(high < 0, -1, 0))
     here = np.broadcast_to(sign[:1], shape)
@@ -79,7 +84,7 @@ def _words(table: pd.DataFrame, shape: tuple[int, ...]) -> NDArray[np.str_]:
 
 
 def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[str]:
-    """One sentence a case: under how many assumptions its finding stands, and where it does not."""
+    """Return one sentence per case, on the assumptions under which its finding does and does not keep its sign."""
     first, second = (str(name) for name in table.columns[:2])
     reference, plain = table[first].iloc[0], table[second].iloc[0]
     lines = []
@@ -102,10 +107,13 @@ def describe_findings(table: pd.DataFrame, outcome: str = "violence") -> list[st
             continue
         stands = int((others["finding"] == STANDS).sum())
         doubt = [
-            f"{word} under " + ", ".join(f"{row[first]} ({row['change']:+.2f})" for _, row in part.iterrows())
+            f"{'inconclusive' if word == OPEN else word} under "
+            + ", ".join(f"{row[first]} ({row['change']:+.2f})" for _, row in part.iterrows())
             for word in (REVERSED, OPEN)
             if not (part := others[others["finding"] == word]).empty
         ]
         end = "; " + "; ".join(doubt) if doubt else ""
-        lines.append(f"{finding} against {plain!r}; stands under {stands} of {len(others)} others{end}.")
+        lines.append(
+            f"{finding} against {plain!r}; stands under {stands} of {len(others)} other assumptions{end}."
+        )
     return lines

@@ -1,4 +1,4 @@
-"""How an outcome is spread over runs, and which single runs are worth looking at."""
+"""Describe an outcome's distribution over runs, and select typical and extreme runs to replay."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ PRIMARY, DAYS = "violence", "days_survived"
 
 @dataclass(frozen=True)
 class NotableRun:
-    """A run worth looking at: its replication, its arm, why, its primary outcome and the share of runs below it.
+    """A typical or extreme run, with the reason for which it was selected.
 
     Parameters
     ----------
@@ -30,7 +30,7 @@ class NotableRun:
     arm
         ``treated`` or ``control``.
     value
-        Of the outcome.
+        The run's outcome.
     below
         Share of the runs of its arm that have at most this value, 0 to 1.
     """
@@ -44,13 +44,13 @@ class NotableRun:
 
 
 def empirical_distribution(values: Floats) -> tuple[Floats, Floats]:
-    """The empirical distribution: (k,) distinct values ascending, and the share of runs that are at most that."""
+    """Return the empirical distribution function: the sorted distinct values and their cumulative shares."""
     at, counts = np.unique(np.asarray(values, float), return_counts=True)
     return at, np.cumsum(counts) / max(1, len(values))
 
 
 def notable_runs(treated: pd.DataFrame, control: pd.DataFrame, outcome: str = PRIMARY) -> list[NotableRun]:
-    """Runs worth replaying, each replication of an arm once, the first reason that holds.
+    """Select typical and extreme runs to replay. A run that qualifies twice is listed under its first reason.
 
     Parameters
     ----------
@@ -61,8 +61,8 @@ def notable_runs(treated: pd.DataFrame, control: pd.DataFrame, outcome: str = PR
     Returns
     -------
     list
-        The median, the most, the largest differences between the arms either way, the first collapse, the
-        first direct war, and the most under the control; of equals the lowest replication. Empty without runs.
+        The runs with the median and the largest outcome, the largest fall and rise against the control, the earliest
+        collapse and direct war, and the largest outcome in the control. Ties go to the lowest replication.
     """
     if not len(treated):
         return []
@@ -75,11 +75,11 @@ def notable_runs(treated: pd.DataFrame, control: pd.DataFrame, outcome: str = PR
     picks = [
         ("median", "median " + outcome, "treated", _middle(values)),
         ("most", "most " + outcome, "treated", int(np.argmax(values))),
-        ("spared", "largest fall against observe-only", "treated", largest_fall),
-        ("worsened", "largest rise over observe-only", "treated", largest_rise),
+        ("spared", "largest fall against monitoring only", "treated", largest_fall),
+        ("worsened", "largest rise over monitoring only", "treated", largest_rise),
         ("collapse", "earliest collapse", "treated", _earliest(first, "collapse")),
         ("war", "earliest direct war", "treated", _earliest(first, DIRECT_WAR)),
-        ("control", f"most {outcome} under observe-only", "control", int(np.argmax(others))),
+        ("control", f"most {outcome} with monitoring only", "control", int(np.argmax(others))),
     ]
     notable: list[NotableRun] = []
     for name, words, arm, place in picks:
@@ -93,13 +93,13 @@ def notable_runs(treated: pd.DataFrame, control: pd.DataFrame, outcome: str = PR
 
 
 def _middle(values: Floats) -> int:
-    """Place of the lower median; of equals the first."""
+    """Return the first index at which the lower median occurs."""
     median = np.sort(values)[(len(values) - 1) // 2]
     return int(np.flatnonzero(values == median)[0])
 
 
 def _earliest(runs: pd.DataFrame, ending: str) -> int:
-    """Place of the run that ended so first; -1 where none did."""
+    """Return the index of the run in which an ending came earliest; -1 if no run had it."""
     places = np.flatnonzero((runs["ending"] == ending).to_numpy(bool))
     if not len(places):
         return -1

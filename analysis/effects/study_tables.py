@@ -1,4 +1,7 @@
-"""The released tables of a study, as views of its table of estimates (`analysis.estimate_table`)."""
+"""Build the tables that a results folder publishes, as views of its estimates (`analysis.estimate_table`).
+
+Older results folders give only the quantities that their columns allow.
+"""
 
 from __future__ import annotations
 
@@ -55,24 +58,24 @@ if TYPE_CHECKING:
 def headline_rows(
     runs: pd.DataFrame, parameters: Sequence[str], horizon: float | None = None, loss: float | None = None
 ) -> pd.DataFrame:
-    """The measures of every design point and of its observe-only, by type of violator.
+    """Estimate the main quantities at every design point and with monitoring only, by Russia's incentive to attack.
 
     Parameters
     ----------
     runs
-        As `experiments.storage.store.load` gives them.
+        The runs, as `experiments.storage.store.load` returns them.
     parameters
         The parameters varied.
     horizon
-        Days for which cease-fires were followed, where no run says so (none of a point held).
+        The days simulated, needed only if no cease-fire of a design point reached the horizon.
     loss
         Value of `ladder.expanded_attack.loss` of the study, where it is not varied.
 
     Returns
     -------
     DataFrame
-        One row an arm: ``violator, point, baseline, days, arm, framework``, each parameter, ``runs``, then each measure
-        with ``_low`` and ``_high``. Observe-only stands before the points that it is paired with.
+        One row per arm: ``violator, point, baseline, days, arm, framework``, each parameter, ``runs``, and each
+        quantity with ``_low`` and ``_high``. A baseline precedes the design points that are paired with it.
     """
     own, *further = (violator for violator, *_ in typed_arms(runs, loss))
     tables = {name: EstimateTable(runs, parameters, None, horizon, name) for name in further}
@@ -80,13 +83,13 @@ def headline_rows(
 
 
 def headline_view(tables: Mapping[str, EstimateTable]) -> pd.DataFrame:
-    """Return the rows of `headline_rows` from the table of estimates of each type of violator."""
+    """Return the rows of `headline_rows`, given a table of estimates for each incentive to attack."""
     rows: list[dict[str, Any]] = []
     for violator, estimates in tables.items():
         shown: set[int] = set()
         nowhere = place_cells(dict.fromkeys(estimates.parameters, ""))
         for point, at in if_long(
-            estimates.points.items(), f"estimating outcomes ({violator} motivated)", "point"
+            estimates.points.items(), f"estimating outcomes (violator={violator})", "point"
         ):
             own = violator_at(float(at.values[LOSS])) if LOSS in at.values else violator
             own = str(at.values.get("violator", own))
@@ -107,15 +110,13 @@ def headline_view(tables: Mapping[str, EstimateTable]) -> pd.DataFrame:
 
 
 def ceasefires_of(study: Study, first: Mapping[str, Any]) -> str:
-    """Which cease-fires a study is about, given the values of its first scenario."""
+    """Return a phrase that says whether a study's cease-fires are signed in good faith."""
     unmeant = {study.settings_at(row)[1].get(UNMEANT) for row in study.rows()}
-    return (
-        describe_ceasefires(first) if len(unmeant) == 1 else "cease-fires that Russia means or does not mean"
-    )
+    return describe_ceasefires(first) if len(unmeant) == 1 else "cease-fires signed in good or bad faith"
 
 
 def read_headline(file: Path) -> pd.DataFrame:
-    """The stored table: texts as texts (a framework may be called ``none``), an empty number as nan."""
+    """Read headline.csv, keeping names such as ``none`` as text and empty numbers as NaN."""
     texts = ("violator", "arm", "framework", "parameter", "value")
     numbers = [name for name in pd.read_csv(file, nrows=0).columns if name not in texts]
     return pd.read_csv(
@@ -127,19 +128,19 @@ def read_headline(file: Path) -> pd.DataFrame:
 
 
 def own_violator(loss: float | None) -> str:
-    """The type of violator of a study; `loss` as `Study.loss` gives it."""
+    """Return the key of a study's main incentive to attack, given the value of `Study.loss`."""
     return violator_at(VIOLATORS["marginally"] if loss is None else loss)
 
 
 def rows_of_own_violator(table: pd.DataFrame, study: Study) -> pd.DataFrame:
-    """The rows of `headline_rows` about the study's own violator; all where the study varies the violator itself."""
+    """Select the rows for the study's main incentive to attack, or all rows if the study sweeps the incentive."""
     if table["violator"].nunique() == 1 or {"violator", LOSS} & {*study.varied()}:
         return table
     return table[table["violator"] == own_violator(study.loss())]
 
 
 def typed_arms(runs: pd.DataFrame, loss: float | None) -> Iterator[tuple[str, str, str]]:
-    """Type of violator, arm of its observe-only and arm of the framework; the study's own type first."""
+    """Yield each simulated incentive to attack, the main one first, with its baseline and framework arm names."""
     own = own_violator(loss)
     yield own, OBSERVE_ONLY, FULL
     names = set(runs["arm"].unique())
@@ -158,14 +159,14 @@ def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
 
 
 ACTS, ADDED = "_ukraine_acts", "_added"
-"""End the columns of a measure where Ukraine acts alone, and of what a design point adds to that."""
+"""Column suffixes for a quantity with Ukraine alone, and for the partners' contribution to it."""
 PAIRS = "runs_ukraine_acts"
-"""The column with the number of cease-fires behind these."""
+"""Name of the column with the number of runs that are paired with Ukraine alone."""
 COMPARED = (HOLDS, "attacks")
 
 
 def as_parquet(acts: pd.DataFrame) -> bytes:
-    """The bytes of their file."""
+    """Return the runs of Ukraine alone as the contents of a Parquet file."""
     import pyarrow as pa
     import pyarrow.parquet as pq
 
@@ -176,13 +177,13 @@ def as_parquet(acts: pd.DataFrame) -> bytes:
 
 
 def stored_without_partners(folder: Path) -> pd.DataFrame | None:
-    """Those of a results folder that was checked; None where it has none."""
+    """Read the runs of Ukraine alone from a verified results folder; None if it has none."""
     file = folder / UKRAINE_ACTS_RUNS
     return read_shard(file).to_pandas(use_threads=False) if file.is_file() else None
 
 
 def _paired(runs: pd.DataFrame, acts: pd.DataFrame | None) -> Iterator[tuple[int, list[Runs]]]:
-    """Design points with their runs in full, with Ukraine acting alone and with monitors alone."""
+    """Yield each design point with its paired runs under the framework, with Ukraine alone and monitoring only."""
     arms = {} if acts is None else arms_by_point(runs)
     for point, own in ukraine_alone_by_point(acts):
         if point in arms:
@@ -190,10 +191,10 @@ def _paired(runs: pd.DataFrame, acts: pd.DataFrame | None) -> Iterator[tuple[int
 
 
 def effect_columns(effects: pd.DataFrame, runs: pd.DataFrame, acts: pd.DataFrame | None) -> pd.DataFrame:
-    """Further columns for the rows of `analysis.effects.deterrence.effect_rows`; in each, above 0 is better.
+    """Return columns that divide each effect between Ukraine and its partners. Positive values are improvements.
 
-    ``improvement`` is the effect, ``partners`` the effect against Ukraine acting alone, and ``ukraine_acts`` that of
-    Ukraine acting alone against monitors alone; each has ``_low`` and ``_high``.
+    ``improvement`` compares the framework with monitoring only, ``partners`` compares it with Ukraine alone, and
+    ``ukraine_acts`` compares Ukraine alone with monitoring only. Each has ``_low`` and ``_high``.
     """
     paired, rows = dict(_paired(runs, acts)), []
     for point, outcome in zip(effects["point"], effects["outcome"], strict=True):
@@ -220,12 +221,12 @@ def effect_columns(effects: pd.DataFrame, runs: pd.DataFrame, acts: pd.DataFrame
 def headline_columns(
     headline: pd.DataFrame, study: Study, runs: pd.DataFrame, acts: pd.DataFrame | None
 ) -> pd.DataFrame:
-    """Further columns for `headline_rows`: `COMPARED` with `ACTS` and `ADDED`."""
+    """Return extra columns for `headline_rows`: survival and attacks with Ukraine alone, and the partners' effect."""
     return partner_columns(headline, study, EstimateTable(runs, study.varied(), acts, study.days))
 
 
 def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) -> pd.DataFrame:
-    """Return the columns of `headline_columns` from the table of estimates of the study's own violator."""
+    """Return the columns for Ukraine alone and the partners' contribution from an existing table of estimates."""
     names = [column for key in COMPARED for end in (ACTS, ADDED) for column in NOTHING.columns(key + end)]
     names.append(PAIRS)
     rows: dict[Any, dict[str, float]] = {}
@@ -243,14 +244,14 @@ def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) 
 
 
 def append_columns(table: pd.DataFrame, more: pd.DataFrame) -> pd.DataFrame:
-    """A table with further columns after all of its own; a parameter of the same name keeps its column."""
+    """Return `table` with those columns of `more` appended whose names it does not already have."""
     return pd.concat(
         [table, more[more.columns.difference(table.columns, sort=False)].set_axis(table.index)], axis=1
     )
 
 
 MOST_COMPARED = 12
-"""Of more design points only each and the next are compared."""
+"""Maximum number of design points for which all pairs are compared. Above it, only consecutive points are."""
 COLUMNS = (
     "first", "second", "point", "other", "quantity", "difference", "difference_low", "difference_high",
     "best", "best_low", "best_high", "likely_low", "likely_high",
@@ -341,7 +342,7 @@ def gains_view(table: EstimateTable) -> dict[int, Gain]:
 
 
 def gains_json(gains: Mapping[int, Gain]) -> bytes:
-    """The file of a results folder with the draws of some design points; an arm that they share stands once."""
+    """Return the contents of likely.json: the means per parameter set, with shared arms stored once."""
     arms: dict[str, int] = {}
     points = {
         point: [
@@ -357,7 +358,7 @@ def _text(values: object) -> str:
 
 
 def stored_gains(folder: Path) -> dict[int, Gain]:
-    """Those of a results folder that was checked; none where it has no such file."""
+    """Read likely.json from a verified results folder, by design point; empty if the file is missing."""
     if not (folder / LIKELY).is_file():
         return {}
     data = json.loads((folder / LIKELY).read_text("utf-8"))
@@ -366,7 +367,7 @@ def stored_gains(folder: Path) -> dict[int, Gain]:
 
 
 def posterior_table(gains: Mapping[int, Gain]) -> pd.DataFrame:
-    """One row a design point and a key of `analysis.likely.Gain.guesses`: best guess, likely range, and draws."""
+    """Return one row per design point and quantity: posterior mean, 90% interval and number of parameter sets."""
     rows = [
         (point, key, draws.best(key), *draws.range(key), len(draws))
         for point, draws in ((point, gain.draws()) for point, gain in sorted(gains.items()))

@@ -1,1 +1,1 @@
-"""Figures of a sweep in one house style."""
+"""Plot results in a common style."""

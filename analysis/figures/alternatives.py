@@ -1,4 +1,4 @@
-"""Module."""
+"""Plot the effect of every case under every alternative assumption as a heat map."""
 
 from __future__ import annotations
 
@@ -32,14 +32,14 @@ MARKS = {REVERSED: (RED, "-"), OPEN: (DARK, "--")}
 BRIGHT = 0.55  # brightness of a cell from which its number is dark
 CERTAIN = 0.05
 LEGEND = (
-    "Numbers are effects in per cent. Broken frame: the case's change against the first column cannot be distinguished "
-    "from 0, though it can under the first row; full frame: it has the other sign. Bold: differs from the first row "
+    "Numbers are effects in per cent. Dashed frame: the case's change against the first column cannot be distinguished "
+    "from 0, though it can under the first row; solid frame: its sign is reversed. Bold: differs from the first row "
     "(Holm, 5%)."
 )
 
 
 def draw_alternatives(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
-    """Every effect with its number, framed where a finding does not stand.
+    """Plot effects by assumption and case, framing the cells in which a finding is reversed or inconclusive.
 
     Parameters
     ----------
@@ -70,12 +70,12 @@ def draw_alternatives(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
             f"{len(table)} effects, from {np.nanmin(values):.2f} to {np.nanmax(values):.2f}. Against the first column "
             f"{marked.get(REVERSED, 0)} have the other sign and {marked.get(OPEN, 0)} cannot be distinguished from 0."
         )
-        title = f"{marked.get(REVERSED, 0)} of {len(table)} effects of a change turn round under another assumption"
+        title = f"{marked.get(REVERSED, 0)} of {len(table)} comparisons change sign under another assumption"
         return rendered(figure, STEM, headline(figure, title), seen)
 
 
 def _axes(axes: Axes, rows: Sequence[str], columns: Sequence[str]) -> None:
-    """Names of the cases above, of the assumptions at the left."""
+    """Label the columns with the cases and the rows with the assumptions."""
     at = np.arange(len(columns)) + 0.5
     axes.set_xticks(at, [plain(each) for each in columns], rotation=35, ha="left")
     axes.xaxis.tick_top()
@@ -86,7 +86,7 @@ def _axes(axes: Axes, rows: Sequence[str], columns: Sequence[str]) -> None:
 
 
 def _cells(axes: Axes, values: NDArray[np.float64], table: pd.DataFrame) -> None:
-    """A colour and a number a cell, and a frame where a finding does not stand."""
+    """Colour and number each cell, and frame those in which a finding is reversed or inconclusive."""
     down = len(values)
     shades = axes.pcolormesh(values[::-1], cmap=COLOURS, vmin=min(0.0, float(np.nanmin(values))), vmax=1.0)
     sure = table["p_holm"].to_numpy(float).reshape(values.shape) < CERTAIN

@@ -1,4 +1,4 @@
-"""Module."""
+"""Plot Sobol' indices and Morris screening measures."""
 
 from __future__ import annotations
 
@@ -23,19 +23,19 @@ if TYPE_CHECKING:
 
 MOST_BARS, MOST_PAIRS, PANELS = 14, 8, 8
 BINS = 6
-"""Parts of equal size into which a parameter's values are put to show the mean effect in each."""
+"""Number of quantile bins in which the mean effect is plotted against a parameter."""
 ENDS = {"A", "B"}
 
 
 def draw_drivers(results: Sequence[Sensitivity], caption: str) -> dict[str, bytes]:
-    """The page as ``drivers.svg``, ``drivers.png`` and ``drivers.pdf``; empty where nothing varies.
+    """Plot Sobol' indices and main effects, and return the figure's files by name; empty if nothing varies.
 
     Parameters
     ----------
     results
-        Of `sensitivities`; the first grid value is drawn.
+        The output of `sensitivities`. Only the first grid value is plotted.
     caption
-        What the reader must know.
+        The text below the figure, such as the number of runs, the kind of interval and the seed.
     """
     first = {each.quantity: each for each in results if each.at == results[0].at}
     main = first[main_quantity(sensitivity_table(results))]
@@ -47,9 +47,9 @@ def draw_drivers(results: Sequence[Sensitivity], caption: str) -> dict[str, byte
         _shares(parts[0], main, first.get(WAR))
         _dependence(parts[1], main)
         note = (
-            f"{plain(caption)} Bars: share of the variance over the sampled points that a parameter makes by "
-            "itself (first order) and with all its interactions (total order), the noise of single runs taken out; "
-            "whiskers: 95% intervals from resampling rows of the sample. Below: mean by parts of each parameter's "
+            f"{plain(caption)} Bars: share of the variance over the sampled points that a parameter explains by "
+            "itself (first order) and with all its interactions (total order), with Monte Carlo noise removed; "
+            "whiskers: 95% intervals from resampling rows of the sample. Below: mean in bins of each parameter's "
             "range, everything else varied, with 95% intervals; dotted: mean over all."
         )
         quantity, strongest = QUANTITIES[main.quantity], main.strongest
@@ -62,7 +62,7 @@ def draw_drivers(results: Sequence[Sensitivity], caption: str) -> dict[str, byte
 
 
 def _shares(part: SubFigure, main: Sensitivity, war: Sensitivity | None) -> None:
-    """Parameters at the left; at the right pairs of them, or else the same parameters' part in the risk of war."""
+    """Plot Sobol' indices on the left, and second-order indices or those for the risk of war on the right."""
     left, right = part.subplots(1, 2, gridspec_kw={"width_ratios": (1.5, 1)})
     rows = main.table.iloc[:MOST_BARS]
     names = [f"{describe_key(key)}  {rank}" for key, rank in zip(rows.index, _rank_ranges(rows), strict=True)]
@@ -76,7 +76,7 @@ def _shares(part: SubFigure, main: Sensitivity, war: Sensitivity | None) -> None
             " with\n".join(map(describe_key, pair))
             for pair in pairs[["first", "second"]].itertuples(index=False)
         ]
-        title = "pairs: share that two make\nonly together"
+        title = "pairs: share due to\ntheir interaction"
         _bars(right, pairs, {"share": GREEN}, names, title, fontsize=7)
     elif war is not None and war.varies:
         rows = war.table.loc[rows.index]
@@ -93,7 +93,7 @@ def _rank_ranges(rows: pd.DataFrame) -> list[str]:
 def _bars(
     axes: Axes, rows: pd.DataFrame, colours: Mapping[str, str], names: list[str], title: str, **text: Any
 ) -> None:
-    """Shares of the variance with their intervals, the first row on top; one or two columns, each with its colour."""
+    """Plot one or two columns of Sobol' indices as horizontal bars with intervals, the first row at the top."""
     place = np.arange(len(rows))[::-1]
     height, shifts = (0.38, (0.2, -0.2)) if len(colours) > 1 else (0.6, (0.0,))
     for (name, colour), shift in zip(colours.items(), shifts, strict=True):
@@ -106,7 +106,7 @@ def _bars(
 
 
 def _dependence(part: SubFigure, main: Sensitivity) -> None:
-    """Mean effect against each of the strongest parameters."""
+    """Plot the mean effect against each of the most influential parameters."""
     keys = main.table.index[:PANELS]
     across = -(-len(keys) // 2)
     grid = panels(part, len(keys), across, sharey=True)
@@ -121,7 +121,7 @@ def _dependence(part: SubFigure, main: Sensitivity) -> None:
 
 
 def _means(axes: Axes, x: pd.Series[Any], y: Any) -> None:
-    """Mean of a quantity with its interval, by parts of a parameter's range or by choice."""
+    """Plot a quantity's mean and interval for each bin, or each category, of a parameter."""
     numeric = pd.api.types.is_numeric_dtype(x)
     if numeric and x.nunique() > BINS:
         parts = pd.qcut(x, BINS, labels=False, duplicates="drop").to_numpy()
@@ -138,7 +138,7 @@ def _means(axes: Axes, x: pd.Series[Any], y: Any) -> None:
 
 
 def draw_screening(results: Sequence[Sensitivity], caption: str) -> dict[str, bytes]:
-    """Strength of the strongest parameters and the noise floor, as ``screening.svg``, ``.png`` and ``.pdf``."""
+    """Plot the strongest Morris measures against the noise level, and return the figure's files by name."""
     first = {each.quantity: each for each in results if each.at == results[0].at and each.varies}
     shown = [first[quantity] for quantity in (FALL, WAR) if quantity in first]
     if not shown:
@@ -150,7 +150,7 @@ def draw_screening(results: Sequence[Sensitivity], caption: str) -> dict[str, by
             _strengths(axes, each)
         note = (
             f"{plain(caption)} Strength: root mean square of the elementary effects over the range of each "
-            "parameter, noise taken out; whiskers 95%. Crosses: mu*, which noise raises; broken line: mu* that noise "
+            "parameter, noise removed; whiskers 95%. Crosses: mu*, which noise raises; dashed line: mu* that noise "
             "alone would give. Grey: not distinguishable from noise (unadjusted for the number of "
             "parameters)."
         )

@@ -1,4 +1,4 @@
-"""The frame of every figure: house style, colours, and the files with the words for those who do not see them.
+"""Provide the style, colours, captions and file output that all figures share.
 
 Figures begin from matplotlib's own defaults and need no backend, so a user's `matplotlibrc` (text set by LaTeX, other
 fonts and sizes) and `MPLBACKEND` neither change nor break them.
@@ -29,9 +29,9 @@ ARMS = ((BLUE, "-", "o"), (GREY, "--", "s"), (GREEN, "-.", "D"))
 VIOLATOR_LINES = {
     "hardly": (GREEN, "-.", "D"), "marginally": (BLUE, "-", "o"), "strongly": (RED, "--", "s"),
 }  # fmt: skip
-"""Colour, line and marker of each type of violator."""
+"""Colour, line style and marker for each level of Russia's incentive to attack."""
 POINT = "point-"
-"""Begins the id of a group of the SVG that stands for one point of the data."""
+"""Prefix of the id of an SVG group that represents one data point."""
 STYLE: Any = {
     "font.size": 9,
     "axes.spines.top": False,
@@ -42,7 +42,7 @@ STYLE: Any = {
     "legend.framealpha": 0.85,
     "legend.fontsize": 8,
     "svg.hashsalt": "ceasefire",
-    "pdf.fonttype": 42,  # letters that can be searched and chosen; journals refuse type 3
+    "pdf.fonttype": 42,  # searchable, selectable text; journals refuse type 3
     "savefig.dpi": 160,
 }
 FORMS: Any = {
@@ -50,41 +50,41 @@ FORMS: Any = {
     "png": {"Software": None},
     "pdf": {"CreationDate": None, "Creator": "ceasefire", "Producer": None},
 }
-"""Formats of a figure, each with what it says of itself: no date, so that the bytes are the same every time."""
+"""The metadata of each figure format. Dates are omitted so that files are reproducible."""
 FEW_PANELS = 12
-"""A figure with more takes long enough to show its progress."""
+"""Number of panels above which rendering a figure shows a progress bar."""
 WORDS = {"png": "Description", "pdf": "Subject"}
-"""Where a format keeps the description."""
+"""The metadata field in which each format stores a figure's alternative text."""
 
 
 def house_style() -> AbstractContextManager[None]:
-    """The settings under which a figure is made and rendered, whatever the user's are."""
+    """Return a context manager that applies the project's Matplotlib style in place of the user's settings."""
     return matplotlib.style.context(STYLE, after_reset=True)
 
 
 def headline(figure: Figure, finding: str) -> str:
-    """Write what a figure shows above it, as wide as the figure is; the text without its breaks."""
+    """Set a finding as the figure's wrapped title, and return the finding unchanged."""
     lines = textwrap.wrap(plain(finding), int(figure.get_figwidth() * 11.5))
     figure.suptitle("\n".join(lines), x=0.01, ha="left", fontsize=10, fontweight="bold")
     return finding
 
 
 def caption_below(figure: Figure, text: str, letters: int = 0, size: float = 7) -> None:
-    """Write what a reader must know below a figure, so many letters a line, by default as many as fit.
+    """Add a caption below a figure, wrapped at `letters` characters or to the figure's width.
 
-    A text of somebody else's must be `plain`.
+    Escape user-supplied text with `plain` first.
     """
     lines = textwrap.fill(text, letters or int(17 * figure.get_figwidth()))
     figure.supxlabel(lines, fontsize=size, ha="left", x=0.01, color=GREY)
 
 
 def note_lines(text: str, width: float) -> list[str]:
-    """The lines of a note below a figure that is so many inches wide."""
+    """Wrap a note to fit below a figure that is `width` inches wide."""
     return textwrap.wrap(plain(text), int(width * 17))
 
 
 def note_below(figure: Figure, lines: Sequence[str], x_label: str = "") -> None:
-    """Write a note below a figure, under a label of all its panels, and lay out the panels above both."""
+    """Add a note, and optionally a shared x label, below a figure's panels and reserve space for them."""
     height = figure.get_figheight()
     below = (0.13 * len(lines) + 0.1) / height
     figure.text(0.01, 0.05 / height, "\n".join(lines), fontsize=7, color=GREY, va="bottom")
@@ -95,7 +95,7 @@ def note_below(figure: Figure, lines: Sequence[str], x_label: str = "") -> None:
 
 
 def panels(figure: Figure | SubFigure, count: int, across: int, **layout: Any) -> list[Axes]:
-    """So many panels in rows of `across`; the rest of the last row stays empty."""
+    """Create and return `count` axes in rows of `across`, hiding the unused rest of the last row."""
     grid = figure.subplots(-(-count // across), across, squeeze=False, **layout)
     for axes in grid.flat[count:]:
         axes.set_visible(False)
@@ -103,14 +103,14 @@ def panels(figure: Figure | SubFigure, count: int, across: int, **layout: Any) -
 
 
 def label_ends(axes: Axes, ends: Sequence[tuple[float, float, str, str]], gap: float = 0.075) -> None:
-    """Write the name of each line where it ends, moved apart where lines end close to each other.
+    """Label each line at its right end, moving labels apart where they would overlap.
 
     Parameters
     ----------
     ends
-        Of each line: the place of its last point, its name and its colour.
+        For each line, the x and y of its last point, its label and its colour.
     gap
-        Least distance of two names, as a share of the height of the axes.
+        The minimum distance between labels, as a share of the height of the axes.
     """
     low, high = axes.get_ylim()
     least = gap * (high - low)
@@ -119,7 +119,7 @@ def label_ends(axes: Axes, ends: Sequence[tuple[float, float, str, str]], gap: f
     for _, y, _, _ in order:
         places.append(max(y, places[-1] + least) if places else max(y, low + least / 2))
     over = (places[-1] if places else low) - high
-    for number in range(len(places) - 1, -1, -1):  # names that leave at the top push those below them down
+    for number in range(len(places) - 1, -1, -1):  # push labels down if they overflow the top
         if over <= 0:
             break
         places[number] -= over
@@ -132,21 +132,21 @@ def label_ends(axes: Axes, ends: Sequence[tuple[float, float, str, str]], gap: f
 
 
 def plain(text: str) -> str:
-    """A text of somebody else's, of which nothing is to be read as mathematics."""
+    """Escape dollar signs, so that Matplotlib does not read user-supplied text as mathematics."""
     return text.replace("$", r"\$")
 
 
 def rendered(
     figure: Figure, stem: str, title: str, seen: str, kinds: Sequence[str] = tuple(FORMS)
 ) -> dict[str, bytes]:
-    """A figure as the bytes of ``stem.svg``, ``stem.png`` and ``stem.pdf``, the same for the same data every time.
+    """Render a figure reproducibly, and return the contents of ``stem.svg``, ``stem.png`` and ``stem.pdf`` by name.
 
     Parameters
     ----------
     title, seen
-        What the figure shows, and what is seen in it, in words; each file carries both.
+        The title and the alternative text, which are embedded in each file.
     kinds
-        The formats to write; each takes its time.
+        The formats to render.
     """
     title, seen = _printable(title), _printable(seen)
     files: dict[str, bytes] = {}
@@ -164,7 +164,7 @@ def rendered(
 
 
 def _lay_out(figure: Figure) -> None:
-    """Place the panels once for all formats."""
+    """Compute the figure's layout once, and freeze it for all formats."""
     figure.draw_without_rendering()
     figure.set_layout_engine("none")
     for axes in figure.axes:  # the layout's last digits differ from run to run
@@ -175,13 +175,13 @@ def _lay_out(figure: Figure) -> None:
 def captioned(
     figure: Figure, stem: str, finding: str, seen: str, caption: str, letters: int = 0, size: float = 7
 ) -> dict[str, bytes]:
-    """A figure with its finding above and its caption below; parameters as of `rendered` and `caption_below`."""
+    """Add a title and a caption to a figure, render it, and return its files by name; see `rendered`."""
     caption_below(figure, caption, letters, size)
     return rendered(figure, stem, headline(figure, finding), seen)
 
 
 def words_in(svg: bytes) -> tuple[str, str]:
-    """Title and description of an SVG that `rendered` has made; empty in one of an earlier version."""
+    """Return the title and alternative text of an SVG from `rendered`; empty strings if it has none."""
     head = svg.partition(b"<metadata>")[0].decode()
     parts = [re.search(f"<{name}>(.*?)</{name}>", head, re.DOTALL) for name in ("title", "desc")]
     title, seen = (html.unescape(each[1]) if each else "" for each in parts)
@@ -189,5 +189,5 @@ def words_in(svg: bytes) -> tuple[str, str]:
 
 
 def _printable(text: str) -> str:
-    """A text on one line, without the characters that no file of XML may hold."""
+    """Collapse a text to one line and remove the characters that XML forbids."""
     return "".join(letter for letter in " ".join(text.split()) if letter.isprintable())

@@ -1,4 +1,4 @@
-"""Module."""
+"""Plot the deterrence effect against the added risk of direct war, with the Pareto front."""
 
 from __future__ import annotations
 
@@ -20,26 +20,26 @@ if TYPE_CHECKING:
 
 WIDTH, HEIGHT, CAPTION_WIDTH = 7.4, 4.8, 118
 NEAR = 0.04
-"""Share of the drawing within which two points are named together."""
+"""Distance, as a share of the plot's size, within which points share one label."""
 MOST_NAMED = 24
-"""Points that are numbered; of more than these the numbers would cover one another."""
+"""Maximum number of points that are numbered. More labels would overlap."""
 
 
 def draw_front(
     table: pd.DataFrame, caption: str, names: str = "", study: Study | None = None
 ) -> dict[str, bytes]:
-    """Points of a study by what they deter and what they risk, and the front as a line of steps.
+    """Plot design points by effect and added risk of direct war, with the Pareto front as a step line.
 
     Parameters
     ----------
     table
         Rows as `analysis.effects.front.pareto_front` gives them.
     caption
-        What the reader must know.
+        The text below the figure, such as the number of runs, the kind of interval and the seed.
     names
-        What the labels are, over the list of points, e.g. ``reliability``.
+        The swept parameters, such as ``reliability``, for the title of the legend.
     study
-        Knows the titles of the user's own frameworks.
+        The study, which supplies the titles of user-defined frameworks.
 
     Returns
     -------
@@ -80,24 +80,24 @@ def draw_front(
         if len(table) <= MOST_NAMED:
             _key(figure, table, names)
         text = (
-            "On the front (round, blue): no other point prevents as much at as little risk in these runs; the fuller, "
-            f"the larger its chance of being there. {caption}"
+            "Blue circles are on the Pareto front: no other point prevents as much at as little risk in these runs. "
+            f"A darker fill means a higher probability of being on the front. {caption}"
         )
         title = f"{len(best)} of {len(table)} points on the front"
         return captioned(figure, "front", title, _words(best), plain(text), CAPTION_WIDTH)
 
 
 def _words(best: pd.DataFrame) -> str:
-    """The points of the front, for those who see no figure."""
+    """Return alternative text that lists the points on the Pareto front."""
     points = [
         f"{row['label']}: effect {row['effect']:.2f}, added risk of direct war {row['risk']:.3f}"
         for row in best.head(MOST_NAMED).to_dict("records")
     ]
-    return f"On the front, the least risk first. {'; '.join(points)}."
+    return f"On the front, in order of increasing risk. {'; '.join(points)}."
 
 
 def _bunches(table: pd.DataFrame) -> list[tuple[str, float, float]]:
-    """Numbers of points that lie together, and the place of their label: at the uppermost."""
+    """Group nearby points, and return each group's label with the position of its highest point."""
     wide = max(1e-9, float(table["risk_high"].max() - table["risk_low"].min()))
     tall = max(1e-9, float(table["high"].max() - table["low"].min()))
     bunches: list[list[tuple[int, float, float]]] = []
@@ -117,7 +117,7 @@ def _bunches(table: pd.DataFrame) -> list[tuple[str, float, float]]:
 
 
 def _key(figure: Figure, table: pd.DataFrame, names: str) -> None:
-    """The points by number, with the chance of being on the front, beside the drawing."""
+    """Add a legend with each point's number, label and probability of being on the front."""
     rows = table.to_dict("records")
     handles = [mpl.lines.Line2D([], [], ls="") for _ in rows]
     labels = [
@@ -125,7 +125,7 @@ def _key(figure: Figure, table: pd.DataFrame, names: str) -> None:
         + ("-" if math.isnan(row["chance"]) else f"{row['chance']:.0%}")
         for k, row in enumerate(rows)
     ]
-    head = textwrap.fill(f"{names}, chance of the front".lstrip(", "), 34)
+    head = textwrap.fill(f"{names}, probability of being on the front".lstrip(", "), 34)
     figure.legend(
         handles, labels, loc="outside right upper", frameon=False, title=head, handlelength=0, handletextpad=0,
         fontsize=7, title_fontsize=7, alignment="left",

@@ -1,4 +1,4 @@
-"""Maps over two parameters: the cease-fires that hold, or the effect, with values and contour lines."""
+"""Plot survival, or the deterrence effect, over two parameters as heat maps with contour lines."""
 
 from __future__ import annotations
 
@@ -53,33 +53,33 @@ if TYPE_CHECKING:
     type Floats = NDArray[np.float64]
 
 COLOURS = "cividis"
-"""Colour-blind readers can distinguish it, also in grey (Nunez, Anderton and Renslow 2018)."""
+"""A colour map that works for colour-blind readers and in greyscale (Nunez, Anderton and Renslow 2018)."""
 DARK, LIGHT = "#101418", "#fefefe"
 MOST_SIDE, MOST_PANELS, MOST_ACROSS = 40, 6, 2
 MOST_VALUES = 15
-"""Cells on a side up to which each value is written into its cell."""
+"""Maximum number of cells per side for which values are printed in the cells."""
 STRIP = 0.2
-"""Part of a cell, from its upper edge, that is hatched where there is a number in it."""
+"""Height of the hatched strip at the top of a cell that contains a number, as a share of the cell."""
 FINE, ACROSS_WEIGHT = 9, 0.3
-"""Points looked at on a piece of a line; what it counts to be beside a number rather than above or below it."""
+"""For placing contour labels: candidate positions per segment, and the weight of horizontal clearance."""
 LABEL = (0.3, 0.16)
-"""Room of a line's label, across and up, in cells."""
+"""Horizontal and vertical clearance of a contour label, in cells."""
 STEPS, MOST_LINES = (0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0), 7
-"""Steps between lines of equal effect, and the most lines of a map."""
+"""The candidate spacings of contour levels, and the maximum number of contour lines."""
 LEAST_CONTOURS = 3
-"""Cells on each side from which lines between them say anything."""
-CAPTION_WIDTH = 17  # letters an inch
-WIDTH, CELL_WIDTH = 3.3, 0.42  # inches of a panel at least, and of each of its cells
-LEAST_WIDTH = 6.4  # inches of the figure, whose title is a sentence
+"""Minimum number of cells per side for plotting contour lines."""
+CAPTION_WIDTH = 17  # characters per inch
+WIDTH, CELL_WIDTH = 3.3, 0.42  # minimum widths of a panel and of a cell, in inches
+LEAST_WIDTH = 6.4  # inches; leaves room for the title
 BOUNDARY_WORDS = (
-    "Broken red line: closed-form threshold r*, from which on half of the attacks that a rational violator would carry "
-    "through are broken off before the last tier."
+    "Dashed red line: closed-form threshold r*. Above this reliability, a rational violator breaks off half of the "
+    "attacks that it would otherwise carry through, before the last tier responds."
 )
 
 
 @dataclass(frozen=True)
 class Map:
-    """The effect over two parameters, the others fixed.
+    """The data of one heat map: the effect over two parameters, with any others fixed.
 
     Parameters
     ----------
@@ -107,7 +107,7 @@ class Map:
 
 
 def maps(table: pd.DataFrame, thresholds: Mapping[int, float | None] | None = None) -> list[Map]:
-    """The maps of a design that varies at least two numbers, one for each setting of the rest.
+    """Arrange effects as heat maps over two numeric parameters, one for each setting of the other parameters.
 
     Parameters
     ----------
@@ -144,16 +144,16 @@ def _map(title: str, values: pd.DataFrame, rows: pd.DataFrame) -> Map:
 
 
 def undecided(low: Floats, high: Floats) -> NDArray[np.bool_]:
-    """Where an interval includes 0, so that the direction of the effect is unknown."""
+    """Return a mask of the intervals that include 0."""
     unclear: NDArray[np.bool_] = (low <= 0) & (high >= 0)
     return unclear
 
 
 def held_table(headline: pd.DataFrame, study: Study) -> pd.DataFrame | None:
-    """The cease-fires that hold as rows that `maps` reads; None where no run says so.
+    """Return survival in the table format that `maps` reads; None if survival was not estimated.
 
-    ``effect`` is the share that holds; ``low`` and ``high`` bound what partners add to it, and are 0 where too few
-    runs decide for an interval.
+    ``effect`` is the share that survives. ``low`` and ``high`` are the interval of the partners' contribution, and are
+    0 if there are too few runs for one.
 
     Parameters
     ----------
@@ -171,21 +171,21 @@ def held_table(headline: pd.DataFrame, study: Study) -> pd.DataFrame | None:
 
 
 def held_finding(charts: Sequence[Map], period: str) -> str:
-    """What each parameter does to the cease-fires that hold, from its least to its largest value."""
+    """Return a title that says how survival changes over the range of each of the two parameters."""
     first, parts = charts[0], list[str]()
     for key, values, axis in ((first.across, first.x, 1), (first.up, first.y, 0)):
         same = [each for each in charts if np.array_equal((each.y, each.x)[axis], values)]
         steps = np.concatenate([each.effect.take(-1, axis) - each.effect.take(0, axis) for each in same])
         if len(values) > 1 and not np.isnan(steps).all():
             change = f"raising {describe_key(key)} from {_tick(key, values[0])} to {_tick(key, values[-1])}"
-            parts.append(f"{change} makes {_more(steps)} hold" + f" {period}" * (not parts))
+            parts.append(f"{change} makes {_more(steps)} last" + f" {period}" * (not parts))
     if not parts:
-        return f"Of 100 cease-fires, {_span(np.concatenate([each.effect.ravel() for each in charts]))} hold {period}"
+        return f"Of 100 cease-fires, {_span(np.concatenate([each.effect.ravel() for each in charts]))} last {period}"
     return f"Of 100 cease-fires, {'; '.join(parts)}"
 
 
 def _more(steps: Floats) -> str:
-    """Changes of a share, as so many more or fewer of 100."""
+    """Format a range of changes in a share as "N more" or "N fewer" out of 100."""
     least, most = round(100 * np.nanmin(steps)), round(100 * np.nanmax(steps))
     if least < 0 < most:
         return f"between {-least} fewer and {most} more"
@@ -198,7 +198,7 @@ def _span(shares: Floats) -> str:
 
 
 def _of_100(share: float) -> str:
-    """A share that is less than all is not rounded to all."""
+    """Format a share as a whole percentage, with ">99" where rounding would wrongly give 100."""
     return ">99" if share < 1 and round(100 * share) == 100 else fixed(100 * share, 0)
 
 
@@ -207,14 +207,14 @@ def _tick(key: str, value: float) -> str:
 
 
 def _effect_words(table: pd.DataFrame) -> tuple[str, str, str, str]:
-    """Title, label of the scale, legend and description of a map of effects."""
+    """Return the title, colour bar label, legend and alternative text of a heat map of effects."""
     primary = table[table["outcome"] == table["outcome"].iloc[0]]
     legend = "Hatched: the interval includes 0. Lines: equal effects, each with its value."
     return finding(in_percent(table)), improvement_label(primary), legend, effect_words(primary)
 
 
 def _held_words(held: pd.DataFrame, charts: Sequence[Map]) -> tuple[str, str, str, str]:
-    """The same of a map of cease-fires that hold."""
+    """Return the title, colour bar label, legend and alternative text of a heat map of survival."""
     periods = {describe_period(days) for days in held["days"]}
     period = periods.pop() if len(periods) == 1 else "to the horizon"
     arms = {
@@ -225,12 +225,14 @@ def _held_words(held: pd.DataFrame, charts: Sequence[Map]) -> tuple[str, str, st
     spans = [
         f"{_span(held[key].to_numpy(float))}% {arm}" for key, arm in arms.items() if held[key].notna().any()
     ]
-    seen = f"Cease-fires that hold {period}: {', '.join(spans)}."
+    seen = f"Cease-fires that last {period}: {', '.join(spans)}."
     legend = f"Ranges in the title are over the other parameters. {seen}"
     if held["low"].notna().any():
-        legend += " Hatched: the interval of what partners add includes 0, or too few runs decide for one."
+        legend += (
+            " Hatched: the interval of the partners' contribution includes 0, or runs are too few for one."
+        )
     legend += " Lines: equal shares, each with its value."
-    return held_finding(charts, period), f"cease-fires that hold {period} (%)", legend, seen
+    return held_finding(charts, period), f"cease-fires that last {period} (%)", legend, seen
 
 
 def draw_maps(
@@ -240,23 +242,23 @@ def draw_maps(
     held: pd.DataFrame | None = None,
     study: Study | None = None,
 ) -> dict[str, bytes]:
-    """The cease-fires that hold, or else the effect, over two parameters as a heat map with contour lines.
+    """Plot survival, or else the effect, over two parameters as a heat map with contour lines.
 
-    Cells are equally large, whatever lies between the values, so contour lines are a guide to the eye.
+    All cells have the same size even if the values are unevenly spaced, so contour lines are only a visual guide.
 
     Parameters
     ----------
     table
         Rows as `analysis.effects.deterrence.effect_rows` gives them.
     caption
-        What the reader must know: runs, interval, seed.
+        The text below the figure, such as the number of runs, the kind of interval and the seed.
     thresholds
         By design point the closed-form reliability r* of its setting; drawn as a line over maps of which one side
         is reliability.
     held
         As `held_table` gives it; drawn in place of the effect.
     study
-        Knows the titles of the user's own frameworks.
+        The study, which supplies the titles of user-defined frameworks.
 
     Returns
     -------
@@ -293,7 +295,7 @@ def draw_maps(
 
 
 def draw_study_maps(tables: StudyFrames, caption: str, theory: ClosedForms | None) -> dict[str, bytes]:
-    """`draw_maps` for the runs of a study; nothing where it varies one parameter."""
+    """Render a study's heat maps and return their files by name; empty unless it sweeps at least two parameters."""
     if len(tables.study.varied()) < 2:
         return {}
     held = held_table(tables.who_earns, tables.study)
@@ -334,7 +336,7 @@ def _panel(axes: Axes, drawn: Map, scale: Normalize) -> None:
 
 
 def boundary(drawn: Map) -> tuple[Floats, Floats]:
-    """Where the closed-form threshold of reliability runs over a map.
+    """Return the coordinates of the closed-form reliability threshold on a heat map.
 
     Returns
     -------
@@ -350,7 +352,7 @@ def boundary(drawn: Map) -> tuple[Floats, Floats]:
 
 
 def _boundary(axes: Axes, drawn: Map) -> bool:
-    """Draw the closed-form threshold between the middles of cells; whether any of it lies on the map."""
+    """Plot the closed-form reliability threshold on a heat map, and return whether there is one."""
     across, up = boundary(drawn)
     if not np.isfinite(across).any() or not np.isfinite(up).any():
         return False
@@ -362,13 +364,13 @@ def _boundary(axes: Axes, drawn: Map) -> bool:
 
 
 def _placed(values: Floats, cells: Floats) -> Floats:
-    """Values as places among cells, which are equally large whatever lies between them; nan off the map."""
+    """Convert parameter values to cell coordinates by interpolation; NaN outside the map."""
     positions: Floats = np.interp(values, cells, np.arange(len(cells)), left=np.nan, right=np.nan)
     return positions
 
 
 NUMBER = np.array([0.4, 0.3])
-"""How far from the middle of a cell its number reaches."""
+"""Half the width and height of the number printed in a cell, in cells."""
 
 
 def _contours(axes: Axes, drawn: Map) -> None:
@@ -390,7 +392,7 @@ def _contours(axes: Axes, drawn: Map) -> None:
 
 
 def contour_levels(low: float, high: float) -> Floats:
-    """Effects strictly between two, at the finest step at which there are few enough lines to read."""
+    """Return round contour levels between `low` and `high`, at the finest spacing that gives few enough lines."""
     for step in STEPS:
         levels: Floats = np.round(np.arange(np.ceil(low / step), np.floor(high / step) + 1) * step, 1)
         levels = levels[(levels > low) & (levels < high)]
@@ -400,7 +402,7 @@ def contour_levels(low: float, high: float) -> Floats:
 
 
 def _between(line: Floats, taken: Sequence[Floats]) -> Floats:
-    """The point of a line, (m, 2), farthest from other labels and from the middles of cells, where numbers stand."""
+    """Return the point of a contour line that is farthest from other labels and from the numbers in the cells."""
     steps = np.linspace(0.0, 1.0, FINE)[:, None, None]
     points = (line[:-1] + steps * (line[1:] - line[:-1])).reshape(-1, 2) if len(line) > 1 else line
     aside = np.abs(points - np.round(points))

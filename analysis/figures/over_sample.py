@@ -1,4 +1,4 @@
-"""Module."""
+"""Plot the pooled effect of a sampled study and its spread over parameter draws."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ def draw_over_sample(
     x_label: str = "",
     marks: Sequence[Line] = (),
 ) -> dict[str, bytes]:
-    """The figure as ``over-sample.svg`` and ``over-sample.png``.
+    """Plot the pooled effect and its spread over parameter draws, and return the figure's files by name.
 
     Parameters
     ----------
     table
-        Of `analysis.sensitivity.over_draws.band_rows`.
+        The output of `analysis.sensitivity.over_draws.band_rows`.
     outputs
         The runs, in the same order.
     """
@@ -58,8 +58,8 @@ def draw_over_sample(
             figure = Figure(figsize=(7.2, 1.3 + 0.42 * len(table)), layout="constrained")
             _rows(figure.subplots(), table)
         note = (
-            f"{plain(caption)} Interval: of the effect over all draws, which count as clusters. Band: 95% of the "
-            "draws' own effects, their Monte-Carlo error taken out; none where that is all there is."
+            f"{plain(caption)} The interval is for the pooled effect, with draws as clusters. The band covers 95% of "
+            "the draws' effects, with Monte Carlo error removed; it is omitted if noise explains their spread."
         )
         seen = "; ".join(
             estimated(row["effect"], row["low"], row["high"], 2)
@@ -73,7 +73,9 @@ def draw_over_sample(
         if len(rows) > 1:
             title += f" at {at_words(rows[-1])}, {rows[0]['effect']:.0%} at {at_words(rows[0])}"
         elif not np.isnan(rows[0]["band_low"]):
-            title += f", of single draws {rows[0]['band_low']:.0%} to {min(1.0, rows[0]['band_high']):.0%}"
+            title += (
+                f"; single draws range from {rows[0]['band_low']:.0%} to {min(1.0, rows[0]['band_high']):.0%}"
+            )
         return captioned(figure, "over-sample", title, f"Effect: {seen}.", note)
 
 
@@ -81,7 +83,7 @@ def _curve(axes: Axes, table: pd.DataFrame, x: Any, marks: Sequence[Line]) -> No
     order = np.argsort(x)
     rows, x = table.iloc[order], x[order]
     axes.fill_between(
-        x, rows["band_low"], rows["band_high"], color=ORANGE, alpha=0.25, lw=0, label="band of the draws"
+        x, rows["band_low"], rows["band_high"], color=ORANGE, alpha=0.25, lw=0, label="95% of draws"
     )
     axes.plot(x, rows["band_median"], ls="--", color=ORANGE, lw=1, label="median draw")
     axes.fill_between(x, rows["low"], rows["high"], color=BLUE, alpha=0.3, lw=0, label="95% interval")
@@ -98,7 +100,7 @@ def _rows(axes: Axes, table: pd.DataFrame) -> None:
     known = (table["noise_share"] < MOSTLY_NOISE).to_numpy()  # the band of the others is unknown
     if known.any():
         ends = table.loc[known, "band_low"], table.loc[known, "band_high"]
-        axes.hlines(place[known], *ends, color=ORANGE, lw=5, alpha=0.45, label="band of the draws")
+        axes.hlines(place[known], *ends, color=ORANGE, lw=5, alpha=0.45, label="95% of draws")
     axes.hlines(place, table["low"], table["high"], color=BLUE, lw=2, label="95% interval")
     axes.plot(table["effect"], place, "o", color=BLUE, ms=5, label="effect over all draws")
     axes.set_yticks(place, [*map(place_text, table.to_dict("records"))])
@@ -109,7 +111,7 @@ def _rows(axes: Axes, table: pd.DataFrame) -> None:
 
 
 def _distribution(figure: Figure, row: Any, outputs: Outputs) -> None:
-    """Estimates of single draws, left the effect, right the added war risk."""
+    """Plot histograms over parameter draws of the effect (left) and the added risk of war (right)."""
     left, right = figure.subplots(1, 2)
     for axes, quantity, colour in ((left, EFFECT, BLUE), (right, WAR, RED)):
         y = outputs.quantity(quantity)[outputs.draws].mean(1)
@@ -120,7 +122,7 @@ def _distribution(figure: Figure, row: Any, outputs: Outputs) -> None:
         low, high = np.quantile(y, [0.005, 0.995])
         axes.hist(np.clip(y, low, high), 30, color=colour, alpha=0.35)
         axes.set_ylabel("draws")
-    left.axvspan(row["band_low"], row["band_high"], color=ORANGE, alpha=0.2, label="band of the draws")
+    left.axvspan(row["band_low"], row["band_high"], color=ORANGE, alpha=0.2, label="95% of draws")
     left.axvline(row["effect"], color=BLUE, label="effect over all draws")
     left.axvspan(row["low"], row["high"], color=BLUE, alpha=0.3)
     left.axvline(0, color=GREY, lw=0.8)

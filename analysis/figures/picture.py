@@ -6,7 +6,7 @@ from pathlib import Path
 
 
 class Picture:
-    """A figure that a notebook shows by itself.
+    """A rendered figure, which a notebook displays automatically.
 
     Parameters
     ----------
@@ -24,7 +24,7 @@ class Picture:
         return f"Picture({', '.join(self.files)})"
 
     def save(self, folder: str | Path) -> list[Path]:
-        """Write the files into a folder, which is made; their paths."""
+        """Write the figure's files into a folder, creating it if necessary, and return their paths."""
         Path(folder).mkdir(parents=True, exist_ok=True)
         paths = [Path(folder) / name for name in self.files]
         for path, data in zip(paths, self.files.values(), strict=True):

@@ -1,4 +1,4 @@
-"""Drawing on axes that the caller may own, for the `plot` methods of results."""
+"""Helpers with which the `plot` methods of results label new or caller-supplied axes."""
 
 from __future__ import annotations
 

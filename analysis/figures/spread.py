@@ -1,4 +1,4 @@
-"""Module."""
+"""Plot the cumulative distribution of an outcome in each arm, with selected runs marked."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ from environment.formatting import fixed, listed
 WIDTH, HEIGHT = 7.4, 3.9
 CAPTION_WIDTH = 118
 FEW_DECADES = 100.0
-"""Ends of a logarithmic axis up to whose ratio 2 and 5 are labelled as well."""
+"""A logarithmic axis that spans less than this ratio also gets tick labels at 2 and 5."""
 LABEL_WIDTH = 44
-"""Letters of a line of the legend."""
+"""Characters per line of the legend."""
 ASIDE = ((8, 4), (-12, 4), (8, -10), (-12, -10))
-"""Where the number of a marked run stands, in points from its marker, one after the other."""
+"""Offsets in points between a marker and its number, used in turn to avoid overlaps."""
 
 
 def draw_spread(
     arms: Sequence[tuple[str, Floats]], runs: Sequence[NotableRun], x_label: str, caption: str
 ) -> dict[str, bytes]:
-    """The share of runs that have at most so much of an outcome.
+    """Plot the cumulative distribution of an outcome in each arm.
 
     Parameters
     ----------
@@ -39,7 +39,7 @@ def draw_spread(
     x_label
         The outcome with its unit.
     caption
-        What the reader must know: runs, seed.
+        The text below the figure, such as the number of runs, the kind of interval and the seed.
 
     Returns
     -------
@@ -74,13 +74,13 @@ def draw_spread(
             axes.set_xscale("log")
             axes.xaxis.set_major_formatter(ScalarFormatter())
             low, high = axes.get_xlim()
-            if high < FEW_DECADES * low:  # else powers of ten stand between plain numbers, or nothing does
+            if high < FEW_DECADES * low:  # too few powers of ten to label the axis
                 axes.xaxis.set_minor_locator(LogLocator(subs=(2, 5)))
                 axes.xaxis.set_minor_formatter(ScalarFormatter())
         axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
         axes.set_yticks(np.linspace(0, 1, 6))
         axes.set_xlabel(x_label + ", logarithmic scale" * (axes.get_xscale() == "log"))
-        axes.set_ylabel("share of runs with at most that")
+        axes.set_ylabel("cumulative share of runs")
         axes.grid(alpha=0.25, linewidth=0.6)
         axes.legend(loc="lower right")
         caption_below(figure, plain(caption), CAPTION_WIDTH)

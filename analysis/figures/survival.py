@@ -1,4 +1,4 @@
-"""Figures of survival: endings by arm, survival with bands, hazard ratios as a forest."""
+"""Plot survival curves, the cumulative incidence of endings, and hazard ratios."""
 
 from __future__ import annotations
 
@@ -49,23 +49,23 @@ LINES: tuple[tuple[str, Any], ...] = (
     ("#8C510A", (0, (1, 1))),
     ("black", "-"),
 )
-"""Colour and dashes of survival curves: observe-only in grey, then the others."""
+"""Colour and line style of each survival curve, starting with grey for monitoring only."""
 MOST_BANDS = 4
-"""Arms up to which every curve has its band; bands of more than these cover one another."""
+"""Maximum number of curves that get confidence bands. More bands would hide each other."""
 WIDTH, CAPTION_WIDTH = 7.4, 118
 LEAST, MOST = 1e-3, 1e3
-"""Ends of the axis of hazard ratios: what lies beyond is drawn as an arrow."""
+"""Limits of the hazard ratio axis. Intervals that extend further end in an arrow."""
 
 
 def draw_endings(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dict[str, bytes]:
-    """How the cease-fires of each arm have ended by each day: one panel an arm, the three endings stacked.
+    """Plot the stacked cumulative incidence of the three endings, with one panel per arm.
 
     Parameters
     ----------
     arms
         Curves by cause, by the words for the arm; at most `analysis.figures.sweep.MOST_PANELS`.
     caption
-        What the reader must know.
+        The text below the figure, such as the number of runs, the kind of interval and the seed.
 
     Returns
     -------
@@ -90,7 +90,7 @@ def draw_endings(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dict[
         grid[0].yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0 if top > 0.1 else 1))
         figure.supylabel("share of cease-fires ended", fontsize=9)
         grid[0].legend(loc="upper left", fontsize=7, frameon=False)
-        note = plain(f"Days are those since the cease-fire took effect. {caption}")
+        note = plain(f"Days count from the start of the cease-fire. {caption}")
         return captioned(figure, "endings", ended(arms), incidence_words(arms), note, CAPTION_WIDTH)
 
 
@@ -113,7 +113,7 @@ def _stack(axes: Axes, curves: Mapping[str, Curve]) -> None:
 
 
 def draw_survival(arms: Mapping[str, Curve], caption: str) -> dict[str, bytes]:
-    """Share of cease-fires still alive, one curve an arm with its band; named at the end of the curve.
+    """Plot a labelled survival curve with its interval for each arm.
 
     Returns
     -------
@@ -136,7 +136,7 @@ def draw_survival(arms: Mapping[str, Curve], caption: str) -> dict[str, bytes]:
         lowest = min(float(np.fmin(curve.low, curve.share).min()) for curve in arms.values())
         axes.set_ylim(math.floor(lowest * 20) / 20, 1.005)
         axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
-        axes.set_ylabel("share of cease-fires still alive")
+        axes.set_ylabel("share of cease-fires still in force")
         axes.set_xlabel("days since the cease-fire took effect")
         axes.grid(axis="y", alpha=0.25, linewidth=0.6)
         if bands:
@@ -150,28 +150,28 @@ def draw_survival(arms: Mapping[str, Curve], caption: str) -> dict[str, bytes]:
             figure,
             "survival",
             _most_and_least("Still in force at the end", shares),
-            f"Still alive at the horizon. {seen}.",
+            f"Still in force at the horizon. {seen}.",
             plain(where + caption),
             CAPTION_WIDTH,
         )
 
 
 def _curve(axes: Axes, curve: Curve, colour: str, dashes: Any, label: str, band: float) -> None:
-    """A curve of steps over its interval, a band of so much opacity."""
+    """Plot a step curve, with its interval as a band of opacity `band`."""
     if band:
         axes.fill_between(curve.days, curve.low, curve.high, step="post", color=colour, alpha=band, lw=0)
     axes.step(curve.days, curve.share, where="post", color=colour, ls=dashes, lw=1.5, label=label)
 
 
 def _most_and_least(what: str, shares: Mapping[str, float]) -> str:
-    """The arms with the largest and the smallest share, in a sentence."""
+    """Return a title that names the arms with the largest and the smallest share."""
     most, least = max(shares, key=shares.__getitem__), min(shares, key=shares.__getitem__)
     text = f"{what}: {shares[most]:.0%} ({most})"
     return text if most == least else f"{text}, {shares[least]:.0%} ({least})"
 
 
 def draw_hazards(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
-    """Hazard ratios as a forest: one panel an ending, one line an arm, cause-specific beside subdistribution.
+    """Plot cause-specific and subdistribution hazard ratios as a forest plot, with one panel per ending.
 
     Parameters
     ----------
@@ -201,7 +201,9 @@ def draw_hazards(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
             grid[-1].plot([], [], mark, color=colour, ms=5, label=kind)[0] for kind, colour, mark, _ in STYLES
         ]
         grid[-1].legend(handles=handles, loc="best", fontsize=7)
-        note = plain(f"Hazard ratio; none where nothing ended so under observe-only. {caption}")
+        note = plain(
+            f"Hazard ratios against monitoring only; omitted for endings that never occurred there. {caption}"
+        )
         first = known[(known["cause"] == causes[0]) & (known["kind"] == STYLES[0][0])]
         seen = "; ".join(
             f"{row['arm']}: {estimated(row['ratio'], row['low'], row['high'], 2)}"
@@ -210,7 +212,9 @@ def draw_hazards(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
         ending = "any ending" if causes[0] == "any" else TITLES[causes[0]]
         least = first.iloc[int(first["ratio"].to_numpy(float).argmin())]
         title = f"Endings are rarest at {least['arm']}: {least['ratio']:.2g} times as frequent as with monitoring only"
-        return captioned(figure, "hazards", title, f"Of {ending}. {seen}.", note, CAPTION_WIDTH)
+        return captioned(
+            figure, "hazards", title, f"Hazard ratios for {ending}. {seen}.", note, CAPTION_WIDTH
+        )
 
 
 STYLES: Sequence[tuple[str, str, str, float]] = (
@@ -220,7 +224,7 @@ STYLES: Sequence[tuple[str, str, str, float]] = (
 
 
 def _ends(known: pd.DataFrame) -> tuple[float, float]:
-    """Ends of the axis: what is known, rounded outwards, within `LEAST` and `MOST`."""
+    """Return axis limits that enclose all hazard ratios, rounded to powers of ten within `LEAST` and `MOST`."""
     values = pd.concat([known["ratio"], known["low"], known["high"]])
     values = values[(values > 0) & np.isfinite(values)]
     low, high = min(0.5, float(values.min())), max(2.0, float(values.max()))
@@ -250,29 +254,27 @@ def _forest(axes: Axes, rows: pd.DataFrame, labels: list[str], ends: tuple[float
     axes.grid(axis="y", lw=0.3)
 
 
-# -- The figure of how cease-fires end: one panel an ending, one curve an arm ----------------------
-
 HEIGHT = 3.5
 LABEL_WIDTH = 34
-"""Letters of a line of the legend."""
+"""Characters per line of the legend."""
 FOURTH = (ORANGE, ":", "^")
-"""Colour, line and marker of an arm after those of `analysis.figures.frame.ARMS`."""
+"""Colour, line style and marker of a fourth arm."""
 LEAST_TOP = 0.02
-"""Least upper end of the scale, so that a curve of nothing is not drawn as if it were something."""
+"""Minimum upper limit of the incidence axis, so that negligible shares do not look large."""
 
 FINE = 0.1
-"""Upper end of the scale from which per cent need no decimals."""
+"""Upper axis limit above which percentages are labelled without decimals."""
 
 
 def draw_incidence(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dict[str, bytes]:
-    """Cumulative incidence of collapse, abrogation and direct war, side by side on one scale.
+    """Plot the cumulative incidence of collapse, abrogation and direct war side by side on one scale.
 
     Parameters
     ----------
     arms
         Curves by cause, by the words for the arm; at most four.
     caption
-        What the reader must know: runs, interval, seed.
+        The text below the figure, such as the number of runs, the kind of interval and the seed.
 
     Returns
     -------
@@ -294,7 +296,7 @@ def draw_incidence(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dic
             axes.margins(x=0.0)
             axes.set_title(TITLES[cause])
             axes.set_ylim(0.0, min(1.02, top * 1.05))
-        grid[0].set_ylabel("share of cease-fires that ended so")
+        grid[0].set_ylabel("share of cease-fires with this ending")
         grid[0].yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0 if top > FINE else 1))
         grid[1].set_xlabel("days since the cease-fire took effect")
         grid[-1].legend(loc="upper left", fontsize=7, frameon=False)
@@ -304,7 +306,7 @@ def draw_incidence(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dic
 
 
 def ended(arms: Mapping[str, Mapping[str, Curve]]) -> str:
-    """In which arm most and in which fewest cease-fires have ended, in a sentence."""
+    """Return a title that names the arms in which the most and the fewest cease-fires ended."""
     shares = {
         label: sum(float(curve.share[-1]) for curve in curves.values()) for label, curves in arms.items()
     }
@@ -313,7 +315,7 @@ def ended(arms: Mapping[str, Mapping[str, Curve]]) -> str:
 
 
 def incidence_words(arms: Mapping[str, Mapping[str, Curve]]) -> str:
-    """Which shares have ended how by the horizon, for those who see no figure."""
+    """Return alternative text with each arm's share of each ending at the horizon."""
     endings = []
     for label, curves in arms.items():
         ends = ", ".join(f"{fixed(float(curves[cause].share[-1]), 3)} in {TITLES[cause]}" for cause in CAUSES)

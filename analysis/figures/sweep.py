@@ -1,4 +1,4 @@
-"""The main figure of a sweep: the deterrence effect and its price."""
+"""Plot a sweep's deterrence effect and added risk of direct war."""
 
 from __future__ import annotations
 
@@ -49,16 +49,18 @@ if TYPE_CHECKING:
 
 SPLIT = (("general", BLUE, "o"), ("immediate", ORANGE, "s"), ("denial", GREEN, "D"))
 MOST_PANELS = 12
-LABEL = 34  # letters of a line beside an axis
+LABEL = 34  # characters per line of a tick label
 ACROSS = 4  # panels side by side
 MOST_DOTS = 60
 EFFECT, RISK = ("effect", "low", "high"), ("direct_war_risk", "direct_war_low", "direct_war_high")
 ACTS = ("ukraine_acts", "ukraine_acts_low", "ukraine_acts_high")
-"""Columns of the effect where Ukraine acts and no partner is bound."""
+"""The columns with the effect of Ukraine alone and its interval."""
 MONITORS_ALONE, UKRAINE_ALONE = "monitoring only", "Ukraine alone"
-WHO_EARNS = f"{UKRAINE_ALONE}: it halts violations itself and no partner is bound; partners add what lies beyond that."
-HOLLOW = "Hollow: too few runs decide for an interval."
-PRICE = "added direct wars\nin 1,000 cease-fires"
+BASELINE_NOTE = (
+    f"{UKRAINE_ALONE}: Ukraine halts violations without partners. Any further effect is due to the partners."
+)
+HOLLOW = "Hollow: too few runs for an interval."
+WAR_LABEL = "added direct wars\nin 1,000 cease-fires"
 
 
 @dataclass(frozen=True)
@@ -79,7 +81,7 @@ def draw(
     threshold: float | None = None,
     strengths: Sequence[tuple[float, float]] = (),
 ) -> dict[str, bytes]:
-    """The figure that suits a design: against one number, by category, or small multiples.
+    """Plot the effects as a curve, a dot plot or small multiples, whichever suits the design.
 
     Parameters
     ----------
@@ -87,9 +89,9 @@ def draw(
         Rows as `analysis.effects.deterrence.effect_rows` gives them; the first outcome is drawn. With the
         columns of `analysis.effects.study_tables.effect_columns`, Ukraine acting alone is a line or the second row.
     caption
-        What the reader must know: runs, interval, seed.
+        The text below the figure, such as the number of runs, the kind of interval and the seed.
     study
-        Knows the titles of the user's own frameworks.
+        The study, which supplies the titles of user-defined frameworks.
     x_label, marks
         Label of the horizontal axis and lines on it.
     threshold
@@ -130,14 +132,14 @@ def draw(
             return {}
         title = finding(rows)
         headline(figure, title)
-        note = f"{caption} {WHO_EARNS}" if _has_acts(rows) else caption
+        note = f"{caption} {BASELINE_NOTE}" if _has_ukraine_alone(rows) else caption
         note += f" {HOLLOW}" if missing_interval_note(rows) else ""
         note_below(figure, note_lines(note, figure.get_figwidth()), below)
         return rendered(figure, "effect", title, effect_words(table))
 
 
 def marks_of(study: Study) -> list[Line]:
-    """The lines that a study asks for."""
+    """Return the labelled vertical lines that a study's figure settings define."""
     return [Line(mark.value, mark.label) for mark in study.figure.marks]
 
 
@@ -160,7 +162,7 @@ class StudyFrames(Protocol):
 
 
 def draw_study(tables: StudyFrames, caption: str, theory: ClosedForms | None) -> dict[str, bytes]:
-    """`draw` for the runs of a study, with its marks and closed forms."""
+    """Render a study's effect figure with its reference lines and closed-form threshold, and return the files."""
     study = tables.study
     return draw(
         tables.drawn,
@@ -174,7 +176,7 @@ def draw_study(tables: StudyFrames, caption: str, theory: ClosedForms | None) ->
 
 
 def point_titles(study: Study) -> list[str]:
-    """The title of the framework of each design point; with its name where two have the same title."""
+    """Return each design point's framework title, adding the name where two frameworks share a title."""
     names = [study.settings_at(row)[0] for row in study.rows()]
     titles = {name: framework_title(name, study) for name in dict.fromkeys(names)}
     counts = Counter(titles.values())
@@ -182,7 +184,7 @@ def point_titles(study: Study) -> list[str]:
 
 
 def framework_titles(names: Iterable[str], points: Iterable[Any], study: Study | None) -> list[str]:
-    """The titles of the frameworks of some design points; without a study, those of shipped ones by name."""
+    """Return the framework titles of some design points. Without a study, only built-in titles are known."""
     if study is None:
         return [*map(framework_title, names)]
     known = point_titles(study)
@@ -190,7 +192,7 @@ def framework_titles(names: Iterable[str], points: Iterable[Any], study: Study |
 
 
 def with_titles(table: pd.DataFrame, study: Study | None) -> pd.DataFrame:
-    """The same rows with the title of a framework in place of its name."""
+    """Return a table with framework names replaced by their titles."""
     values = varied(table)
     if "framework" not in values:
         return table
@@ -199,27 +201,27 @@ def with_titles(table: pd.DataFrame, study: Study | None) -> pd.DataFrame:
     return with_cells(titled.drop(columns=["parameter", "value"])) if "value" in table else titled
 
 
-def _has_acts(rows: pd.DataFrame) -> bool:
+def _has_ukraine_alone(rows: pd.DataFrame) -> bool:
     return ACTS[0] in rows and bool(rows[ACTS[0]].notna().any())
 
 
-def _shared_acts(rows: pd.DataFrame) -> bool:
-    """Whether Ukraine acting alone has one effect at all points."""
-    return _has_acts(rows) and bool(np.ptp(rows[ACTS[0]].to_numpy(float)) == 0)
+def _shares_ukraine_alone(rows: pd.DataFrame) -> bool:
+    """Return whether the effect of Ukraine alone is the same at all design points."""
+    return _has_ukraine_alone(rows) and bool(np.ptp(rows[ACTS[0]].to_numpy(float)) == 0)
 
 
-def _acts_line(axes: Axes, x: NDArray[np.float64], rows: pd.DataFrame, named: bool = True) -> None:
-    """The effect of Ukraine acting alone, where it is known."""
-    if _has_acts(rows):
+def _plot_ukraine_alone(axes: Axes, x: NDArray[np.float64], rows: pd.DataFrame, named: bool = True) -> None:
+    """Plot the effect of Ukraine alone as a dashed line, if it was estimated."""
+    if _has_ukraine_alone(rows):
         axes.plot(x, rows[ACTS[0]], "--", color="black", lw=1.1, label=UKRAINE_ALONE)
         if named:
             axes.legend(loc="best")
 
 
 def _with_references(rows: pd.DataFrame) -> pd.DataFrame:
-    """The rows with a ``label``; monitors alone and Ukraine acting come first, where all points share them."""
+    """Label the rows, and prepend monitoring only and Ukraine alone if all design points share these baselines."""
     rows = rows.assign(label=[*map(place_text, rows.to_dict("records"))])
-    if not _shared_acts(rows):
+    if not _shares_ukraine_alone(rows):
         return rows
     nothing = dict.fromkeys((*EFFECT, *RISK), 0.0)  # only partners can be drawn into direct war
     acts = nothing | {name: rows[own].iloc[0] for name, own in zip(EFFECT, ACTS, strict=True)}
@@ -236,7 +238,7 @@ def _against_number(
     threshold: float | None,
     strengths: Sequence[tuple[float, float]],
 ) -> Figure:
-    """Effect with its band, its three parts where they were run, and the added risk of war, one above the other."""
+    """Plot the effect, its parts if available, and the added risk of war against one numeric parameter."""
     order = np.argsort(x)
     rows, x = rows.iloc[order], x[order]
     unit = "%" if x_label.endswith("(%)") else ""
@@ -249,12 +251,12 @@ def _against_number(
         len(heights), 1, sharex=True, gridspec_kw={"height_ratios": heights}
     )
     _band(top, x, rows, EFFECT, BLUE)
-    _acts_line(top, x, rows)
+    _plot_ukraine_alone(top, x, rows)
     top.set_ylabel(improvement_label(rows))
     if middle:
         _parts(middle[0], x, rows)
     _band(bottom, x, rows, RISK, RED)
-    bottom.set_ylabel(PRICE)
+    bottom.set_ylabel(WAR_LABEL)
     bottom.set_xlabel(plain(x_label))
     for axes in (top, *middle, bottom):
         for mark in marks:
@@ -272,23 +274,23 @@ def _against_number(
 
 
 def _by_category(points: pd.DataFrame) -> Figure:
-    """One line of dots and intervals per category: the effect left, the added risk of war right."""
+    """Plot one row per design point, with the effect on the left and the added risk of war on the right."""
     rows = _with_references(points)
     labels = [textwrap.fill(plain(label), LABEL) for label in rows["label"]]
     tall = max(label.count("\n") for label in labels)
     figure = Figure(figsize=(7.4, 1.5 + (0.34 + 0.13 * tall) * len(rows)))
     left, right = figure.subplots(1, 2, sharey=True, gridspec_kw={"width_ratios": (3, 2)})
     place = np.arange(len(rows))[::-1]
-    pairs = ((left, EFFECT, BLUE, improvement_label(points)), (right, RISK, RED, PRICE))
+    pairs = ((left, EFFECT, BLUE, improvement_label(points)), (right, RISK, RED, WAR_LABEL))
     for axes, (value, low, high), colour, label in pairs:
         axes.hlines(place, rows[low], rows[high], color=colour, lw=2)
         _dots(axes, rows[value].to_numpy(float), place, rows[low].notna().to_numpy(), colour, 5)
         axes.axvline(0, color=GREY, lw=0.8)
         axes.set_xlabel(label)
         axes.grid(axis="y", lw=0.3)
-    if _shared_acts(points):
+    if _shares_ukraine_alone(points):
         left.axvline(points[ACTS[0]].iloc[0], color="black", lw=0.9, ls="--", zorder=0)
-    elif _has_acts(points):
+    elif _has_ukraine_alone(points):
         left.plot(points[ACTS[0]], place, "|", color="black", ms=11, mew=1.4, label=UKRAINE_ALONE)
         left.legend(loc="lower right", bbox_to_anchor=(1, 1), borderaxespad=0, frameon=False)
     left.set_yticks(place, labels)
@@ -297,7 +299,7 @@ def _by_category(points: pd.DataFrame) -> Figure:
 
 
 def _multiples(rows: pd.DataFrame, x: NDArray[np.float64], panels: dict[str, NDArray[np.bool_]]) -> Figure:
-    """Small multiples: a pair of panels (effect above, added risk below) per value of the others."""
+    """Plot the effect above the added risk of war, with a pair of panels per setting of the other parameters."""
     across = min(ACROSS, len(panels))
     down = -(-len(panels) // across)
     figure = Figure(figsize=(1.2 + 2.0 * across, 0.8 + 3.4 * down))
@@ -313,7 +315,7 @@ def _multiples(rows: pd.DataFrame, x: NDArray[np.float64], panels: dict[str, NDA
         for axes in (upper, lower):
             axes.set_visible(True)
         _band(upper, at, part, EFFECT, BLUE)
-        _acts_line(upper, at, part, named=number == 0)
+        _plot_ukraine_alone(upper, at, part, named=number == 0)
         _band(lower, at, part, RISK, RED)
         upper.set_title("\n".join(textwrap.wrap(plain(label), 30)))
         if column == 0:
@@ -325,7 +327,7 @@ def _multiples(rows: pd.DataFrame, x: NDArray[np.float64], panels: dict[str, NDA
 def _band(
     axes: Axes, x: NDArray[np.float64], rows: pd.DataFrame, names: tuple[str, str, str], colour: str
 ) -> None:
-    """A line with its interval as a band, and at each point as a stroke, which shows one between two without any."""
+    """Plot a line with its interval as a band, plus error bars so that an isolated interval remains visible."""
     value, low, high = (rows[name].to_numpy(float) for name in names)
     axes.fill_between(x, low, high, color=colour, alpha=0.2, lw=0)
     axes.vlines(x, low, high, color=colour, lw=0.8)
@@ -338,22 +340,22 @@ def _band(
 def _dots(
     axes: Axes, x: NDArray[Any], y: NDArray[Any], known: NDArray[np.bool_], colour: str, size: float
 ) -> None:
-    """Points, hollow where too few runs decide for an interval."""
+    """Plot points, with hollow markers for those that have no interval."""
     axes.plot(x[known], y[known], "o", color=colour, ms=size)
     axes.plot(x[~known], y[~known], "o", color=colour, mfc="white", ms=size + 0.5)
 
 
 def _parts(axes: Axes, x: NDArray[np.float64], rows: pd.DataFrame) -> None:
-    """The three parts of the effect as lines (parts may be negative, so they are not stacked)."""
+    """Plot the three parts of the effect as lines. They are not stacked because they may be negative."""
     for name, colour, marker in SPLIT:
         axes.plot(x, rows[name], marker=marker, color=colour, ms=3.5, lw=1.2, label=name)
     axes.axhline(0, color=GREY, lw=0.8)
-    axes.set_ylabel("its parts (%)")
+    axes.set_ylabel("parts of the effect (%)")
     axes.legend(loc="lower right", bbox_to_anchor=(1, 1), borderaxespad=0, ncols=3, frameon=False)
 
 
 def _levels(marks: Sequence[Line], span: float, unit: str) -> list[tuple[Line, str, int]]:
-    """A level for each mark's label, the lowest on which it does not touch its neighbour."""
+    """Assign each reference line's label to the lowest row in which it does not overlap its neighbour."""
     ends: list[float] = []
     placed = []
     for mark in sorted(marks, key=lambda mark: mark.value):
@@ -366,7 +368,7 @@ def _levels(marks: Sequence[Line], span: float, unit: str) -> list[tuple[Line, s
 
 
 def _label_marks(strip: Axes, labels: Sequence[tuple[Line, str, int]]) -> None:
-    """Labels of the marks above the panels, neighbours on levels of their own."""
+    """Write the labels of the reference lines in a strip above the panels."""
     levels = 1 + max((level for *_, level in labels), default=0)
     strip.set_ylim(0, levels)
     strip.set_yticks([])
@@ -382,7 +384,7 @@ def _label_marks(strip: Axes, labels: Sequence[tuple[Line, str, int]]) -> None:
 
 
 def _second_axis(strip: Axes, strengths: Sequence[tuple[float, float]]) -> None:
-    """R_k above: the probability that tier 2's strength arrives in time, at each value below."""
+    """Add a top axis with the probability that tier 2 arrives in time and in the required strength."""
     ordered = sorted(strengths)
     apart = 0.05 * (ordered[-1][0] - ordered[0][0])  # a label needs this much of the axis
     labelled = ordered[:1]
@@ -396,13 +398,13 @@ def _second_axis(strip: Axes, strengths: Sequence[tuple[float, float]]) -> None:
 
 
 def numeric_names(values: pd.DataFrame) -> list[str]:
-    """The parameters whose values, as texts, are all numbers and not always the same."""
+    """Return the parameters that take at least two values, all of them numeric."""
     numbers = values.apply(pd.to_numeric, errors="coerce")
     return [str(name) for name in values if numbers[name].notna().all() and values[name].nunique() > 1]
 
 
 def by_setting(values: pd.DataFrame, shown: Sequence[str]) -> dict[str, NDArray[np.bool_]]:
-    """Which rows have each setting of the parameters that no axis shows, by the setting in words."""
+    """Return a row mask for each setting of the parameters not in `shown`, keyed by a readable label."""
     others = values.drop(columns=[*shown])
     names = [*map(str, others)]
     labels = [", ".join(f"{describe_key(key)}: {row[key]}" for key in names) for _, row in others.iterrows()]
@@ -410,25 +412,25 @@ def by_setting(values: pd.DataFrame, shown: Sequence[str]) -> dict[str, NDArray[
 
 
 def at_words(row: Mapping[Any, Any]) -> str:
-    """What is varied and its value in words."""
+    """Return a row's swept parameters and their values as a readable label."""
     return ", ".join(f"{describe_key(key)} {value}" for key, value in places(row).items())
 
 
 def in_percent(table: pd.DataFrame) -> pd.DataFrame:
-    """The first outcome as it is drawn: improvements in per cent, the added risk of war in 1,000 cease-fires."""
+    """Return the primary outcome's rows scaled for plotting: improvements in per cent, and wars per 1,000."""
     rows = as_improvements(table[table["outcome"] == table["outcome"].iloc[0]]).reset_index(drop=True)
     scales = dict.fromkeys((*EFFECT, *PARTS, *ACTS), 100) | dict.fromkeys(RISK, 1000)
     return rows.assign(**{name: scale * rows[name] for name, scale in scales.items() if name in rows})
 
 
 def improvement_label(rows: pd.DataFrame) -> str:
-    """Label of an axis of improvements."""
+    """Return the axis label for an outcome's improvement, such as "violence prevented (%)"."""
     outcome = str(rows["outcome"].iloc[0])
     return f"{describe_key(outcome)} {'prevented' if improvement_sign(outcome) > 0 else 'gained'} (%)"
 
 
 def finding(rows: pd.DataFrame) -> str:
-    """What a figure of effects shows, in a sentence; `rows` as `in_percent` gives them."""
+    """Return the title of an effect figure, which states the largest effect; `rows` come from `in_percent`."""
     known = rows.dropna(subset=["effect"])
     if known.empty:
         return "No effect can be calculated"
@@ -447,13 +449,13 @@ def finding(rows: pd.DataFrame) -> str:
     ordered = known.sort_values("effect", kind="stable").to_dict("records")
     least, most = ordered[0], ordered[-1]
     text = f"{what[0].upper()}{what[1:]}: {most['effect']:.0f}% {at(most)}"
-    if _shared_acts(rows):
+    if _shares_ukraine_alone(rows):
         return f"{text}, {fixed(most[ACTS[0]], 0)}% with Ukraine alone"
     return text if len(ordered) == 1 else f"{text}, {least['effect']:.0f}% {at(least)}"
 
 
 def effect_words(table: pd.DataFrame) -> str:
-    """Where the effect is lowest and highest, and where direct war is likeliest, for those who see no figure.
+    """Return alternative text with the lowest and highest effect and the highest added risk of direct war.
 
     Parameters
     ----------

@@ -1,4 +1,4 @@
-"""Figures of the talks: a study of them, and one negotiation among all packages."""
+"""Plot the results of a study of negotiations."""
 
 from __future__ import annotations
 
@@ -44,14 +44,14 @@ NO_BREAK = "\N{NON-BREAKING HYPHEN}"
 def draw_talks(
     table: pd.DataFrame, caption: str, x_label: str = "", marks: Sequence[Line] = ()
 ) -> dict[str, bytes]:
-    """The zone of agreement and the share of talks that agree, against what is varied.
+    """Plot the zone of agreement and the share of talks that agree against the swept parameter.
 
     Parameters
     ----------
     table
         Rows as `talks_rows` gives them.
     caption
-        What the reader must know.
+        The text below the figure, such as the number of runs, the kind of interval and the seed.
     x_label, marks
         Label of the horizontal axis and lines on it (drawn where the axis is a number).
 
@@ -146,14 +146,14 @@ def _ticks(axes: Axes, values: pd.DataFrame, x: Floats, numeric: bool) -> None:
 
 
 def _finding(table: pd.DataFrame) -> str:
-    """Where most and where fewest packages with a response suit both sides, in a sentence."""
+    """Return a title with the largest and smallest share of guaranteed packages that both sides accept."""
     rows = table.sort_values("zone_with_response", kind="stable").to_dict("records")
     shares = [f"{row['zone_with_response']:.0%} at {at_words(row)}" for row in (rows[-1], rows[0])]
     return f"Packages with a response that suit both sides: {', '.join(dict.fromkeys(shares))}"
 
 
 def talks_words(table: pd.DataFrame) -> str:
-    """What the first and the last design point of a study of the talks show, for those who see no figure."""
+    """Return alternative text on the first and last design point of a study of talks."""
     rows = table.to_dict("records")
     return " ".join(map(_talks_at, rows[:1] + rows[1:][-1:]))
 
@@ -170,22 +170,22 @@ def _talks_at(row: Mapping[Any, Any]) -> str:
 
 
 def _acceptance(axes: Axes, x: Floats, table: pd.DataFrame, joined: bool) -> None:
-    """Who accepts how much of what has a response; the same without one as thin lines."""
+    """Plot the share of packages with a guarantee that each side accepts, and thin lines for those without."""
     for name, label, colour, marker in (
         ("accepts_ukraine", "Ukraine", BLUE, "o"),
         ("accepts_russia", "Russia", ORANGE, "s"),
-        ("zone", "both, and no veto: the zone", GREEN, "D"),
+        ("zone", "both, without a veto", GREEN, "D"),
     ):
         _band(axes, x, table, f"{name}_with_response", label, colour, marker, joined)
         axes.plot(x, table[f"{name}_without_response"].to_numpy(float), color=colour, **_thin(joined))
     if table["zone_without_response"].notna().any():
-        axes.plot([], [], color=GREY, label="the same without a response", **_thin(joined))
+        axes.plot([], [], color=GREY, label="packages without a response", **_thin(joined))
     axes.set_ylim(0.0, 1.02)
     axes.set_title("Share of packages with a response preferred to war")
 
 
 def _agreement(axes: Axes, x: Floats, table: pd.DataFrame, joined: bool) -> None:
-    """How many talks agree, and how many could. Where every package has a response, troops are shown instead."""
+    """Plot the shares of talks that agree, that agree on a response (or on troops), and that could agree."""
     terms = ("agreed_with_response", "talks that agree on a response to breaches")
     if table["zone_without_response"].isna().all():
         terms = (WITH_TROOPS, "talks that agree on Western troops")
@@ -202,7 +202,7 @@ def _agreement(axes: Axes, x: Floats, table: pd.DataFrame, joined: bool) -> None
 
 
 def _thin(joined: bool) -> dict[str, Any]:
-    """How a value without intervals is drawn: a dotted line, or a dash at each category."""
+    """Return the line style for values without intervals: dotted if `joined`, otherwise a dash per category."""
     if joined:
         return {"linestyle": ":", "linewidth": 1.2}
     return {"linestyle": "", "marker": "_", "markersize": 16}

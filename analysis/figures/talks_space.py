@@ -1,4 +1,4 @@
-"""Module."""
+"""Plot one negotiation: every package of terms by both sides' gains over war, with the offers made."""
 
 from __future__ import annotations
 
@@ -34,15 +34,15 @@ if TYPE_CHECKING:
 
 
 SPEAKERS = {"Russia": (ORANGE, "s"), "Ukraine": (BLUE, "o"), "United States": (PURPLE, "^")}
-"""Colour and marker of what each offers or tables."""
+"""Colour and marker of each party's offers."""
 
 MOST_DOTS = 2000
-"""Packages up to which each can be seen by itself."""
+"""Number of packages above which they are plotted as small, faint dots."""
 
 
 @dataclass(frozen=True)
 class Offer:
-    """What was offered or tabled in a round: the place of the package among all, and who spoke."""
+    """An offer in a negotiation: its round, the index of its package, and the party that made it."""
 
     round: int
     place: int
@@ -51,20 +51,20 @@ class Offer:
 
 @dataclass(frozen=True, eq=False)
 class TalksSpace:
-    """The first talks of a course in the space of gains.
+    """The data for plotting a negotiation's first talks by both sides' gains from each of P packages.
 
     Parameters
     ----------
     gains
-        (P, 2): of Russia and Ukraine over war, war-years, when the talks began.
+        Russia's and Ukraine's gains over war at the start of the talks, in war-years, of shape (P, 2).
     open, zone
         (P,): packages that nobody consulted vetoes, and those of them that both prefer to war.
     front
-        Places of the open packages that no open package dominates, ascending.
+        The ascending indices of the Pareto-optimal packages among those not vetoed.
     offers
         Round by round.
     agreed, final
-        Place of the package agreed, or -1; (2,) what it brought both when it was agreed.
+        The index of the agreed package, or -1, and both sides' gains from it on the day of agreement.
     solutions
         As `analysis.talks.negotiation.solutions` gives them.
     """
@@ -80,12 +80,12 @@ class TalksSpace:
 
     @property
     def drawn(self) -> Bools:
-        """(P,): packages that cross no absolute red line, which are off any scale."""
+        """A mask of the packages to plot. Those that cross an absolute red line would be off the scale."""
         return np.asarray((self.gains > REFUSED / 2.0).all(axis=1))
 
 
 def talks_space(setting: Setting, course: Course) -> TalksSpace:
-    """The first talks of a course in the space of gains."""
+    """Collect the gains, offers and bargaining solutions of a negotiation's first talks for plotting."""
     first = course.meetings[0]
     gains, places = np.ascontiguousarray(first.gains[:, PRINCIPALS]), np.flatnonzero(first.open)
     return TalksSpace(
@@ -110,10 +110,10 @@ def _offers(codes: Ints, rows: Iterable[Row]) -> Iterable[Offer]:
 
 
 def draw_talks_space(seen: TalksSpace, caption: str) -> dict[str, bytes]:
-    """Packages, zone, offers, agreement and solutions as ``space.svg``, ``space.png`` and ``space.pdf``."""
+    """Plot the packages, offers, agreement and bargaining solutions, and return the figure's files by name."""
     with house_style():
         figure = Figure(figsize=(7.0, 6.4), layout="constrained")
-        part: Any = figure.subfigures()  # keys stand between the drawing and the caption
+        part: Any = figure.subfigures()  # puts the legend between the plot and the caption
         finding = _draw_space(part.subplots(), seen)
         part.legend(loc="outside lower center", ncols=3, frameon=False)
         end = "The talks do not agree."
@@ -134,7 +134,7 @@ def plot_talks_space(ax: Axes, seen: TalksSpace) -> Axes:
 
 
 def _draw_space(axes: Axes, seen: TalksSpace) -> str:
-    """Draw the space of gains and return its finding."""
+    """Plot the packages and offers by both sides' gains, and return the figure's title."""
     _packages(axes, seen)
     _talks(axes, seen)
     axes.set_xlabel("gain of Russia over war (war-years)")
@@ -144,7 +144,7 @@ def _draw_space(axes: Axes, seen: TalksSpace) -> str:
 
 
 def _packages(axes: Axes, seen: TalksSpace) -> None:
-    """Every package, the denser the darker; the quarter in which both gain; the front."""
+    """Plot all packages, the zone of agreement and the Pareto front."""
     size, alpha = (1, 0.15) if len(seen.gains) > MOST_DOTS else (16, 0.6)
     for group, colour, marker, label in (
         (seen.open & ~seen.zone, GREY, "o", "other packages"),
@@ -164,14 +164,14 @@ def _packages(axes: Axes, seen: TalksSpace) -> None:
 
 
 def _talks(axes: Axes, seen: TalksSpace) -> None:
-    """Offers joined in their order, the first and the last with its round; the agreement; the solutions by letter."""
+    """Plot the sequence of offers, the agreement, and the bargaining solutions marked by their initials."""
     offers = [offer for offer in seen.offers if seen.drawn[offer.place]]
     for pair in sorted({tuple(sorted((one.place, two.place))) for one, two in pairwise(offers)}):
         axes.plot(*seen.gains[list(pair)].T, ":", color="black", lw=0.7)
     for by, (colour, marker) in SPEAKERS.items():
         places = sorted({offer.place for offer in offers if offer.by == by})
         if places:
-            label = f"offered by {by}" if by != "United States" else "tabled by the United States"
+            label = f"offered by {by}" if by != "United States" else "proposed by the United States"
             axes.plot(*seen.gains[places].T, marker, color=colour, mec="black", mew=0.7, ms=7, label=label)
     for offer in dict.fromkeys(offers[:1] + offers[-1:]):
         axes.annotate(f"round {offer.round}", seen.gains[offer.place], (8, -10), textcoords="offset points")

@@ -1,1 +1,1 @@
-"""One cease-fire on one screen: its violations and cases out of the event log, and their summary."""
+"""Reconstruct, explain and summarise a single cease-fire from its event log."""

@@ -1,8 +1,8 @@
-"""Why a cease-fire ended early: what was missing, what would have saved it, and how often cease-fires hold.
+"""Explain why a cease-fire ended early, by rerunning it with counterfactual changes.
 
-The same cease-fire is run again on the same random numbers with one thing changed at a time, then with two. The runs
-diverge at the first event that differs, so a rerun may be saved by luck: `negligible_change` shows how often that
-happens, and `chance_of_holding` what a change does to many cease-fires.
+The cease-fire is rerun on the same random numbers with one change at a time, and then with two. Runs diverge at the
+first event that differs, so a rerun may survive by coincidence. `negligible_change` serves to measure how often that
+happens, and `chance_of_holding` estimates a change's effect over many runs.
 """
 
 from __future__ import annotations
@@ -27,23 +27,21 @@ from experiments.engines import custom_parties
 from experiments.scenario import Scenario, partner_tiers, resolve
 from packaging_support.names import former_names
 
-# -- What would have saved it ------------------------------------------------------------------------
-
 RELIABLE = 0.9
-"""Reliability of reliable partners."""
+"""The reliability of coalition states in the counterfactual with reliable partners."""
 MANY, FEWEST, YEAR = 200, 20, 365.0
-"""Cease-fires of up to a year behind a chance; longer ones are fewer, and too few give no chance."""
+"""A survival estimate uses `MANY` runs, proportionally fewer beyond one year, and is omitted below `FEWEST`."""
 
 
 class Counterfactual(NamedTuple):
-    """Something that could have been different.
+    """A change to a scenario with which a cease-fire is rerun.
 
     Parameters
     ----------
     words, given
-        How it reads after "if", and after "with".
+        Its description, phrased to follow "if" and to follow "with".
     settings, framework
-        What makes it so: settings, and the shipped framework that takes the place of the scenario's, if any.
+        The changed settings, and the built-in framework that replaces the scenario's, if any.
     """
 
     key: str
@@ -53,13 +51,13 @@ class Counterfactual(NamedTuple):
     framework: str = ""
 
     def applied(self, scenario: Scenario) -> Scenario:
-        """The scenario with this change."""
+        """Return the scenario with this change applied."""
         if self.framework:
             scenario = replace(scenario, framework=resolve(self.framework).framework)
         return with_settings(scenario, self.settings)
 
     def together_with(self, other: Counterfactual) -> Counterfactual:
-        """Both changes as one."""
+        """Combine this change with another."""
         return Counterfactual(
             f"{self.key}+{other.key}",
             f"{self.words} and {other.words}",
@@ -70,11 +68,11 @@ class Counterfactual(NamedTuple):
 
 
 AGREED_PLAN = Counterfactual("plan", "there had been the agreed plan", {}, "the agreed plan", "multi-tier")
-"""What a cease-fire lacks in which no partner is bound."""
+"""The counterfactual that introduces the plan, for frameworks that bind no partner."""
 
 
 class Rerun(NamedTuple):
-    """What became of the cease-fire with a change, and of the violation that ended it."""
+    """The result of a counterfactual rerun: its ending, its duration and the fate of the original final attack."""
 
     change: Counterfactual
     ending: str
@@ -97,7 +95,8 @@ class Explanation(NamedTuple):
     reruns
         The cease-fire with one thing changed at a time.
     saved
-        The rerun that holds, if any: by a change that supplies what was missing, else by another, else by two.
+        A rerun that lasts, if any. Changes that address the diagnosed cause are preferred, then other single changes,
+        then pairs.
     pairs_tried
         Whether two changes were tried together.
     """
@@ -109,23 +108,23 @@ class Explanation(NamedTuple):
 
     @property
     def pair(self) -> Rerun | None:
-        """The rerun that holds, where it takes two changes."""
+        """The rerun that saves the cease-fire if this takes two changes; otherwise None."""
         return None if self.saved in self.reruns else self.saved
 
     @property
     def remedy(self) -> str:
-        """What saves the cease-fire, or that nothing does."""
+        """A sentence on which change saves the cease-fire, or that none does."""
         if self.saved is None:
             return f"No single change saves it{', nor do any two together' if self.pairs_tried else ''}."
         given, fate = self.saved.change.given, self.saved.fate.replace("The ", "the ", 1)
-        holds = f"it holds: {fate}" if fate else "it holds."
+        lasts = f"it lasts: {fate}" if fate else "it lasts."
         return (
-            f"No single change saves it; with both {given} {holds}" if self.pair else f"With {given} {holds}"
+            f"No single change saves it; with both {given} {lasts}" if self.pair else f"With {given} {lasts}"
         )
 
 
 def counterfactuals(scenario: Scenario) -> list[Counterfactual]:
-    """Settings that are changed one at a time; none that a scenario has already, none of a party that is not bound."""
+    """Return the single changes to try, omitting those already in force or about a party that is not bound."""
     delay = float(scenario.values["verification.delay_hours"])
     changes = [
         Counterfactual(
@@ -180,7 +179,7 @@ def counterfactuals(scenario: Scenario) -> list[Counterfactual]:
 
 
 def negligible_change(scenario: Scenario) -> Mapping[str, Any]:
-    """A change too small to matter: whatever it saves was saved by luck."""
+    """Return a placebo change, 1% lower reliability, which can save a cease-fire only by coincidence."""
     return {"reliability.coalition": round(float(scenario.values["reliability.coalition"]) * 0.99, 6)}
 
 
@@ -202,7 +201,7 @@ def with_settings(scenario: Scenario, settings: Mapping[str, Any]) -> Scenario:
 
 
 def explain_ending(ceasefire: CeasefireHistory, engine: Engine = run) -> Explanation | None:
-    """Why a cease-fire ended early; None if it held.
+    """Diagnose why a cease-fire ended early and search for changes that save it; None if it lasted.
 
     Parameters
     ----------
@@ -219,7 +218,7 @@ def explain_ending(ceasefire: CeasefireHistory, engine: Engine = run) -> Explana
     scenario, missing = ceasefire.scenario, shortfall(ceasefire)
     changes = [*([] if partner_tiers(scenario.framework) else [AGREED_PLAN]), *counterfactuals(scenario)]
     reruns = tuple(_rerun(ceasefire, change, engine) for change in changes)
-    # Any change may save one cease-fire by luck: those that supply what was missing come first.
+    # Any change may save one cease-fire by coincidence, so those that address the cause come first.
     order = [*missing.remedies, *(change.key for change in changes)]
     ranked = sorted(reruns, key=lambda rerun: order.index(rerun.change.key))
     saved = next((rerun for rerun in ranked if rerun.held), None)
@@ -230,7 +229,7 @@ def explain_ending(ceasefire: CeasefireHistory, engine: Engine = run) -> Explana
 
 
 def reason(ceasefire: CeasefireHistory) -> str:
-    """What was missing when the cease-fire ended."""
+    """Return sentences on what the response lacked when a cease-fire ended early."""
     return shortfall(ceasefire).words
 
 
@@ -245,7 +244,7 @@ def chance_of_holding(ceasefire: CeasefireHistory, explanation: Explanation) -> 
     runs = min(MANY, round(MANY * YEAR / days))
     if PLAIN or custom_parties(scenario.values) or runs < FEWEST:
         return ""
-    from analysis.estimates import proportion  # loads SciPy, which a cease-fire that holds does without
+    from analysis.estimates import proportion  # loads SciPy, which is not needed if the cease-fire lasts
 
     def held(each: Scenario) -> str:
         endings = simulate_many(each, ceasefire.seed, range(runs))["ending"]
@@ -272,13 +271,13 @@ def _rerun(ceasefire: CeasefireHistory, change: Counterfactual, engine: Engine) 
 def _saving_pair(
     ceasefire: CeasefireHistory, changes: Sequence[Counterfactual], engine: Engine
 ) -> Rerun | None:
-    """The first two changes that save a cease-fire together."""
+    """Return the rerun of the first pair of changes that saves a cease-fire; None if no pair does."""
     pairs = list(itertools.combinations([each for each in changes if each is not AGREED_PLAN], 2))
     if AGREED_PLAN in changes:  # it binds partners, so changes to them apply too
         pairs[:0] = [(AGREED_PLAN, each) for each in counterfactuals(AGREED_PLAN.applied(ceasefire.scenario))]
     for first, second in pairs:
         both = first.together_with(second)
-        # Reading a log takes longer than simulating it, so only the one that holds is read.
+        # Reading a log takes longer than simulating it, so only the one that lasts is read.
         _, outcomes = engine(both.applied(ceasefire.scenario), ceasefire.seed, ceasefire.replication)
         if outcomes["ending"] == "survived":
             return _rerun(ceasefire, both, engine)
@@ -286,7 +285,7 @@ def _saving_pair(
 
 
 def _fate(fatal: Violation, rerun: CeasefireHistory) -> str:
-    """What became of the fatal violation in another run."""
+    """Return a sentence on what happens in a rerun to the attack that ended the original cease-fire."""
     last, level = fatal.steps[-1]
     found = next(
         (

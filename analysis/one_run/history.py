@@ -21,7 +21,7 @@ type Event = Mapping[str, Any]
 type Engine = Callable[[Scenario, int, int], tuple[Iterable[Row], Mapping[str, Outcome]]]
 
 DEEP_STRIKES, INCURSION, EXPANDED_ATTACK = 3, 4, 5
-"""Levels of violence that readers see named."""
+"""The numbers of the three most severe levels of violation."""
 LEVEL_PHRASES = (
     "",
     "harassing fire",
@@ -30,11 +30,11 @@ LEVEL_PHRASES = (
     "a local incursion",
     "a major attack",
 )
-"""The levels of violence, as what somebody begins."""
+"""A phrase for each level of violation, to complete "Russia begins ..."."""
 TOLERANCE = 1e-3
-"""Hours between two records of one event."""
+"""Difference in hours below which two logged times count as equal."""
 CONFIRMED, FALSE_REPORT, WRONG_PARTY, STRAY_FIRE = "confirmed", "false report", "wrong party", "stray fire"
-"""What a case rests on."""
+"""The true basis of a case: a real violation, a false report, a wrong attribution or unauthorised stray fire."""
 OPPONENT = {"Russia": "Ukraine", "Ukraine": "Russia"}
 
 
@@ -77,12 +77,12 @@ class Violation:
 
     @property
     def start(self) -> float:
-        """Hour at which it began."""
+        """The hour at which the violation began."""
         return self.steps[0][0]
 
     @property
     def level(self) -> int:
-        """The level reached: a violation escalates or ends."""
+        """The highest level that the violation reached, which is also its last."""
         return self.steps[-1][1]
 
     @property
@@ -97,7 +97,7 @@ class Violation:
 
 
 class Recall(NamedTuple):
-    """A further call of a tier, for a major attack: its hour, and how many states had agreed to respond until then."""
+    """A repeated call of a tier after a major attack: its hour, and how many states had agreed to respond before."""
 
     hour: float
     responded: int
@@ -165,7 +165,7 @@ class TierResponse:
         return [state for state, choice in self.chosen.items() if choice["option"] == option]
 
     def add(self, event: Event) -> None:
-        """Read an event of this tier."""
+        """Update the tier's response with one event from the log."""
         match event["event"]:
             case "tier_opened":
                 self.late = event["late"] == "yes"
@@ -223,7 +223,7 @@ class CaseHistory:
         return max((violation.level for violation in self.violations), default=0)
 
     def delivered(self, tiers: Iterable[int]) -> bool:
-        """Whether one of some tiers delivered the required strength."""
+        """Return whether any of the given tiers delivered the required strength."""
         return any(self.tiers[k].delivered < math.inf for k in tiers if k in self.tiers)
 
 
@@ -256,7 +256,7 @@ class History:
         return list(self._cases.values())
 
     def add(self, event: Event) -> Violation | CaseHistory | None:
-        """Read the next event; returns the violation or the case that it is about."""
+        """Process the next logged event, and return the violation or case that it concerns, if any."""
         self.events.append(event)
         hour, place = event["t"], (event["actor"], event["sector"])
         match event["event"]:
@@ -289,7 +289,7 @@ class History:
         return case
 
     def _open_case(self, event: Event) -> CaseHistory:
-        """A case and what it rests on: its clock starts where a violation began or escalated."""
+        """Create a case, and find its true basis by matching the start of its clock to a violation."""
         accused, sector, hour = event["actor"], event["sector"], event["t"]
         breach = hour - event["clock"]
         causes = {
@@ -345,17 +345,17 @@ class CeasefireHistory(History):
 
     @property
     def ending(self) -> str:
-        """One of `environment.log.ENDINGS`."""
+        """How the cease-fire ended: "survived", "collapse", "abrogation" or "direct_war"."""
         return str(self.outcomes["ending"])
 
     @property
     def days(self) -> float:
-        """Days until it ended, or for which it was followed."""
+        """The days until the cease-fire ended or reached the horizon."""
         return float(self.outcomes["days_survived"])
 
     @property
     def fatal(self) -> Violation | None:
-        """The violation that ended the cease-fire: the gravest, or the one behind the fire that became direct war."""
+        """The violation that ended the cease-fire: the one that led to direct war, or else the most severe one."""
         if self.ending == "survived":
             return None
         before = self.events[-2]

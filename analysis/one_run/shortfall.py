@@ -1,4 +1,4 @@
-"""Module."""
+"""Diagnose from the event log what the response lacked when a cease-fire ended early."""
 
 from __future__ import annotations
 
@@ -21,18 +21,18 @@ from experiments.scenario import partner_tiers
 US = "United States"
 PROOF = ("proof", "speed")
 STRENGTH = ("coalition", "forces")
-"""Keys of the counterfactuals that supply evidence, and forces."""
+"""Keys of the counterfactuals that strengthen the partners' forces. `PROOF` has those that improve verification."""
 
 
 class Shortfall(NamedTuple):
-    """What was missing, in sentences, and the keys of the counterfactuals that would supply it."""
+    """What a failed response lacked, in sentences, and the keys of the counterfactuals that would supply it."""
 
     words: str
     remedies: tuple[str, ...] = ()
 
 
 def shortfall(ceasefire: CeasefireHistory) -> Shortfall:
-    """Return what was missing when the cease-fire ended, after the origin of an attack that grew."""
+    """Explain why a cease-fire ended early, including whether the final attack grew from a lesser violation."""
     missing, fatal = _missing(ceasefire), ceasefire.fatal
     if ceasefire.ending != "collapse" or fatal is None or not fatal.grown:
         return missing
@@ -70,7 +70,7 @@ def _missing(ceasefire: CeasefireHistory) -> Shortfall:
 
 
 def lead_state(tier: Tier) -> str | None:
-    """Name of the state without which a tier does nothing."""
+    """Return the name of the lead state without which a tier does not act; None if it has none."""
     if tier.decision.value != "lead" or tier.lead is None:
         return None
     lead = tier.lead.value
@@ -89,29 +89,31 @@ def subject(state: str) -> str:
 
 
 def share_below(share: float, required: float) -> str:
-    """A share in per cent, with a decimal where it would round to what is required."""
+    """Format a share in per cent, adding a decimal if rounding would make it equal to the required share."""
     return f"{share:.{0 if round(share, 2) != required else 1}%}"
 
 
 def _renounced(ceasefire: CeasefireHistory) -> Shortfall:
-    """Who renounced the cease-fire, and what it had seen of the partners until then."""
-    side, theirs = ceasefire.outcomes["abrogated_by"], partner_tiers(ceasefire.scenario.framework)
+    """Explain who renounced the cease-fire, and how often the partners had fallen short until then."""
+    side, tiers_of_partners = ceasefire.outcomes["abrogated_by"], partner_tiers(ceasefire.scenario.framework)
     words = f"{side} renounced the cease-fire"
-    if not theirs:
+    if not tiers_of_partners:
         return Shortfall(f"{words}, and no partner was bound to respond.", ("plan",))
     lacked = "too little deterred it from war" if side == "Russia" else "it expected too little from peace"
     called = [
-        case for case in ceasefire.cases if case.accused == "Russia" and any(k in case.tiers for k in theirs)
+        case
+        for case in ceasefire.cases
+        if case.accused == "Russia" and any(k in case.tiers for k in tiers_of_partners)
     ]
     if not called:
-        return Shortfall(f"{words}: {lacked}. Partners had not been called until then.")
-    missed = sum(not case.delivered(theirs) for case in called)
-    record = f"Partners had fallen short in {missed or 'none'} of {len(called)} calls."
+        return Shortfall(f"{words}: {lacked}. Partners had not yet been asked to respond.")
+    missed = sum(not case.delivered(tiers_of_partners) for case in called)
+    record = f"Partners had fallen short in {missed or 'none'} of {len(called)} cases."
     return Shortfall(f"{words}: {lacked}. {record}", STRENGTH if missed else ())
 
 
 def _unproven(ceasefire: CeasefireHistory, fatal: Violation) -> str:
-    """Why an attack was not attributed to its author; empty if it was."""
+    """Return why an attack was not attributed to its perpetrator; empty if it was."""
     last, _ = fatal.steps[-1]
     later = [event for event in ceasefire.events if event["t"] >= last and event["sector"] == fatal.sector]
     blamed = {event["actor"] for event in later if event["event"] == "verified"}
@@ -120,38 +122,44 @@ def _unproven(ceasefire: CeasefireHistory, fatal: Violation) -> str:
     incident = next((event["evidence"] for event in later if event["event"] == "verification_begins"), None)
     findings = {event["event"]: event for event in later if incident and event["evidence"] == incident}
     if "dismissed" in findings:
-        return "Proof was missing: an inquiry dismissed the report of the attack"
+        return "Verification failed: an inquiry dismissed the report of the attack"
     if "verified" in findings:
-        return f"Proof was missing: an inquiry attributed the attack to {findings['verified']['actor']}"
-    return f"Proof was missing: the attack was not attributed to {fatal.side} in time"
+        return f"Verification failed: an inquiry attributed the attack to {findings['verified']['actor']}"
+    return f"Verification failed: the attack was not attributed to {fatal.side} in time"
 
 
 def _in_case(ceasefire: CeasefireHistory, case: CaseHistory, fatal: Violation) -> Shortfall:
-    """What each tier of the response to a case lacked."""
+    """Explain what each tier lacked in responding to the attack that ended the cease-fire."""
     framework = ceasefire.scenario.framework
-    theirs = partner_tiers(framework)
+    tiers_of_partners = partner_tiers(framework)
     missing: list[Shortfall] = []
-    if not theirs:
+    if not tiers_of_partners:
         missing.append(Shortfall("Nobody but Ukraine was bound to respond.", ("plan",)))
-    elif (took := case.opened - case.breach) >= (due := framework.tiers[theirs[0] - 1].deadline_hours.value):
-        late = f"It took {took:.0f} hours to prove who attacked. Partners were due within {due:g}."
+    elif (took := case.opened - case.breach) >= (
+        due := framework.tiers[tiers_of_partners[0] - 1].deadline_hours.value
+    ):
+        late = f"It took {took:.0f} hours to verify who attacked. Partners were due within {due:g} hours."
         missing.append(Shortfall(late, PROOF[::-1]))
-    missing += _in_defence(case, fatal, theirs)
+    missing += _in_defence(case, fatal, tiers_of_partners)
     for number, response in sorted(case.tiers.items()):
-        if number in theirs:
+        if number in tiers_of_partners:
             tier = framework.tiers[number - 1]
-            missing += _of_partners(response, tier, number if len(theirs) > 1 else 0, ceasefire.end)
-    if uncalled := [number for number in theirs if number not in case.tiers]:
-        who = "Partners were" if uncalled == theirs else f"Tier {uncalled[0]} was"
+            missing += _of_partners(
+                response, tier, number if len(tiers_of_partners) > 1 else 0, ceasefire.end
+            )
+    if uncalled := [number for number in tiers_of_partners if number not in case.tiers]:
+        who = "Partners were" if uncalled == tiers_of_partners else f"Tier {uncalled[0]} was"
         if case.opened < fatal.steps[-1][0] and (unproven := _unproven(ceasefire, fatal)):
             missing.insert(0, Shortfall(f"{unproven}, so {who.lower()} not called.", PROOF))
         else:
             missing.append(Shortfall(f"{who} not called before the cease-fire ended."))
     if not missing:
-        arrived = max((case.tiers[k].delivered for k in theirs), key=lambda hour: (hour < math.inf, hour))
+        arrived = max(
+            (case.tiers[k].delivered for k in tiers_of_partners), key=lambda hour: (hour < math.inf, hour)
+        )
         left = ceasefire.end - max(arrived, fatal.steps[-1][0])
         return Shortfall(
-            "Only time was missing: partners arrived in the required strength, "
+            "Time ran out: partners arrived in the required strength, "
             f"and did not halt the attack in the {left:.0f} hours that were left.",
             ("speed", "forces"),
         )
@@ -159,9 +167,9 @@ def _in_case(ceasefire: CeasefireHistory, case: CaseHistory, fatal: Violation) -
     return Shortfall(" ".join(each.words for each in missing), tuple(remedies))
 
 
-def _in_defence(case: CaseHistory, fatal: Violation, theirs: Sequence[int]) -> list[Shortfall]:
-    """Return what Ukraine's own response lacked; `theirs` are the partners' tiers."""
-    own = [response for number, response in case.tiers.items() if number not in theirs]
+def _in_defence(case: CaseHistory, fatal: Violation, tiers_of_partners: Sequence[int]) -> list[Shortfall]:
+    """Return what Ukraine's own response lacked; its tiers are those not in `tiers_of_partners`."""
+    own = [response for number, response in case.tiers.items() if number not in tiers_of_partners]
     if not fatal.defended and any(response.answers and not response.honoured for response in own):
         return [Shortfall("Ukraine did not take the agreed local action.")]
     if fatal.defended is False:
@@ -189,7 +197,7 @@ def _of_partners(response: TierResponse, tier: Tier, number: int, end: float) ->
 
 
 def _in_tier(response: TierResponse, tier: Tier, number: int) -> Shortfall:
-    """What a tier of partners lacked that was called and not delivered; `number` is 0 for the only one."""
+    """Explain why a tier that was called did not deliver. `number` is 0 if it is the only tier of partners."""
     lead, called, honoured = lead_state(tier), response.answers, response.honoured
     if lead is not None and lead in called and lead not in honoured:
         words = f"{subject(lead)} did not join{lead_reasons(response, lead)}, so there was no joint response."
@@ -207,11 +215,13 @@ def _too_few(response: TierResponse, tier: Tier, number: int) -> Shortfall:
     who = "partners" if US in called else "coalition states"
     if not honoured:
         whom = (
-            f"None of {len(called)} {who} came" if len(called) > 1 else f"{next(iter(called))} did not come"
+            f"None of {len(called)} {who} took part"
+            if len(called) > 1
+            else f"{next(iter(called))} did not take part"
         )
         return Shortfall(f"{whom}{at}.", remedies)
     away = len(called) - len(honoured)
-    stayed = f"{away} of {len(called)} {who} stayed away{', the United States among them' if absent else ''}"
+    stayed = f"{away} of {len(called)} {who} declined{', the United States among them' if absent else ''}"
     pledged = response.pledged / response.called if response.called else 0.0
     if tier.quorum and misses_quorum(response, tier):
         agreed = f"{share_below(pledged, tier.quorum.value)} of the strength agreed to act{at}"
@@ -222,6 +232,6 @@ def _too_few(response: TierResponse, tier: Tier, number: int) -> Shortfall:
     if coming := len(honoured) - len(response.arrivals):
         causes.append(f"{coming} {'was' if coming == 1 else 'were'} still on the way")
     if pledged >= need and not coming:
-        causes.append("those who came brought only a part of their strength")
+        causes.append("those who took part brought only some of their strength")
     because = f": {', and '.join(causes)}" if causes else ""
     return Shortfall(f"{came} of the strength arrived{at}, {need:.0%} is required{because}.", remedies)

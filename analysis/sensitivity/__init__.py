@@ -1,1 +1,1 @@
-"""What drives an outcome over a sampled space: shares of variance, screening, boxes, regions."""
+"""Analyse sensitivity to sampled parameters: Sobol' indices, Morris screening and scenario discovery."""

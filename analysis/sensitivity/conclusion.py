@@ -43,7 +43,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class Concluded:
-    """The results of a sampled study: its effect rows, those over the sample, failed runs, and lines to print."""
+    """A sampled study's pooled effects (`table`), their spread (`over`), its count of failed runs and its text."""
 
     study: Study
     table: pd.DataFrame
@@ -56,9 +56,9 @@ class Concluded:
 def write_sampled_outputs(folder: Path) -> Concluded:
     """Write the tables and figures of a sampled study from its stored runs.
 
-    effect.csv and over-sample.csv always (the effect over all draws, one row a grid value); sensitivity.csv and, for
-    pairs, interactions.csv of Sobol and Morris; regions.csv and reversals.csv of a hypercube; uncertainty.csv,
-    harm-endings.csv and harm-parameters.csv where all assumptions are varied.
+    Every study gets effect.csv and over-sample.csv, with the pooled effect at each grid value. Sobol' and Morris
+    designs add sensitivity.csv and, with second-order indices, interactions.csv. A Latin hypercube adds regions.csv or
+    reversals.csv. A study of all assumptions adds uncertainty.csv, harm-endings.csv and harm-parameters.csv.
     """
     study = stored_study(folder)
     assert study.sample is not None
@@ -97,22 +97,18 @@ def _draw(folder: Path, figures: Mapping[str, bytes]) -> None:
 
 
 def _caption(study: Study, sample: Sample) -> str:
-    size = (
-        f"{sample.points():,} points"
-        if sample.method != "posterior"
-        else f"{sample.size} draws of the posterior"
-    )
+    size = f"{sample.points():,} points" if sample.method != "posterior" else f"{sample.size} posterior draws"
     return (
         f"{study.title}: {study.question} Outcome: {study.outcomes[0]}; {sample.method} sample of {size}, {study.runs} "
-        f"paired replications a point; seed {study.seed}."
+        f"paired replications per point; seed {study.seed}."
     ) + "".join(f" {caveat}" for caveat in study.caveats())
 
 
 def _drivers(folder: Path, sample: Sample, results: list[Outputs], caption: str) -> list[str]:
-    """Indices or screening measures: files, figure, and the tables that are printed."""
+    """Store the tables and figure of a Sobol' or Morris analysis, and return the text to print."""
     known = sensitivities(results, sample)
     if not known:
-        return ["Too few rows of the sample are whole to say what drives the effect."]
+        return ["Too few rows of the sample are complete to estimate what drives the effect."]
     table = sensitivity_table(known)
     _write(folder, "sensitivity.csv", table)
     if sample.second_order:
@@ -123,23 +119,22 @@ def _drivers(folder: Path, sample: Sample, results: list[Outputs], caption: str)
 
 
 def _regions(folder: Path, results: list[Outputs]) -> list[str]:
-    """Where deterrence fails, where war is likelier, where better is worse."""
+    """Store the parameter regions where deterrence fails or an improvement backfires, and return the text to print."""
     steps = reversals(results)
-    if not steps:  # of a grid the steps are tested, not each of its values
+    if not steps:  # with a numeric grid, the steps between its values are tested instead
         known = [each for outputs in results for each in regions(outputs)]
         _write(folder, "regions.csv", regions_table(known))
         return [*map(region_sentence, known), *map(chance_sentence, results), ""]
     _write(folder, "reversals.csv", reversals_table(steps))
     tests = sum(not math.isnan(p) for each in steps for p in (each.p, each.worst_p))
     lines = [
-        "Does more of it ever make things worse? (Two one-sided tests a step, over all points and in the worst part;",
-        f"Holm's correction over all {tests} of them, {LEVEL:.1%} together. Intervals are of each alone.)",
+        "Does raising a parameter ever increase violence? Each step is tested over all points and in the worst region.",
+        f"Holm's correction over all {tests} one-sided tests keeps their joint level at {LEVEL:.1%}. "
+        "Intervals are not corrected.",
         *(line for each in steps for line in reversal_lines(each)),
     ]
     if not any(each.weakens for each in steps):
-        lines.append(
-            "Nowhere: neither over all points nor in a part of the space that the held-out half confirms."
-        )
+        lines.append("No significant increase was found, either over all points or in any region.")
     return [*lines, ""]
 
 

@@ -1,4 +1,4 @@
-"""What drives deterrence: shares of variance or screening measures of every quantity, as tables, text and figures."""
+"""Rank parameters by their influence on deterrence, and present the ranking as tables and text."""
 
 from __future__ import annotations
 
@@ -24,28 +24,30 @@ if TYPE_CHECKING:
     from experiments.sampling import Sample
 
 MOST_NAMED = 5
-"""Parameters that a description names."""
+"""Number of top parameters that a figure's description names."""
 WIDEST = 0.5
-"""Half of the intervals of total orders must be narrower for the relative effect to be shown first: wider ones say
-nothing of shares, which lie between 0 and 1."""
+"""Median width of the total-order intervals below which the relative effect is the main quantity shown.
+
+Wider intervals say little about indices that lie between 0 and 1.
+"""
 MOST_SCREENED = 10
-"""Parameters that are listed although they cannot be distinguished from noise."""
+"""Number of top-ranked parameters that are listed even if their effect cannot be distinguished from noise."""
 
 
 @dataclass(frozen=True)
 class Sensitivity:
-    """What drives one quantity at one grid value.
+    """The sensitivity of one quantity to every sampled parameter, at one grid value.
 
     Parameters
     ----------
     quantity, at
         One of `QUANTITIES`, and the values of the grid.
     table
-        A row a parameter, the strongest first: that of `SobolIndices`, or of `screening`.
+        One row per parameter, strongest first, from `sobol_indices` or `screening`.
     outputs, used
         The runs, and which of their points the table rests on.
     sobol
-        The indices; none of a screening.
+        The Sobol' indices; None for a Morris design.
     """
 
     quantity: str
@@ -62,14 +64,14 @@ class Sensitivity:
 
     @property
     def strongest(self) -> list[str]:
-        """The parameters that a description names, in words."""
+        """Readable names of the most influential parameters."""
         return [describe_key(key) for key in self.table.index[:MOST_NAMED]]
 
 
 def sensitivities(results: Sequence[Outputs], sample: Sample) -> list[Sensitivity]:
-    """Indices, or screening measures, of every quantity at every grid value.
+    """Compute Sobol' indices or Morris measures for every quantity at every grid value.
 
-    Rows of the sample in which a quantity is unknown (no violence to fall) are left out.
+    Rows of the sample are skipped where a quantity is undefined because the baseline has no violence.
     """
     keys, length = list(sample.keys), sample.row_length()
     measured = []
@@ -92,7 +94,7 @@ def sensitivities(results: Sequence[Outputs], sample: Sample) -> list[Sensitivit
 
 
 def main_quantity(table: pd.DataFrame) -> str:
-    """The quantity to show first: the relative effect if its shares are precise, else the fall in the outcome.
+    """Choose the quantity to show first: the relative effect if its indices are precise, else the absolute fall.
 
     The ratio of two means is much noisier than their difference where violence without the framework is rare.
 
@@ -107,20 +109,20 @@ def main_quantity(table: pd.DataFrame) -> str:
 
 
 def sensitivity_table(results: Sequence[Sensitivity]) -> pd.DataFrame:
-    """sensitivity.csv: a row for each quantity, grid value and parameter, in the order of the ranks."""
+    """Return the rows of sensitivity.csv: one per quantity, grid value and parameter, ordered by rank."""
     tables = {(each.quantity, grid_text(each.at)): each.table for each in results}
     return pd.concat(tables, names=["outcome", "at"]).reset_index()
 
 
 def interactions_table(results: Sequence[Sensitivity]) -> pd.DataFrame:
-    """interactions.csv: a row for each pair of parameters, where the sample has second orders."""
+    """Return the rows of interactions.csv: the second-order Sobol' index of each pair of parameters."""
     tables = {(each.quantity, grid_text(each.at)): each.sobol.pairs for each in results if each.sobol}
     table = pd.concat(tables, names=["outcome", "at"]).reset_index(["outcome", "at"])
     return table.rename(columns={"share_low": "low", "share_high": "high"})
 
 
 def ranks_text(each: Sensitivity) -> str:
-    """One quantity as text: its parameters in order of rank."""
+    """Format the parameter ranking of one quantity as a heading and a text table."""
     quantity = QUANTITIES[each.quantity] + (f" at {grid_text(each.at)}" if each.at else "")
     if not each.varies:
         return f"The {quantity} never varies, so no parameter drives it."
@@ -156,13 +158,13 @@ def _sobol_head(sobol: SobolIndices, quantity: str) -> str:
     additive = sobol.additive
     return (
         f"What drives the {quantity}: mean {sobol.mean:.3g}, standard deviation over the points "
-        f"{max(variance, 0.0) ** 0.5:.3g}; chance makes {share:.0%} of the variance of a single run and is taken out. "
-        f"Parameters by themselves make {estimated(additive.value, additive.low, additive.high, 2)} of the rest."
+        f"{max(variance, 0.0) ** 0.5:.3g}. Monte Carlo noise, {share:.0%} of a single run's variance, is removed. "
+        f"First-order effects explain {estimated(additive.value, additive.low, additive.high, 2)} of the rest."
     )
 
 
 def _intervals(rows: pd.DataFrame, name: str, digits: int = 2) -> list[str]:
-    """A column of estimates with their intervals as text."""
+    """Format each estimate in a column together with its interval."""
     columns = (rows[name], rows[f"{name}_low"], rows[f"{name}_high"])
     return [estimated(*row, digits) for row in zip(*columns, strict=True)]
 

@@ -1,4 +1,4 @@
-"""Find the parameter sets in which the partners do harm, how their cease-fires end, and which parameters mark them."""
+"""Find the parameter sets in which the partners lower survival, and describe their endings and parameters."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ ENDINGS = {
     "renounced_by_ukraine": "renunciation by Ukraine",
     "direct_war": "direct war",
 }
-"""The rows of `harm_endings`, each in words."""
+"""A readable label for each ending that `harm_endings` reports."""
 
 
 def contribution_draws(plan: Arm, alone: Arm) -> pd.DataFrame:

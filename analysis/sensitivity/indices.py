@@ -1,19 +1,19 @@
-"""Sobol' indices of a noisy model: which share of the variance each parameter makes, its own noise taken out.
+"""Estimate Sobol' indices of a stochastic model without bias from its Monte Carlo noise.
 
-At a point x the mean of r replications is f(x) + e(x). A product of two such means holds f(x) f(y) and the
-covariance of the two errors, which is not zero where the points share their random numbers, and is the
-variance of the error where they are the same point. That covariance is estimated from the replications and
-taken out of every product:
+At a point x, the mean of r replications is f(x) + e(x). The expected product of two such means is f(x) f(y) plus the
+covariance of their errors, which is not zero if the points coincide or share random numbers. That covariance is
+estimated from the replications and subtracted from every product:
 
-    P(x, y) = mean(x) mean(y) - cov(x, y) / r        E P(x, y) = f(x) f(y)
+``P(x, y) = mean(x) mean(y) - cov(x, y) / r``, so that ``E P(x, y) = f(x) f(y)``.
 
-(the U-statistic over pairs of different replications). All estimators are sums of such products, so their
-numerators and denominators are free of bias by noise however the points are paired: first order of Saltelli
-et al. (2010, Computer Physics Communications 181: 259-270, table 2 b), total order of Jansen (1999) there (f),
-second order of Saltelli (2002). With r = 1, or without noise, they are those of SALib. What is left out
-is Mazo's (2021, SIAM/ASA J. Uncertainty Quantification 9: 1-31) trade-off of points against replications,
-and the indices of the noise's own variance (Zhu and Sudret 2021); Hart, Alexanderian and Gremaud (2017) average the
-indices of the model with its random numbers held, another question.
+This is the U-statistic over pairs of different replications. All estimators are sums of such products, so noise biases
+neither their numerators nor their denominators. First-order indices follow Saltelli et al. (2010, Computer Physics
+Communications 181: 259-270, table 2 b), total-order indices follow Jansen (1999; table 2 f there), and second-order
+indices follow Saltelli (2002). With r = 1, or without noise, they equal SALib's.
+
+This module does not optimise the trade-off between points and replications (Mazo 2021, SIAM/ASA J. Uncertainty
+Quantification 9: 1-31), compute indices of the noise variance (Zhu and Sudret 2021), or average indices over fixed
+random seeds (Hart, Alexanderian and Gremaud 2017).
 """
 
 from __future__ import annotations
@@ -48,17 +48,17 @@ class SobolIndices:
     Parameters
     ----------
     table
-        A row a parameter, the largest total order first. `first`, `total`: the share of the variance that it makes by
-        itself, and with all its interactions; `interaction`: the second less the first; `rank`: by total order. Each
-        has its interval in `_low` and `_high`. `first_naive`, `total_naive`: the indices if noise were signal.
-        `variance`, `noise`: of the expectation over the points, and of a single replication. `rows`: of the sample.
+        One row per parameter, by descending total order. `first` and `total` are the indices, `interaction` is their
+        difference, and `rank` is by total order; each has `_low` and `_high`. `first_naive` and `total_naive` lack the
+        noise correction. `variance` is the variance of the true means, `noise` is that of a single replication, and
+        `rows` is the base sample size.
     pairs
-        A row a pair of parameters, `first` and `second`, with the `share` that they make only together; empty where
-        second orders were not sampled.
+        One row per pair of parameters (`first`, `second`) with its second-order index, `share`. Empty if the design has
+        no second orders.
     additive
         Sum of the first orders: the share that needs no interaction.
     mean
-        Of the quantity over the points.
+        The quantity's mean over the sampled points.
     """
 
     table: pd.DataFrame
@@ -68,7 +68,7 @@ class SobolIndices:
 
 
 class _Products:
-    """Every product that the estimators need, row by row of the sample.
+    """The noise-corrected products that the Sobol' estimators sum, for each row of the base sample.
 
     Parameters
     ----------
@@ -83,7 +83,7 @@ class _Products:
     def __init__(self, y: Floats, size: int, second: bool) -> None:
         r = y.shape[2]
         scale = float(y.mean(2).std())
-        y = (y - y.mean()) / (scale if scale > 0 else 1.0)  # as SALib: estimators differ by where zero is
+        y = (y - y.mean()) / (scale if scale > 0 else 1.0)  # as in SALib: the estimators depend on centring
         means = y.mean(2)
         away = y - means[:, :, None]
         a, b, ab = 0, y.shape[1] - 1, range(1, size + 1)
@@ -106,7 +106,7 @@ class _Products:
         self.second = np.stack(orders, 1) if orders else np.empty((len(y), 0))
 
     def indices(self, weights: Floats) -> tuple[Floats, Floats, Floats]:
-        """First, total and second orders with rows counted by weights (s, rows) that add up to 1."""
+        """Return first-, total- and second-order indices for (resamples, rows) weights whose rows sum to 1."""
         rows = weights.shape[1]
         mean = weights @ self.sums / 2
         bias = weights @ self.excess / (4 * rows)
@@ -125,7 +125,7 @@ class _Products:
 def sobol_indices(
     y: Floats, keys: Sequence[str], second_order: bool = False, *, resamples: int = RESAMPLES, seed: int = 1
 ) -> SobolIndices:
-    """The indices with intervals from resampling whole rows, which are independent of each other.
+    """Estimate Sobol' indices, with bootstrap intervals over the independent rows of the base sample.
 
     Parameters
     ----------
@@ -143,7 +143,7 @@ def sobol_indices(
     blocks = np.asarray(y, float).reshape(-1, length, replications)
     rows = len(blocks)
     if rows < LEAST_ROWS:
-        raise ValueError(f"{rows} rows of the sample: at least {LEAST_ROWS}")
+        raise ValueError(f"the sample has {rows} rows, but Sobol' indices need at least {LEAST_ROWS}")
     products = _Products(blocks, size, second_order)
     even = np.full((1, rows), 1 / rows)
     weights = np.random.default_rng(seed).multinomial(rows, even[0], resamples) / rows
@@ -174,7 +174,7 @@ def sobol_indices(
 
 
 def interval_columns(name: str, value: Floats, resampled: Floats) -> dict[str, Floats]:
-    """Columns of estimates (1, d) with the percentiles of what the resamples (s, d) gave; nan where not known."""
+    """Return (1, d) estimates and their bootstrap percentile limits as ``name``, ``name_low`` and ``name_high``."""
     with warnings.catch_warnings():  # a quantity that never varies has no percentiles
         warnings.simplefilter("ignore", RuntimeWarning)
         ends = np.nanquantile(resampled, TAILS, axis=0) if resampled.size else (value[0], value[0])
@@ -183,12 +183,12 @@ def interval_columns(name: str, value: Floats, resampled: Floats) -> dict[str, F
 
 
 def ranked_table(columns: dict[str, Floats], keys: Sequence[str]) -> pd.DataFrame:
-    """A row a parameter, in the order of `rank`."""
+    """Build a table with one row per parameter, sorted by its column ``rank``."""
     return pd.DataFrame(columns, pd.Index(keys, name="parameter")).sort_values("rank", kind="stable")
 
 
 def ranks(total: Floats) -> Floats:
-    """(s, d): ranks of each line, 1 for the largest."""
+    """Rank the values within each row, with 1 for the largest."""
     ordered: Floats = (np.argsort(np.argsort(-total, axis=1, kind="stable"), axis=1) + 1).astype(float)
     return ordered
 

@@ -1,4 +1,10 @@
-"""Module."""
+"""Screen the parameters of a stochastic model by Morris's method of elementary effects.
+
+An elementary effect is the change in output divided by the step in one parameter (Morris 1991). The mean absolute
+effect is mu* (Campolongo, Cariboni and Saltelli 2007). Noise inflates both mu* and sigma, by an amount that
+replications reveal. Parameters are therefore ranked by ``strength``, the root mean square effect with the noise
+variance subtracted.
+"""
 
 from __future__ import annotations
 
@@ -22,16 +28,16 @@ FOLDED = math.sqrt(2 / math.pi)
 
 
 def elementary(y: Floats, moved: Sequence[str], keys: Sequence[str], levels: int) -> Floats:
-    """(trajectories, d, r): the effect of each parameter's step, over its whole range, in each replication.
+    """Return elementary effects, scaled to each parameter's range, of shape (trajectories, parameters, runs).
 
     Parameters
     ----------
     y
         (points, r) in the order of the sample.
     moved
-        What each point is (`experiments.sampling.Drawn`).
+        For each point, the sign and key of the parameter that was stepped.
     levels
-        Of the grid: a step is levels / (2 (levels - 1)) of the range.
+        The number of grid levels. A step is levels / (2 (levels - 1)) of the range.
     """
     blocks = np.asarray(y, float).reshape(-1, len(keys) + 1, y.shape[1])
     steps = np.array(moved).reshape(len(blocks), -1)[:, 1:]
@@ -45,7 +51,7 @@ def elementary(y: Floats, moved: Sequence[str], keys: Sequence[str], levels: int
 
 
 def screening(effects: Floats, keys: Sequence[str]) -> pd.DataFrame:
-    """Screening measures from elementary effects.
+    """Compute Morris screening measures from elementary effects.
 
     Parameters
     ----------
@@ -55,7 +61,7 @@ def screening(effects: Floats, keys: Sequence[str]) -> pd.DataFrame:
     Returns
     -------
     DataFrame
-        A row a parameter, the strongest first. `mu`, `mu_star`: mean effect and mean absolute effect over the whole
+        One row per parameter, the strongest first. `mu`, `mu_star`: mean effect and mean absolute effect over the whole
         range; `mu_star_noise`: what mu* would be if there were nothing but noise; `sigma`, `sigma_noise`: standard
         deviation of effects, and the part of it that noise alone makes; `strength`: root mean square of the effects,
         noise taken out (0 where noise explains all of it); `rank`: by strength, nan where the quantity never varies;

@@ -1,7 +1,6 @@
-"""What is to be explained, as numbers per sampled point and replication, from the stored runs.
+"""Arrange the outputs of a sampled study as arrays of sampled points by replications.
 
-Every quantity is given replication by replication, so that the mean over replications is its estimate at a
-point and their covariance says how much of that is the model's own randomness.
+The mean over replications estimates a quantity at a point, and their covariance measures its Monte Carlo noise.
 """
 
 from __future__ import annotations
@@ -27,11 +26,14 @@ if TYPE_CHECKING:
 
 FALL, EFFECT, WAR = "fall", "effect", "added_war_risk"
 QUANTITIES = {FALL: "fall of the outcome per run", EFFECT: "deterrence effect", WAR: "added war risk"}
-"""What is explained: control minus framework; 1 - framework / control; the summed chances of direct war, framework
-minus control (less noisy than wars that happened)."""
+"""Labels of the outputs whose sensitivity is analysed.
+
+The fall is baseline minus framework, and the effect is 1 - framework / baseline. The added war risk uses summed
+probabilities of direct war, which are less noisy than counts of wars.
+"""
 WAR_RISK = "war_risk"
 DRAWS = (DRAW, START, "A")
-"""What a point of the sample is that counts as a draw: of several that belong together, the first."""
+"""The values of ``moved`` that mark independent draws: the first point of each Sobol' row or Morris trajectory."""
 
 
 @dataclass(frozen=True)
@@ -43,9 +45,9 @@ class Outputs:
     at
         The grid's values; empty where only a sample was taken.
     points
-        By its number, the `row` of the sample in which each point is, and what it is there (`moved`).
+        For each point, its `row` of the base sample and its role in that row (`moved`).
     values
-        A row a point: what was drawn.
+        The sampled parameter values, one row per point.
     treated, control
         (n, r): the primary outcome under the framework and under observe-only, the same replications.
     risk
@@ -64,23 +66,23 @@ class Outputs:
 
     @property
     def draws(self) -> NDArray[np.bool_]:
-        """(n,): which points are draws of the sample."""
+        """A mask of the points that are independent draws."""
         return self.points["moved"].isin(DRAWS).to_numpy()
 
     def select(self, chosen: NDArray[np.bool_]) -> Outputs:
-        """The same of some of the points."""
+        """Return the outputs of the points selected by a Boolean mask."""
         names = ("points", "values", "treated", "control", "risk", "war")
         return replace(self, **{name: getattr(self, name)[chosen] for name in names})
 
     def quantity(self, name: str) -> Floats:
-        """(n, r): a quantity of `QUANTITIES`; nan where it cannot be had."""
+        """Return one of `QUANTITIES` for each point and replication; NaN where it is undefined."""
         if name == FALL:
             return self.control - self.treated
         return self.risk if name == WAR else relative(self.treated, self.control)
 
 
 def relative(treated: Floats, control: Floats) -> Floats:
-    """(n, r): jackknife pseudo-values of 1 - mean(treated) / mean(control) of each point.
+    """Return jackknife pseudo-values of 1 - mean(treated) / mean(control), by point and replication.
 
     Their mean is the ratio with its bias of order 1/r taken out, and their covariance between points,
     over r, estimates that of the ratios (Quenouille 1956; Tukey 1958; Efron and Tibshirani 1993, ch. 11).
@@ -95,12 +97,12 @@ def relative(treated: Floats, control: Floats) -> Floats:
 
 
 def grid_text(at: Mapping[str, Any]) -> str:
-    """The grid's values as a cell of a table has them."""
+    """Format grid values for a table cell, as ``key=value`` pairs separated by semicolons."""
     return ";".join(f"{key}={value}" for key, value in at.items())
 
 
 def grid_words(at: Mapping[str, Any], before: str = "") -> str:
-    """The grid's values in brackets, to follow a name; empty where there is no grid."""
+    """Format grid values in brackets after a space; empty if there is no grid."""
     return (
         f" ({before}{', '.join(f'{describe_key(key)} {value}' for key, value in at.items())})" if at else ""
     )
@@ -113,20 +115,20 @@ def outputs(
     keys: Sequence[str],
     outcome: str,
 ) -> list[Outputs]:
-    """The runs of a sampled study as arrays, one for each combination of the grid.
+    """Arrange the runs of a sampled study as one `Outputs` per combination of grid values.
 
     Rows of the sample in which a run failed are left out.
 
     Parameters
     ----------
     runs
-        As `experiments.storage.store.load` gives them.
+        The runs, as `experiments.storage.store.load` returns them.
     points
         `row` and `moved` of the sampled points (`experiments.plan.read_points`).
     grid
         The combinations (`Study.grid`).
     keys
-        What was drawn.
+        The keys of the sampled parameters.
     outcome
         The primary outcome.
 
@@ -143,7 +145,7 @@ def outputs(
     baseline = first["baseline"].to_numpy(int)
 
     def by_point(rows: pd.DataFrame, name: str) -> Floats:
-        """(points, replications): a column of an arm, nan where a run failed."""
+        """Return an outcome as an array of points by replications, with NaN for failed runs."""
         return np.where(rows["status"] == "done", adjusted_outcome(rows, name), np.nan).reshape(-1, width)
 
     treated, base = by_point(full, outcome), by_point(control, outcome)[baseline]
@@ -159,6 +161,6 @@ def outputs(
         failed = ~np.isfinite(every.treated + every.control).all(1)
         complete = every.select(~points["row"].isin(points["row"][failed]).to_numpy())
         if not len(complete.points):
-            raise RunFailed("in every row of the sample a run failed, so there is nothing to explain")
+            raise RunFailed("a run failed in every row of the sample, so sensitivity cannot be estimated")
         results.append(complete)
     return results

@@ -1,8 +1,7 @@
-"""Effects over the draws of a sample: pooled with intervals that count draws as clusters, and their spread.
+"""Pool effects over the parameter draws of a sampled study, and estimate their spread between draws.
 
-Runs of one draw share its parameters, so they are no independent evidence on the effect over all draws: the
-interval is that of the mean over draws. How much the effect differs from draw to draw is another question;
-estimates of single draws differ by their own Monte-Carlo error as well, which is taken out of their spread.
+Runs of one draw share its parameters, so the pooled interval treats draws as clusters. The estimates of single draws
+also differ by Monte Carlo error, which is removed from their spread.
 """
 
 from __future__ import annotations
@@ -38,35 +37,35 @@ if TYPE_CHECKING:
     type Floats = NDArray[np.float64]
 
 MOSTLY_NOISE = 0.95
-"""Share of noise in the variance of estimates from which on nothing is reported of how draws differ."""
+"""Share of variance due to Monte Carlo noise above which the spread between draws is reported as unknown."""
 OUTER = 0.005
-"""Share of the resamples beyond an outer end: with fifty draws the bootstrap is a little too sure, so below 2.5%."""
+"""Bootstrap tail probability for the band's outer limits. It is below 2.5% because 50 draws give undercoverage."""
 RESAMPLES = 1000
 SEED = 20_260
-"""Of the resamples of draws that say how far out the ends of the band may lie."""
+"""Seed of the bootstrap for the outer limits of the band."""
 CHUNK = 100
 
 
 @dataclass(frozen=True)
 class Spread:
-    """How an effect differs from draw to draw.
+    """The distribution of an effect over parameter draws.
 
     Parameters
     ----------
     low, median, high
-        Of the draws' effects, shrunk so that they are as far apart as the true ones: the credible band.
+        The 2.5th, 50th and 97.5th percentiles of the effects after shrinkage: the credible band.
     outer_low, outer_high
-        How far out its ends may lie: where noise is most of the variance the band itself can have no width.
+        Conservative bootstrap limits of that band, which itself can have zero width if noise dominates.
     deviation
         Standard deviation of the true effects over the draws; 0 where noise explains all differences.
     raw_low, raw_high
-        The same band had the estimates been taken for the truth.
+        The band without shrinkage.
     noise
-        Share of the variance of the estimates that is Monte-Carlo error.
+        Share of the variance of the estimates that is Monte Carlo error.
     mean
         Mean over draws of their effects, with its t interval.
     draws
-        How many have an effect (a control with some violence).
+        The number of draws with a defined effect, which needs some violence in the baseline.
     """
 
     low: float
@@ -83,12 +82,11 @@ class Spread:
 
 
 def spread(pseudo: Floats) -> Spread:
-    """The spread of the true values behind noisy estimates, one a draw.
+    """Estimate the distribution of true effects from one noisy estimate per parameter draw.
 
-    Estimates are drawn towards their mean by sqrt(T / (T + V)), with T the variance of the truth (that of the
-    estimates less V) and V the mean variance of an estimate: their own variance is then T, neither that of
-    the raw estimates, which is too large, nor that of the best single guesses, which is too small (Louis 1984,
-    JASA 79: 393-398; Ghosh 1992, JASA 87: 533-540).
+    Estimates are shrunk towards their mean by the factor sqrt(T / (T + V)), where V is their mean sampling variance and
+    T is their variance minus V. They then have variance T, whereas raw estimates vary too much and posterior means too
+    little (Louis 1984, JASA 79: 393-398; Ghosh 1992, JASA 87: 533-540).
 
     Parameters
     ----------
@@ -113,10 +111,10 @@ def spread(pseudo: Floats) -> Spread:
 
 
 def _outer_ends(means: Floats, errors: Floats, tails: Sequence[float]) -> tuple[float, float]:
-    """The outer percentiles, over resamples of the draws, of the ends of the band.
+    """Return conservative limits of the band of effects, from a bootstrap over parameter draws.
 
-    Each draw is resampled with its error, so how badly the noise is known moves the ends as well (Efron and
-    Tibshirani 1993, ch. 13). The seed is fixed: the same runs give the same ends.
+    Each draw is resampled with its error, so uncertainty about the noise is included (Efron and Tibshirani 1993, ch.
+    13). The seed is fixed.
     """
     random = np.random.default_rng(SEED)
     ends: list[Floats] = []
@@ -128,7 +126,7 @@ def _outer_ends(means: Floats, errors: Floats, tails: Sequence[float]) -> tuple[
 
 
 def pooled_runs(runs: pd.DataFrame, points: pd.DataFrame, size: int) -> pd.DataFrame:
-    """The runs of all draws as those of one design point for each of `size` grid values."""
+    """Relabel the runs of all parameter draws so that each of `size` grid values is a single design point."""
     draws = np.flatnonzero(points["moved"].isin(DRAWS))
     ladder, control = runs[runs["arm"] != OBSERVE_ONLY], runs[runs["arm"] == OBSERVE_ONLY]
     parts = []
@@ -147,7 +145,7 @@ def pooled_rows(
     outcomes: Sequence[str],
     block: int,
 ) -> pd.DataFrame:
-    """Effect rows as of `analysis.effects.deterrence.effect_rows`, one a grid value, with clustered intervals.
+    """Estimate the effect at each grid value over all parameter draws, with intervals clustered by draw.
 
     Parameters
     ----------
@@ -156,9 +154,9 @@ def pooled_rows(
     size
         Number of grid values.
     parameters, outcomes
-        Of the grid; the primary outcome first.
+        The grid's parameters, and the outcomes with the primary one first.
     block
-        Replications of one row of the sample: their numbers say which row they are of.
+        The number of consecutive replications that belong to one row of the sample.
     """
     frame = pooled_runs(runs, points, size)
     table = effect_rows(frame, parameters, outcomes)
@@ -166,7 +164,7 @@ def pooled_rows(
 
 
 def _clustered(row: dict[Any, Any], frame: pd.DataFrame, block: int) -> dict[Any, Any]:
-    """A row with intervals that count the draws."""
+    """Return a row of effects with its intervals recomputed, treating parameter draws as clusters."""
     done = frame[(frame["status"] == "done") & (frame["baseline"] == row["point"])]
     full, base = common_replications([done[done["arm"] == arm] for arm in ("full", OBSERVE_ONLY)])
     rows = np.asarray(full["replication"]) // block
@@ -176,7 +174,7 @@ def _clustered(row: dict[Any, Any], frame: pd.DataFrame, block: int) -> dict[Any
     war = clustered_mean(wars[0], wars[1], rows)
     survived = [adjusted_outcome(arm, "days_survived") for arm in (full, base)]
     days = clustered_mean(survived[0], survived[1], rows)
-    # Where wars are few, clusters alone would promise too much: the wider of the two intervals.
+    # With few wars the clustered interval is too narrow, so the wider of the two is used.
     return row | {
         "low": effect.low,
         "high": effect.high,
@@ -191,7 +189,7 @@ def _clustered(row: dict[Any, Any], frame: pd.DataFrame, block: int) -> dict[Any
 def clustered_fall(
     treated: Floats, control: Floats, rows: NDArray[np.int64], bounded: bool = False
 ) -> Estimate:
-    """1 - mean(treated) / mean(control), its error from clusters."""
+    """Estimate 1 - mean(treated) / mean(control) with a cluster-robust interval."""
     fall = 1 - Paired.ratio(treated, control)
     if math.isnan(fall.value):
         return NOTHING
@@ -200,12 +198,12 @@ def clustered_fall(
 
 
 def clustered_mean(treated: Floats, control: Floats, rows: NDArray[np.int64]) -> Estimate:
-    """The paired difference of means, its error from clusters."""
+    """Estimate the paired difference of means with a cluster-robust interval."""
     return _from_clusters(Paired.mean(treated - control), rows)
 
 
 def _from_clusters(found: Paired, rows: NDArray[np.int64]) -> Estimate:
-    """The t interval from sums over clusters (Cameron and Miller 2015, J. Human Resources 50: 317-372)."""
+    """Return an estimate with its cluster-robust t interval (Cameron and Miller 2015, J. Human Resources 50)."""
     value, away = float(found.value), found.influence
     names, place = np.unique(rows, return_inverse=True)
     if len(names) < 2:
@@ -216,7 +214,7 @@ def _from_clusters(found: Paired, rows: NDArray[np.int64]) -> Estimate:
 
 
 def band_rows(outputs: Sequence[Outputs], table: pd.DataFrame, outcome: str) -> pd.DataFrame:
-    """over-sample.csv: the primary outcome's effect with its band over the draws, one row a grid value.
+    """Return the rows of over-sample.csv: the effect and its spread over parameter draws at each grid value.
 
     `effect` is the fall of the outcome pooled over all runs, a ratio of two means, in which draws with much violence
     weigh more; `mean_of_draws` is the mean of the draws' own effects. The ends of the band are the outer ones.

@@ -1,4 +1,4 @@
-"""PRIM, the patient rule induction method: a box of parameters in which cases of interest are dense.
+"""Find a box in parameter space where cases of interest are dense, by the patient rule induction method (PRIM).
 
 Friedman and Fisher (1999), Bump hunting in high-dimensional data, Statistics and Computing 9: 123-143; for scenario
 discovery Bryant and Lempert (2010), Technological Forecasting and Social Change 77: 34-49. The criterion is the lenient
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from numpy.typing import NDArray
 
 type Limits = dict[str, Any]
-"""By parameter the two ends of its range, or the set of its categories."""
+"""For each parameter, the lower and upper limit of a box, or the set of its categories."""
 
 
 @dataclass(frozen=True)
@@ -31,14 +31,14 @@ class Box:
     Parameters
     ----------
     limits
-        Of the parameters that are restricted.
+        The limits of the restricted parameters.
     points, cases
         Points in it, and those of them that are of interest.
     coverage, density, mass
         Share of all cases of interest that are in it; share of its points that are cases; share of all points.
     quasi_p
-        By parameter and end (nan where that end is free): the chance of as many cases in the box had
-        the restriction not been made.
+        For each parameter's lower and upper limit, the probability of at least as many cases in the box without that
+        restriction; NaN for an unrestricted side.
     """
 
     limits: Limits
@@ -57,7 +57,7 @@ class Box:
 
 
 def inside(table: pd.DataFrame, limits: Mapping[str, Any]) -> NDArray[np.bool_]:
-    """(n,): which points are in a box, its limits included."""
+    """Return a mask of the points inside a box, including its boundary."""
     within = np.ones(len(table), bool)
     for key, limit in limits.items():
         if isinstance(limit, frozenset):
@@ -69,20 +69,20 @@ def inside(table: pd.DataFrame, limits: Mapping[str, Any]) -> NDArray[np.bool_]:
 
 
 PEEL = PASTE = 0.05
-"""Share of a box that one step removes, and that one step gives back."""
+"""Share of points that one peeling step removes, and that one pasting step adds."""
 LEAST_MASS = 0.05
-"""Share of all points that a box has at least."""
+"""Minimum share of all points that a box must contain."""
 SIGNIFICANT = 0.05
-"""Quasi-p-value up to which a restriction is no chance."""
+"""Significance level for the quasi-p-value of a box's restriction."""
 
 
 def find_box(table: pd.DataFrame, interest: NDArray[np.bool_]) -> list[Box]:
-    """PRIM's trajectory: the boxes from all points to the one in which cases are dense, peeled and then pasted.
+    """Run PRIM's peeling and then its pasting, and return every box on the way, starting with the whole space.
 
     Parameters
     ----------
     table
-        A point a row: a column of numbers, or of texts (categories), a parameter.
+        One row per point and one numeric or categorical column per parameter.
     interest
         (n,): which points are of interest.
     """
@@ -94,7 +94,7 @@ def find_box(table: pd.DataFrame, interest: NDArray[np.bool_]) -> list[Box]:
 
 
 def quantile(values: NDArray[np.float64], share: float) -> float:
-    """A quantile between two different values where there are any, as in sdtoolkit, so that ties are given up."""
+    """Return a quantile midway between two distinct values, as sdtoolkit does, so that ties are peeled together."""
     data = np.sort(values)
     place = (len(data) - 1) * share
     low, high = math.floor(place), math.ceil(place)
@@ -108,7 +108,7 @@ def quantile(values: NDArray[np.float64], share: float) -> float:
 
 
 class _Search:
-    """One table with its cases of interest; a box is given by its limits."""
+    """The state of a PRIM search: the points, and which of them are cases of interest."""
 
     def __init__(self, table: pd.DataFrame, y: NDArray[np.float64]) -> None:
         self.table, self.y = table, y
@@ -118,13 +118,13 @@ class _Search:
         self.full |= {key: frozenset(table[key].astype(str)) for key in kinds}
 
     def box(self, limits: Limits) -> Box:
-        """A box with its numbers."""
+        """Return the `Box` with the given limits, including its coverage, density and quasi-p-values."""
         bound = {key: limits[key] for key in self._restricted(limits)}
         within = self._within(limits)
         points, cases = int(within.sum()), int(self.y[within].sum())
 
         def chance(key: str, limit: Any) -> float:
-            """One-sided binomial test of a restriction that `limit` would not make (Bryant and Lempert 2010)."""
+            """Return the binomial p-value of the box against a version relaxed to `limit` (Bryant and Lempert 2010)."""
             density = float(self.y[self._within(limits | {key: limit})].mean())
             return float(stats.binomtest(cases, points, density, alternative="greater").pvalue)
 
@@ -141,7 +141,7 @@ class _Search:
         return Box(bound, points, cases, coverage, density, points / len(self.y), quasi_p)
 
     def climb(self, boxes: list[Limits], ways: Callable[[Limits], Iterator[Limits]], grows: bool) -> None:
-        """Take the best step as long as it raises the mean."""
+        """Append the best candidate box to `boxes`, repeatedly, while this raises the density of cases."""
         while steps := [*ways(boxes[-1])]:
             before = self.y[self._within(boxes[-1])]
             after = [self.y[self._within(step)] for step in steps]
@@ -154,7 +154,7 @@ class _Search:
             boxes.append(steps[best])
 
     def peeled(self, limits: Limits) -> Iterator[Limits]:
-        """Boxes without a share of the points at one end of a range, or without a category."""
+        """Yield the candidate boxes that drop one end of a range, or one category."""
         within = self._within(limits)
         for key, limit in limits.items():
             if isinstance(limit, frozenset):
@@ -165,9 +165,9 @@ class _Search:
                 yield limits | {key: (quantile(x, PEEL), limit[1])}
 
     def pasted(self, limits: Limits) -> Iterator[Limits]:
-        """Boxes with a share of the points beyond one end of a range, or with one more category."""
+        """Yield the candidate boxes that extend one end of a range, or add one category."""
         bound = self._restricted(limits)
-        if all(isinstance(limits[key], frozenset) for key in bound):  # the Workbench then gives nothing back
+        if all(isinstance(limits[key], frozenset) for key in bound):  # the EMA Workbench does not paste here
             return
         for key in bound:
             limit, full = limits[key], self.full[key]
@@ -181,7 +181,7 @@ class _Search:
             yield limits | {key: (low, quantile(above, PASTE) if len(above) else last)}
 
     def _restricted(self, limits: Limits) -> list[str]:
-        """The parameters of which a box leaves something out."""
+        """Return the parameters that a box restricts."""
         return [key for key in self.full if limits[key] != self.full[key]]
 
     def _within(self, limits: Limits) -> NDArray[np.bool_]:
@@ -189,25 +189,25 @@ class _Search:
 
 
 def _gain(before: NDArray[np.float64], after: NDArray[np.float64]) -> float:
-    """The lenient criterion: rise of the mean for each point given up, or taken back."""
+    """Return PRIM's lenient criterion: the rise in the mean per point removed or added."""
     rise = (float(np.mean(after)) if len(after) else 0.0) - float(np.mean(before))
     return rise / abs(len(before) - len(after)) if rise else 0.0
 
 
 def best_box(trajectory: list[Box]) -> Box:
-    """The box of a trajectory with the best balance of coverage and density (their harmonic mean).
+    """Return the box with the highest harmonic mean of coverage and density.
 
-    Chance could have made some of its restrictions: see `significant_limits`.
+    Some of its restrictions may not be significant; see `significant_limits`.
     """
     bound = [box for box in trajectory if box.limits] or trajectory
     return max(bound, key=lambda box: (box.balance, -len(box.limits)))
 
 
 def significant_limits(box: Box) -> Limits:
-    """The restrictions of a box that chance would hardly have made; the other ends of ranges are left open."""
+    """Return only the statistically significant limits of a box, leaving the other sides open."""
     limits: Limits = {}
     for key, limit in box.limits.items():
-        sure = [p <= SIGNIFICANT for p in box.quasi_p[key]]  # nan, of an end that is free, is not
+        sure = [p <= SIGNIFICANT for p in box.quasi_p[key]]  # false for the NaN of an unrestricted side
         if isinstance(limit, frozenset):
             limits |= {key: limit} if sure[0] else {}
         elif any(sure):

@@ -47,6 +47,14 @@ class SampledResults(Result):
         The number of runs that failed.
     concluded : Concluded
         The effects pooled over the sample (``table``) and their spread (``over``).
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> sample = {"method": "latin-hypercube", "size": 4, "keys": {"reliability": [0.2, 0.9]}}
+    >>> results = ceasefire.sweep({"sample": sample}, runs=4, days=30, workers=1)
+    >>> results.summary().columns.tolist()
+    ['estimate', 'low', 'high']
     """
 
     def __init__(self, folder: Path, concluded: Concluded) -> None:
@@ -132,7 +140,18 @@ class SampledResults(Result):
         return Answer(self.study.question, [f"{self._finding()}."], heads, rows, notes)
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot the main table on `ax`, or on a new figure, and return the Matplotlib axes."""
+        """Plot the rows of `summary` with their intervals.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. The default is a new figure.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
         if self.pooled:
             return self.pooled.plot(ax)
         table = self.summary().head(MOST_ROWS)

@@ -45,7 +45,7 @@ ROWS = {
 }
 """The label, quantity, arm and baseline of each row that has a spread over parameter sets."""
 MOST_MARKERS = 3
-"""Parameters that the short answer names."""
+"""Maximum number of parameters that the short answer names as typical of harmful sets."""
 
 
 class Uncertainty(Result):
@@ -127,8 +127,6 @@ class Uncertainty(Result):
             self.plot(figure.subplots())
             drawn = rendered(figure, NAME, capital(self._finding()), " ".join(self.answer().sentences))
         return files | {f"figures/{name}": data for name, data in drawn.items()}
-
-    # -- the answer ----------------------------------------------------------------------------------
 
     def answer(self) -> Answer:
         """Return the short answer that the result prints."""

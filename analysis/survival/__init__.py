@@ -1,1 +1,1 @@
-"""How long cease-fires last and how they end: incidence, survival, hazards, shape, restraint."""
+"""Analyse how long cease-fires last and how they end."""

@@ -29,7 +29,7 @@ CAUSES = ("collapse", "abrogation", DIRECT_WAR)
 ALIVE = "survived"
 WAR_BY = "war-by"
 MOST_GROUPS = 250
-"""Most groups that the jackknife leaves out in turn. Beyond that number, neighbouring units are merged."""
+"""Maximum number of jackknife groups. If there are more units, neighbouring ones are merged."""
 
 type Band = tuple[Floats, Floats, Floats]
 """A share on each day, with the low and high end of its interval."""
@@ -46,7 +46,7 @@ class _Means:
     war
         (samples,): the estimated risk of direct war to the horizon.
     drawn
-        (samples, periods, causes, days): the share drawn to end so within a period, by each day.
+        The raw share of runs with each ending by each day, of shape (samples, periods, causes, days).
     """
 
     ended: Floats

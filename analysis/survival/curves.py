@@ -1,7 +1,7 @@
-"""How long cease-fires last and how they end: cumulative incidence of the three endings, survival, Weibull shape.
+"""Estimate survival curves and the cumulative incidence of collapse, abrogation and direct war.
 
 Where every run is followed to its ending or to the horizon, nothing is censored before, and the Aalen-Johansen
-estimator is the share of runs that have ended so by then. Otherwise the estimators are those of statsmodels:
+estimator is the share of runs that have had that ending by then. Otherwise the estimators are those of statsmodels:
 Aalen-Johansen for the share that has ended in each way, Kaplan-Meier for the share still alive. See Putter, Fiocco and
 Geskus (2007), Statistics in Medicine 26: 2389-2430.
 
@@ -48,9 +48,9 @@ if TYPE_CHECKING:
 
 TITLES = {"collapse": "collapse", "abrogation": "abrogation", DIRECT_WAR: "direct war"}
 MOST_STEPS = 400
-"""Points of time at which a curve is kept: more than a figure can show."""
+"""Maximum number of time points in a curve, which is more than a figure can resolve."""
 FEWEST_STEPS = 101
-"""Evenly spaced days on which an adjusted curve is kept, since it can also rise between drawn endings."""
+"""Minimum number of evenly spaced time points in an adjusted curve, which can change between observed endings."""
 
 
 @dataclass(frozen=True)
@@ -69,7 +69,7 @@ class Curve:
     high: Floats
 
     def at(self, day: float) -> Estimate:
-        """The share by a day, its interval, and the standard error that the interval amounts to."""
+        """Return the share on a day, with its interval and the standard error that this interval implies."""
         place = int(np.searchsorted(self.days, day, side="right")) - 1
         low, high = float(self.low[place]), float(self.high[place])
         error = (high - low) / (2 * float(special.ndtri(0.5 + CONFIDENCE / 2)))
@@ -77,12 +77,12 @@ class Curve:
 
 
 def incidence(ending: Sequence[str] | NDArray[np.str_], days: Floats, horizon: float) -> dict[str, Curve]:
-    """Cumulative incidence of the three endings, with Wilson's interval at each time.
+    """Estimate the cumulative incidence of the three endings from uncensored runs, with Wilson's intervals.
 
     Parameters
     ----------
     ending
-        (n,): how each run ended; what is none of `CAUSES` lasted to the horizon.
+        How each run ended. Any value not in `CAUSES` means that it lasted to the horizon.
     days
         (n,): when, in days from 0 to `horizon`.
     horizon
@@ -91,8 +91,7 @@ def incidence(ending: Sequence[str] | NDArray[np.str_], days: Floats, horizon: f
     Returns
     -------
     dict
-        By cause. All three stand on the same days, and at each the shares add up to that of the runs that
-        have ended.
+        A curve for each cause. All share the same days, on which they add up to the share of runs that have ended.
     """
     how, when = np.asarray(ending, dtype=object), np.asarray(days, float)
     at = _grid(when[np.isin(how, CAUSES)], horizon)
@@ -104,15 +103,16 @@ def incidence(ending: Sequence[str] | NDArray[np.str_], days: Floats, horizon: f
 
 
 def _grid(ended: Floats, horizon: float) -> Floats:
-    """Times of a curve: those of all endings, or evenly spaced where these are too many."""
+    """Return the time points of a curve: those of all endings, or an even grid if there are too many."""
     times = np.unique(np.concatenate(([0.0, horizon], ended)))
     return times if len(times) <= MOST_STEPS else np.linspace(0.0, horizon, MOST_STEPS)
 
 
 def restricted_mean(days: Floats, blocks: Blocks = None) -> Estimate:
-    """Restricted mean survival: mean days to the ending within the horizon, with its t interval.
+    """Estimate restricted mean survival, the mean days in force within the horizon, with its t interval.
 
-    Where no run ended nothing varies. As many may then end, and at once, as the interval of their share allows.
+    If no run ended, the variance is 0. The lower limit then assumes that the largest share of endings that Wilson's
+    interval allows occurs on day 0.
     """
     mean = mean_difference(days, np.zeros(len(days)), blocks=blocks)
     if mean.error != 0 or too_few_blocks(blocks):
@@ -122,7 +122,7 @@ def restricted_mean(days: Floats, blocks: Blocks = None) -> Estimate:
 
 
 def incidence_table(arms: Mapping[str, Mapping[str, Curve]]) -> pd.DataFrame:
-    """Curves as a table: ``arm, ending, days, share, low, high``, one row a point of time.
+    """Convert incidence curves to a long table with the columns ``arm, ending, days, share, low, high``.
 
     Parameters
     ----------
@@ -140,12 +140,12 @@ def incidence_table(arms: Mapping[str, Mapping[str, Curve]]) -> pd.DataFrame:
 def censored_incidence(
     ending: Sequence[str] | NDArray[np.str_], days: Floats, horizon: float
 ) -> dict[str, Curve]:
-    """Cumulative incidence of each of the endings (Aalen-Johansen).
+    """Estimate the cumulative incidence of each ending from censored runs (Aalen-Johansen).
 
     Parameters
     ----------
     ending
-        (n,): how each run ended; what is none of `CAUSES` was alive when last seen.
+        How each run ended. Any value not in `CAUSES` means that it was censored.
     days
         (n,): when it ended or was last seen, 0 to `horizon`.
     horizon
@@ -175,16 +175,16 @@ def censored_incidence(
         share, error = np.zeros(len(at)), np.zeros(len(at))
         if fitted and number in present:
             k = present.index(number)
-            share = _held(fitted.times, fitted.cinc[k], at)
-            error = _held(fitted.times, fitted.cinc_se[k], at)
+            share = _step_values(fitted.times, fitted.cinc[k], at)
+            error = _step_values(fitted.times, fitted.cinc_se[k], at)
         curves[cause] = Curve(at, share, *_wilson(share, error, len(how)))
     return curves
 
 
 def survival(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Curve:
-    """Share of cease-fires still alive (Kaplan-Meier), with the log-log interval of its Greenwood error.
+    """Estimate the Kaplan-Meier survival curve, with log-log intervals from Greenwood's formula.
 
-    Where none or all have ended that error is 0 and says nothing: there the interval is Wilson's.
+    Where survival is 0 or 1, Greenwood's variance is 0, so Wilson's interval is used.
 
     Parameters
     ----------
@@ -198,14 +198,14 @@ def survival(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Curve:
     """
     how, when = np.asarray(ending, dtype=object), np.asarray(days, float)
     if not len(how):
-        raise ValueError("survival of no runs")
+        raise ValueError("cannot estimate survival from no runs")
     last = float(np.max(when))
     fitted = _kaplan_meier(how, when)
     at = np.unique(np.concatenate(([0.0, last], fitted.surv_times if fitted else ())))
     share, error = np.ones(len(at)), np.zeros(len(at))
     if fitted:
-        share = _held(fitted.surv_times, fitted.surv_prob, at, 1.0)
-        error = _held(fitted.surv_times, fitted.surv_prob_se, at)
+        share = _step_values(fitted.surv_times, fitted.surv_prob, at, 1.0)
+        error = _step_values(fitted.surv_times, fitted.surv_prob_se, at)
     z, some = float(special.ndtri(0.5 + CONFIDENCE / 2)), (share > 0) & (share < 1)
     with np.errstate(divide="ignore", invalid="ignore"):
         reach = np.where(some, z * error / np.abs(share * np.log(share)), 0.0)
@@ -215,10 +215,9 @@ def survival(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Curve:
 
 
 def half_alive(ending: Sequence[str] | NDArray[np.str_], days: Floats) -> Estimate:
-    """Median days to the ending: the value and the interval of Brookmeyer and Crowley (1982), log-log.
+    """Estimate median survival in days, with the log-log interval of Brookmeyer and Crowley (1982).
 
-    Infinite where more than half are alive when last seen (then the median is beyond the horizon, not unknown);
-    so may be the upper end alone.
+    The median, or a limit, is infinite if it lies beyond the horizon.
     """
     fitted = _kaplan_meier(np.asarray(ending, dtype=object), np.asarray(days, float))
     if fitted is None:
@@ -237,8 +236,8 @@ def _kaplan_meier(how: NDArray[np.object_], when: Floats) -> SurvfuncRight | Non
     return SurvfuncRight(when, ended.astype(int)) if ended.any() else None
 
 
-def _held(times: Floats, values: Floats, at: Floats, before: float = 0.0) -> Floats:
-    """A step function at some times: the value at the last step, `before` the first one."""
+def _step_values(times: Floats, values: Floats, at: Floats, before: float = 0.0) -> Floats:
+    """Evaluate a step function at the times `at`. Its value before the first step is `before`."""
     place = np.searchsorted(times, at, side="right")
     steps: Floats = np.concatenate(([before], np.asarray(values, float)))[place]
     return steps
@@ -253,25 +252,23 @@ def _thinned(curve: Curve) -> Curve:
 
 
 def _wilson(share: Floats, error: Floats, size: int) -> tuple[Floats, Floats]:
-    """Wilson's interval with as many runs as the error amounts to; with all runs where nothing has happened."""
+    """Return Wilson's limits at the sample size that a standard error implies, or at `size` if the error is 0."""
     with np.errstate(divide="ignore", invalid="ignore"):
         runs = np.where(error > 0, share * (1 - share) / error**2, size)
     return wilson_interval(share * runs, runs)[1:]
 
 
-# -- Survival of a stored sweep by arm --------------------------------------------------------------
-
 COMPARISON_ARM = "comparison: observe-only"
-"""Name of the comparison arm, which may stand beside a point that is the framework observe-only itself."""
+"""Label of the baseline arm, distinct from that of a design point whose framework is ``observe-only``."""
 
 
 def named_arms(runs: pd.DataFrame, labels: Mapping[int, str]) -> pd.DataFrame:
-    """Complete runs of the full arms and of observe-only, named.
+    """Return the completed runs of the design points and their baselines, with a label for each arm.
 
     Parameters
     ----------
     runs
-        As `experiments.storage.store.load` gives them.
+        The runs, as `experiments.storage.store.load` returns them.
     labels
         Words for each design point.
 
@@ -347,7 +344,7 @@ def ending_shares(runs: Runs) -> dict[str, Estimate]:
 
 
 def incidence_by_arm(table: pd.DataFrame, horizon: float) -> dict[str, dict[str, Curve]]:
-    """Cumulative incidence by arm and cause."""
+    """Return the cumulative incidence curves by arm and cause of ending."""
     return {str(arm): ending_curves(rows, horizon) for arm, rows in table.groupby("arm", sort=False)}
 
 
@@ -374,12 +371,12 @@ def _median(curve: Curve) -> Estimate:
 
 
 def survival_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
-    """How each arm ends.
+    """Summarise how long the cease-fires of each arm last, and how they end.
 
     Returns
     -------
     DataFrame
-        One row an arm: ``arm, runs``; by the horizon the share ``alive`` and the share of each ending, with
+        One row per arm: ``arm, runs``; by the horizon the share ``alive`` and the share of each ending, with
         ``_low`` and ``_high``; ``days`` (restricted mean survival) and ``half`` (median days; infinite where more
         than half are alive at the horizon), each with its interval; ``shape`` of a Weibull distribution.
         All but the shape are adjusted as in `ending_curves`.

@@ -1,16 +1,13 @@
-"""Hazard ratios between arms: Cox regression, with errors that know that arms share their random numbers.
+"""Estimate hazard ratios between arms by Cox regression with clustered standard errors.
 
-The ratio estimated is that of the two populations of cease-fires. Runs of one replication are correlated, so
-errors are clustered by replication (Lin and Wei 1989): the estimate is that of independent runs, and the
-interval is as narrow as the pairing makes it. *Strata* of replications would ask for something else, the
-ratio within a replication; on common random numbers the same replication ends first in the same arm nearly
-every time, and that ratio runs off to infinity (`tests/analysis/survival/test_survival.py` shows both). Calibrated
-runs are clustered by block instead, which contains the replications that share a parameter set.
+The estimate is the population-averaged ratio. Runs of one replication share random numbers, so errors are clustered by
+replication (Lin and Wei 1989), or by block for calibrated runs. Stratifying by replication would estimate the ratio
+within a replication instead. That ratio diverges, because with common random numbers the same arm almost always ends
+first (`tests/analysis/survival/test_survival.py` shows both).
 
-A *cause-specific* hazard ratio says how a framework changes the rate of one ending among cease-fires still
-alive; a *subdistribution* hazard ratio (Fine and Gray 1999) says how it changes the share that ends so,
-because whoever ended otherwise stays in the denominator. A framework may lower the rate of collapse and
-still raise the share that ends in war: both are reported.
+A *cause-specific* hazard ratio describes the rate of one ending among cease-fires still in force. A *subdistribution*
+hazard ratio (Fine and Gray 1999) describes the share with that ending, because runs with other endings stay in the risk
+set. A framework may lower the rate of collapse and still raise the share that ends in war, so both are reported.
 """
 
 from __future__ import annotations
@@ -34,20 +31,20 @@ if TYPE_CHECKING:
     from numpy.typing import NDArray
 
 ANY = "any"
-"""All endings together."""
+"""The cause that stands for any ending."""
 KINDS = ("cause-specific", "subdistribution")
 MOST_ROWS = 12_000
-"""Runs that are fitted at once, the first replications of every arm: the library takes a minute for more."""
+"""Maximum number of runs in one Cox fit, taken from each arm's first replications. Larger fits take a minute."""
 
 
 @dataclass(frozen=True)
 class SurvivalRecords:
-    """Runs of several arms, ready for a regression.
+    """The survival data of several arms, prepared for Cox regression.
 
     Parameters
     ----------
     days, ended, arm, replication
-        (n,): last day, whether the ending studied came then, number of the arm, replication.
+        For each run: the days observed, whether it had the ending of interest, its arm's number and its replication.
     blocks
         (n,): the block of each run; None at fixed parameters.
     """
@@ -59,7 +56,7 @@ class SurvivalRecords:
     blocks: Blocks = None
 
     def some(self, mask: NDArray[np.bool_]) -> SurvivalRecords:
-        """Those of a mask."""
+        """Return the records selected by a Boolean mask."""
         blocks = None if self.blocks is None else self.blocks[mask]
         return SurvivalRecords(
             self.days[mask], self.ended[mask], self.arm[mask], self.replication[mask], blocks
@@ -69,7 +66,7 @@ class SurvivalRecords:
 def survival_records(
     runs: pd.DataFrame, arms: Sequence[str], cause: str, kind: str, horizon: float
 ) -> SurvivalRecords:
-    """Runs of some arms as a regression for one cause wants them.
+    """Prepare the runs of some arms for a Cox regression on one cause of ending.
 
     Parameters
     ----------
@@ -109,7 +106,7 @@ def hazard_ratios(
     kind: str = "cause-specific",
     horizon: float = math.inf,
 ) -> pd.DataFrame:
-    """Hazard ratio of each arm against the first one.
+    """Estimate the hazard ratio of each arm against the first arm.
 
     Parameters
     ----------
@@ -119,10 +116,9 @@ def hazard_ratios(
     Returns
     -------
     DataFrame
-        ``arm, reference, cause, kind, ratio, low, high, p, ended, ended_reference, runs``, and ``p_proportional``
-        (null: the ratio does not change over time). An arm in which nothing ended so has a ratio of 0 and an
-        upper end from the exact Poisson bound on what the reference's hazard makes expect; where nothing ended so
-        under the reference, ratios are nan.
+        The columns ``arm, reference, cause, kind, ratio, low, high, p, ended, ended_reference, runs``, and
+        ``p_proportional``, which tests proportional hazards. An arm without such an ending has a ratio of 0 and an
+        exact Poisson upper limit. If the reference has no such ending, the ratios are NaN.
     """
     data = survival_records(runs, arms, cause, kind, horizon)
     counts = np.bincount(data.arm[data.ended], minlength=len(arms))
@@ -138,7 +134,7 @@ def hazard_ratios(
         elif k in fitted:
             nothing = fitted[k]
         elif counts[0]:
-            nothing |= {"ratio": 0.0, "low": 0.0, "high": _most(data, k)}
+            nothing |= {"ratio": 0.0, "low": 0.0, "high": _upper_limit(data, k)}
         if too_few_blocks(data.blocks) and not _same(data, k):
             nothing |= dict.fromkeys(("low", "high", "p", "p_proportional"), math.nan)
         rows.append(
@@ -150,7 +146,7 @@ def hazard_ratios(
 
 
 def _same(data: SurvivalRecords, k: int) -> bool:
-    """Whether an arm is the reference once more, run for run, with at least one ending."""
+    """Return whether arm k is identical to the reference arm, run for run, and has at least one ending."""
     one, other = (data.some(data.arm == each) for each in (0, k))
     equal = all(
         np.array_equal(getattr(one, name), getattr(other, name)) for name in ("days", "ended", "replication")
@@ -159,49 +155,48 @@ def _same(data: SurvivalRecords, k: int) -> bool:
 
 
 def _fit(data: SurvivalRecords, arms: Sequence[int]) -> dict[int, dict[str, float]]:
-    """Ratios of some arms against arm 0, by the number of the arm."""
+    """Fit a Cox model, and return each arm's hazard ratio against arm 0 with its interval and p-values."""
     records = data.some(np.isin(data.arm, [0, *arms]))
     design = (records.arm[:, None] == np.array(arms)).astype(float)
     model = PHReg(records.days, design, status=records.ended.astype(int), ties="breslow")
     with np.errstate(all="ignore"):
         result = model.fit()
     errors = clustered_errors(records, design, np.asarray(result.params), np.asarray(result.cov_params()))
-    law: Any = stats.norm
+    distribution: Any = stats.norm
     if records.blocks is None:
         drift = _proportional(result, records)
     elif too_few_blocks(records.blocks):
         errors, drift = errors * math.nan, [math.nan] * len(arms)
     else:
-        law = stats.t(len(np.unique(records.blocks)) - 1)
+        distribution = stats.t(len(np.unique(records.blocks)) - 1)
         drift = _clustered_proportional(records, design, np.asarray(result.params))
-    z = float(law.ppf(0.5 + CONFIDENCE / 2))
+    z = float(distribution.ppf(0.5 + CONFIDENCE / 2))
     rows = {}
     for number, (k, log, error) in enumerate(zip(arms, result.params, errors, strict=True)):
         rows[k] = {
             "ratio": math.exp(log), "low": math.exp(log - z * error), "high": math.exp(log + z * error),
-            "p": float(2 * law.sf(abs(log / error))), "p_proportional": drift[number],
+            "p": float(2 * distribution.sf(abs(log / error))), "p_proportional": drift[number],
         }  # fmt: skip
     return rows
 
 
 def clustered_errors(data: SurvivalRecords, design: Floats, params: Floats, inverse: Floats) -> Floats:
-    """Standard errors that let the runs of a replication, or of a block, be correlated.
+    """Return standard errors of Cox coefficients, clustered by replication or by block.
 
-    Every run's influence on the score (Lin and Wei 1989, Journal of the American Statistical Association 84:
-    1074-1078) is added up by cluster; the library's own clustered errors agree, and take a minute for what
-    takes a moment here.
+    Score residuals are summed by cluster (Lin and Wei 1989, Journal of the American Statistical Association 84:
+    1074-1078). The result agrees with that of statsmodels, which takes far longer.
 
     Parameters
     ----------
     design, params
-        (n, k) and (k,): of the fitted regression.
+        The (n, k) design matrix and the k fitted coefficients.
     inverse
         (k, k): the inverse of its information.
 
     Returns
     -------
     ndarray
-        (k,).
+        One standard error per coefficient.
     """
     sums = _cluster_scores(data, design, params, np.ones(len(data.days)))
     size = len(sums)
@@ -244,9 +239,10 @@ def _clustered_proportional(data: SurvivalRecords, design: Floats, params: Float
 
 
 def _proportional(result: Any, data: SurvivalRecords) -> list[float]:
-    """p-values that Schoenfeld residuals do not change with the rank of time (Grambsch and Therneau 1994).
+    """Test proportional hazards by correlating Schoenfeld residuals with ranked time (Grambsch and Therneau 1994).
 
-    Arms of shared luck make them approximate: a small one says that the ratio is an average over time.
+    The returned p-values are approximate, because arms share random numbers. A small one means that the hazard ratio is
+    an average over time.
     """
     residuals = np.asarray(result.schoenfeld_residuals, float)
     complete = np.isfinite(residuals).all(axis=1) & data.ended
@@ -259,8 +255,8 @@ def _proportional(result: Any, data: SurvivalRecords) -> list[float]:
     ]
 
 
-def _most(data: SurvivalRecords, k: int) -> float:
-    """Upper end of a ratio where an arm has no such ending: by the reference's hazard, how many were due.
+def _upper_limit(data: SurvivalRecords, k: int) -> float:
+    """Return the exact Poisson upper limit of the hazard ratio of an arm in which the ending never occurred.
 
     Runs without an ending say nothing about the correlation within blocks, so each block counts as one run.
     """
@@ -268,14 +264,14 @@ def _most(data: SurvivalRecords, k: int) -> float:
     times = np.sort(zero.days[zero.ended])
     risk = len(zero.days) - np.searchsorted(np.sort(zero.days), times)
     hazard = np.concatenate(([0.0], np.cumsum(1 / risk)))  # Nelson-Aalen
-    due = float(np.sum(hazard[np.searchsorted(times, data.days[data.arm == k], side="right")]))
+    expected = float(np.sum(hazard[np.searchsorted(times, data.days[data.arm == k], side="right")]))
     if zero.blocks is not None:
-        due *= len(np.unique(zero.blocks)) / len(zero.blocks)
-    return -math.log((1 - CONFIDENCE) / 2) / due if due > 0 else math.inf
+        expected *= len(np.unique(zero.blocks)) / len(zero.blocks)
+    return -math.log((1 - CONFIDENCE) / 2) / expected if expected > 0 else math.inf
 
 
 def hazard_table(table: pd.DataFrame, horizon: float) -> pd.DataFrame:
-    """Hazard ratios of every design point against its own observe-only, for every ending and for all together.
+    """Estimate hazard ratios of every design point against monitoring only, for each ending and for any ending.
 
     Returns
     -------

@@ -1,10 +1,10 @@
-"""Half-life of restraint: how fast the daily count comes back after a truce.
+"""Estimate the half-life of restraint: how fast daily violations return after a cease-fire begins.
 
-A truce suppresses a share s of the fire, and that share fades with a half-life h, so the mean count d days on is
-level (1 - s 2^(-d / h)). The curve is fitted to daily means over truces by least squares, each day weighted by
-the number of truces still watched; counts of one truce are correlated and vary more than Poisson counts do, so
-the interval comes from resampling truces. Where the same truces are known without restraint, on the
-same random numbers, they take the place of the level, and what else moves the count cancels.
+A cease-fire suppresses a share s of the fire, which fades with half-life h. The mean count after d days is therefore
+level * (1 - s * 2^(-d / h)). This curve is fitted to daily means by least squares, weighting each day by the number of
+cease-fires still observed. Counts within a cease-fire are correlated and overdispersed, so intervals come from
+resampling whole cease-fires. If paired runs without restraint are given, counts are taken relative to them, which
+cancels other influences.
 """
 
 from __future__ import annotations
@@ -24,26 +24,26 @@ from packaging_support.names import former_names
 RESAMPLES = 300
 SEED = 1
 LONGEST = 1e4
-"""Days: a half-life beyond this is one that the truces watched cannot distinguish from no fading."""
+"""Upper bound on the fitted half-life in days. It stands for no detectable fading."""
 SHORTEST = 0.05
 FEWEST_DAYS = 5
-"""Fewest days watched from which level, share and half-life can be estimated."""
+"""Minimum number of observed days for estimating restraint."""
 
 
 @dataclass(frozen=True)
 class Restraint:
-    """What a truce suppresses, and for how long.
+    """Estimates of how much fire a cease-fire suppresses, and for how long.
 
     Parameters
     ----------
     half_life
-        Days.
+        The days until half of the suppression has faded.
     share
         Share suppressed at the truce, 0 to 1.
     level
         Daily count without restraint (1 relative to counts without it).
     truces, days
-        Number of truces, and of days each was watched for at most.
+        The number of cease-fires, and the longest observation in days.
     """
 
     half_life: Estimate
@@ -54,7 +54,7 @@ class Restraint:
 
 
 def daily_counts(log: Iterable[Row]) -> Floats:
-    """(m,): recorded violations on each day of one cease-fire, from its event log, up to the first recommitment."""
+    """Return the daily counts of recorded violations in an event log, up to the first recommitment."""
     counts: list[float] = []
     for row in log:
         if row.event == Event.RECOMMITMENT:
@@ -67,7 +67,7 @@ def daily_counts(log: Iterable[Row]) -> Floats:
 def estimate_restraint(
     counts: Sequence[Floats], without: Sequence[Floats] | None = None, blocks: Blocks = None
 ) -> Restraint:
-    """Level, share and half-life from daily counts after truces.
+    """Estimate the level, suppressed share and half-life from daily violation counts of several cease-fires.
 
     Parameters
     ----------
@@ -119,7 +119,7 @@ def restraint_from_logs(
 
 
 def _table(counts: Sequence[Floats]) -> Floats:
-    """(truces, days): nan where a truce is no longer watched."""
+    """Stack daily counts into an array of cease-fires by days, padded with NaN."""
     longest = max((len(each) for each in counts), default=0)
     table = np.full((len(counts), longest), math.nan)
     for row, each in zip(table, counts, strict=True):
@@ -128,7 +128,7 @@ def _table(counts: Sequence[Floats]) -> Floats:
 
 
 def _means(table: Floats, other: Floats | None, weights: Floats) -> tuple[Floats, Floats]:
-    """(m,): mean count a day over truces (relative to that without restraint), and how many truces are in it."""
+    """Return the weighted mean count per day, relative to `other` if given, and the number of cease-fires in it."""
     seen = np.isfinite(table) if other is None else np.isfinite(table) & np.isfinite(other)
     number = weights @ seen
     total = weights @ np.where(seen, table, 0.0)
@@ -139,13 +139,13 @@ def _means(table: Floats, other: Floats | None, weights: Floats) -> tuple[Floats
 
 
 def expected_count(day: Floats, level: float, share: float, half_life: float) -> Floats:
-    """The mean count of a day that begins `day` days after the truce; restraint is set as the day begins (R24)."""
+    """Return the expected count `day` days into a cease-fire. Restraint is set at the start of each day (R24)."""
     held: Floats = share * np.exp(-math.log(2) / half_life * day)
     return level * (1 - held)
 
 
 def _fit(mean: Floats, number: Floats, start: Floats | None) -> Floats:
-    """(3,): level, share, half-life; relative counts have a level of 1, which is what they start from."""
+    """Fit the restraint curve to daily mean counts, and return its level, suppressed share and half-life."""
     watched = np.isfinite(mean) & (number > 0)
     days, counts, errors = np.flatnonzero(watched).astype(float), mean[watched], 1 / np.sqrt(number[watched])
     if start is None:

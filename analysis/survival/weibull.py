@@ -1,4 +1,9 @@
-"""Module."""
+"""Fit a Weibull distribution to survival times, to see whether the hazard of ending falls over time.
+
+A shape below 1 means that the longer a cease-fire has lasted, the less likely it is to end the next day. SciPy fits the
+censored data. The interval is computed on the logarithm of the shape, from the observed information. See Lawless
+(2003), Statistical Models and Methods for Lifetime Data, 2nd ed., 5.2.
+"""
 
 from __future__ import annotations
 
@@ -26,18 +31,18 @@ if TYPE_CHECKING:
 
 
 FEWEST = 3
-"""Fewest different times of endings from which a shape can be had."""
+"""Minimum number of distinct ending times needed to estimate the shape."""
 EARLIEST = 1e-3
-"""Days at which an ending at the very beginning is taken to be: a Weibull time is above 0."""
+"""Time in days assigned to an ending at time 0, because Weibull times must be positive."""
 
 
 def weibull_shape(ending: Sequence[str] | NDArray[np.str_], days: Floats, blocks: Blocks = None) -> Estimate:
-    """The shape of a Weibull distribution of the days to any ending; runs alive when last seen are censored.
+    """Estimate the Weibull shape of the time to any ending, treating surviving runs as censored.
 
     Parameters
     ----------
     ending
-        (n,): what is none of `CAUSES` was alive.
+        How each run ended. Any value not in `CAUSES` means that it was censored.
     days
         (n,): days to the ending, or followed.
     blocks
@@ -61,10 +66,11 @@ def weibull_shape(ending: Sequence[str] | NDArray[np.str_], days: Floats, blocks
 
 
 def fit_weibull(ended: Floats, alive: Floats) -> tuple[float, float]:
-    """Shape and scale of greatest likelihood, as SciPy finds them.
+    """Return the maximum-likelihood shape and scale of a Weibull distribution, identical to SciPy's fit.
 
-    SciPy copies and checks the data again for every value of the likelihood, which takes ten times as long as the sum
-    itself. Here it gets the same sum, to the last bit, without that; where the sum is not finite, its own.
+    SciPy copies and checks the data at every evaluation of the likelihood, which takes ten times as long as the sum
+    itself. This function supplies a bit-identical likelihood without that overhead, and falls back on SciPy's where it
+    is not finite.
 
     Parameters
     ----------
@@ -72,8 +78,8 @@ def fit_weibull(ended: Floats, alive: Floats) -> tuple[float, float]:
         Days to the endings, above 0, and days for which those still alive were followed.
     """
 
-    def minimised(theirs: Any, start: Any, args: Any, disp: int) -> Any:
-        def unlikely(parameters: Floats) -> Any:
+    def minimised(scipy_objective: Any, start: Any, args: Any, disp: int) -> Any:
+        def negative_log_likelihood(parameters: Floats) -> Any:
             shape, scale = parameters
             if shape > 0.0 and scale > 0.0:
                 times = ended / scale
@@ -81,10 +87,10 @@ def fit_weibull(ended: Floats, alive: Floats) -> tuple[float, float]:
                 total = density.sum() + (-((alive / scale) ** shape)).sum()
                 if math.isfinite(total):
                     return -total + len(ended) * np.log(scale)
-            return theirs(parameters, *args)
+            return scipy_objective(parameters, *args)
 
         with np.errstate(over="ignore"):
-            return optimize.fmin(unlikely, start, disp=disp)
+            return optimize.fmin(negative_log_likelihood, start, disp=disp)
 
     from scipy import stats  # takes long to import
 
@@ -96,7 +102,7 @@ def fit_weibull(ended: Floats, alive: Floats) -> tuple[float, float]:
 def _error_of_log_shape(
     when: Floats, over: NDArray[np.bool_], shape: float, scale: float, blocks: Blocks
 ) -> float:
-    """Standard error of the logarithm of the shape from the observed information.
+    """Return the standard error of the logarithm of the Weibull shape, from the observed information.
 
     With u = shape log(t / scale), the log-likelihood is sum over endings of (log shape + u - log t) less the sum
     over all of exp(u); its second derivatives by log shape and log scale follow.

@@ -1,1 +1,1 @@
-"""Results of negotiations: agreement, rounds, the space of gains, figures and text."""
+"""Analyse and describe simulated negotiations."""

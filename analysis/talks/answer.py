@@ -1,4 +1,4 @@
-"""Module."""
+"""Write the short answer on a negotiation: what was agreed, who conceded what, and the guarantee's effect."""
 
 from __future__ import annotations
 
@@ -37,14 +37,14 @@ from packaging_support.names import former_names
 
 type Bools = NDArray[np.bool_]
 type Group = tuple[Meeting, Bools]
-"""Talks, and (P,) some of their packages."""
+"""A meeting, and a mask that selects some of its packages."""
 
 PLAN = "multi-tier"
 REASONS = {
     "deadline": "the deadline passed before the parties had conceded far enough",
     "walkout": "a party later preferred the war to every package that was not vetoed",
-    "breakdown": "the talks broke down for reasons outside them",
-    "horizon": "the time looked at was over",
+    "breakdown": "the talks broke down for external reasons",
+    "horizon": "the simulated period ended",
     "exhaustion": "the war ended of exhaustion first",
 }
 """Why there was no agreement, by the ending of the talks."""
@@ -52,7 +52,7 @@ NO_ZONE = "no package on the table is better than war for both"
 VETOED = "what both prefer to war is vetoed by those who would have to underwrite it"
 ENDINGS = {"collapse": "collapses", "abrogation": "is abrogated", "direct_war": "ends in direct war"}
 NEGLIGIBLE = 1e-9
-"""War-years; a smaller loss is a tie between options."""
+"""Difference in value, in war-years, below which two options count as tied."""
 
 
 @dataclass(frozen=True)
@@ -74,7 +74,7 @@ class Concession:
 
 
 def first_agreement(course: Course) -> Meeting | None:
-    """The first talks of a course that ended in an agreement."""
+    """Return the first meeting of a negotiation that ended in agreement; None if none did."""
     return next((talks for talks in course.meetings if talks.outcome == AGREED), None)
 
 
@@ -87,7 +87,7 @@ def obstacle(talks: Meeting) -> str | None:
 
 
 def concessions(space: Space, talks: Meeting, side: int) -> list[Concession]:
-    """What a side gave up in an agreement, the costliest first, by its gains on the day of the agreement.
+    """Return a side's concessions in an agreement, costliest first, valued on the day of the agreement.
 
     An option that only follows from another, as a term follows from a guarantee, is left out.
     """
@@ -106,7 +106,7 @@ def concessions(space: Space, talks: Meeting, side: int) -> list[Concession]:
 
 
 def same_terms(space: Space) -> tuple[Bools, Bools]:
-    """(P,) twice: packages with the plan and with monitors only, of those whose other terms occur with both.
+    """Return masks of the packages with the plan and with monitoring only that match in all other terms.
 
     A Western force needs a guarantee, so a comparison of all packages would count its effect as the plan's.
     """
@@ -180,7 +180,7 @@ def guarantees_on(space: Space) -> list[str]:
 
 
 def acceptance(talks: Meeting, among: Bools) -> dict[str, float]:
-    """Shares of some packages that each side prefers to war when talks begin, and both without a veto."""
+    """Return the shares of selected packages that Russia, Ukraine and both (unvetoed) initially prefer to war."""
     sides = {PARTIES[side]: share(talks.gains[:, side] >= 0.0, among) for side in PRINCIPALS}
     return sides | {"both": share(zone(talks.gains[:, PRINCIPALS]) & talks.open, among)}
 
@@ -223,7 +223,7 @@ def terms_table(space: Space, course: Course) -> Iterator[str]:
 
 
 def answer_json(space: Space, course: Course, control: Meeting | None = None) -> dict[str, Any]:
-    """The answer as plain JSON values.
+    """Return the short answer on a negotiation as JSON values.
 
     Returns
     -------
@@ -278,7 +278,7 @@ def _sequel(course: Course) -> str:
     truce, more = course.truces[0], len(course.truces) - 1
     ending, days = str(truce.outcomes["ending"]), format_days(truce.days)
     if ending == "survived":
-        return f"the cease-fire holds for the remaining {days}"
+        return f"the cease-fire lasts for the remaining {days}"
     later = f", and {more} more follow{'s' if more == 1 else ''}" if more else ""
     return f"the cease-fire {ENDINGS[ending]} after {days}{later}"
 
@@ -323,7 +323,7 @@ def _distance(talks: Meeting) -> str:
 def _plan_effect(space: Space, talks: Meeting) -> str:
     plan, monitors = same_terms(space)
     if plan.any():
-        lead = f"With {_label('guarantee', PLAN)} instead of monitors only and the other terms unchanged"
+        lead = f"With {_label('guarantee', PLAN)} instead of monitoring only and the other terms unchanged"
         return _comparison(lead, acceptance(talks, plan), acceptance(talks, monitors))
     responds = space.has({"guarantee": RESPONDING})
     if responds.all() or not responds.any():
@@ -351,7 +351,7 @@ def _comparison(lead: str, after: Mapping[str, float], before: Mapping[str, floa
 
 
 def _percent(part: float) -> str:
-    """A share that is neither none nor all never reads as 0% or 100%."""
+    """Format a share in per cent, with enough decimals that it is never rounded to 0% or 100%."""
     gap = min(part, 1.0 - part)
     digits = 0 if gap == 0.0 or gap >= 0.01 else -math.floor(math.log10(100.0 * gap))
     return f"{part:.{digits}%}"

@@ -25,7 +25,7 @@ def stored_talks(folder: Path) -> tuple[pd.DataFrame, int]:
     """Return the stored negotiations and the number that failed; raise `RunFailed` if none with guarantees ran."""
     runs, failed = stored_runs(folder, None)
     if not (runs.loc[runs["arm"] != OBSERVE_ONLY, "status"] == "done").any():
-        raise RunFailed(f"every course with guarantees on the table failed. {first_failure(folder)}")
+        raise RunFailed(f"every negotiation with guarantees failed. {first_failure(folder)}")
     return runs, failed
 
 
@@ -47,9 +47,9 @@ def conclude_talks(folder: Path) -> tuple[Study, pd.DataFrame, int]:
     table = talks_rows(runs, study.varied())
     store_table(folder, "talks.csv", table, study)
     caption = (
-        f"{study.title}. {replications(study, effect)} courses a point, the same draws at every point; 95% intervals; "
-        f"seed {study.seed}. A party accepts a package that it prefers to the war. The worth of packages is simulated "
-        f"once a point ({_worth_runs(study)} runs a cease-fire); its own error is not in the intervals."
+        f"{study.title}. {replications(study, effect)} negotiations per point on the same random numbers; "
+        f"95% intervals; seed {study.seed}. A party accepts a package that it prefers to war. Package values are "
+        f"simulated once per point ({_worth_runs(study)} runs per cease-fire); the intervals omit their error."
     )
     caption = " ".join([caption, *caveats(guarantees_of(study))])
     for name, data in draw_talks(table, caption, study.figure.x_label, marks_of(study)).items():

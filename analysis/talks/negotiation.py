@@ -1,4 +1,4 @@
-"""One negotiation in words and as JSON: whether the parties agreed and on what, its course, and why it ended."""
+"""Report a negotiation in full, as text or JSON: its rounds, zone of agreement and bargaining solutions."""
 
 from __future__ import annotations
 
@@ -50,8 +50,6 @@ from experiments.talks.setting import Setting
 from experiments.talks.worth import Worth
 from packaging_support.names import former_names
 
-# -- The course, the zone of agreement and the solutions ---------------------------------------------
-
 POINTS = {
     "nash": "Nash",
     "kalai_smorodinsky": "Kalai-Smorodinsky",
@@ -59,15 +57,15 @@ POINTS = {
     "welfare": "greatest welfare",
 }
 PROTOCOLS = {
-    "mediated": "the United States tables a text, the parties answer",
+    "mediated": "the United States proposes a text and the parties respond",
     "alternating": "alternating offers",
 }
 ALWAYS = {"ceasefire_begins", "ending"}
-"""What is reported of a truce even where only the talks are of interest."""
+"""The cease-fire events that are printed even when only the talks were requested."""
 
 
 def talks_story(rows: Iterable[Row], everything: bool = False) -> Iterator[str]:
-    """The story of a course: the talks in full, the truces too if all is asked for, else their beginning and ending."""
+    """Return a negotiation's events as sentences. Cease-fires show only their start and end unless `everything`."""
     kept = (row for row in rows if everything or Event(row.event).name.lower() in ALWAYS | TOLD_TALKS.keys())
     return story(list(kept), everything)
 
@@ -75,7 +73,7 @@ def talks_story(rows: Iterable[Row], everything: bool = False) -> Iterator[str]:
 def course_lines(
     setting: Setting, worth: Worth, course: Course, everything: bool = False, heading: str = ""
 ) -> Iterator[str]:
-    """The answer, then the course round by round and its analysis; the page in the browser shows the same lines.
+    """Yield the lines of a negotiation's full report: the answer, every round and the analysis.
 
     Parameters
     ----------
@@ -96,7 +94,7 @@ def course_lines(
 
 
 def _conclusion(setting: Setting, worth: Worth, course: Course) -> Iterator[str]:
-    """Why it came to an agreement or not: the zone, the solutions, the distance, and what followed."""
+    """Yield the lines on the zone of agreement, the bargaining solutions, and how talks and cease-fires ended."""
     yield from _zone_lines(setting, worth, course)
     yield ""
     yield from _solution_lines(setting, course)
@@ -105,7 +103,7 @@ def _conclusion(setting: Setting, worth: Worth, course: Course) -> Iterator[str]
         yield (f"Talks {number}. " if len(course.meetings) > 1 else "") + agreement_reason(talks)
     for number, truce in enumerate(course.truces, 1):
         ending = str(truce.outcomes["ending"]).replace("_", " ")
-        yield f"Truce {number}: from day {truce.began // DAY}, {format_days(truce.days)}, ending: {ending}"
+        yield f"Cease-fire {number}: from day {truce.began // DAY}, {format_days(truce.days)}, ending: {ending}"
 
 
 def _zone_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]:
@@ -123,8 +121,8 @@ def _zone_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]
     )
     yield from _group_lines(setting, worth, course)
     yield (
-        f"  whole zone {_table_share(float(outcomes['zone']))} (Monte-Carlo error {error:.1%}, "
-        f"{setting.values['worth.runs']} simulated runs a cease-fire)"
+        f"  whole zone {_table_share(float(outcomes['zone']))} (Monte Carlo error {error:.1%}, "
+        f"{setting.values['worth.runs']} simulated runs per cease-fire)"
     )
     yield "  room: the greatest gain over war that both can have at once, in war-years; below 0 there is no zone"
 
@@ -134,7 +132,7 @@ def _group_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str
     first, control = course.meetings[0], without_given_guarantee(setting, worth, course)
     subject = "the plan" if control is None else "the guarantee"
     comparisons = {
-        (f"{subject}, other terms the same", "monitors only, the same terms"): guarantee_groups(
+        (f"{subject}, other terms the same", "monitoring only, the same terms"): guarantee_groups(
             setting.space, first, control
         ),
         ("with Western troops", "with a response but no troops"): troop_groups(setting.space, first),
@@ -191,7 +189,7 @@ def _solution(name: str, russia: float, ukraine: float, package: Mapping[str, st
 
 
 def about(setting: Setting) -> str:
-    """What is on the table and how the parties bargain over it, in one line."""
+    """Return one line on the number of packages and issues, the protocol and each side's strategy."""
     values = setting.values
     return (
         f"{setting.space.size} packages of {open_issues(setting)} issues; {PROTOCOLS[str(values['talks.protocol'])]}; "
@@ -200,14 +198,14 @@ def about(setting: Setting) -> str:
 
 
 def open_issues(setting: Setting) -> int:
-    """How many issues are named as open; one that merely follows another is not."""
+    """Count the issues under negotiation, excluding those that merely follow from another."""
     named = str(setting.values[OPEN])
     given = len(GIVEN_ISSUES) if is_given(setting.values) else 0
     return len(issues()) - given if named == ALL else len(set(named.split()))
 
 
 def agreement_reason(talks: Meeting) -> str:
-    """In one sentence, why there was an agreement or none."""
+    """Return a sentence on when a meeting agreed, or why it did not."""
     if talks.outcome == AGREED:
         return f"Agreement after {talks.rounds} round{'' if talks.rounds == 1 else 's'}."
     if reason := obstacle(talks):
@@ -218,7 +216,7 @@ def agreement_reason(talks: Meeting) -> str:
 def course_json(
     setting: Setting, worth: Worth, course: Course, seed: int, replication: int
 ) -> dict[str, Any]:
-    """A course as plain JSON values.
+    """Return a negotiation as JSON values.
 
     Returns
     -------
@@ -259,7 +257,7 @@ def course_json(
 
 
 def zone_sizes(first: Meeting, worth: Worth, outcomes: Mapping[str, Any]) -> dict[str, Any]:
-    """Size and share of the zone: of all packages, and of those with and without a response."""
+    """Return the size and share of the zone of agreement: overall, and for packages with and without a response."""
     both = zone(first.gains[:, PRINCIPALS]) & first.open
 
     def size(packages: NDArray[np.bool_], outcome: str) -> dict[str, Any]:
@@ -274,7 +272,7 @@ def zone_sizes(first: Meeting, worth: Worth, outcomes: Mapping[str, Any]) -> dic
 
 
 def solutions(setting: Setting, first: Meeting) -> dict[str, Any]:
-    """The solutions over the packages without a veto: package and gains of Russia and Ukraine (null: none)."""
+    """Return each bargaining solution's package and both sides' gains, among unvetoed packages; None if absent."""
     places = np.flatnonzero(first.open)
     if not len(places):
         return dict.fromkeys(POINTS)
@@ -292,7 +290,7 @@ def solutions(setting: Setting, first: Meeting) -> dict[str, Any]:
 
 
 def with_absolute_red_lines(setting: Setting, worth: Worth, course: Course) -> Mapping[str, Any]:
-    """The zone if red lines were refusals rather than costs."""
+    """Return the statistics of the zone of agreement if red lines are treated as refusals rather than costs."""
     values = {**course.values, "talks.red_lines": "absolute"}
     gains = Preferences(setting.space, values, worth.table()).gains(float(values["forecast.donetsk_km2"]))
     first = replace(course.meetings[0], gains=gains, open=admitted(setting, gains))
@@ -300,7 +298,7 @@ def with_absolute_red_lines(setting: Setting, worth: Worth, course: Course) -> M
 
 
 def zone_error(setting: Setting, worth: Worth, values: Mapping[str, Value]) -> float:
-    """Monte-Carlo standard error of the zone's share: a jackknife over batches of the simulated runs.
+    """Return the Monte Carlo standard error of the zone of agreement's share, by a jackknife over batches of runs.
 
     Parameters
     ----------

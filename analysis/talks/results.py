@@ -44,6 +44,8 @@ if TYPE_CHECKING:
 class Negotiation(Result):
     """One simulated negotiation and the cease-fires that follow it. Printing it shows whether and on what it agrees.
 
+    `ceasefire.talks` returns this class.
+
     Attributes
     ----------
     setting : Setting
@@ -56,6 +58,14 @@ class Negotiation(Result):
         They identify the random numbers.
     package_values : {"precomputed", "partly precomputed", "simulated"}
         Where the package values at the start of the talks come from. They are always at fixed parameters.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> small = {"talks.on_the_table": "deployment", "worth.runs": 8}
+    >>> negotiation = ceasefire.talks(settings=small, days=60, progress=False)
+    >>> negotiation.terms.columns.tolist()
+    ['issue', 'gave_way', 'agreed']
     """
 
     setting: Setting
@@ -99,7 +109,15 @@ class Negotiation(Result):
     def rounds(self, everything: bool = False) -> str:
         """Return the answer, every round and the bargaining solutions as text.
 
-        With `everything`, the events of the cease-fires are included.
+        Parameters
+        ----------
+        everything : bool, default False
+            Whether to include all events of the cease-fires.
+
+        Returns
+        -------
+        str
+            The text that ``ceasefire talks --rounds`` prints.
         """
         heading = f"Talks, {self.identity}\n{self.basis}"
         return "\n".join(course_lines(self.setting, self.worth, self.course, everything, heading))
@@ -149,7 +167,18 @@ class Negotiation(Result):
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot every package by both sides' gains over war, with the offers of the first talks; return the axes."""
+        """Plot every package by both sides' gains over war, with the offers of the first talks.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. The default is a new figure.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
         from analysis.figures.talks_space import plot_talks_space, talks_space
 
         return plot_talks_space(axes_or_new(ax, (7.4, 6.0)), talks_space(self.setting, self.course))
@@ -177,7 +206,9 @@ class TalksResults(Result):
     Attributes
     ----------
     folder : Path
+        The results folder.
     study : Study
+        The study as it was run.
     table : DataFrame
         One row per design point with every estimate and its 95% Monte Carlo interval, as in ``talks.csv``.
     failed : int
@@ -187,6 +218,17 @@ class TalksResults(Result):
     ------
     BadInput
         If the folder does not hold a study of talks.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> small = {"talks.on_the_table": "deployment", "worth.runs": 8, "talks.days": 60}
+    >>> protocols = {"talks.protocol": ["mediated", "alternating"]}
+    >>> study = ceasefire.Study(kind="talks", parameters=protocols, settings=small, runs=4)
+    >>> _ = ceasefire.sweep(study, out="results/talks", workers=1)
+    >>> results = ceasefire.TalksResults("results/talks")
+    >>> results.table["runs"].tolist()
+    [4, 4]
     """
 
     def __init__(self, folder: str | Path, concluded: tuple[Study, pd.DataFrame, int] | None = None) -> None:
@@ -214,9 +256,18 @@ class TalksResults(Result):
         return load(self.folder)
 
     def summary(self) -> pd.DataFrame:
-        """Return the printed estimates as shares, one per row, with their 95% Monte Carlo intervals.
+        """Return the printed estimates as shares, with their 95% Monte Carlo intervals.
 
-        The columns are the swept parameters, ``quantity``, ``estimate``, ``low`` and ``high``.
+        Returns
+        -------
+        pandas.DataFrame
+            One row per design point and quantity: the swept parameters, ``quantity``, ``estimate``, ``low``
+            and ``high``.
+
+        Examples
+        --------
+        >>> results.summary().query("quantity == 'agreed'")["talks.protocol"].tolist()
+        ['mediated', 'alternating']
         """
         from analysis.point_columns import varied
 
@@ -266,7 +317,18 @@ class TalksResults(Result):
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot the shares of the printed table against the swept parameter, and return the axes."""
+        """Plot the shares of the printed table against the swept parameter.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. The default is a new figure.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
         from analysis.figures.talks import plot_agreement
 
         return plot_agreement(axes_or_new(ax), self.table, self._finding, self.study.figure.x_label)
