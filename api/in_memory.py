@@ -18,7 +18,8 @@ def results_in_memory(study: Study, known: MutableMapping[str, bytes] | None = N
     Parameters
     ----------
     known
-        As for `experiments.running.in_memory.simulate_groups`. Pass the same mapping to share baselines between studies.
+        A cache of simulated runs (see `experiments.running.in_memory.simulate_groups`). Pass the same mapping to share
+        baselines between studies.
     """
     study = study.model_copy(update={"seed": DEFAULT_SEED if study.seed is None else study.seed})
     design = design_of(study)

@@ -221,7 +221,7 @@ def effect_rows(runs: pd.DataFrame, parameters: Sequence[str], outcomes: Sequenc
     DataFrame
         What `effect_file` takes, and also: `point`; intervals of the parts of the effect (``general_low`` ...);
         `error` (Monte Carlo standard error of the effect); risks of direct war (`war`, `war_before`) and restricted
-        mean survival in days (`days`, `days_before`) under the framework and under observe-only; `days_gained` with
+        mean survival in days (`days`, `days_before`) under the framework and monitoring only; `days_gained` with
         its interval. An estimate with fewer than `FEW` effective pairs has no interval.
 
     Raises

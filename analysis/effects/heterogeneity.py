@@ -161,7 +161,7 @@ def effect_slopes(table: Panel, outcome: str) -> pd.DataFrame:
 
 
 def _settings(values: pd.DataFrame) -> NDArray[np.int64]:
-    """Number the distinct combinations of parameter values, and return the number of each design point."""
+    """Return an integer code for each design point's combination of parameter values."""
     if values.empty or not len(values.columns):
         return np.zeros(len(values), np.int64)
     return values.astype(str).agg("\0".join, axis=1).factorize()[0].astype(np.int64)

@@ -272,7 +272,7 @@ def response_curve(arms: Sequence[tuple[float, Runs, Runs]], outcome: str) -> Re
     Parameters
     ----------
     arms
-        Value of the parameter, ascending, and completed runs under the framework and under observe-only.
+        Value of the parameter, ascending, and completed runs under the framework and with monitoring only.
     outcome
         A column of the runs, or `ATTACKS`.
     """

@@ -49,7 +49,7 @@ class Outputs:
     values
         The sampled parameter values, one row per point.
     treated, control
-        (n, r): the primary outcome under the framework and under observe-only, the same replications.
+        (n, r): the primary outcome under the framework and with monitoring only, paired by replication.
     risk
         (n, r): added war risk.
     war

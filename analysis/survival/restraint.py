@@ -39,7 +39,7 @@ class Restraint:
     half_life
         The days until half of the suppression has faded.
     share
-        Share suppressed at the truce, 0 to 1.
+        The share of fire suppressed at the start, from 0 to 1.
     level
         Daily count without restraint (1 relative to counts without it).
     truces, days
@@ -72,17 +72,17 @@ def estimate_restraint(
     Parameters
     ----------
     counts
-        One array a truce: the counts on its first, second ... day; they may differ in length.
+        One array of daily counts per cease-fire. They may differ in length.
     without
-        The same truces on the same random numbers with no restraint.
+        The counts of the same cease-fires, on the same random numbers, without restraint.
     blocks
-        The block of each truce, where truces share parameter sets. The bootstrap then resamples whole blocks.
+        The block of each cease-fire, if they share parameter sets. The bootstrap then resamples whole blocks.
 
     Returns
     -------
     Restraint
-        With nan where fewer than `FEWEST_DAYS` days or two truces are there; intervals are percentiles of the
-        bootstrap over truces. A half-life of `LONGEST` stands for no fading within the days watched.
+        Estimates with percentile bootstrap intervals; NaN with fewer than `FEWEST_DAYS` days or two cease-fires. A
+        half-life of `LONGEST` means that no fading was detected.
     """
     table = _table(counts)
     other = None if without is None else _table(without)[:, : table.shape[1]]

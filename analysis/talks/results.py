@@ -222,9 +222,9 @@ class TalksResults(Result):
     Examples
     --------
     >>> import ceasefire
-    >>> small = {"talks.on_the_table": "deployment", "worth.runs": 8, "talks.days": 60}
+    >>> small = {"talks.on_the_table": "deployment", "worth.runs": 8}
     >>> protocols = {"talks.protocol": ["mediated", "alternating"]}
-    >>> study = ceasefire.Study(kind="talks", parameters=protocols, settings=small, runs=4)
+    >>> study = ceasefire.Study(kind="talks", parameters=protocols, settings=small, runs=4, days=60)
     >>> _ = ceasefire.sweep(study, out="results/talks", workers=1)
     >>> results = ceasefire.TalksResults("results/talks")
     >>> results.table["runs"].tolist()

@@ -53,7 +53,7 @@ def prevented(random: Random) -> tuple[np.ndarray, tuple[float, float]]:
 
 
 @pytest.mark.parametrize("study", [survival, rare_risk, small_effect, prevented])
-def test_the_interval_is_always_given_and_holds_about_nine_sets_in_ten(
+def test_the_interval_always_exists_and_covers_about_90_percent_of_sets(
     study: Callable[[Random], tuple[np.ndarray, tuple[float, float]]],
 ) -> None:
     random = np.random.default_rng(1)

@@ -136,8 +136,6 @@ def test_a_longer_run_gives_the_one_year_estimate_of_a_one_year_run() -> None:
     assert estimate(lasts, Arm(longer, 730)).value < estimate(holds, Arm(year)).value - 0.1
 
 
-# -- Comparisons of design points ------------------------------------------------------------------
-
 LABELS = {point: str(point) for point in range(4)}
 
 
@@ -179,9 +177,6 @@ def test_the_runs_needed_are_counted_in_runs() -> None:
     counts = ["pairs", "needed", "needed_low", "needed_high", "step_needed"]
     pd.testing.assert_frame_equal(BLOCK * once[counts], copies[counts])
     pd.testing.assert_frame_equal(once.drop(columns=counts), copies.drop(columns=counts))
-
-
-# -- Survival --------------------------------------------------------------------------------------
 
 
 def two_year_runs(size: int, hazard: float) -> pd.DataFrame:
@@ -271,6 +266,7 @@ def test_hazard_ratios_and_their_test_of_proportionality_are_clustered_by_block(
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("svg_only")
 def test_curves_of_too_few_blocks_are_drawn_without_bands() -> None:
     arms = named_arms(two_year_runs(8, 0.9), LABELS)
     assert np.isnan(survival_by_arm(arms)["0"].low).all()

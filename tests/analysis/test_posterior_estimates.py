@@ -26,7 +26,7 @@ from experiments.sampling import draws
 from experiments.scenario import resolve
 
 
-def test_a_range_is_that_of_the_draws_where_each_is_exact():
+def test_the_interval_is_the_plain_percentiles_without_noise():
     draws = PosteriorDraws({HOLDS: np.linspace(0, 1, 101)}, {HOLDS: 0.0})
     assert draws.range(HOLDS) == pytest.approx((0.05, 0.95))
 
@@ -40,18 +40,18 @@ def test_sampling_error_of_single_draws_does_not_widen_a_range():
     assert np.subtract(*np.quantile(seen, (0.95, 0.05))) > 2 * (high - low)
 
 
-def test_monitors_alone_gain_nothing_on_themselves():
+def test_monitoring_only_has_no_gain_over_itself():
     found = simulate_draws(resolve("observe-only", days=60), size=3, runs=4)
     assert len(found) == 3 and np.array_equal(found.values[HOLDS], found.values[HOLDS + ALONE])
     assert found.range(GAINED) == found.range(PREVENTED) == (0, 0)
 
 
-def test_a_range_that_noise_hides_is_not_known():
+def test_the_interval_is_nan_if_noise_explains_all_variation():
     seen = np.random.default_rng(1).normal(0.5, 0.1, 50)
     assert np.isnan(PosteriorDraws({HOLDS: seen}, {HOLDS: 0.2}).range(HOLDS)).all()
 
 
-def test_a_difference_and_a_ratio_keep_what_their_parts_share():
+def test_shared_noise_cancels_in_differences_and_ratios():
     """Two arms have the same large luck; the truth of their difference is 0.2 with a spread of 0.05."""
     rng = np.random.default_rng(2)
     level, gap, luck = rng.normal(5, 0.5, 4000), rng.normal(0.2, 0.05, 4000), rng.normal(0, 0.5, (2, 4000))
@@ -104,7 +104,7 @@ def test_the_released_summary_and_guesser_still_print_an_answer():
     assert "last 10 days" in " ".join(Summary(study, gains=guesser.gains).answer())
 
 
-def test_few_draws_span_the_temptation_of_the_whole_posterior():
+def test_the_first_draws_span_the_incentive_to_attack_of_the_whole_posterior():
     assert sorted(map(repr, ordered_draws())) == sorted(map(repr, draws()))
     every, few = ([each[LOSS] for each in some] for some in (draws(), ordered_draws()[:32]))
     assert np.quantile(few, (0.25, 0.5, 0.75)) == pytest.approx(
@@ -118,7 +118,7 @@ def test_no_fitted_parameter_changes_the_delivery_of_tiers():
         assert repr(promised(replace(usual, values={**usual.values, **draw}))) == repr(promised(usual))
 
 
-def test_other_fitted_parameters_move_with_one_that_is_set_as_the_evidence_ties_them():
+def test_setting_a_calibrated_parameter_shifts_the_correlated_ones():
     table = pd.DataFrame(ordered_draws())
     tied = table.corr("spearman")[LOSS].drop(LOSS)
     key = tied.abs().idxmax()

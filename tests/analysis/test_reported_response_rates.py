@@ -1,4 +1,4 @@
-"""What sentences call kept is what partners do in the runs, and what they call taken hold is what was simulated."""
+"""Reported response rates, and statements about good faith, match what is simulated."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def kept(framework, runs=60, **settings):
     return found["commitments_kept"].sum() / found["commitments_called"].sum()
 
 
-def test_commitments_are_counted_as_the_log_tells_them():
+def test_commitment_counts_match_the_event_log():
     """Without a lead or a quorum every state that is called is asked, and goes if it says yes."""
     scenario = resolve("multi-tier", settings={"framework.tier_3.decision": "each", "violator": "strongly"})
     rows, outcomes = run(scenario, 1, 0)
@@ -29,7 +29,7 @@ def test_commitments_are_counted_as_the_log_tells_them():
     assert (outcomes["commitments_kept"], outcomes["commitments_called"]) == (sum(answers), len(answers))
 
 
-def test_partners_who_promised_nothing_come_less_often():
+def test_partners_respond_less_often_without_a_prior_commitment():
     assert kept("ad-hoc") < 0.7 * kept("multi-tier")
     assert kept("ad-hoc", **{"response.unpromised": 0.0}) > 0.8 * kept("multi-tier")
 
@@ -70,9 +70,9 @@ def test_motives_that_differ_make_the_hazard_fall():
 @pytest.mark.parametrize(
     ("unmeant", "words"),
     [
-        ([0.0], "cease-fires that have taken hold"),
-        ([1.0], "cease-fires that Russia signs without meaning them"),
-        ([0.45], "cease-fires of which Russia does not mean 45%"),
+        ([0.0], "cease-fires signed in good faith"),
+        ([1.0], "cease-fires that Russia signs in bad faith"),
+        ([0.45], "cease-fires of which Russia signs 45% in bad faith"),
         ([0.0, 1.0], "cease-fires"),
     ],
 )
@@ -81,7 +81,7 @@ def test_an_answer_says_which_cease_fires_it_is_about(unmeant, words):
 
 
 @pytest.mark.usefixtures("unrendered")
-def test_the_first_month_is_not_called_a_year_or_said_to_have_taken_hold(tmp_path):
+def test_the_first_month_study_reports_30_days_and_bad_faith(tmp_path):
     done = ceasefire("sweep", "first-month", "--runs", "10", "--out", "out", "--workers", "1", cwd=tmp_path)
     said = " ".join(done.stdout.split())
     assert "last 30 days" in said and "Russia signs in bad faith." in said

@@ -1,4 +1,4 @@
-"""Outcomes without luck whose chance is known: the same means, and intervals that hold."""
+"""Variance reduction by residuals leaves means unchanged and gives intervals with nominal coverage."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ UNITS = {"violence_residual": 365.0, "days_residual": 365.0, "held_residual": 1.
 """Residuals, and about what one event can add to each."""
 TEMPTED = {"violator": "strongly", "reliability": 0.3}
 GIVING_UP = {**TEMPTED, "abrogation.war_value": 55.0, "abrogation.precision": 0.05}
-"""Strongly motivated, and abrogating often."""
+"""Settings with a high incentive to attack and frequent renunciation."""
 LARGEST = 4.5
 """Standard errors that a sum of mean zero may be off: one test in 150,000 fails by chance."""
 
@@ -108,7 +108,7 @@ def test_the_chance_of_a_value_is_that_of_drawing_it():
         assert chance_of_value(value, 0.8, 1.2, sigma) == pytest.approx(special.ndtr(-z), rel=1e-9)
 
 
-def test_compensated_outcomes_follow_from_their_columns():
+def test_adjusted_outcomes_subtract_their_residual_columns():
     runs = pd.DataFrame(
         {
             "violence": [300.0, 10.0], "violence_residual": [250.0, -5.0], "war_risk": [0.02, 0.0],
@@ -133,14 +133,12 @@ def test_compensated_outcomes_follow_from_their_columns():
 @pytest.mark.parametrize(
     ("settings", "violence", "attacks"), [({"opportunities.opening": 0.0}, 10.0, 3.0), ({}, 5.0, 1.5)]
 )
-def test_most_of_the_variance_of_violence_and_attacks_is_luck(settings, violence, attacks):
+def test_residuals_reduce_the_variance_of_violence_and_attacks(settings, violence, attacks):
     """No residual covers the luck by which an incursion grows into an attack, so less is removed where they do."""
     runs = runs_of("observe-only", 400, settings)
     for name, least in (("violence", violence), ("violations_5", attacks)):
         assert runs[name].var() > least * np.var(adjusted_outcome(runs, name), ddof=1), name
 
-
-# -- coverage --------------------------------------------------------------------------------------
 
 POPULATION, TRIALS = 10_000, 1000
 LEAST, MOST = 0.93 - 0.014, 0.97 + 0.014
@@ -165,7 +163,7 @@ def sample(population: tuple[Arm, Arm], picked: np.ndarray) -> list[Arm]:
 
 
 def estimates(plan: Arm, before: Arm) -> dict[str, Estimate]:
-    """What is reported first of a sample. Under observe-only nobody answers, so its risk of war is exactly 0."""
+    """Return the main estimates of a sample. With monitoring only, the risk of direct war is exactly 0."""
     found = {f"{key} under plan": each for key, each in measures(Completed(plan)).items()}
     found |= {f"{key} under observe-only": each for key, each in measures(Completed(before)).items()}
     return found | {
@@ -188,7 +186,7 @@ def trials(population, request):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ESTIMATES)
-def test_intervals_hold_the_truth_as_often_as_they_say(population, trials, name):
+def test_intervals_have_nominal_coverage(population, trials, name):
     _, samples = trials
     truth, found = estimates(*population)[name].value, [each[name] for each in samples]
     given = [each for each in found if not np.isnan([each.low, each.high]).any()]
@@ -211,7 +209,7 @@ def test_intervals_allow_for_attacks_so_rare_that_most_samples_have_none():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("width", [0.12, 0.06])
-def test_intervals_hold_the_truth_where_their_width_stopped_the_sweep(population, width):
+def test_intervals_keep_their_coverage_when_a_sweep_stops_by_precision(population, width):
     study = override(load_study("reliability"), "test", runs=3200, precision=width)
     estimate, random = partial(effect_on, "violence"), np.random.default_rng(7)
     truth, inside, pairs = estimate(*population).value, 0, []
@@ -225,9 +223,6 @@ def test_intervals_hold_the_truth_where_their_width_stopped_the_sweep(population
         pairs.append(last)
     assert np.mean(pairs) < 2000 and len({*pairs}) > 1, "the test wants sweeps that stop at different rounds"
     assert LEAST <= inside / TRIALS <= MOST
-
-
-# -- small samples ---------------------------------------------------------------------------------
 
 
 def test_the_joint_test_holds_its_level_with_few_pairs_of_a_skewed_outcome():
@@ -244,7 +239,7 @@ def test_the_joint_test_holds_its_level_with_few_pairs_of_a_skewed_outcome():
     assert np.mean(np.array(found) < 0.05) <= 0.09
 
 
-def test_a_row_that_few_pairs_decide_has_no_interval():
+def test_a_row_with_few_effective_pairs_has_no_interval():
     rows = [
         {
             "framework": "f", "arm": arm, "point": point, "baseline": 0, "reliability": 0.5, "replication": k,

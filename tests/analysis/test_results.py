@@ -1,4 +1,4 @@
-"""Stored results as frames: three lines, and the command that tells them."""
+"""The tables and figures of `Results`, and the command `ceasefire effects` that prints them."""
 
 from __future__ import annotations
 
@@ -53,9 +53,9 @@ def pictures(results):
 
 
 @pytest.fixture(scope="module")
-def told(folder, tmp_path_factory):
-    """What the command says of the folder, and the tables and figures that it writes; it draws them itself."""
-    out = tmp_path_factory.mktemp("told") / "a"
+def exported(folder, tmp_path_factory):
+    """Return the output of `ceasefire effects --out` and the folder with its tables and figures."""
+    out = tmp_path_factory.mktemp("exported") / "a"
     done = invoke(str(folder), "--out", str(out))
     assert done.exit_code == 0, done.output
     return done.output, out
@@ -81,7 +81,8 @@ def test_no_response_is_no_effect_in_every_frame(results):
     assert (none[["effect", "all_low", "all_high"]] == 0).all(axis=None) and none["p"].isna().all()
 
 
-def test_every_table_has_a_numeric_column_for_each_parameter(results, told):
+@pytest.mark.usefixtures("unrendered")
+def test_every_table_has_a_numeric_column_for_each_parameter(results, tmp_path):
     keys = ["reliability", "verification.delay_hours"]
     grid = {(r, hours) for r in (0.0, 0.5) for hours in (6.0, 24.0)}
     for name in ("effects", "headline", "contrasts", "precision", "front", "survival", "hazards"):
@@ -89,7 +90,8 @@ def test_every_table_has_a_numeric_column_for_each_parameter(results, told):
         assert {*frame[keys].dropna().astype(float).itertuples(index=False, name=None)} == grid
     pairs = results.contrasts("pairs")
     assert (pairs["other.reliability"] >= pairs["reliability"]).all()
-    with zipfile.ZipFile(told[1] / "effects.xlsx") as book:
+    assert invoke(str(results.folder), "--out", str(tmp_path)).exit_code == 0
+    with zipfile.ZipFile(tmp_path / "effects.xlsx") as book:
         names = re.findall(r'sheet name="([^"]+)"', book.read("xl/workbook.xml").decode())
         assert names[:2] == ["about", "headline"] and "contrasts" in names
         assert "<v>0.5</v>" in book.read("xl/worksheets/sheet2.xml").decode()
@@ -104,7 +106,7 @@ def test_old_columns_of_a_file_stay_and_new_ones_follow():
     assert lines == ["both,0.1,0.25,0.1,0.1,0", "both,0.3,,0.3,0.3,1", ",,1,,,"]
 
 
-def test_it_shows_itself(results):
+def test_results_display_as_text_and_html(results):
     for shown in (repr(results), results._repr_html_()):
         assert "Does it read back?" in shown and "reliability" in shown
     assert results._repr_html_().count("<tr>") == 1 + 4
@@ -112,16 +114,16 @@ def test_it_shows_itself(results):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", FIGURES)
-def test_figures_are_the_same_bytes_every_time(pictures, told, name, tmp_path):
+def test_figures_are_the_same_bytes_every_time(pictures, exported, name, tmp_path):
     first = pictures[name]
-    written = {path.name: path.read_bytes() for path in told[1].glob(f"{name}.*")}
+    written = {path.name: path.read_bytes() for path in exported[1].glob(f"{name}.*")}
     assert first.files == {file: data for file, data in written.items() if not file.endswith(TABLES)}
     if first.files:
         assert (first._repr_png_() or b"").startswith(b"\x89PNG")
         assert {path.suffix for path in first.save(tmp_path)} == {".svg", ".pdf", ".png"}
 
 
-def test_what_cannot_be_read_is_said(results, tmp_path):
+def test_bad_folders_and_arguments_are_refused(results, tmp_path):
     with pytest.raises(BadInput, match="results folder"):
         Results(tmp_path)
     assert invoke(str(tmp_path)).exit_code == 2
@@ -133,10 +135,10 @@ def test_what_cannot_be_read_is_said(results, tmp_path):
         results.contrasts(outcome="violense")
 
 
-def test_a_study_that_is_not_the_one_in_the_ledger_is_not_believed(folder, tmp_path):
+def test_an_edited_study_file_is_refused(folder, tmp_path):
     forged = shutil.copytree(folder, tmp_path / "forged")
-    told = (forged / "study.toml").read_text("utf-8")
-    (forged / "study.toml").write_text(told.replace("A little study", "A great study"), "utf-8")
+    text = (forged / "study.toml").read_text("utf-8")
+    (forged / "study.toml").write_text(text.replace("A little study", "A great study"), "utf-8")
     with pytest.raises(CeasefireError, match=r"study\.toml is damaged"):
         Results(forged)
     (forged / "ledger").unlink()
@@ -144,7 +146,7 @@ def test_a_study_that_is_not_the_one_in_the_ledger_is_not_believed(folder, tmp_p
         Results(forged)
 
 
-def test_a_sweep_that_has_not_ended_is_refused_with_how_to_go_on(folder, tmp_path):
+def test_an_unfinished_sweep_is_refused_with_advice_to_resume(folder, tmp_path):
     part = shutil.copytree(folder, tmp_path / "part")
     lines = (part / "ledger").read_bytes().splitlines(True)
     shard = next(line for line in reversed(lines) if b"runs/" in line)
@@ -171,7 +173,7 @@ def test_sampled_points_are_refused_with_what_to_read_instead(tmp_path, method, 
 
 
 @pytest.mark.parametrize("name", ["ending", "seed", "reliability", "violense"])
-def test_what_is_no_outcome_is_not_taken_for_one(folder, name):
+def test_columns_that_are_not_outcomes_are_refused(folder, name):
     done = invoke(str(folder), "--outcome", name)
     allowed = set(done.output.partition("allowed: ")[2].partition("; did")[0].strip().split(", "))
     assert done.exit_code == 2 and {"violence", "days_survived"} <= allowed
@@ -181,12 +183,11 @@ def test_what_is_no_outcome_is_not_taken_for_one(folder, name):
     )
 
 
-# -- the command -----------------------------------------------------------------------------------
-
-
 @pytest.mark.slow
-def test_the_command_tells_every_section(folder, pictures, told, tmp_path, monkeypatch):
-    _, first = told
+def test_the_command_prints_every_section_and_writes_reproducible_files(
+    folder, pictures, exported, tmp_path, monkeypatch
+):
+    _, first = exported
     output = invoke(str(folder), "--all").output
     for title in ("AGAINST OBSERVE-ONLY", "AMONG EACH", "ALONG EACH", "RUNS NEEDED", "HOW CEASE-FIRES END"):
         assert title in output
@@ -212,7 +213,7 @@ def test_the_command_gives_json(folder, results):
 
 
 @pytest.mark.slow
-def test_failed_runs_are_told_and_too_many_are_one_message(folder, monkeypatch):
+def test_failed_runs_are_reported_and_too_many_give_one_error(folder, monkeypatch):
     def failing(least: int) -> None:
         def read(*words: Any, **more: Any) -> pd.DataFrame:
             runs = load(*words, **more)
@@ -237,7 +238,7 @@ def test_no_results_folder_is_written_into(folder, tmp_path):
 
 
 @pytest.mark.parametrize("command", ["effects", "calibrate", "validate"])
-def test_an_out_that_cannot_be_is_refused_before_the_work(folder, tmp_path, command):
+def test_an_unusable_out_folder_is_refused_before_any_work(folder, tmp_path, command):
     (tmp_path / "file").write_text("mine", "utf-8")
     (tmp_path / "link").symlink_to(tmp_path / "nothing")
     for out in ("file", "file/below", "link"):
@@ -253,9 +254,6 @@ def test_headings_and_cells_of_a_csv_file_are_quoted():
     assert text == '"a, or b","say ""x""",y\n0.3,"b, c",\n'
 
 
-# -- coverage through the engine -------------------------------------------------------------------
-
-
 @pytest.mark.parametrize(
     ("pairs", "size", "reliability", "least"),
     [
@@ -263,7 +261,7 @@ def test_headings_and_cells_of_a_csv_file_are_quoted():
         *(pytest.param(20_000, 100, each, 0.90, marks=pytest.mark.verification) for each in (0.1, 0.41)),
     ],
 )
-def test_intervals_of_blocks_of_pairs_hold_the_effect_of_all_pairs(pairs, size, reliability, least):
+def test_intervals_from_subsamples_cover_the_effect_in_the_full_sample(pairs, size, reliability, least):
     scenario = resolve("multi-tier", settings={"reliability": reliability})
     arms = (scenario, without_response(scenario))
     treated, control = (np.asarray(simulate_many(each, 11, range(pairs))["violence"], float) for each in arms)

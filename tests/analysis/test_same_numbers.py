@@ -1,4 +1,4 @@
-"""One number for one thing: one stored study, and every place that prints, tabulates or draws its numbers."""
+"""Files, data frames, printed tables, figures and the web app show the same numbers for one study."""
 
 from __future__ import annotations
 
@@ -55,6 +55,7 @@ def swept(tmp_path_factory):
         return Swept(tmp_path_factory.mktemp("same"), patched)
 
 
+@pytest.mark.usefixtures("svg_only")
 def test_files_frames_and_the_report_hold_the_same_numbers(swept):
     effect = swept.results.effects().set_index("reliability")
     file = pd.read_csv(swept.folder / "effect.csv").set_index("reliability")
@@ -74,7 +75,7 @@ def test_files_frames_and_the_report_hold_the_same_numbers(swept):
             assert numbers[f"same.{quantity.key}.{point:g}"]["value"] == pytest.approx(value, rel=1e-8)
 
 
-def test_printed_tables_show_the_studys_own_violator(swept):
+def test_printed_tables_show_the_main_incentive_to_attack(swept):
     effect = swept.results.effects().set_index("reliability")
     _, _, *first = table_in(swept.printed, "partners' reliability").values()
     summary = table_in(printed("effects", str(swept.folder)), "partners' reliability").values()
@@ -85,7 +86,7 @@ def test_printed_tables_show_the_studys_own_violator(swept):
         assert in_effects["violence prevented"] == percent(*effect.loc[point, ["effect", "low", "high"]])
 
 
-def test_the_threshold_is_one_number(swept):
+def test_sweep_and_effects_print_the_same_threshold(swept):
     table = swept.results.reach(0.5)
     row = table[(table["outcome"] == "attacks") & (table["violator"] == "marginally")].iloc[0].to_dict()
     sentence = reach_sentence(row)

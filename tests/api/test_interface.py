@@ -1,34 +1,20 @@
-"""`import ceasefire` from a notebook or a script; the examples in its docstrings are run."""
+"""The names that `import ceasefire` offers: errors, engines and lazy loading."""
 
 import doctest
 
 import pytest
 
 import ceasefire
-from analysis import results
-from api import single
 from environment import formatting
 from tests.support.command_line import python
 
 
-@pytest.mark.parametrize("module", [ceasefire, single, formatting])
-def test_the_examples_hold(module):
-    found = doctest.testmod(module)
+def test_the_docstring_examples_of_formatting_run():
+    found = doctest.testmod(formatting)
     assert found.attempted > 1 and not found.failed
 
 
-@pytest.mark.slow
-@pytest.mark.usefixtures("unrendered")
-def test_the_examples_of_results_hold(tmp_path, monkeypatch):
-    monkeypatch.setattr("analysis.survival.restraint.RESAMPLES", 5)  # no interval is read
-    monkeypatch.chdir(tmp_path)
-    days = {"scenario.days": 60}
-    opened = ceasefire.sweep("reliability", "results/reliability", days, runs=20, workers=1)
-    found = doctest.testmod(results, extraglobs={"results": opened})
-    assert found.attempted > 15 and not found.failed
-
-
-def test_a_wrong_key_is_named_with_the_nearest():
+def test_an_unknown_key_is_refused_with_a_suggestion():
     for function in (ceasefire.run, ceasefire.build):
         with pytest.raises(ceasefire.BadInput, match="did you mean 'reliability'"):
             function(settings={"reliabilty": 0.5})

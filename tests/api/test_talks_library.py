@@ -1,6 +1,5 @@
 """`ceasefire.talks` and studies of talks return results that print, tabulate and plot."""
 
-import doctest
 import json
 from dataclasses import replace
 
@@ -9,7 +8,6 @@ import pytest
 from matplotlib.figure import Figure
 
 import ceasefire
-from api import talks as api_talks
 from environment.log import TALKS_ENDINGS
 from experiments.talks.course import Course
 from tests.commands.test_talks_command import SMALL, talks, tiny
@@ -62,12 +60,7 @@ def test_an_error_names_the_argument(given, message):
 
 
 @pytest.mark.slow
-def test_the_example_runs():
-    found = doctest.testmod(api_talks)
-    assert found.attempted > 2 and not found.failed
-
-
-@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
 def test_a_study_gives_the_same_numbers_in_python_from_its_folder_and_in_the_command(tmp_path, capsys):
     study, out = tiny(tmp_path), tmp_path / "out"
     results = ceasefire.sweep(study, out, workers=1)

@@ -1,4 +1,4 @@
-"""The command as a user types it: exit codes, one message for bad input, nothing written, help without a wait."""
+"""The command line: exit codes, error messages for bad input, and help that loads no heavy library."""
 
 from __future__ import annotations
 

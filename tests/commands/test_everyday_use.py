@@ -1,4 +1,4 @@
-"""Ceasefire in other people's programs and on their machines, and input as people type it."""
+"""Ceasefire used from scripts and threads, on unusual machines, and with loosely typed input."""
 
 from __future__ import annotations
 
@@ -57,7 +57,7 @@ def test_the_library_prints_nothing_and_warns_of_nothing_in_any_thread(tmp_path)
 
 @pytest.mark.slow
 def test_processes_of_commands_start_from_a_script_without_a_main_guard(tmp_path):
-    text = "from commands.workers import shared\nwith shared('script', 2) as crew: print(*crew.map(abs, [-1, -2]))"
+    text = "from commands.workers import shared\nwith shared('script', 2) as pool: print(*pool.map(abs, [-1, -2]))"
     done = script(tmp_path, text)
     assert (done.stdout, done.stderr) == ("1 2\n", "")
 
@@ -91,7 +91,7 @@ def test_a_report_into_a_full_disk_names_the_folder(tmp_path, monkeypatch):
     assert f"No space left on device: {tmp_path / 'report'}" in ceasefire("report", str(tmp_path)).stderr
 
 
-def test_a_new_file_in_a_clone_changes_the_code_only_inside_its_folders(tmp_path, monkeypatch):
+def test_only_new_files_in_source_folders_mark_a_checkout_as_dirty(tmp_path, monkeypatch):
     subprocess.run(["git", "init", "-q", str(tmp_path)], check=True)
     monkeypatch.setattr(plan, "ROOT", tmp_path.resolve())
     (tmp_path / "mine.toml").touch()
@@ -114,7 +114,7 @@ def test_parameters_are_found_by_everyday_words(word, key):
     assert key in ceasefire("run", "--explain", word).stdout.split()
 
 
-def test_motives_are_gains_of_the_violator_and_not_of_tension():
+def test_searching_for_motive_finds_attack_gains_but_not_tension_gain():
     keys = ceasefire("run", "--explain", "motive").stdout.split()
     assert "ladder.deep_strike.gain" in keys and "tension.gain" not in keys
 
@@ -123,9 +123,6 @@ def test_estimates_under_their_earlier_names_take_the_confidence_third():
     treated, control = np.random.default_rng(1).random((2, 50))
     for estimate in (estimates.relative_fall, estimates.mean_difference):
         assert estimate(treated, control).low < estimate(treated, control, 0.5).low
-
-
-# -- processors, file systems and shared homes -----------------------------------------------------
 
 
 @pytest.mark.skipif(not hasattr(os, "sched_setaffinity"), reason="processes are bound to processors on Linux")
@@ -147,7 +144,7 @@ def test_a_process_bound_to_one_processor_has_one_worker():
         ("1:memory:/\n", {}, 64),
     ],
 )  # fmt: skip
-def test_a_container_s_limit_counts(own, files, allowed, tmp_path, monkeypatch):
+def test_the_cpu_limit_of_a_container_is_respected(own, files, allowed, tmp_path, monkeypatch):
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text)
@@ -198,7 +195,7 @@ def test_a_file_system_without_locks_is_named_and_nothing_is_left(code, tmp_path
     assert list((tmp_path / "out").iterdir()) == []
 
 
-def test_code_compiled_for_another_processor_is_not_taken_for_ours(tmp_path, monkeypatch):
+def test_compiled_code_is_cached_per_processor(tmp_path, monkeypatch):
     monkeypatch.setenv(VARIABLE, str(tmp_path))
     ours = CodeStore("rules", []).place
     assert CodeStore("rules", []).place == ours
@@ -219,9 +216,6 @@ def test_a_party_on_another_drive_of_windows_is_found(tmp_path, monkeypatch):
     assert _party("own.py:Mine", tmp_path) == f"{tmp_path / 'own.py'}:Mine"
 
 
-# -- missing extras --------------------------------------------------------------------------------
-
-
 def test_a_checkout_names_its_own_extra():
     assert extras.how_to_install("cluster") == f"{python_command()} -m uv sync --extra cluster"
     assert (
@@ -235,9 +229,6 @@ def test_an_installed_package_names_the_missing_libraries(monkeypatch):
     said = extras.how_to_install("cluster", "ceasefire sweep")
     assert " install " in said and "dask" in said and "distributed" in said
     assert "ceasefire" not in said.rpartition(" install ")[2].replace(extras.sys.executable, "")
-
-
-# -- progress --------------------------------------------------------------------------------------
 
 
 def test_progress_in_a_log_is_a_few_lines(capsys, monkeypatch):

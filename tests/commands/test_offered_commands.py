@@ -1,4 +1,4 @@
-"""A command that an output offers runs as it stands, and asks the same question."""
+"""Commands that an output suggests run unchanged and keep the user's settings."""
 
 from __future__ import annotations
 

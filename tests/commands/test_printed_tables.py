@@ -1,4 +1,4 @@
-"""Each number that a command prints stands under its own heading, and is the one that the stored tables hold."""
+"""Every printed number appears under the right heading and matches the stored tables."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def ends(row, key, scale=100):
 
 @pytest.fixture(scope="module")
 def stored(stored_sweep):
-    """The row of monitors alone; by reliability, the plan's rows of `headline.csv` and of `effect.csv`."""
+    """The monitoring-only row; by reliability, the plan's rows of `headline.csv` and of `effect.csv`."""
     headline, effect = (pd.read_csv(stored_sweep / name) for name in ("headline.csv", "effect.csv"))
     alone, plan = headline.query("arm == 'observe-only'").iloc[0], headline.query("arm == 'full'")
     assert abs(plan["holds"] - alone["holds"]).max() > 0.01, "else exchanged columns would look alike"
@@ -65,7 +65,7 @@ def test_a_sweep_prints_each_number_under_its_heading(stored_sweep, stored):
 
 
 @pytest.mark.usefixtures("unrendered")
-def test_where_partners_are_often_called_tables_show_what_they_kept_and_the_wars_they_added(tmp_path):
+def test_tables_show_commitments_kept_and_the_risk_of_war(tmp_path):
     study = 'runs = 16\ndays = 240\nsettings.violator = "strongly"\nparameters.reliability = [0.5, 1.0]\n'
     (tmp_path / "two.toml").write_text(study)
     text = printed("sweep", "two.toml", "--out", "out", "--workers", "1", cwd=tmp_path)

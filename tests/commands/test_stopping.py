@@ -1,4 +1,4 @@
-"""Ctrl-C: one line that says what is kept, and kept results that the same command finds again."""
+"""Ctrl-C prints one line on what was saved, and the same command reuses the saved results."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from tests.support.processes import await_that, start
 
 
 def test_interrupted_command_reuses_its_results(tmp_path):
-    crew = workers.ResumableWorkers(tmp_path / "kept", None)
-    assert list(crew.map(abs, [-1, -2])) == [1, 2]
+    pool = workers.ResumableWorkers(tmp_path / "kept", None)
+    assert list(pool.map(abs, [-1, -2])) == [1, 2]
     with (tmp_path / "kept").open("ab") as file:
         file.write(pickle.dumps("torn")[:-3])
     again = workers.ResumableWorkers(tmp_path / "kept", None)

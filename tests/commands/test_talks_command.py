@@ -1,4 +1,4 @@
-"""The commands of the talks as a user types them: a negotiation told, studies of kind talks, bad input, replays."""
+"""`ceasefire talks` and sweeps of talks: output, bad input and replays."""
 
 from __future__ import annotations
 
@@ -46,27 +46,24 @@ def talks(*words: str, cwd: Path = ROOT) -> Result:
     return ceasefire("talks", *(word for pair in SMALL for word in ("--set", pair)), *words, cwd=cwd)
 
 
-# -- one negotiation -------------------------------------------------------------------------------
-
-
-def test_a_negotiation_is_told_with_its_zone_and_its_solutions():
+def test_a_negotiation_is_printed_with_its_zone_and_solutions():
     done = talks("--seed", "1", "--rounds")
     assert done.exit_code == 0, done.stderr
     said = done.stdout
     for part in (
-        "4 packages of 2 issues; the United States tables a text, the parties answer; Russia conceder",
+        "4 packages of 2 issues; the United States proposes a text and the parties respond; Russia conceder",
         "session 1 opens in Abu Dhabi",
         "the United States tables a text (round 1)",
         "Zone of agreement when the talks begin",
         "with a response to breaches",
-        "Monte-Carlo error",
+        "Monte Carlo error",
         "Solutions when the talks begin (gains over war in war-years: Russia, Ukraine)",
         "Kalai-Smorodinsky",
         "greatest welfare",
     ):
         assert part in said, part
     assert "\x1b" not in said and "{" not in said
-    assert ("Truce 1: from day" in said) == ("the parties agree in round" in said)
+    assert ("Cease-fire 1: from day" in said) == ("the parties agree in round" in said)
 
 
 def test_the_issues_on_the_table_are_counted_and_not_those_that_follow_them():
@@ -148,8 +145,6 @@ def test_bad_input_gives_one_message_and_exit_code_2(words, said, tmp_path):
     assert list(tmp_path.iterdir()) == []
 
 
-# -- a study ---------------------------------------------------------------------------------------
-
 STUDY = """
 name = "tiny"
 title = "Terms on the table"
@@ -178,7 +173,7 @@ outcomes = ["violence", "days_at_war"]
 
 
 def tiny(folder: Path, *changes: tuple[str, str]) -> Path:
-    """A study file, with a word changed here and there."""
+    """Write a small study file with some text replacements, and return its path."""
     text = STUDY
     for old, new in changes:
         assert old in text
@@ -201,14 +196,14 @@ def swept(tmp_path_factory):
 
 
 def files(folder: Path) -> dict[str, bytes]:
-    """What a study's results are, but for the machine's provenance and the order of the ledger."""
+    """Return a results folder's files by name, except provenance, checksums and locks, which vary between runs."""
     apart = {"provenance.json", "ledger", ".lock"}
     found = {p.relative_to(folder).as_posix(): p.read_bytes() for p in folder.rglob("*") if p.is_file()}
     return {name: data for name, data in found.items() if name not in apart and not name.endswith(".lock")}
 
 
 @pytest.mark.slow
-def test_a_study_of_the_talks_leaves_tables_and_figures_that_are_whole(swept):
+def test_a_study_of_talks_writes_complete_tables_and_figures(swept):
     found = files(swept)
     assert {"talks.csv", "effect.csv", "study.toml", "figures/zone.png", "figures/zone.svg"} <= set(found)
     table = pd.read_csv(swept / "talks.csv", dtype={"value": str})
@@ -216,7 +211,7 @@ def test_a_study_of_the_talks_leaves_tables_and_figures_that_are_whole(swept):
     assert table["agreed"].between(0, 1).all() and (table["agreed_low"] <= table["agreed_high"]).all()
     assert found["figures/zone.png"].startswith(b"\x89PNG") and b"<svg" in found["figures/zone.svg"]
     verdict = ceasefire("verify", str(swept))
-    assert verdict.exit_code == 0 and "are what was written" in verdict.stdout
+    assert verdict.exit_code == 0 and "match their checksums" in verdict.stdout
     runs = load(swept)
     assert set(OUTCOMES) <= set(runs.columns) and (runs["status"] == "done").all()
     shares = runs[runs["arm"] == "full"].groupby("point")["agreed"].mean()
@@ -241,7 +236,7 @@ def test_bytes_do_not_depend_on_workers_and_a_shard_that_is_lost_is_made_again(s
 
 
 @pytest.mark.slow
-def test_the_command_of_a_stored_row_tells_the_same_course(swept):
+def test_the_replay_command_reproduces_a_stored_negotiation(swept):
     runs = load(swept)
     study = load_study(swept / "study.toml")
     assert study.kind == "talks" and study.varied() == ("table.term",) and study.seed == 5
@@ -279,7 +274,7 @@ def test_a_study_that_cannot_be_run_is_refused(change, words, said, tmp_path):
 
 
 @pytest.mark.parametrize("name", ["commitment", "red-lines", "term", "conditionality", "two-sided"])
-def test_the_shipped_studies_of_the_talks_can_be_resolved(name):
+def test_the_built_in_studies_of_talks_resolve(name):
     study = load_study(name)
     assert study.kind == "talks" and set(study.outcomes) <= set(OUTCOMES) and study.arms == ("full",)
     design = build_design(study, resolve_talks)

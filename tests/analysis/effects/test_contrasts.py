@@ -1,4 +1,4 @@
-"""Comparisons of a study: intervals that hold the truth, tests that hold their level, runs that suffice."""
+"""Comparisons between design points: interval coverage, test levels and required sample sizes."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from analysis.estimates import Paired, corrected_interval
 from environment.errors import BadInput
 
 CASES = {"mild": (0.35, 0.30, 0.15), "skewed": (0.12, 0.45, 0.02)}
-"""Chance that a cease-fire ends under observe-only, its share of zeros, and the chance under the framework."""
+"""Probability of an ending with monitoring only, share of zero outcomes, and probability under the framework."""
 
 
 def cease_fires(size: int, random: np.random.Generator, case: str = "mild") -> tuple[Any, Any, Any, Any]:
-    """Violence and direct war of paired runs: many zeros, lognormal fire, a few that end and cost very much."""
+    """Return synthetic paired violence and wars: many zeros, lognormal fire, and a few costly endings."""
     ends, quiet, ends_treated = CASES[case]
     noise, luck = random.standard_normal(size), random.random(size)
     zero = random.random(size) < quiet
@@ -44,8 +44,8 @@ def truth(case: str) -> float:
     return 1 - (mean + 30 * ends_treated) / (mean + 30 * ends)
 
 
-def held(size: int, trials: int, seed: int, case: str = "mild") -> dict[str, float]:
-    """How often the intervals of the effect, of the difference and of the added risk hold the truth."""
+def coverage(size: int, trials: int, seed: int, case: str = "mild") -> dict[str, float]:
+    """Return the coverage of the intervals of the effect, the difference, the ratio and the added risk."""
     random, found = np.random.default_rng(seed), dict.fromkeys(("effect", "difference", "ratio", "risk"), 0)
     ends, _, ends_treated = CASES[case]
     right = truth(case)
@@ -81,17 +81,17 @@ def panel_of(treated: Any, control: Any, values: pd.DataFrame | None = None, war
 
 
 @pytest.mark.slow
-def test_intervals_hold_the_truth_as_often_as_they_say():
-    found = held(100, 900, 1)  # 900 trials: two binomial standard errors are 1.5 points
+def test_intervals_have_nominal_coverage():
+    found = coverage(100, 900, 1)  # 900 trials: two binomial standard errors are 1.5 points
     assert all(0.93 <= share <= 0.985 for share in found.values()), found
 
 
 @pytest.mark.verification
 @pytest.mark.parametrize("case", CASES)
 @pytest.mark.parametrize("size", [60, 300, 1000])
-def test_intervals_hold_the_truth_as_often_as_they_say_at_size(size, case):
+def test_intervals_have_nominal_coverage_at_full_size(size, case):
     """93 to 97.5% in 4,000 trials, whose binomial standard error is .34 points."""
-    found = held(size, 4000, 2, case)
+    found = coverage(size, 4000, 2, case)
     guess = case == "skewed" and size == 60  # one treated run ends: no interval can know how many might
     known = {"risk"} if guess else set(found)
     most = {"risk": 1.0 if size == 60 else 0.98}  # half a run in each cell is cautious where wars are few
@@ -99,7 +99,7 @@ def test_intervals_hold_the_truth_as_often_as_they_say_at_size(size, case):
 
 
 @pytest.mark.slow
-def test_without_the_correction_intervals_of_skewed_outcomes_hold_too_seldom():
+def test_uncorrected_intervals_undercover_for_skewed_outcomes():
     """What the correction is for: 100 pairs, of which one treated run in twenty ends."""
     random, plain, corrected, trials = np.random.default_rng(3), 0, 0, 1500
     for _ in range(trials):
@@ -113,7 +113,7 @@ def test_without_the_correction_intervals_of_skewed_outcomes_hold_too_seldom():
     assert plain / trials < 0.94 <= corrected / trials <= 0.98, (plain / trials, corrected / trials)
 
 
-def test_the_correction_is_none_without_skewness_and_reaches_towards_the_long_side():
+def test_the_skewness_correction_vanishes_for_symmetric_data_and_extends_towards_the_long_tail():
     even = np.array([-1.0, 1.0, -2.0, 2.0])
     low, high = corrected_interval(np.array([5.0]), even[:, None])
     assert [high[0] - 5, 5 - low[0]] == pytest.approx([stats.t.ppf(0.975, 3) * stats.sem(even)] * 2)
@@ -121,7 +121,7 @@ def test_the_correction_is_none_without_skewness_and_reaches_towards_the_long_si
     assert high > -low
 
 
-def test_an_estimate_on_which_few_pairs_decide_has_no_interval():
+def test_an_estimate_with_few_effective_pairs_has_no_interval():
     few, many = (Paired.mean(1.0 * (np.arange(400) < events)).to_estimate() for events in (4, 40))
     assert math.isnan(few.low) and few.value == pytest.approx(0.01) and many.low > 0.05
 
@@ -139,7 +139,7 @@ def test_estimates_keep_their_pairing():
     assert (ours.value, ours.low) == pytest.approx((effect.value, effect.low))
 
 
-def test_parts_of_the_effect_have_intervals_that_hold():
+def test_intervals_of_the_parts_of_the_effect_have_nominal_coverage():
     random, inside, trials = np.random.default_rng(4), 0, 800
     for _ in range(trials):
         common = random.gamma(2.0, 1.0, 80)
@@ -152,7 +152,7 @@ def test_parts_of_the_effect_have_intervals_that_hold():
 
 
 @pytest.mark.slow
-def test_many_comparisons_hold_all_at_once(monkeypatch):
+def test_simultaneous_intervals_have_familywise_coverage(monkeypatch):
     """Familywise coverage of ten pairs of five correlated points; each alone would fail one time in three."""
     # As few resamples as in the largest tables.
     monkeypatch.setattr("analysis.effects.contrasts.MOST_RESAMPLES", LEAST_RESAMPLES)
@@ -182,7 +182,7 @@ def test_corrections_are_those_of_statsmodels():
     assert (whole.high - whole.low >= high - low - 1e-12).all()
 
 
-def test_arms_that_are_equal_are_no_comparison():
+def test_identical_arms_do_not_count_as_a_comparison():
     random = np.random.default_rng(7)
     control = random.gamma(2.0, 1.0, (50, 2))
     treated = np.column_stack([control[:, 0], 0.5 * control[:, 1] + 0.1 * random.random(50)])
@@ -192,7 +192,7 @@ def test_arms_that_are_equal_are_no_comparison():
     assert other["p_holm"] == other["p"]  # one comparison, not two
 
 
-def test_nothing_left_in_a_few_runs_is_no_certainty_that_nothing_ever_is():
+def test_an_outcome_that_is_zero_in_all_treated_runs_has_no_interval():
     random = np.random.default_rng(21)
     control = np.repeat(random.gamma(2.0, 1.0, (30, 1)), 4, axis=1)
     treated = control * np.array([0.0, 0.5, 0.6, 0.7]) * random.uniform(0.8, 1.2, (30, 4))
@@ -210,9 +210,6 @@ def test_nothing_left_in_a_few_runs_is_no_certainty_that_nothing_ever_is():
     assert np.isnan(some.value).tolist() == np.isnan(some.error).tolist() == [True, False]
 
 
-# -- heterogeneity ---------------------------------------------------------------------------------
-
-
 def grid(random: np.random.Generator, size: int, shares: Any) -> Panel:
     """Points of a grid of two parameters with a given share of violence left at each."""
     control = random.gamma(2.0, 1.0, size)
@@ -222,7 +219,7 @@ def grid(random: np.random.Generator, size: int, shares: Any) -> Panel:
     return panel_of(treated, np.tile(control[:, None], np.size(shares)), values)
 
 
-def test_the_test_of_one_effect_holds_its_level_and_sees_a_difference():
+def test_the_homogeneity_test_has_its_nominal_level_and_detects_a_difference():
     random = np.random.default_rng(8)
     level = [homogeneity_test(grid(random, 60, np.full((3, 2), 0.5)), "violence").p for _ in range(300)]
     assert 0.02 <= np.mean(np.array(level) < 0.05) <= 0.09
@@ -233,7 +230,7 @@ def test_the_test_of_one_effect_holds_its_level_and_sees_a_difference():
     assert np.mean(np.array(seen) < 0.05) > 0.8
 
 
-def test_fewer_pairs_than_points_test_nothing():
+def test_the_homogeneity_test_is_undefined_with_fewer_pairs_than_points():
     found = homogeneity_test(
         grid(np.random.default_rng(22), 8, np.linspace(0.1, 0.9, 12).reshape(6, 2)), "violence"
     )
@@ -249,7 +246,7 @@ def test_wald_is_hotellings_test():
     assert found.p == pytest.approx(stats.f.sf(27 / (3 * 29) * statistic, 3, 27))
 
 
-def test_slopes_and_interactions_are_those_put_in():
+def test_known_slopes_and_interactions_are_recovered():
     random = np.random.default_rng(10)
     table = grid(random, 4000, [[0.9, 0.8], [0.7, 0.6], [0.5, 0.4]])  # effect: + .4 per unit of r, + .1 / 6 h
     slopes = effect_slopes(table, "violence").set_index("parameter")
@@ -263,10 +260,7 @@ def test_slopes_and_interactions_are_those_put_in():
     assert found["low"][1] <= 0.2 <= found["high"][1]
 
 
-# -- runs needed -----------------------------------------------------------------------------------
-
-
-def test_the_runs_said_to_be_needed_suffice():
+def test_the_estimated_number_of_runs_gives_the_requested_width():
     random, width = np.random.default_rng(12), 0.1
     treated, control, *_ = cease_fires(4000, random)
     needed = runs_needed(paired_estimates(one_point(treated, control), "violence").influence[:, 0], width)
@@ -279,7 +273,7 @@ def test_the_runs_said_to_be_needed_suffice():
     assert np.mean(widths) == pytest.approx(width, rel=0.05)
 
 
-def test_the_interval_of_the_runs_needed_holds_their_number():
+def test_the_interval_of_the_runs_needed_has_nominal_coverage():
     """Normal pairs of deviation 1 need (2 * 1.96 / W)^2."""
     random, right, inside = np.random.default_rng(13), math.ceil((2 * 1.959964 / 0.1) ** 2), 0
     for _ in range(400):
@@ -289,12 +283,9 @@ def test_the_interval_of_the_runs_needed_holds_their_number():
     assert runs_needed(np.zeros(10), 0.1).value == 2 and math.isnan(runs_needed(np.zeros(3), 0.1).value)
 
 
-def test_the_least_step_is_that_of_a_test_with_a_power_of_four_in_five():
+def test_the_detectable_difference_corresponds_to_80_percent_power():
     step = detectable_difference(np.random.default_rng(14).standard_normal(100_000), 80)
     assert step == pytest.approx((1.959964 + 0.841621) / math.sqrt(80), rel=0.01)
-
-
-# -- the front -------------------------------------------------------------------------------------
 
 
 def test_a_point_beats_those_that_are_no_better_in_effect_or_risk_and_worse_in_one():
@@ -302,7 +293,7 @@ def test_a_point_beats_those_that_are_no_better_in_effect_or_risk_and_worse_in_o
     assert np.argwhere(found).tolist() == [[0, 2], [0, 3], [1, 2], [1, 3]]
 
 
-def test_the_front_is_sure_where_the_points_are_far_apart_and_not_where_they_are_alike():
+def test_front_probabilities_are_certain_for_distant_points_and_uncertain_for_similar_ones():
     random = np.random.default_rng(16)
     control = random.gamma(2.0, 1.0, 500)
     luck = random.random(500)
@@ -324,9 +315,6 @@ def test_a_point_without_an_effect_is_on_no_front():
     control = np.column_stack([np.zeros(40), np.ones(40)])
     found = pareto_front(panel_of(0.5 + np.zeros((40, 2)), control, war=np.zeros((40, 2))), "violence")
     assert found["on_front"].tolist() == [False, True] and found["chance"].isna().tolist() == [True, False]
-
-
-# -- from runs to a panel --------------------------------------------------------------------------
 
 
 def runs(size: int = 30) -> pd.DataFrame:
@@ -367,7 +355,7 @@ def test_contrasts_agree_with_the_effects_table():
         assert table[new].to_numpy() == pytest.approx(old[name].to_numpy(), abs=1e-12)
 
 
-def test_no_interval_has_more_than_all_of_the_violence_prevented():
+def test_intervals_of_the_share_prevented_never_exceed_one():
     treated, control = np.array([[1.0], [1.0], [4.0]]), np.array([[2.0], [4.0], [6.0]])
     table = panel_of(treated, control)
     found, alone = contrasts(table, "violence").iloc[0], relative_fall(treated[:, 0], control[:, 0])
@@ -383,5 +371,5 @@ def test_the_table_of_precision_has_every_point_and_every_step():
     assert found["step"][0] == pytest.approx(0.4, abs=0.1)
 
 
-def test_the_example_of_an_estimate_that_calculates_runs():
+def test_the_docstring_example_of_paired_runs():
     assert doctest.testmod(estimates) == (0, 3)

@@ -1,4 +1,4 @@
-"""Effects: exact where they can be, honest where they cannot."""
+"""Deterrence effects agree with hand calculations, and their intervals have nominal coverage."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ ARMS = ("observe-only", "opportunities", "reviews", "full")
 
 
 def runs_frame(means: dict[float, tuple[float, float, float]], war: float = 0.1) -> pd.DataFrame:
-    """Runs of a sweep over reliability, 40 an arm: per value the share of violence left in A1, A2, A3."""
+    """Return 40 synthetic runs per arm, given the share of violence left in each nested arm by reliability."""
     random = np.random.default_rng(7)
     noise, luck = random.gamma(2.0, 1.0, 40), random.random(40)
 
@@ -80,7 +80,7 @@ def test_the_interval_agrees_with_a_hand_calculation():
     assert (wide.low, wide.high) == pytest.approx((-reach, reach))
 
 
-def test_a_share_of_nothing_is_not_a_number():
+def test_the_effect_is_nan_without_a_positive_baseline():
     assert math.isnan(relative_fall(np.array([1.0, 0.0]), np.zeros(2)).value)
     assert math.isnan(relative_fall(np.array([-1.0, 0.0]), np.array([-2.0, -3.0])).value)
     assert math.isnan(relative_fall(np.array([]), np.array([])).value)
@@ -95,7 +95,7 @@ def test_a_share_of_nothing_is_not_a_number():
         *(pytest.param(20_000, size, 12, 0.94, 0.96, marks=pytest.mark.long) for size in (60, 100, 400)),
     ],
 )
-def test_intervals_hold_the_truth_as_often_as_they_say(trials, size, seed, least, most):
+def test_intervals_have_nominal_coverage(trials, size, seed, least, most):
     random, inside = np.random.default_rng(seed), 0
     for _ in range(trials):
         common = random.gamma(2.0, 1.0, size)
@@ -115,7 +115,7 @@ def test_the_added_risk_agrees_with_a_hand_calculation():
     assert (found.low, found.high) == pytest.approx((-0.1239833, 0.3058015), abs=1e-6)
 
 
-def test_no_war_at_all_still_leaves_doubt():
+def test_the_added_risk_has_an_interval_even_if_no_war_occurred():
     found = added_risk(np.zeros(50, bool), np.zeros(50, bool))
     assert found.value == 0 and found.low < 0 < found.high
     assert found.high < added_risk(np.zeros(10, bool), np.zeros(10, bool)).high
@@ -172,13 +172,13 @@ def test_without_the_nested_arms_the_split_is_empty():
     assert row["general"] == row["immediate"] == row["denial"] == "" != row["effect"]
 
 
-def test_an_outcome_that_no_run_has_is_refused_with_the_nearest():
+def test_an_unknown_outcome_is_refused_with_a_suggestion():
     with pytest.raises(BadInput) as caught:
         estimate_effects(runs_frame(SWEEP), ["reliability"], ["violense"])
     assert caught.value.nearest == "violence"
 
 
-def test_the_table_says_what_the_rows_say():
+def test_the_printed_table_shows_effects_strengths_and_notes():
     table = estimate_effects(runs_frame(SWEEP), ["reliability"], ["violence"])
     text = effect_table(table, {0: (0.1, 0.2, 0.3), 1: (0.4, 0.5, 0.6), 2: (0.7, 0.8, 0.9)})
     lines = text.splitlines()
@@ -204,6 +204,7 @@ def test_figures_are_the_same_bytes_each_time():
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("svg_only")
 def test_every_kind_of_design_is_drawn_or_left_out():
     frame = runs_frame(SWEEP)
     base = estimate_effects(frame, ["reliability"], ["violence"])

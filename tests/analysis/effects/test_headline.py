@@ -1,4 +1,4 @@
-"""What is reported first: four measures by hand, by type of violator, and from folders that lack some columns."""
+"""The four main quantities: hand calculations, incentives to attack, and runs that lack some columns."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ ARMS = ("observe-only", "full", "observe-only-strongly", "full-strongly")
 
 
 def runs_of(arms: tuple[str, ...] = ARMS, **changes: Any) -> pd.DataFrame:
-    """Four runs an arm: two held the year, one collapsed on day 73, one was abrogated on day 146."""
+    """Return four runs per arm: two last a year, one collapses on day 73 and one is renounced on day 146."""
     rows = []
     for arm in arms:
         for replication, (ending, days) in enumerate(
@@ -62,7 +62,7 @@ def test_a_single_run_has_the_measures_of_an_ensemble_of_one():
     assert single_run_values(row.iloc[0].to_dict(), 365.0) == pytest.approx(many)
 
 
-def test_the_interval_of_a_rate_holds_the_truth_as_often_as_it_says():
+def test_the_interval_of_a_rate_has_nominal_coverage():
     random, held = np.random.default_rng(3), 0
     for _ in range(400):
         time = random.uniform(0.2, 1.0, 200)
@@ -77,7 +77,7 @@ def test_a_rate_from_a_single_run_is_uncertain():
     assert found.low < 1 < 5 < found.high
 
 
-def test_nobody_bound_to_answer_means_no_risk_of_direct_war():
+def test_the_risk_of_direct_war_is_exactly_zero_without_partners():
     quiet = runs_of(("full",), war_risk=0.0)
     never = measures(Arm(quiet, partners=()))["war"]
     assert (never.value, never.low, never.high) == (0.0, 0.0, 0.0)
@@ -87,7 +87,7 @@ def test_nobody_bound_to_answer_means_no_risk_of_direct_war():
     assert (table["war_high"] == 0).all()
 
 
-def test_every_type_of_violator_has_the_framework_beside_observe_only():
+def test_every_incentive_has_rows_for_the_framework_and_monitoring_only():
     table = headline_table(runs_of(), ["reliability"])
     assert list(zip(table["violator"], table["arm"], strict=True)) == [
         ("marginally", "observe-only"), ("marginally", "full"), ("strongly", "observe-only"), ("strongly", "full"),
@@ -117,7 +117,7 @@ def test_a_shorter_horizon_is_not_called_a_year():
     assert "60 days" in headline_lines(headline_table(runs, ["reliability"]))
 
 
-def test_a_study_runs_further_violators_after_everything_else():
+def test_further_incentives_are_simulated_last():
     raw = {"parameters": {"reliability": [0.2, 0.8]}}
     plain = design_of(parse_study(raw, "test")).groups
     design = design_of(parse_study(raw | {"violators": ["strongly"]}, "test"))
@@ -129,14 +129,14 @@ def test_a_study_runs_further_violators_after_everything_else():
     assert [(group.point, group.baseline) for group in added] == [(0, 0), (0, 0), (1, 0)]
 
 
-def test_a_study_that_sets_the_type_itself_runs_no_further_ones():
+def test_a_study_that_sets_the_incentive_runs_no_further_ones():
     raw = {"name": "own", "title": "Own", "question": "?", "violators": ["strongly"]}
     given = raw | {"parameters": {"reliability": [0.2]}, "settings": {LOSS: 3.0}}
     assert parse_study(given, "test").further_violators() == ()
     assert parse_study(raw | {"parameters": {LOSS: [2.0, 4.0]}}, "test").further_violators() == ()
 
 
-def test_types_of_violator_are_called_by_three_words():
+def test_incentives_to_attack_are_named_by_their_loss():
     assert [violator_at(loss) for loss in VIOLATORS.values()] == [*VIOLATORS]
     for scenario in ("baseline", "reduced"):
         assert describe_violator(resolve("observe-only", scenario).values) == "marginally motivated"
@@ -165,8 +165,8 @@ def test_a_share_is_not_rounded_to_all_or_nothing_and_an_unknown_one_is_a_dash()
 
 
 @pytest.mark.parametrize("beside", [0.0, 0.4, 1.0])
-def test_a_violator_stays_of_its_type_where_an_attack_forgoes_more(beside):
-    """Its loss follows, so that observers alone keep as many cease-fires, unless it is set."""
+def test_the_incentive_to_attack_is_preserved_when_the_payoff_beside_an_incursion_changes(beside):
+    """Unless it is set, the loss adjusts so that survival with monitoring only stays the same."""
     for kind in VIOLATORS:
         values = resolve("observe-only", settings={"violator": kind, BESIDE: beside}).values
         assert describe_violator(values) == f"{kind} motivated"

@@ -1,4 +1,4 @@
-"""What pairing is worth, against closed forms."""
+"""The variance reduction from pairing, checked against closed forms."""
 
 from __future__ import annotations
 
@@ -67,7 +67,7 @@ def test_the_interval_of_the_correlation_is_fishers():
     assert (found.low, found.high) == pytest.approx(tuple(other.confidence_interval(0.95)))
 
 
-def test_an_outcome_that_is_yes_or_no_is_limited_by_how_often_it_differs():
+def test_the_variance_ratio_of_a_binary_outcome_depends_on_its_discordant_pairs():
     """Endings: var A + var B over the variance of a difference of -1, 0 or 1."""
     a = np.repeat([1.0, 1.0, 0.0, 0.0], [50, 30, 10, 910])
     b = np.repeat([1.0, 0.0, 1.0, 0.0], [50, 30, 10, 910])
@@ -86,7 +86,7 @@ def test_no_coupling_beats_the_ceiling(rho):
         assert variance_ratio(a, np.exp(rng.permutation(b))).value <= best * (1 + 1e-12)
 
 
-def test_arms_that_are_equal_need_no_second_run():
+def test_identical_arms_have_an_infinite_variance_ratio():
     a, _ = two_normals(50, 0.0)
     found = pairing(a, a + 3.0)
     assert found.ratio.value > 1e20 or math.isinf(found.ratio.value)
@@ -95,7 +95,7 @@ def test_arms_that_are_equal_need_no_second_run():
     assert same.correlation.value == pytest.approx(1.0)
 
 
-def test_what_cannot_be_had_is_nan():
+def test_undefined_statistics_are_nan():
     flat = np.full(10, 2.0)
     assert math.isnan(pairing(flat, flat).ratio.value)
     assert math.isnan(pairing(flat, flat).correlation.value)

@@ -1,4 +1,4 @@
-"""Who earns the gain, differences of two arrangements and changed assumptions, as commands and frames give them."""
+"""The partners' contribution, differences between frameworks, and the effects of changed assumptions."""
 
 from __future__ import annotations
 
@@ -20,6 +20,7 @@ from experiments.parameter_sets import fixed_keys
 from experiments.scenario import is_left_to_ukraine, resolve, without_partners
 from experiments.sweep import design_of
 from tests.support.command_line import ceasefire, printed, table_in
+from tests.support.stored_sweeps import rendering_nothing
 
 pytestmark = pytest.mark.usefixtures("unrendered")
 
@@ -41,7 +42,7 @@ SHORT = ("--set", "scenario.days=60", "--set", "violator=strongly", "--workers",
         ("delegated-command", {}),
     ],
 )
-def test_partners_who_never_come_leave_the_cease_fires_of_ukraine_acting_alone(framework, settings):
+def test_zero_reliability_gives_the_runs_of_ukraine_alone(framework, settings):
     absent = resolve(framework, settings={**settings, "reliability": 0, "violator": "strongly"}, days=120)
     assert is_left_to_ukraine(absent)
     one, other = (simulate_many(each, 1, range(12)) for each in (absent, without_partners(absent)))
@@ -49,13 +50,13 @@ def test_partners_who_never_come_leave_the_cease_fires_of_ukraine_acting_alone(f
         assert np.array_equal(one[outcome], other[outcome]), outcome
 
 
-def test_the_plan_without_its_partners_is_the_shipped_framework():
+def test_the_plan_without_partners_equals_the_built_in_framework():
     assert (
         without_partners(resolve(settings={"reliability": 0.9})).digest() == resolve("ukraine-acts").digest()
     )
 
 
-def test_a_clause_that_the_user_sets_holds_for_all_three_arms():
+def test_a_clause_that_the_user_sets_applies_to_all_three_arms():
     study = comparison(("observe-only",), {"framework.monitoring.coverage_multiplier": 0.5})
     groups = design_of(study.model_copy(update={"violators": ()})).groups
     assert [group.arm for group in groups] == ["observe-only", "full", "ukraine-acts"]
@@ -72,7 +73,7 @@ def test_a_clause_that_the_user_sets_holds_for_all_three_arms():
         ("observe-only", {}),
     ],
 )
-def test_a_force_on_the_line_or_a_tier_that_comes_is_more_than_ukraine_alone(framework, settings):
+def test_some_frameworks_differ_from_ukraine_alone_even_at_zero_reliability(framework, settings):
     assert not is_left_to_ukraine(resolve(framework, settings={**settings, "reliability": 0}))
 
 
@@ -87,6 +88,7 @@ def in_one_line(text):
 
 
 @pytest.fixture(scope="module")
+@rendering_nothing()
 def swept(tmp_path_factory):
     place = tmp_path_factory.mktemp("earns")
     (place / "mine.toml").write_text("runs = 20\nparameters.reliability = [0.0, 0.9]\n")
@@ -106,7 +108,7 @@ def test_a_sweep_prints_the_estimates_of_its_stored_runs(swept):
 
 
 @pytest.mark.slow
-def test_effects_against_ukraine_acting_stand_beside_the_others_and_are_zero_without_partners(swept):
+def test_effects_against_ukraine_alone_are_stored_and_are_zero_at_zero_reliability(swept):
     results = Results(swept[0] / "out")
     stored = pd.read_csv(swept[0] / "out" / "effect.csv")
     assert set(results.runs["arm"]) == {"observe-only", "full"} and len(stored) == 4
@@ -123,7 +125,7 @@ def test_effects_against_ukraine_acting_stand_beside_the_others_and_are_zero_wit
 
 
 @pytest.mark.slow
-def test_runs_without_partners_are_the_same_whether_a_point_has_them_or_not(swept, tmp_path):
+def test_runs_of_ukraine_alone_do_not_depend_on_the_design(swept, tmp_path):
     (tmp_path / "mine.toml").write_text("runs = 6\nparameters.reliability = [0.9]\n")
     printed("sweep", "mine.toml", *SHORT, "--out", "out", cwd=tmp_path)
     simulated, reused = (Results(place / "out").without_partners for place in (tmp_path, swept[0]))
@@ -146,7 +148,7 @@ def test_damaged_runs_without_partners_are_named(swept, tmp_path):
 
 
 @pytest.mark.slow
-def test_two_frameworks_give_their_difference_first_and_everywhere_the_same(tmp_path):
+def test_the_difference_between_two_frameworks_agrees_in_all_outputs(tmp_path):
     (tmp_path / "two.toml").write_text('frameworks = ["multi-tier", "multi-tier-europe"]\nruns = 160\n')
     text = printed("sweep", "two.toml", "--workers", "1", "--out", "out", cwd=tmp_path)
     row = Results(tmp_path / "out").differences().set_index("quantity").loc["holds"]
@@ -167,7 +169,7 @@ def test_two_frameworks_give_their_difference_first_and_everywhere_the_same(tmp_
 
 
 @pytest.mark.slow
-def test_a_changed_assumption_is_set_against_the_same_draws(tmp_path):
+def test_a_changed_assumption_is_compared_on_the_same_random_numbers(tmp_path):
     words = ("compare", "multi-tier", "--runs", "12", *SHORT, "--change")
     said = json.loads(
         printed(
@@ -210,7 +212,7 @@ def test_assumptions_are_ranked_and_each_can_be_repeated_as_a_change(tmp_path, m
 
 
 @pytest.mark.slow
-def test_a_change_of_what_was_not_set_or_of_the_horizon_or_the_violator_is_worded_as_that(tmp_path):
+def test_changes_to_clauses_horizon_and_incentive_are_described_correctly(tmp_path):
     changes = (
         "framework.tier_2.decision=quorum",
         "framework.tier_2.quorum=0.8",
@@ -237,7 +239,7 @@ def test_too_many_changed_frameworks_are_refused_before_anything_is_written(tmp_
     assert not [*tmp_path.iterdir()]
 
 
-def test_every_candidate_is_a_setting_with_two_ends_that_is_not_fitted():
+def test_every_candidate_assumption_is_a_valid_uncalibrated_setting():
     tried = [*candidates(resolve())]
     assert {key for each in tried for key in each} == set(CANDIDATES)
     for settings in tried:

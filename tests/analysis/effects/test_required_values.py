@@ -1,4 +1,4 @@
-"""Inverse answers: the value found on known curves, what is said outside the range, and how often intervals hold."""
+"""The parameter value at which a target is reached: known curves, thresholds out of range, and coverage."""
 
 from __future__ import annotations
 
@@ -37,12 +37,12 @@ def population(size: int, seed: int, falls: np.ndarray = VALUES) -> ResponseCurv
 
 
 def truth(target: float) -> float:
-    """Where the population above reaches a target: means are known, and linear in the value."""
+    """Return the exact parameter value at which `population` reaches a target."""
     before, noise = 0.4 + 0.02, 0.02
     return (target * before + noise - 0.02) / 0.4
 
 
-def test_the_target_is_reached_on_the_line_between_two_values_and_must_hold_from_there_on():
+def test_the_threshold_is_the_last_interpolated_crossing():
     dips = np.array([[0.0, 0.6, 0.3, 0.7, 0.8, 0.9]])
     assert crossing(VALUES, dips, 0.5)[0] == pytest.approx(0.5)
     assert crossing(VALUES, np.array([[0.6] * 6]), 0.5)[0] == -math.inf
@@ -66,7 +66,7 @@ def test_a_falling_curve_is_reached_up_to_a_value():
     assert found.low <= found.value <= found.high
 
 
-def test_answers_outside_the_range_are_no_numbers():
+def test_thresholds_outside_the_range_are_reported_by_status():
     weak, strong = (population(2000, 3, falls) for falls in (0.3 * VALUES, 0.7 + 0.2 * VALUES))
     never, always = find_target_value(weak, 0.5), find_target_value(strong, 0.5)
     assert (never.status, always.status) == (NOWHERE, EVERYWHERE)
@@ -84,8 +84,8 @@ def test_an_interval_that_leaves_the_range_is_open():
 
 
 @pytest.mark.parametrize(("size", "trials"), [(200, 100), pytest.param(300, 1500, marks=pytest.mark.slow)])
-def test_intervals_hold_the_truth_as_often_as_they_say(size, trials):
-    """If they hold .95, the share among 100 is below .87 in fewer than one case in a thousand."""
+def test_intervals_have_nominal_coverage(size, trials):
+    """With true coverage of .95, the share among 100 is below .87 in fewer than one case in a thousand."""
     answers = [find_target_value(population(size, 100 + trial), 0.5) for trial in range(trials)]
     assert all(each.status == REACHED for each in answers)
     held = sum(each.low <= truth(0.5) <= each.high for each in answers) / trials
@@ -126,7 +126,7 @@ DELAY = {"parameter": "verification.delay_hours", "value": 12.0, "low": 9.0, "hi
             {"kept": 0.33, "kept_low": 0.29, "kept_high": 0.4},
             "33 of 100 commitments [29, 40], at a reliability of 27%",
         ),
-        ({}, "Expanded attacks a year fall by half once reliability is at least 27% [21%, 36%]."),
+        ({}, "Major attacks a year fall by half once reliability is at least 27% [21%, 36%]."),
         ({"parameter": "reliability.usa", "kept": 0.5}, "reliability of the United States is at least 27%"),
         ({"target": 0.3}, "fall by 30% once"),
         ({"high": math.inf}, "[21%, above 100%]"),

@@ -1,4 +1,4 @@
-"""Figures: their frame, the figure of a sweep, maps over two parameters, and the spread of an outcome."""
+"""Figures: their common style, the effect figure, heat maps and the distribution of an outcome."""
 
 from __future__ import annotations
 
@@ -33,8 +33,6 @@ from experiments.study import parse_study
 from experiments.sweep import compare_study, design_of
 from tests.support.command_line import ROOT, python
 
-# -- the frame: a user's matplotlib changes nothing ------------------------------------------------
-
 SVG = "{http://www.w3.org/2000/svg}"
 
 
@@ -44,7 +42,7 @@ def digest() -> str:
     return hashlib.sha256(b"".join(files.values())).hexdigest()
 
 
-def test_the_users_settings_do_not_change_a_figure_and_stand_again_after_it():
+def test_user_rcparams_do_not_affect_a_figure_and_are_restored():
     usual = digest()
     theirs = {"text.usetex": True, "font.family": "serif", "font.size": 20, "savefig.bbox": "tight"}
     with mpl.rc_context(theirs):
@@ -53,7 +51,7 @@ def test_the_users_settings_do_not_change_a_figure_and_stand_again_after_it():
 
 
 @pytest.mark.slow
-def test_a_backend_that_is_not_installed_and_a_matplotlibrc_do_not_count(tmp_path):
+def test_a_missing_backend_and_a_matplotlibrc_do_not_affect_a_figure(tmp_path):
     """Jupyter sets MPLBACKEND for every command in a cell; its backend need not be installed where that runs."""
     (tmp_path / "matplotlibrc").write_text("text.usetex: True\nfont.size: 20\n")
     code = "import analysis; from tests.analysis.figures.test_figures import digest; print(digest())"
@@ -73,9 +71,6 @@ def test_every_file_has_a_title_and_a_description():
     assert words_in(files["one.svg"]) == ("Größe <b> &  more", 'At "0.5" it is <1')
     assert "Größe".encode("latin-1") in files["one.png"]
     assert b"/Subject" in files["one.pdf"] and b"/Title" in files["one.pdf"]
-
-
-# -- maps ------------------------------------------------------------------------------------------
 
 
 def effect_rows(keys: str, values: list[str], effects: list[float], reach: float = 0.1) -> pd.DataFrame:
@@ -104,7 +99,7 @@ def test_a_map_has_each_effect_at_its_place():
         assert only.effect[place] == number / 10 and only.threshold[place] == number
 
 
-def test_a_third_parameter_makes_more_maps_and_a_text_none():
+def test_a_third_parameter_adds_panels_and_a_map_needs_two_numeric_parameters():
     names = [f"{x};{y};{z}" for x in (0, 1) for y in (5, 7) for z in ("a", "b")]
     found = maps(effect_rows("r;delay;rule", names, [0.1] * 8))
     assert [each.title for each in found] == ["rule: a", "rule: b"]
@@ -123,13 +118,14 @@ def test_a_third_parameter_makes_more_maps_and_a_text_none():
 def test_the_title_says_what_each_parameter_does(shares, first, second):
     charts = maps(effect_rows("reliability;delay", ["0;5", "0;9", "1;5", "1;9"], shares))
     assert held_finding(charts, "a year") == (
-        f"Of 100 cease-fires, raising reliability from 0% to 100% makes {first} hold a year; "
-        f"raising delay from 5 to 9 makes {second} hold"
+        f"Of 100 cease-fires, raising reliability from 0% to 100% makes {first} last a year; "
+        f"raising delay from 5 to 9 makes {second} last"
     )
 
 
 @pytest.mark.slow
-def test_the_map_of_a_sweep_draws_the_cease_fires_that_hold(stored_grid):
+@pytest.mark.usefixtures("svg_only")
+def test_the_map_of_a_sweep_plots_survival(stored_grid):
     results = Results(stored_grid)
     results.without_partners = None  # as in an old folder; the next test has these runs
     headline = results.headline()
@@ -137,17 +133,19 @@ def test_the_map_of_a_sweep_draws_the_cease_fires_that_hold(stored_grid):
     assert maps(held)[0].effect.T.ravel().tolist() == headline.query("arm == 'full'")["holds"].tolist()
     title, seen = words_in(draw_maps(results.effects(), "c", held=held)["map.svg"])
     assert title.startswith("Of 100 cease-fires, raising reliability from 0% to 50%")
-    assert "hold 60 days" in title and "with monitoring only" in seen and "Ukraine" not in seen
+    assert "last 60 days" in title and "with monitoring only" in seen and "Ukraine" not in seen
 
 
 @pytest.mark.slow
-def test_a_sweep_of_two_numbers_stores_that_map(stored_grid, monkeypatch):
+@pytest.mark.usefixtures("svg_only")
+def test_a_sweep_of_two_numeric_parameters_stores_a_survival_map(stored_grid, monkeypatch):
     monkeypatch.setattr("analysis.figures.sweep.draw", lambda *_, **__: {})
     monkeypatch.setattr("analysis.conclusion.draw_estimates", lambda wording: {})
     title, seen = words_in(Draft(stored_grid).files["figures/map.svg"])
     assert title.startswith("Of 100 cease-fires") and "with Ukraine alone" in seen
 
 
+@pytest.mark.usefixtures("svg_only")
 def test_a_gap_in_a_map_stays_a_gap():
     rows = effect_rows("r;delay", GRID[:-1], [0.5] * 8)
     (only,) = maps(rows)
@@ -156,7 +154,8 @@ def test_a_gap_in_a_map_stays_a_gap():
 
 
 @pytest.mark.slow
-def test_cells_are_hatched_where_the_interval_includes_nothing():
+@pytest.mark.usefixtures("svg_only")
+def test_cells_are_hatched_where_the_interval_includes_zero():
     low, high = np.array([-0.1, 0.1, -0.3, 0.0]), np.array([0.1, 0.3, -0.1, 0.2])
     assert undecided(low, high).tolist() == [True, False, False, True]
     sure = draw_maps(effect_rows("r;delay", GRID, [0.5] * 9), "c")["map.svg"]
@@ -164,6 +163,7 @@ def test_cells_are_hatched_where_the_interval_includes_nothing():
     assert b"<pattern" not in sure and unsure.count(b"<pattern") == 1
 
 
+@pytest.mark.usefixtures("svg_only")
 def test_every_contour_line_has_its_value():
     effects = [0.1 * x + 0.04 * y for x in range(3) for y in range(3)]
     svg = draw_maps(effect_rows("r;delay", GRID, effects), "c")["map.svg"].decode()
@@ -186,6 +186,7 @@ def test_contour_lines_are_few_enough_to_be_read(low, high, levels):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("svg_only")
 def test_the_boundary_runs_where_each_setting_has_its_threshold():
     rows, thresholds = effect_rows("reliability;gain", GRID, EFFECTS), dict(enumerate([0.25, 0.75, None] * 3))
     across, up = boundary(*maps(rows, thresholds))
@@ -202,9 +203,6 @@ def test_thresholds_are_those_of_each_settings_own_closed_form():
     found = map_thresholds(study, [point.scenario for point in design_of(study).points])
     assert found[0] == found[2] < found[1] == found[3]
     assert found[1] == pytest.approx(reliability_threshold(resolve(settings={gain: 1.5})))
-
-
-# -- the figure of a sweep -------------------------------------------------------------------------
 
 
 @pytest.fixture
@@ -226,7 +224,7 @@ def reference(figure):
     return [line for axes in figure.axes for line in axes.get_lines() if line.get_label() == "Ukraine alone"]
 
 
-def test_ukraine_acting_is_the_second_row_once(drawn):
+def test_ukraine_alone_appears_once_as_the_second_row(drawn):
     figure, title = drawn(with_acts("framework", ["multi-tier", "ukraine-acts", "article-5"], 0.3))
     assert labels(figure) == [
         "monitoring only",
@@ -243,7 +241,7 @@ def test_each_row_has_its_own_mark_where_points_differ_in_what_ukraine_achieves(
     assert [*reference(figure)[0].get_xdata()] == pytest.approx([20, 40])
 
 
-def test_against_a_number_it_is_a_line_and_an_old_folder_has_none(drawn):
+def test_ukraine_alone_is_a_line_on_a_numeric_axis_if_it_was_run(drawn):
     figure, _ = drawn(with_acts("delay", ["9", "5"], [0.2, 0.4]))
     assert [*reference(figure)[0].get_ydata()] == pytest.approx([40, 20])
     figure, title = drawn(with_acts("delay", ["9", "5"], float("nan")))
@@ -257,10 +255,7 @@ def test_a_copy_that_keeps_its_title_is_distinguished_by_its_name(drawn):
     assert labels(figure) == ["One collective tier (mine)", "One collective tier (article-5)"]
 
 
-# -- the spread over runs --------------------------------------------------------------------------
-
-
-def test_the_distribution_counts_those_that_are_at_most_that():
+def test_the_empirical_distribution_counts_ties():
     values = np.array([3.0, 1.0, 3.0, 2.0])
     at, share = empirical_distribution(values)
     assert at.tolist() == [1, 2, 3] and share.tolist() == [0.25, 0.5, 1.0]
@@ -277,7 +272,7 @@ def frames() -> tuple[pd.DataFrame, pd.DataFrame]:
     return pd.DataFrame(treated), pd.DataFrame(control)
 
 
-def test_remarkable_runs_are_what_they_are_called():
+def test_notable_runs_match_their_labels():
     found = {each.name: each for each in notable_runs(*frames())}
     assert found["median"].replication == 13  # the first of two with 2
     assert found["most"].replication == 12 and found["most"].below == 1
@@ -287,20 +282,22 @@ def test_remarkable_runs_are_what_they_are_called():
     assert (found["control"].replication, found["control"].arm, found["control"].value) == (11, "control", 8)
 
 
-def test_equal_arms_have_no_largest_difference_and_nothing_is_remarkable_without_runs():
+def test_identical_arms_have_no_largest_difference_and_empty_arms_no_notable_runs():
     first, _ = frames()
     assert not {"spared", "worsened"} & {each.name for each in notable_runs(first, first)}
     assert notable_runs(first.head(0), first.head(0)) == []
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("svg_only")
 def test_a_spread_of_nothing_but_zeros_can_be_drawn():
     run = NotableRun("median", "median violence", 0, "treated", 0.0, 1.0)
     assert draw_spread([("a", np.zeros(4)), ("b", np.zeros(4))], [run], "violence", "c")["spread.svg"]
 
 
 @pytest.mark.slow
-def test_the_figure_marks_remarkable_runs_and_takes_any_name():
+@pytest.mark.usefixtures("svg_only")
+def test_the_figure_marks_notable_runs_and_escapes_labels():
     first, second = frames()
     runs = notable_runs(first, second)
     arms = [(r"$\nonsense{$", first["violence"].to_numpy()), ("b", second["violence"].to_numpy())]

@@ -1,4 +1,4 @@
-"""One cease-fire: violations and cases out of the log, why it ended early, and its summary."""
+"""One cease-fire: its history from the event log, the explanation of its ending, and its summary."""
 
 import re
 from collections import Counter
@@ -95,12 +95,12 @@ def test_a_summary_begins_with_the_ending_and_fits_on_a_screen(framework):
         assert (why is None) == (found.ending == "survived")
         lines = summary_lines(found, alone, why)
         assert len(lines) <= LINES and max(map(len, lines)) <= WIDTH
-        word = {"survived": "held", "collapse": "collapsed", "direct_war": "direct war"}
+        word = {"survived": "lasted", "collapse": "collapsed", "direct_war": "direct war"}
         assert word.get(found.ending, "renounced") in lines[0]
         assert any(line.startswith("Why: ") for line in lines)
 
 
-def test_the_expanded_attacks_of_a_history_are_those_that_the_run_counts():
+def test_the_major_attacks_in_a_history_match_the_outcome_count():
     scenario = resolve("multi-tier", settings={"violator": "strongly"})
     counted = simulate_many(scenario, 1, range(3))["violations_5"].tolist()
     told = [len(simulate_history(scenario, 1, k).expanded_attacks()) for k in range(3)]
@@ -150,7 +150,7 @@ GROWING = (
 """An incursion that grows into a major attack. The strength called at tier 2 is 10."""
 
 
-def test_the_summary_tells_growth_self_defence_a_second_call_and_an_attack_that_is_called_off_in_order():
+def test_the_summary_describes_an_escalating_case_in_order():
     ending = event(106, "violation_ends", "Russia"), event(720, "ending", sector=None)
     counts = {"choices_decline": 3, "choices_support": 3, "choices_force": 1, "us_support": 1}
     text = summary_text(simulated(*GROWING, *ending, **counts))
@@ -172,7 +172,7 @@ def test_the_summary_tells_growth_self_defence_a_second_call_and_an_attack_that_
     assert sorted(sentences, key=text.index) == sentences
 
 
-def test_the_reason_tells_growth_a_second_call_and_a_lead_that_withholds_force():
+def test_the_reason_names_escalation_a_second_call_and_a_lead_that_withholds_force():
     found = shortfall(simulated(*GROWING, event(202, "ending", sector=None), ending="collapse"))
     assert found.words.startswith(
         "The attack grew from a local incursion that had begun 72 hours earlier. "
@@ -205,8 +205,6 @@ def test_the_command_prints_the_summary_and_the_events_on_request():
     assert "the cease-fire takes effect" in long and "Outcome" in long
 
 
-# -- why it ended early --------------------------------------------------------------------------------
-
 OPENED = event(110, "case_opened", "Russia", case=1, clock=10)
 INQUIRY = event(105, "verification_begins", evidence=7)
 
@@ -238,19 +236,19 @@ def collapsed(*events, side="Russia", framework="multi-tier"):
         ("dismissed the report", [INQUIRY, event(106, "dismissed", evidence=7)]),
         ("attributed the attack to Ukraine", [INQUIRY, event(106, "verified", "Ukraine", evidence=7)]),
         (
-            "It took 80 hours to prove who attacked. Partners were due within 72",
+            "It took 80 hours to verify who attacked. Partners were due within 72",
             [event(180, "case_opened", "Russia", case=1, clock=80)],
         ),
         ("Partners were not called", [OPENED]),
         ("Ukraine did not take the agreed local action", [OPENED, answer("Ukraine", "no", 1)]),
-        ("None of 2 coalition states came", [OPENED, answer("France", "no"), answer("Spain", "no")]),
+        ("None of 2 coalition states took part", [OPENED, answer("France", "no"), answer("Spain", "no")]),
         (
-            "None of the strength arrived at tier 2, 30% is required: 1 of 2 coalition states stayed away, "
+            "None of the strength arrived at tier 2, 30% is required: 1 of 2 coalition states declined, "
             "and 1 was still on the way",
             [OPENED, answer("France", "yes"), answer("Spain", "no")],
         ),
         (
-            "32% of the strength arrived at tier 3, 40% is required: 1 of 2 partners stayed away.",
+            "32% of the strength arrived at tier 3, 40% is required: 1 of 2 partners declined.",
             [
                 OPENED,
                 delivered(2),
@@ -269,7 +267,7 @@ def collapsed(*events, side="Russia", framework="multi-tier"):
             [OPENED, *chooses(150, "Italy", "support", "pledge"), delivered(2), delivered(3)],
         ),
         (
-            "Only time was missing",
+            "Time ran out",
             [OPENED, *chooses(150, "Italy", "support", "no_combat_measures"), delivered(2), delivered(3)],
         ),
         ("not ready to counter the attack", [event(100, "self_defence", "Ukraine", acts="no"), OPENED]),
@@ -299,11 +297,11 @@ def test_the_reason_names_a_missed_quorum():
 
 def test_the_reason_for_a_renunciation_counts_the_calls_that_fell_short():
     events = OPENED, answer("France", "no"), event(720, "ending", sector=None)
-    assert "short in 1 of 1 calls" in reason(simulated(*events, ending="abrogation", abrogated_by="Russia"))
+    assert "short in 1 of 1 cases" in reason(simulated(*events, ending="abrogation", abrogated_by="Russia"))
 
 
 def saving(*needed):
-    """An engine in which a cease-fire holds if it has all the settings of one of some groups."""
+    """Return a fake engine in which a cease-fire lasts only if it has all the settings of one given group."""
 
     def engine(scenario, seed, replication):
         held = any(group.items() <= scenario.values.items() for group in needed)
@@ -319,11 +317,11 @@ CONCLUSIVE = {"verification.success": 1.0}
 @pytest.mark.parametrize(
     ("events", "needed", "words"),
     [
-        ([], [RELIABLE, CONCLUSIVE], "With conclusive, undisputed inquiries it holds"),
+        ([], [RELIABLE, CONCLUSIVE], "With conclusive, undisputed inquiries it lasts"),
         (
             [OPENED, answer("France", "no"), answer("United States", "no", 3)],
             [RELIABLE, COMMITTED],
-            "With the United States committed from the start it holds",
+            "With the United States committed from the start it lasts",
         ),
         (
             [],
@@ -337,7 +335,7 @@ def test_the_remedy_supplies_what_was_missing_with_as_few_changes_as_possible(ev
     assert explain_ending(collapsed(*events), saving(*needed)).remedy.startswith(words)
 
 
-def test_with_monitors_alone_partners_change_only_together_with_the_plan():
+def test_with_monitoring_only_partners_change_only_together_with_the_plan():
     found = explain_ending(collapsed(framework="observe-only"), saving(COMMITTED))
     assert [rerun.change.key for rerun in found.reruns] == ["plan", "proof", "speed", "ukraine"]
     assert found.pair.change.key == "plan+us"
@@ -378,7 +376,7 @@ def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
             {"framework": "observe-only", "settings": settings, "replication": k, "fixed_parameters": True}
         )
     )
-    assert why["saved"] == "plan" and why["remedy"].startswith("With the agreed plan it holds")
+    assert why["saved"] == "plan" and why["remedy"].startswith("With the agreed plan it lasts")
     held = [simulate_many(each, 1, range(200))["ending"].count("survived") / 2 for each in (alone, plan)]
     assert [float(share) for share in re.findall(r"([\d.]+)% \[", why["chance"])] == pytest.approx(
         held, abs=0.51
@@ -389,14 +387,14 @@ def test_the_command_and_the_page_give_the_chance_over_many_cease_fires():
     assert f"Why: {why['reason']} {why['remedy']} {why['chance']}" in printed
 
 
-def test_a_long_horizon_gets_no_chance_so_that_the_command_stays_quick():
+def test_a_long_horizon_skips_the_survival_estimate():
     ended = collapsed()
     found = explain_ending(ended, saving())
     ended.scenario = resolve(days=15 * 365)
     assert chance_of_holding(ended, found) == ""
 
 
-def test_plain_python_claims_nothing_about_pairs_or_chances(monkeypatch):
+def test_plain_python_skips_pairs_of_changes_and_the_survival_estimate(monkeypatch):
     monkeypatch.setattr("analysis.one_run.explanation.PLAIN", True)
     found = explain_ending(collapsed(), saving(COMMITTED | CONCLUSIVE))
     assert (found.remedy, chance_of_holding(collapsed(), found)) == ("No single change saves it.", "")

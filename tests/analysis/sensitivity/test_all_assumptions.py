@@ -98,6 +98,7 @@ def test_too_few_runs_give_means_and_say_what_is_needed(sets: int, each: int) ->
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("svg_only")
 def test_the_command_stores_what_it_prints_and_results_opens_the_folder(tmp_path: Path) -> None:
     study, folder = tmp_path / "small.toml", tmp_path / "out"
     study.write_text('runs = 4\ndays = 60\n[sample]\nmethod = "assumptions"\nsize = 20\n', encoding="utf-8")

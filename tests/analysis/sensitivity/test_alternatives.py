@@ -1,4 +1,4 @@
-"""Findings under other assumptions: signs, words, and the study that ships."""
+"""Robustness of findings to alternative assumptions: verdicts, sentences and the built-in study."""
 
 from __future__ import annotations
 
@@ -48,8 +48,11 @@ ASSUMPTIONS, CASES, PAIRS = ("as it is", "other", "doubtful"), ("plain", "better
 
 @pytest.fixture(scope="module")
 def table():
-    """Under observe-only 1 on average; `better` adds .2 to the effect, takes .2 away under `other`, and
-    varies too much to be told under `doubtful`; `idle` changes nothing, but adds .1 under `other`."""
+    """Return a panel with known findings.
+
+    The case `better` adds .2 to the effect, subtracts .2 under `other`, and is too noisy to judge under `doubtful`. The
+    case `idle` changes nothing, except that it adds .1 under `other`.
+    """
     draw = np.random.default_rng(7)
     control = draw.gamma(4.0, 0.25, PAIRS)
     fall = {("as it is", "better"): 0.2, ("other", "better"): -0.2, ("other", "idle"): 0.1}
@@ -67,7 +70,7 @@ def table():
     return Panel(tuple(range(9)), tuple(map(", ".join, rows)), values, np.arange(PAIRS), **both)
 
 
-def test_a_finding_stands_is_reversed_or_cannot_be_told(table):
+def test_a_finding_stands_is_reversed_or_is_inconclusive(table):
     found = compare_alternatives(table, "violence").set_index(["assumption", "case"])
     assert [found.loc[(each, "better"), "finding"] for each in ASSUMPTIONS] == [STANDS, REVERSED, OPEN]
     assert (found.loc[(slice(None), ["plain", "idle"]), "finding"] == NOTHING).all()
@@ -92,10 +95,10 @@ def test_the_order_of_the_rows_does_not_matter(table):
     )
 
 
-def test_the_sentences_say_where_a_finding_falls(table):
+def test_the_sentences_name_the_assumptions_under_which_a_finding_fails(table):
     better, idle = describe_findings(compare_alternatives(table, "violence"))
-    assert "stands under 0 of 2 others" in better and "reversed under other (-0.20)" in better
-    assert "cannot be told under doubtful" in better
+    assert "stands under 0 of 2 other assumptions" in better and "reversed under other (-0.20)" in better
+    assert "inconclusive under doubtful" in better
     assert "not distinguishable from 0" in idle and "; distinguishable from 0 under other (+0.10)" in idle
 
 
@@ -113,7 +116,7 @@ def test_the_picture_is_the_same_every_time(table):
     assert first == second and {Path(name).suffix for name in first} >= {".svg", ".png"}
 
 
-def test_the_shipped_study_resolves_and_every_assumption_changes_something():
+def test_the_built_in_study_resolves_and_every_assumption_changes_the_scenario():
     study = load_study("alternatives")
     assert named_pair(study) == ("assumption", "case") and named_pair(load_study("reliability")) is None
     points = build_design(study, resolve, without_response).points
@@ -124,7 +127,7 @@ def test_the_shipped_study_resolves_and_every_assumption_changes_something():
 
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
-def test_a_fresh_folder_of_alternatives_is_whole(tmp_path):
+def test_a_sweep_of_alternatives_verifies_and_matches_its_effects(tmp_path):
     (tmp_path / "study.toml").write_text(STUDY)
     folder = tmp_path / "out"
     text = printed("sweep", str(tmp_path / "study.toml"), "--out", str(folder), "--all")

@@ -82,7 +82,7 @@ def test_common_random_numbers_do_not_bias_the_indices():
 
 
 def coverage(repetitions: int, rows: int, seed: int) -> np.ndarray:
-    """Share of intervals that hold the truth, (2, 3): first and total orders."""
+    """Return the coverage of the first- and total-order intervals of the three parameters."""
     held = np.zeros((2, 3))
     for number in range(repetitions):
         rng = np.random.default_rng([seed, number])
@@ -124,8 +124,6 @@ def test_a_quantity_that_does_not_vary_has_no_indices():
     found = sobol_indices(np.ones((40, 2)), KEYS, resamples=5)
     assert np.isnan(column(found, "first")).all() and column(found, "variance")[0] == 0
 
-
-# -- Morris screening -------------------------------------------------------------------------------
 
 SCREENED = ("verification.success", "verification.quality", "cohesion.solidarity", "cohesion.fatigue")
 SAMPLE = Sample(method="morris", size=60, keys=dict.fromkeys(SCREENED, (0.0, 1.0)), seed=3, levels=6)

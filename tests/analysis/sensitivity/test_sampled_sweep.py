@@ -6,6 +6,7 @@ import hashlib
 import json
 import math
 import shutil
+import warnings
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -19,6 +20,7 @@ from analysis.sensitivity.outputs import Outputs, outputs, relative
 from analysis.sensitivity.over_draws import clustered_fall, spread
 from analysis.sensitivity.regions import chance_sentence, region, region_sentence, regions
 from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
+from analysis.sensitivity.sampled_results import SampledResults
 from commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
 from experiments.plan import read_points
@@ -110,6 +112,8 @@ def test_screening_distinguishes_influential_parameters_from_noise(tmp_path):
     assert not found.war.any(), "no run of this toy ends in a direct war"
     assert any("Screening" in line and "unadjusted for the number of" in line for line in concluded.lines)
     assert (tmp_path / "m" / "figures" / "screening.png").is_file()
+    with warnings.catch_warnings(action="error"):
+        assert {*SampledResults(tmp_path / "m", concluded).sensitivity["at"]} == {""}
 
 
 @pytest.mark.usefixtures("unrendered")
@@ -118,8 +122,10 @@ def test_held_out_points_confirm_the_box_in_which_deterrence_fails(tmp_path):
     keys = {**KEYS, "reliability": [0.3, 1.0]}  # the effect is about r - 0.2
     concluded = sweep(study_of({"method": "latin-hypercube", "size": 120, "keys": keys}), tmp_path / "l")
     said = "\n".join(concluded.lines)
-    assert "Effect below 0.50: where reliability below 0." in said and "Chance makes" in said
-    assert "; confirmed by" in said and "not confirmed" not in said
+    assert (
+        "Effect below 0.50: where reliability below 0." in said and "Monte Carlo noise accounts for" in said
+    )
+    assert "and is confirmed by" in said and "not confirmed" not in said
     rows = pd.read_csv(tmp_path / "l" / "regions.csv")
     found = rows[rows["question"] == "effect below 0.50"].set_index("parameter").loc["reliability"]
     assert found["high"] == pytest.approx(0.7, abs=0.06) and found["confirmed"] and found["density"] > 0.9
@@ -158,13 +164,13 @@ def test_no_reversal_is_reported_where_attribution_always_helps(attributed, tmp_
     copy = Path(shutil.copytree(folder, tmp_path / "copy"))
     lines = _regions(copy, [each.select((each.values["war.intensity"] < 1.9).to_numpy()) for each in found])
     assert not pd.read_csv(copy / "reversals.csv")["weakens"].any()
-    assert any("Nowhere" in line for line in lines)
-    assert not any("Nowhere" in line for line in _regions(copy, found))
+    assert any("No significant increase" in line for line in lines)
+    assert not any("No significant increase" in line for line in _regions(copy, found))
     assert "Holm" in "".join(lines)
 
 
 def test_clustered_intervals_have_nominal_coverage():
-    """300 samples of 25 draws with 8 runs each: the truth is held 91 to 98% of the time; by runs alone far less."""
+    """300 samples of 25 draws with 8 runs each: coverage is 91 to 98% with clustering and far lower without."""
     held = plain = 0
     for number in range(300):
         rng = np.random.default_rng([3, number])
@@ -267,7 +273,7 @@ def steps_of(seed: int, rise: float = 0.0, size: int = 20) -> list[Reversal]:
 
 @pytest.mark.slow
 def test_steps_without_effect_are_rarely_reported_as_reversals():
-    """19 steps without a rise: one by one many families have one told from 0, corrected hardly any."""
+    """19 steps without a rise: uncorrected tests often give a false positive, and corrected ones rarely do."""
     families = [steps_of(seed) for seed in range(30)]
     assert all(len(steps) == 19 for steps in families)
     alone = np.mean([any(each.change.low > 0 for each in steps) for steps in families])
@@ -288,7 +294,7 @@ def test_too_few_points_are_reported_as_not_searched():
 
 
 def test_equal_effects_of_all_draws_are_reported():
-    """Without a response every draw has an effect of 0: no share of a variance of 0 is told."""
+    """Without a response every draw has an effect of 0: no noise share is reported."""
 
     def line(effects: np.ndarray) -> str:
         found = spread(effects)

@@ -26,7 +26,7 @@ def ended(size: int, seed: int) -> tuple[Any, Any]:
 
 
 @pytest.mark.parametrize("size", [60, 500])
-def test_incidence_is_the_share_of_runs_that_have_ended_so(size):
+def test_incidence_is_the_share_of_runs_with_each_ending(size):
     """The Aalen-Johansen estimator, since no run is censored before the horizon."""
     how, when = ended(size, 9)
     found = incidence(how, when, HORIZON)
@@ -39,7 +39,7 @@ def test_incidence_is_the_share_of_runs_that_have_ended_so(size):
         )
 
 
-def test_many_endings_are_kept_at_as_many_times_as_a_figure_shows():
+def test_a_curve_with_many_endings_is_thinned():
     days = np.linspace(0.01, 99.99, 5 * MOST_STEPS)
     found = incidence(np.full(len(days), "collapse"), days, HORIZON)
     assert len(found["collapse"].days) == MOST_STEPS
@@ -55,11 +55,11 @@ def test_wilson_is_that_of_scipy(size):
         assert (low[count], high[count]) == pytest.approx((other.low, other.high), abs=1e-12)
 
 
-def test_wilson_of_nothing_is_nothing():
+def test_the_wilson_interval_of_an_empty_sample_is_nan():
     assert all(np.isnan(each).all() for each in wilson_interval(np.zeros(3, np.int64), 0))
 
 
-def test_pointwise_intervals_hold_the_truth():
+def test_pointwise_intervals_have_nominal_coverage():
     """Exponential time to one ending with rate 1/60: at day 50 the share is 1 - exp(-50/60)."""
     draws, truth, held, trials = np.random.default_rng(4), 1 - math.exp(-50 / 60), 0, 400
     for _ in range(trials):
@@ -83,7 +83,7 @@ def test_restricted_mean_is_the_area_under_survival():
     assert estimate.high - estimate.low == pytest.approx(high - low, rel=0.02)  # shifted for skewness
 
 
-def test_no_ending_among_few_runs_is_no_certainty_of_none():
+def test_restricted_mean_has_an_interval_even_if_no_run_ended():
     found = restricted_mean(np.full(20, HORIZON))
     assert found.value == found.high == HORIZON
     truth = HORIZON * (1 - 0.02)  # one run in fifty ends at once: twenty show none of it two times in three
@@ -100,7 +100,7 @@ def test_the_table_has_every_point_of_every_curve():
 
 
 @pytest.mark.slow
-def test_the_figure_is_reproducible_and_takes_any_name():
+def test_the_figure_is_reproducible_and_escapes_labels():
     how, when = ended(50, 6)
     curves = {"a": incidence(how, when, HORIZON), r"$\nonsense{$": incidence(how[:25], when[:25], HORIZON)}
     drawn = draw_incidence(curves, r"costs $\x$ $")

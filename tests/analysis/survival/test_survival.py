@@ -1,4 +1,4 @@
-"""Survival with competing endings: against closed forms, other code, and the truth that was put in."""
+"""Survival with competing endings, checked against closed forms, other libraries and known parameters."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ ALL = sum(RATES.values())
 
 
 def competing(size: int, random: np.random.Generator, censored: float = 0.0) -> tuple[Any, Any]:
-    """Constant hazards; a rate of being lost from sight besides."""
+    """Return endings and times under constant hazards, with random censoring at the rate `censored`."""
     days = random.exponential(1 / ALL, size)
     how = random.choice(CAUSES, size, p=[RATES[cause] / ALL for cause in CAUSES]).astype(object)
     lost = random.exponential(1 / censored, size) if censored else np.full(size, HORIZON)
@@ -50,12 +50,9 @@ def share(cause: str, day: float) -> float:
     return RATES[cause] / ALL * -math.expm1(-ALL * day)
 
 
-# -- cumulative incidence and survival -------------------------------------------------------------
-
-
 @pytest.mark.parametrize("last", [HORIZON, HORIZON - 1e-9])
-def test_the_estimator_with_censoring_goes_over_into_the_share_that_is_counted(last):
-    """One run lost from sight a moment before the horizon takes the library's way; all else is the same."""
+def test_the_censored_estimator_agrees_with_counts_if_censoring_is_negligible(last):
+    """One run censored a moment before the horizon selects the statsmodels estimator, which must agree."""
     how, days = competing(200, np.random.default_rng(2))
     days[np.flatnonzero(how == "survived")[0]] = last
     both = censored_incidence(how, days, HORIZON), incidence(how, days, HORIZON)
@@ -67,7 +64,7 @@ def test_the_estimator_with_censoring_goes_over_into_the_share_that_is_counted(l
 
 
 def test_incidence_with_censoring_agrees_with_a_calculation_by_hand():
-    """Of five, one collapses and one is lost from sight; the other three share what is left, 4/5."""
+    """Of five, one collapses and one is censored; the other three share what is left, 4/5."""
     how = np.array(["collapse", "survived", "direct_war", "collapse", "survived"])
     found = censored_incidence(how, np.array([1.0, 2.0, 3.0, 4.0, HORIZON]), HORIZON)
     shares = {cause: each.share[-1] for cause, each in found.items()}
@@ -78,7 +75,7 @@ def test_incidence_with_censoring_agrees_with_a_calculation_by_hand():
     ("size", "trials", "seed", "within"),
     [(120, 300, 4, 0.035), pytest.param(300, 3000, 5, 0.015, marks=pytest.mark.verification)],
 )
-def test_intervals_of_shares_hold_the_closed_form(size, trials, seed, within):
+def test_incidence_and_survival_intervals_have_nominal_coverage(size, trials, seed, within):
     """Of 300 trials two binomial standard errors are 2.5 points."""
     random, held = np.random.default_rng(seed), dict.fromkeys((*CAUSES, "alive"), 0)
     for _ in range(trials):
@@ -98,7 +95,7 @@ def test_shares_of_many_runs_are_the_closed_form():
     assert sum(found.values()) + survival(how, days).share[-1] == pytest.approx(1, abs=1e-3)
 
 
-def test_half_are_gone_when_the_closed_form_says():
+def test_the_interval_of_median_survival_has_nominal_coverage():
     random, inside = np.random.default_rng(7), 0
     for _ in range(200):
         how, days = competing(150, random, 1 / 800)
@@ -122,9 +119,6 @@ def test_arms_without_an_ending_are_alive():
         survival(how[:0], days[:0])
 
 
-# -- hazard ratios ---------------------------------------------------------------------------------
-
-
 def followed(arm: str, days: Any, how: Any = "collapse") -> pd.DataFrame:
     """Runs that end on these days, seen up to the horizon."""
     seen = {"ending": np.where(days < HORIZON, how, "survived"), "days_survived": np.minimum(days, HORIZON)}
@@ -146,17 +140,17 @@ def held_ratios(size: int, shared: float, trials: int, seed: int) -> float:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("shared", [0.0, 0.9])
-def test_hazard_ratios_hold_the_truth_whether_or_not_arms_share_their_luck(shared):
+def test_hazard_ratio_intervals_have_nominal_coverage_with_and_without_pairing(shared):
     assert 0.89 <= held_ratios(80, shared, 80, 8) <= 0.995  # two binomial standard errors are 5 points
 
 
 @pytest.mark.verification
 @pytest.mark.parametrize("shared", [0.0, 0.5, 0.9])
-def test_hazard_ratios_hold_the_truth_at_size(shared):
+def test_hazard_ratio_intervals_have_nominal_coverage_at_full_size(shared):
     assert 0.93 <= held_ratios(200, shared, 1200, 9) <= 0.97
 
 
-def test_clustered_errors_are_those_of_the_library():
+def test_clustered_errors_match_statsmodels():
     random = np.random.default_rng(20)
     table = pd.concat([arms(90, 0.5, random, 0.7), arms(90, 0.8, random).query("arm == 'b'").assign(arm="c")])
     table["days_survived"] = np.ceil(table["days_survived"] / 5) * 5  # with ties
@@ -168,7 +162,7 @@ def test_clustered_errors_are_those_of_the_library():
     assert ours * math.sqrt(89 / 90) == pytest.approx(robust.bse, rel=1e-6)
 
 
-def test_pairing_narrows_the_interval_and_strata_would_ask_for_something_else():
+def test_pairing_narrows_the_interval_and_stratifying_would_change_the_estimand():
     random = np.random.default_rng(10)
     apart, together = (hazard_ratios(arms(600, 0.5, random, s), ["a", "b"]).iloc[0] for s in (0.0, 0.98))
     width = [math.log(each["high"] / each["low"]) for each in (apart, together)]
@@ -181,7 +175,7 @@ def test_pairing_narrows_the_interval_and_strata_would_ask_for_something_else():
 
 
 @pytest.mark.slow
-def test_a_cause_specific_ratio_and_one_of_shares_differ_as_they_must():
+def test_cause_specific_and_subdistribution_ratios_differ_under_competing_risks():
     """War has the same rate in both arms, collapse three times less in b: the share of wars rises."""
     random, size, parts = np.random.default_rng(21), 2000, []
     for name, collapse in (("a", 0.006), ("b", 0.002)):
@@ -198,7 +192,7 @@ def test_a_cause_specific_ratio_and_one_of_shares_differ_as_they_must():
 
 
 @pytest.mark.slow
-def test_a_ratio_that_changes_over_time_is_found_out():
+def test_non_proportional_hazards_are_detected():
     random, size = np.random.default_rng(12), 800
     table = arms(size, 1.0, random)
     late = random.exponential(1 / 0.004, size) / 4
@@ -211,7 +205,7 @@ def test_a_ratio_that_changes_over_time_is_found_out():
     assert np.mean(level) <= 0.15
 
 
-def test_where_nothing_ended_there_is_a_bound():
+def test_an_arm_without_endings_gets_an_upper_limit():
     table = arms(100, 0.5, np.random.default_rng(13))
     none = pd.concat([table[table["arm"] == "a"], followed("b", np.full(100, HORIZON))])
     found = hazard_ratios(none, ["a", "b"]).iloc[0]
@@ -225,7 +219,7 @@ def test_where_nothing_ended_there_is_a_bound():
         hazard_ratios(table, ["a", "b"], cause="peace")
 
 
-def test_every_point_is_held_against_its_own_observe_only():
+def test_every_point_is_compared_with_its_own_baseline():
     random, parts = np.random.default_rng(17), []
     for point, hazard in enumerate((0.002, 0.008)):  # the parameter moves both arms, the response neither
         for arm in ("observe-only", "full"):
@@ -238,12 +232,9 @@ def test_every_point_is_held_against_its_own_observe_only():
     assert every["ratio"].to_numpy() == pytest.approx([1.0, 1.0], abs=0.25)
 
 
-# -- shape -----------------------------------------------------------------------------------------
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("shape", [0.5, 1.0, 1.7])
-def test_the_shape_of_a_weibull_is_found_and_its_interval_holds_it(shape):
+def test_the_interval_of_the_weibull_shape_has_nominal_coverage(shape):
     random, inside, trials = np.random.default_rng(14), 0, 60
     for _ in range(trials):
         days = 300 * random.weibull(shape, 200)
@@ -256,7 +247,7 @@ def test_the_shape_of_a_weibull_is_found_and_its_interval_holds_it(shape):
 
 @pytest.mark.parametrize(("shape", "size"), [(0.3, 12), (1.0, 60), (1.7, 200), (8.0, 5)])
 @pytest.mark.parametrize("horizon", [HORIZON, math.inf])
-def test_the_fit_is_that_of_the_library_to_the_last_bit(shape, size, horizon):
+def test_the_weibull_fit_equals_scipy_exactly(shape, size, horizon):
     days = 300 * np.random.default_rng(16).weibull(shape, size)
     ended, alive = days[days < horizon], np.full(np.count_nonzero(days >= horizon), horizon)
     data = stats.CensoredData(uncensored=ended, right=alive)
@@ -273,11 +264,8 @@ def test_a_long_sample_gives_the_shape_to_two_per_cent():
     assert math.isnan(weibull_shape(np.array(["collapse", "survived"]), np.array([3.0, 9.0])).value)
 
 
-# -- restraint -------------------------------------------------------------------------------------
-
-
 def truces(half_life: float, number: int, random: np.random.Generator, shared: float = 0.0) -> list[Any]:
-    """Counts after truces: overdispersed, and watched for different lengths of time."""
+    """Return overdispersed daily counts of cease-fires that are observed for different lengths of time."""
     found = []
     for _ in range(number):
         mean = expected_count(np.arange(40.0), 200.0, 0.75, half_life) * random.gamma(20, 1 / 20)
@@ -286,7 +274,7 @@ def truces(half_life: float, number: int, random: np.random.Generator, shared: f
 
 
 @pytest.mark.slow
-def test_the_half_life_put_in_is_found_and_its_interval_holds_it():
+def test_a_known_half_life_is_recovered_and_covered():
     random, inside, trials = np.random.default_rng(16), 0, 8
     for _ in range(trials):
         found = estimate_restraint(truces(8.0, 40, random))
@@ -309,7 +297,7 @@ def settings(half_life: float, share: float) -> dict[str, Any]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("half_life", [10.0, 25.0])
-def test_the_half_life_of_the_model_comes_back_out_of_its_logs(half_life):
+def test_the_half_life_of_the_model_is_recovered_from_its_logs(half_life):
     with_it = resolve("observe-only", settings=settings(half_life, 0.9))
     without = resolve("observe-only", settings=settings(half_life, 0.0))
     counts, others = (
@@ -328,7 +316,7 @@ def row(event: Event, day: float, x: float = 0.0) -> Row:
     return Row(**(blank | {"event": event, "time": int(day * DAY), "x": x}))
 
 
-def test_counts_are_taken_up_to_the_next_truce():
+def test_daily_counts_stop_at_the_first_recommitment():
     log = [row(Event.BACKGROUND, day, 100 + day) for day in (1, 2, 3)]
     log += [row(Event.RECOMMITMENT, 3.5)] + [row(Event.BACKGROUND, day, day) for day in (4, 5, 6)]
     log += [

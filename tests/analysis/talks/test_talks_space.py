@@ -1,4 +1,4 @@
-"""The figure of one negotiation: front, zone, offers and agreement against the course that they are taken from."""
+"""The figure of one negotiation agrees with its Pareto front, zone of agreement and offers."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ FILES = {"space.svg", "space.png", "space.pdf"}
 
 
 @pytest.fixture(scope="module", params=["mediated", "alternating"])
-def told(request):
+def negotiated(request):
     settings = dict(pair.split("=", 1) for pair in SMALL) | {"talks.protocol": request.param}
     setting = resolve_talks(settings=settings)
     worth = prepare(setting)
@@ -31,8 +31,8 @@ def told(request):
 
 
 @pytest.mark.slow
-def test_the_front_is_that_of_the_open_packages(told):
-    seen, meeting = talks_space(told[0], told[2]), told[2].meetings[0]
+def test_the_front_is_that_of_the_open_packages(negotiated):
+    seen, meeting = talks_space(negotiated[0], negotiated[2]), negotiated[2].meetings[0]
     gains = meeting.gains[:, PRINCIPALS]
     places = np.flatnonzero(meeting.open)
     assert seen.front.tolist() == places[pareto_front(gains[places])].tolist()
@@ -42,8 +42,8 @@ def test_the_front_is_that_of_the_open_packages(told):
 
 
 @pytest.mark.slow
-def test_the_zone_is_the_one_that_is_measured(told):
-    setting, worth, found = told
+def test_the_zone_is_the_one_that_is_measured(negotiated):
+    setting, worth, found = negotiated
     seen = talks_space(setting, found)
     outcomes = zone_outcomes(found.meetings[0], worth.responds)
     assert seen.zone.mean() == outcomes["zone"]
@@ -52,8 +52,8 @@ def test_the_zone_is_the_one_that_is_measured(told):
 
 
 @pytest.mark.slow
-def test_the_offers_are_those_of_the_first_talks_in_the_log(told):
-    setting, _, found = told
+def test_the_offers_are_those_of_the_first_talks_in_the_log(negotiated):
+    setting, _, found = negotiated
     seen = talks_space(setting, found)
     begun = [k for k, row in enumerate(found.rows) if row.event == Event.TALKS_BEGIN]
     rows = found.rows[: begun[1]] if len(begun) > 1 else found.rows
@@ -65,9 +65,9 @@ def test_the_offers_are_those_of_the_first_talks_in_the_log(told):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("told", ["mediated"], indirect=True)
-def test_the_same_talks_give_the_same_bytes_and_thousands_of_packages_no_large_file(told):
-    seen, angle = talks_space(told[0], told[2]), np.linspace(0.0, 6.28, 30_000)
+@pytest.mark.parametrize("negotiated", ["mediated"], indirect=True)
+def test_the_same_talks_give_the_same_bytes_and_thousands_of_packages_no_large_file(negotiated):
+    seen, angle = talks_space(negotiated[0], negotiated[2]), np.linspace(0.0, 6.28, 30_000)
     gains = np.stack([np.cos(angle), np.sin(angle * 7.0)], axis=1)
     many = replace(seen, gains=gains, open=gains[:, 0] < 0.9, zone=zone(gains) & (gains[:, 0] < 0.9))
     drawn = draw_talks_space(many, "what to know")
@@ -76,6 +76,7 @@ def test_the_same_talks_give_the_same_bytes_and_thousands_of_packages_no_large_f
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
 def test_the_command_writes_the_figure_and_refuses_a_file(tmp_path):
     done = talks("--out", str(tmp_path / "drawn"))
     assert done.exit_code == 0 and {path.name for path in (tmp_path / "drawn").iterdir()} == FILES
@@ -84,7 +85,8 @@ def test_the_command_writes_the_figure_and_refuses_a_file(tmp_path):
     assert refused.exit_code == 2 and "--out" in refused.stderr
 
 
-def test_what_is_refused_is_off_the_scale_and_nothing_open_is_no_fault():
+@pytest.mark.usefixtures("svg_only")
+def test_refused_packages_are_not_plotted_and_an_empty_zone_can_be_plotted():
     gains, nothing = np.array([[0.5, 0.5], [REFUSED, 1.0], [0.2, -0.1]]), np.zeros(3, np.bool_)
     offers = (Offer(1, 1, "Ukraine"), Offer(2, 0, "Russia"))
     seen = TalksSpace(gains, nothing, nothing, np.empty(0, np.int64), offers, -1, np.full(2, np.nan), {})
@@ -93,7 +95,7 @@ def test_what_is_refused_is_off_the_scale_and_nothing_open_is_no_fault():
     assert "offered by Russia" in svg and "offered by Ukraine" not in svg
 
 
-def test_talks_without_anything_open_have_no_solutions():
+def test_talks_in_which_every_package_is_vetoed_have_no_solutions():
     setting = resolve_talks(settings=dict(pair.split("=", 1) for pair in SMALL))
     size = setting.space.size
     gains, nothing = np.full((size, 4), -1.0), np.zeros(size, np.bool_)
@@ -104,8 +106,8 @@ def test_talks_without_anything_open_have_no_solutions():
 
 
 @pytest.mark.slow
-def test_the_error_of_the_zone_is_small(told):
-    """Of four packages one may lie on the edge of the zone, so the mean over several courses counts."""
-    setting, worth, _ = told
+def test_the_error_of_the_zone_is_small(negotiated):
+    """Of four packages one may lie on the edge of the zone, so the mean over several negotiations counts."""
+    setting, worth, _ = negotiated
     errors = [zone_error(setting, worth, course(setting, 1, k, "compiled").values) for k in range(8)]
     assert 0.0 <= np.mean(errors) < 0.2

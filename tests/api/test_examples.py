@@ -1,0 +1,56 @@
+"""Every public name has a docstring example, and the examples give the output that they show."""
+
+import doctest
+import inspect
+from importlib import import_module
+
+import pytest
+from matplotlib import pyplot
+
+import ceasefire
+
+RETURNED = {
+    "ChangeResults": "analysis.changes",
+    "Negotiation": "analysis.talks.results",
+    "SampledResults": "analysis.sensitivity.sampled_results",
+}
+"""Result classes that public functions return, with their modules."""
+NAMES = ["ceasefire", *ceasefire.__all__, *RETURNED]
+QUICK = {"BadInput", "CeasefireError", "Framework", "Run", "Study", "build", "main", "run"}
+EXTRAS = {"design": "pymoo", "learn": "cma"}
+"""The optional library that an example needs."""
+
+
+def docstrings(name):
+    """Return the parsed docstring of a public name, followed by those of its methods."""
+    public = (
+        ceasefire if name == "ceasefire" else getattr(import_module(RETURNED.get(name, "ceasefire")), name)
+    )
+    return doctest.DocTestFinder(recurse=inspect.isclass(public), exclude_empty=False).find(public, name)
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_every_public_name_has_an_example_that_is_not_skipped(name):
+    executed = [each.source for each in docstrings(name)[0].examples if doctest.SKIP not in each.options]
+    assert [source for source in executed if not source.startswith(("import ", "from "))]
+
+
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=() if name in QUICK else pytest.mark.slow) for name in NAMES]
+)
+def test_the_examples_give_their_output(name, tmp_path, monkeypatch):
+    """Examples start in an empty folder and namespace. A method's example may continue that of its class."""
+    if name in EXTRAS:
+        pytest.importorskip(EXTRAS[name])
+    monkeypatch.setattr("analysis.survival.restraint.RESAMPLES", 5)  # no example reads this interval
+    monkeypatch.chdir(tmp_path)
+    runner, report = doctest.DocTestRunner(verbose=False), []
+    first, *methods = docstrings(name)
+    first.globs = {"__name__": "__main__"}
+    runner.run(first, out=report.append, clear_globs=False)
+    for method in methods:
+        method.globs = dict(first.globs)
+        runner.run(method, out=report.append)
+    pyplot.close("all")
+    assert runner.tries and not runner.failures, "".join(report)
