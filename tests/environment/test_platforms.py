@@ -126,7 +126,7 @@ def test_windows_does_not_delete_the_open_lock_file(windows, tmp_path, monkeypat
 def test_a_protected_windows_folder_is_refused_before_the_work(windows, tmp_path, monkeypatch):
     assert check_out(str(tmp_path / "out")) and not list(tmp_path.iterdir())
     monkeypatch.setattr(Path, "touch", failing(errno.EACCES))  # while os.access still says yes
-    with pytest.raises(BadInput, match="can be written into"):
+    with pytest.raises(BadInput, match="a writable folder"):
         check_out(str(tmp_path / "out"))
 
 

@@ -126,7 +126,7 @@ def test_a_selector_finds_its_cell():
     )
     assert Selector.parse(str(where)) == where
     assert where.find(rows) == "3"
-    with pytest.raises(BadInput, match="2 are like that"):
+    with pytest.raises(BadInput, match="2 rows match"):
         replace(where, row=(("reliability", "0.5"),)).find(rows)
     with pytest.raises(BadInput, match="column"):
         replace(where, column="nothing").find(rows)

@@ -678,4 +678,4 @@ def test_a_name_that_stands_in_several_reports_is_asked_back_with_where(copy, mo
         (tmp_path / "results" / name).symlink_to(copy)
     monkeypatch.chdir(tmp_path)
     listed = ceasefire("trace", "little.effect.0.41").output
-    assert "stands in 2 reports; say which with --report" in listed and "by its name" not in listed
+    assert "appears in 2 reports; choose one with --report" in listed and "by its name" not in listed

@@ -57,8 +57,8 @@ def test_an_agreement_is_answered_in_three_sentences():
         "remaining 400 days.",
         'Ukraine gives up most on "Line and Donbas" (it wanted: the line of contact) and "Western deployment"; '
         'Russia gives up most on "Guarantee" (it wanted: monitors only) and "Line and Donbas".',
-        "With the 24 h / 72 h plan instead of monitoring only and the other terms unchanged, Ukraine prefers 67% of the "
-        "packages to war instead of 0%, and Russia 67% instead of 78%.",
+        "With the 24 h / 72 h plan instead of monitoring only and the other terms unchanged, Ukraine prefers 67% of "
+        "the packages to war instead of 0%, and Russia 67% instead of 78%.",
     ]
     assert [line.split("  ")[1] for line in terms_table(TABLE, course) if " both " in line] == [
         "Line and Donbas"

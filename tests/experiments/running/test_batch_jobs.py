@@ -54,7 +54,7 @@ def test_four_parts_of_which_two_are_stopped_join_to_the_whole(tmp_path, env):
     os.killpg(out_of_time.pid, signal.SIGTERM)  # a scheduler signals every process of a job
     last = out_of_time.communicate(timeout=60)[1].splitlines()[-1]
     assert out_of_time.returncode == 143
-    assert last.startswith("ceasefire: interrupted. What was finished is kept") and "--part 4/4" in last
+    assert last.startswith("ceasefire: interrupted. Completed runs are kept") and "--part 4/4" in last
 
     assert printed(*sweep(tmp_path, "array", "--resume")[2:]).replace("array", "whole") == whole
     assert stored(tmp_path / "array") == stored(tmp_path / "whole")

@@ -180,7 +180,7 @@ def test_the_command_says_how_to_go_on_and_an_interrupt_ends_it_with_130(tmp_pat
     process.send_signal(signal.SIGINT)
     _, errors = process.communicate(timeout=PATIENCE)
     assert process.returncode == 130, errors
-    assert f"go on with: ceasefire sweep {tmp_path}/study.toml" in errors and "--resume" in errors
+    assert f"resume with: ceasefire sweep {tmp_path}/study.toml" in errors and "--resume" in errors
     assert "Traceback" not in errors
     assert nothing_left(folder)
 

@@ -240,7 +240,7 @@ def test_a_changed_table_of_a_sampled_sweep_is_not_reported_or_confirmed(tmp_pat
     for table in folder.glob("*.csv"):
         save_in_a_spreadsheet(table)
     traced = ceasefire("trace", number, "--report", str(folder))
-    assert traced.exit_code == 1 and "over-sample.csv: its bytes are not those" in traced.output
+    assert traced.exit_code == 1 and "over-sample.csv: the file does not match" in traced.output
     printed("report", str(folder))
     assert number not in json.loads((folder / "report" / "numbers.json").read_bytes())
 
