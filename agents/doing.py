@@ -1,6 +1,6 @@
-"""What each party is doing now and why, read from the model's log, state and agenda. Looking changes nothing.
+"""Describe what each agent is currently doing and why, without changing the model.
 
-Plain Python: the compiled loop uses none of it.
+This module is plain Python and is not used by the compiled loop.
 """
 
 from __future__ import annotations
@@ -22,42 +22,42 @@ if TYPE_CHECKING:
     from environment.model import CeasefireModel
 
 COMPLIES, VIOLATES, RENOUNCES = "complies", "violates", "renounces"
-"""What a leadership may be doing."""
+"""The possible activities of Russia's or Ukraine's leadership."""
 SENDS, DELIVERED, DECLINES, BLOCKED, IDLE = "sends", "has delivered", "declines", "is blocked", "not called"
 RESPONSES = SENDS, DELIVERED, DECLINES, BLOCKED, IDLE
-"""What a state may be doing; of its answers to several calls the earliest in this order comes first."""
+"""The possible activities of a responding state, in the order in which they are listed."""
 TAKES_PART = "takes part"
-"""What a third party is doing."""
+"""The activity that is reported for any third party."""
 
 
 class Activity(NamedTuple):
-    """One thing that a party is doing. A field that does not apply is None; times are the model's hours."""
+    """One current activity of an agent, with its reason. Times are in hours, and inapplicable fields are None."""
 
     who: str
     what: str
     why: str
     sector: str | None = None
     since: float | None = None
-    until: float | None = None  # when what it sends is due to arrive, or its violation's next daily review
+    until: float | None = None  # expected arrival of a response, or the next daily review of a violation
     level: int | None = None  # of a violation, 1 to 5
     tier: int | None = None  # 1 for the first
-    strength: float | None = None  # points that it has delivered (R15)
-    option: str | None = None  # that a partner chose: decline, support or force (R13)
+    strength: float | None = None  # strength delivered, in points (R15)
+    option: str | None = None  # a partner's choice: decline, support or force (R13)
 
 
 class Snapshot:
-    """A model at this hour, read once for any number of its parties.
+    """An index of a model's current state and open cases, from which the activities of all agents are read.
 
     Raises
     ------
     BadInput
-        The model keeps no event log.
+        If the model keeps no event log.
     """
 
     def __init__(self, model: CeasefireModel) -> None:
         self.model, self.world, self.log, self.state = model, model.world, model.log, model.state
         if not model.place:
-            raise BadInput("keep_log", False, "True: what a party is doing is read from the event log")
+            raise BadInput("keep_log", False, "True, because an agent's activity is read from the event log")
         cases = self.state.cases
         self._slots = {serial: slot for slot, serial in enumerate(cases.serial) if serial}
         self._calls: dict[tuple[int, int], Row] = {}  # by case and tier
@@ -77,7 +77,7 @@ class Snapshot:
         }
 
     def of(self, party: Any) -> list[Activity]:
-        """All that a party is doing, the foremost first."""
+        """Return an agent's current activities, the most important first."""
         if party.table == "members":
             return self.responder(party.place)
         if party.table == "leaders":
@@ -87,7 +87,7 @@ class Snapshot:
     # -- Russia and Ukraine ------------------------------------------------------------------------
 
     def leadership(self, side: int) -> list[Activity]:
-        """What Russia (0) or Ukraine (1) is doing: its violations, the gravest first, or that it complies."""
+        """Return the ongoing violations of Russia (0) or Ukraine (1), most severe first, or else its compliance."""
         sectors = self.world.sectors
         going = [k for k in range(sectors) if self.state.violations.level[side * sectors + k]]
         found = [self._violation(side, sector) for sector in going]
@@ -120,11 +120,11 @@ class Snapshot:
         ended = self._last(side, Event.VIOLATION_ENDS, Event.HALTED)
         last = self._last(side, Event.VIOLATION_ENDS, Event.HALTED, Event.OPPORTUNITY, Event.REPLY)
         if last is None:
-            why = "It has met no opportunity for a violation yet."
+            why = "It has had no opportunity for a violation yet."
         elif last.event == Event.REPLY:
             why = f"On {_day(last)} it reported a Russian violation and did not retaliate."
         elif last.event == Event.OPPORTUNITY:
-            why = f"It ordered nothing at its last opportunity, on {_day(last)}."
+            why = f"It ordered no violation at its last opportunity, on {_day(last)}."
         elif last.event == Event.HALTED:
             why = f"Its last violation was halted on {_day(last)}."
         else:
@@ -132,7 +132,7 @@ class Snapshot:
         return Activity(SIDES[side], COMPLIES, why, since=ended.time / HOUR if ended else 0.0)
 
     def _last(self, actor: int, *events: Event, sector: int | None = None, since: int = 0) -> Row | None:
-        """The latest row of an actor among some events."""
+        """Return an actor's latest log row of one of the given event types, or None."""
         for row in reversed(self.log):
             if row.time < since:
                 break
@@ -143,7 +143,7 @@ class Snapshot:
     # -- states that can be called -----------------------------------------------------------------
 
     def responder(self, index: int) -> list[Activity]:
-        """What a state is doing for each tier of an open case that has called it, or that it is not called."""
+        """Return a state's response to each active tier that has asked it, or one entry saying why it is idle."""
         row, tiers = tables.states()[index], self.world.tiers
         who = "Ukraine's forces" if index == self.world.ukraine_state else row.name
         if not self.model.live.state["members"][index]["takes_part"]:
@@ -157,8 +157,12 @@ class Snapshot:
         ]
         found.sort(key=lambda each: (RESPONSES.index(each.what), -(each.tier or 0), -(each.since or 0.0)))
         if not any(index in called for side in tiers.called for called in side[: tiers.size]):
-            return [Activity(who, IDLE, "No tier of this framework calls on it.")]
-        why = "No open case has called on it." if self.model.in_force else "The framework is not in force."
+            return [Activity(who, IDLE, "No tier of this framework asks it to respond.")]
+        why = (
+            "It has not been asked to respond to any open case."
+            if self.model.in_force
+            else "The framework is not in force."
+        )
         return found or [Activity(who, IDLE, why)]
 
     def _accused(self, call: Row) -> int:
@@ -182,32 +186,34 @@ class Snapshot:
         if not last.x:
             return called._replace(what=DECLINES, why=why)
         if not self.state.cases.committed[slot][k]:
-            return called._replace(why="It was willing, but too few others were for the tier's quorum.")
+            return called._replace(
+                why="It was willing, but too few others agreed to reach the tier's quorum."
+            )
         return called._replace(what=SENDS, why=why, until=self._due.get(key))
 
     def _explanation(self, index: int, call: Row) -> str:
-        """Describe a state's choice at a call, with its logged reasons."""
+        """Describe how a state decided when it was asked to respond, with its logged reasons."""
         row = self._choices.get((call.case, call.tier, index))
         if row is None:  # Ukraine's own forces
             if self._answers[call.case, call.tier, index].event == Event.RESPONSE_ARRIVED:
-                return "It honoured the call."
+                return "It acted as agreed."
             if self._answers[call.case, call.tier, index].x:
-                return "It honours the call."
+                return "It acts as agreed."
             reliability = self.world.reliability[call.tier - 1][index]
-            return f"Its answer is a matter of chance, at a reliability of {reliability:.0%}."
+            return f"It did not act this time. Its reliability is {reliability:.0%}."
         event = record(row)
         if "weak_evidence" in event["reasons"]:
             needed = self.world.p.response_posterior_to_act
-            return f"The evidence is too weak: {call.y:.0%} sure, and states act from {needed:.0%}."
+            return f"The evidence is too weak: {call.y:.0%} certainty, where states require {needed:.0%}."
         choice = f"It {CHOICES[event['option']]}"
         if in_python(self.model.parties.responders[index], CAST["states"]):
-            return f"{choice}. It decides by a rule of the user's own."
+            return f"{choice}. It follows a user-defined decision rule."
         reasons = f": {'; '.join(reason_phrases(event))}" if event["reasons"] else ""
         return f"{choice}{reasons}. Its probability of responding was {row.y:.0%}."
 
 
 def _day(row: Row) -> str:
-    return f"day {row.time // DAY + 1}"
+    return f"day {row.time // DAY}"
 
 
 def _sector_name(sector: int) -> str:

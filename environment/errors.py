@@ -1,4 +1,4 @@
-"""Errors with messages for users, and the commands that install what is missing.
+"""The exceptions that Ceasefire raises, and helpers for their messages.
 
 CeasefireError            exit code 1
 |-- BadInput              exit code 2: a value, name, key or file that cannot be used
@@ -22,35 +22,58 @@ from environment.platforms import python_command, shell_join, shell_quote
 from packaging_support.names import PACKAGE, PREFIX
 
 LONGEST_NAME = 200  # characters that are compared: comparing takes quadratic time
-BACKSLASH = r"; write a path of Windows in single quotes: 'C:\Users\me\own.toml'"
+BACKSLASH = r"; write a Windows path in single quotes: 'C:\Users\me\own.toml'"
 ESCAPED_PATH = re.compile(r"[^=]*[\b\t\n\f\r][^=]*\.[A-Za-z]{2,7}(:\w+)?")
 r"""A file name in which TOML has read a backslash as an escape, as in "plans\new.toml"."""
 LONGEST_PATH = 1000  # characters that are matched against it
 
 
 class CeasefireError(Exception):
-    """Base of all errors that the project raises on purpose."""
+    """Base class of all errors that Ceasefire reports to its users.
+
+    Attributes
+    ----------
+    exit_code : int
+        The exit status of a command that fails with this error.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> try:
+    ...     ceasefire.Framework.load("no-such-framework")
+    ... except ceasefire.CeasefireError as error:
+    ...     print(type(error).__name__, error.exit_code)
+    BadInput 2
+    """
 
     exit_code = 1
 
 
 class BadInput(CeasefireError):
-    """A value, name, key or file that cannot be used.
+    """Raised when a value, name, key or file is invalid.
+
+    The arguments are available as attributes with the same names.
 
     Parameters
     ----------
-    field
-        Dotted name of what was given, e.g. ``tier_2.deadline_hours``.
-    received
-        The value received.
-    allowed
-        In words: what would have been accepted.
-    where
-        File or option that the value came from.
-    nearest
-        The closest valid name, if there is one.
-    others
-        Further faults of the same file.
+    field : str
+        Name of the invalid input, such as ``tier_2.deadline_hours``.
+    received : object
+        The value that was given.
+    allowed : str
+        A description of the valid values.
+    where : str, optional
+        The file or option that the value came from.
+    nearest : str, optional
+        The closest valid name or value, which the message suggests.
+    others : sequence of BadInput, optional
+        Further errors in the same file.
+
+    Examples
+    --------
+    >>> from ceasefire import BadInput
+    >>> print(BadInput("reliability", "41%", "a number from 0 to 1", nearest="0.41"))
+    reliability: got '41%'; allowed: a number from 0 to 1; did you mean '0.41'?
     """
 
     exit_code = 2
@@ -73,7 +96,19 @@ class BadInput(CeasefireError):
         super().__init__(self._line(more))
 
     def lines(self) -> list[str]:
-        """This fault and all others of the same file, a line each."""
+        """Return the messages of this error and of all further errors in the same file.
+
+        Returns
+        -------
+        list of str
+            One line per error.
+
+        Examples
+        --------
+        >>> from ceasefire import BadInput
+        >>> BadInput("runs", 0, "1 or more", others=[BadInput("seed", -1, "0 or more")]).lines()
+        ['runs: got 0; allowed: 1 or more', 'seed: got -1; allowed: 0 or more']
+        """
         return [fault._line() for fault in (self, *self.others)]
 
     def _line(self, more: str = "") -> str:
@@ -84,22 +119,22 @@ class BadInput(CeasefireError):
         return f"{head}{self.field}: got {_short(self.received)}; allowed: {self.allowed}{more}{tail}"
 
     def __reduce__(self) -> tuple[Any, ...]:
-        """Keywords and all, so that it comes back whole from another process."""
+        """Pickle the keyword arguments too, so that the error can be passed between processes."""
         again = partial(type(self), where=self.where, nearest=self.nearest, others=self.others)
         return again, (self.field, self.received, self.allowed)
 
 
 class ManyFaults(BadInput):
-    """Every fault of a file, a line each, if the user requested all of them."""
+    """A `BadInput` whose message lists every error in a file, one per line."""
 
     def __str__(self) -> str:
-        """The number of faults, then each."""
+        """Return the number of errors, followed by one line for each."""
         lines = self.lines()
         return lines[0] if len(lines) == 1 else "\n".join([f"{len(lines)} faults", *lines])
 
     @classmethod
     def of(cls, fault: BadInput) -> ManyFaults:
-        """The same faults, all of which are to be shown."""
+        """Convert a `BadInput` into an error that prints all of its messages."""
         again = partial(cls, where=fault.where, nearest=fault.nearest, others=fault.others)
         return again(fault.field, fault.received, fault.allowed)
 
@@ -116,12 +151,12 @@ class RunFailed(CeasefireError):
 
 @cache
 def notice(text: str) -> None:
-    """Say, once in a process, that something is done which may not be what was meant."""
+    """Print a warning on standard error, at most once per process for each text."""
     print(f"ceasefire: {text}", file=sys.stderr)
 
 
 def nearest(name: str, names: Iterable[str]) -> str | None:
-    """The valid name closest to `name`, or None if none is close."""
+    """Return the valid name closest to `name`, or None if none is close."""
     matches = difflib.get_close_matches(str(name)[:LONGEST_NAME], list(names), n=1, cutoff=0.5)
     return matches[0] if matches else None
 
@@ -145,14 +180,14 @@ def _short(value: Any, limit: int = 120) -> str:
 
 
 def how_to_install(extra: str, command: str = "") -> str:
-    """The command that brings an extra where the user stands.
+    """Return the shell command that installs an optional extra in the user's environment.
 
     Parameters
     ----------
     extra
-        As in pyproject.toml.
+        The name of the extra in pyproject.toml.
     command
-        What needs it, such as ``ceasefire app``; a checkout then runs it with the extra.
+        The command that needs it, such as ``ceasefire app``. In a checkout, the result also runs this command.
     """
     python, own = python_command(), shell_quote(sys.executable)
     if PREFIX:
@@ -164,12 +199,12 @@ def how_to_install(extra: str, command: str = "") -> str:
 
 
 def as_typed() -> str:
-    """The command that is running, as the user typed it."""
+    """Return the current command line, quoted for the shell."""
     return shell_join(["ceasefire", *sys.argv[1:]])
 
 
 def libraries(extra: str) -> list[str]:
-    """Requirements of an extra of the installed package, for pip."""
+    """Return the pip requirements of one of the installed package's extras."""
     parts = [text.partition(";") for text in requires(PACKAGE) or []]
     return [
         name.strip()

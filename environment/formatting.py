@@ -1,4 +1,4 @@
-"""How numbers, lists and names are written: by us in text and tables, by people in files and commands."""
+"""Format numbers, intervals and lists for text and tables."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from unicodedata import normalize
 
 
 def listed(items: Sequence[str], word: str = "and") -> str:
-    """Items as an enumeration.
+    """Join items into an English list.
 
     >>> listed(["a warning", "sanctions", "strikes"])
     'a warning, sanctions and strikes'
@@ -19,7 +19,7 @@ def listed(items: Sequence[str], word: str = "and") -> str:
 
 
 def fixed(value: float, digits: int) -> str:
-    """A number with a fixed count of decimals; what rounds to zero has no sign, what is not finite is a dash.
+    """Format a number with fixed decimals. Zero has no sign, and a non-finite value becomes a dash.
 
     >>> fixed(-0.0004, 3), fixed(math.nan, 2)
     ('0.000', '-')
@@ -28,7 +28,7 @@ def fixed(value: float, digits: int) -> str:
 
 
 def short(value: float) -> str:
-    """A number with three digits, or with all before the point.
+    """Format a number with three significant digits, or as a whole number from 100 upwards.
 
     >>> short(0.70312), short(1450.2)
     ('0.703', '1,450')
@@ -37,12 +37,12 @@ def short(value: float) -> str:
 
 
 def between(low: float, high: float, digits: int) -> str:
-    """An interval, ``[low, high]``; empty where an end is not a number."""
+    """Format an interval as ``[low, high]``, or return an empty string if either end is NaN."""
     return "" if math.isnan(low) or math.isnan(high) else f"[{fixed(low, digits)}, {fixed(high, digits)}]"
 
 
 def estimated(value: float, low: float, high: float, digits: int) -> str:
-    """An estimate with its interval.
+    """Format an estimate followed by its interval.
 
     >>> estimated(0.618, 0.535, 0.686, 2)
     '0.62 [0.54, 0.69]'
@@ -56,12 +56,12 @@ SWITCHES = {"true": True, "yes": True, "on": True, "false": False, "no": False, 
 SHARE = re.compile(r"([+-]?\d+(?:[.,]\d+)?)\s*%")
 COMMA = re.compile(r"([+-]?\d+),(\d+)")
 NAME = "lower-case letters a to z, digits and hyphens"
-"""What the name of a framework or study may have, in words."""
+"""Description of the characters that are allowed in the name of a framework or study."""
 UNIT = re.compile(r"([+-]?\d+(?:\.\d+)?)\s*([^\W\d_]+)")
 
 
 def as_kind(kind: type, value: Any) -> Any:
-    """A value as the int, float or bool that its text says; as it came where it says none, for the check to refuse.
+    """Convert a value to int, float or bool if possible; otherwise return it unchanged for validation to reject.
 
     >>> as_kind(float, "0.5"), as_kind(int, 3.0), as_kind(bool, "Yes"), as_kind(int, "2.5")
     (0.5, 3, True, '2.5')
@@ -81,9 +81,9 @@ def as_kind(kind: type, value: Any) -> Any:
 
 
 def meant(value: Any, unit: str = "") -> str | None:
-    """The number that a text most likely stands for (22%, 0,22 or 24 h); None where two readings are possible.
+    """Suggest the number intended by text such as "22%", "0,22" or "24 h"; return None if it is ambiguous.
 
-    Where the unit of the value is given, another one is no guess: 2 days are not 2 h.
+    If `unit` is given, text with a different unit gets no suggestion, because 2 days are not 2 hours.
     """
     text = value.strip() if isinstance(value, str) else ""
     if share := SHARE.fullmatch(text):
@@ -95,7 +95,7 @@ def meant(value: Any, unit: str = "") -> str | None:
 
 
 def as_name(text: str) -> str | None:
-    """The text as the name of a framework or study; None where no letter of it is near one from a to z.
+    """Convert text into a valid framework or study name; return None if it has no Latin letters or digits.
 
     >>> as_name("Größe 2"), as_name("План")
     ('grosse-2', None)

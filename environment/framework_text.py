@@ -1,4 +1,4 @@
-"""A framework in plain English: one sentence a clause, built from the values of the file.
+"""Describe a framework in plain English, with one sentence per clause.
 
 Clause ids are stable, and the event log refers to them: monitoring, attribution, breach, clock, case,
 entry, deployment, ukraine, us, binds, tier_1 ... tier_4.
@@ -20,6 +20,50 @@ STATES = {
     "ukraine": "Ukraine",
     "UKR": "Ukraine",
 }
+KEY_DESCRIPTIONS = {
+    "binds": "the sides whose breaches trigger the agreed response",
+    "monitoring.coverage_multiplier": "monitoring coverage as a multiple of each sector's default; 0: no monitors",
+    "attribution.by": "the body that identifies the perpetrator of a violation",
+    "attribution.posterior_threshold": "probability of the perpetrator's identity at which a breach is confirmed",
+    "breach.materiality": "lowest assessed severity, in one sector over 24 hours, that counts as a breach",
+    "breach.counts": "whether any sufficiently severe incident is a breach, or only repeated incidents are",
+    "breach.repeated_count": "number of incidents that make a breach, if only repeated incidents count",
+    "breach.repeated_days": "period within which incidents count as repeated",
+    "clock.starts": "whether response times are counted from the breach or from its verification",
+    "case.scope": "whether a case (the proceedings against a breach) covers one sector or the whole line",
+    "case.quiet_hours": "time without hostilities after which a case is closed",
+    "case.record_survives": "whether confirmed breaches stay on the violator's record after their case is closed",
+    "entry.condition": "the event with which the framework enters into force",
+    "entry.days": "days until the signature or peace deal, or quiet days needed, before the framework applies",
+    "deployment.half_life_days": "time in which half of the partners' remaining forces deploy; 0: all are in place",
+    "deployment.on_line": "whether the partners' forces are stationed on the contact line rather than behind it",
+    "ukraine.action": "whether Ukraine takes local action after any breach, or only if hostilities continue",
+    "us.participates": "whether the United States backs responses with intelligence and logistics",
+}
+"""Descriptions of the keys of a framework's general clauses."""
+TIER_DESCRIPTIONS = {
+    "trigger": "what activates {tier}: a confirmed breach, persisting hostilities or a major (expanded) attack",
+    "opens_hours": "earliest time at which {tier} can be activated, counted from the breach or its verification",
+    "deadline_hours": "time by which the response of {tier} is due, counted from the breach or its verification",
+    "expected_hours": "announced time of arrival of the response of {tier}, between its opening and its deadline",
+    "called": "the states or groups of states that {tier} asks to respond",
+    "decision": "how the states of {tier} decide: automatically, separately, by quorum, unanimously or by a lead state",
+    "quorum": "share of the states' combined strength that must agree, if {tier} decides by quorum",
+    "lead": "the state without which nobody acts, if {tier} has a lead state",
+    "preparation": "whether the response of {tier} is agreed in advance or arranged after the breach",
+    "required_strength": "share of the requested strength that must arrive for {tier} to be recorded as delivered",
+    "measures.Russia": "the measures that {tier} takes against a breach by Russia",
+    "measures.Ukraine": "the measures that {tier} takes against a breach by Ukraine, if the framework binds it",
+}
+"""Templates that describe the keys of any tier."""
+
+
+def describe_key(key: str) -> str:
+    """Return the description of a framework's dotted key, such as ``tier_2.deadline_hours``."""
+    table, _, field = key.partition(".")
+    if table in TIER_KEYS:
+        return TIER_DESCRIPTIONS[field].format(tier=table.replace("_", " "))
+    return KEY_DESCRIPTIONS[key]
 
 
 class Clause(NamedTuple):
@@ -30,7 +74,7 @@ class Clause(NamedTuple):
 
 
 def clauses(framework: Framework) -> tuple[Clause, ...]:
-    """Every clause of a framework as one English sentence, in the order of the file."""
+    """Return one English sentence for each clause of a framework, in file order."""
     general = {
         "monitoring": _monitoring,
         "attribution": _attribution,
@@ -49,7 +93,7 @@ def clauses(framework: Framework) -> tuple[Clause, ...]:
 
 
 def describe(framework: Framework) -> str:
-    """A framework for reading: numbered clauses, each value with its status, and the list of sources."""
+    """Return the text of ``frameworks show``: numbered clauses, their values and statuses, and the sources."""
     sources: dict[str, int] = {}
     values = {key: leaf for key, leaf in leaves(framework).items() if not _is_unbound(key, leaf)}
     parts = [
@@ -72,7 +116,7 @@ def describe(framework: Framework) -> str:
 
 
 def differences(first: Framework, second: Framework) -> list[str]:
-    """One sentence for each value in which two frameworks differ; tiers of only one count once each."""
+    """Return one sentence for each value that differs between two frameworks, and for each unmatched tier."""
     one, two = (first.name, second.name) if first.name != second.name else ("the first", "the second")
     ours, other = leaves(first), leaves(second)
     sentences = []
@@ -119,7 +163,7 @@ def _breach(framework: Framework) -> str:
 
 def _clock(framework: Framework) -> str:
     start = {"breach": "the initial breach", "verification": "the verification of the initial breach"}
-    return f"The clock of a case starts at {start[framework.clock.starts.value]}."
+    return f"Response times are counted from {start[framework.clock.starts.value]}."
 
 
 def _case(framework: Framework) -> str:
@@ -150,22 +194,22 @@ def _deployment(framework: Framework) -> str:
     half_life = framework.deployment.half_life_days.value
     place = "on the contact line" if framework.deployment.on_line.value else "behind the contact line"
     if half_life == 0:
-        return f"Forces to be deployed are in place from the start, {place}."
+        return f"The partners' forces are in place from the start, {place}."
     unit = "day" if half_life == 1 else "days"
-    ramp = f"half of those still missing arriving every {_number(half_life)} {unit}"
-    return f"Forces to be deployed build up after the cease-fire, {ramp}, and are stationed {place}."
+    ramp = f"with half of the remainder arriving every {_number(half_life)} {unit}"
+    return f"The partners' forces build up after the cease-fire, {ramp}, and are stationed {place}."
 
 
 def _ukraine(framework: Framework) -> str:
     right = framework.ukraine.action.value == "as-of-right"
-    how = "as of right" if right else "only if that is needed to stop it"
+    how = "without further conditions" if right else "only if that is needed to stop it"
     return f"Ukraine may act to halt a violation {how}."
 
 
 def _us(framework: Framework) -> str:
     if framework.us.participates.value:
         return "The United States backs responses with intelligence and logistics."
-    return "The United States gives responses no backing in intelligence or logistics."
+    return "The United States provides no intelligence or logistics for responses."
 
 
 def _binds(framework: Framework) -> str:
@@ -179,7 +223,7 @@ def _tier(key: str, tier: Tier) -> str:
     trigger = {
         "breach": "Once a breach is confirmed",
         "persist": "If hostilities persist",
-        "expanded": "If the violation has become an expanded attack",
+        "expanded": "If the violation has become a major attack",
     }[tier.trigger.value]
     arrangements = {
         "pre-agreed": "arrangements agreed beforehand",
@@ -194,8 +238,8 @@ def _tier(key: str, tier: Tier) -> str:
     return (
         f"{trigger}, tier {number} ({tier.name}) {_hours(tier)}, under "
         f"{arrangements[tier.preparation.value]}: {_actors(tier)}, the measures are "
-        f"{', and '.join(against)}, and the tier counts as delivered once {strength} of the strength "
-        f"called has arrived in time."
+        f"{', and '.join(against)}, and the tier counts as delivered once {strength} of the requested "
+        f"strength has arrived in time."
     )
 
 
@@ -204,12 +248,12 @@ def _hours(tier: Tier) -> str:
         leaf.value for leaf in (tier.opens_hours, tier.deadline_hours, tier.expected_hours)
     )
     if opens == due:
-        when = f"falls due at {_counted(due, 'hour')}"
+        when = f"is due at {_counted(due, 'hour')}"
     elif opens == 0:
-        when = f"falls due within {_counted(due, 'hour')}"
+        when = f"is due within {_counted(due, 'hour')}"
     else:
-        when = f"opens at {_counted(opens, 'hour')} and falls due by {_counted(due, 'hour')}"
-    return f"{when} on the clock of the case, with delivery expected at {_counted(expected, 'hour')}"
+        when = f"opens at {_counted(opens, 'hour')} and is due by {_counted(due, 'hour')}"
+    return f"{when} (expected at {_counted(expected, 'hour')})"
 
 
 def _actors(tier: Tier) -> str:
@@ -224,12 +268,12 @@ def _actors(tier: Tier) -> str:
             return f"{who} {'decides for itself' if single else 'each decide for themselves'}"
         case "quorum":
             share = _percent(tier.quorum.value) if tier.quorum else ""
-            return f"{who} {act} once {share} of the weight called agrees"
+            return f"{who} {act} once states with {share} of their combined strength agree"
         case "unanimity":
             return f"{who} {act} only if {'it agrees' if single else 'all of them agree'}"
         case "lead":
             lead = STATES.get(tier.lead.value, tier.lead.value) if tier.lead else ""
-            return f"{who} {act} if {lead}, in the lead, so decides"
+            return f"{who} {act} if the lead state, {lead}, decides to"
 
 
 def _measure_names(names: Iterable[str]) -> list[str]:
@@ -253,7 +297,7 @@ def _is_unbound(key: str, leaf: Sourced[Any]) -> bool:
 
 
 def _format_leaf(leaf: Sourced[Any] | None) -> str:
-    """A value with its unit as a reader would write it."""
+    """Format a framework value with its unit for display."""
     if leaf is None:
         return "not given"
     value = leaf.value

@@ -163,7 +163,7 @@ class _Output(io.FileIO):
 
 @contextmanager
 def tolerant_output() -> Iterator[None]:
-    """Keep printing from stopping a command.
+    """Prevent encoding errors and closed pipes from stopping a command that prints.
 
     Characters that the encoding lacks are escaped. If the reader of a pipe exits early, as ``head`` does, further
     output is discarded and the command finishes its work. On Windows, redirected output is UTF-8 rather than the

@@ -1,4 +1,4 @@
-"""The event log in plain English."""
+"""Describe the events of a log in plain English."""
 
 from __future__ import annotations
 
@@ -19,21 +19,29 @@ ARTICLE = {"United Kingdom", "United States", "Netherlands"}
 
 
 def who(name: str | None) -> str:
-    """A party or state as it stands in a sentence."""
+    """Return a state's name with the definite article if it needs one, as in "the Netherlands"."""
     return f"the {name}" if name in ARTICLE else str(name)
 
 
+PREFIXES = {
+    "term": "guarantee for ",
+    "army": "size of Ukraine's forces: ",
+    "reconstruction": "reconstruction by ",
+    "sanctions": "sanctions ",
+    "binding": "binding on ",
+}
+"""Words that precede an option's label if the label does not identify its issue."""
 SAID_ALWAYS = ("line", "guarantee")
-"""Issues whose option is named even where it is the first one."""
+"""Issues that a package's description always includes, even at their default option."""
 
 
 def package_sentence(package: Mapping[str, str]) -> str:
-    """A package (option by issue) in one breath: what differs from the first option of each issue."""
+    """Describe a package in one line: the line, the guarantee, and every other option that is not the default."""
     parts = []
     for issue in issues():
         option = issue.options[issue.place(package[issue.name])]
         if option is not issue.options[0] or issue.name in SAID_ALWAYS:
-            parts.append(option.label)
+            parts.append(PREFIXES.get(issue.name, "") + option.label)
     return "; ".join(parts)
 
 
@@ -46,20 +54,17 @@ def _told(e: Told) -> str:
 
 
 MOST_CHANGES = 3
-"""Changes of a package that are told as such; where there are more, it is told whole."""
+"""Largest number of changes that are listed between proposals. With more, the whole package is described."""
 
 
 class Retelling:
-    """Tells an offer or a text by what it changes in the one before, which a reader can follow.
-
-    It holds the package told last.
-    """
+    """Describes each proposal in the talks by how it differs from the previous one."""
 
     def __init__(self) -> None:
         self._last: Mapping[str, str] | None = None
 
     def changed(self, e: Told) -> Told:
-        """The event with the sentence of its package under ``told`` (whole, or what has changed)."""
+        """Return the event with a description of its package, or of the changes to it, under the key ``told``."""
         last, self._last = self._last, e["package"]
         changes = (
             [] if last is None else [name for name, option in e["package"].items() if last[name] != option]
@@ -80,8 +85,8 @@ def _label(issue: str, option: str) -> str:
 def _answer(e: Told) -> str:
     if e["accepts"] == "yes":
         return f"{who(e['actor'])} accepts"
-    minded = f", minding above all: {_issue(e['objects_to'])}" if e["objects_to"] else ""
-    return f"{who(e['actor'])} declines{minded}"
+    objection = f"; its main objection: {_issue(e['objects_to'])}" if e["objects_to"] else ""
+    return f"{who(e['actor'])} declines{objection}"
 
 
 def _issue(name: str) -> str:
@@ -91,18 +96,18 @@ def _issue(name: str) -> str:
 
 def _consulted(e: Told) -> str:
     if not e["vetoes"]:
-        return f"{who(e['actor'])} would take its part in any of the {e['of']} packages"
+        return f"{who(e['actor'])} vetoes none of the {e['of']} packages"
     return f"{who(e['actor'])} rules out {e['vetoes']} of the {e['of']} packages"
 
 
 def _talks_end(e: Told) -> str:
     why = {
         "agreement": "with an agreement",
-        "deadline": "without agreement, the deadline having passed",
+        "deadline": "without agreement, because the deadline has passed",
         "walkout": f"because {who(e['actor'])} prefers the war to every package that is not vetoed",
-        "breakdown": "for reasons outside them",
-        "exhaustion": "because the war has ended of exhaustion",
-        "horizon": "without agreement by the end of the time looked at",
+        "breakdown": "because of outside events",
+        "exhaustion": "because the war has ended in exhaustion",
+        "horizon": "without agreement by the end of the simulated period",
     }
     return (
         f"the talks end after {e['rounds']} round{'' if e['rounds'] == 1 else 's'}, {why[str(e['outcome'])]}"
@@ -110,31 +115,31 @@ def _talks_end(e: Told) -> str:
 
 
 def _returns(e: Told) -> str:
-    answer = "comes back to the table" if e["returns"] == "yes" else "does not come back to the table"
-    return f"{who(e['actor'])} {answer} (trust in the promises {e['trust']:.2f})"
+    answer = "is willing to resume talks" if e["returns"] == "yes" else "refuses to resume talks"
+    return f"{who(e['actor'])} {answer} (partners are believed to be {e['trust']:.2f} times as reliable as promised)"
 
 
 TOLD_TALKS: dict[str, Callable[[Told], str]] = {
-    "talks_begin": lambda e: f"talks number {e['talks']} begin",
+    "talks_begin": lambda e: f"negotiation {e['talks']} begins",
     "front_moves": lambda e: (
-        f"the front moves by {e['ground_km2']:.0f} km2; {e['donetsk_km2']:.0f} km2 of Donetsk oblast are left"
+        f"Russia takes {e['ground_km2']:.0f} km2; Ukraine still holds {e['donetsk_km2']:.0f} km2 of Donetsk oblast"
     ),
     "session_opens": lambda e: f"session {e['session']} opens in {e['venue']}",
     "consulted": _consulted,
     "offer": lambda e: f"{e['actor']} offers (round {e['round']}): {_told(e)}",
-    "text_tabled": lambda e: f"{who(e['actor'])} tables a text (round {e['round']}): {_told(e)}",
+    "text_tabled": lambda e: f"{who(e['actor'])} proposes (round {e['round']}): {_told(e)}",
     "answer": _answer,
     "agreement": lambda e: f"the parties agree in round {e['round']}: {_package(e)}",
     "talks_end": _talks_end,
     "return_considered": _returns,
     "war_goes_on": lambda e: (
-        f"the war goes on; {e['ground_km2']:.0f} km2 are lost until the end of the time looked at"
+        f"the war goes on; {e['ground_km2']:.0f} km2 are lost by the end of the simulated period"
     ),
     "war_ends": lambda e: (
-        f"the war ends of exhaustion after {e['years']:.1f} years of fighting, along the line"
+        f"the war ends in exhaustion along the current line, after {e['years']:.1f} years of fighting"
     ),
 }
-"""Event name -> sentence."""
+"""Maps the name of each event in the talks to the function that describes it."""
 
 
 # -- The event log in plain English ------------------------------------------------------------
@@ -143,8 +148,8 @@ TOLD_TALKS: dict[str, Callable[[Told], str]] = {
 def _level(number: int | None) -> str:
     if not number:
         return "nothing"
-    name = level_names()[number - 1].replace("_", " ")
-    return f"{'an' if name[0] in 'aeiou' else 'a'} {name}" if number in (3, 4, 5) else name
+    name = level_names()[number - 1].replace("expanded", "major").replace("_", " ")
+    return f"a {name}" if number in (3, 4, 5) else name
 
 
 def _percent(share: float) -> str:
@@ -157,13 +162,13 @@ def _accused(e: Told) -> str:
 
 def _verified(e: Told) -> str:
     return (
-        f"{_accused(e)} is confirmed in the {e['sector']} sector: posterior {e['posterior']:.2f}, "
-        f"ordered {e['ordered']:.2f} (incident {e['evidence']}, attempt {e['attempt']})"
+        f"{_accused(e)} is confirmed in the {e['sector']} sector with probability {e['posterior']:.2f} "
+        f"(probability that Russia ordered it {e['ordered']:.2f}; incident {e['evidence']}, attempt {e['attempt']})"
     )
 
 
 def _decided(e: Told) -> str:
-    verb = "honours its commitment" if e["honoured"] == "yes" else "does not keep its promise"
+    verb = "honours its commitment" if e["honoured"] == "yes" else "does not honour its commitment"
     return f"{who(e['actor'])} {verb} at tier {e['tier']}"
 
 
@@ -194,7 +199,7 @@ def _revalued(e: Told) -> str:
 
 def _delivered(e: Told) -> str:
     late = ", after its deadline" if e["late"] == "yes" else ""
-    detail = f"the required strength is there ({_percent(e['strength'])} of that called)"
+    detail = f"{_percent(e['strength'])} of the requested strength has arrived"
     return f"tier {e['tier']} is delivered: {detail}{late}"
 
 
@@ -232,24 +237,28 @@ def _ending(e: Told) -> str:
     began = e.get("began", 0.0)
     days = round((e["t"] - began) / 24) if began else e["t"] / 24  # talks end at any hour of the day
     return {
-        "survived": f"the cease-fire has held for all {days:g} days",
-        "collapse": "the cease-fire has collapsed: an expanded attack was not halted in time",
-        "abrogation": "a party abandons the cease-fire",
+        "survived": f"the cease-fire has lasted all {days:g} days",
+        "collapse": "the cease-fire has collapsed: a major attack was not halted in time",
+        "abrogation": "one side renounces the cease-fire",
         "direct_war": "an exchange of fire has become direct war",
     }[str(e["ending"])]
 
 
 def _reply(e: Told) -> str:
-    answer = "retaliates beyond return fire" if e["retaliates"] == "yes" else "holds and reports"
+    answer = (
+        "retaliates beyond return fire"
+        if e["retaliates"] == "yes"
+        else "does not retaliate and reports the violation"
+    )
     return f"Ukraine {answer} in the {e['sector']} sector"
 
 
 def _missed(e: Told) -> str:
-    return f"tier {e['tier']} has missed its deadline, with {_percent(e['strength'])} of the called strength in place"
+    return f"tier {e['tier']} has missed its deadline, with {_percent(e['strength'])} of the requested strength in place"
 
 
 def _strategic(e: Told) -> str:
-    answer = "abandons it" if e["abrogates"] == "yes" else "keeps to it"
+    answer = "renounces it" if e["abrogates"] == "yes" else "continues to observe it"
     return f"{e['actor']} reviews the cease-fire and {answer}"
 
 
@@ -267,15 +276,15 @@ def _reliability_changes(e: Told) -> str:
 
 def _exchange(e: Told) -> str:
     chance = f"{e['chance']:.3f}" if e["chance"] >= 0.0005 or not e["chance"] else "below 0.001"
-    result = "and it becomes direct war" if e["war"] == "yes" else f"(chance of direct war {chance})"
-    return f"forces exchange fire with Russia's in the {e['sector']} sector {result}"
+    result = "and it becomes direct war" if e["war"] == "yes" else f"(risk of direct war {chance})"
+    return f"partners exchange fire with Russian forces in the {e['sector']} sector {result}"
 
 
 def _war_answered(e: Told) -> str:
-    comes = "comes" if e["comes"] == "yes" else "is not enough"
+    comes = "responds" if e["comes"] == "yes" else "is offered, which is not enough"
     war = ", and it becomes direct war" if e["war"] == "yes" else ""
-    strength = f"{_percent(e['strength'])} of the strength called {comes}"
-    return f"{e['actor']} has ended the cease-fire by war, and tier {e['tier']} is called: {strength}{war}"
+    strength = f"{_percent(e['strength'])} of the requested strength {comes}"
+    return f"{e['actor']} has returned to war, and tier {e['tier']} is activated: {strength}{war}"
 
 
 DESCRIPTIONS: dict[str, Callable[[Told], str]] = {
@@ -292,7 +301,7 @@ DESCRIPTIONS: dict[str, Callable[[Told], str]] = {
     ),
     "observed": _observed,
     "recorded": lambda e: (
-        f"incident {e['evidence']} is recorded, not material (severity {e['severity']:.2f})"
+        f"incident {e['evidence']} is recorded but does not count as a breach (severity {e['severity']:.2f})"
     ),
     "verification_begins": _verification,
     "verified": _verified,
@@ -302,7 +311,7 @@ DESCRIPTIONS: dict[str, Callable[[Told], str]] = {
     "case_joined": lambda e: f"incident {e['evidence']} joins case {e['case']} against {e['actor']}",
     "tier_opened": _opened,
     "tier_called_again": lambda e: (
-        f"tier {e['tier']} is called again, because the breach is now a major attack"
+        f"tier {e['tier']} is activated again, because the breach is now a major attack"
     ),
     "response_decided": _decided,
     "option_chosen": _chosen,
@@ -314,17 +323,15 @@ DESCRIPTIONS: dict[str, Callable[[Told], str]] = {
     "deadline_missed": _missed,
     "deadline_cancelled": lambda e: f"the deadline of tier {e['tier']} is cancelled",
     "response_failed": lambda e: (
-        f"no substantial force has come at tier {e['tier']}, and none is expected now"
+        f"no substantial force has arrived at tier {e['tier']}, and none is expected now"
     ),
     "review": _review,
     "reply": _reply,
-    "case_closed": lambda e: f"case {e['case']} closes after the quiet hours",
+    "case_closed": lambda e: f"case {e['case']} closes after a quiet period",
     "exchange": _exchange,
     "war_answered": _war_answered,
     "strike": lambda e: f"deep strike on {e['target']}: {e['outage_hours']} hours of outage",
-    "background": lambda e: (
-        f"{e['recorded']} violations were recorded in the day (tension {e['tension']:.2f})"
-    ),
+    "background": lambda e: f"{e['recorded']} violations were recorded today (tension {e['tension']:.2f})",
     "false_alarm": lambda e: (
         f"sensors report {_level(e['level'])} in the {e['sector']} sector (incident {e['evidence']})"
     ),
@@ -340,16 +347,16 @@ DESCRIPTIONS: dict[str, Callable[[Told], str]] = {
     "state_withdraws": _withdraws,
     "reliability_changes": _reliability_changes,
     "framework_in_force": lambda e: "the framework enters into force",
-    "framework_lapses": lambda e: "the framework lapses: its term has run out",
+    "framework_lapses": lambda e: "the framework expires at the end of its term",
     "strategic_review": _strategic,
     "ending": _ending,
     **TOLD_TALKS,
 }
-"""Event name -> sentence; a test checks that every event has one."""
+"""Maps the name of every event to the function that describes it."""
 
 
 def _line(event: Told, text: str) -> str:
-    """Day and hour, clock of the case, what happened, the clause it rests on."""
+    """Format a log line with the day and hour, the case's clock, the description and the relevant clause."""
     clock = (
         f"[case {event['case']}, hour {event['clock']:.1f}] "
         if event["case"] and event["clock"] is not None
@@ -360,7 +367,7 @@ def _line(event: Told, text: str) -> str:
 
 
 def sentence(row: Row) -> str:
-    """One event as a line."""
+    """Describe one row of the event log in a line of text."""
     event = record(row)
     return _line(event, DESCRIPTIONS[event["event"]](event))
 
@@ -370,7 +377,7 @@ QUIET = {"background", "strategic_review", "opportunity", "recorded", "response_
 
 
 def _roll_call(calls: list[Told]) -> str:
-    """Summarise the states' answers to one call in a line, with the most frequent reasons against."""
+    """Summarise the states' decisions at one tier in a line, with the most frequent reasons for declining."""
     chosen = [e for e in calls if e["event"] == "option_chosen"]
     if len(chosen) <= 1:
         return _line(calls[0], _chosen(chosen[0]) if chosen else _decided(calls[0]))
@@ -386,12 +393,12 @@ def _roll_call(calls: list[Told]) -> str:
 
 
 def story(rows: Iterable[Row], everything: bool = False) -> Iterator[str]:
-    """Describe the log, a line an event; parameters as `describe_events`."""
+    """Yield one line of text per event in a log. See `describe_events` for the parameters."""
     return (line for _, line in describe_events(rows, everything))
 
 
 def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[tuple[Told, str]]:
-    """Describe the events of a log, each as a record with its line.
+    """Yield each event of a log as a dictionary, together with its line of text.
 
     Parameters
     ----------
@@ -422,7 +429,7 @@ def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[t
 
 
 told = describe_events
-"""Its name in version 0.1.0."""
+"""Alias of `describe_events`, kept for compatibility."""
 
 
 def _same_call(one: Told, other: Told) -> bool:

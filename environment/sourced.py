@@ -1,8 +1,7 @@
-"""One value of a data file: where it comes from, what it may be, and how a wrong one is refused.
+"""Validate the values in framework and measure files, each of which has a unit, a status and a source.
 
-In a framework or a measure every value is a table with value, unit, status and source (`Sourced`). What
-the value may be is written once, in the `Leaf` beside its field; validation, command-line patches and the
-words of every error come from there.
+`Sourced` holds such a value. The `Leaf` annotation of its field defines the allowed values once, for validation,
+command-line settings and error messages.
 """
 
 import json
@@ -37,7 +36,7 @@ Line = Annotated[
 
 
 class _Nothing:
-    """What is shown as received where something required was not given."""
+    """Placeholder that error messages show as the received value when a required value is missing."""
 
     def __repr__(self) -> str:
         return "nothing"
@@ -47,19 +46,19 @@ NOTHING = _Nothing()
 
 
 def refusal(key: str, received: Any, allowed: str, near: str | None = None) -> PydanticCustomError:
-    """What a validator raises: a dotted key (relative to the value), what came, what may, what is near."""
+    """Return a pydantic error with a relative key, the received value, the allowed values and a suggestion."""
     context = {"key": key, "received": received, "allowed": allowed, "nearest": near}
     return PydanticCustomError("refused", "refused", context)
 
 
 def with_others(first: PydanticCustomError, others: list[PydanticCustomError]) -> PydanticCustomError:
-    """One refusal that carries others: a validator can raise only one."""
+    """Combine several validation errors into one, because a validator can raise only one."""
     context = dict(first.context or {}) | {"others": [fault.context for fault in others]}
     return PydanticCustomError("refused", "refused", context)
 
 
 def closest(name: Any, names: Collection[str]) -> str | None:
-    """The valid name nearest to `name`, capitals aside; None where nothing is near."""
+    """Return the valid name nearest to `name`, ignoring case, or None if none is close."""
     if not isinstance(name, str) or not 0 < len(name) <= 80:
         return None
     plain, typed = {item.casefold(): item for item in names}, normalize("NFKC", name)
@@ -67,16 +66,15 @@ def closest(name: Any, names: Collection[str]) -> str | None:
 
 
 class Table(BaseModel):
-    """A table of named values and nothing else; the base of everything read from a file."""
+    """Base class of the tables in data files. They are immutable and reject unknown keys."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
 class Sourced[T](BaseModel):
-    """One value of a framework with where it comes from.
+    """A value together with its unit, status, source and an optional note.
 
-    Attributes: `value`; `unit` (the schema's); `status`: stated (in the source), inferred (read out of
-    it) or assumed (judgement); `source`; `note` (a range, a reason), or None.
+    The status is ``stated`` (by the source), ``inferred`` (from the source) or ``assumed`` (judgement).
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid", strict=True)
@@ -89,7 +87,7 @@ class Sourced[T](BaseModel):
 
 
 class Ranged(Sourced[float]):
-    """A number with the range, in the same unit, over which it is swept: low <= value <= high."""
+    """A sourced number with a plausible range for sensitivity analysis: low <= value <= high."""
 
     low: FiniteFloat
     high: FiniteFloat
@@ -101,7 +99,7 @@ class Ranged(Sourced[float]):
 
 
 class RangedLevel(Sourced[int]):
-    """A level of the violation ladder with its range: low <= value <= high."""
+    """A sourced violation level with a plausible range: low <= value <= high."""
 
     low: int
     high: int
@@ -119,10 +117,9 @@ def _check_range(value: float, low: float, high: float) -> None:
 
 @dataclass(frozen=True)
 class Leaf:
-    """What one value may be: its unit, its type, and its bounds, choices or description.
+    """The specification of one value in a data file: its unit, its type, and its bounds or choices.
 
-    `low` and `high` are in `unit`; `above` excludes `low` itself; `says` describes lists whose names are
-    checked elsewhere.
+    If `above` is true, `low` itself is excluded. `says` describes the allowed names if they are validated elsewhere.
     """
 
     unit: str
@@ -134,7 +131,7 @@ class Leaf:
     says: str = ""
 
     def words(self) -> str:
-        """What is allowed, in words."""
+        """Describe the allowed values, for help and error messages."""
         if self.kind is tuple:
             return f"a list without repetition of {self.says or ', '.join(self.choices)}"
         if self.kind is bool:
@@ -148,7 +145,7 @@ class Leaf:
         return f"{number} {bounds} {self.high:g} ({self.unit})"
 
     def read(self, value: Any) -> Any:
-        """A value typed on a command line as the type of this leaf; unreadable text is left for `check`."""
+        """Convert command-line text to this value's type. Invalid text is returned unchanged for `check` to reject."""
         if not isinstance(value, str):
             return value
         text = value.strip()
@@ -157,10 +154,7 @@ class Leaf:
         return text if self.kind is str else as_kind(self.kind, value)
 
     def check(self, value: Any) -> Any:
-        """The value in the type of this leaf.
-
-        Raises PydanticCustomError with what was received, what is allowed and the nearest choice.
-        """
+        """Validate a value and return it in the specified type; raise PydanticCustomError if it is invalid."""
         if self.kind is tuple:
             return self._check_list(value)
         found = as_kind(self.kind, value)
@@ -177,7 +171,7 @@ class Leaf:
         return self.kind(found)
 
     def expand(self, raw: Any) -> Any:
-        """A raw leaf as a full table with its value and unit checked; a bare value becomes an assumption."""
+        """Validate a raw entry and return it as a full table. A bare value is marked as an unsourced assumption."""
         if isinstance(raw, Sourced):
             return raw.model_dump(exclude_none=True)
         if not isinstance(raw, Mapping):
@@ -190,11 +184,11 @@ class Leaf:
         return table
 
     def assumed(self, value: Any, source: str) -> dict[str, Any]:
-        """A full leaf table for a value that nobody has sourced."""
+        """Return the full table for a value with the status ``assumed``."""
         return {"value": value, "unit": self.unit, "status": "assumed", "source": source}
 
     def default(self, value: Any) -> Any:
-        """A pydantic default for a field with this leaf."""
+        """Return a pydantic field whose default is `value`, marked as an assumption."""
         table = self.assumed(value, "default of the schema")
         return Field(default_factory=lambda: dict(table), validate_default=True)
 
@@ -202,7 +196,7 @@ class Leaf:
         return core_schema.no_info_before_validator_function(self.expand, handler(source))
 
     def _in_bounds(self, value: Any) -> bool:
-        # not a number and infinity fail the comparison, as they should
+        # NaN and infinity fail this comparison, as intended.
         return bool(self.low <= value <= self.high and not (self.above and value == self.low))
 
     def _check_list(self, value: Any) -> tuple[str, ...]:
@@ -225,12 +219,12 @@ YES_NO = Leaf("yes/no", bool)
 
 
 def leaf_of(field: FieldInfo) -> Leaf | None:
-    """The leaf beside a field; None for a table of further fields and for plain text."""
+    """Return the `Leaf` annotation of a pydantic field, or None for a nested table or plain text."""
     return next((item for item in field.metadata if isinstance(item, Leaf)), None)
 
 
 def table_of(field: FieldInfo) -> type[BaseModel] | None:
-    """The table that a field holds, be it optional; None for plain text."""
+    """Return the model class of a required or optional pydantic field, or None for plain text."""
     for option in (field.annotation, *get_args(field.annotation)):
         if isinstance(option, type) and issubclass(option, BaseModel):
             return option
@@ -241,8 +235,8 @@ def table_of(field: FieldInfo) -> type[BaseModel] | None:
 
 
 def bad_input(fault: ValidationError, root: type[BaseModel], where: str) -> BadInput:
-    """What pydantic found in a table of type `root`: the first fault, which carries the others."""
-    # An unknown key comes first: the "missing" beside it is usually the same slip of the pen.
+    """Convert a pydantic error for the model `root` into one `BadInput` that lists all the problems."""
+    # Report unknown keys first, because a misspelled key also causes a "missing" error.
     errors = sorted(fault.errors(include_url=False), key=lambda error: error["type"] != "extra_forbidden")
     first, *others = [
         BadInput(field, received, allowed, where=where, nearest=near)
@@ -255,13 +249,13 @@ def bad_input(fault: ValidationError, root: type[BaseModel], where: str) -> BadI
 
 
 def _further(error: ErrorDetails) -> list[tuple[str, Any, str, str | None]]:
-    """The other faults that a check across values found beside the one it raised."""
+    """Return the additional errors that `with_others` attached to a validation error."""
     others = error.get("ctx", {}).get("others", ())
     return [(other["key"], other["received"], other["allowed"], other["nearest"]) for other in others]
 
 
 def _explained(error: ErrorDetails, root: type[BaseModel]) -> tuple[str, Any, str, str | None]:
-    """Field, received, allowed and nearest name of one error of pydantic."""
+    """Return the field, received value, allowed values and suggested correction for one pydantic error."""
     parts = [str(part) for part in error["loc"]]
     context, kind = error.get("ctx", {}), error["type"]
     if kind == "refused":
@@ -272,7 +266,7 @@ def _explained(error: ErrorDetails, root: type[BaseModel]) -> tuple[str, Any, st
         keys = _keys_at(root, parts[:-1])
         return field, parts[-1], f"the keys {', '.join(keys)}", closest(parts[-1], keys)
     if kind == "missing":
-        return field, NOTHING, f"a value, for it is required: {_allowed_at(root, parts)}", None
+        return field, NOTHING, f"a value (the field is required): {_allowed_at(root, parts)}", None
     if kind == "literal_error":
         options = re.findall(r"'([^']*)'", context["expected"])
         return field, error["input"], f"one of {', '.join(options)}", closest(error["input"], options)
@@ -297,7 +291,7 @@ def _printable(part: str) -> str:
 
 
 def _at(root: type[BaseModel], parts: list[str]) -> tuple[Leaf | None, type[BaseModel] | None]:
-    """The leaf and the table at a place of `root`; a value has both, plain text neither."""
+    """Return the `Leaf` and the model class of the field at a path within `root`; either may be None."""
     leaf: Leaf | None = None
     table: type[BaseModel] | None = root
     for part in parts:

@@ -1,7 +1,7 @@
-"""The one reader of TOML files: frameworks, scenarios, studies and the project's own data.
+"""Read TOML files safely, with helpful messages for common mistakes.
 
-People save files in Notepad, PowerShell and web pages. A byte-order mark decides the encoding, any line end
-counts, and a file past a limit is refused before it is parsed, since parsing is what costs time.
+A byte-order mark selects the encoding, and all kinds of line ends are accepted. Limits on size and nesting are checked
+before parsing, so that a hostile file cannot take long to read.
 """
 
 import codecs
@@ -15,9 +15,9 @@ from typing import Any, NamedTuple
 from environment.errors import BACKSLASH, BadInput
 
 MAX_BYTES = 1_000_000
-MAX_VALUES = 300_000  # commas and lines: some millionths of a second each
+MAX_VALUES = 300_000  # commas and lines; each takes a few microseconds to parse
 MAX_DEPTH = 50  # tables and lists inside one another; Python's parser is recursive
-MAX_LEVELS = 32  # parts of a dotted key; each costs as much as all before it
+MAX_LEVELS = 32  # parts of a dotted key; parsing time is quadratic in this
 MAX_LENGTH = 1_000  # characters of a key or number; Python refuses to convert or print much longer numbers
 
 MARKS = (
@@ -47,26 +47,26 @@ CURLY = dict.fromkeys("“”„‟″«»", '"') | dict.fromkeys("‘’‚‛�
 
 
 def user_path(text: str | os.PathLike[str]) -> Path:
-    """A path as a person typed it: ``~`` stands for the home folder, also where the shell left it."""
+    """Convert user input to a path, expanding ``~`` to the home folder."""
     path = Path(text)
     try:
         return path.expanduser()
-    except RuntimeError:  # ~name, and nobody here has that name
+    except RuntimeError:  # ~name with an unknown user
         return path
 
 
 def is_toml(text: str | os.PathLike[str]) -> bool:
-    """Whether a name is that of a TOML file, in capitals or not."""
+    """Return whether a file name ends in ``.toml``, ignoring case."""
     return os.fspath(text).lower().endswith(".toml")
 
 
 def read_toml(path: Path, where: str | None = None) -> dict[str, Any]:
-    """A TOML file as nested tables; BadInput, headed by `where` or the path, for one that cannot be read."""
+    """Read a TOML file into nested dictionaries. On failure, raise a `BadInput` that names `where` or the path."""
     return parse_toml(read_text(path, where), str(path) if where is None else where)
 
 
 def read_text(path: Path, where: str | None = None) -> str:
-    """The text of a file; BadInput where it is no regular file, too long, not UTF-8 or not to be read."""
+    """Read a text file; raise `BadInput` if it is unreadable, too large, badly encoded or not a regular file."""
     where = str(path) if where is None else where
     try:
         if not stat.S_ISREG(path.stat().st_mode):  # a pipe or device could be read for ever
@@ -93,12 +93,12 @@ def _decoded(content: bytes, where: str) -> str:
         raise BadInput("file", position, allowed, where=where) from None
     if "\0" in text:
         allowed = "text in UTF-8 (in an editor: Save as, Encoding: UTF-8)"
-        raise BadInput("file", "zero bytes, as in UTF-16 without its mark", allowed, where=where)
+        raise BadInput("file", "null bytes, as in UTF-16 without a byte-order mark", allowed, where=where)
     return text
 
 
 def parse_toml(text: str, where: str) -> dict[str, Any]:
-    """TOML text as nested tables; BadInput, headed by `where`, for text that is not TOML or past a limit."""
+    """Parse TOML text into nested dictionaries; raise `BadInput` if it is invalid or exceeds a size limit."""
     text = text.removeprefix("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
     _check_limits(text, where)
     try:
@@ -113,14 +113,14 @@ class DecimalCommas(NamedTuple):
     """A list whose commas are most likely decimal: ``[7,5, 24]``, which TOML reads as 7, 5 and 24."""
 
     key: str
-    """As it is written, without quotes; empty for a list within a list."""
+    """The list's key without quotes; empty for a nested list."""
     written: str
     read: list[str]
     meant: list[str]
 
 
 def decimal_commas(text: str) -> list[DecimalCommas]:
-    """The lists of a TOML text in which some commas have a blank behind them and others join two numbers."""
+    """Find TOML lists that seem to use decimal commas, because only some commas are followed by a space."""
     plain = TEXTS.sub(lambda found: re.sub(r"[^\n]", " ", found[0]), text)
     lists = []
     for match in NUMBERS.finditer(plain):
@@ -137,9 +137,9 @@ def decimal_commas(text: str) -> list[DecimalCommas]:
 
 
 def _check_limits(text: str, where: str) -> None:
-    """Refuse what would take long, or deep recursion, to parse."""
+    """Raise `BadInput` if TOML text is too large or too deeply nested to parse quickly."""
     if text.count("\n") + text.count(",") > MAX_VALUES:
-        raise BadInput("file", "more values", f"at most {MAX_VALUES:,} lines and values", where=where)
+        raise BadInput("file", "too many values", f"at most {MAX_VALUES:,} lines and values", where=where)
     plain = TEXTS.sub("''", text)
     if match := WORD.search(plain):
         before = plain[plain.rfind("\n", 0, match.start()) + 1 : match.start()]
@@ -154,11 +154,11 @@ def _check_limits(text: str, where: str) -> None:
         depth = depth + size if brackets[0][0] in "[{" else max(0, depth - size)
         if depth > MAX_DEPTH:
             allowed = f"tables and lists of at most {MAX_DEPTH} levels"
-            raise BadInput("file", "deeper nesting", allowed, where=where)
+            raise BadInput("file", "too many levels of nesting", allowed, where=where)
 
 
 def _no_toml(text: str, fault: str, where: str) -> BadInput:
-    """The line at which the parser stopped, and what a person most likely meant there."""
+    """Return the error for invalid TOML, with the offending line and a suggested correction."""
     place = re.search(r"line (\d+)", fault)
     lines = text.split("\n")
     if place is None:
@@ -170,7 +170,7 @@ def _no_toml(text: str, fault: str, where: str) -> BadInput:
 
 
 def _hint(line: str) -> str:
-    """The usual slip behind a line that is not TOML; empty where none is recognised."""
+    """Return a hint for a common mistake in an invalid TOML line, or an empty string if none is recognised."""
     if line.startswith("```"):
         return "; leave out the ``` around copied text"
     plain = TEXTS.sub("''", line)

@@ -1,4 +1,4 @@
-"""Scenarios and studies, and their runs: simulated, stored and resumed."""
+"""Define scenarios and studies, run them, and store their results."""
 
 from packaging_support.names import FormerNames, install
 

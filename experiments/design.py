@@ -1,9 +1,11 @@
-"""From a study to the ordered list of what is to be run.
+"""Expand a study into its design: the design points, arms and shards to simulate.
 
-Every design point is run on the same random numbers under the framework in full (A3) and under two baselines:
-monitoring only (observe-only, A0) and Ukraine alone. A study may ask for the nested arms between A0 and A3: the ladder
-weighed at opportunities only (A1), or at reviews as well (A2). Points with the same baseline share its runs. Shards,
-the pieces of work that are stored whole, follow from the design alone, never from the number of workers or the engine.
+Every design point is run with common random numbers under the full framework (A3) and two baselines: monitoring only
+(observe-only, A0) and Ukraine alone. A study may add nested arms, in which the response affects only the decision to
+start a violation (A1) or also the decision to continue it (A2). Points with the same baseline share its runs.
+
+A shard is a batch of runs that is stored as one file. The division into shards depends only on the design, never on the
+number of workers or on the engine.
 """
 
 from __future__ import annotations
@@ -27,22 +29,22 @@ from experiments.study_model import named
 if TYPE_CHECKING:
     from experiments.scenario import Scenario
 
-SHARD_RUNS = 2000  # most runs in one file; part of what is promised about bytes, like the next
+SHARD_RUNS = 2000  # most runs per shard; changing this or FIRST_ROUND changes the stored files
 FIRST_ROUND = 200  # replications in the first round of a sweep that stops by precision
 MOST_KEPT = 400  # design points whose scenarios stay in memory, at some 65 kB each
 MOST_WITH_UKRAINE_ALONE = 400  # points of a grid up to which the baseline of Ukraine alone is run
 OBSERVE_ONLY, FULL = "observe-only", "full"
-"""Names of the arms A0 and A3."""
+"""Names of the monitoring-only arm and of the arm with the full framework."""
 OWN_ARMS = (OBSERVE_ONLY, *NESTED, UKRAINE_ALONE)
-"""The arms that are run with the study's own type of violator. Its answer rests on them, so they are run first."""
-FRAMEWORK = "framework."  # begins the keys of the framework itself
+"""The arms that use the study's own incentive to attack. They give the main result, so they are run first."""
+FRAMEWORK = "framework."  # prefix of the settings that change the framework
 
 type Resolver = Callable[..., Scenario]
 type Stripper = Callable[[Scenario], Scenario]
 
 
 class Recipe:
-    """A checked scenario and its digest. A scenario that is not kept is resolved again whenever it is needed.
+    """A validated scenario and its digest. To save memory, the scenario can be rebuilt on demand instead of cached.
 
     Parameters
     ----------
@@ -54,11 +56,11 @@ class Recipe:
 
     def __init__(self, make: Callable[[], Scenario], keep: bool, calibrated: bool = False) -> None:
         scenario = make()
-        self.calibrated = calibrated and _is_ours(scenario)
+        self.calibrated = calibrated and _is_model_scenario(scenario)
         self._make, self._kept, self.digest = make, scenario if keep else None, self._digest(scenario)
 
     def scenario(self) -> Scenario:
-        """Return the scenario; fail if a file that it is made of has changed since it was checked."""
+        """Return the scenario; raise `CeasefireError` if one of its files has changed since it was validated."""
         if self._kept is not None:
             return self._kept
         scenario = self._make()
@@ -70,14 +72,14 @@ class Recipe:
         return calibrated_digest(scenario) if self.calibrated else scenario.digest()
 
 
-def _is_ours(scenario: object) -> bool:
+def _is_model_scenario(scenario: object) -> bool:
     """Return whether a scenario is of this model. A caller's own `resolve` may return any other kind."""
     return hasattr(scenario, "parameter_set")
 
 
 @dataclass(frozen=True)
 class Point:
-    """One design point: what is varied, the full arm's scenario and the A0 arm for comparison."""
+    """A design point: its parameter values, its scenario, and the number of its monitoring-only baseline."""
 
     index: int
     values: dict[str, Value]
@@ -86,13 +88,13 @@ class Point:
 
     @property
     def scenario(self) -> Scenario:
-        """The scenario of the full arm."""
+        """The point's scenario under the full framework."""
         return self.recipe.scenario()
 
 
 @dataclass(frozen=True, eq=False)
 class Group:
-    """All replications of one scenario: one arm of one point (or of several, for observe-only).
+    """All replications of one scenario: one arm of a design point, or a baseline that several points share.
 
     Parameters
     ----------
@@ -101,11 +103,11 @@ class Group:
     baseline
         Number of the observe-only group that these runs are paired with.
     values
-        The parameters that this scenario was given; observe-only lacks the framework's own.
+        Values of the varied parameters. A baseline omits those that apply only to the framework.
     framework, settings
-        What the scenario was resolved from: a name or file, and all keys set.
+        The framework's name or file, and the settings, from which the scenario was resolved.
     first
-        Number of its first replication; above 0 in a sampled study alone, whose rows share no draws.
+        Number of the first replication. It is above 0 only in sampled studies, whose rows use separate random numbers.
     points
         For the baseline of Ukraine alone, all design points that are compared with it; `point` is the first of them.
     """
@@ -123,11 +125,11 @@ class Group:
 
     @property
     def scenario(self) -> Scenario:
-        """The scenario of its runs."""
+        """The scenario that this group simulates."""
         return self.recipe.scenario()
 
     def serves(self, points: Sequence[Point]) -> bool:
-        """Whether the estimates of any of these points rest on its runs."""
+        """Return whether any of these design points needs this group's runs."""
         if self.arm.startswith(OBSERVE_ONLY):
             return any(point.baseline == self.baseline for point in points)
         return any(point.index in (self.point, *self.points) for point in points)
@@ -172,10 +174,10 @@ class Design:
         return _Scenarios(self.points)
 
     def rounds(self) -> Iterator[Iterator[Shard]]:
-        """The shards, round by round; after each round a sweep may stop.
+        """Yield the shards of each round. A sweep with a target precision may stop after any round.
 
-        There is one round, group by group, unless the study stops by precision: then every round gives
-        every group as many replications, the first shard of every group first.
+        Without a target precision there is one round, ordered by group. Otherwise each round adds the same number of
+        replications to every group, and interleaves the groups' shards.
         """
         groups = sorted(self.groups, key=lambda group: group.arm not in OWN_ARMS)
         for bounds in round_bounds(self.study):
@@ -189,24 +191,24 @@ class Design:
                 yield (Shard(group, *piece) for piece in pieces(*bounds) for group in groups)
 
     def shards(self) -> Iterator[Shard]:
-        """All shards in order."""
+        """Iterate over the shards of all rounds, in the order in which they are run."""
         return chain.from_iterable(self.rounds())
 
     def size(self) -> int:
-        """Number of runs in all (at most, where the study stops by precision)."""
+        """Return the total number of runs, which is an upper bound if the study has a target precision."""
         return len(self.groups) * self.study.runs
 
 
 def shard_name(group: int, arm: str, first: int) -> str:
-    """Name of a shard, from its group and first replication."""
+    """Return the name of a shard, built from its group, arm and first replication."""
     return f"{group:06d}-{arm}-{first:08d}"
 
 
 def round_bounds(study: Study) -> Iterator[tuple[int, int]]:
-    """First and last (excluded) replication of every round: all at once, or growing rounds where precision decides.
+    """Yield the half-open range of replications in each round of a sweep.
 
-    These end at 200, 300, 400, 600, 800, 1200, ... replications. The number of runs only cuts the last one short, so
-    that a sweep can grow without another division into shards.
+    Without a target precision there is one round. Otherwise rounds end at 200, 300, 400, 600, 800, 1200, ...
+    replications. The number of runs only truncates the last round, so extending a sweep keeps its shard boundaries.
     """
     if study.precision is None:
         yield 0, study.runs
@@ -218,36 +220,37 @@ def round_bounds(study: Study) -> Iterator[tuple[int, int]]:
 
 
 def pieces(first: int, last: int) -> list[tuple[int, int]]:
-    """First replication and number of runs of the shards of a round."""
+    """Split a range of replications into shards, and return the first replication and size of each."""
     return [(start, min(SHARD_RUNS, last - start)) for start in range(first, last, SHARD_RUNS)]
 
 
 def build_design(study: Study, resolve: Resolver, without_response: Stripper | None = None) -> Design:
-    """Resolve every scenario of a study, in the order in which they are run.
+    """Resolve and validate every scenario of a study, and return its design.
 
     Parameters
     ----------
     resolve
-        `experiments.scenario.resolve`, or what stands for it.
+        `experiments.scenario.resolve`, or a function with the same signature.
     without_response
-        `experiments.scenario.without_response`: makes the comparison arm of a point's scenario,
-        with the same monitoring and nobody bound. Without it, or where the study says so, the
-        comparison arm is the framework observe-only as it is shipped.
+        Function that derives the monitoring-only baseline from a point's scenario, normally
+        `experiments.scenario.without_response`. If it is omitted, or if the study asks for this, the baseline is the
+        unmodified built-in framework observe-only.
 
     Raises
     ------
     BadInput
-        From `resolve`, for the first setting or value that cannot be used; for a sample whose points
-        are no longer those that the study was run with.
+        If a setting is invalid, or if a stored study's sample no longer gives the same points.
     """
     if study.sample:
         check_digest(study.sample)
     resolve = from_files(study, resolve)
-    own_clauses = study.comparison == "same-monitoring" or without_response is None or _agree(study, resolve)
+    own_clauses = (
+        study.comparison == "same-monitoring" or without_response is None or _share_baselines(study, resolve)
+    )
     strip = None if study.comparison == OBSERVE_ONLY else without_response
     if strip and not own_clauses:
         strip = partial(_with_monitoring_of_plan, strip)
-    controls = _Controls(study, resolve, strip)
+    controls = _Baselines(study, resolve, strip)
     points: list[Point] = []
     groups: list[Group] = []
     baselines: dict[tuple[str, int], int] = {}
@@ -258,7 +261,7 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
             control, own_settings = controls.for_framework(framework, settings)
             arms = [
                 (arm, settings if arm == "full" else {**settings, "ladder.arm": arm})
-                for arm in _ladder(study)
+                for arm in _nested_arms(study)
             ]
             scenarios = [_recipe(study, resolve, framework, own) for _, own in arms]
         name = control.digest, first
@@ -274,9 +277,9 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
             groups.append(Group(len(groups), arm, index, number, values, framework, own, scenario, first))
         points.append(Point(index, values, groups[-1].recipe, number))
     for violator in study.further_violators():
-        groups += _of_violator(study, violator, points, controls, resolve, len(groups))
-    if without_response and has_ukraine_alone(study) and _is_ours(points[0].scenario):
-        groups += _of_ukraine_alone(study, points, resolve, own_clauses, len(groups))
+        groups += _incentive_groups(study, violator, points, controls, resolve, len(groups))
+    if without_response and has_ukraine_alone(study) and _is_model_scenario(points[0].scenario):
+        groups += _ukraine_alone_groups(study, points, resolve, own_clauses, len(groups))
     return Design(study, points, groups)
 
 
@@ -291,7 +294,7 @@ def has_ukraine_alone(study: Study) -> bool:
     return study.kind == "ceasefire" and over_sets and len(study.grid()) <= MOST_WITH_UKRAINE_ALONE
 
 
-def _agree(study: Study, resolve: Resolver) -> bool:
+def _share_baselines(study: Study, resolve: Resolver) -> bool:
     """Return whether the frameworks of a study all have tiers, and the same monitoring and action by Ukraine."""
     from experiments.scenario import has_same_baselines
 
@@ -301,7 +304,7 @@ def _agree(study: Study, resolve: Resolver) -> bool:
         if framework not in first:
             with named(study, 0, values):
                 first[framework] = resolve(framework, study.scenario, settings, study.days)
-    return not all(map(_is_ours, first.values())) or has_same_baselines([*first.values()])
+    return not all(map(_is_model_scenario, first.values())) or has_same_baselines([*first.values()])
 
 
 def _with_monitoring_of_plan(strip: Stripper, scenario: Scenario) -> Scenario:
@@ -310,7 +313,7 @@ def _with_monitoring_of_plan(strip: Stripper, scenario: Scenario) -> Scenario:
     return strip(replace(scenario, framework=without_partners(scenario, own_clauses=False).framework))
 
 
-def _of_ukraine_alone(
+def _ukraine_alone_groups(
     study: Study, points: list[Point], resolve: Resolver, own_clauses: bool, place: int
 ) -> list[Group]:
     """Return the groups in which Ukraine acts and no partner is bound. Points with the same scenario share one."""
@@ -331,31 +334,31 @@ def _of_ukraine_alone(
 
 
 def from_files(study: Study, resolve: Resolver) -> Resolver:
-    """`resolve` with what the files hold that the study names, which may have been moved since."""
+    """Wrap `resolve` so that it uses the study's embedded copies of framework and scenario files."""
     if not study.files:
         return resolve
 
     def resolved(framework: str, scenario: str, settings: dict[str, Any], days: float | None) -> Scenario:
-        law, patch = (study.files.get(name, name) for name in (framework, scenario))
-        return resolve(framework=law, scenario=patch, settings=settings, days=days)
+        source, patch = (study.files.get(name, name) for name in (framework, scenario))
+        return resolve(framework=source, scenario=patch, settings=settings, days=days)
 
     return resolved
 
 
 def typed_arm(arm: str, violator: str) -> str:
-    """Name of an arm that is run for a further type of violator, e.g. ``full-strongly``."""
+    """Return the name of an arm that is run with another incentive to attack, such as ``full-strongly``."""
     return f"{arm}-{violator}"
 
 
-def _of_violator(
-    study: Study, violator: str, points: list[Point], controls: _Controls, resolve: Resolver, place: int
+def _incentive_groups(
+    study: Study, violator: str, points: list[Point], controls: _Baselines, resolve: Resolver, place: int
 ) -> Iterator[Group]:
-    """The framework in full at every point, and observe-only before it, with another type of violator.
+    """Yield the monitoring-only and full-framework groups of all points for another incentive to attack.
 
-    Observe-only belongs to the first point compared with it, so that every run has a point and a baseline.
+    A shared baseline is assigned to the first point that uses it, so that every run has a point and a baseline.
     """
     shared: set[str] = set()
-    for point in if_long(points, f"checking design points ({violator} motivated)", "point"):
+    for point in if_long(points, f"checking design points (violator={violator})", "point"):
         framework, settings = study.settings_at(point.values)
         own = {**settings, "violator": violator}
         control, own_settings = controls.for_framework(framework, own)
@@ -363,21 +366,21 @@ def _of_violator(
         if control.digest not in shared:
             shared.add(control.digest)
             arms.insert(0, (typed_arm(OBSERVE_ONLY, violator), OBSERVE_ONLY, own_settings, control))
-        for arm, law, set_to, scenario in arms:
-            yield Group(place, arm, point.index, point.baseline, point.values, law, set_to, scenario)
+        for arm, name, set_to, scenario in arms:
+            yield Group(place, arm, point.index, point.baseline, point.values, name, set_to, scenario)
             place += 1
 
 
-class _Controls:
-    """Comparison arms, each with the settings that lead to it from observe-only as shipped."""
+class _Baselines:
+    """Builds and caches monitoring-only baselines, each expressed as settings of the framework observe-only."""
 
     def __init__(self, study: Study, resolve: Resolver, strip: Stripper | None) -> None:
         self._study, self._resolve, self._strip = study, resolve, strip
         self._known: dict[str, tuple[Recipe, dict[str, Any]]] = {}
-        self._laws: dict[str, dict[str, Any]] = {}
+        self._clauses: dict[str, dict[str, Any]] = {}
 
     def for_framework(self, framework: str, settings: dict[str, Any]) -> tuple[Recipe, dict[str, Any]]:
-        """The comparison arm of a framework with these settings, and its own settings."""
+        """Return the monitoring-only baseline of a framework with these settings, and the baseline's settings."""
         shared = {
             key: value for key, value in what_ifs.for_baseline(settings).items() if not self._dropped(key)
         }
@@ -391,20 +394,22 @@ class _Controls:
         if self._strip is None:
             return self._control(plain)
         name = repr((framework, [pair for pair in shared.items() if pair[0] not in plain]))
-        if name in self._laws:  # a law follows from the framework's own keys alone
-            law = self._laws[name]
-            return self._control(plain | law)
+        if name in self._clauses:  # the clauses depend only on the framework.* settings
+            clauses = self._clauses[name]
+            return self._control(plain | clauses)
         control = self._at(OBSERVE_ONLY, plain)
         expected = self._strip(self._at(framework, shared))
         here, target = control.canonical()["framework"], expected.canonical()["framework"]
-        law = {
+        clauses = {
             FRAMEWORK + key: target[key] for key in target if key != "name" and target[key] != here.get(key)
         }
-        control = self._at(OBSERVE_ONLY, {**plain, **law})
+        control = self._at(OBSERVE_ONLY, {**plain, **clauses})
         if control.digest() != expected.digest():
-            raise CeasefireError(f"the comparison arm of {framework!r} cannot be made by settings alone")
-        self._laws[name] = law
-        return self._control(plain | law)
+            raise CeasefireError(
+                f"the monitoring-only baseline of {framework!r} cannot be expressed as settings"
+            )
+        self._clauses[name] = clauses
+        return self._control(plain | clauses)
 
     def _control(self, settings: dict[str, Any]) -> tuple[Recipe, dict[str, Any]]:
         return _recipe(self._study, self._resolve, OBSERVE_ONLY, settings), settings
@@ -419,15 +424,12 @@ class _Controls:
 
 
 def replay(study: Study, group: Group, seed: int) -> str:
-    """The command that runs a group's scenario again, on its own and with its log.
-
-    ``--replication K`` has to follow.
-    """
+    """Return the shell command that reproduces a run of a group, without the final ``--replication K``."""
     return run_again(study, group.framework, group.settings, seed)
 
 
 def run_again(study: Study, framework: str, settings: Mapping[str, Any], seed: int) -> str:
-    """The command of `replay` for a framework and settings, of which nothing is read or checked."""
+    """Return the shell command that reproduces runs of a framework with these settings, without validating them."""
     if study.kind == "talks":
         parts = ["ceasefire", "talks", "--scenario", study.scenario]
         parts += ["--without-guarantees"] if framework == OBSERVE_ONLY else []
@@ -442,8 +444,8 @@ def run_again(study: Study, framework: str, settings: Mapping[str, Any], seed: i
     return shell_join([*parts, "--seed", str(seed)])
 
 
-def _ladder(study: Study) -> list[str]:
-    """The framework's arms in nested order, the full one last."""
+def _nested_arms(study: Study) -> list[str]:
+    """Return the study's nested arms in order, ending with the full framework."""
     return [arm for arm in NESTED if arm in study.arms]
 
 

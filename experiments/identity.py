@@ -1,9 +1,8 @@
-"""What makes two runs the same run: scenario digest, semantics version, seed and replication.
+"""The model version, which identifies a run together with its scenario digest, seed and replication.
 
-`SEMANTICS` is raised by one whenever equal scenarios, seeds and replications may give other outcomes
-than before: a changed rule, handler, order of events, stream of draws, outcome or its meaning. It is
-left alone when only speed, words, storage or an engine's inner workings change. A results folder is
-never resumed under another version (`--resume` rejects it), and every row holds its version.
+Increment `SEMANTICS` whenever the same scenario, seed and replication can give different outcomes, for example after a
+change to a rule, the order of events, a random stream or the meaning of an outcome. Changes to speed, wording or
+storage do not count. Every shard records the version, and ``--resume`` rejects a folder from another version.
 """
 
 from __future__ import annotations
@@ -13,7 +12,7 @@ from typing import Any
 
 SEMANTICS = 9
 UKRAINE_APART = 6  # version from which `reliability` leaves out Ukraine's own
-LIBRARIES = ("numba", "numpy", "pyarrow")  # that the bytes of a shard depend on
+LIBRARIES = ("numba", "numpy", "pyarrow")  # their versions affect the bytes of a shard
 SHORT = 16  # hexadecimal digits of a scenario's digest in a row
 SHARD_FORMAT = 2
 """Layout of the shards of a new results folder. A resumed folder keeps the format that it started with.
@@ -26,7 +25,7 @@ format 1, a shard has only the outcomes of its own runs, and the seed is unsigne
 def shard_metadata(
     scenario: str, rules: str | None, seed: int, shard_format: int = SHARD_FORMAT
 ) -> dict[str, str]:
-    """Metadata of a stored shard.
+    """Return the Parquet metadata that identifies a shard's scenario, rules, model version and seed.
 
     Parameters
     ----------
@@ -38,7 +37,7 @@ def shard_metadata(
 
 
 def is_reproducible(provenance: Mapping[str, Any]) -> bool:
-    """Whether this version of the model reproduces the runs of a results folder.
+    """Return whether this version of the model reproduces the runs of a results folder.
 
     Parameters
     ----------

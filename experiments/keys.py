@@ -1,4 +1,4 @@
-"""Keys and values as people write them: the key that was meant, the number behind a word, what a key means."""
+"""Validate user-supplied parameter keys and values, and suggest corrections for mistakes."""
 
 from __future__ import annotations
 
@@ -9,21 +9,20 @@ from typing import Any
 from environment import frameworks, parameters
 from environment.errors import BadInput, nearest
 from environment.formatting import as_kind, meant
-from environment.frameworks import Framework
+from environment.framework_text import describe_key
 from environment.parameters import ATTACK_LOSS, BESIDE, VIOLATORS, Spec, Value, attack_losses
-from environment.sourced import table_of
 from experiments import what_ifs
 
 
 def schema() -> Mapping[str, Spec]:
-    """All parameters, also those that parties bring. This loads the parties, and with them Numba."""
+    """Return all parameter specifications, including those that agents declare. This imports Numba."""
     from agents import cast  # noqa: F401
 
     return parameters.schema()
 
 
 def patched(base: Mapping[str, Value], changes: Mapping[str, Any], where: str | None) -> dict[str, Value]:
-    """Values with changes applied, as `environment.parameters.patched`; errors suggest what was meant."""
+    """Return parameter values with validated changes applied. Errors suggest the intended key or value."""
     optional = what_ifs.checked({key: changes[key] for key in changes if what_ifs.is_what_if(key)}, where)
     try:
         usual = {key: value for key, value in changes.items() if not what_ifs.is_what_if(key)}
@@ -38,20 +37,20 @@ def patched(base: Mapping[str, Value], changes: Mapping[str, Any], where: str | 
 
 
 def nearest_key(key: str) -> str | None:
-    """The valid key closest to `key`; people leave out the beginning, above all ``framework.``."""
-    law = [f"framework.{name}" for name in frameworks.schema()]
-    if f"framework.{key}" in law:
+    """Return the valid key closest to `key`, allowing for an omitted prefix such as ``framework.``."""
+    framework_keys = [f"framework.{name}" for name in frameworks.schema()]
+    if f"framework.{key}" in framework_keys:
         return f"framework.{key}"
     if what_ifs.spec_of(f"state.{key}"):
         return f"state.{key}"
     if key.startswith("states.") and what_ifs.spec_of(single := key.replace("states.", "state.", 1)):
         return single
-    names = ["reliability", *parameters.schema(), *law]
+    names = ["reliability", *parameters.schema(), *framework_keys]
     return next((name for name in names if name.endswith(f".{key}")), None) or nearest(key, names)
 
 
 def unquote_number(key: str, value: Any) -> Any:
-    """A value of a numeric key that stands in quotes as the number it is; anything else as it came."""
+    """Convert a string to a number if `key` is a numeric parameter; return any other value unchanged."""
     if not isinstance(value, str):
         return value
     specs = parameters.schema()
@@ -71,18 +70,18 @@ def unquote_number(key: str, value: Any) -> Any:
 __all__ = ["BESIDE", "LOSS", "VIOLATORS", "describe_violator", "violator_at"]
 
 LOSS = ATTACK_LOSS
-"""The parameter that distinguishes the types."""
+"""Key of the parameter that sets Russia's incentive to attack: the hourly cost of a major attack."""
 
 
 def violator_at(loss: float, beside: float = 1.0) -> str:
-    """The type nearest to a loss, by ratio.
+    """Return the value of the ``violator`` setting whose attack cost is nearest to `loss` on a log scale.
 
     Parameters
     ----------
     loss
         Value of `LOSS`.
     beside
-        Share of the value of other fire that remains during an attack.
+        Value of ``payoff.beside_attack``.
     """
     types = attack_losses(beside)
     distance = {name: abs(math.log(max(loss, 1e-9) / typical)) for name, typical in types.items()}
@@ -90,7 +89,7 @@ def violator_at(loss: float, beside: float = 1.0) -> str:
 
 
 def describe_violator(values: Mapping[str, Any]) -> str:
-    """The violator of a scenario's values, e.g. ``marginally motivated``; with its loss if not the type's own."""
+    """Return a label for Russia's incentive to attack, with the attack cost if that is not a standard value."""
     loss, beside = float(values[LOSS]), float(values[BESIDE])
     name = violator_at(loss, beside)
     exact = math.isclose(loss, attack_losses(beside)[name], rel_tol=0.02)
@@ -107,28 +106,28 @@ RELATED = {
     **dict.fromkeys(("wait", "waiting"), (*PATIENCE, "delay")),
     **dict.fromkeys(("motive", "motives", "motivation"), MOTIVE),
 }
-"""Words that people search for, with what stands for them in keys and meanings."""
+"""Maps everyday search words to the terms that occur in parameter keys and descriptions."""
 TALKS = "ceasefire talks --explain"
 
 
 def explain_parameters(
     query: str, meanings: Mapping[str, str], explain: Callable[[str], str], command: str
 ) -> str:
-    """The meaning of a key; for a search term, of every key that mentions it; for an empty text, of all keys.
+    """Return the output of ``--explain`` for a key, for search words, or for all keys if the query is empty.
 
     Parameters
     ----------
     meanings
-        Every key with its meaning.
+        The description of every key.
     explain
-        Describes one key, or the keys under one.
+        Function that explains one key or group of keys in full.
     command
-        Describes a single key, for the last line.
+        The command that explains a single key, which the last line mentions.
 
     Raises
     ------
     BadInput
-        For a text that is no key and stands in no meaning.
+        If the query is not a key and occurs in no description.
     """
     words = query.casefold().replace(",", " ").split()
     if words:
@@ -145,7 +144,7 @@ def explain_parameters(
                 matches = {key: text for key, text in others if _mentions(f"{key} {text}".casefold(), words)}
                 command = TALKS
             if not matches:
-                allowed = "a key, or a word that stands in what a key means (`--explain` alone lists all)"
+                allowed = "a key, or a word from a parameter's description (`--explain` alone lists all)"
                 raise BadInput("--explain", query, allowed, nearest=fault.nearest) from None
     else:
         matches = dict(meanings)
@@ -155,17 +154,14 @@ def explain_parameters(
 
 
 def meanings_of(specs: Mapping[str, Spec]) -> dict[str, str]:
-    """The meaning of every parameter by its key."""
+    """Return the description of each parameter, by key."""
     return {key: spec.meaning for key, spec in specs.items()}
 
 
 def clauses() -> Iterator[tuple[str, str]]:
-    """Every key of a framework with what its clause is about."""
+    """Yield every ``framework.*`` key with its description."""
     for key in frameworks.schema():
-        part = key.partition(".")[0]
-        table = table_of(Framework.model_fields[part])
-        about = ((table and table.__doc__) or "The parties that the framework binds.").strip().splitlines()[0]
-        yield f"framework.{key}", about
+        yield f"framework.{key}", describe_key(key)
 
 
 def _mentions(text: str, words: list[str]) -> bool:

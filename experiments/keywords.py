@@ -11,7 +11,7 @@ from environment.parameters import schema
 from experiments.own_party import field_of
 
 RULES = {role: field_of(role) for role in CAST if field_of(role) in schema()}
-"""Keywords that name a party, and the settings that they stand for."""
+"""Maps keywords that name a party, such as ``russia``, to their settings, such as ``rules.russia``."""
 CALIBRATED = "calibrated"
 """Value of the keyword ``violator`` that leaves Russia's incentive to the parameter set, as omitting it does."""
 

@@ -1,9 +1,8 @@
-"""Points of a sampled study, drawn with SALib: the same from the same words every time.
+"""Validate a study's ``[sample]`` table and generate its design points reproducibly with SALib.
 
-A row of Sobol's matrices, a trajectory of Morris, a point of a hypercube or a draw of the posterior is
-a *row* of the sample. All runs of one row share their random numbers and those of different rows never
-do, so that rows are independent and what the model's own randomness adds can be told from what the
-parameters do (`analysis.sensitivity`).
+A *row* of a sample is a row of the Sobol matrices, a Morris trajectory, a Latin hypercube point or a posterior draw.
+The points of a row share their random numbers, and different rows are independent. This lets `analysis.sensitivity`
+separate Monte Carlo noise from the effects of the parameters.
 """
 
 from __future__ import annotations
@@ -34,31 +33,31 @@ POSTERIOR = DATA / "posterior.csv"
 
 
 def draws(size: int | None = None, path: Path | None = None) -> list[dict[str, float]]:
-    """The first draws of the posterior.
+    """Read parameter sets from a file of posterior draws.
 
     Parameters
     ----------
     size
-        How many; all by default.
+        Number of draws to read from the start of the file; all by default.
     path
-        The file: its first line holds dotted keys, every other one draw. The shipped one by default.
+        A CSV file with dotted keys as its header and one draw per line. The default is the built-in posterior.
 
     Returns
     -------
     list
-        A value by key for each draw.
+        One dictionary of parameter values per draw.
 
     Raises
     ------
     BadInput
-        If there is no such file, it is not what it should be, or it has fewer draws.
+        If the file is missing or malformed, or has fewer than `size` draws.
     """
     path = POSTERIOR if path is None else path
     try:
         lines = [line for line in csv.reader(path.read_text("utf-8").splitlines()) if line]
     except (OSError, UnicodeDecodeError, csv.Error):
         raise BadInput(
-            "posterior", path.name, "a file of draws that can be read (calibrate makes it)"
+            "posterior", path.name, "a readable file of posterior draws, as written by `ceasefire calibrate`"
         ) from None
     if len(lines) < 2:
         raise BadInput("posterior", path.name, "a line of keys and at least one draw", where=path.name)
@@ -71,7 +70,7 @@ def draws(size: int | None = None, path: Path | None = None) -> list[dict[str, f
 
 
 def spaced_draws(count: int) -> list[dict[str, float]]:
-    """So many draws of the shipped posterior, evenly spaced; all of them if it has fewer."""
+    """Return up to `count` evenly spaced draws from the built-in posterior."""
     every = draws()
     count = min(count, len(every))
     return [every[i * len(every) // count] for i in range(count)]
@@ -102,34 +101,33 @@ ASSUMPTIONS = "assumptions"
 OVER_SETS = ("posterior", ASSUMPTIONS)
 """The methods whose points are complete parameter sets, so that their runs are pooled like those of any sweep."""
 ORDERED_FIELDS = ("gain", "loss", "severity")
-"""Fields of the violation ladder that keep their order by level however they are drawn."""
+"""Properties of violation levels whose sampled values are sorted, so that they increase with the level."""
 SETTING = {"scenario.days", "entry.term_days", "entry.signature_day", "script.level", "truce.unmeant"}
-"""What is chosen, not uncertain."""
+"""Parameters that describe the user's choice of scenario, and so are not sampled as uncertainties."""
 
 type Method = Literal["latin-hypercube", "sobol", "morris", "posterior", "assumptions"]
 type Span = tuple[Any, ...]
-"""Two numbers are the ends of a range; texts or switches are choices, each as likely."""
+"""The values to sample from: two numbers are the ends of a range; strings or booleans are equally likely choices."""
 
 
 class Sample(BaseModel):
-    """The table ``[sample]`` of a study, as `read_sample` leaves it.
+    """The validated ``[sample]`` table of a study.
 
     Parameters
     ----------
     method
-        How points are drawn.
+        The sampling method.
     size
-        Points of a Latin hypercube; rows of the two base matrices of Sobol; trajectories of Morris;
-        draws of the posterior; parameter sets with all assumptions varied.
+        Number of Latin hypercube points, Sobol base rows, Morris trajectories or parameter sets.
     keys
         The keys that are drawn, each with its range or its choices; empty for the posterior. For
         `ASSUMPTIONS` the default is every parameter that has a range and is not calibrated.
     second_order
-        Sobol: whether pairs are looked at too, for twice the points.
+        For Sobol: whether to estimate second-order indices, which about doubles the number of points.
     levels
         Morris: levels of the grid, an even number.
     digest
-        SHA-256 of the points that these words gave when the study was run; empty before.
+        SHA-256 of the points with which the study was run; empty if it has not been run.
     """
 
     model_config = ConfigDict(extra="forbid", frozen=True)
@@ -143,23 +141,23 @@ class Sample(BaseModel):
     digest: Annotated[str, Field(pattern=r"^([0-9a-f]{64})?$")] = ""
 
     def row_length(self) -> int:
-        """Points that belong together: of one row of Sobol's matrices, of one trajectory, else one."""
+        """Return the number of points per Sobol row or Morris trajectory; 1 for other methods."""
         if self.method == "sobol":
             return 2 * len(self.keys) + 2 if self.second_order else len(self.keys) + 2
         return len(self.keys) + 1 if self.method == "morris" else 1
 
     def points(self) -> int:
-        """How many points there are."""
+        """Return the total number of sampled points."""
         return self.size * self.row_length()
 
 
 def is_range(span: Span) -> bool:
-    """Whether it is the two ends of a range, and not choices."""
+    """Return whether `span` is a numeric range rather than a list of choices."""
     return len(span) == 2 and all(isinstance(x, int | float) and not isinstance(x, bool) for x in span)
 
 
 def uncertain() -> list[str]:
-    """Keys of all numbers for which the evidence has a range, what is chosen left out."""
+    """Return the keys of all numeric parameters that have a plausible range, except those in `SETTING`."""
     return [key for key, spec in schema().items() if _has_range(spec) and key not in SETTING]
 
 
@@ -169,19 +167,18 @@ def _has_range(spec: Spec) -> bool:
 
 
 def read_sample(raw: Mapping[str, Any], where: str) -> dict[str, Any]:
-    """The table with the ranges of the evidence filled in, its keys checked.
+    """Validate a ``[sample]`` table and return it with explicit ranges for all its parameters.
 
     Parameters
     ----------
     raw
-        As it stands in the file. ``keys`` is ``"evidence"`` (every uncertain number), a list of keys
-        (each over the range of the evidence), or a table of ``[low, high]``, of choices, or of
-        ``"evidence"``.
+        The table as read from TOML. ``keys`` is ``"evidence"`` (all uncertain parameters), a list of keys (each over
+        its plausible range), or a table that maps keys to ``[low, high]``, to choices or to ``"evidence"``.
 
     Raises
     ------
     BadInput
-        For a key or a range that cannot be used.
+        If a key or range is invalid.
     """
     ranges = raw.get("keys", {})
     if raw.get("method") == ASSUMPTIONS and not ranges:
@@ -194,31 +191,36 @@ def read_sample(raw: Mapping[str, Any], where: str) -> dict[str, Any]:
         raise BadInput("sample.keys", ranges, '"evidence", a list of keys or a table of ranges', where=where)
     spans = {str(key): _span(str(key), span, where) for key, span in ranges.items()}
     if bool(spans) == (raw.get("method") == "posterior"):
-        allowed = "at least one key; none for the posterior, which brings its own"
+        allowed = "at least one key; none for the posterior, which uses the calibrated parameters"
         raise BadInput("sample.keys", [*spans], allowed, where=where)
     if "ladder.arm" in spans or "framework" in spans:
-        raise BadInput("sample.keys", "ladder.arm, framework", "keys of a scenario's values", where=where)
+        raise BadInput(
+            "sample.keys",
+            "ladder.arm, framework",
+            "any other parameter; these two cannot be sampled",
+            where=where,
+        )
     _refuse_disorder(spans, where)
     return {**raw, "keys": spans}
 
 
 def _span(key: str, span: Any, where: str) -> Span:
-    """The range or the choices of one key, within what the key allows."""
+    """Validate and return the range or the choices from which one parameter is sampled."""
     specs, field = schema(), f"sample.keys.{key}"
     if span == EVIDENCE:
         if key not in specs or not _has_range(specs[key]):
             names = uncertain()
-            allowed = f"a range, or one of the {len(names)} keys for which the evidence has one"
+            allowed = f"a range, or one of the {len(names)} parameters that have a built-in range"
             raise BadInput(field, span, allowed, where=where, nearest=nearest(key, names))
         span = [specs[key].low, specs[key].high]
     if not isinstance(span, list | tuple) or len(span) < 2:
         raise BadInput(field, span, 'a range [low, high], two or more choices, or "evidence"', where=where)
     values = tuple(span)
     if not all(isinstance(x, bool | int | float | str) for x in values):
-        raise BadInput(field, span, "numbers, texts or switches", where=where)
+        raise BadInput(field, span, "numbers, strings or booleans", where=where)
     kinds = {type(x) if isinstance(x, bool | str) else float for x in values}
     if len(kinds) > 1 or len(set(values)) < len(values) or not kinds <= {bool, str, float}:
-        raise BadInput(field, span, "a range of two numbers, or different texts or switches", where=where)
+        raise BadInput(field, span, "a range of two numbers, or distinct strings or booleans", where=where)
     if kinds == {float} and not (is_range(values) and values[0] < values[1]):
         raise BadInput(field, span, "a range [low, high] with low below high", where=where)
     for value in values if not key.startswith("framework.") else ():
@@ -231,9 +233,9 @@ def _span(key: str, span: Any, where: str) -> Span:
 
 
 def _refuse_disorder(spans: Mapping[str, Span], where: str) -> None:
-    """Refuse a field of the ladder whose range passes a neighbouring level that is not drawn.
+    """Raise `BadInput` if a violation level's sampled range crosses the fixed value of a neighbouring level.
 
-    Levels that are drawn are put in order; one that is fixed cannot be.
+    Sampled levels can be sorted into order, but a fixed level cannot.
     """
     for field in ORDERED_FIELDS:
         keys = [f"ladder.{level}.{field}" for level in level_names()]
@@ -241,7 +243,7 @@ def _refuse_disorder(spans: Mapping[str, Span], where: str) -> None:
         for (key, mine), (other, following) in pairwise(zip(keys, ends, strict=True)):
             if (key in spans) != (other in spans) and mine[1] > following[0]:
                 drawn, fixed = (key, other) if key in spans else (other, key)
-                allowed = f"a range that does not pass {fixed} = {schema()[fixed].value}; or draw both"
+                allowed = f"a range that does not cross {fixed} = {schema()[fixed].value}; or sample both"
                 raise BadInput(f"sample.keys.{drawn}", list(spans[drawn]), allowed, where=where)
 
 
@@ -251,11 +253,11 @@ def _ends(key: str, spans: Mapping[str, Span]) -> tuple[float, float]:
 
 
 APART = ("reliability", "reliability.ukraine")
-"""``reliability`` is that of the partners: Ukraine has its own."""
+"""The one key that its group does not set: ``reliability`` applies to the partners and not to Ukraine."""
 
 
 def within(key: str, names: Iterable[str]) -> bool:
-    """Whether a key is one of the names, or of a group that one of them sets."""
+    """Return whether a dotted key equals one of `names` or belongs to a group with such a name."""
     return any(key == name or (key.startswith(name + ".") and (name, key) != APART) for name in names)
 
 
@@ -267,22 +269,22 @@ if TYPE_CHECKING:
     type Floats = NDArray[np.float64]
 
 DRAW, START = "draw", "start"
-"""What a point is that is a row of its own, and the first point of a trajectory."""
+"""Role labels for an independent sample point and for the first point of a Morris trajectory."""
 
 
 @dataclass(frozen=True)
 class Drawn:
-    """The points of a sample, in order.
+    """The generated points of a sample, in order.
 
     Parameters
     ----------
     points
-        A value by key.
+        The parameter values of each point.
     rows
-        The row of the sample that each belongs to.
+        The sample row of each point.
     moved
-        What each is in its row: ``A``, ``B``, ``AB:key``, ``BA:key`` of Sobol; ``start``, ``+key``,
-        ``-key`` of Morris; ``draw``.
+        The role of each point in its row: ``A``, ``B``, ``AB:key`` or ``BA:key`` for Sobol; ``start``, ``+key`` or
+        ``-key`` for Morris; otherwise ``draw``.
     """
 
     points: list[dict[str, Any]]
@@ -290,12 +292,12 @@ class Drawn:
     moved: list[str]
 
     def digest(self) -> str:
-        """SHA-256 of the points."""
+        """Return the SHA-256 digest of the points."""
         return hashlib.sha256(repr([[*point.items()] for point in self.points]).encode()).hexdigest()
 
 
 def draw(sample: Sample) -> Drawn:
-    """The points of a sample.
+    """Generate and return the points of a sample (cached).
 
     Raises
     ------
@@ -306,21 +308,23 @@ def draw(sample: Sample) -> Drawn:
 
 
 def check_digest(sample: Sample) -> None:
-    """Make sure that the points are those with which a stored study was run.
+    """Check that a stored study's sample still generates the points with which it was run.
 
     Raises
     ------
     BadInput
-        If other points are drawn now: another version of the library, or another posterior.
+        If the points differ, because SALib or the posterior has changed.
     """
     digest = draw(sample).digest()
     if sample.digest not in ("", digest):
-        allowed = f"{sample.digest[:12]}..., as the study was run; points.csv of its folder has those points"
+        allowed = (
+            f"{sample.digest[:12]}..., the digest of the original sample, which is in the folder's points.csv"
+        )
         raise BadInput("sample.digest", f"{digest[:12]}... (points drawn now)", allowed)
 
 
 def signed(sample: Sample) -> Sample:
-    """The sample with the digest of its points; an existing digest stays, and the design checks it."""
+    """Return the sample with the digest of its points recorded. An existing digest is kept."""
     return sample if sample.digest else sample.model_copy(update={"digest": draw(sample).digest()})
 
 
@@ -339,22 +343,22 @@ def _drawn(text: str) -> Drawn:
 
 
 def unit_points(sample: Sample) -> Floats:
-    """The points in the unit cube, (points, keys), in SALib's order."""
+    """Return the sample in the unit cube, as an array of shape (points, keys) in SALib's order."""
     from SALib.sample import latin, sobol
     from SALib.sample.morris import sample as trajectories
 
     names = list(sample.keys)
     problem = {"num_vars": len(names), "names": names, "bounds": [[0.0, 1.0]] * len(names)}
-    rng = np.random.default_rng(sample.seed)  # a generator: SALib takes the number 0 for no seed
+    rng = np.random.default_rng(sample.seed)  # pass a generator, because SALib ignores a seed of 0
     if sample.method == "sobol":
         power = 1 << sample.size.bit_length()
         if sample.size & (sample.size - 1):
             notice(
-                f"sample.size is {sample.size}: points are evenly spread for powers of 2 alone, such as {power // 2} "
+                f"sample.size is {sample.size}: Sobol points are balanced only for powers of 2, such as {power // 2} "
                 f"or {power}, so indices are less precise"
             )
         with catch_warnings():
-            filterwarnings("ignore", "The balance properties")  # SciPy's words for it
+            filterwarnings("ignore", "The balance properties")  # SciPy's version of the notice above
             unit = sobol.sample(problem, sample.size, calc_second_order=sample.second_order, seed=rng)
     elif sample.method == "morris":
         unit = trajectories(problem, sample.size, num_levels=sample.levels, seed=rng)
@@ -364,12 +368,12 @@ def unit_points(sample: Sample) -> Floats:
 
 
 def prior_draws(size: int, seed: int, keys: Iterable[str] | None = None) -> list[dict[str, Any]]:
-    """Settings drawn uniformly from the ranges of the evidence, a Latin hypercube.
+    """Return a Latin hypercube sample of settings over the parameters' plausible ranges.
 
     Parameters
     ----------
     keys
-        Those that are drawn; every uncertain number by default.
+        The parameters to sample; all uncertain ones by default.
     """
     specs = schema()
     spans = {key: (specs[key].low, specs[key].high) for key in keys or uncertain()}
@@ -377,7 +381,7 @@ def prior_draws(size: int, seed: int, keys: Iterable[str] | None = None) -> list
 
 
 def scaled(unit: Floats, spans: Mapping[str, Span]) -> list[dict[str, Any]]:
-    """Points of the unit cube as values: uniform over each range or choices, levels of the ladder in order."""
+    """Map points of the unit cube to parameter values, keeping the violation levels in order."""
     points = [
         {key: _value(key, span, float(u)) for (key, span), u in zip(spans.items(), row, strict=True)}
         for row in unit
@@ -415,6 +419,6 @@ def _moved(sample: Sample, unit: Floats) -> list[str]:
 
 
 def _steps(steps: Floats, keys: Sequence[str]) -> list[str]:
-    """The key that each step of a trajectory moves, with the sign of the move."""
+    """Return ``+key`` or ``-key`` for the parameter that each step of a Morris trajectory changes."""
     which = np.argmax(np.abs(steps), axis=1)
     return [("+" if step[k] > 0 else "-") + keys[k] for step, k in zip(steps, which, strict=True)]

@@ -1,7 +1,6 @@
-"""A scenario: a framework, a named patch upon the default parameters, and the settings of one study.
+"""Resolve a framework, a named scenario and the user's settings into a complete set of parameter values.
 
-`resolve` is the one place where names become values; its result is frozen, picklable, and identified by
-a digest of its canonical form.
+`resolve` returns a `Scenario`, which is immutable, can be pickled, and is identified by a digest of its values.
 """
 
 from __future__ import annotations
@@ -19,6 +18,7 @@ from agents import cast  # noqa: F401 - the parties, which may bring parameters
 from environment import frameworks, tables
 from environment.compiled_scenario import World
 from environment.errors import BadInput, nearest
+from environment.framework_text import describe_key
 from environment.frameworks import Framework
 from environment.parameters import COMBINED, PARTNERS, Value, defaults, expanded, schema
 from environment.plain_values import plain, plain_settings
@@ -31,17 +31,17 @@ if TYPE_CHECKING:
 
 SHIPPED = Path(__file__).parent / "scenarios"
 KEYS = ("name", "title", "summary", "set")
-"""What a scenario file may hold."""
+"""The top-level keys that a scenario file may have."""
 KEPT_IN_COMPARISON = ("monitoring", "attribution", "breach", "clock", "case")
 """Parts of a framework that stay the same in the observe-only arm it is compared with."""
 UKRAINE_ACTS = "ukraine-acts"
-"""The framework with monitors and Ukraine's own action, against which what partners add is measured."""
+"""Name of the Ukraine-alone framework, the baseline for the partners' contribution."""
 OF_UKRAINE = ("binds", "entry", "ukraine", "tier_1")
-"""Further parts of a framework that stay without its partners, if its first tier is Ukraine's alone."""
+"""Clauses that the Ukraine-alone baseline also inherits from a framework whose first tier asks only Ukraine."""
 CHANCES = (*PARTNERS, "reliability.tier_2", "reliability.tier_3", "reliability.tier_4")
-"""Parameters that say how likely partners come; that of a tier is negative where it is not set."""
+"""Keys of the partners' reliability. A tier's value is negative if it is not set."""
 OF_PARTNERS = (*CHANCES, "cohesion.")
-"""Begin the keys of parameters that cannot reach a cease-fire in which no partner is bound."""
+"""Key prefixes of the parameters that have no effect if no partner is bound to respond."""
 
 
 @dataclass(frozen=True)
@@ -76,7 +76,7 @@ class Scenario:
         return {}
 
     def canonical(self) -> dict[str, Any]:
-        """The scenario fully resolved, as plain JSON values."""
+        """Return all framework and parameter values as JSON-compatible data, sorted by key."""
         leaves = {k: v.value for k, v in frameworks.leaves(self.framework).items()}
         return {
             "framework": {"name": self.framework.name} | dict(sorted(leaves.items())),
@@ -84,7 +84,7 @@ class Scenario:
         }
 
     def digest(self) -> str:
-        """SHA-256 of the canonical form, the framework's name left out (equal rules are equal)."""
+        """Return the SHA-256 digest of all values. It does not depend on the framework's name."""
         form = self.canonical()
         del form["framework"]["name"]
         text = json.dumps(form, sort_keys=True, separators=(",", ":"))
@@ -92,9 +92,9 @@ class Scenario:
 
     def __getstate__(self) -> dict[str, Any]:
         # Generic pydantic models cannot be pickled by name; their plain mapping can.
-        law = frameworks.to_mapping(self.framework)
+        clauses = frameworks.to_mapping(self.framework)
         plain = {"name": self.name, "file_keys": self.file_keys, "parameter_set": self.parameter_set}
-        return plain | {"settings": dict(self.settings), "values": dict(self.values), "law": law}
+        return plain | {"settings": dict(self.settings), "values": dict(self.values), "law": clauses}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         framework = frameworks.from_mapping(state.pop("law"), "a pickled scenario")
@@ -102,19 +102,19 @@ class Scenario:
 
 
 def shipped() -> tuple[str, ...]:
-    """Names of the shipped scenarios."""
+    """Return the names of the built-in scenarios."""
     return tuple(sorted(path.stem for path in SHIPPED.glob("*.toml")))
 
 
 @cache
-def _shipped_table(path: Path) -> Mapping[str, Any]:
-    """The file of a shipped scenario, read once."""
+def _builtin_table(path: Path) -> Mapping[str, Any]:
+    """Read the TOML file of a built-in scenario (cached)."""
     return read_toml(path, path.name)
 
 
 def title_and_summary(name: str) -> tuple[str, str]:
-    """Title and summary of a shipped scenario."""
-    table = _shipped_table(SHIPPED / f"{name}.toml")
+    """Return the title and summary of a built-in scenario."""
+    table = _builtin_table(SHIPPED / f"{name}.toml")
     return str(table.get("title", name)), str(table.get("summary", ""))
 
 
@@ -124,23 +124,23 @@ def resolve(
     settings: Mapping[str, Any] | pd.Series[Any] | None = None,
     days: float | None = None,
 ) -> Scenario:
-    """Turn names and settings into a scenario.
+    """Combine a framework, a named scenario and settings into a validated `Scenario`.
 
     Parameters
     ----------
     framework
-        A shipped framework's name, the path of a framework file, or a framework that was read already.
+        The name of a built-in framework, the path of a framework file, or a `Framework`.
     scenario
-        A shipped scenario's name, the path of a scenario file, or what such a file holds (name and set).
+        The name of a built-in scenario, the path of a scenario file, or a mapping with ``name`` and ``set``.
     settings
-        Values by dotted key: parameters, and ``framework.`` before a key of the framework.
+        Values by dotted key. Keys that start with ``framework.`` change the framework.
     days
         Horizon in days; as the setting ``scenario.days``.
 
     Raises
     ------
     BadInput
-        An unknown name or key, or a value that is not allowed.
+        If a name or key is unknown, or a value is not allowed.
     """
     name, patch, where = read_patch(scenario)
     changes, days = plain_settings(settings), plain(days)
@@ -150,10 +150,10 @@ def resolve(
     if days is not None:
         values = patched(values, {"scenario.days": days}, "--days")
         changes["scenario.days"] = days
-    law = _read_framework(plain(framework), own[0] | requested[0])
-    _check_hours(law, values)
+    clauses = _read_framework(plain(framework), own[0] | requested[0])
+    _check_hours(clauses, values)
     what_ifs.check_together(values)
-    return Scenario(name, law, changes, values, tuple(expanded(own[1])))
+    return Scenario(name, clauses, changes, values, tuple(expanded(own[1])))
 
 
 def _read_framework(framework: object, changes: Mapping[str, Any]) -> Framework:
@@ -168,70 +168,69 @@ def _read_framework(framework: object, changes: Mapping[str, Any]) -> Framework:
         allowed = f"one of {', '.join(frameworks.shipped())}, or the path of a .toml file"
         raise BadInput("framework", framework, allowed)
     if framework in frameworks.shipped():
-        return _shipped_law(framework, _Patch.from_changes(changes))
+        return _builtin_framework(framework, _Patch.from_changes(changes))
     return frameworks.load(framework, changes, known_states=_states())
 
 
 @dataclass(frozen=True)
 class _Patch:
-    """Changes to a framework; two are the same if they are written the same (1 is not 1.0, nor true)."""
+    """Hashable changes to a framework. They are compared by ``repr``, so that 1, 1.0 and True differ."""
 
     text: str
     changes: Mapping[str, Any] = field(compare=False)
 
     @classmethod
     def from_changes(cls, changes: Mapping[str, Any]) -> _Patch:
-        """The patch with these changes."""
+        """Wrap a mapping of changes so that it can be a cache key."""
         return cls(repr(changes), changes)
 
 
 @lru_cache(maxsize=256)
-def _shipped_law(framework: str, patch: _Patch) -> Framework:
-    """A shipped framework with a patch, read once: a sampled study needs the same one thousands of times."""
+def _builtin_framework(framework: str, patch: _Patch) -> Framework:
+    """Load a built-in framework with changes. It is cached, because a sampled study needs it thousands of times."""
     return frameworks.load(framework, patch.changes, known_states=_states())
 
 
 @cache
 def _states() -> tuple[str, ...]:
-    """Codes of the states that may be called."""
+    """Return the ISO codes of all states that a tier can ask to respond."""
     return tuple(state.iso3 for state in tables.states())
 
 
 def without_response(scenario: Scenario) -> Scenario:
-    """The same scenario under observe-only: nobody is bound to act, monitoring and attribution are as they were.
+    """Return a scenario's monitoring-only baseline (arm A0), against which its framework's effect is measured.
 
-    This is arm A0, against which a framework's effect is measured: the framework's clauses on
-    monitoring, attribution, breaches, clocks and cases stay, its tiers are removed.
+    The tiers are removed. The clauses on monitoring, attribution, breaches, clocks and cases are kept.
     """
-    law = frameworks.leaves(scenario.framework)
-    shared = {k: v.value for k, v in law.items() if k.partition(".")[0] in KEPT_IN_COMPARISON}
+    clauses = frameworks.leaves(scenario.framework)
+    shared = {k: v.value for k, v in clauses.items() if k.partition(".")[0] in KEPT_IN_COMPARISON}
     return replace(
         scenario, framework=frameworks.load("observe-only", shared), values=_without_arm(scenario.values)
     )
 
 
 def without_partners(scenario: Scenario, own_clauses: bool = True) -> Scenario:
-    """The same scenario under `UKRAINE_ACTS`: Ukraine halts violations, and nobody else is bound.
+    """Return a scenario's Ukraine-alone baseline, in which Ukraine halts violations and no partner is bound.
 
-    Parameters of partners have their defaults, so that scenarios which differ in these alone give the same one.
+    The partners' parameters are reset, so scenarios that differ only in these share one baseline.
 
     Parameters
     ----------
     own_clauses
-        Whether the framework's clauses on monitoring and on Ukraine's action stay; else they are those of the plan,
-        but for those that the scenario's settings name.
+        Whether to keep the framework's clauses on monitoring and on Ukraine's action. Otherwise the plan's clauses are
+        used, except for those that the scenario's settings change.
     """
     parts = (*KEPT_IN_COMPARISON, *(OF_UKRAINE if ukraine_acts_first(scenario.framework) else ()))
-    law = {
+    clauses = {
         key: leaf.value
         for key, leaf in frameworks.leaves(scenario.framework).items()
         if key.partition(".")[0] in parts
     }
     kept = {
-        key: value for key, value in law.items() if own_clauses or f"framework.{key}" in scenario.settings
+        key: value for key, value in clauses.items() if own_clauses or f"framework.{key}" in scenario.settings
     }
     usual = {key: value for key, value in defaults().items() if key.startswith(OF_PARTNERS)}
-    framework = _shipped_law(UKRAINE_ACTS, _Patch.from_changes(kept))
+    framework = _builtin_framework(UKRAINE_ACTS, _Patch.from_changes(kept))
     return replace(
         scenario, framework=framework, values=what_ifs.for_baseline(_without_arm(scenario.values)) | usual
     )
@@ -245,7 +244,7 @@ def settings_without_partners(
     Parameters
     ----------
     settings
-        Those from which `scenario` was resolved.
+        The settings from which `scenario` was resolved.
     """
     unused = ("framework.", "ladder.arm", *OF_PARTNERS)
     kept = {
@@ -253,7 +252,7 @@ def settings_without_partners(
         for key, value in what_ifs.for_baseline(settings).items()
         if key != "reliability" and not key.startswith(unused)
     }
-    usual = frameworks.leaves(_shipped_law(UKRAINE_ACTS, _Patch.from_changes({})))
+    usual = frameworks.leaves(_builtin_framework(UKRAINE_ACTS, _Patch.from_changes({})))
     wanted = frameworks.leaves(without_partners(scenario, own_clauses).framework)
     return kept | {
         f"framework.{key}": leaf.value
@@ -269,22 +268,26 @@ def has_same_baselines(scenarios: Sequence[Scenario]) -> bool:
 
 
 def partner_tiers(framework: Framework) -> list[int]:
-    """Numbers of the tiers that call others than Ukraine."""
+    """Return the numbers (from 1) of the tiers that ask any state other than Ukraine to respond."""
     own = {"ukraine", "UKR"}
     return [number for number, tier in enumerate(framework.tiers, 1) if not set(tier.called.value) <= own]
 
 
 def ukraine_acts_first(framework: Framework) -> bool:
-    """Whether the first tier calls Ukraine and nobody else."""
+    """Return whether the framework's first tier asks only Ukraine to act."""
     return bool(framework.tiers) and 1 not in partner_tiers(framework)
 
 
 def is_left_to_ukraine(scenario: Scenario) -> bool:
-    """Whether a scenario has the cease-fires of `without_partners`: Ukraine acts, and no partner is bound or comes."""
-    law = scenario.framework
-    if not ukraine_acts_first(law) or law.deployment.on_line.value or scenario.values["ladder.arm"] != "full":
+    """Return whether a scenario is equivalent to Ukraine alone, because no partner is bound or ever responds."""
+    clauses = scenario.framework
+    if (
+        not ukraine_acts_first(clauses)
+        or clauses.deployment.on_line.value
+        or scenario.values["ladder.arm"] != "full"
+    ):
         return False
-    later = {state for tier in law.tiers[1:] for state in tier.called.value}
+    later = {state for tier in clauses.tiers[1:] for state in tier.called.value}
     absent = all(float(scenario.values[key]) <= 0 for key in CHANCES) and not later & {"ukraine", "UKR"}
     return not later or (absent and not what_ifs.sets_reliability(scenario.values))
 
@@ -294,25 +297,25 @@ def _without_arm(values: Mapping[str, Value]) -> dict[str, Value]:
 
 
 def _split(changes: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
-    """Changes to the framework, and to the parameters."""
+    """Split settings into changes to the framework and changes to the parameters."""
     prefix = "framework."
     framework = {k.removeprefix(prefix): v for k, v in changes.items() if k.startswith(prefix)}
     return framework, {k: v for k, v in changes.items() if not k.startswith(prefix)}
 
 
-def _check_hours(law: Framework, values: Mapping[str, Value]) -> None:
+def _check_hours(clauses: Framework, values: Mapping[str, Value]) -> None:
     planned = float(values["planning.last_review_hours"])
-    for number, tier in enumerate(law.tiers, 1):
+    for number, tier in enumerate(clauses.tiers, 1):
         if tier.expected_hours.value > 30 * 24.0:
             raise BadInput(
                 f"tier_{number}.expected_hours",
                 tier.expected_hours.value,
-                f"at most 720 h, since the violator's ladder is planned day by day (now to {planned:g} h)",
+                f"at most 720 h, because a violator plans ahead day by day (currently up to {planned:g} h)",
             )
 
 
 def read_patch(scenario: str | Path | Mapping[str, Any]) -> tuple[str, dict[str, Any], str]:
-    """Name, flat patch and origin of a scenario, given as for `resolve`."""
+    """Read a scenario and return its name, its settings by dotted key, and its origin for error messages."""
     scenario = plain(scenario)
     if isinstance(scenario, Mapping) and {"name", "set"} <= scenario.keys():
         return scenario["name"], plain_settings(scenario["set"]), f"scenario {scenario['name']}"
@@ -331,8 +334,8 @@ def read_patch(scenario: str | Path | Mapping[str, Any]) -> tuple[str, dict[str,
                 nearest=nearest(normalize("NFKC", scenario).lower(), names),
             )  # fmt: skip
     where = scenario if path.parent != SHIPPED else path.name
-    table = _shipped_table(path) if path.parent == SHIPPED else read_toml(path, where)
-    if not table:  # as a failed export leaves it: nobody means the baseline by that
+    table = _builtin_table(path) if path.parent == SHIPPED else read_toml(path, where)
+    if not table:  # an empty file is more likely a failed export than a request for the baseline
         raise BadInput("file", "nothing", f"at least one of {', '.join(KEYS)}", where=where)
     for key, value in table.items():
         if key not in KEYS:
@@ -359,12 +362,12 @@ def _flatten(table: Any, prefix: str, flat: dict[str, Any], where: str) -> None:
 
 
 def explain(key: str) -> str:
-    """Explain a key: value, unit, range, source and status.
+    """Return a description of a parameter or group of parameters, with value, unit, range, source and status.
 
     Raises
     ------
     BadInput
-        No such key.
+        If there is no such key.
     """
     specs = schema()
     if key in specs:
@@ -375,8 +378,13 @@ def explain(key: str) -> str:
     if under or key in COMBINED:
         head = [f"{key}\n  {COMBINED[key]}"] if key in COMBINED else []
         return "\n".join(head + [specs[k].sentence() for k in under])
-    law = frameworks.schema()
-    if key.removeprefix("framework.") in law:
-        leaf = law[key.removeprefix("framework.")]
-        return f"{key} ({leaf.unit})\n  a value of the framework\n  allowed: {leaf.words()}"
-    raise BadInput("key", key, "a dotted key of a scenario", where="--explain", nearest=nearest_key(key))
+    name = key.removeprefix("framework.")
+    if leaf := frameworks.schema().get(name):
+        return f"{key} ({leaf.unit})\n  {describe_key(name)}\n  allowed: {leaf.words()}"
+    raise BadInput(
+        "key",
+        key,
+        "a parameter key, such as verification.success",
+        where="--explain",
+        nearest=nearest_key(key),
+    )

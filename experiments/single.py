@@ -1,4 +1,4 @@
-"""One run, by the Mesa engine."""
+"""The Mesa engine: simulate one cease-fire as a Mesa model."""
 
 from __future__ import annotations
 
@@ -21,17 +21,16 @@ def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Outco
     seed
         0 to 2**64 - 1.
     replication
-        0 to 2**32 - 1; equal (seed, replication) share all draws across scenarios.
+        0 to 2**32 - 1. Scenarios with the same seed and replication use common random numbers.
     """
-    from experiments.compose import (
-        compose,
-    )  # it loads Mesa, which a sweep with the compiled engine does without
+    # Imported late, because a sweep with the compiled engine does not need Mesa.
+    from experiments.compose import compose
 
     return compose(scenario, seed, replication, keep_log=False).run()
 
 
 def engine_digest() -> str:
-    """SHA-256 of all rule sources."""
+    """Return the SHA-256 digest of the source files that contain the model's rules."""
     return rules_digest()
 
 
@@ -45,6 +44,6 @@ def outcome_types() -> dict[str, type]:
 
 
 def outcome_names() -> tuple[str, ...]:
-    """Names of the outcomes that are numbers: those an effect can be computed for."""
+    """Return the names of the numeric outcomes, for which effects can be estimated."""
     row = outcome_row(resolve().world, Totals(), 0, DAY)
     return tuple(name for name, value in row.items() if not isinstance(value, str))

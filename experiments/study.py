@@ -1,7 +1,6 @@
-"""Reads a study: one question, the design that answers it and what is measured, as a TOML file.
+"""Read and validate studies. A study is a TOML file with a question, a design and the outcomes to measure.
 
-`load_study` reads a shipped study by name or a user's file and `parse_study` checks it;
-`experiments.plan` writes it back.
+`load_study` reads a built-in study or a user's file, and `parse_study` validates a mapping.
 """
 
 from __future__ import annotations
@@ -72,17 +71,17 @@ SPELLED_OUT = {
 
 
 def shipped_studies() -> list[str]:
-    """Names of the studies that come with the project."""
+    """Return the names of the built-in studies."""
     return sorted(path.stem for path in SHIPPED.glob("*.toml"))
 
 
 def load_study(source: str | Path) -> Study:
-    """Read a study by shipped name or from a TOML file, with the files that it names.
+    """Load a built-in study by name or a study from a TOML file, embedding the files that it refers to.
 
     Raises
     ------
     BadInput
-        For an unknown name, an unreadable file or any fault inside it.
+        If the name is unknown, or the file is unreadable or invalid.
     """
     if str(source) in shipped_studies():
         return parse_study(read_toml(SHIPPED / f"{source}.toml"), str(source))
@@ -108,18 +107,18 @@ def stored_study(folder: Path) -> Study:
 
 
 def name_of(path: Path) -> str:
-    """The name of a study whose file gives none: that of the file, as far as a name may look like it."""
+    """Derive a valid study name from a file name."""
     return re.sub("[^a-z0-9]+", "-", path.stem.lower()).strip("-")[:64] or "study"
 
 
 @plain_arguments
 def parse_study(raw: Mapping[str, Any], where: str) -> Study:
-    """Check a study and fill in its defaults.
+    """Validate the fields of a study and return it with all defaults filled in.
 
     Parameters
     ----------
     raw
-        What the TOML file holds. ``frameworks = [...]`` is short for a parameter ``framework``. Every key but
+        The content of the file. ``frameworks = [...]`` is short for a parameter ``framework``. Every key but
         the design (`parameters`, `points`, `named` or `sample`) may be left out. Arrays and Series may stand for
         lists, and a DataFrame for `points`.
     where
@@ -128,7 +127,7 @@ def parse_study(raw: Mapping[str, Any], where: str) -> Study:
     Raises
     ------
     BadInput
-        The first fault, which carries the others.
+        If a field is invalid. Its attribute ``others`` lists any further errors.
     """
     _check_keys(raw, (), where)
     plain = dict(raw)
@@ -136,9 +135,9 @@ def parse_study(raw: Mapping[str, Any], where: str) -> Study:
         if isinstance(plain.get(key), Mapping):
             plain[key] = flatten(plain[key])
     if isinstance(plain.get("named"), Mapping):
-        _spell_out(plain)
+        _expand_named(plain)
     if isinstance(plain.get("together"), Mapping):
-        _list_first(plain)
+        _expand_together(plain)
     if isinstance(plain.get("sample"), Mapping):
         table = dict(plain["sample"])
         if isinstance(table.get("keys"), Mapping):
@@ -166,14 +165,14 @@ def parse_study(raw: Mapping[str, Any], where: str) -> Study:
 
 
 def override(study: Study, where: str, **changes: Any) -> Study:
-    """The study with some fields replaced and checked again; settings are added to its own.
+    """Return a validated copy of a study with some fields replaced. Settings are merged with the existing ones.
 
     Parameters
     ----------
     where
         Where the changes came from, for the message, e.g. ``command line``.
     changes
-        Fields by name; None leaves a field as it is. A number of runs, and a sample, replace the study's precision.
+        New values by field name; None keeps a field. Giving ``runs`` or ``sample`` removes the target precision.
     """
     fields = {key: value for key, value in changes.items() if value is not None}
     fields["settings"] = {**study.settings, **flatten(plain_settings(fields.get("settings")))}
@@ -184,7 +183,7 @@ def override(study: Study, where: str, **changes: Any) -> Study:
 
 
 def flatten(table: Mapping[str, Any], prefix: str = "") -> dict[str, Any]:
-    """Nested tables as one table of dotted keys (TOML nests a dotted key that is not quoted)."""
+    """Flatten nested tables into one dictionary with dotted keys. TOML nests dotted keys unless they are quoted."""
     flat: dict[str, Any] = {}
     for key, value in table.items():
         if isinstance(value, Mapping):
@@ -195,7 +194,7 @@ def flatten(table: Mapping[str, Any], prefix: str = "") -> dict[str, Any]:
 
 
 def _check_keys(values: Any, path: tuple[str, ...], where: str) -> None:
-    """That no key has a line break: later messages name keys as they are."""
+    """Raise `BadInput` if a key contains a line break, which would garble later error messages."""
     listed = enumerate(values) if isinstance(values, list) else ()
     for key, inner in values.items() if isinstance(values, Mapping) else listed:
         if {"\n", "\r"} & {*str(key)}:
@@ -203,8 +202,8 @@ def _check_keys(values: Any, path: tuple[str, ...], where: str) -> None:
         _check_keys(inner, (*path, str(key)), where)
 
 
-def _spell_out(plain: dict[str, Any]) -> None:
-    """Named values with flat settings; a parameter whose names are not listed takes all of them."""
+def _expand_named(plain: dict[str, Any]) -> None:
+    """Flatten the ``[named]`` tables in place, and vary all their values unless ``parameters`` selects some."""
     named = {
         key: {name: flatten(kept) if isinstance(kept, Mapping) else kept for name, kept in names.items()}
         if isinstance(names, Mapping)
@@ -218,8 +217,8 @@ def _spell_out(plain: dict[str, Any]) -> None:
     plain["named"] = named
 
 
-def _list_first(plain: dict[str, Any]) -> None:
-    """Parameters that move in step, with flat keys; one that is not listed takes every value of its first key."""
+def _expand_together(plain: dict[str, Any]) -> None:
+    """Flatten the ``[together]`` tables in place, and vary all their values unless ``parameters`` selects some."""
     plain["together"] = together = {
         name: flatten(lists) if isinstance(lists, Mapping) else lists
         for name, lists in plain["together"].items()
@@ -234,7 +233,7 @@ def _list_first(plain: dict[str, Any]) -> None:
 
 
 def _without_quotes(plain: dict[str, Any]) -> dict[str, Any]:
-    """Numbers that stand in quotes, as from a command line or a spreadsheet, as numbers."""
+    """Return a study's fields with quoted numbers, as from a command line or spreadsheet, converted to numbers."""
     fields = {key: as_kind(NUMBERS[key], value) if key in NUMBERS else value for key, value in plain.items()}
     if isinstance(plain.get("settings"), Mapping):
         fields["settings"] = {key: unquote_number(key, value) for key, value in plain["settings"].items()}
@@ -261,7 +260,7 @@ def _without_quotes(plain: dict[str, Any]) -> dict[str, Any]:
 
 
 def _numbers(lists: Mapping[str, Any], known: Mapping[str, str] = MappingProxyType({})) -> dict[str, Any]:
-    """Lists of values by key; `known` has the keys that other names stand for."""
+    """Convert quoted numbers in lists of values. `known` maps group names to the key that gives their type."""
     return {
         key: [unquote_number(known.get(key, key), value) for value in values]
         if isinstance(values, list | tuple)
@@ -271,7 +270,7 @@ def _numbers(lists: Mapping[str, Any], known: Mapping[str, str] = MappingProxyTy
 
 
 def _question(plain: Mapping[str, Any]) -> str:
-    """The question of a study that states none, from what it varies."""
+    """Generate a default question from the parameters that a study varies."""
     listed, points = plain.get("parameters"), plain.get("points")
     varied = listed or (points[0] if isinstance(points, list) and points else None)
     names = ", ".join(map(str, varied)) if isinstance(varied, Mapping) else "the sampled parameters"
@@ -284,7 +283,7 @@ def _question(plain: Mapping[str, Any]) -> str:
 
 
 def _faults(error: ValidationError, where: str) -> BadInput:
-    """The first fault that pydantic found, which carries the others."""
+    """Convert a pydantic validation error into one `BadInput` that lists all the problems."""
     first, *others = [_fault(each, where) for each in error.errors(include_url=False)]
     return BadInput(
         first.field, first.received, first.allowed, where=where, nearest=first.nearest, others=others
@@ -330,59 +329,60 @@ def _names(fault: ErrorDetails) -> list[str]:
 # -- The files that a study names: looked up beside it, and stored whole with it ---------------
 
 PARTY = re.compile(r"(.+\.py)(:\w+)|(.+\.npz)()", re.IGNORECASE)
-"""A decision rule of the user's own: a class in a file, or a solved policy."""
+"""Matches a user-defined decision rule: ``FILE.py:CLASS``, or a solved policy in an ``.npz`` file."""
 
 
 def with_files(study: Study, base: Path) -> Study:
-    """The study with every framework and scenario file that it names.
+    """Return the study with the contents of its framework and scenario files embedded.
 
-    A file that is missing is left out: where a folder is resumed, it may hold it (`with_stored_files`).
+    Missing files are skipped, because a resumed folder may have copies of them (see `with_stored_files`).
 
     Parameters
     ----------
     base
-        The folder of the study; what is not there is looked up in the current folder.
+        The study's folder, which is searched before the current folder.
 
     Raises
     ------
     BadInput
-        For a file that cannot be used.
+        If a file is invalid.
     """
     from experiments.scenario import read_patch
 
     files = dict(study.files)
     changes: dict[str, Any] = {}
-    for law in _laws(study):
-        path = _beside(law, base)
-        if law not in files and is_toml(law) and path is not None:
-            files[law] = frameworks.to_mapping(frameworks.load(path))
-    path = _beside(study.scenario, base)
+    for framework in _framework_names(study):
+        path = _find_file(framework, base)
+        if framework not in files and is_toml(framework) and path is not None:
+            files[framework] = frameworks.to_mapping(frameworks.load(path))
+    path = _find_file(study.scenario, base)
     if study.scenario not in files and is_toml(study.scenario) and path is not None:
-        if study.kind == "talks":  # whose settings carry the scenario by name
+        if study.kind == "talks":  # talks refer to their scenario by path
             changes["scenario"] = str(path)
         else:
             name, values, _ = read_patch(str(path))
             files[study.scenario] = {"name": name, "set": values}
-    changes["settings"] = {key: _party(value, base) for key, value in study.settings.items()}
+    changes["settings"] = {key: _resolve_rule_path(value, base) for key, value in study.settings.items()}
     changes["parameters"] = {
-        key: tuple(_party(value, base) for value in values) for key, values in study.parameters.items()
+        key: tuple(_resolve_rule_path(value, base) for value in values)
+        for key, values in study.parameters.items()
     }
     return study.model_copy(update={**changes, "files": files})
 
 
 def with_stored_files(study: Study, folder: Path) -> Study:
-    """The study with the files that a results folder holds, where they are no longer where the study names them."""
+    """Return the study with any missing framework or scenario files taken from a results folder's copy."""
     try:
         stored = read_toml(folder / "study.toml").get("files", {})
     except BadInput:
         return study
-    named = {*_laws(study), study.scenario} - set(study.files)
+    named = {*_framework_names(study), study.scenario} - set(study.files)
     files = {name: stored[name] for name in named if isinstance(stored, dict) and name in stored}
     return study.model_copy(update={"files": {**study.files, **files}}) if files else study
 
 
-def _laws(study: Study) -> Iterator[str]:
-    """Every framework that a study names."""
+def _framework_names(study: Study) -> Iterator[str]:
+    """Yield the name or path of every framework that a study uses."""
     yield study.framework
     for lists in (study.parameters, *study.together.values()):
         yield from map(str, lists.get("framework", ()))
@@ -393,14 +393,14 @@ def _laws(study: Study) -> Iterator[str]:
             yield str(values.get("framework", study.framework))
 
 
-def _beside(name: str, base: Path) -> Path | None:
-    """The file that a study means; None where there is none."""
+def _find_file(name: str, base: Path) -> Path | None:
+    """Find a file in the study's folder or the current folder; return None if it is in neither."""
     path = user_path(name)
     return next((place for place in (base / path, path) if place.is_file()), None)
 
 
-def _party(value: Any, base: Path) -> Any:
-    """The text of a setting, with the file of a decision rule looked up as a framework's is."""
+def _resolve_rule_path(value: Any, base: Path) -> Any:
+    """Resolve the path in a user-defined decision rule against the study's folder; leave other values unchanged."""
     rule = PARTY.fullmatch(value) if isinstance(value, str) else None
     if rule is None:
         return value
@@ -410,5 +410,5 @@ def _party(value: Any, base: Path) -> Any:
         return value
     try:
         return os.path.relpath(base / path) + name
-    except ValueError:  # on another drive of Windows
+    except ValueError:  # on another Windows drive
         return f"{(base / path).absolute()}{name}"

@@ -1,4 +1,4 @@
-"""What a study is: its fields, the checks that involve several of them, and where a fault lies."""
+"""The data model of a study: its fields, their defaults, and its design points."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ DEFAULT_RUNS = 400
 """Runs per design point and arm of a study that names no number: 100 parameter sets."""
 LARGEST_SEED = 2**64 - 1
 NESTED = ("opportunities", "reviews", "full")
-"""The arms in which the ladder is weighed at opportunities only, at reviews as well, and in full."""
-# Settings that cannot reach a cease-fire in which nobody is bound to act (see design.py).
+"""The nested arms: the response deters starting a violation, also deters continuing it, or has its full effect."""
+# Settings that have no effect under monitoring only, so that design points can share that baseline.
 FRAMEWORK_SETTINGS = ("reliability", "cohesion", "response")
 
 LITERALS = (
@@ -73,45 +73,45 @@ class _Strict(BaseModel):
 
 
 class Mark(_Strict):
-    """A value on the horizontal axis worth a labelled line, e.g. a measured reliability."""
+    """A labelled reference line on a figure's horizontal axis, such as a historical reliability."""
 
     value: Annotated[float, Field(strict=True, allow_inf_nan=False)]
     label: Text
 
 
 class Figure(_Strict):
-    """Hints for the figure: the label of the horizontal axis and the marks on it."""
+    """Options for a study's figure: the label of the horizontal axis and its reference lines."""
 
     x_label: str = ""
     marks: tuple[Mark, ...] = ()
 
 
 class Study(_Strict):
-    """A study as `parse_study` leaves it: checked, every default filled in.
+    """A validated study with all defaults filled in, as returned by `parse_study`.
 
     Parameters
     ----------
     kind
-        What a run is: one cease-fire, or a course of talks and the truces that follow.
+        Whether a run is one cease-fire, or a sequence of talks and the cease-fires that follow.
     parameters, points
         The design: a grid (every combination of the values listed per dotted key) or a list of
         points. The key ``framework`` varies the framework itself.
     named
-        Values that stand for several settings at once: parameter, name of the value, its settings (the
-        framework may be among them). All names of a parameter are varied unless `parameters` lists some.
+        Parameters whose values are labels for bundles of settings, as ``{parameter: {label: settings}}``. A bundle may
+        set the framework. All labels are varied unless `parameters` selects some.
     together
-        Parameters that move in step: name, and by dotted key as many values each. The name's own values are those of
-        the first key.
+        Groups of parameters that vary in step, as ``{group: {key: values}}`` with lists of equal length. The values of
+        the first key label the group.
     sample
-        Points drawn over ranges, each crossed with the grid where there is one.
+        A sample of parameter values. Each sampled point is crossed with the grid, if there is one.
     runs
-        Paired replications per design point; the most of them, where `precision` is given.
+        Paired replications per design point; an upper limit if `precision` is given.
     fixed_parameters
         Whether all runs use the default values of the calibrated parameters. Otherwise each block of four replications
         draws a parameter set (`experiments.parameter_sets`). Always true for talks and for sampled studies, whose
         design points state their parameters.
     precision
-        Width of the 95% interval of every primary effect at which the sweep may stop.
+        Target width of the 95% interval of the primary effect, at which a design point stops.
     arms
         Nested arms of the framework. All three, `NESTED`, split the effect into general and immediate deterrence and
         denial, at three times the runs.
@@ -120,12 +120,12 @@ class Study(_Strict):
         that of the response. ``shared``: one for all frameworks, which is their own if they agree and otherwise the
         plan's. ``observe-only``: that of the built-in framework of this name.
     framework_settings
-        Keys, or groups of keys, that the comparison arm (observe-only) does without.
+        Keys, or groups of keys, that are not applied to the monitoring-only baseline.
     files
-        What the framework and scenario files hold that the study names; filled in when it is read.
+        Embedded contents of the framework and scenario files that the study refers to.
     violators
-        Further types of violator for which the framework in full and observe-only are run as well: their results stand
-        in `headline.csv`, the effects are those of the scenario's own violator.
+        Additional incentives to attack at which the full framework and monitoring only are run. Their results appear in
+        `headline.csv`; all other effects use the scenario's own incentive.
     """
 
     name: Name = "study"
@@ -154,28 +154,28 @@ class Study(_Strict):
     files: dict[str, dict[str, Any]] = {}
 
     def varied(self) -> tuple[str, ...]:
-        """Names of the parameters varied: those that are drawn, then the grid's in the order of the file."""
+        """Return the names of the varied parameters: the sampled ones, then those of the grid."""
         if self.points:
             return tuple(self.points[0])
         return (*self._sampled()[0], *self.parameters) if self.sample else tuple(self.parameters)
 
     def grid(self) -> list[dict[str, Value]]:
-        """The combinations of the values listed; a single empty one where only a sample is taken."""
+        """Return all combinations of the listed values; one empty combination if the study only has a sample."""
         if self.points:
             return [dict(point) for point in self.points]
         return [dict(zip(self.parameters, row, strict=True)) for row in product(*self.parameters.values())]
 
     def rows(self) -> list[dict[str, Value]]:
-        """The design points, each a value per parameter; the last parameter varies fastest.
+        """Return the parameter values of every design point, with the last parameter varying fastest.
 
-        Every sampled point stands with every combination of the grid, one after the other.
+        Each sampled point is combined with every point of the grid.
         """
         if self.sample is None:
             return self.grid()
         return [{**point, **values} for point in self._sampled() for values in self.grid()]
 
     def settings_at(self, values: Mapping[str, Value]) -> tuple[str, dict[str, Any]]:
-        """Framework and settings of a design point, what has a name spelled out."""
+        """Return the framework and settings of a design point, with named bundles expanded."""
         settings: dict[str, Any] = {"framework": self.framework, **self.settings}
         for key, value in values.items():
             settings |= self.meant(key, value)
@@ -186,7 +186,7 @@ class Study(_Strict):
         return caveats({self.settings_at(row)[0] for row in self.rows()})
 
     def meant(self, key: str, value: Value) -> dict[str, Any]:
-        """The settings that a value of a parameter stands for."""
+        """Expand one value of a varied parameter into the settings that it represents."""
         if key in self.named:
             return dict(self.named[key][str(value)])
         if key in self.together:
@@ -196,7 +196,7 @@ class Study(_Strict):
         return {key: value}
 
     def columns(self) -> list[tuple[dict[str, Value], dict[str, Value]]]:
-        """Every point of the grid: its values, and the same with those that move in step, each under its key."""
+        """Return two dictionaries per grid point: its values, and these plus the expanded ``together`` groups."""
         return [
             (
                 row,
@@ -212,7 +212,7 @@ class Study(_Strict):
         ]
 
     def loss(self) -> float | None:
-        """What an hour of expanded attack costs the violator, where the study sets it for all of its points."""
+        """Return Russia's hourly cost of a major attack if the study fixes it for all points, otherwise None."""
         usual = {key: value for key, value in self.settings.items() if key != BESIDE}
         loss = expanded(usual).get(LOSS)
         return float(loss) if isinstance(loss, int | float) else None
@@ -228,22 +228,22 @@ class Study(_Strict):
         return any(key == "violator" or within(LOSS, [key]) for key in chosen)
 
     def further_violators(self) -> tuple[str, ...]:
-        """Types of violator that are run beside the study's own; none where the study chooses the type itself."""
+        """Return the additional incentives to attack to run; none if the study samples or sets the incentive."""
         return () if self.sample or self.sets_violator() else self.violators
 
     def size(self) -> int:
-        """Number of design points."""
+        """Return the number of design points."""
         grid = len(self.points) or math.prod(len(values) for values in self.parameters.values())
         return grid if self.sample is None else grid * self.sample.points()
 
     def first_replication(self, point: int) -> int:
-        """Number of the first replication of a design point: each row of a sample has numbers of its own."""
+        """Return a design point's first replication number. Each sample row has its own range of numbers."""
         if self.sample is None:
             return 0
         return point // (len(self.grid()) * self.sample.row_length()) * self.runs
 
     def _sampled(self) -> list[dict[str, Value]]:
-        """The sampled points; what the study itself sets is left out of complete parameter sets."""
+        """Return the sampled points. Keys that the study sets itself are removed from complete parameter sets."""
         assert self.sample is not None
         points = draw(self.sample).points
         if self.sample.method not in OVER_SETS:
@@ -262,7 +262,7 @@ FIXED_COLUMNS = (
     "ending", "days_survived", "parameter_set",
 )  # fmt: skip
 MOST_POINTS = 100_000
-MOST_REPLICATIONS = 2**32  # a replication is half of a counter of the random numbers
+MOST_REPLICATIONS = 2**32  # the replication number fills 32 bits of the random number generator's counter
 
 
 def check_study(study: Study, where: str) -> None:
@@ -297,7 +297,7 @@ def check_study(study: Study, where: str) -> None:
 
 
 def check_named(study: Study, where: str) -> None:
-    """That values which stand for several settings are known, and that no setting is made twice."""
+    """Check that the values of ``named`` and ``together`` parameters exist, and that no key is set twice."""
     _check_together(study, where)
     sources = {
         key: ("named", [*names], {setting for settings in names.values() for setting in settings})
@@ -310,7 +310,9 @@ def check_named(study: Study, where: str) -> None:
     drawn = tuple(study.sample.keys) if study.sample else ()
     for key, (table, values, own) in sources.items():
         if key in (*FIXED_COLUMNS, *study.outcomes):
-            allowed = "a name that no column of the runs has: not " + ", ".join(FIXED_COLUMNS)
+            allowed = "a name that is not already a column of the results, such as " + ", ".join(
+                FIXED_COLUMNS
+            )
             raise BadInput(table, key, allowed, where=where)
         listed = (*study.parameters.get(key, ()), *(point[key] for point in study.points if key in point))
         for number, value in enumerate(listed):
@@ -328,10 +330,10 @@ def check_named(study: Study, where: str) -> None:
 
 
 def _check_together(study: Study, where: str) -> None:
-    """That parameters which move in step have as many values each, the first every value once."""
+    """Check that the lists of each ``together`` group have equal length, and that the first has no duplicates."""
     for name, lists in study.together.items():
         if name in study.named:
-            raise BadInput("together", name, "a name that `named` does not have", where=where)
+            raise BadInput("together", name, "a name that is not also used in [named]", where=where)
         (first, values), *others = lists.items()
         if len(set(map(repr, values))) < len(values):
             raise BadInput(f"together.{name}.{first}", [*values], "each value once", where=where)
@@ -342,26 +344,31 @@ def _check_together(study: Study, where: str) -> None:
 
 
 def _overlapping(keys: Iterable[str], others: Sequence[str]) -> list[str]:
-    """Keys of which another one is a part, or that are a part of another."""
+    """Return the keys that equal, contain or belong to one of the `others`, as ``a`` contains ``a.b``."""
     return sorted(
         key for key in keys if any(within(key, [other]) or within(other, [key]) for other in others)
     )
 
 
 def check_sampled(study: Study, sample: Sample, where: str) -> None:
-    """That a sample fits the rest of its study."""
+    """Raise `BadInput` if a study's sample conflicts with its other fields."""
     if study.kind != "ceasefire" or study.points or study.precision is not None:
         allowed = "a study of cease-fires with a fixed number of runs, without 'points' and 'precision'"
         raise BadInput("sample", sample.method, allowed, where=where)
     if sample.size * study.runs > MOST_REPLICATIONS:
-        allowed = f"at most {MOST_REPLICATIONS:,} replications, each row of the sample with its own"
+        allowed = f"at most {MOST_REPLICATIONS:,} replications in total (sample.size times runs)"
         raise BadInput("sample.size", sample.size, allowed, where=where)
     if sample.method == ASSUMPTIONS and (study.parameters or study.arms != ("full",)):
         allowed = "a study of one framework and setting, without 'parameters' and nested arms"
         raise BadInput("sample.method", sample.method, allowed, where=where)
     for key in sample.keys:
         if _overlapping([key], [other for other in sample.keys if other != key]):
-            raise BadInput(f"sample.keys.{key}", key, "keys of which none is a part of another", where=where)
+            raise BadInput(
+                f"sample.keys.{key}",
+                key,
+                "keys that do not overlap, as reliability and reliability.usa do",
+                where=where,
+            )
         if sample.method != ASSUMPTIONS and _overlapping([key], (*study.settings, *study.parameters)):
             raise BadInput(f"sample.keys.{key}", key, "a key that the study does not itself set", where=where)
 
@@ -369,17 +376,17 @@ def check_sampled(study: Study, sample: Sample, where: str) -> None:
 # -- Where in a study a fault lies that shows only when its scenarios are resolved -------------
 
 OPTIONS = (None, "--set", "--days")
-"""What a scenario names as the origin of its settings; for a study that is the study itself."""
+"""Origins in a scenario's error messages that are replaced by the name of the study."""
 FIELDS = {"scenario.days": "days"}
 
 
 @contextmanager
 def named(study: Study, point: int, values: Mapping[str, Any]) -> Iterator[None]:
-    """Blame a value that cannot be used on the place in the study where it stands."""
+    """Rewrite a `BadInput` from resolving a design point so that it names the responsible field of the study."""
     try:
         yield
     except BadInput as fault:
-        if study.sample is not None:  # nobody wrote the values of a sampled point down
+        if study.sample is not None:  # sampled values do not appear in the study's file
             raise _moved(fault, fault.field, f"sampled point {point} of {study.name}") from None
         place = next(
             (
@@ -396,7 +403,7 @@ def named(study: Study, point: int, values: Mapping[str, Any]) -> Iterator[None]
 
 @contextmanager
 def blamed(study: Study, source: str, typed: Mapping[str, Any]) -> Iterator[None]:
-    """Name the file that a person gave, or ``--set`` where a setting was typed, in place of the study's name."""
+    """Rewrite a study's `BadInput` so that it names the user's file, or ``--set`` for a command-line setting."""
     try:
         yield
     except BadInput as fault:
@@ -409,7 +416,7 @@ def blamed(study: Study, source: str, typed: Mapping[str, Any]) -> Iterator[None
 
 
 def _place(study: Study, values: Mapping[str, Any], key: str) -> str | None:
-    """Where a study sets a key, or the group that it is of."""
+    """Return the dotted path of the study field that sets a key, or None if no field does."""
     for varied in values:
         if varied in study.named:
             name = str(values[varied])

@@ -1,6 +1,6 @@
-"""The tables of a study's file as they stand there, and what its plain fields may be.
+"""Read a study's TOML file and explain common mistakes in it.
 
-It loads no large library, so that a fault of the file is reported at once.
+This module imports no large library, so that syntax errors are reported immediately.
 """
 
 from __future__ import annotations
@@ -29,12 +29,12 @@ ALLOWED = {
 
 
 def read_study_toml(path: Path, where: str) -> dict[str, Any]:
-    """The tables of a study's file.
+    """Parse a study's TOML file into nested dictionaries.
 
     Raises
     ------
     BadInput
-        For a file that cannot be read. A number too long to read is refused with what its field may be.
+        If the file cannot be read. For an overlong number, the message gives the field's allowed range.
     """
     try:
         return read_toml(path, where)

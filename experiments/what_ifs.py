@@ -20,7 +20,7 @@ STANCES = ("disengaged", "conditional", "committed")
 LAST_DAY = 36525
 MOST_STRENGTH = 200
 MOST_DAYS = 24
-"""Days with scheduled changes in one scenario. Expectations are computed anew for each."""
+"""Largest number of days with scheduled changes in a scenario. Agents' expectations are recomputed for each."""
 NAME = re.compile(r"[A-Za-z0-9_-]{1,32}")
 
 
@@ -43,7 +43,7 @@ PATTERNS = {
             "strength that one state sends if it responds (Germany has 25, the United States 100)",
             min=1, max=MOST_STRENGTH,
         ),
-        _spec("state.STATE.takes_part", 1, "yes/no", "0: the state has withdrawn from the start", min=0, max=1),
+        _spec("state.STATE.takes_part", 1, "yes/no", "0: the state is absent from the start; 1: present", min=0, max=1),
         _spec(
             "state.STATE.withdrawal_day", 0, "day",
             "day on which the state withdraws for good; the United States also ends its backing and monitoring",
@@ -60,11 +60,11 @@ PATTERNS = {
         _probability("schedule.NAME.state.STATE.reliability", "reliability of one state from that day on"),
         _spec(
             "schedule.NAME.public", 1, "yes/no",
-            "0: Russia and Ukraine do not know of the change in reliability; they are told by default", min=0, max=1,
+            "whether Russia and Ukraine know of a scheduled change in reliability (default: 1)", min=0, max=1,
         ),
     )
 }  # fmt: skip
-"""The forms of key. STATE is the code or name of a partner, and NAME is any label that the user chooses."""
+"""Templates of the what-if keys. STATE is the code or name of a partner, and NAME is any label."""
 WORDS = {"true": 1, "yes": 1, "false": 0, "no": 0}
 
 

@@ -1,4 +1,8 @@
-"""Bargaining theory over arrays of gains: what all accept, axiomatic solutions, and mediation by a single text."""
+"""The zone of agreement, the Pareto front and axiomatic bargaining solutions for a finite set of packages.
+
+Functions take the gains over no agreement, as an array of P packages by n parties. Solutions are chosen among the
+Pareto-efficient packages that all parties accept. Ties go to the lowest index.
+"""
 
 from __future__ import annotations
 
@@ -16,11 +20,11 @@ type Bools = NDArray[np.bool_]
 type Ints = NDArray[np.int64]
 
 NONE = -1
-"""The number that stands for no package, or for no issue."""
+"""The index that means no package or no issue."""
 
 
 def yardstick(gains: Floats) -> Floats:
-    """Measure each party's gains are divided by: its best gain where that is above 0, else their spread.
+    """Return a scale for normalising each party's gains: its best gain if positive, otherwise their range.
 
     Parameters
     ----------
@@ -30,7 +34,7 @@ def yardstick(gains: Floats) -> Floats:
     Returns
     -------
     (n,) array
-        Above 0; 1 for a party to which all packages are worth the same and none more than no agreement.
+        Positive scales. The scale is 1 if a party's gains are all equal and not positive.
     """
     best, spread = gains.max(axis=0), np.ptp(gains, axis=0)
     return np.asarray(np.where(best > 0.0, best, np.where(spread > 0.0, spread, 1.0)), np.float64)
@@ -40,7 +44,7 @@ def yardstick(gains: Floats) -> Floats:
 
 
 def acceptable(gains: Floats) -> Bools:
-    """Whether each party would have each package rather than no agreement.
+    """Return whether each package is at least as good as no agreement for each party.
 
     Parameters
     ----------
@@ -50,18 +54,18 @@ def acceptable(gains: Floats) -> Bools:
     Returns
     -------
     (P, n) array of bool
-        True from a gain of 0 on.
+        True where the gain is 0 or more.
     """
     return np.asarray(gains >= 0.0)
 
 
 def zone(gains: Floats) -> Bools:
-    """Zone of possible agreement (Raiffa 1982): (P,) array of bool, True where all parties accept."""
+    """Return a mask of the zone of possible agreement: the packages that all parties accept (Raiffa 1982)."""
     return np.asarray(acceptable(gains).all(axis=1))
 
 
 def pareto_front(gains: Floats) -> Ints:
-    """Packages that no other dominates: none is as good for all and better for one.
+    """Return the indices of the Pareto-efficient packages.
 
     Parameters
     ----------
@@ -71,16 +75,16 @@ def pareto_front(gains: Floats) -> Ints:
     Returns
     -------
     array of int
-        Package numbers, ascending; of packages that are worth the same to all, every one is kept.
+        Indices in ascending order. Packages with identical gains are all included.
     """
     return np.flatnonzero(_undominated_pairs(gains) if gains.shape[1] == 2 else _undominated(gains))
 
 
 def _undominated_pairs(gains: Floats) -> Bools:
-    """Two parties: one sort, then a running maximum; (P,) array of bool."""
+    """Return a mask of the Pareto front for two parties, using one sort and a running maximum."""
     order = np.lexsort((-gains[:, 1], -gains[:, 0]))
     first, second = gains[order, 0], gains[order, 1]
-    begins = np.searchsorted(-first, -first)  # where the packages that are worth as much to the first begin
+    begins = np.searchsorted(-first, -first)  # start of each group with equal gains for the first party
     highest = np.concatenate(([-np.inf], np.maximum.accumulate(second)))
     kept = np.zeros(len(gains), np.bool_)
     kept[order] = (second == second[begins]) & (second > highest[begins])
@@ -88,9 +92,9 @@ def _undominated_pairs(gains: Floats) -> Bools:
 
 
 def _undominated(gains: Floats) -> Bools:
-    """Any number of parties: take the greatest sum that is left, strike what it dominates, go on: O(P x front)."""
+    """Return a mask of the Pareto front, by repeatedly keeping the largest sum and removing what it dominates."""
     points, place = np.unique(gains + 0.0, axis=0, return_inverse=True)  # -0.0 is 0.0
-    # Of equal sums (a small advantage may be lost in rounding) the lexicographically greater goes first.
+    # Rounding can hide a small advantage in the sum, so ties are broken lexicographically.
     left = np.lexsort((-np.arange(len(points)), -points.sum(axis=1)))
     kept = np.zeros(len(points), np.bool_)
     while left.size:
@@ -132,10 +136,10 @@ class Solutions:
 
 
 def nash(gains: Floats) -> int:
-    """Nash's (1950) solution: the greatest product of gains.
+    """Return the Nash (1950) bargaining solution, which maximises the product of the gains.
 
-    Where no package gives all parties a gain above 0, it serves as many parties as it can (Caragiannis et al. 2019)
-    and takes the greatest product of their gains, each as a share of its ideal, so that units do not matter.
+    If no package gives every party a positive gain, it first maximises the number of parties that gain (Caragiannis et
+    al. 2019), and then the product of their gains as shares of their ideal gains.
 
     Parameters
     ----------
@@ -145,32 +149,32 @@ def nash(gains: Floats) -> int:
     Returns
     -------
     int
-        Number of the package; -1 where the zone is empty.
+        Index of the package, or -1 if no package is acceptable to all.
     """
     return _solution(gains, "nash")
 
 
 def kalai_smorodinsky(gains: Floats) -> int:
-    """Kalai and Smorodinsky's (1975) solution: the greatest least share of a party's ideal gain in the zone.
+    """Return the Kalai-Smorodinsky (1975) solution, which maximises the smallest share of a party's ideal gain.
 
-    Ties go to the next-to-least share and so on (Imai 1983), then to the lowest number. A party whose ideal gain is
-    0 has no share and is left out. Parameters and result as in `nash`.
+    Ties are broken by the next smallest share (Imai 1983), then by index. Parties whose ideal gain is 0 are ignored.
+    The argument and result are as for `nash`.
     """
     return _solution(gains, "kalai_smorodinsky")
 
 
 def egalitarian(gains: Floats) -> int:
-    """Kalai's (1977) egalitarian solution, lexicographic: the greatest least gain, then the next, as in `nash`."""
+    """Return the index of the egalitarian solution (Kalai 1977), which maximises the smallest gain; -1 if none."""
     return _solution(gains, "egalitarian")
 
 
 def welfare(gains: Floats) -> int:
-    """Utilitarian solution: the greatest sum of gains, on one scale of utility, as in `nash`."""
+    """Return the index of the utilitarian solution, which maximises the sum of gains; -1 if none is acceptable."""
     return _solution(gains, "welfare")
 
 
 def solve(gains: Floats) -> Solutions:
-    """All of the above at once, from one Pareto front.
+    """Compute the Pareto front and the Nash, Kalai-Smorodinsky, egalitarian and utilitarian solutions.
 
     Parameters
     ----------
@@ -197,7 +201,7 @@ def _candidates(gains: Floats) -> Ints:
 
 
 def _best(gains: Floats, among: Ints, key: Callable[[Floats], Floats]) -> int:
-    """The candidate whose row of keys is lexicographically greatest, the lowest number among equals."""
+    """Return the candidate with the lexicographically largest sort key, or -1 if there are no candidates."""
     if not among.size:
         return NONE
     columns = key(gains[among]).T
@@ -205,18 +209,18 @@ def _best(gains: Floats, among: Ints, key: Callable[[Floats], Floats]) -> int:
 
 
 def _nash_key(gains: Floats) -> Floats:
-    """Number of parties with a gain, and the product of these gains as shares of the ideal, but for a constant."""
+    """Return sort keys for the Nash solution: the number of parties that gain, and the scaled product of gains."""
     _, exponent = np.frexp(gains.max(axis=0))
-    scaled = np.ldexp(gains, -exponent)  # powers of two round nothing, and keep the product within range
+    scaled = np.ldexp(gains, -exponent)  # scaling by powers of two is exact and prevents overflow
     ideal = scaled.max(axis=0)
-    # A party that is not served counts with its ideal: the same order as that of shares, and no division to round.
+    # A party without a gain contributes its ideal. This ranks packages as shares would, without an inexact division.
     instead = np.where(ideal > 0.0, ideal, 1.0)
     served = scaled > 0.0
     return np.column_stack([served.sum(axis=1), np.where(served, scaled, instead).prod(axis=1)])
 
 
 def _shares(gains: Floats) -> Floats:
-    """Shares of the ideal gain, the least first; a candidate's ideal is the zone's, which the front attains."""
+    """Return each package's gains as shares of the parties' ideal gains, sorted in ascending order."""
     ideal = gains.max(axis=0)
     if not (ideal > 0.0).any():
         return np.zeros((len(gains), 1))
@@ -229,14 +233,14 @@ RULES: dict[str, Callable[[Floats], Floats]] = {
     "egalitarian": lambda gains: np.sort(gains, axis=1),
     "welfare": lambda gains: gains.sum(axis=1, keepdims=True),
 }
-"""Solution -> the row of keys of each candidate, whose lexicographically greatest it takes."""
+"""Maps each bargaining solution to the sort key that it maximises lexicographically."""
 
 
 # -- distances ---------------------------------------------------------------------------------------
 
 
 def distances(gains: Floats, chosen: int) -> dict[str, float]:
-    """How far a package is from each solution, and from the nearest undominated package that all accept.
+    """Return a package's distance from each bargaining solution and from the acceptable part of the Pareto front.
 
     Parameters
     ----------
@@ -267,25 +271,24 @@ def distances(gains: Floats, chosen: int) -> dict[str, float]:
 # -- Mediation by a single text, and the objections that it is revised by ----------------------
 
 MOST_CHANGES = 2
-"""Issues that one revision may change: the one objected to, and one that is given in return."""
+"""Number of issues that one revision may change: the disputed issue and one concession in return."""
 
 
 class SingleText:
     """A mediator who drafts one text, hears objections and redrafts (Raiffa 1982; Klein et al. 2003).
 
-    Its criterion is the least estimate of any party, each divided by its yardstick, plus a weight times its own gain.
+    It maximises the smallest normalised estimate among the parties, plus a weight times its own normalised gain.
 
     Parameters
     ----------
     estimates : (P, n) array
-        What it takes the parties' gains over no agreement to be, or their chances of accepting; of each party in one
-        unit.
+        The mediator's estimates of each party's gain from each package, or of its probability of accepting.
     own : (P,) array
-        Its own gains, units of utility.
+        The mediator's own gains.
     choices : (P, k) array of int
         Option of each of the k issues in each package.
     open : (P,) array of bool
-        Packages that can be agreed, from which the yardsticks are taken; all of them by default.
+        Mask of the packages without a veto, which determine the normalisation; all by default.
     """
 
     def __init__(self, estimates: Floats, own: Floats, choices: Ints, open: Bools | None = None) -> None:
@@ -301,41 +304,41 @@ class SingleText:
         self._merit = self._least
 
     def first(self, open: Bools, own_weight: float) -> int:
-        """The open package that is best by its criterion, which holds for the revisions too.
+        """Return the best package without a veto as the first draft, and set the objective for later revisions.
 
         Parameters
         ----------
         open : (P,) array of bool
             Packages on which no third party has laid a veto.
         own_weight : float
-            What its own gain counts beside that of the party worst off; 0 is disinterested.
+            Weight of the mediator's own gain relative to that of the worst-off party; 0 for a neutral mediator.
 
         Returns
         -------
         int
-            Ties go to the lowest number; -1 where nothing is open.
+            Index of the package, or -1 if all are vetoed. Ties go to the lowest index.
         """
         self._open = open.copy()
         self._merit = self._least + own_weight * self._own
         return self._best(self._open)
 
     def revise(self, text: int, objections: Mapping[int, int], refused: Collection[int]) -> int:
-        """The best neighbour of the text that answers an objection.
+        """Return the best package that is close to the current draft and addresses an objection.
 
         Parameters
         ----------
         text : int
             Package on the table.
         objections : mapping
-            Party -> the issue it objects to most, for each that said no; -1 names none.
+            The issue to which each declining party objects most, or -1 if it names none.
         refused : collection of int
             Packages that have been refused before.
 
         Returns
         -------
         int
-            An open package, not refused, that differs from the text in one or two issues, one of those objected to
-            among them (any issue, where none is named); -1 where there is none.
+            Index of a package that is neither vetoed nor refused and differs in one or two issues, including a disputed
+            one if any was named; -1 if there is no such package.
         """
         differs, changes = _differences(self._choices, text)
         near = self._open & (changes >= 1) & (changes <= MOST_CHANGES)
@@ -350,7 +353,7 @@ class SingleText:
 
 
 def objection(own_gains: Floats, text: int, choices: Ints) -> int:
-    """The issue of a text whose best change, all else as it is, would raise a party's gain most.
+    """Return the single issue in a proposal whose change would increase a party's gain most.
 
     Parameters
     ----------
@@ -364,7 +367,7 @@ def objection(own_gains: Floats, text: int, choices: Ints) -> int:
     Returns
     -------
     int
-        Number of the issue, the lowest of equals; -1 where no change of one issue would raise its gain.
+        Index of the issue (the lowest in a tie), or -1 if no single change would help.
     """
     differs, changes = _differences(choices, text)
     better = np.flatnonzero((changes == 1) & (own_gains > own_gains[text]))
@@ -376,6 +379,6 @@ def objection(own_gains: Floats, text: int, choices: Ints) -> int:
 
 
 def _differences(choices: Ints, text: int) -> tuple[Bools, Ints]:
-    """(P, k): in which issues each package differs from a text, and (P,) in how many."""
+    """Return a mask of the issues in which each package differs from package `text`, and their count."""
     differs = np.asfortranarray(choices) != choices[text]  # NumPy is slow along short rows
     return differs, differs.sum(axis=1, dtype=np.int16)

@@ -1,4 +1,4 @@
-"""Negotiators who concede, answer best or learn; like `bargaining`, they know only arrays of gains."""
+"""Strategies for alternating offers: time-dependent concession, tit for tat, best response and Bayesian learning."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from agents.talks.bargaining import NONE, Bools, Floats, Ints, yardstick
 
 @dataclass(frozen=True)
 class View:
-    """What a negotiator sees in a turn, be it its own (it proposes) or the other's (it hears and answers).
+    """The information available to a negotiator when it makes or receives an offer.
 
     Parameters
     ----------
     own : (P,) array
-        Its gain over no agreement from each package, were it agreed now, units of utility.
+        Its gain over no agreement from each of the P packages, if agreed now.
     other : (P,) array
         Its prior estimate of the other's gains.
     open : (P,) array of bool
@@ -31,7 +31,7 @@ class View:
     turns_left : int
         Offers that can still be made, that of this turn included; 1 or more.
     delta_own, delta_other : float
-        What a gain one turn later is worth now, to itself and to the other, 0 to 1.
+        Discount factors per turn for this side and for the other side, from 0 to 1.
     """
 
     own: Floats
@@ -44,53 +44,52 @@ class View:
 
     @property
     def admissible(self) -> Bools:
-        """(P,) array of bool: open, and to itself at least as good as no agreement."""
+        """Mask of the packages that are not vetoed and are at least as good for this side as no agreement."""
         return self.open & (self.own >= 0.0)
 
     @property
     def next_progress(self) -> float:
-        """Progress in the turn after this one, turns being equally long; 1 after the last."""
+        """The share of the time to the deadline that will have passed at the next turn."""
         return self.progress + (1.0 - self.progress) / max(1, self.turns_left)
 
 
 class Negotiator(ABC):
     """A strategy for alternating offers.
 
-    In a turn one side proposes; the other first hears the offer, then accepts it or not; who refuses proposes next.
-    No strategy offers or accepts what is not open or worth less to it than no agreement, and none refuses in the
-    last turn what is worth as much: after it, there is no agreement.
+    One side proposes, and the other observes the offer and then accepts it or proposes next. No strategy offers or
+    accepts a package that is vetoed or worse than no agreement. In the last turn, every other offer is accepted.
     """
 
     @abstractmethod
     def propose(self, view: View) -> int:
-        """Package that it offers; -1 where nothing open is worth at least 0 to it."""
+        """Return the index of the package to offer, or -1 if no available package is acceptable to this side."""
 
     @abstractmethod
     def insists(self, view: View) -> float:
-        """Least own gain for which it ends the other's turn, of which more than one is left, with a yes."""
+        """Return the smallest gain for which this side accepts an offer before the last turn."""
 
     def accepts(self, view: View, offer: int) -> bool:
-        """Whether it takes the package that the other has offered in this turn."""
+        """Return whether this side accepts the other side's offer."""
         if offer == NONE or not (view.open[offer] and view.own[offer] >= 0.0):
             return False
         return view.turns_left <= 1 or bool(view.own[offer] >= self.insists(view))
 
     def hears(self, view: View, offer: int) -> None:  # noqa: B027  # most strategies do not listen
-        """Take note of the other's offer; called once an offer, before `accepts`."""
+        """Observe the other side's offer. This is called once per offer, before `accepts`."""
 
 
 def best_gain(view: View) -> float:
-    """Its greatest gain from an admissible package, units of utility; 0 where there is none."""
+    """Return a negotiator's largest gain from any package without a veto, or 0 if none has a positive gain."""
     return float(np.max(view.own, where=view.admissible, initial=0.0))
 
 
 def most_welcome(view: View, other: Floats, target: float) -> int:
-    """Of the packages that reach a target, the one that gives the other most: a trade-off on an iso-curve.
+    """Return the package that is best for the other side among those that reach this side's target gain.
 
     Parameters
     ----------
     view
-        What it sees.
+        The negotiator's information.
     other : (P,) array
         Its estimate of the other's gains.
     target : float
@@ -99,7 +98,7 @@ def most_welcome(view: View, other: Floats, target: float) -> int:
     Returns
     -------
     int
-        Ties go to the greater own gain, then to the lowest number; -1 where nothing is admissible.
+        Index of the package, or -1 if there is none. Ties go to the larger own gain, then to the lowest index.
     """
     among: Ints = np.flatnonzero(view.admissible & (view.own >= target))
     if not among.size:
@@ -112,7 +111,7 @@ def most_welcome(view: View, other: Floats, target: float) -> int:
 
 
 class TimeDependent(Negotiator):
-    """Concedes by the clock, from its best to its reservation value (Faratin, Sierra and Jennings 1998).
+    """A strategy that concedes over time, from its best gain to zero (Faratin, Sierra and Jennings 1998).
 
     Its target at progress t is best x (1 - t^(1/exponent)); it accepts what reaches the target of its next turn
     (AC_next of Baarslag, Hindriks and Jonker 2014, with the target in the place of the next offer).
@@ -120,7 +119,7 @@ class TimeDependent(Negotiator):
     Parameters
     ----------
     exponent : float
-        Above 0: below 1 a boulware, who concedes late; 1 linear; above 1 a conceder.
+        A positive number. Below 1 the strategy concedes late (Boulware), at 1 linearly, and above 1 early.
     """
 
     def __init__(self, exponent: float) -> None:
@@ -129,28 +128,27 @@ class TimeDependent(Negotiator):
         self.exponent = exponent
 
     def target(self, view: View, progress: float) -> float:
-        """Own gain that it aims at, units of utility, at a progress from 0 to 1."""
+        """Return the gain that this side demands when a share `progress` of the time has passed."""
         return float(best_gain(view) * (1.0 - progress ** (1.0 / self.exponent)))
 
     def estimate(self, view: View) -> Floats:
-        """(P,) array: what it takes the other's gains to be."""
+        """Return this side's estimate of the other side's gain from each package."""
         return view.other
 
     def propose(self, view: View) -> int:
-        """Of what reaches its target now, the package that by its estimate gives the other most."""
+        """Return the package that seems best for the other side among those that reach the current target."""
         return most_welcome(view, self.estimate(view), self.target(view, view.progress))
 
     def insists(self, view: View) -> float:
-        """The target of its next turn."""
+        """Return the smallest acceptable gain, which is the target for the next turn."""
         return self.target(view, view.next_progress)
 
 
 class TitForTat(Negotiator):
-    """Concedes as much as the other did between its last two offers, both counted in its own gains.
+    """A strategy that matches the other side's concessions and retractions, measured in its own gains.
 
-    Absolute tit for tat (Faratin, Sierra and Jennings 1998), which takes back what the other takes back. It never
-    concedes past its own gain at the Nash solution as it estimates it, the bound of the nice tit for tat of
-    Baarslag, Hindriks and Jonker (2013); so two of them that both wait for the other do not agree before the last turn.
+    This is absolute tit for tat (Faratin, Sierra and Jennings 1998). It never concedes beyond its estimate of the Nash
+    solution (Baarslag, Hindriks and Jonker 2013). Two such negotiators wait for each other until the last turn.
     """
 
     def __init__(self) -> None:
@@ -158,7 +156,7 @@ class TitForTat(Negotiator):
         self._heard: float | None = None
 
     def hears(self, view: View, offer: int) -> None:
-        """Count the other's concession since its last offer."""
+        """Record how much the other side has conceded since its previous offer."""
         if offer == NONE:
             return
         gain = float(view.own[offer])
@@ -168,20 +166,20 @@ class TitForTat(Negotiator):
         self._heard = gain
 
     def target(self, view: View) -> float:
-        """Own gain that it aims at: its best less what it has conceded, not below its bound, units of utility."""
+        """Return the gain that this side demands: its best gain minus concessions, but at least its Nash gain."""
         return max(best_gain(view) - self._conceded, self._floor(view))
 
     def propose(self, view: View) -> int:
-        """Of what reaches its target, the package that by its estimate gives the other most."""
+        """Return the package that seems best for the other side among those that reach the current target."""
         return most_welcome(view, view.other, self.target(view))
 
     def insists(self, view: View) -> float:
-        """Its target, the offer on the table taken into account."""
+        """Return the smallest acceptable gain, which is the target after the other side's latest offer."""
         return self.target(view)
 
     @staticmethod
     def _floor(view: View) -> float:
-        """Its own gain at the greatest product of gains; 0 where it sees nothing acceptable to both."""
+        """Return this side's gain at the estimated Nash solution, or 0 if no package seems acceptable to both."""
         both = view.admissible & (view.other >= 0.0)
         if not both.any():
             return 0.0
@@ -192,19 +190,19 @@ class TitForTat(Negotiator):
 # -- Subgame-perfect play of the finite game of alternating offers -----------------------------
 
 OWN, OTHER = 0, 1
-"""Who proposes."""
+"""Indices of this side and the other side as the proposer."""
 
 
 @dataclass(frozen=True)
 class _Offers:
-    """What one side can offer, by what it gives the other: a staircase, looked up by bisection."""
+    """A proposer's efficient offers, sorted by the responder's gain for binary search."""
 
-    received: list[float]  # gain of who answers, ascending
-    package: list[int]  # best for who proposes among those that give as much or more
+    received: list[float]  # the responder's gains, ascending
+    package: list[int]  # the proposer's best package that gives the responder at least that gain
 
     @classmethod
     def of(cls, proposer: Floats, answerer: Floats, zone: Bools) -> _Offers:
-        """Sort once: ties go to the other's greater gain, then to the lowest number."""
+        """Find the efficient offers in the zone of agreement. Ties favour the responder, then the lowest index."""
         places = np.flatnonzero(zone)
         order = places[np.lexsort((places, -answerer[places], -proposer[places]))]
         given = answerer[order]
@@ -213,16 +211,15 @@ class _Offers:
         return cls(answerer[steps].tolist(), steps.tolist())
 
     def best(self, least: float) -> int:
-        """The proposer's best package that gives the other at least so much."""
+        """Return the proposer's best package that gives the responder a gain of at least `least`."""
         return self.package[bisect.bisect_left(self.received, least)]
 
 
 class BestResponse(Negotiator):
-    """Subgame-perfect play if the other's gains are as estimated (Ståhl 1972; Rubinstein 1982).
+    """The subgame-perfect strategy, given its estimate of the other side's gains (Ståhl 1972; Rubinstein 1982).
 
-    Backward induction from the last turn: who proposes takes the best package that gives the other at least its
-    discounted gain from proposing next (nothing, after the last). Since gains are stationary, waiting only
-    discounts: what would be agreed next turn can be agreed now, so it is never better to delay.
+    It uses backward induction from the last turn. The proposer chooses its best package that gives the responder at
+    least the discounted gain from proposing next. Gains are stationary, so delay is never beneficial.
     """
 
     def __init__(self) -> None:
@@ -231,17 +228,17 @@ class BestResponse(Negotiator):
         self._path: tuple[list[int], list[int]] = ([], [])
 
     def propose(self, view: View) -> int:
-        """The equilibrium offer; where it sees nothing acceptable to both, what it would itself like best."""
+        """Return the equilibrium offer, or this side's favourite package if none seems acceptable to both."""
         planned = self._plan(view, OWN, view.turns_left)
         return planned if planned != NONE else most_welcome(view, view.other, best_gain(view))
 
     def insists(self, view: View) -> float:
-        """Its discounted gain from proposing next turn; 0 where it expects no agreement."""
+        """Return this side's discounted gain from proposing in the next turn, or 0 if it expects no agreement."""
         planned = self._plan(view, OWN, view.turns_left - 1)
         return view.delta_own * float(view.own[planned]) if planned != NONE else 0.0
 
     def _plan(self, view: View, proposer: int, turns: int) -> int:
-        """Equilibrium offer of a side with so many turns left, the induction being carried on from where it is."""
+        """Return a proposer's equilibrium offer with `turns` turns left, extending the cached induction as needed."""
         self._look(view)
         if self._offers is None or turns < 1:
             return NONE
@@ -256,7 +253,7 @@ class BestResponse(Negotiator):
         return self._path[proposer][turns - 1]
 
     def _look(self, view: View) -> None:
-        """Sort anew where gains, vetoes or discounts are not those that it knows."""
+        """Reset the cached solution if the gains, vetoes or discount factors have changed."""
         if self._known is not None and _same(self._known, view):
             return
         deltas = (view.delta_own, view.delta_other)
@@ -272,7 +269,7 @@ class BestResponse(Negotiator):
 
 
 def _same(known: tuple[Floats, Floats, Bools, float, float], view: View) -> bool:
-    """Whether a view shows the game that is known, its values compared one by one: arrays may be filled anew."""
+    """Return whether a view has the cached gains, vetoes and discount factors, comparing arrays by value."""
     own, other, free, *deltas = known
     return (
         deltas == [view.delta_own, view.delta_other]
@@ -286,18 +283,17 @@ def _same(known: tuple[Floats, Floats, Bools, float, float], view: View) -> bool
 
 
 class Bayesian(TimeDependent):
-    """Learns the other's issue weights by Bayes' rule (Hindriks and Tykhonov 2008, scalable form).
+    """A time-dependent strategy that learns the other side's issue weights (Hindriks and Tykhonov 2008).
 
-    Under hypothesis h the other's utility is additive, each issue's prior value times a factor. An offer is as
-    likely as the normal density of its gain under h, as a share of the other's best, about the share that a linear
-    concession from that best to 0 would have reached. Hypotheses are equally likely at first. The estimate is the
-    posterior mean, less the reservation value implied by the prior estimate in the view: the mean over packages of
-    additive prior utility less prior gain, which war and not the weights determine. Concession is `TimeDependent`.
+    Each hypothesis multiplies the prior value of each issue by a weight, and all start out equally likely. The other
+    side is assumed to concede linearly from its best gain to 0, with normally distributed deviations. Its gains are
+    estimated as the posterior mean utility minus its reservation value. That value depends on the war and not on the
+    weights, so it is taken from the prior estimate.
 
     Parameters
     ----------
     exponent : float
-        Of its own concession.
+        The concession exponent; see `TimeDependent`.
     choices : (P, k) array of int
         Option of each of the k issues in each package.
     values : k arrays
@@ -313,7 +309,7 @@ class Bayesian(TimeDependent):
     ) -> None:
         super().__init__(exponent)
         if not sigma > 0.0 or (hypotheses < 0.0).any() or hypotheses.shape[1:] != (len(values),):
-            raise ValueError("sigma must be above 0, and hypotheses factors of 0 or more, one an issue")
+            raise ValueError("sigma must be above 0, and hypotheses need one non-negative weight per issue")
         self._worth = np.column_stack([of[choices[:, issue]] for issue, of in enumerate(values)])
         self._hypotheses, self.sigma = hypotheses, sigma
         self._log_posterior = np.zeros(len(hypotheses))
@@ -322,21 +318,21 @@ class Bayesian(TimeDependent):
 
     @property
     def posterior(self) -> Floats:
-        """(H,) array: probability of each hypothesis, given the offers heard."""
+        """The probability of each hypothesis, given the offers so far."""
         relative = np.exp(self._log_posterior - self._log_posterior.max())
         return np.asarray(relative / relative.sum())
 
     @property
     def factors(self) -> Floats:
-        """(k,) array: posterior mean of the factor on each issue."""
+        """The posterior mean of the other side's weight on each issue."""
         return np.asarray(self.posterior @ self._hypotheses)
 
     def estimate(self, view: View) -> Floats:
-        """(P,) array: posterior mean of the other's gains, units of utility."""
+        """Return the posterior mean of the other side's gain from each package."""
         return np.asarray(self._worth @ self.factors - self._reservation(view))
 
     def hears(self, view: View, offer: int) -> None:
-        """Weigh each hypothesis by how well the offer fits a linear concession under it."""
+        """Update the posterior by how well the offer fits linear concession under each hypothesis."""
         if offer == NONE:
             return
         gain = self._hypotheses @ self._worth[offer] - self._reservation(view)
@@ -347,7 +343,7 @@ class Bayesian(TimeDependent):
         return float(np.mean(self._worth.sum(axis=1) - view.other))
 
     def _scale(self, view: View) -> Floats:
-        """(H,) array: the other's best open gain under each hypothesis; computed anew when vetoes change."""
+        """Return the other side's best available gain under each hypothesis, cached until the vetoes change."""
         if self._open is None or not np.array_equal(self._open, view.open):
             self._open, reservation = view.open.copy(), self._reservation(view)
             rows = self._worth[self._open] if self._open.any() else self._worth
@@ -362,25 +358,25 @@ class Bayesian(TimeDependent):
 __all__ = ["STRATEGIES", "Bayesian", "BestResponse", "Negotiator", "TimeDependent", "TitForTat", "View"]
 
 LINEAR = 1.0
-"""Exponent at which the target falls in proportion to time; what is below is a boulware, what is above a conceder."""
+"""The exponent of linear concession. Smaller exponents concede later, and larger ones earlier."""
 
 
 def boulware(*, exponent: float) -> TimeDependent:
-    """A negotiator who concedes late: exponent above 0 and at most 1."""
+    """Return a negotiator that concedes late. The exponent must be above 0 and at most 1."""
     if not exponent <= LINEAR:
-        raise ValueError(f"exponent is {exponent}; that of a boulware is at most {LINEAR:g}")
+        raise ValueError(f"exponent is {exponent}; for the boulware strategy it must be at most {LINEAR:g}")
     return TimeDependent(exponent)
 
 
 def linear() -> TimeDependent:
-    """A negotiator whose target falls in proportion to time."""
+    """Return a negotiator that concedes at a constant rate."""
     return TimeDependent(LINEAR)
 
 
 def conceder(*, exponent: float) -> TimeDependent:
-    """A negotiator who concedes early: exponent of at least 1."""
+    """Return a negotiator that concedes early. The exponent must be at least 1."""
     if not exponent >= LINEAR:
-        raise ValueError(f"exponent is {exponent}; that of a conceder is at least {LINEAR:g}")
+        raise ValueError(f"exponent is {exponent}; for the conceder strategy it must be at least {LINEAR:g}")
     return TimeDependent(exponent)
 
 
@@ -392,4 +388,4 @@ STRATEGIES: dict[str, Callable[..., Negotiator]] = {
     "bayesian": Bayesian,
     "best-response": BestResponse,
 }
-"""Name -> what makes a new negotiator of that strategy, one a negotiation, from its parameters by name."""
+"""Maps each strategy's name to a factory. Negotiators have state, so each negotiation needs new ones."""

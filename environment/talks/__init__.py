@@ -1,1 +1,1 @@
-"""The talks: packages of terms, the table at which they are bargained over, and the war that goes on meanwhile."""
+"""The environment of the talks: packages of terms, negotiation protocols, and the war that continues meanwhile."""

@@ -1,7 +1,7 @@
-"""The table as a Mesa model: sessions and rounds on the clock, while the war goes on at the front.
+"""A Mesa model of one negotiation, with scheduled sessions and rounds while the war continues.
 
-The delegations, the mediator and those consulted are agents, known by their contract alone
-(`environment.talks.model`). Time is that of the whole course: ms since the first talks began.
+The agents implement the interfaces in `environment.talks.parties`. Times are in milliseconds since the first
+negotiation of the run began.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ from environment.talks.packages import RUSSIA, UKRAINE, Space
 
 
 class ClockworkModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
-    """Agents, an agenda of events, draws by address and a log.
+    """Base class for a Mesa model with an ordered event queue, counter-based random numbers and an event log.
 
     Parameters
     ----------
@@ -45,7 +45,7 @@ class ClockworkModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
     keep_log
         Whether to keep the event log.
     heartbeat
-        Whether Mesa's hourly step runs (only where something watches: it costs more than the model).
+        Whether Mesa's hourly step runs. It is slower than the model itself, so use it only for visualisation.
     """
 
     def __init__(self, seed: int, replication: int, keep_log: bool, heartbeat: bool) -> None:
@@ -63,14 +63,14 @@ class ClockworkModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
     @property
     @abstractmethod
     def over(self) -> bool:
-        """Whether nothing more is to happen."""
+        """Whether the simulation has ended."""
 
     @abstractmethod
     def happen(self, entry: Entry) -> None:
-        """Do what an entry of the agenda stands for."""
+        """Handle one event from the queue."""
 
     def draw(self, stream: int, actor: int, index: int) -> tuple[float, float]:
-        """Two uniforms in [0, 1) at an address: a pure function of what they are for (R01)."""
+        """Return two uniform numbers in [0, 1), determined by the seed, replication and arguments (R01)."""
         return uniforms(self.key0, self.key1, self.replication, stream, actor, index)
 
     def note(
@@ -88,29 +88,29 @@ class ClockworkModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
         y: float = 0.0,
         z: float = 0.0,
     ) -> None:
-        """Enter an event in the log."""
+        """Append an event to the log, if a log is kept."""
         if self.keep_log:
             self.log.append(
                 Row(self.now, event, actor, sector, level, case, clock, tier, clause, evidence, x, y, z)
             )
 
     def step(self) -> None:
-        """The heartbeat: nothing happens on it; it lets a page look once an hour."""
+        """Do nothing. The hourly step exists only so that a dashboard can sample the model."""
 
-    def _arm(self) -> None:
+    def _schedule_next(self) -> None:
         time = self.agenda.next_time()
         if time is not None:
             self.schedule_event(self._on_instant, at=time / HOUR)
 
     def _on_instant(self) -> None:
-        """Everything due at this instant, in the order of its keys."""
+        """Handle all events that are due at the next event time, in priority order."""
         self.now = self.agenda.next_time() or 0
         while not self.over and self.agenda.next_time() == self.now:
             self.happen(self.agenda.pop())
         if self.over:
             self.agenda.clear()
         else:
-            self._arm()
+            self._schedule_next()
 
     @property
     def day(self) -> int:
@@ -125,22 +125,22 @@ type Mask = NDArray[np.bool_]
 
 @dataclass(frozen=True)
 class Turn:
-    """What a delegation sees when it is its turn to speak.
+    """The state of the negotiation that a delegation sees on its turn.
 
     Parameters
     ----------
     open
-        (P,): packages on which nobody who was consulted has laid a veto.
+        Mask of the packages that neither the United States nor Europe has vetoed.
     progress
         Share of the time to the deadline that has passed, 0 to 1.
     left
-        Turns that are left, this one included.
+        Number of remaining turns, including this one.
     years
         Mean time to the next turn.
     breakdown
-        Chance that the talks break down before it.
+        Probability that the talks break down before the next turn.
     opening, last
-        Whether it is the first of a session; whether it is the last before the deadline.
+        Whether this is the first turn of a session, and whether it is the last before the deadline.
     """
 
     open: Mask
@@ -153,50 +153,50 @@ class Turn:
 
 
 class Delegation(Protocol):
-    """A principal at the table, Russia or Ukraine: without its consent there is no agreement."""
+    """The interface of Russia's or Ukraine's delegation. An agreement needs the consent of both."""
 
     def informed(self, donetsk_km2: float) -> None:
-        """It reckons anew what every package is worth to it."""
+        """Recompute the gain from each package, given the area of Donetsk oblast that Ukraine still holds."""
 
     def stays(self, open_packages: Mask) -> bool:
-        """Whether anything on the table is better for it than the war."""
+        """Return whether any package without a veto is at least as good for this side as continued war."""
 
     def proposes(self, turn: Turn) -> int:
-        """The package that it offers, or -1."""
+        """Return the index of the package to offer, or -1 to make no offer."""
 
     def answers(self, turn: Turn, package: int) -> bool:
-        """Whether it accepts an offer or a text."""
+        """Return whether this side accepts a proposed package."""
 
     def hears(self, turn: Turn, package: int) -> None:
-        """The other side has made an offer."""
+        """Observe an offer from the other side."""
 
     def objects(self, package: int) -> int:
-        """The issue of a text that it minds most."""
+        """Return the index of the issue in a proposed package to which this side objects most."""
 
 
 class Consulted(Protocol):
-    """Somebody who can withhold its own forces or guarantees."""
+    """The interface of a third party that can veto packages involving its own forces or guarantees."""
 
     def informed(self, donetsk_km2: float) -> None:
-        """It reckons anew what every package is worth to it."""
+        """Recompute the gain from each package, given the area of Donetsk oblast that Ukraine still holds."""
 
     def admits(self) -> Mask:
-        """(P,): packages that it is ready to underwrite."""
+        """Return a mask of the packages that this party does not veto."""
 
 
 class Mediator(Consulted, Protocol):
-    """Who tables texts; it underwrites guarantees of its own as well."""
+    """The interface of a mediator, which proposes packages and can veto those that involve its own guarantee."""
 
     def tables(self, turn: Turn, text: int, objections: Mapping[int, int], refused: frozenset[int]) -> int:
-        """The next text, from the last one (-1: none yet) and what each party minded in it; -1 if it has none."""
+        """Return the next package to propose, given the last one (`text`) and the objections; -1 means none."""
 
     def hears(self, turn: Turn, side: int, text: int, accepted: bool) -> None:
-        """A party has answered its text."""
+        """Observe whether one side accepted the mediator's proposal."""
 
 
 @dataclass(frozen=True)
 class Table:
-    """Everybody: the principals in the order Russia, Ukraine, the mediator, and Europe, which is consulted."""
+    """The participants in the talks: the delegations of Russia and Ukraine (in that order), the mediator and Europe."""
 
     principals: tuple[Delegation, Delegation]
     mediator: Mediator
@@ -210,17 +210,17 @@ WEEK = 7 * DAY
 
 @dataclass
 class Front:
-    """Ground taken since the course began, what is left of the disputed area, km2, and how far truces shifted power.
+    """The state of the war: territory taken and disputed area remaining, in km2, and the shift of power.
 
-    Land that an agreement cedes is not counted here.
+    `taken` excludes land that is ceded by agreement.
     """
 
     taken: float
     donetsk: float
-    shift: float = 0.0  # of power against Ukraine, after a truce
+    shift: float = 0.0  # shift of power against Ukraine during earlier cease-fires
 
     def loses(self, ground: float, share: float) -> None:
-        """Ground is taken, a share of it in Donetsk oblast while any is left."""
+        """Record a loss of territory, of which `share` lies in Donetsk oblast while Ukraine holds any of it."""
         self.taken += ground
         self.donetsk -= ground_in_donetsk(ground, share, self.donetsk)
 
@@ -231,16 +231,16 @@ class Front:
         end: int,
         draw: Callable[[int, int, int], tuple[float, float]],
     ) -> float:
-        """Let the front move from one instant to a later one of the same week.
+        """Move the front between two times within one week, at that week's random rate of advance.
 
         Parameters
         ----------
         values
             Parameters of the talks.
         start, end
-            ms since the course began.
+            Times in milliseconds since the run began.
         draw
-            Two uniforms by stream, actor and index.
+            Function that returns two uniform numbers for a stream, actor and index.
 
         Returns
         -------
@@ -258,14 +258,14 @@ class Front:
 # -- The two protocols: stacked alternating offers, and one text that the mediator tables and the parties answer.
 
 AGREED, DEADLINE, WALKOUT, BREAKDOWN, HORIZON, EXHAUSTION = range(6)
-"""How talks end: places in `log.TALKS_ENDINGS`."""
+"""The ways in which talks end, as indices into `log.TALKS_ENDINGS`."""
 
 
 def alternating(talks: TalksModel) -> None:
-    """One turn of alternating offers: a party offers, the other accepts or speaks next (Rubinstein 1982).
+    """Play one turn of alternating offers: one side offers, and the other accepts or offers next (Rubinstein 1982).
 
-    Whoever is consulted has said beforehand what it will underwrite, and nothing else can be offered, so the
-    two principals' consent is the last (the stacked form of the protocol: Aydoğan et al. 2017).
+    Third parties state their vetoes beforehand, so the consent of the two sides is final (stacked alternating offers:
+    Aydoğan et al. 2017).
     """
     p = talks.progress
     p.rounds += 1
@@ -287,12 +287,12 @@ def alternating(talks: TalksModel) -> None:
 
 
 def mediated(talks: TalksModel) -> None:
-    """One round of a mediated single text: it is tabled, both answer, and say what they mind (Raiffa 1982)."""
+    """Play one round of single-text mediation: the mediator proposes, and each side replies (Raiffa 1982)."""
     p = talks.progress
     p.rounds += 1
     turn = talks.turn()
     if turn.opening:
-        p.refused.clear()  # the parties concede from session to session: what was refused may be tabled again
+        p.refused.clear()  # the sides concede between sessions, so rejected packages may be proposed again
     text = talks.table.mediator.tables(turn, p.text, p.objections, frozenset(p.refused))
     p.text, p.objections = text, {}
     if text < 0:
@@ -308,13 +308,13 @@ def mediated(talks: TalksModel) -> None:
 
 
 def _answer(talks: TalksModel, turn: Turn, side: int, text: int) -> None:
-    """A party answers a text; if it declines, it says what it minds most."""
+    """Record one side's reply to the mediator's proposal, with its main objection if it declines."""
     delegation = talks.table.principals[side]
     accepts = delegation.answers(turn, text)
     if not accepts:
         talks.progress.objections[side] = delegation.objects(text)
-    minded = float(talks.progress.objections.get(side, -1))
-    talks.note(Event.ANSWER, side, x=float(talks.space.codes[text]), y=float(accepts), z=minded)
+    objection = float(talks.progress.objections.get(side, -1))
+    talks.note(Event.ANSWER, side, x=float(talks.space.codes[text]), y=float(accepts), z=objection)
     talks.table.mediator.hears(turn, side, text, accepts)
 
 
@@ -325,35 +325,35 @@ PROTOCOLS: dict[str, Callable[[TalksModel], None]] = {"alternating": alternating
 
 YEAR = 365 * DAY
 FAR = 1 << 62
-"""An instant beyond all others."""
+"""A time in milliseconds that is later than any event."""
 
 
 class TalksClass(IntEnum):
-    """Classes of events in the talks, in the order in which they happen at one instant."""
+    """The event types of the talks, in the order in which simultaneous events are handled."""
 
-    FRONT = 0  # a week of war is booked
+    FRONT = 0  # the weekly movement of the front
     BREAKDOWN = 1  # something outside the talks ends them
     SESSION = 2  # the parties meet
-    ROUND = 3  # an offer, or a text, and the answers
-    DEADLINE = 4  # nobody comes any more, the war has ended of itself, or the time looked at has
+    ROUND = 3  # one proposal and the replies to it
+    DEADLINE = 4  # the deadline, the war's end by exhaustion, or the horizon
 
 
 @dataclass
 class Progress:
-    """Where the talks stand."""
+    """The current state of a negotiation: its session, round, proposal, objections and vetoes."""
 
     session: int = 0
     rounds: int = 0
-    place: int = 0  # of the round in its session, from 0
-    text: int = -1  # place of the mediator's text on the table
-    objections: dict[int, int] = field(default_factory=dict)  # issue that each party minded in it
+    place: int = 0  # index of the round within its session
+    text: int = -1  # index of the package that the mediator last proposed
+    objections: dict[int, int] = field(default_factory=dict)  # the issue to which each side objected
     refused: set[int] = field(default_factory=set)
     speaker: int = 0  # who makes the next offer
     vetoes: dict[int, int] = field(default_factory=dict)  # number of packages ruled out, by actor
 
 
 class TalksModel(ClockworkModel):
-    """One round of talks, from the first session to an agreement or its failure.
+    """A Mesa model of one negotiation, from the first session to agreement or failure.
 
     Parameters
     ----------
@@ -362,15 +362,15 @@ class TalksModel(ClockworkModel):
     values
         Parameters of the talks.
     assemble
-        Makes those who sit at the table, given the model.
+        Function that creates the participants, given the model.
     front
-        The war's front; it moves while they talk.
+        The state of the war, which is updated during the talks.
     seed, replication, keep_log, heartbeat
-        As of any model.
+        See `ClockworkModel`.
     number
-        Which talks of the course these are, from 0.
+        Index of this negotiation within the run, from 0.
     start, horizon, exhaustion
-        ms since the course began: when they begin, when the time looked at ends, and when the war would end by itself.
+        Times in milliseconds at which the talks begin, the simulation ends, and the war would end in exhaustion.
     """
 
     def __init__(
@@ -408,10 +408,10 @@ class TalksModel(ClockworkModel):
         self.table = assemble(self)
         self.note(Event.TALKS_BEGIN, x=number + 1)
         self._begin(exponential(need))
-        self._arm()
+        self._schedule_next()
 
     def _begin(self, need: float) -> None:
-        """Arm the first session, the war, the deadline and what may end the talks from outside."""
+        """Schedule the first session, the movement of the front, the deadline and any random breakdown."""
         self.agenda.add(self.now, TalksClass.SESSION)
         self.agenda.add((self.now // WEEK + 1) * WEEK, TalksClass.FRONT)
         self.agenda.add(self.last, TalksClass.DEADLINE)
@@ -427,10 +427,10 @@ class TalksModel(ClockworkModel):
         return self.outcome >= 0
 
     def happen(self, entry: Entry) -> None:
-        """What an entry of the agenda stands for."""
+        """Handle one event: a movement of the front, a session, a round, a breakdown or the deadline."""
         kind = TalksClass(entry.kind)
         if kind is TalksClass.FRONT:
-            self._book()
+            self._advance_front()
             self.agenda.add(self.now + WEEK, TalksClass.FRONT)
         elif kind is TalksClass.SESSION:
             self._session()
@@ -444,13 +444,13 @@ class TalksModel(ClockworkModel):
             self.end(EXHAUSTION if self.now >= self.exhaustion else late)
 
     def run(self) -> int:
-        """Talk to the end; the place of the package agreed, or -1."""
+        """Run the negotiation to its end, and return the index of the agreed package or -1."""
         self.run_until(self.last / HOUR)
         return self.agreed
 
     def end(self, outcome: int, actor: int = -1) -> None:
-        """End the talks."""
-        self._book()
+        """End the talks with the given outcome, and log it."""
+        self._advance_front()
         self.outcome = outcome
         if outcome == AGREED:
             self.note(Event.AGREEMENT, x=float(self.space.codes[self.agreed]), y=float(self.progress.rounds))
@@ -458,7 +458,7 @@ class TalksModel(ClockworkModel):
         self.running = False
 
     def turn(self) -> Turn:
-        """What whoever speaks now sees."""
+        """Return the state of the negotiation that the current speaker sees."""
         left = self.turns_left()
         years = (self.deadline - self.now) / YEAR / left
         return Turn(
@@ -472,25 +472,25 @@ class TalksModel(ClockworkModel):
         )
 
     def turns_left(self) -> int:
-        """Rounds that can still be held before the deadline, this one included."""
+        """Return the number of rounds remaining before the deadline, including the current one."""
         return max(1, self.rounds_in_all - self.progress.rounds + 1)
 
     def _rounds_in_all(self) -> int:
-        """Rounds that can be held before the deadline, which may cut a session short."""
+        """Return the total number of rounds before the deadline, which may cut the last session short."""
         gap = milliseconds(24.0 * float(self.values["talks.session_days"]))
         opens = range(self.start, self.deadline, gap)
         return sum(min(self.rounds_a_session, -(-(self.deadline - at) // self.pace)) for at in opens)
 
-    def _book(self) -> None:
-        """Let the front move up to now."""
+    def _advance_front(self) -> None:
+        """Move the front up to the current time, and log the territory taken."""
         if self.now > self.booked:
             ground = self.front.advance(self.values, self.booked, self.now, self.draw)
             self.booked = self.now
             self.note(Event.FRONT_MOVES, x=ground, y=self.front.donetsk)
 
     def _session(self) -> None:
-        """The parties meet: everybody reckons anew, those consulted say what they would take part in."""
-        self._book()
+        """Open a session: update gains and vetoes, let either side walk out, and schedule the rounds."""
+        self._advance_front()
         p = self.progress
         p.session += 1
         venue = float((p.session - 1) % len(VENUES))
@@ -509,7 +509,7 @@ class TalksModel(ClockworkModel):
             self.agenda.add(following, TalksClass.SESSION)
 
     def _consult(self) -> None:
-        """Ask those whose forces and guarantees are at stake what they would underwrite."""
+        """Update every party's gains, and collect the vetoes of the United States and Europe."""
         self.open = np.ones(self.space.size, np.bool_)
         for delegation in self.table.principals:
             delegation.informed(self.front.donetsk)
@@ -522,7 +522,7 @@ class TalksModel(ClockworkModel):
             admitted = asked.admits()
             self.open = self.open & admitted
             vetoes = int((~admitted).sum())
-            if vetoes != self.progress.vetoes.get(actor):  # said again only where it has changed
+            if vetoes != self.progress.vetoes.get(actor):  # log only changes
                 self.note(Event.CONSULTED, actor, x=float(vetoes), y=float(self.space.size))
             self.progress.vetoes[actor] = vetoes
         if self.progress.session == 1:

@@ -1,8 +1,8 @@
-"""Shards simulated by the workers of a Dask scheduler; `experiments.running.runner` stores them, as it does those made here.
+"""Simulate shards on the workers of a Dask cluster.
 
-Dask brings each shard to a worker, gives it to another where one dies, and brings the bytes back: a worker sees no
-file of the sweep. A Dask worker simulates nothing itself. It has the processes of `experiments.running.workers`, so that a run
-that hangs or kills its process is the same row as on one machine.
+Dask sends each task to a worker, reassigns it if the worker dies, and returns the shard's bytes, so workers need no
+access to the results folder. Each Dask worker delegates to the processes of `experiments.running.workers`. A run that
+hangs or crashes therefore gives the same failed row as on a single machine.
 """
 
 from __future__ import annotations
@@ -46,21 +46,21 @@ FOLDERS = ("packaging_support", "environment", "agents", "experiments")
 KINDS = (".py", ".toml", ".csv")
 
 type Versions = dict[str, str]
-"""A word or digest by what it is of."""
+"""Version numbers and digests, by the name of the component."""
 
 
 def code_digest() -> str:
-    """SHA-256 over all code and data that runs are made of, as they are on disk now."""
+    """Return the SHA-256 digest of all source and data files that affect runs, as they are on disk now."""
     paths = (path for folder in FOLDERS for path in sorted((ROOT / folder).rglob("*")))
     return files_digest(path for path in paths if path.suffix in KINDS)
 
 
 CODE = code_digest()
-"""Of the code as it was when this process began: what is in memory does not follow the disk."""
+"""Digest of the code at import time. The files on disk may change while the process runs."""
 
 
 def versions(engine: str) -> Versions:
-    """What decides the bytes of a sweep in this process.
+    """Return the versions and digests that must match for two machines to write identical shards.
 
     Parameters
     ----------
@@ -78,7 +78,7 @@ def versions(engine: str) -> Versions:
 
 
 def difference(ours: Mapping[str, str], theirs: Mapping[str, str]) -> str:
-    """In words, what differs: the value there and the value here; empty if nothing does."""
+    """Describe how a worker's versions differ from the local ones; return an empty string if they match."""
     return ", ".join(
         f"{name} {_short(theirs.get(name, 'unknown'))} there and {_short(value)} here"
         for name, value in ours.items()
@@ -97,16 +97,16 @@ CONNECT_SECONDS = 10.0
 CLOSE_SECONDS = 3.0
 ANSWER_SECONDS = 20.0  # for the scheduler to list its workers
 LATE_SECONDS = 5.0  # by which a timeout must be late to count as a pause of this process
-LOOK = 1.0  # seconds between two such questions, and between checks whether the work is still needed
-RETURN_SECONDS = 60.0  # for workers to come back when all that have done something are gone
-AHEAD = 2  # shards for each thread of a worker, so that it never waits for us
-FAULTS = 2  # workers that cannot do a shard
-EXAMINED = 3  # times that a shard is done by itself, and then run by run to find those that end their workers
-SAID = 3  # refused workers that an error names
+LOOK = 1.0  # seconds between polls of the scheduler, and between checks for cancellation
+RETURN_SECONDS = 60.0  # time to wait for usable workers to return after all of them have left
+AHEAD = 2  # shards queued per worker thread, so that workers are never idle
+FAULTS = 2  # workers that may fail on one shard before the sweep stops
+EXAMINED = 3  # attempts to isolate the runs of a shard that kill their workers
+SAID = 3  # rejected workers that an error message lists
 ADDRESS = re.compile(r"(tcp|tls)://(\[[0-9a-fA-F:.]+\]|[^\s:/\[\]@]+):(\d{1,5})")
 GREETING, LONGEST_GREETING = struct.Struct("<Q"), 2**20  # bytes
 LOST = "the worker and all that watched over it were ended"
-NOBODY = "no Dask scheduler could be reached at {} ({}); see that `dask scheduler` runs there"
+NOBODY = "no Dask scheduler could be reached at {} ({}); check that `dask scheduler` is running there"
 INSTALL = f"--cluster needs Dask, which is not installed: {how_to_install('cluster')}"
 NO_CERTIFICATE = (
     "--cluster tls://...: Dask has been given no certificates: set DASK_DISTRIBUTED__COMM__TLS__CA_FILE, "
@@ -115,12 +115,12 @@ NO_CERTIFICATE = (
 STALE = f"its code, {ROOT}, has changed on disk since it started: restart it"
 
 type Answer = tuple[str, Any]
-"""``shard`` and what `run_shard` gives; ``refused`` or ``fault`` with its reason."""
+"""A worker's reply: ``shard`` with the result of `run_shard`, or ``refused`` or ``fault`` with a reason."""
 
 
 @contextmanager
 def connected(address: str) -> Iterator[Hire]:
-    """A connection to a scheduler: gives what `experiments.running.runner.run_rounds` takes as `hire`.
+    """Connect to a Dask scheduler and yield a pool factory for `experiments.running.runner.run_rounds`.
 
     Parameters
     ----------
@@ -130,9 +130,9 @@ def connected(address: str) -> Iterator[Hire]:
     Raises
     ------
     BadInput
-        For an address that is none.
+        If the address is malformed.
     CeasefireError
-        Where Dask is not installed, and (RunFailed) where nobody answers.
+        If Dask is not installed, or the scheduler cannot be reached (`RunFailed`).
     """
     match = ADDRESS.fullmatch(address)
     if match is None or not 0 < int(match[3]) < 2**16:
@@ -146,14 +146,14 @@ def connected(address: str) -> Iterator[Hire]:
     try:
         yield partial(Cluster, client, address)
     finally:
-        with suppress(Exception):  # what is outstanding is forgotten with the connection
+        with suppress(Exception):  # closing the connection cancels outstanding tasks
             client.close(timeout=CLOSE_SECONDS)
 
 
 def _greeted(address: str, host: str, port: int) -> None:
-    """Check that a Dask scheduler listens: it sends first, beginning with the length of its message.
+    """Check that the server at an address sends Dask's handshake, which starts with the message length.
 
-    Dask's own client waits long for one that is silent, and takes other words for the length of gigabytes.
+    Dask's own client waits a long time for a silent server, and misreads other protocols as gigabyte-sized messages.
     """
     try:
         with socket.create_connection((host, port), CONNECT_SECONDS) as link:
@@ -161,7 +161,7 @@ def _greeted(address: str, host: str, port: int) -> None:
     except OSError as error:
         raise RunFailed(NOBODY.format(address, error.strerror or error)) from None
     if len(greeting) < GREETING.size or not 0 < GREETING.unpack(greeting)[0] < LONGEST_GREETING:
-        raise RunFailed(NOBODY.format(address, "what listens there is something else"))
+        raise RunFailed(NOBODY.format(address, "another kind of server is listening on that port"))
 
 
 def _dask() -> Any:
@@ -187,14 +187,14 @@ def _connect(distributed: Any, address: str) -> Any:
 
 
 class Cluster:
-    """The workers of a scheduler as a crew of `experiments.running.runner`.
+    """A worker pool that is backed by a Dask scheduler.
 
-    Every worker gets work. One that cannot take part returns the reason, is reported, and gets no more.
+    An incompatible worker returns the reason instead of a result. It is reported and receives no further tasks.
 
     Parameters
     ----------
     client, address
-        A connected Dask client, and where.
+        A connected Dask client and the scheduler's address.
     engine, run_timeout, memory
         As for `experiments.running.workers.Workers`.
     """
@@ -202,8 +202,8 @@ class Cluster:
     def __init__(self, client: Any, address: str, engine: str, run_timeout: float, memory: int) -> None:
         self._client, self._address, self._executor = client, address, client.get_executor(pure=False)
         self._order = versions(engine), (engine, run_timeout, memory)
-        self._threads: dict[str, int] = {}  # of the workers that may take part, by address
-        self._refused: dict[str, str] = {}  # why others may not
+        self._threads: dict[str, int] = {}  # thread counts of the usable workers, by address
+        self._refused: dict[str, str] = {}  # reasons for rejecting the other workers
         self._looked = self._worked = float("-inf")
         self._lock = threading.Lock()
         self._stopped, self._said = False, ""
@@ -215,12 +215,12 @@ class Cluster:
         self._stopped = True
 
     def room(self) -> int:
-        """Number of shards that may be given at once; where nobody is there, waits a moment.
+        """Return the number of shards that may be in progress at once. Without workers, wait briefly and return 0.
 
         Raises
         ------
         RunFailed
-            If the scheduler is lost, or no worker may take part.
+            If the connection is lost, or all workers are incompatible.
         """
         with self._lock:
             if time.monotonic() > self._looked + LOOK:
@@ -242,16 +242,16 @@ class Cluster:
         return 0
 
     def simulated(self, task: Task, show: Show = lambda runs: None) -> tuple[Receipt, bytes]:
-        """A shard as `run_shard` gives it; errors as for `room`."""
+        """Simulate a shard on the cluster and return its receipt and bytes; defer it if it keeps killing workers."""
         from distributed import KilledWorker
 
         try:
-            return self._done(task)
+            return self._submit(task)
         except KilledWorker:
-            raise Later(partial(self._examined, task)) from None
+            raise Later(partial(self._isolate_fatal_runs, task)) from None
 
-    def _done(self, task: Task, known: Sequence[RunResult] = ()) -> tuple[Receipt, bytes]:
-        """A shard from the first worker that may do it; Dask gives it to another where one dies."""
+    def _submit(self, task: Task, known: Sequence[RunResult] = ()) -> tuple[Receipt, bytes]:
+        """Submit a shard until a compatible worker completes it, and return its receipt and bytes."""
         work, faults = pickle.dumps((task, known)), 0
         while True:
             kind, payload = self._call_worker(work)
@@ -261,10 +261,10 @@ class Cluster:
                 return shard
             faults += kind == "fault"
             if faults == FAULTS:
-                raise RunFailed(f"{FAULTS} workers could not do the same work; the last said: {payload}")
+                raise RunFailed(f"{FAULTS} workers failed on the same task; the last error was: {payload}")
 
     def _call_worker(self, work: bytes) -> Answer:
-        """The answer of a worker to a task; ``nobody`` if no eligible worker is left."""
+        """Submit a task and return the worker's reply, or ``nobody`` if no eligible worker is left."""
         while not self.room():
             if self._stopped:
                 raise Stopped
@@ -296,21 +296,21 @@ class Cluster:
                 self._refused[address] = f"{name}: {why}"
                 self._report(f"worker {address}{name} gets no work: {why}")
 
-    def _examined(self, task: Task) -> tuple[Receipt, bytes]:
-        """A shard that ended its workers time and again, now that nothing else is being done."""
+    def _isolate_fatal_runs(self, task: Task) -> tuple[Receipt, bytes]:
+        """Retry a shard that repeatedly killed workers, isolating the responsible runs and marking them as failed."""
         from distributed import KilledWorker
 
         deadly: list[RunResult] = []
         for _ in range(EXAMINED):
             with suppress(KilledWorker):
-                return self._done(task, deadly)
+                return self._submit(task, deadly)
             deadly = []
             for run in range(task.first, task.first + task.count):
                 try:
-                    self._done(replace(task, first=run, count=1))
+                    self._submit(replace(task, first=run, count=1))
                 except KilledWorker:
                     deadly.append(RunResult(run, None, LOST, LOST))
-        raise RunFailed(f"workers keep dying on shard {task.name}, with no run to blame")
+        raise RunFailed(f"workers keep dying on shard {task.name}, and no single run is the cause")
 
     def _ask_scheduler(self) -> dict[str, int]:
         """Return the threads of all workers, by address; ask again if this process was suspended meanwhile."""
@@ -340,10 +340,10 @@ from distributed import get_worker
 try:
     said = import_module("ceasefire.experiments.running.cluster").answer(message)
 except Exception as error:
-    said = "refused", f"it has no Ceasefire of this version ({type(error).__name__}: {error})"
+    said = "refused", f"this version of Ceasefire is not installed on it ({type(error).__name__}: {error})"
 answer = get_worker().address, str(get_worker().name), *said
 """
-"""Travels as text, so that a scheduler needs no code of ours and a worker of another version can answer."""
+"""Sent as source text, so that the scheduler needs no Ceasefire and a worker with another version can reply."""
 
 
 def answer(message: bytes) -> Answer:
@@ -352,13 +352,13 @@ def answer(message: bytes) -> Answer:
     Parameters
     ----------
     message
-        Pickled: Dask's name for the task; versions of the coordinator; engine, seconds and bytes for a run; and the
-        task with what is known of some of its runs, pickled once more so that any version can read the rest.
+        A pickle of the Dask key, the coordinator's versions, the engine and its limits, and the task with any known
+        results. The task is pickled separately, so that a worker of any version can read the rest.
 
     Returns
     -------
     tuple
-        ``shard`` and what `run_shard` gives; ``refused`` or ``fault``, and the reason.
+        ``shard`` and the result of `run_shard`; or ``refused`` or ``fault`` and the reason.
     """
     from distributed import get_worker
 
@@ -366,7 +366,7 @@ def answer(message: bytes) -> Answer:
     problem = _obstacle(tuple(expected.items()), settings[0])
     if problem:
         return "refused", problem
-    # Nannies start workers as daemons, which multiprocessing lets have no children; ours end with us.
+    # Dask workers are daemons, which multiprocessing forbids to have children. Ours exit with their parent.
     vars(multiprocessing.current_process())["_config"]["daemon"] = False
     state = get_worker().state
 
@@ -377,12 +377,12 @@ def answer(message: bytes) -> Answer:
     try:
         return "shard", _workers(*settings, state.nthreads).simulated(task, known=known, is_needed=is_needed)
     except CeasefireError as error:
-        return "fault", f"it could not do its work: {error}"
+        return "fault", f"it could not complete its task: {error}"
 
 
 @lru_cache(maxsize=8)
 def _obstacle(expected: tuple[tuple[str, str], ...], engine: str) -> str | None:
-    """Why this worker may not take part; None, with the engine compiled, if it may."""
+    """Return why this worker is incompatible with the sweep. If it is compatible, compile and return None."""
     if code_digest() != CODE:
         return STALE
     differs = difference(dict(expected), versions(engine))
@@ -394,15 +394,15 @@ def _obstacle(expected: tuple[tuple[str, str], ...], engine: str) -> str | None:
 
 
 class _Workers(Workers):
-    """Processes that load the code as it is now, which must be the code that was compared."""
+    """A process pool that refuses to start processes once the code on disk differs from the verified version."""
 
-    def _hired(self) -> Worker:
+    def _start_worker(self) -> Worker:
         if code_digest() != CODE:
             raise CeasefireError(STALE)
-        return super()._hired()
+        return super()._start_worker()
 
 
 @lru_cache(maxsize=8)
 def _workers(engine: str, run_timeout: float, memory: int, size: int) -> Workers:
-    """The processes of this Dask worker, one for each of its threads."""
+    """Return this Dask worker's process pool, which has one process per thread."""
     return _Workers(engine, run_timeout, memory, size)

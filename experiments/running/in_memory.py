@@ -1,7 +1,7 @@
 """Run a small design in the threads of this process, without a results folder.
 
-The shards are those of a sweep (`experiments.running.shards.run_shard`), so the runs are the same. Nothing protects this process
-from a run that hangs, and nothing can be resumed; the web app uses it for a visitor's own settings.
+The runs are identical to those of a sweep. However, nothing protects this process from a run that hangs, and nothing
+can be resumed. The web app uses this module for a visitor's own settings.
 """
 
 from __future__ import annotations

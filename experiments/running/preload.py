@@ -1,4 +1,4 @@
-"""Loads the compiled engine with its machine code: imported where workers are forked, so that they start ready."""
+"""Load the compiled engine on import. The fork server imports this module, so that workers start ready to run."""
 
 import gc
 import sys
@@ -7,11 +7,11 @@ from importlib import import_module
 from types import SimpleNamespace
 
 SLOW_AT_FIRST = "scipy.optimize", "matplotlib.backends.backend_agg", "matplotlib.backends.backend_pdf"
-"""What the main process needs after the runs: loading it for the first time, Python compiles it and fonts are found."""
+"""Modules with a slow first import (bytecode, font cache), which is done while the model is compiling."""
 
 
 def _arrow_without_pandas() -> None:
-    """Arrow loads pandas with its first array, for a second and 50 MB; if that fails, only once it is needed."""
+    """Initialise Arrow with pandas hidden. Its first array would otherwise import pandas (one second, 50 MB)."""
     import pyarrow
 
     def find_spec(name: str, *_: object) -> None:
@@ -31,15 +31,15 @@ def _load() -> None:
     from experiments.scenario import resolve
 
     _arrow_without_pandas()
-    if not is_compiled():  # the main process is at it, which takes longer than this
+    if not is_compiled():  # the main process is compiling, which takes longer than these imports
         for library in SLOW_AT_FIRST:
             import_module(library)
     wait_until_compiled()
     compiled.simulate_many(resolve(days=1), 1, range(1))
 
 
-gc.disable()  # all that is loaded stays
-with suppress(Exception):  # a worker meets the same error, and can report it
+gc.disable()  # nothing that is loaded here becomes garbage
+with suppress(Exception):  # a worker will hit the same error and report it
     _load()
-gc.freeze()  # workers then share its memory
+gc.freeze()  # lets forked workers share these memory pages
 gc.enable()

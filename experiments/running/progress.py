@@ -1,4 +1,4 @@
-"""How far long work is: a bar on a terminal, a plain line now and then in a log."""
+"""Report progress: as a bar on a terminal, and as occasional plain lines in a log."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from typing import Any, Self
 from tqdm import tqdm
 
 EVERY = 30.0  # seconds between two lines
-SOON = 3.0  # seconds after which work that may be short shows its progress
-MANY = 200  # items below which such work never does
+SOON = 3.0  # seconds after which a usually short task starts to show progress
+MANY = 200  # tasks with fewer items never show progress
 
 
 def above_bars() -> AbstractContextManager[None]:
-    """A context in which printed lines do not run into a progress bar."""
+    """Return a context manager in which printed lines do not collide with a progress bar."""
     return tqdm.external_write_mode() if sys.stderr.isatty() else nullcontext()
 
 
@@ -27,7 +27,7 @@ def say(note: str) -> None:
 
 
 class Lines:
-    """Progress in lines, with the part of tqdm's interface that is used here."""
+    """A replacement for tqdm that prints occasional lines, for output that is not a terminal."""
 
     def __init__(self, total: int | None, initial: int, what: str, unit: str, quiet: float) -> None:
         self.total, self.n, self._first = total, initial, initial
@@ -37,17 +37,17 @@ class Lines:
         self._closed = False
 
     def update(self, count: float = 1) -> None:
-        """Count completed work; print a line if the last one is some time ago."""
+        """Add to the completed count, and print a line if enough time has passed."""
         self.n += int(count)
         if time.monotonic() - self._last >= (self._quiet if self._quiet and self._said < 0 else EVERY):
             self._print()
 
     def set_postfix_str(self, note: str) -> None:
-        """What every line from now on ends with."""
+        """Set the note that is appended to each progress line."""
         self._note = note
 
     def close(self) -> None:
-        """Say how far it came."""
+        """Print the final count, unless it was already printed or the task was short."""
         if not self._closed and self.n != self._said and time.monotonic() - self._begun >= self._quiet:
             self._print()
         self._closed = True
@@ -81,14 +81,14 @@ def bar(
     initial: int = 0,
     quiet: float = 0.0,
 ) -> Any:
-    """A progress bar on standard error.
+    """Return a progress bar on standard error, or a `Lines` reporter if that is not a terminal.
 
     Parameters
     ----------
     total, initial
-        What there is to do in all (None where that is not known), and what was done before.
+        The total count (None if unknown), and the count that is already complete.
     what, unit
-        In words; what is counted.
+        The label of the bar, and the name of the unit that it counts.
     quiet
         Seconds before anything is shown.
     """
@@ -101,7 +101,7 @@ def bar(
 
 
 def stage(what: str, total: int) -> Callable[[int], Any]:
-    """Progress of one stage, counted by the function that is returned, and closed when all is done."""
+    """Start a progress bar and return a function that advances it. The bar closes when it reaches `total`."""
     progress = bar(total, what, what.split()[-1].rstrip("s"))
 
     def step(count: int) -> None:
@@ -113,7 +113,7 @@ def stage(what: str, total: int) -> Callable[[int], Any]:
 
 
 def if_long[T](items: Collection[T], what: str, unit: str, many: int = MANY) -> Iterator[T]:
-    """The items, with their progress if there are many and they take more than a few seconds."""
+    """Yield the items, showing progress only if there are many and they take more than a few seconds."""
     if len(items) < many:
         yield from items
         return
@@ -124,7 +124,7 @@ def if_long[T](items: Collection[T], what: str, unit: str, many: int = MANY) -> 
 
 
 class Forecast:
-    """Says once how long the runs that are left will take, after some seconds of them."""
+    """Prints one estimate of the remaining time, after timing the first few seconds of runs."""
 
     def __init__(self, left: int) -> None:
         self._left, self._timed = left, 0
@@ -149,7 +149,7 @@ class Forecast:
 
 
 def counted[T](results: Iterable[T], total: int, what: str, unit: str) -> Iterator[T]:
-    """Results as they come, with their progress."""
+    """Yield results as they arrive, and advance a progress bar for each."""
     with bar(total, what, unit) as progress:
         for result in results:
             yield result

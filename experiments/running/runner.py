@@ -1,7 +1,7 @@
-"""Runs the shards of a sweep, round by round, and stores each; a run that fails is a row, not an end.
+"""Distribute the shards of a sweep to a worker pool, and store them as they are completed.
 
-Who simulates them is a `Crew`: processes of this machine (`experiments.running.workers`) or the workers of a cluster
-(`experiments.running.cluster`). For each shard that is being done a thread here waits, stores it and has it delivered.
+The pool consists of local processes (`experiments.running.workers`) or Dask workers (`experiments.running.cluster`).
+One thread per shard waits for the result and writes it. A failed run is stored as a row and does not stop the sweep.
 """
 
 from __future__ import annotations
@@ -26,31 +26,31 @@ from experiments.running.shards import RUN_MEMORY, Receipt, Task
 from experiments.running.workers import Show, Stopped, Workers
 from experiments.storage.folder import run_file, write_atomically
 
-RUN_TIMEOUT = 300.0  # seconds for one run, the compilation before the first one included
-MOST_SHARDS = 4096  # that are being done at once
-PATIENCE = 0.5  # seconds between two looks at how much room there is
-GLANCE = 0.02  # seconds between two looks at whether the awaited shards are stored
+RUN_TIMEOUT = 300.0  # seconds per run, including compilation before the first
+MOST_SHARDS = 4096  # in progress at once
+PATIENCE = 0.5  # seconds between checks of the pool's capacity
+GLANCE = 0.02  # seconds between checks of whether the awaited shards are stored
 
 type Deliver = Callable[[Receipt], None]
 type Simulated = Callable[[], tuple[Receipt, bytes]]
 
 
 class Crew(Protocol):
-    """Whoever simulates shards; stops when it is left as a context."""
+    """The interface of a pool of workers that simulate shards."""
 
     def room(self) -> int:
-        """Number of shards that may be given at once."""
+        """Return the number of shards that may be in progress at once."""
 
     def simulated(self, task: Task, show: Show) -> tuple[Receipt, bytes]:
-        """A shard as `experiments.running.shards.run_shard` gives it; raises `Later` for one that has to wait."""
+        """Simulate a shard and return its receipt and Parquet bytes; raise `Later` to postpone it."""
 
 
 type Hire = Callable[[str, float, int], AbstractContextManager[Crew]]
-"""Gives a crew for an engine, the seconds that a run may take, and the bytes."""
+"""Creates a worker pool from an engine path, a time limit per run in seconds, and a memory limit in bytes."""
 
 
 class Later(Exception):
-    """A shard has to be done by itself after all others, by the function that is given."""
+    """Raised by a pool to have a shard retried alone, with the given function, after all other shards."""
 
     def __init__(self, simulated: Simulated) -> None:
         super().__init__(simulated)
@@ -58,7 +58,7 @@ class Later(Exception):
 
 
 def bar_of(total: int | None, done: int, progress: bool) -> Any:
-    """The progress of a sweep, on standard error."""
+    """Return the progress bar of a sweep, which is disabled unless `progress` is true."""
     return bar(total, initial=done) if progress else tqdm(disable=True)
 
 
@@ -78,29 +78,28 @@ def run_rounds(
     awaited: Collection[str] = (),
     meanwhile: Callable[[], None] | None = None,
 ) -> int:
-    """Run every task of a round, then ask for the next round.
+    """Simulate and store tasks round by round, completing each round before requesting the next.
 
     Parameters
     ----------
     engine
-        Where the simulation is: ``module:function``.
+        The engine's ``module:function`` path.
     deliver
         Called with the receipt of each shard that is stored, one at a time.
     workers
         Number of processes.
     total, done
-        Number of runs in all (None where it is not known), and of those that were there before, for
-        the progress bar on standard error.
+        The total number of runs (None if unknown) and the number already stored, for the progress bar.
     run_timeout
         Seconds that one run, or one chunk of runs, may take.
     memory
-        Bytes that a worker may take beyond what it has when it is ready.
+        Bytes that a worker may allocate after it has started up.
     reached
-        Asked before every round what the progress bar shows beside the runs.
+        Returns a note for the progress bar; called before every round.
     hire
-        Who simulates; by default processes of this machine.
+        Factory for the worker pool. The default uses local processes.
     awaited, meanwhile
-        Names of shards, and what the calling thread does once they are stored, while the others are simulated.
+        Shard names, and a callback that runs in the calling thread once they are stored, while other shards continue.
 
     Returns
     -------
@@ -110,16 +109,16 @@ def run_rounds(
     Raises
     ------
     RunFailed
-        If no worker can be started, or workers keep dying with no run to blame.
+        If no worker can be started, or workers keep dying and no single run is the cause.
     OSError
-        If a shard cannot be stored. KeyboardInterrupt passes once the workers have stopped.
+        If a shard cannot be stored. A KeyboardInterrupt is re-raised after the workers have stopped.
     """
     load_engine(engine)
     hire = hire or partial(Workers, size=workers)
     with (
         bar_of(total, done, progress) as bar,
         ThreadPoolExecutor(MOST_SHARDS) as threads,
-        hire(engine, run_timeout, memory) as crew,
+        hire(engine, run_timeout, memory) as pool,
     ):
         state = Progress(
             bar, deliver, awaited=set(awaited), forecast=Forecast(total - done if progress and total else 0)
@@ -128,7 +127,7 @@ def run_rounds(
         def complete_all() -> None:
             for tasks in rounds:
                 bar.set_postfix_str(reached())
-                state.complete(tasks, crew, threads)
+                state.complete(tasks, pool, threads)
 
         state.beside(threads, complete_all, meanwhile)
     return state.failed
@@ -136,7 +135,7 @@ def run_rounds(
 
 @dataclass
 class Progress:
-    """How far a sweep is: the bar, and the runs that have failed."""
+    """Dispatches a sweep's tasks, stores their results, and tracks progress and failed runs."""
 
     bar: Any
     deliver: Deliver
@@ -144,16 +143,16 @@ class Progress:
     awaited: set[str] = field(default_factory=set)
     forecast: Forecast = field(default_factory=lambda: Forecast(0))
     _stopped: bool = False
-    _begun: Counter[str] = field(default_factory=Counter)  # runs of a shard, on the bar
+    _begun: Counter[str] = field(default_factory=Counter)  # runs counted on the bar, by shard
     _lock: threading.Lock = field(default_factory=threading.Lock)
 
     def beside(
         self, threads: ThreadPoolExecutor, work: Callable[[], None], meanwhile: Callable[[], None] | None
     ) -> None:
-        """Have a thread do the work, call `meanwhile` once the awaited shards are stored, and wait; Ctrl-C ends both.
+        """Run `work` in a thread and wait for it, calling `meanwhile` once the awaited shards are stored.
 
-        Ctrl-C strikes this thread between any two instructions, also while a future or a pool has it hold one of
-        their locks, for which the other threads would then wait for ever. So it waits by a queue that has none.
+        Ctrl-C can interrupt this thread while it holds the lock of a future or an executor, which would deadlock the
+        other threads. It therefore waits on a `SimpleQueue`, which is safe to interrupt.
         """
         ended = SimpleQueue[BaseException | None]()
 
@@ -181,7 +180,7 @@ class Progress:
             self._stopped = True
 
     def complete(self, tasks: Iterable[Task], crew: Crew, threads: ThreadPoolExecutor) -> None:
-        """Do some tasks to their end; errors as for `run_rounds`."""
+        """Simulate and store all tasks of one round. Deferred shards run last, one at a time."""
         todo = iter(tasks)
         left, doing, later = next(todo, None), dict[Future[None], Task](), list[tuple[Task, Later]]()
         while left or doing:
@@ -203,7 +202,7 @@ class Progress:
             self._finish(task, alone.simulated)
 
     def _finish(self, task: Task, simulated: Simulated) -> None:
-        """Have a shard simulated, store it and deliver it."""
+        """Simulate a shard, write its file, and pass its receipt to `deliver`."""
         receipt, data = simulated()
         write_atomically(Path(task.folder), run_file(task.name), data)
         self._show(task.name, task.count)
@@ -214,7 +213,7 @@ class Progress:
             self.awaited.discard(task.name)
 
     def _show(self, name: str, runs: int) -> None:
-        """Move the bar to that many runs of a shard; back, where it is done again."""
+        """Set a shard's contribution to the progress bar, which decreases if the shard is restarted."""
         with self._lock:
             self.bar.update(runs - self._begun[name])
             self.forecast.count(runs - self._begun[name])

@@ -1,10 +1,8 @@
-"""Many runs of one scenario as one piece of work: a shard, whose bytes do not depend on where it is simulated.
+"""Simulate a shard, which is a batch of consecutive replications of one scenario, and encode it as Parquet.
 
-`run_shard` is given all that it needs and touches no file, so it may be done here or on another machine, twice, and by
-either engine. Numeric outcomes are doubles throughout and columns stand in alphabetical order after the fixed ones, so
-that bytes depend neither on the engine, nor on the size of its chunks, nor on which run came first. Outcomes that a
-scenario lacks, such as those of a tier that its framework does not have, are stored as nulls, so that all shards of a
-folder have one schema and other programs can read them as one table.
+`run_shard` touches no files, so it can run on any machine and can safely be repeated. Numeric outcomes are always
+doubles, and outcome columns are sorted by name, so the bytes do not depend on the engine, the chunk size or the order
+of runs. Outcomes that a scenario lacks are stored as nulls, so that all shards of a folder have one schema.
 """
 
 from __future__ import annotations
@@ -34,10 +32,10 @@ if TYPE_CHECKING:
 def read_shard(
     source: bytes | Path, columns: Sequence[str] | None = None, *, drop_unused: bool = False
 ) -> pa.Table:
-    """The table of a shard, its pages checked.
+    """Read a shard into an Arrow table, verifying its page checksums.
 
-    Arrow's own threads may still be letting go of Python's memory when the program ends, which then aborts with
-    "terminate called without an active exception". Shards are small, so one thread reads them as fast.
+    Reading is single-threaded. Arrow's threads can still be releasing Python memory at exit, which aborts the program
+    with "terminate called without an active exception". Shards are small, so this costs no time.
 
     Parameters
     ----------
@@ -77,17 +75,17 @@ def _outcome_names(columns: Sequence[str]) -> Sequence[str]:
 
 # -- Many runs of one scenario as one piece of work: a shard, whose bytes do not depend on where it is simulated.
 
-RUN_MEMORY = 4 * 2**30  # bytes that a worker may take beyond what it has when it is ready
+RUN_MEMORY = 4 * 2**30  # bytes that a worker may allocate after it has started up
 
 type ReportProgress = Callable[[tuple[str, Any]], None]
-"""Hears ``("on", (first, count))`` before runs begin and ``("run", RunResult)`` after a single one."""
+"""Callback that gets ``("on", (first, count))`` before runs start, and ``("run", RunResult)`` after a single run."""
 type Fixed = tuple[tuple[str, str, Any], ...]
 """Columns with one value throughout a shard: name, Arrow type, value."""
 
 
 @dataclass(frozen=True)
 class Task:
-    """Consecutive replications of one scenario, and all that storing them needs.
+    """A self-contained description of one shard to simulate: consecutive replications of one scenario.
 
     Parameters
     ----------
@@ -100,9 +98,9 @@ class Task:
     digest, rules
         SHA-256 of the scenario and of the rules.
     fixed
-        Columns with one value throughout.
+        Columns that are constant within the shard.
     command
-        What replays a run, up to the number of its replication.
+        The shell command that reproduces a run, without its replication number.
     earlier
         Shards of a smaller sweep whose runs are not simulated again.
     shard_format
@@ -146,16 +144,16 @@ def run_shard(
     known: Sequence[RunResult] = (),
     report: ReportProgress = lambda news: None,
 ) -> tuple[Receipt, bytes]:
-    """Simulate a shard; a run that raises is a row of it, not an error.
+    """Simulate a shard. A run that raises an exception is recorded as a failed row.
 
     Parameters
     ----------
     careful
-        Whether to go one run at a time, announce each, and report what became of it.
+        Whether to simulate and report one run at a time, so that a crash can be traced to its run.
     known
-        What became of some runs earlier; they are not done again.
+        Results of runs that need not be simulated again.
     report
-        Hears what is about to be run; nobody by default.
+        Progress callback.
 
     Returns
     -------
@@ -170,7 +168,7 @@ def run_shard(
     work = _Work(task, load_engine(task.engine), _scenario(task.scenario), rows, report)
     for part in _parts(task, 1 if careful else work.engine.chunk, done):
         work.simulate(part, careful)
-    report(("on", (task.first + task.count, 0)))  # no run is to blame for what happens now
+    report(("on", (task.first + task.count, 0)))  # a crash from here on is not caused by a run
     failed = [rows.failures[replication] for replication in sorted(rows.failures)]
     if task.shard_format > 1:
         rows.add_missing(declared_outcomes(task.engine))
@@ -191,12 +189,12 @@ class _Work:
     report: ReportProgress
 
     def simulate(self, part: range, report: bool) -> None:
-        """Simulate a chunk; if it raises, each of its runs alone, so that only the bad one fails."""
+        """Simulate a chunk of runs. If that raises, repeat them one by one, so that only the faulty run fails."""
         self.report(("on", (part.start, len(part))))
         try:
             run = partial(over_sets, self.engine.run) if self.task.calibrated else self.engine.run
             columns = run(self.scenario, self.task.seed, part)
-        except (Exception, SystemExit) as error:  # noqa: BLE001 - one bad run must hurt no other
+        except (Exception, SystemExit) as error:  # noqa: BLE001 - one failed run must not affect the others
             if len(part) > 1:
                 for replication in part:
                     self.simulate(range(replication, replication + 1), report=True)
@@ -211,7 +209,7 @@ class _Work:
 
 
 def _single(columns: Columns) -> Outcomes:
-    """The outcomes of one run from its columns."""
+    """Convert columns of length 1 into a dictionary of one run's outcomes."""
     return {
         name: values[0] if isinstance(values[0], str) else float(values[0])
         for name, values in columns.items()
@@ -219,7 +217,7 @@ def _single(columns: Columns) -> Outcomes:
 
 
 def _parts(task: Task, size: int, done: Collection[int]) -> Iterator[range]:
-    """The replications of a task that are not done, in pieces of consecutive ones."""
+    """Yield the remaining replications of a task as consecutive ranges of at most `size`."""
     first = end = task.first
     while end < task.first + task.count:
         if end in done:
@@ -233,17 +231,17 @@ def _parts(task: Task, size: int, done: Collection[int]) -> Iterator[range]:
 
 @lru_cache(maxsize=4)
 def _scenario(pickled: bytes) -> Any:
-    """A scenario once per worker: all its shards share what it works out (such as its world)."""
+    """Unpickle a scenario once per worker, so that its shards share the compiled form."""
     return pickle.loads(pickled)
 
 
 class Rows:
-    """Outcomes and failures of consecutive replications, filled in any order.
+    """Collects the outcomes and failures of a shard's replications, in any order.
 
     Parameters
     ----------
     first, count
-        The replications.
+        The first replication and the number of replications.
     shard_format
         See `experiments.identity.SHARD_FORMAT`.
     """
@@ -254,7 +252,7 @@ class Rows:
         self.failures: dict[int, RunResult] = {}
 
     def put(self, replications: Sequence[int], columns: Mapping[str, Any]) -> None:
-        """Take the outcomes of some runs."""
+        """Record columns of outcomes for the given replications."""
         places = np.asarray(replications) - self._first
         for name, values in columns.items():
             kind = object if isinstance(values[0], str) else np.float64
@@ -274,14 +272,17 @@ class Rows:
         self._columns[name] = np.zeros(self._count, kind), np.zeros(self._count, bool)
 
     def take(self, result: RunResult) -> None:
-        """Take what became of one run."""
+        """Record the outcomes or the failure of one run."""
         if result.outcomes is None:
             self.failures[result.replication] = result
         else:
             self.put([result.replication], {name: [value] for name, value in result.outcomes.items()})
 
     def take_over(self, shard: bytes) -> list[int]:
-        """Take the finished runs of another shard; returns their numbers. Failed ones are repeated, for tracebacks."""
+        """Copy the matching successful runs from another shard, and return their replication numbers.
+
+        Failed runs are not copied, because their tracebacks have to be produced again.
+        """
         table = read_shard(shard)
         numbers = table["replication"].to_numpy()
         requested = (numbers >= self._first) & (numbers < self._first + self._count)
@@ -296,12 +297,12 @@ class Rows:
     def parquet(
         self, fixed: Fixed, seed: int, command: str, metadata: Mapping[str, str], calibrated: bool = False
     ) -> bytes:
-        """The bytes of a Parquet file with these rows.
+        """Encode the collected rows as a Parquet file and return its bytes.
 
         Parameters
         ----------
         command
-            The command that replays a run of this shard, up to the number of its replication.
+            The shell command that reproduces a run, without its replication number.
         metadata
             Key-value metadata of the file.
         calibrated
@@ -345,12 +346,12 @@ class Rows:
 
 
 def replayed(command: str, run: RunResult) -> str:
-    """The command that replays one run."""
+    """Return the shell command that reproduces one run."""
     return f"{command} --replication {run.replication}"
 
 
 def failure_text(command: str, failures: Sequence[RunResult], most: int = 20) -> str:
-    """What goes to `failures/` for a shard: command and traceback of each failed run, of the first ones whole.
+    """Return a shard's failure log: the replay command and error of each failed run, with the first tracebacks.
 
     Parameters
     ----------

@@ -1,7 +1,7 @@
-"""Compile the model once, with progress, before anything is timed or many processes start; or in the background.
+"""Compile the model once, in the foreground with a progress bar or in the background.
 
-Parallel cold starts have crashed on a shared cache: one process compiles, under a file lock, and the others
-read. What is compiled lies in folders named after a digest of its sources, so nothing stale is ever read.
+Compiling into a shared Numba cache from several processes can crash. One process therefore compiles under a file lock
+while the others wait. Cache folders are named after a digest of the sources, so stale code is never loaded.
 """
 
 from __future__ import annotations
@@ -28,33 +28,34 @@ from environment.sources import LOCK, MARK, VARIABLE, CodeStore, loop_sources
 from packaging_support.names import PREFIX, load_module
 
 KEPT = 6
-"""Number of cache folders of earlier sources to keep; those of the last week stay too, as they may be in use."""
+"""Number of older cache folders to keep. Folders from the last week are also kept, as they may be in use."""
 KEPT_SECONDS = 7 * 24 * 3600.0
 SWITCH = "CEASEFIRE_PLAIN"
-"""Environment variable: 1 runs the model as ordinary Python, 0 compiles it first; unset, a first run decides."""
+"""Environment variable: 1 runs the model as plain Python, and 0 always compiles it before the first run."""
 WORD = "compiling the model (once after installation or a change of its source, about half a minute)"
 WORD_ALONE = "compiling the model for this command alone, about half a minute"
 OFF = "NUMBA_DISABLE_JIT"
-"""Numba's own variable: 1 compiles nothing in any program."""
+"""Numba's environment variable that disables all compilation."""
 EACH = "CEASEFIRE_COMPILE_EACH"
-"""Environment variable: 1 where another program reads the progress, so that each function gets a line."""
+"""Environment variable: 1 prints a progress line for every compiled function, for another program to read."""
 LINES = 4
-"""Lines of progress where standard error is no terminal."""
+"""Number of progress lines to print if standard error is not a terminal."""
 _begun: list[bool] = []
-"""Not empty once this process has made sure that the model is compiled, or is about to."""
-# On a file system without locks, a file that exists is the lock, which does here.
+"""A mutable flag, which is non-empty once this process has started to check or compile the model."""
+# Without file system locks, filelock falls back to a marker file, which is sufficient here.
 warnings.filterwarnings("ignore", "flock not supported")
 
 
 def is_compiled() -> bool:
-    """Whether the model is compiled; asking does not load Numba."""
+    """Return whether the compiled model is in the cache, without importing Numba."""
     return (CodeStore("loop", loop_sources()).place / MARK).exists()
 
 
 def plain_until_compiled() -> None:
-    """Have the first run answered by plain Python while the model is compiled in the background.
+    """Make this process run the model as plain Python while another process compiles it.
 
-    To be called before the model is loaded; where it is loaded or compiled, or the user has decided, nothing happens.
+    Call this before importing the model. It does nothing if the model is already imported or compiled, or if the user
+    has set ``CEASEFIRE_PLAIN``.
     """
     if os.environ.get(OFF, "0") not in ("", "0"):
         return
@@ -77,18 +78,17 @@ def plain_until_compiled() -> None:
 
 
 def compile_in_background(reports: bool = False) -> subprocess.Popen[str] | None:
-    """Start a process that compiles and outlives this one.
+    """Start a detached process that compiles the model.
 
     Parameters
     ----------
     reports
-        Whether the process reports each function on its standard error, which is then to be read.
+        Whether the process reports each function on its standard error, which the caller must then read.
 
     Returns
     -------
     Popen or None
-        The process; None where this package cannot be found again, no process can be started, or nothing that it
-        compiles could be kept.
+        The process; None if the package cannot be located, the process cannot start, or the cache is not writable.
     """
     spec = importlib.util.find_spec("ceasefire")
     if spec is None or spec.origin is None or CodeStore("loop", loop_sources()).obstacle():
@@ -111,13 +111,13 @@ def compile_in_background(reports: bool = False) -> subprocess.Popen[str] | None
 
 
 def warm_at_first_use() -> None:
-    """As `warm`, once in a process, so that users of the library see why the first run takes long."""
+    """Compile the model if necessary, with progress messages. Only the first call in a process has an effect."""
     if not _begun:
         warm()
 
 
 def warm(quiet: bool = False, wait: bool = True, meanwhile: Callable[[], object] | None = None) -> None:
-    """Make sure that the model is compiled.
+    """Compile the model unless it is already in the cache.
 
     Parameters
     ----------
@@ -126,7 +126,7 @@ def warm(quiet: bool = False, wait: bool = True, meanwhile: Callable[[], object]
     wait
         Whether to wait for another process that is compiling it.
     meanwhile
-        Called before this process begins to compile: starts what another processor can do until it is done.
+        Called just before compiling, to start work that other processors can do in the meantime.
     """
     from environment.compiler.kernel import PLAIN, loop_store, rules_store
 
@@ -152,7 +152,7 @@ def warm(quiet: bool = False, wait: bool = True, meanwhile: Callable[[], object]
                 meanwhile()
             with nullcontext() if quiet else _progress(WORD if store.folder == store.place else WORD_ALONE):
                 _run_the_loop()
-            if store.changed() is None:  # else what was loaded may be of two states of the sources
+            if store.changed() is None:  # otherwise the compiled code may mix two versions of the sources
                 mark.touch()
     finally:
         lock.release()
@@ -161,7 +161,7 @@ def warm(quiet: bool = False, wait: bool = True, meanwhile: Callable[[], object]
 
 
 def compile_decisions() -> None:
-    """Compile the shipped decisions as Python calls them: a party of one's own may, and the browser page does."""
+    """Compile the built-in decision methods for calls from Python, as made by custom agents and the web app."""
     from environment.compiler.kernel import PLAIN, decision
     from environment.model import CeasefireModel
 
@@ -180,7 +180,7 @@ def wait_until_compiled() -> None:
     Raises
     ------
     CeasefireError
-        If it ended without compiling it.
+        If that process ended without compiling the model.
     """
     from environment.compiler.kernel import PLAIN, loop_store
 
@@ -206,7 +206,7 @@ def _run_the_loop() -> None:
 
 @contextmanager
 def _progress(verb: str) -> Iterator[None]:
-    """Show how many of the model's functions are compiled: a bar, or some lines where there is no terminal."""
+    """Show compilation progress, as a bar on a terminal and as a few lines elsewhere."""
     from numba.core import event
 
     start, total, seen = time.monotonic(), _functions(), set[Any]()
@@ -218,13 +218,13 @@ def _progress(verb: str) -> Iterator[None]:
     )  # fmt: skip
 
     class Listener(event.Listener):
-        """Hears of each function that is compiled; some are for several types of arguments."""
+        """Counts the distinct functions that Numba compiles; some are compiled for several signatures."""
 
         def on_start(self, event: Any) -> None:
-            """Nothing yet."""
+            """Ignore the start of a compilation."""
 
         def on_end(self, event: Any) -> None:
-            """One more."""
+            """Advance the progress display when a new function has been compiled."""
             before = len(seen)
             seen.add(event.data["dispatcher"].py_func)
             if before < len(seen) <= total:
@@ -240,7 +240,7 @@ def _progress(verb: str) -> Iterator[None]:
 
 
 def _functions() -> int:
-    """Number of functions that the loop and the decision rules call, directly or not."""
+    """Count the compiled functions that the event loop calls, directly or indirectly."""
     from numba.extending import is_jitted
 
     from agents import cast  # noqa: F401 - the loop calls the parties
@@ -261,7 +261,7 @@ def _functions() -> int:
 
 
 def _prune(folder: Path) -> None:
-    """Remove what was compiled from sources of long ago (another process may be at the same)."""
+    """Delete old cache folders, tolerating another process that does the same."""
     ages = {}
     for other in folder.parent.iterdir():
         with suppress(OSError):

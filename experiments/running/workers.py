@@ -1,8 +1,8 @@
-"""Worker processes: each simulates a shard at a time, and may raise, hang, eat memory or die without harm to others.
+"""A process pool in which a run can raise, hang, exhaust its memory or crash without affecting other runs.
 
-A worker reports each run before it begins. If it dies or stops reporting, its shard is repeated run by
-run, so that the run to blame is known: if it hangs once more, or costs a second worker its life, it is a failed row.
-(Python's own pool gives up all work when a worker is killed, and can stop no run that hangs.)
+A worker announces runs before it starts them. If it dies or times out, its shard is repeated one run at a time to find
+the cause. A run that times out on its own, or kills two workers, is recorded as failed. Python's standard pool is
+unsuitable, because it abandons all work when a worker is killed and cannot stop a run that hangs.
 """
 
 from __future__ import annotations
@@ -29,34 +29,34 @@ from environment.platforms import processors as processors
 from experiments.engines import DEFAULT_ENGINE, ENGINES, RunResult, error_line, load_engine
 from experiments.running.shards import Receipt, Task, run_shard
 
-ATTEMPTS = 2  # of a run whose worker dies
-LOST_SHARDS = 4  # deaths of workers on one shard that no run is to blame for
+ATTEMPTS = 2  # attempts at a run that kills its worker
+LOST_SHARDS = 4  # worker deaths per shard that no single run explains, before the sweep stops
 FAILED_STARTS = 3  # workers in a row that die before they are ready
-START_SECONDS = 300.0  # how long a worker may take until it is ready
-STOP_SECONDS = 5.0  # how long a stopped process may take to be gone
-IDLE_SECONDS = 60.0  # after which a worker without work ends by itself
+START_SECONDS = 300.0  # time limit for a worker to start
+STOP_SECONDS = 5.0  # time limit for a killed process to exit
+IDLE_SECONDS = 60.0  # an idle worker exits after this time
 PATIENCE = 0.25  # seconds between checks whether the work is still needed
 LONGEST_TICK = 2 * PATIENCE  # seconds counted between two checks at most; a longer gap is a pause of the job
-PRELOADED = ["pyarrow.parquet", __name__]  # where workers are forked
+PRELOADED = ["pyarrow.parquet", __name__]  # imported by the fork server
 READY = f"{__package__}.preload"  # loads the compiled engine with its machine code
 
 type Show = Callable[[int], None]
 """Called with the number of runs of a shard that have begun."""
 type Wanted = Callable[[], bool]
-"""Asked now and then whether to go on."""
+"""A callback that is polled during a task; returning False cancels the task."""
 
-_one_at_a_time = threading.RLock()
-"""Held to start a process or to check how it ended: `multiprocessing` checks all of them each time."""
+_process_lock = threading.RLock()
+"""Lock for starting or joining a process, because `multiprocessing` polls all children on each such call."""
 _start_method: str | None = None
 """How workers are started; decided when the first one is needed."""
 
 
 class Stopped(Exception):
-    """The work is no longer needed."""
+    """Raised when a task is cancelled because its result is no longer needed."""
 
 
 class Lost(Exception):
-    """A worker has died, or (`silent`) no longer reports."""
+    """Raised when a worker process has died or, if `silent` is true, has timed out."""
 
     def __init__(self, why: str, silent: bool = False) -> None:
         super().__init__(why)
@@ -64,23 +64,23 @@ class Lost(Exception):
 
 
 class Workers:
-    """Processes of this machine that simulate shards, each for the calling thread; a context manager.
+    """A pool of local processes that simulate shards. It is a context manager and can be called from many threads.
 
     Parameters
     ----------
     engine
-        Where the function is: ``module:name``.
+        The engine's ``module:function`` path.
     run_timeout
         Seconds that one run (or one chunk of runs) may take.
     memory
-        Bytes that a worker may take beyond what it has when it is ready.
+        Bytes that a worker may allocate after it has started up.
     size
-        Processes at most; each is started when there is work for it.
+        Largest number of processes. They are started on demand.
     """
 
     def __init__(self, engine: str, run_timeout: float, memory: int, size: int) -> None:
         self._engine, self._timeout, self._memory, self._size = engine, run_timeout, memory, size
-        self._free: LifoQueue[Worker | None] = LifoQueue()  # None is room for one
+        self._free: LifoQueue[Worker | None] = LifoQueue()  # None is a slot without a process
         for _ in range(size):
             self._free.put(None)
         self._stopped = False
@@ -93,10 +93,10 @@ class Workers:
         for worker in [self._free.get() for _ in range(self._size)]:
             if worker:
                 worker.end()
-        self._free.put(None)  # for a thread that still waits, which then sees that it is over
+        self._free.put(None)  # wakes any waiting thread, which then sees the stop flag
 
     def room(self) -> int:
-        """Shards that may be given at once: one more than there are workers, which begin it while another is stored."""
+        """Return how many shards may be in progress: one per worker, plus one so that none idles during a write."""
         return self._size + 1
 
     def simulated(
@@ -106,21 +106,21 @@ class Workers:
         known: Sequence[RunResult] = (),
         is_needed: Wanted = lambda: True,
     ) -> tuple[Receipt, bytes]:
-        """A shard as `run_shard` gives it.
+        """Simulate a shard in a worker process, retrying after crashes, and return its receipt and Parquet bytes.
 
         Parameters
         ----------
         known
-            What became of some of its runs earlier.
+            Results of runs that need not be simulated again.
 
         Raises
         ------
         RunFailed
-            If no worker can be started, or workers keep dying with no run to blame.
+            If no worker can be started, or workers keep dying and no single run is the cause.
         CeasefireError
-            If the runs cannot be stored as they are.
+            If the outcomes cannot be stored.
         Stopped
-            If it is no longer needed.
+            If the task is cancelled.
         """
         results = {result.replication: result for result in known}
         deaths: Counter[int | None] = Counter()
@@ -132,7 +132,7 @@ class Workers:
                 if worker and worker.has_ended():
                     worker.end()
                     worker = None
-                worker = worker or self._hired()
+                worker = worker or self._start_worker()
                 worker.give(task, results, careful=bool(deaths))
                 try:
                     return self._receive(worker, task, results, show, is_needed)
@@ -147,8 +147,8 @@ class Workers:
         finally:
             self._free.put(worker)
 
-    def _hired(self) -> Worker:
-        """A new worker that is ready."""
+    def _start_worker(self) -> Worker:
+        """Start a worker process and return it once it has loaded the engine."""
         why = ""
         for _ in range(FAILED_STARTS):
             worker = Worker(self._engine, self._memory)
@@ -166,7 +166,7 @@ class Workers:
     def _receive(
         self, worker: Worker, task: Task, results: dict[int, RunResult], show: Show, is_needed: Wanted
     ) -> tuple[Receipt, bytes]:
-        """Follow a worker until it has a shard; results of single runs go into `results`."""
+        """Read a worker's messages until it returns the shard, saving single-run results in `results`."""
         while True:
             kind, message = worker.receive(self._timeout, lambda: is_needed() and not self._stopped)
             if kind == "on":
@@ -189,40 +189,42 @@ class Workers:
         results: dict[int, RunResult],
         deaths: Counter[int | None],
     ) -> None:
-        """Enter a death: against the run that was alone on the worker, or against the shard."""
+        """Count a worker's death against the single run that it was simulating, or else against the shard."""
         deaths[alone] += 1
         if alone is not None and (lost.silent or deaths[alone] >= ATTEMPTS):
             results[alone] = RunResult(alone, None, str(lost), str(lost))
         elif alone is None and deaths[alone] >= LOST_SHARDS:
-            raise RunFailed(f"workers keep failing on shard {task.name}, with no run to blame: {lost}")
+            raise RunFailed(
+                f"workers keep failing on shard {task.name}, and no single run is the cause: {lost}"
+            )
 
 
 class Worker:
-    """One process and its pipe."""
+    """One worker process and the pipe that connects it to the pool."""
 
     def __init__(self, engine: str, memory: int) -> None:
-        self.alone: int | None = None  # the run that it is on, if it is on one alone
+        self.alone: int | None = None  # the current replication, if the worker is simulating a single run
         self._pipe, child = multiprocessing.Pipe()
         # Never fork this process: it has threads.
         context: Any = multiprocessing.get_context("forkserver" if load_ahead(engine) else "spawn")
         self._process: BaseProcess = context.Process(target=serve, args=(child, engine, memory), daemon=True)
-        with _one_at_a_time, interrupts_blocked(), without_script(engine.startswith("experiments.")):
+        with _process_lock, interrupts_blocked(), without_script(engine.startswith("experiments.")):
             self._process.start()
         child.close()
 
     def give(self, task: Task, results: dict[int, RunResult], careful: bool) -> None:
-        """Hand over a shard, to be done run by run if `careful`."""
+        """Send a task to the process. If `careful` is true, it simulates one run at a time."""
         self.alone = None
         with suppress(OSError):  # the next call of `receive` notices that it has ended
             self._pipe.send((task, careful, tuple(results[number] for number in sorted(results))))
 
     def receive(self, seconds: float, is_needed: Wanted) -> Any:
-        """The next message of the process.
+        """Wait for the next message from the process and return it.
 
         Raises
         ------
         Lost
-            If it dies, or sends nothing for so many seconds; it is then ended. Time in which the job was suspended or
+            If it dies, or sends nothing for `seconds`; it is then ended. Time in which the job was suspended or
             the machine slept does not count.
         Stopped
             If the work is no longer needed.
@@ -238,17 +240,17 @@ class Worker:
                 if waited > seconds:
                     self.end()
                     raise Lost(f"no result within {seconds:g} seconds", silent=True)
-            if self._pipe in ready:  # what it sent last is read although it may be gone
+            if self._pipe in ready:  # read the last message even if the process has exited
                 return self._pipe.recv()
-        raise Lost(self.end(0.2))  # a process that has closed its pipe is about to be gone
+        raise Lost(self.end(0.2))  # a process that has closed its pipe is about to exit
 
     def has_ended(self) -> bool:
-        """Whether the process has ended."""
+        """Return whether the process has exited, without waiting for it."""
         return bool(wait([self._process.sentinel], 0))
 
     def end(self, patience: float = 0.0) -> str:
         """End the process, and describe how it ended."""
-        with _one_at_a_time:
+        with _process_lock:
             self._process.join(patience)
             self._process.kill()
             self._process.join(STOP_SECONDS)
@@ -264,7 +266,7 @@ class Worker:
 
 
 def serve(pipe: Connection, engine: str, memory: int) -> None:
-    """What a worker process does: simulate shards from the pipe, and report progress, until the pipe closes."""
+    """Run a worker's main loop: receive tasks, simulate them and send the results, until idle or disconnected."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C reaches the whole group; the parent decides
     end_with_parent()
     try:
@@ -283,7 +285,7 @@ def serve(pipe: Connection, engine: str, memory: int) -> None:
 
 
 def _answer(task: Task, careful: bool, known: Sequence[RunResult], pipe: Connection) -> tuple[str, Any]:
-    """The result of a shard, or the error that prevents it."""
+    """Simulate a shard and return the message for the parent: the result, or an error description."""
     try:
         return "shard", run_shard(task, careful=careful, known=known, report=pipe.send)
     except CeasefireError as error:
@@ -309,12 +311,12 @@ def end_with_parent() -> None:
 
 
 def load_ahead(engine: str) -> bool:
-    """Begin to load what workers need, in the process that they are forked from, while this one goes on.
+    """Start the fork server, which imports the workers' modules in the background.
 
     Parameters
     ----------
     engine
-        Where the function is: ``module:name``.
+        The engine's ``module:function`` path.
 
     Returns
     -------
@@ -323,7 +325,7 @@ def load_ahead(engine: str) -> bool:
     """
     global _start_method
     first = READY if engine == ENGINES[DEFAULT_ENGINE] else "pandas"  # which Arrow loads
-    with _one_at_a_time:
+    with _process_lock:
         if _start_method is None:
             with _own_path():
                 _start_method = start_fork_server([first, *PRELOADED])
@@ -332,7 +334,7 @@ def load_ahead(engine: str) -> bool:
 
 @contextmanager
 def _own_path() -> Iterator[None]:
-    """Have a new Python import what this one does: before 3.12.8, the server of workers may load another checkout."""
+    """Pass ``sys.path`` to child interpreters. Before Python 3.12.8, the fork server can import another checkout."""
     ours = {
         "PYTHONPATH": os.pathsep.join(entry or os.curdir for entry in map(str, sys.path)),
         "PYTHONSAFEPATH": "1",
@@ -349,15 +351,14 @@ def _own_path() -> Iterator[None]:
 
 @contextmanager
 def without_script(shipped: bool = True) -> Iterator[None]:
-    """Keep a worker from running the user's script again, which would start the sweep again in every worker.
+    """Hide ``__main__`` while a worker starts, so that it does not run the user's script again.
 
-    `multiprocessing` has a child import the main module, since what it is sent may be defined there. Nothing that a
-    shipped engine needs is.
+    `multiprocessing` normally imports the main module in each child. Built-in engines need nothing from it.
     """
     if not shipped:
         yield
         return
-    with _one_at_a_time:
+    with _process_lock:
         script = sys.modules["__main__"]
         sys.modules["__main__"] = ModuleType("__main__")
         try:

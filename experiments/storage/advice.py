@@ -23,7 +23,7 @@ RESTORE = "restore {} from a backup or another copy of the folder"
 
 @dataclass(frozen=True)
 class Advice:
-    """What can be done about one results folder.
+    """Instructions for repairing or finishing one results folder.
 
     Parameters
     ----------

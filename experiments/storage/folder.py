@@ -1,4 +1,4 @@
-"""Writing a results folder: one process at a time, each file whole or not at all, and entered in the ledger."""
+"""Choose and validate a results folder, and write its files atomically."""
 
 from __future__ import annotations
 
@@ -38,22 +38,22 @@ MARK = b"ceasefire lease"
 PATIENCE = 0.5  # seconds: checking whether a folder is locked takes the lock for an instant
 WITHOUT_LOCKS = {errno.ENOSYS, errno.ENOLCK, errno.ENOTSUP, errno.EOPNOTSUPP}
 NO_LOCKS = (
-    "{} is on a file system without locks ({}), by which a results folder is kept from two writers: choose a folder on "
+    "{} is on a file system without locks ({}), which are needed to prevent simultaneous writes: choose a folder on "
     "another file system (--out), or have this one mounted with locks (Lustre: the option flock; NFS: its lock service)"
 )
 
 
 class Lease:
-    """The right to write into a folder, which is made if need be; a context manager.
+    """An exclusive write lock on a results folder, as a context manager. The folder is created if necessary.
 
     Raises
     ------
     FolderInUse
-        On entering, if another process holds it; names that process.
+        If another process holds the lock. The message names that process.
     BadInput
-        On entering, if what bears the lease's name is not a lease; it is left as it is.
+        If an unrelated file has the lock file's name. That file is left unchanged.
     CeasefireError
-        On entering, if the folder's file system has no locks.
+        If the file system does not support locks.
     """
 
     def __init__(self, folder: Path) -> None:
@@ -81,12 +81,12 @@ class Lease:
 
     def __exit__(self, *_: object) -> None:
         if can_remove_open_files():
-            self._path.unlink(missing_ok=True)  # while it is ours; a waiting process notices
+            self._path.unlink(missing_ok=True)  # unlink before releasing; a waiting process notices
         self._lock.release()
 
 
 def _sign(lease: int) -> None:
-    """Write the holder into a lease from its second byte on: on Windows the locked first byte cannot be read."""
+    """Write this process's identity into the lock file, after the first byte, which Windows makes unreadable."""
     since = datetime.now(UTC).isoformat(timespec="seconds")
     holder = {"what": MARK.decode(), "pid": os.getpid(), "host": socket.gethostname(), "since": since}
     os.write(lease, b" " + json.dumps(holder).encode() + b"\n")
@@ -99,7 +99,7 @@ def _text(path: Path) -> bytes:
 
 
 def lease_is_ours(folder: Path) -> bool:
-    """Whether the file that bears the lease's name, if there is one, is a lease: neither a link nor another's file."""
+    """Return whether the folder's lock file is absent or genuine, rather than a link or an unrelated file."""
     path = folder / LEASE
     try:
         status = path.lstat()
@@ -111,13 +111,13 @@ def lease_is_ours(folder: Path) -> bool:
 
 
 def foreign_lease_error(folder: Path) -> BadInput:
-    """The error for a folder where something else has the lease's name."""
-    allowed = f"a folder without a file {LEASE!r} of another kind (nothing was written)"
+    """Return the error for a folder in which an unrelated file has the lock file's name."""
+    allowed = f"a folder without an unrelated file named {LEASE!r} (nothing was written)"
     return BadInput("--out", str(folder), allowed)
 
 
 def is_locked(folder: Path) -> bool:
-    """Whether a living process holds the folder's lease."""
+    """Return whether a running process holds the folder's write lock."""
     if (folder / LEASE).is_symlink():
         return False
     try:
@@ -128,7 +128,7 @@ def is_locked(folder: Path) -> bool:
 
 
 def describe_holder(folder: Path) -> str:
-    """Describe the process that holds a folder."""
+    """Return an error message that names the process holding a folder's write lock."""
     holder = "another process"
     for _ in range(20):  # the holder locks first, then writes its identity
         try:
@@ -150,17 +150,17 @@ TABLES = (
     "points", "headline", "effect", "talks", "sensitivity", "interactions", "regions", "reversals", "over-sample",
     "alternatives", "thresholds", "uncertainty", "harm-endings", "harm-parameters",
 )  # fmt: skip
-"""Tables that a sweep may leave beside its runs, each a file of comma-separated values."""
+"""Base names of the CSV files that a sweep may write."""
 ASSESSMENT = "assessment.json"
-"""The assessment of a briefing, which is not computed from its runs."""
+"""File with the parts of a briefing that are not computed from its stored runs."""
 LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
-"""What draws of the posterior say of a sweep, and the runs of its cease-fires without partners."""
+"""Files with a sweep's posterior estimates and with its Ukraine-alone runs."""
 BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
 NAME = re.compile(
     rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE))}|({'|'.join(TABLES)})\.csv"
     r"|(runs|baselines)/\w[\w.-]*\.parquet|failures/\w[\w.-]*\.txt|figures/\w[\w.-]*"
 )
-"""Names of the files that a sweep enters: relative, and none leads out of the folder."""
+"""Matches the relative paths that a sweep may record. None of them can point outside the folder."""
 DIGEST = re.compile("[0-9a-f]{64}")
 
 type LedgerEntry = dict[str, Any]
@@ -168,7 +168,7 @@ type LedgerEntry = dict[str, Any]
 
 @dataclass
 class Scan:
-    """A ledger as it is found: entries by name (the last counts), numbers of damaged lines, a torn end."""
+    """A parsed checksum file: the latest entry per file, damaged line numbers, and whether the end is truncated."""
 
     entries: dict[str, LedgerEntry] = field(default_factory=dict)
     damaged: list[int] = field(default_factory=list)
@@ -176,13 +176,13 @@ class Scan:
 
 
 def ledger_line(name: str, rows: int, sha256: str) -> bytes:
-    """One line of the ledger, with a checksum of its own."""
+    """Encode one line of the checksum file, including a checksum of the line itself."""
     entry: LedgerEntry = {"name": name, "rows": rows, "sha256": sha256}
     return (json.dumps({**entry, "check": _check(entry)}) + "\n").encode()
 
 
 def append_entry(folder: Path, name: str, rows: int, sha256: str) -> None:
-    """Append a line for a file that is whole and on disk."""
+    """Record a completely written file in the folder's checksum file, and flush the record to disk."""
     with (folder / LEDGER).open("ab") as file:
         file.write(ledger_line(name, rows, sha256))
         file.flush()
@@ -190,24 +190,24 @@ def append_entry(folder: Path, name: str, rows: int, sha256: str) -> None:
 
 
 def ledger_text(entries: Iterable[LedgerEntry]) -> bytes:
-    """A whole ledger of some entries."""
+    """Encode entries as the content of a checksum file."""
     return b"".join(ledger_line(entry["name"], entry["rows"], entry["sha256"]) for entry in entries)
 
 
 def scan_ledger(folder: Path) -> Scan:
-    """Read a ledger and find its damaged lines.
+    """Parse a folder's checksum file, and return its valid entries and damaged lines.
 
     A line is also damaged if it names a file that no sweep writes, even with a valid checksum.
-    A last line without its end was being written when the writer was stopped: it is torn, not damaged.
+    A last line without a newline comes from an interrupted write. It is reported as truncated, not as damaged.
 
     Raises
     ------
     BadInput
-        If the folder has no ledger, that is, is not ours.
+        If the folder has no checksum file.
     """
     path = folder / LEDGER
     if not path.is_file():
-        raise BadInput("folder", str(folder), "a results folder (this one has no ledger)")
+        raise BadInput("folder", str(folder), "a results folder (this one has no checksum file 'ledger')")
     lines = path.read_bytes().split(b"\n")
     scan = Scan(torn=lines[-1] != b"")
     for number, line in enumerate(lines[:-1], start=1):
@@ -223,14 +223,14 @@ def scan_ledger(folder: Path) -> Scan:
 
 
 def read_ledger(folder: Path) -> dict[str, LedgerEntry]:
-    """Entries of the ledger by file name; of several for one file the last one counts.
+    """Return the latest entry for each file in a folder's checksum file.
 
     Raises
     ------
     BadInput
-        If the folder has no ledger, that is, is not ours.
+        If the folder has no checksum file.
     CeasefireError
-        If a line is damaged. (A last line cut short is left out: that file was never entered.)
+        If a line is damaged. A truncated last line is ignored.
     """
     scan = scan_ledger(folder)
     if scan.damaged:
@@ -239,13 +239,13 @@ def read_ledger(folder: Path) -> dict[str, LedgerEntry]:
 
 
 def is_derived(name: str) -> bool:
-    """Return whether a file is a product of a sweep, such as a table or a figure, that its runs can be read without."""
+    """Return whether a file is a derived output, such as a table or figure, that is not needed to read the runs."""
     needed = name in ("study.toml", "provenance.json", UKRAINE_ACTS_RUNS) or is_shard(name)
     return not needed and NAME.fullmatch(name) is not None
 
 
 def describe_damage(folder: Path, entry: Mapping[str, Any]) -> str | None:
-    """Describe the damage of the file that an entry names; None if it is intact, apart from line ends."""
+    """Compare a file with its checksum entry and describe the problem; return None if it is intact."""
     try:
         data = (folder / entry["name"]).read_bytes()
     except FileNotFoundError:
@@ -256,11 +256,11 @@ def describe_damage(folder: Path, entry: Mapping[str, Any]) -> str | None:
         return None
     if is_derived(entry["name"]):
         return "has changed since it was written"
-    return f"is damaged: its {len(data)} bytes are not those in the ledger"
+    return f"is damaged: its {len(data)} bytes do not match the recorded checksum"
 
 
 def _is_entry(entry: LedgerEntry) -> bool:
-    """Whether a line has the fields of an entry: a file of a sweep, its rows and its digest."""
+    """Return whether a parsed line has a valid file name, row count and SHA-256 digest."""
     name, rows, digest = entry["name"], entry["rows"], entry["sha256"]
     return (
         (isinstance(name, str) and NAME.fullmatch(name) is not None)
@@ -277,13 +277,13 @@ def _check(entry: Mapping[str, Any]) -> str:
 
 TEMPORARY, RUNS, FAILURES, QUARANTINE = ".tmp", "runs", "failures", "quarantine"
 EARLIER = "earlier"
-"""Runs of a sweep that is being given more runs or points, until they are stored in their new place."""
+"""Subfolder that keeps existing shards while a sweep is extended with more runs or points."""
 PARTS = "parts"
-"""Results folders of the parts of a job array, until they are joined."""
+"""Subfolder for the results of a job array's parts, until they are merged."""
 BASELINES, UKRAINE_ALONE = "baselines", "ukraine-acts"
 """The folder and the arm of the runs in which Ukraine acts alone.
 
-They stay out of ``runs/`` because scripts take every arm there that is not observe-only for the framework.
+They are kept out of ``runs/`` because scripts assume that every arm there, except observe-only, is the framework.
 """
 SHARD_FOLDERS = (RUNS, BASELINES)
 SUBFOLDERS = (TEMPORARY, *SHARD_FOLDERS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
@@ -301,18 +301,18 @@ def is_shard(name: str) -> bool:
 
 
 def free_folder(study: Study, seed: int, root: Path = Path("results")) -> Path:
-    """The default results folder of a study: the first of its names that is not taken."""
+    """Return the first unused default folder name for a study and seed."""
     return next(path for path in _names(study, seed, root) if not os.path.lexists(path))
 
 
 def last_folder(study: Study, seed: int, root: Path = Path("results")) -> Path:
-    """The default folder to resume: the last of its names that exists, else the first."""
+    """Return the latest existing default folder for a study and seed, or the first name if none exists."""
     last = None
     for path in _names(study, seed, root):
         if not os.path.lexists(path):
             return last or path
         last = path
-    raise AssertionError("names do not end")
+    raise AssertionError("no folder name is left")
 
 
 def _names(study: Study, seed: int, root: Path) -> Iterator[Path]:
@@ -323,25 +323,25 @@ def _names(study: Study, seed: int, root: Path) -> Iterator[Path]:
 
 
 def check_folder(folder: Path, resume: bool = False, ours: bool = False) -> None:
-    """Reject a folder that a sweep must not write into; writes nothing itself.
+    """Check that a sweep may write into a folder, without changing it.
 
     Parameters
     ----------
     resume
         Whether to resume a sweep in the folder.
     ours
-        Whether this process holds the lease.
+        Whether this process holds the folder's lock.
 
     Raises
     ------
     BadInput
-        If it is not a folder, or holds what is not ours, or holds a sweep that is not to be resumed.
+        If the path is not a folder, contains unrelated files, or contains a sweep although `resume` is false.
     FolderInUse
         If another process is writing into it.
     """
     allowed = "a new, an empty or a results folder" if resume else "a new or an empty folder"
     if folder.is_symlink() and not folder.exists():
-        raise BadInput("--out", str(folder), allowed + " (this is a link to nothing)")
+        raise BadInput("--out", str(folder), allowed + " (this is a broken link)")
     if not folder.exists():
         parent = next(path for path in folder.absolute().parents if path.exists())
         if not parent.is_dir():
@@ -366,10 +366,9 @@ def check_folder(folder: Path, resume: bool = False, ours: bool = False) -> None
 
 
 def is_ours(folder: Path) -> bool:
-    """Whether a folder was created by a sweep.
+    """Return whether a folder was created by a sweep.
 
-    Its ledger has a valid line, or its provenance.json identifies the sweep (a ledger may be lost), or
-    it holds a bare beginning.
+    It must have a valid checksum entry, a valid provenance.json, or only the files that a sweep creates when it starts.
     """
     if (folder / LEDGER).is_file() and scan_ledger(folder).entries:
         return True
@@ -382,7 +381,7 @@ def is_ours(folder: Path) -> bool:
 
 
 def part_folders(folder: Path) -> list[Path]:
-    """The folders of the parts that wait to be joined."""
+    """Return the folders of job-array parts that have not been merged yet."""
     parts = filter(_is_part, contents(folder / PARTS))
     return [part for part in parts if not contents(part) or is_ours(part)]
 
@@ -400,7 +399,7 @@ def _is_part(path: Path) -> bool:
 
 
 def read_provenance(folder: Path) -> dict[str, Any] | None:
-    """The content of provenance.json, if it identifies the sweep; else None."""
+    """Return the content of a folder's provenance.json, or None if it is missing or invalid."""
     try:
         provenance = json.loads((folder / "provenance.json").read_bytes())
         groups = provenance["scenarios"]
@@ -440,10 +439,9 @@ def make_subfolders(folder: Path) -> None:
 
 
 def write_atomically(folder: Path, name: str, data: bytes) -> str:
-    """Write a file of a results folder atomically; returns its SHA-256.
+    """Write a file in a results folder atomically, and return its SHA-256 digest.
 
-    It is written under a temporary name, flushed, renamed into place, and the rename flushed.
-    Any number of processes may write the same file: one of them is the last.
+    The data is written to a temporary file, flushed and renamed. If several processes write one file, the last wins.
 
     Parameters
     ----------
@@ -467,15 +465,15 @@ def write_atomically(folder: Path, name: str, data: bytes) -> str:
 
 
 def store_file(folder: Path, name: str, data: bytes) -> None:
-    """Write a file of a results folder atomically, and enter it in the ledger.
+    """Write a file in a results folder atomically, and record its checksum.
 
-    Nothing is written if the file exists with the same bytes and is in the ledger.
+    Nothing is written if an identical file is already recorded.
     """
     store_files(folder, {name: data})
 
 
 def store_files(folder: Path, files: Mapping[str, bytes]) -> None:
-    """The same for several files, by name; the ledger, which may be long, is read once."""
+    """Write several files atomically and record their checksums, skipping those that are unchanged."""
     entries = scan_ledger(folder).entries if (folder / LEDGER).is_file() else {}
     for name, data in files.items():
         target, known = folder / name, entries.get(name, {}).get("sha256")

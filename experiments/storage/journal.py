@@ -1,7 +1,7 @@
-"""What long work has finished so far, on disk, so that it resumes after Ctrl-C or a kill.
+"""Save the intermediate results of long commands, so that they can resume after an interruption.
 
-Results are appended to a file in the user's cache, which is named after the code that made them and is removed when
-the work is done. Sweeps have their results folders instead.
+Results are appended to a file in the user's cache, which is specific to the version of the code and is deleted on
+completion. Sweeps use their results folders instead.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ from experiments.running.cluster import CODE
 
 SOURCES = [path for folder in ("analysis", "page") for path in sorted((ROOT / folder).rglob("*.py"))]
 DIGEST = hashlib.sha256((CODE + files_digest(SOURCES)).encode()).hexdigest()
-"""Of the code as it was when this process began: what is in memory does not follow the disk."""
+"""Digest of the code at import time. The files on disk may change while the process runs."""
 
 
 class Journal(UserDict[str, Any]):
-    """A dictionary that writes every entry to a file, and begins with those that the file has."""
+    """A dictionary that appends every assignment to a file, and is initialised from that file."""
 
     def __init__(self, file: Path) -> None:
         self.data, self._file = read_entries(file), file
@@ -39,12 +39,12 @@ class Journal(UserDict[str, Any]):
 
 @contextmanager
 def journal(work: str) -> Iterator[Journal]:
-    """The journal of some work; it is removed when the block ends without an error.
+    """Yield a persistent dictionary for a task's intermediate results, and delete its file on success.
 
     Parameters
     ----------
     work
-        Its name, with every argument that results depend on and that their keys do not hold.
+        The task's name. It must include every argument that affects the results and is not part of their keys.
     """
     file = unfinished() / file_name(work)
     yield Journal(file)
@@ -53,24 +53,24 @@ def journal(work: str) -> Iterator[Journal]:
 
 
 def write_whole(path: Path, text: str) -> None:
-    """Write what the work came to; a kill leaves the former file or the new one."""
+    """Write a text file atomically, so that an interruption leaves either the old or the new content."""
     aside = path.with_name(f".{path.name}.part")
     aside.write_text(text, "utf-8", newline="\n")
     move(aside, path)
 
 
 def unfinished() -> Path:
-    """The folder of results of commands that were interrupted."""
+    """Return the cache folder for the intermediate results of interrupted commands."""
     return Path(platformdirs.user_cache_dir("ceasefire")) / "unfinished"
 
 
 def file_name(work: str) -> str:
-    """The name of the file of some work; other code has another."""
+    """Return the name of a task's journal file, which includes a digest of the code."""
     return f"{work}-{DIGEST[:16]}.pickle"
 
 
 def read_entries(file: Path) -> dict[Any, Any]:
-    """What a file holds. A torn end is cut off, since it would hide all that is appended later."""
+    """Return the entries of a journal file, and cut off an incomplete last entry, which would hide later ones."""
     entries, whole = {}, 0
     with (
         suppress(OSError, EOFError, pickle.UnpicklingError, AttributeError, ImportError, ValueError),
@@ -85,7 +85,7 @@ def read_entries(file: Path) -> dict[Any, Any]:
 
 
 def append_entry(file: Path, key: Any, value: Any) -> None:
-    """Add an entry to a file; a cache that cannot be written costs only the resumption."""
+    """Append an entry to a journal file. Write errors are ignored, because they only prevent resuming."""
     with suppress(OSError):
         file.parent.mkdir(parents=True, exist_ok=True)
         with file.open("ab") as kept:

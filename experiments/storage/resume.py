@@ -1,6 +1,6 @@
-"""Resumes a results folder: after a stop, with more runs or points, or after the model's source has changed.
+"""Check, repair and extend a results folder so that its sweep can be resumed.
 
-Called by the holder of the lease. A kill at any instant leaves a folder that can be resumed.
+The caller must hold the folder's lock. The folder remains resumable if the process is killed at any point.
 """
 
 from __future__ import annotations
@@ -48,38 +48,38 @@ from experiments.storage.store import failure_file
 from experiments.study import Study, stored_study
 
 type Difference = tuple[str, Any, Any]
-"""Field, value in the folder, requested value."""
+"""A mismatch between a stored and a requested sweep: field name, stored value and requested value."""
 
 
 def begin(folder: Path, plan: SweepPlan) -> None:
-    """Write study.toml and provenance.json, where they are not there already."""
+    """Write the study and provenance files of a sweep, unless the folder already has them and their runs."""
     entries = scan_ledger(folder).entries if (folder / LEDGER).is_file() else {}
     bare = not (folder / EARLIER).exists() and not any(is_shard(name) for name in entries)
     for name, data in plan.files().items():
-        if bare or name not in entries:  # without runs, what is there may be of another source
+        if bare or name not in entries:  # without runs, existing files may come from other source code
             store_file(folder, name, data)
 
 
 def check_same_sweep(folder: Path, plan: SweepPlan) -> bool:
-    """Check that a folder belongs to the same sweep, or to one with fewer runs or points; changes nothing.
+    """Check that a folder contains the requested sweep or a smaller version of it, without changing it.
 
     Returns
     -------
     bool
-        Whether it has to grow.
+        Whether the folder has to be extended with `grow`.
 
     Raises
     ------
     BadInput
-        If it belongs to another one: names the first difference, the stored and the requested value.
+        If it contains another sweep. The message gives the first difference.
     CeasefireError
         If it holds runs of an unknown sweep.
     """
     entries = scan_ledger(folder).entries if (folder / LEDGER).is_file() else {}
-    has_runs = any(contents(folder / room) for room in (*SHARD_FOLDERS, EARLIER))
+    has_runs = any(contents(folder / subfolder) for subfolder in (*SHARD_FOLDERS, EARLIER))
     if not (has_runs and read_provenance(folder)) and not any(is_shard(name) for name in entries):
         return False
-    # Where the ledger has lost the line of one of the two, its words count if they can be read.
+    # A file whose checksum entry is lost is still trusted if it can be parsed.
     intact = {
         name for name in (STUDY_FILE, PROVENANCE) if not _describe_fault(folder, entries.get(name), name)
     }
@@ -106,26 +106,26 @@ def check_same_sweep(folder: Path, plan: SweepPlan) -> bool:
     if not differences:  # if the provenance is damaged, every shard still has its metadata
         differences += _shard_differences(folder, entries, plan)
     if differences:
-        # The model version comes first, because it changes defaults too; then what could not be added.
+        # Report the model version first, because it also changes defaults; then differences that prevent extending.
         differences.sort(key=lambda difference: (difference[0] != "semantics", _grows(difference)))
         field, stored, requested = differences[0]
         others = sorted({name for name, *_ in differences[1:]} - {field})
         more = f" (also different: {', '.join(others)})" if others else ""
         if field == "semantics":
-            more = ", which another version of the model made: only that one can resume it"
+            more = ", which was written by another version of the model: only that one can resume it"
         allowed = f"{stored!r}, as in {folder}{more}; or a new folder (--out)"
         raise BadInput(field, requested, allowed, where="--resume")
     return False
 
 
 def _is_part(stored: Mapping[str, Any], requested: Mapping[str, Any]) -> bool:
-    """Whether every scenario of a folder is also requested."""
+    """Return whether every scenario in a stored sweep is also in the requested one."""
     scenarios = {(group["arm"], group["digest"]) for group in requested["scenarios"]}
     return all((group["arm"], group["digest"]) in scenarios for group in stored.get("scenarios", []))
 
 
 def _grows(difference: Difference) -> bool:
-    """Whether a difference is that of a larger sweep: more runs, points or arms, narrower intervals, or its words."""
+    """Return whether a difference only extends a sweep (more runs, points, arms or precision) or rewords it."""
     field, stored, requested = difference
     if field == "runs":
         return bool(requested > stored)
@@ -141,7 +141,7 @@ def _grows(difference: Difference) -> bool:
 
 
 def _describe_fault(folder: Path, entry: LedgerEntry | None, name: str) -> str | None:
-    """Describe the fault of a file; also checks the content of those that identify the sweep."""
+    """Describe what is wrong with a file, or return None. The study and provenance files are also parsed."""
     fault = describe_damage(folder, entry) if entry else None
     if fault is None and name == PROVENANCE and read_provenance(folder) is None:
         return "does not identify its sweep"
@@ -192,7 +192,7 @@ def _identity_differences(stored: Mapping[str, Any], requested: Mapping[str, Any
 
 
 def _version_differences(stored: Mapping[str, Any], plan: SweepPlan) -> Iterator[Difference]:
-    """Of libraries, and of the compiled loop where both sweeps name it."""
+    """Yield the differences in library versions and in the event loop's digest between a folder and a plan."""
     versions = stored.get("versions")
     if isinstance(versions, Mapping):
         for name, version in plan.libraries().items():
@@ -206,7 +206,7 @@ def _version_differences(stored: Mapping[str, Any], plan: SweepPlan) -> Iterator
 def _shard_differences(
     folder: Path, entries: Mapping[str, LedgerEntry], plan: SweepPlan
 ) -> Iterator[Difference]:
-    """Differences between the metadata of intact shards and that of the requested ones."""
+    """Yield the metadata differences of the first intact shard that does not match the plan."""
     import pyarrow as pa
     import pyarrow.parquet as pq
 
@@ -229,7 +229,7 @@ def _shard_differences(
 
 
 def keep_intact_files(folder: Path, shards: Iterable[str]) -> tuple[dict[str, int], list[str]]:
-    """Keep intact shards, move damaged ones to quarantine, and rewrite the ledger.
+    """Keep intact shards, move damaged files to quarantine, and update the checksum file.
 
     Parameters
     ----------
@@ -239,17 +239,17 @@ def keep_intact_files(folder: Path, shards: Iterable[str]) -> tuple[dict[str, in
     Returns
     -------
     tuple
-        Number of rows by name of each intact shard, and notes for the user, a sentence each.
+        The number of rows in each intact shard, by name, and messages for the user.
     """
     scan = scan_ledger(folder) if (folder / LEDGER).is_file() else Scan()
     found = {Path(name).stem for name in scan.entries}
-    found |= {path.stem for room in (*SHARD_FOLDERS, FAILURES) for path in contents(folder / room)}
+    found |= {path.stem for subfolder in (*SHARD_FOLDERS, FAILURES) for path in contents(folder / subfolder)}
     shards = [shard for shard in shards if shard in found] if found else []
     ours = {name: shard for shard in shards for name in (run_file(shard), failure_file(shard))}
     faults = {}
     for name, entry in if_long(scan.entries.items(), "checking files", "file"):
         if (is_shard(name) or name.startswith(FAILURES + "/")) and name not in ours:
-            faults[name] = "is not of this sweep"
+            faults[name] = "does not belong to this sweep"
         elif fault := _describe_fault(folder, entry, name):
             faults[name] = f"{fault}; restored"
     entries = {name: entry for name, entry in scan.entries.items() if name not in faults}
@@ -271,7 +271,7 @@ def keep_intact_files(folder: Path, shards: Iterable[str]) -> tuple[dict[str, in
 
 
 def has_failed_runs(path: Path) -> bool:
-    """Whether a whole shard has failed runs."""
+    """Return whether a shard contains a failed run or cannot be read."""
     import pyarrow as pa
 
     try:
@@ -283,25 +283,25 @@ def has_failed_runs(path: Path) -> bool:
 def _clear_unknown_files(
     folder: Path, entries: Mapping[str, LedgerEntry], ours: Collection[str]
 ) -> list[str]:
-    """Remove shards that are not in the ledger, and move other unknown files to quarantine."""
+    """Delete shards without a recorded checksum, quarantine unrelated files, and return messages about both."""
     notes, unfinished = [], 0
-    for room in (*SHARD_FOLDERS, FAILURES):
-        for path in contents(folder / room):
-            name = f"{room}/{path.name}"
+    for subfolder in (*SHARD_FOLDERS, FAILURES):
+        for path in contents(folder / subfolder):
+            name = f"{subfolder}/{path.name}"
             if name in entries:
                 continue
             if name in ours and path.is_file() and not path.is_symlink():
                 path.unlink()
-                unfinished += room in SHARD_FOLDERS
+                unfinished += subfolder in SHARD_FOLDERS
             else:
-                notes.append(f"{name} is not of this sweep; moved to {_quarantine(folder, name)}")
+                notes.append(f"{name} does not belong to this sweep; moved to {_quarantine(folder, name)}")
     if unfinished:
-        notes.append(f"{RUNS}/: {unfinished} shards were not yet in the ledger; simulated again")
+        notes.append(f"{RUNS}/: {unfinished} shards had no recorded checksum; simulated again")
     return notes
 
 
 def _quarantine(folder: Path, name: str) -> str | None:
-    """Move a file aside; returns where to, or None if it is not there."""
+    """Move a file to the quarantine folder and return its new path, or None if it does not exist."""
     if not os.path.lexists(folder / name):
         return None
     (folder / QUARANTINE).mkdir(exist_ok=True)
@@ -319,9 +319,9 @@ def _quarantine(folder: Path, name: str) -> str | None:
 
 
 def grow(folder: Path, plan: SweepPlan) -> None:
-    """Turn a folder into one of a larger sweep: its runs are set aside by scenario, and its shards built from them.
+    """Prepare a folder for a larger sweep, setting its runs aside so that the new shards can reuse them.
 
-    The bytes are those of an uninterrupted sweep.
+    The finished shards are byte-identical to those of a sweep that was run in one go.
     """
     entries = scan_ledger(folder).entries
     for name, entry in entries.items():
@@ -330,26 +330,26 @@ def grow(folder: Path, plan: SweepPlan) -> None:
     remaining = {name: entry for name, entry in entries.items() if name in (STUDY_FILE, PROVENANCE)}
     write_atomically(folder, LEDGER, ledger_text(remaining.values()))
     for name in entries.keys() - remaining.keys():
-        (folder / name).unlink(missing_ok=True)  # effects and figures of the smaller sweep among them
+        (folder / name).unlink(missing_ok=True)  # including the smaller sweep's tables and figures
     files = plan.files()
-    for name in (PROVENANCE, STUDY_FILE):  # the study last: until it is there, the folder is found to grow
+    for name in (PROVENANCE, STUDY_FILE):  # the study last, so that an interrupted call is repeated on resume
         store_file(folder, name, files[name])
 
 
 def set_aside(folder: Path, shard: Path, entry: LedgerEntry) -> None:
-    """Move a shard to the others of its scenario, under its first run, its size and its digest."""
+    """Move a shard to ``earlier/<scenario digest>/``, named by its first replication, size and checksum."""
     import pyarrow.parquet as pq
 
     scenario = (pq.read_schema(shard).metadata or {}).get(b"scenario", b"").decode()
-    room = folder / EARLIER / scenario
-    room.mkdir(parents=True, exist_ok=True)
+    subfolder = folder / EARLIER / scenario
+    subfolder.mkdir(parents=True, exist_ok=True)
     first = int(shard.stem.rpartition("-")[2])
-    move(shard, room / f"{first}-{entry['rows']}-{entry['sha256']}")
-    flush_folder(room)
+    move(shard, subfolder / f"{first}-{entry['rows']}-{entry['sha256']}")
+    flush_folder(subfolder)
 
 
 def with_earlier(task: Task) -> Task:
-    """A task with the shards that were set aside and have runs of it."""
+    """Return the task with any set-aside shards attached whose runs it can reuse."""
     shards = []
     for path in contents(Path(task.folder) / EARLIER / task.digest):
         if not (match := re.fullmatch(r"(\d+)-(\d+)-([0-9a-f]{64})", path.name)):
@@ -363,7 +363,7 @@ def with_earlier(task: Task) -> Task:
 
 
 def remove_earlier(folder: Path) -> None:
-    """Remove the runs that were set aside, once all are stored."""
+    """Delete the shards that were set aside while a sweep was extended."""
     shutil.rmtree(folder / EARLIER, ignore_errors=True)
 
 
@@ -374,35 +374,35 @@ def remove_earlier(folder: Path) -> None:
 # runs.
 
 RUNS_COMPARED, FEWEST_SHARDS, MOST_SHARDS = 4000, 6, 100
-"""How much is simulated again, unless all runs are asked for: some seconds."""
+"""Size of the spot check after a change of source code, chosen to take a few seconds."""
 SOURCE = ("created", "engine", "rules", "loop", "git")
-"""Keys of a provenance that describe a source."""
+"""The provenance keys that identify a version of the source code."""
 
 type Source = dict[str, Any]
 
 
 @dataclass(frozen=True, eq=False)
 class ContinuedPlan(SweepPlan):
-    """A plan under the digests with which its folder began, and the sources that have made runs there."""
+    """A plan that keeps a folder's original source digests, and lists all code versions that have added runs."""
 
     first_loop: str | None = None
     sources: tuple[Source, ...] = ()
 
     def loop(self) -> str | None:
-        """Digest of the compiled loop with which the folder began."""
+        """Return the digest of the event loop with which the folder was started."""
         return self.first_loop
 
     def describe(self) -> dict[str, Any]:
-        """The provenance, for a folder that grows or has lost its own."""
+        """Return the provenance, including the list of source code versions."""
         return super().describe() | {"sources": list(self.sources)}
 
 
 class _Differs(Exception):
-    """A shard has come out with other bytes."""
+    """Raised when simulating a stored shard again gives different bytes."""
 
 
 def sources_of(provenance: Mapping[str, Any]) -> list[Source]:
-    """The sources that made the runs of a folder, the first one first."""
+    """Return the source code versions that produced a folder's runs, oldest first."""
     listed = provenance.get("sources")
     if isinstance(listed, list) and listed and all(isinstance(each, dict) for each in listed):
         return listed
@@ -410,7 +410,7 @@ def sources_of(provenance: Mapping[str, Any]) -> list[Source]:
 
 
 def record_sources(folder: Path, sources: Iterable[Source]) -> None:
-    """Add to the provenance of a folder those sources that it does not list yet."""
+    """Add source code versions to a folder's provenance, unless they are already listed."""
     provenance = read_provenance(folder) or {}
     known = sources_of(provenance)
     if new := [each for each in sources if not _is_among(each, known)]:
@@ -419,7 +419,7 @@ def record_sources(folder: Path, sources: Iterable[Source]) -> None:
 
 
 def _is_among(source: Source, known: Iterable[Source]) -> bool:
-    """The loop counts where both name it: a user's engine has none, nor do earlier folders of the Mesa engine."""
+    """Return whether a source code version is in a list. Loop digests are compared only if both are recorded."""
     return any(
         each.get("rules") == source.get("rules") and len({each.get("loop"), source.get("loop")} - {None}) < 2
         for each in known
@@ -433,12 +433,12 @@ def continued(
     run: Callable[..., int],
     every: bool = False,
 ) -> tuple[SweepPlan, bool]:
-    """The plan by which a folder is resumed, and whether the folder has to grow; changes nothing in it.
+    """Verify that a folder can be resumed, and return the plan to use and whether the folder must be extended.
 
     Parameters
     ----------
     design_of
-        Gives the design of the stored study, where that is smaller.
+        Function that builds the design of the stored study, if that differs from the requested one.
     run
         `experiments.running.runner.run_rounds` with the engine and the workers of the sweep.
     every
@@ -447,7 +447,7 @@ def continued(
     Raises
     ------
     BadInput
-        If the folder belongs to another sweep, or the model computes other runs.
+        If the folder belongs to another sweep, or the current code does not reproduce its runs.
     """
     provenance = read_provenance(folder) or {}
     entries = scan_ledger(folder).entries if (folder / LEDGER).is_file() else {}
@@ -480,9 +480,11 @@ def continued(
     try:
         _compare(replace(plan, design=design, rules=same.rules), chosen, entries, run)
     except _Differs as shard:
-        check_same_sweep(folder, plan)  # names the source, if that is what differs
-        allowed = f"the runs in {folder}; or a new folder (--out)"
-        raise BadInput(str(shard), "other runs", allowed, where="--resume") from None
+        check_same_sweep(folder, plan)  # raises a more specific error if the source code differs
+        allowed = f"results identical to those in {folder}; or a new folder (--out)"
+        raise BadInput(
+            str(shard), "different results when simulated again", allowed, where="--resume"
+        ) from None
     compared, stored = (sum(shard.count for shard in each) for each in (chosen, shards))
     why = "" if known else "the model's source has changed; "
     more = " (--recheck compares all)" if compared < stored else ""
@@ -506,7 +508,7 @@ def _shard_format(
 
 
 def _sample(shards: list[Shard]) -> list[Shard]:
-    """Shards from all over the design: one of each arm, then one of each scenario, until there are enough."""
+    """Choose shards for a spot check: one per arm, then one per scenario, until there are enough."""
     mixed = sorted(shards, key=lambda shard: hashlib.sha256(shard.name.encode()).digest())
     of_arms = {shard.group.arm: shard for shard in mixed}
     of_groups = {shard.group.index: shard for shard in mixed}

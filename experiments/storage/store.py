@@ -1,18 +1,20 @@
-"""Reading and checking a results folder: what is in it can be trusted, or it is not read.
+"""Record finished shards in a results folder, and load its runs after verifying their checksums.
+
+A results folder contains::
 
     study.toml        the study, fully resolved
     provenance.json   versions, commit, digest of the rules, seed, machine
-    ledger            one checked line a file: name, rows, SHA-256
-    runs/*.parquet    one row a run, one file a shard
+    ledger            the checksum file, with one line per file: name, rows, SHA-256
+    runs/*.parquet    one row per run, one file per shard
     failures/         tracebacks of failed runs
     effect.csv, figures/
-    likely.json, ukraine-acts.parquet   draws of the posterior, and the same cease-fires without partners
-    lease             while a sweep writes: its process
+    likely.json, ukraine-acts.parquet   posterior estimates, and the Ukraine-alone runs
+    lease             the lock file, while a sweep is writing
     quarantine/       damaged files that `--resume` has replaced
 
-A shard is written under a temporary name, flushed and renamed into place, and only then entered
-in the ledger by the one coordinator; a reader goes by the ledger. Rows hold nothing that could differ
-between two runs of the same study. Changed line ends and system files are not damage (`experiments.storage.copied_files`).
+A shard's checksum is recorded only after its file is complete, and readers ignore files without a checksum. Rows
+contain nothing that could differ between two executions of a study. Changed line ends and system files do not count as
+damage (see `experiments.storage.copied_files`).
 """
 
 from __future__ import annotations
@@ -63,11 +65,11 @@ if TYPE_CHECKING:
     import pyarrow as pa
 
 
-JOINED = 32  # shards that become one table as they are read
+JOINED = 32  # shards that are concatenated at a time while reading
 
 
 def enter_shard(folder: Path, receipt: Receipt) -> None:
-    """Enter a shard that is stored in the ledger, and its tracebacks before it."""
+    """Store the failure log of a written shard, if it has one, and then record the shard's checksum."""
     if receipt.failures:
         name = failure_file(receipt.name)
         (folder / name).parent.mkdir(exist_ok=True)
@@ -76,7 +78,7 @@ def enter_shard(folder: Path, receipt: Receipt) -> None:
 
 
 def failure_file(shard: str) -> str:
-    """The file with the tracebacks of a shard, as the ledger names it."""
+    """Return the path of a shard's failure log, relative to the results folder."""
     return f"{FAILURES}/{shard}.txt"
 
 
@@ -87,7 +89,7 @@ def load(
     categories: bool = False,
     within: str = RUNS,
 ) -> pd.DataFrame:
-    """All runs of a results folder, one row a run, in the order of the design.
+    """Load the runs of a results folder as a DataFrame with one row per run, in design order.
 
     Parameters
     ----------
@@ -96,7 +98,7 @@ def load(
     shards
         Names of the shards to read; all by default.
     categories
-        Whether texts come as categories, which take a fraction of the memory.
+        Whether to load strings as categoricals, which use much less memory.
     within
         The subfolder to read: ``runs``, or ``baselines`` for the runs of Ukraine alone.
 
@@ -105,7 +107,7 @@ def load(
     BadInput
         If the folder is not a results folder, or no shard has a requested column.
     CeasefireError
-        If a file that the ledger names is missing or is not what was written.
+        If a recorded shard is missing or does not match its checksum.
     """
     import pyarrow as pa
 
@@ -114,11 +116,11 @@ def load(
         for some in batched(_tables(Path(folder), columns, shards, within), JOINED)
     ]
     if not tables:
-        raise BadInput("folder", str(folder), "a results folder with at least one whole shard")
+        raise BadInput("folder", str(folder), "a results folder with at least one complete file of runs")
     table = pa.concat_tables(tables, promote_options="permissive")
     if "seed" in table.column_names:  # one type for every seed and shard format
         table = table.set_column(table.column_names.index("seed"), "seed", table["seed"].cast(pa.uint64()))
-    del tables  # what is turned into a frame is let go of, column by column
+    del tables  # lets Arrow free each column as it is converted
     frame: pd.DataFrame = table.to_pandas(
         split_blocks=True, self_destruct=True, strings_to_categorical=categories
     )
@@ -137,10 +139,10 @@ def _tables(
             data = (folder / name).read_bytes()
         except OSError as error:
             raise CeasefireError(
-                f"{folder / name}: in the ledger, but cannot be read ({error.strerror})"
+                f"{folder / name}: this file of runs cannot be read ({error.strerror})"
             ) from None
         if hashlib.sha256(data).hexdigest() != entries[name]["sha256"]:
-            raise CeasefireError(f"{folder / name}: its bytes are not those in the ledger")
+            raise CeasefireError(f"{folder / name}: its bytes do not match the recorded checksum")
         yield read_shard(data, columns, drop_unused=True).replace_schema_metadata(None)
 
 
@@ -149,11 +151,11 @@ def _tables(
 REPORT, MANIFEST = "report", "manifest.json"
 MARK = "ceasefire report"
 NAME = re.compile(r"(?:(?:figures|tables)/)?\w[\w.-]*")
-"""Names of the files of a report: relative, and none leads out of it."""
+"""Matches the relative paths of a report's files. None of them can point outside the report."""
 
 
 def results_digest(entries: Mapping[str, LedgerEntry]) -> str:
-    """SHA-256 over the ledger's entries for the study and its runs, which identifies these runs."""
+    """Return a SHA-256 digest that identifies a folder's study, provenance and runs."""
     lines = sorted(
         (name, entry["sha256"])
         for name, entry in entries.items()
@@ -163,14 +165,14 @@ def results_digest(entries: Mapping[str, LedgerEntry]) -> str:
 
 
 def manifest_text(files: Mapping[str, bytes], results: str) -> bytes:
-    """The text of a manifest.
+    """Return the JSON content of a report's manifest.
 
     Parameters
     ----------
     files
         Every other file of the report, by name.
     results
-        As `results_digest` gives it.
+        The `results_digest` of the runs that the report describes.
     """
     digests = {name: hashlib.sha256(files[name]).hexdigest() for name in sorted(files)}
     content = {"what": MARK, "results": results, "files": digests}
@@ -178,7 +180,7 @@ def manifest_text(files: Mapping[str, bytes], results: str) -> bytes:
 
 
 def read_manifest(folder: Path) -> dict[str, Any] | None:
-    """A manifest, if the folder has one that `ceasefire report` wrote; else None."""
+    """Return the manifest in a report's folder, or None if it is missing or invalid."""
     try:
         content = json.loads((folder / MANIFEST).read_bytes())
         files = content["files"]
@@ -190,24 +192,24 @@ def read_manifest(folder: Path) -> dict[str, Any] | None:
 
 
 def manifest_flaws(folder: Path, results: str) -> Iterator[tuple[str, str]]:
-    """What is wrong with a report, as (file, what); nothing where it is whole.
+    """Compare a report with its manifest, and yield ``(file, problem)`` for each mismatch.
 
     Parameters
     ----------
     folder
-        Of the report.
+        The report's folder.
     results
-        As `results_digest` gives it for the results folder now.
+        The current `results_digest` of the results folder.
     """
     if folder.is_symlink() or not folder.is_dir():
         yield REPORT, "is not a folder"
         return
     manifest = read_manifest(folder)
     if manifest is None:
-        yield f"{REPORT}/{MANIFEST}", "is missing, or is not one of a report"
+        yield f"{REPORT}/{MANIFEST}", "is missing or is not a valid report manifest"
         return
     if manifest["results"] != results:
-        yield f"{REPORT}/{MANIFEST}", "was made from other runs than are stored now"
+        yield f"{REPORT}/{MANIFEST}", "describes different runs from those now stored"
     for name, digest in manifest["files"].items():
         flaw = _flaw(folder / name, digest)
         if flaw:
@@ -241,7 +243,7 @@ TORN = "its last line is cut short"
 
 @dataclass(frozen=True)
 class Fault:
-    """One thing that is wrong: the file, what is wrong, what to do."""
+    """A problem in a results folder: the file, what is wrong with it, and how to repair it."""
 
     file: str
     what: str
@@ -250,7 +252,7 @@ class Fault:
 
 @dataclass
 class Report:
-    """What was found: files and rows that are whole, faults, shards there and shards in the design.
+    """The result of checking a folder: counts of intact files, rows and shards, and the problems found.
 
     A folder is `finished` if its sweep has written every file, and `complete` if the required ones are also intact.
     """
@@ -280,15 +282,15 @@ def _advice(folder: Path, entries: Mapping[str, LedgerEntry]) -> Advice:
 
 
 def inspect_folder(folder: Path) -> Report:
-    """Check every file of a results folder.
+    """Check every file of a results folder and return a `Report`.
 
     Raises
     ------
     BadInput
-        If the folder is not ours.
+        If the folder is not a results folder.
     """
     if not folder.is_dir() or not is_ours(folder):
-        raise BadInput("DIR", str(folder), "a results folder (one with a ledger of ours)")
+        raise BadInput("DIR", str(folder), "a results folder (one written by ceasefire sweep or compare)")
     report = Report(being_written=is_locked(folder))
     scan = scan_ledger(folder) if (folder / LEDGER).is_file() else Scan()
     advice = _advice(folder, scan.entries)
@@ -305,7 +307,7 @@ def inspect_folder(folder: Path) -> Report:
 
 
 def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Report, advice: Advice) -> None:
-    """Hold the report, where one was made, against its own manifest and against the runs that are stored now."""
+    """Check the folder's generated report, if there is one, against its manifest and the stored runs."""
     place = folder / REPORT
     if place.is_symlink() or place.is_file() or contents(place):
         again = f"move {place} elsewhere, then {advice.report(partial=not report.finished)}"
@@ -328,20 +330,20 @@ def _check_file(folder: Path, entry: LedgerEntry, report: Report, advice: Advice
 
 
 def _unreadable(path: Path, rows: int) -> str | None:
-    """What is wrong inside a shard whose bytes are those that were written: pages, and number of rows."""
+    """Describe why a shard is not valid Parquet with the expected number of rows; return None if it is."""
     import pyarrow as pa
 
     try:
         table = read_shard(path.read_bytes())
     except (pa.ArrowException, OSError) as error:
         return f"cannot be read as Parquet ({str(error).splitlines()[0][:100]})"
-    return None if table.num_rows == rows else f"has {table.num_rows} rows, the ledger says {rows}"
+    return None if table.num_rows == rows else f"has {table.num_rows} rows, but {rows} were recorded"
 
 
 def _check_design(
     folder: Path, entries: Mapping[str, LedgerEntry], intact: set[str], report: Report, advice: Advice
 ) -> None:
-    """Compare the files with the design: which are missing, which do not belong."""
+    """Compare a folder's files with its design, and add missing or unrelated files to the report."""
     origin = _read_origin(folder, entries)
     if origin is None and not report.being_written:
         report.faults += [
@@ -350,13 +352,15 @@ def _check_design(
             if name not in entries and not (folder / name).exists()
         ]
         if {STUDY_FILE, PROVENANCE} <= intact:
-            report.faults.append(Fault(PROVENANCE, "does not say the design", advice.repair(PROVENANCE)))
+            report.faults.append(
+                Fault(PROVENANCE, "does not describe a valid design", advice.repair(PROVENANCE))
+            )
     expected = list(_expected(*origin)) if origin else []
     shards: set[str] = set().union(*expected)
     designed = shards | {failure_file(Path(name).stem) for name in shards}
     if origin:
         report.faults += [
-            Fault(name, "is not of this design", advice.repair(LEDGER))
+            Fault(name, "does not belong to this study's design", advice.repair(LEDGER))
             for name in sorted(entries)
             if (is_shard(name) or name.startswith(FAILURES + "/")) and name not in designed
         ]
@@ -369,33 +373,35 @@ def _check_design(
 def _unknown(
     folder: Path, entries: Mapping[str, LedgerEntry], designed: set[str], being_written: bool, advice: Advice
 ) -> Iterator[Fault]:
-    """Files that are not in the ledger; while a sweep is writing, its own may not be in it yet."""
+    """Yield a problem for each file without a recorded checksum, except those that a running sweep is writing."""
     for path in contents(folder):
         name = path.name
         if name in SUBFOLDERS and (path.is_symlink() or not path.is_dir()):
             yield Fault(name, "is not a folder", MOVE)
         elif name in FILES and name not in entries and not being_written:
-            yield Fault(name, "is not in the ledger", advice.repair(LEDGER))
+            yield Fault(name, "has no recorded checksum", advice.repair(LEDGER))
         elif name not in FILES and name not in KNOWN:
-            yield Fault(name, "is not of a sweep", MOVE)
+            yield Fault(name, "was not written by a sweep", MOVE)
     unknown_design = not designed  # then any shard may be the sweep's own
-    for room in (*SHARD_FOLDERS, FAILURES, FIGURES):
-        place = folder / room
+    for subfolder in (*SHARD_FOLDERS, FAILURES, FIGURES):
+        place = folder / subfolder
         for path in () if place.is_symlink() else contents(place):
-            name = f"{room}/{path.name}"
-            if name in entries or (being_written and (name in designed or room == FIGURES)):
+            name = f"{subfolder}/{path.name}"
+            if name in entries or (being_written and (name in designed or subfolder == FIGURES)):
                 continue
             yield Fault(
                 name,
-                "is not in the ledger",
-                advice.repair(LEDGER) if name in designed or (unknown_design and room != FIGURES) else MOVE,
+                "has no recorded checksum",
+                advice.repair(LEDGER)
+                if name in designed or (unknown_design and subfolder != FIGURES)
+                else MOVE,
             )
 
 
 def _check_complete(
     written: set[str], intact: set[str], study: Study, expected: list[set[str]], report: Report
 ) -> None:
-    """Check that shards and effects are complete; if precision decides, up to the last round of each scenario."""
+    """Record in the report whether all required shards and tables have been written and are intact."""
     required = set().union(*expected)
     if study.precision is not None:
         required = _up_to_last(expected, intact)
@@ -406,7 +412,7 @@ def _check_complete(
 
 
 def _up_to_last(expected: list[set[str]], intact: set[str]) -> set[str]:
-    """The shards of every scenario up to the last round that it has, the first one at least."""
+    """Return the shards required by a sweep that stops early: each scenario's, up to its last stored round."""
     files, going = set(expected[0]), set[str]()
     for names in reversed(expected[1:]):
         going |= {_scenario_of(name) for name in names & intact}
@@ -415,12 +421,12 @@ def _up_to_last(expected: list[set[str]], intact: set[str]) -> set[str]:
 
 
 def _scenario_of(name: str) -> str:
-    """What the names of a scenario's shards begin with."""
+    """Return the prefix of a shard's file name that identifies its scenario."""
     return name.rpartition("-")[0]
 
 
 def _read_origin(folder: Path, entries: Mapping[str, LedgerEntry]) -> tuple[Study, Mapping[str, Any]] | None:
-    """Study and provenance of a folder, if both are whole."""
+    """Return the study and provenance of a folder, or None unless both are intact."""
     if not {STUDY_FILE, PROVENANCE} <= entries.keys():
         return None
     if any(describe_damage(folder, entries[name]) for name in (STUDY_FILE, PROVENANCE)):
@@ -434,7 +440,7 @@ def _read_origin(folder: Path, entries: Mapping[str, LedgerEntry]) -> tuple[Stud
 
 
 def _expected(study: Study, provenance: Mapping[str, Any]) -> Iterator[set[str]]:
-    """Names of the files of every round."""
+    """Yield the set of shard file names for each round of a sweep."""
     for bounds in round_bounds(study):
         yield {
             run_file(shard_name(group["group"], group["arm"], group.get("first", 0) + first))

@@ -1,1 +1,1 @@
-"""From a setting to courses of talks and truces: what packages are worth, the talks, the truces between them."""
+"""Simulate sequences of talks and cease-fires, and estimate the value of the packages under negotiation."""

@@ -1,7 +1,7 @@
-"""A course: talks, agreement, cease-fire, its ending, talks resumed or broken off; several truces in one run.
+"""Simulate one run of the talks model: negotiations, cease-fires and the periods of war between them.
 
-Both engines give the same course, byte for byte: the talks are one piece of code (Mesa agents over arrays of
-packages), and each truce is run by the engine asked for.
+Such a run is recorded as a `Course`. The negotiations always use Mesa agents. The cease-fires use either engine, with
+identical results.
 """
 
 from __future__ import annotations
@@ -34,45 +34,45 @@ AGAINST_RUSSIA, AGAINST_UKRAINE = "carried.", "carried.against_ukraine."
 
 @dataclass
 class Memory:
-    """Remembered deliveries, failures and delays by tier, fading with the beliefs' half-life (R25).
+    """The responses, failures and delays of each tier that the sides remember from earlier cease-fires (R25).
 
-    Deliveries and failures are in observations. A delay is in hours later than promised, and may be negative.
-    It starts empty; what is remembered of tier k is applied to tier k of whatever framework comes next.
+    Responses and failures are counted in observations. Delays are in hours beyond the promised time and may be
+    negative. All decay with the half-life of beliefs. The memory of tier k applies to tier k of the next framework.
     """
 
-    counts: dict[str, float] = field(default_factory=dict)  # by key of the cease-fire
+    counts: dict[str, float] = field(default_factory=dict)  # by carried.* parameter key
     stance: str = ""
-    at: int = 0  # ms since the course began, to which the counts have faded
+    at: int = 0  # time to which the counts have been decayed, in ms since the run began
     half_life: float = 1.0  # days
-    strength: float = 1.0  # of the prior, observations
-    promised: tuple[float, ...] = ()  # of the tiers of partners in the last truce that had any
-    tiers: tuple[int, ...] = ()  # their numbers
-    code: int = -1  # of its package
-    began: str = ""  # stance of the United States then, on which what was promised depends
+    strength: float = 1.0  # weight of the prior, in observations
+    promised: tuple[float, ...] = ()  # delivery probabilities of the partners' tiers in the last guarantee
+    tiers: tuple[int, ...] = ()  # numbers of those tiers
+    code: int = -1  # package code of that guarantee
+    began: str = ""  # initial US stance under that guarantee, which affects the delivery probabilities
 
     def fade(self, now: int) -> None:
-        """Let what is remembered fade to an instant."""
+        """Decay the remembered counts up to time `now`, in milliseconds."""
         days = (now - self.at) / DAY
         self.at = now
         for key, count in self.counts.items():
             self.counts[key] = decayed(count, self.half_life, days)
 
     def settings(self) -> dict[str, float | str]:
-        """What a cease-fire starts with."""
+        """Return the settings that carry this memory and the US stance into the next cease-fire."""
         stance = {"us.initial_stance": self.stance} if self.stance else {}
         return {key: count for key, count in self.counts.items() if count != 0.0} | stance
 
     def learn(self, scenario: Scenario, outcomes: dict[str, Outcome], code: int, ended: int) -> None:
-        """Take in what a truce showed; tiers that it did not have fade.
+        """Update the memory from a finished cease-fire. Counts for tiers that it lacked only decay.
 
         Parameters
         ----------
         scenario, outcomes
-            The truce, which began with what was remembered then.
+            The scenario and outcomes of the cease-fire.
         code
-            Of the package that set it up.
+            Code of the agreed package.
         ended
-            ms since the course began.
+            End of the cease-fire, in milliseconds since the run began.
         """
         self.half_life = float(scenario.values["beliefs.half_life_days"])
         self.strength = float(scenario.values["beliefs.strength"])
@@ -93,7 +93,7 @@ class Memory:
             self.began = str(scenario.values["us.initial_stance"])
 
     def believed(self) -> float:
-        """Mean believed probability that a tier of partners is delivered (R45)."""
+        """Return the believed probability of delivery, averaged over the partners' tiers (R45)."""
         total = 0.0
         for tier, odds in zip(self.tiers, self.promised, strict=True):
             kept, failed = (
@@ -106,43 +106,43 @@ class Memory:
 # -- A course: talks, agreement, cease-fire, its ending, talks resumed or broken off; several truces in one run.
 
 type Simulate = Callable[[Scenario, int, int, bool], tuple[list[Row], dict[str, Outcome]]]
-"""One cease-fire: scenario, seed, replication, whether a log is wanted -> rows of the log, outcomes."""
+"""A function ``(scenario, seed, replication, keep_log)`` that returns one cease-fire's event log and outcomes."""
 
 LEAST_DAYS = 1.0
-"""A truce is simulated for at least so long."""
+"""A cease-fire is simulated only if at least this many days remain before the horizon."""
 SURVIVED, DIRECT_WAR = "survived", "direct_war"
 
 
 @dataclass
 class Truce:
-    """An agreement and what became of it."""
+    """An agreed package, and the scenario, duration and outcomes of the cease-fire that followed."""
 
     code: int
-    began: int  # ms since the course began
+    began: int  # ms since the run began
     days: float
     outcomes: dict[str, Outcome]
-    scenario: Scenario  # the cease-fire that it was, with what was carried into it
+    scenario: Scenario  # includes the memory of earlier cease-fires
     seed: int
 
 
 @dataclass
 class Meeting:
-    """One round of talks: how it ended, and everybody's gains when it began."""
+    """The record of one negotiation: how it ended, and the parties' gains from each package at its start and end."""
 
     outcome: int
     rounds: int
     began: int
     ended: int
-    agreed: int  # place of the package, or -1
-    open: Any  # (P,) those without a veto at the first session
-    gains: Any  # (P, 4) at the first session
-    left: Any  # (P,) packages without a veto at the end
-    final: Any  # (P, 4) when it ended
+    agreed: int  # index of the agreed package, or -1
+    open: Any  # mask of the packages without a veto at the first session
+    gains: Any  # (packages, parties) gains at the first session
+    left: Any  # mask of the packages without a veto at the end
+    final: Any  # (packages, parties) gains at the end
 
 
 @dataclass
 class Course:
-    """A whole course; `values` are the parameters of the talks as they were drawn for it."""
+    """The record of one run of talks and cease-fires. `values` has the parameter values drawn for this run."""
 
     values: Mapping[str, Value] = field(default_factory=dict)
     meetings: list[Meeting] = field(default_factory=list)
@@ -153,11 +153,13 @@ class Course:
     fought: int = 0  # ms of war outside truces
     exhausted: bool = False  # whether the war has ended by itself
     broken_off_by: int = -1
-    trusts: list[float] = field(default_factory=list)  # one number for all parties, at each return considered
+    trusts: list[float] = field(
+        default_factory=list
+    )  # trust in the guarantee whenever new talks were considered
 
 
 class _Run:
-    """One course as it unfolds."""
+    """The state of a run of talks and cease-fires while it is being simulated."""
 
     def __init__(
         self,
@@ -181,13 +183,13 @@ class _Run:
         self.now = 0
         mean = float(self.values["forecast.years"]) * YEAR
         need = exponential(self._draw(draws.EXHAUSTION, 0, 0)[0])
-        self.endurance = milliseconds(need * mean / HOUR)  # war, in ms, after which it ends by itself
+        self.endurance = milliseconds(need * mean / HOUR)  # ms of fighting until the war ends in exhaustion
 
     def _draw(self, stream: int, actor: int, index: int) -> tuple[float, float]:
         return uniforms(self.seed & 0xFFFFFFFF, self.seed >> 32, self.replication, stream, actor, index)
 
     def unfold(self) -> Course:
-        """Talk, hold the truce, and talk again, until the war is over, somebody has had enough, or time is up."""
+        """Alternate talks and cease-fires until the war ends, a side refuses to talk, or the horizon is reached."""
         while self._goes_on():
             meeting = self._talk()
             if meeting.outcome == AGREED and self._truce(int(self.space.codes[meeting.agreed])):
@@ -200,7 +202,7 @@ class _Run:
         return self.course
 
     def _goes_on(self) -> bool:
-        """Whether there is war, time, and readiness for further talks."""
+        """Return whether more talks are possible: the war continues, and no limit on time or attempts is reached."""
         course, values = self.course, self.values
         return (
             not course.exhausted
@@ -214,14 +216,14 @@ class _Run:
 
     # -- the talks ---------------------------------------------------------------------------------
 
-    def _reckonings(self) -> tuple[Reckoning, Reckoning]:
-        """Gains as they are, and as anybody would guess them."""
+    def _gain_tables(self) -> tuple[Reckoning, Reckoning]:
+        """Return the parties' true gains, and the public estimate of them from the most likely parameter values."""
         table, shift = self.worth.table(self.trust, self.told), self.course.front.shift
         truth = Preferences(self.space, self.values, table, shift)
         return Reckoning(truth), Reckoning(Preferences(self.space, self.setting.values, table, shift))
 
     def _talk(self) -> Meeting:
-        truth, guess = self._reckonings()
+        truth, guess = self._gain_tables()
 
         def assemble(model: TalksModel) -> Table:
             prior = self.worth.prior(self.trust, self.course.front.shift, self.told)
@@ -245,13 +247,13 @@ class _Run:
         )  # fmt: skip
         self.course.meetings.append(meeting)
         self._fought(model.now)
-        self._says_if_over()
+        self._log_exhaustion()
         return meeting
 
     # -- a truce -----------------------------------------------------------------------------------
 
     def _truce(self, code: int) -> bool:
-        """Let the cease-fire take effect and run to its ending; whether that was the end of the matter."""
+        """Simulate the cease-fire of an agreed package, and return whether the run ends with it."""
         delay = sum(option.delay_days for option in options_of(code))
         self._war_until(min(self.horizon, self.now + milliseconds(24.0 * delay)), Event.FRONT_MOVES)
         days = (self.horizon - self.now) / DAY
@@ -271,12 +273,12 @@ class _Run:
         return self._last_ending() in (SURVIVED, DIRECT_WAR)
 
     def _cede(self, code: int) -> None:
-        """What is given up under the line agreed is gone for good, and cannot be given again."""
+        """Remove the territory that a package cedes from the disputed area, permanently."""
         for option in options_of(code):
             self.course.front.donetsk *= 1.0 - option.area_russia
 
     def _after(self, code: int, days: float, ground: float) -> None:
-        """A truce leaves ground lost in it, and a shift of power that grew with its length (R47)."""
+        """Apply a finished cease-fire's territorial losses and shift of power to the front (R47)."""
         front = self.course.front
         front.loses(ground, float(self.values["forecast.donetsk_share"]))
         factor = math.prod(option.shift for option in options_of(code))
@@ -285,7 +287,7 @@ class _Run:
         front.shift += further * regrouped(days, half_life)
 
     def _seed(self, number: int) -> int:
-        """Seed of a truce: the first has the course's own, so that it can be run alone; later ones are drawn."""
+        """Return the seed of a cease-fire. The first uses the run's seed, so that it can be reproduced alone."""
         if number == 0:
             return self.seed
         high, low = self._draw(draws.TRUCE, number, 0)
@@ -294,7 +296,7 @@ class _Run:
     # -- war again ---------------------------------------------------------------------------------
 
     def _returns(self) -> bool:
-        """After a time of war each principal comes back if any package on the table, vetoed or not, is worth it."""
+        """Simulate a period of war, then return whether each side prefers some package, even a vetoed one, to war."""
         pause = milliseconds(24.0 * float(self.values["talks.pause_days"]))
         self._war_until(min(self.horizon, self.now + pause), Event.FRONT_MOVES)
         if self.course.exhausted or self.now >= self.horizon:
@@ -302,7 +304,7 @@ class _Run:
         self.memory.fade(self.now)
         if self.memory.code >= 0:
             self.trust = self.worth.trust_of(self.memory.code, self.memory.believed(), self.memory.began)
-        gains = self._reckonings()[0].gains(self.course.front.donetsk)
+        gains = self._gain_tables()[0].gains(self.course.front.donetsk)
         self.course.trusts.append(self.trust)
         for side in (RUSSIA, UKRAINE):
             returns = bool((gains[:, side] >= 0.0).any())
@@ -312,21 +314,21 @@ class _Run:
         return self.course.broken_off_by < 0
 
     def _exhaustion(self) -> int:
-        """When the war would end by itself if it went on from now, ms since the course began."""
+        """Return the time in milliseconds at which uninterrupted fighting would end in exhaustion."""
         return self.now + self.endurance - self.course.fought
 
     def _fought(self, until: int) -> None:
-        """There has been war up to an instant; it may have ended by itself just then."""
+        """Advance the clock through a period of war, and record whether the war has ended in exhaustion."""
         self.course.fought += until - self.now
         self.now = until
         self.course.exhausted = self.course.fought >= self.endurance
 
-    def _says_if_over(self) -> None:
+    def _log_exhaustion(self) -> None:
         if self.course.exhausted:
             self._note(Event.WAR_ENDS, -1, self.course.fought / YEAR, 0.0)
 
     def _war_until(self, end: int, event: Event) -> None:
-        """Let the front move week by week to an instant, or to the end of the war."""
+        """Move the front week by week until time `end`, or until the war ends in exhaustion."""
         if self.course.exhausted:
             return
         taken = 0.0
@@ -338,7 +340,7 @@ class _Run:
         if taken > 0.0:
             moved = Event.FRONT_MOVES if self.course.exhausted else event
             self._note(moved, -1, taken, self.course.front.donetsk)
-        self._says_if_over()
+        self._log_exhaustion()
 
     def _note(self, event: Event, actor: int, x: float, y: float) -> None:
         if self.keep_log:
@@ -354,21 +356,21 @@ def unfold(
     keep_log: bool = True,
     told: Told | None = None,
 ) -> Course:
-    """One course of talks and truces.
+    """Simulate one run of talks and cease-fires, and return its record.
 
     Parameters
     ----------
     setting
-        The talks and the cease-fire that terms are laid upon.
+        Parameters of the talks and of the cease-fires.
     worth
-        What packages are worth.
+        The expected outcomes of the packages.
     simulate
-        Runs a truce.
+        Function that simulates one cease-fire.
     seed, replication
-        As of any run.
+        They select the random numbers.
     keep_log
         Whether the event log is kept.
     told
-        Hears how far what the parties reckon with is.
+        Progress callback for the valuation of packages.
     """
     return _Run(setting, worth, simulate, seed, replication, keep_log, told).unfold()

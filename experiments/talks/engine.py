@@ -1,4 +1,4 @@
-"""Courses of talks as a sweep runs and measures them."""
+"""The engines with which sweeps simulate talks. Cease-fires within a run use the compiled engine or Mesa."""
 
 from __future__ import annotations
 
@@ -30,17 +30,17 @@ type Bools = NDArray[np.bool_]
 
 WAR, DIRECT_WAR = 1.0, "direct_war"
 SOLUTIONS = ("pareto", *RULES)
-"""Points that an agreement's distance is measured from; `pareto` is the nearest on the front within the zone."""
+"""The bargaining solutions with which agreements are compared; ``pareto`` is the nearest efficient package."""
 
 
 def share(part: Bools, whole: Bools) -> float:
-    """Share of packages of a set that are in another; NaN of an empty set."""
+    """Return the fraction of the packages in mask `whole` that are also in mask `part`; NaN if `whole` is empty."""
     size = int(whole.sum())
     return int((part & whole).sum()) / size if size else math.nan
 
 
 def room(gains: Floats, among: Bools) -> float:
-    """The greatest gain that both principals can have at once: how deep the zone is, below 0 where there is none."""
+    """Return the largest gain that Russia and Ukraine can both obtain; negative if no agreement is possible."""
     if not among.any():
         return math.nan
     best = float(gains[among][:, PRINCIPALS].min(axis=1).max())
@@ -48,32 +48,32 @@ def room(gains: Floats, among: Bools) -> float:
 
 
 def admitted(setting: Setting, gains: Floats) -> Bools:
-    """(P,): packages that nobody consulted vetoes; gains (P, 4)."""
+    """Return a mask of the packages that neither the United States nor Europe vetoes."""
     space, given = setting.space, is_given(setting.values)
     by_us = admitted_by_us(space, gains[:, US], setting.values["talks.conditionality"], given)
     return np.asarray(by_us & admitted_by_europe(space, gains[:, EUROPE], given))
 
 
 def in_zone(setting: Setting, gains: Floats) -> Bools:
-    """(P,): packages that both principals prefer to war and nobody consulted vetoes; gains (P, 4)."""
+    """Return a mask of the zone of agreement: packages that both sides prefer to war and that nobody vetoes."""
     return np.asarray(admitted(setting, gains) & zone(gains[:, PRINCIPALS]))
 
 
 def zone_outcomes(meeting: Meeting, responds: Bools) -> dict[str, Outcome]:
-    """The zone of agreement when talks began.
+    """Return measures of the zone of agreement at the start of a negotiation.
 
     Parameters
     ----------
     meeting
-        The talks.
+        The record of the negotiation.
     responds
-        (P,): packages under which somebody is bound to respond.
+        Mask of the packages that include a guaranteed response.
 
     Returns
     -------
     dict
-        ``zone`` (share of the packages on the table that both principals prefer to war and nobody consulted
-        vetoes), the same with and without a response, and each party's share by itself.
+        ``zone`` is the share of packages that both sides prefer to war and that nobody vetoes. Other entries give this
+        share with and without a guarantee, the zone's depth, and the share that each party accepts.
     """
     accepts = meeting.gains >= 0.0
     on_offer = np.ones(len(accepts), np.bool_)
@@ -100,12 +100,12 @@ def zone_outcomes(meeting: Meeting, responds: Bools) -> dict[str, Outcome]:
 
 
 def course_outcomes(setting: Setting, worth: Worth, course: Course) -> dict[str, Outcome]:
-    """The outcomes of a course, the primary one first.
+    """Return the outcomes of a run of talks and cease-fires.
 
     Returns
     -------
     dict
-        ``violence`` in line-days over the whole course (a day of war between truces is 1), then the rest.
+        Outcomes by name. The first is ``violence``, in which one day of open war counts as 1.
     """
     first = course.meetings[0]
     peace = sum(truce.days for truce in course.truces)
@@ -138,7 +138,7 @@ def course_outcomes(setting: Setting, worth: Worth, course: Course) -> dict[str,
 
 
 def _fought(course: Course) -> float:
-    """Line-days of war outside truces; after direct war, its own intensity to the end."""
+    """Return the violence outside cease-fires, in days of open war, including any direct war at its intensity."""
     days = course.fought / DAY * WAR
     if course.truces and course.truces[-1].outcomes["ending"] == DIRECT_WAR:
         days += float(course.truces[-1].outcomes["violence_after"])
@@ -146,7 +146,7 @@ def _fought(course: Course) -> float:
 
 
 def _bargain(meeting: Meeting, agreed: bool) -> dict[str, Outcome]:
-    """What the agreement gave to each, and how far it is from the solutions (NaN where there is none)."""
+    """Return each side's gain from the agreement and its distance from each bargaining solution, or NaNs."""
     if not agreed:
         return dict.fromkeys(
             ("gain_russia", "gain_ukraine", *(f"from_{name}" for name in SOLUTIONS)), math.nan
@@ -162,7 +162,7 @@ def _bargain(meeting: Meeting, agreed: bool) -> dict[str, Outcome]:
 
 
 def _terms(setting: Setting, meeting: Meeting) -> dict[str, Outcome]:
-    """What the first talks agreed, issue by issue (empty where they did not)."""
+    """Return the agreed option of each issue, or empty strings if the negotiation failed."""
     options = options_of(int(setting.space.codes[meeting.agreed])) if meeting.outcome == AGREED else None
     return {
         f"agreed_{issue.name}": options[number].name if options else ""
@@ -206,11 +206,11 @@ OUTCOMES = (
     "ground_km2",
     "responder_cost",
 )
-"""Outcomes that are numbers; those about an agreement are NaN where there is none."""
+"""The numeric outcomes of talks. Those that describe an agreement are NaN if none was reached."""
 
 
 def outcome_types() -> dict[str, type]:
-    """Return the type (`float` or `str`) of every outcome of a course."""
+    """Return the type (`float` or `str`) of every outcome of a run of talks."""
     texts = ("talks_ending", "ending", "broken_off_by", *(f"agreed_{issue.name}" for issue in issues()))
     return dict.fromkeys(OUTCOMES, float) | dict.fromkeys(texts, str)
 
@@ -229,19 +229,19 @@ __all__ = [
 ]
 
 ENGINES = {"compiled": "experiments.talks.engine:simulate", "mesa": "experiments.talks.engine:simulate_mesa"}
-"""Paths of the engines by the name of what runs the truces."""
+"""Maps the name of a cease-fire engine to the path of the talks engine that uses it."""
 FOLDERS = ("environment/talks", "environment/data", "agents/talks", "experiments/talks")
 KEPT = 4
-"""Settings whose worth a worker keeps at hand."""
+"""Number of settings whose package values a worker caches."""
 
 
 def simulate(setting: Setting, seed: int, replication: int) -> dict[str, Outcome]:
-    """One course with its truces on the compiled engine.
+    """Simulate one run of talks, with the compiled engine for its cease-fires, and return its outcomes.
 
     Parameters
     ----------
     setting
-        The talks.
+        Parameters of the talks and of the cease-fires.
     seed
         0 to 2**64 - 1.
     replication
@@ -251,12 +251,12 @@ def simulate(setting: Setting, seed: int, replication: int) -> dict[str, Outcome
 
 
 def simulate_mesa(setting: Setting, seed: int, replication: int) -> dict[str, Outcome]:
-    """One course with its truces on the Mesa engine; parameters as of `simulate`."""
+    """Simulate one run of talks, with the Mesa engine for its cease-fires, and return its outcomes."""
     return _outcomes(setting, seed, replication, "mesa")
 
 
 def engine_digest() -> str:
-    """SHA-256 of all rule sources and of all that the talks are made of: a sweep goes on with none of it changed."""
+    """Return the SHA-256 digest of the rules and of the talks' code and data, to detect changes on resuming."""
     ours = [path for folder in FOLDERS for path in sorted((ROOT / folder).rglob("*"))]
     files = [path for path in ours if path.suffix in (".py", ".toml")]
     return files_digest([*rule_sources(), *files])
@@ -270,14 +270,14 @@ def course(
     keep_log: bool = True,
     told: Told | None = None,
 ) -> Course:
-    """One course with its log.
+    """Simulate one run of talks and cease-fires, and return its full record.
 
     Parameters
     ----------
     engine
-        What runs the truces: ``mesa`` or ``compiled``.
+        The engine for the cease-fires: ``mesa`` or ``compiled``.
     told
-        Hears of progress.
+        Progress callback.
     """
     seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
     return unfold(setting, worth_of(setting), TRUCES[engine], seed, replication, keep_log, told)
@@ -292,7 +292,7 @@ _WORTHS: dict[str, Worth] = {}
 
 
 def worth_of(setting: Setting, threads: int = 1) -> Worth:
-    """The worth of a setting's packages; kept at hand, since all replications share it."""
+    """Return the package values for a setting. They are cached, because all replications share them."""
     key = setting.digest()
     if key not in _WORTHS:
         if len(_WORTHS) >= KEPT:
@@ -303,12 +303,12 @@ def worth_of(setting: Setting, threads: int = 1) -> Worth:
 
 
 def prepare(setting: Setting, told: Told | None = None) -> Worth:
-    """Find what a setting's packages are worth before anybody needs it; simulate what is missing on all cores.
+    """Compute and return a setting's package values in advance, using all cores for any missing simulations.
 
     Parameters
     ----------
     told
-        Hears of progress.
+        Progress callback.
     """
     worth = worth_of(setting, processors())
     worth.table(told=told)

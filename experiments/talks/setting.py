@@ -1,4 +1,4 @@
-"""A setting of the talks: their parameters, and the cease-fire that each package sets up."""
+"""Resolve and validate the parameters of talks."""
 
 from __future__ import annotations
 
@@ -46,28 +46,28 @@ else:
 RESPONDING = tuple(
     option.name for option in issue_of("guarantee").options if frameworks.load(option.framework).tiers
 )
-"""Guarantees under which somebody is bound to respond."""
+"""Names of the guarantee options that bind at least one state to respond."""
 CONCEDING = ("boulware", "linear", "conceder")
-"""Ways of bargaining that make sense where only a mediator makes proposals."""
+"""The bargaining strategies that work in mediated talks, in which the sides make no offers."""
 WITHOUT_GUARANTEE = "observe-only"
-"""Framework whose name stands for talks in which no guarantee is on the table."""
-LONGEST_WORTH = 5.0  # years; the shortest term on the table, within which nothing lapses
+"""The framework name that selects talks without any guarantee."""
+LONGEST_WORTH = 5.0  # years; the shortest guarantee, so that none expires within a simulated run
 
 
 @dataclass(frozen=True)
 class Setting:
-    """Everything that a course of talks depends on besides seed and replication.
+    """Everything that a run of talks depends on, apart from seed and replication.
 
     Parameters
     ----------
     scenario
         Name or file of the cease-fire's scenario.
     settings
-        Parameters of the cease-fire that hold under every package.
+        Cease-fire settings that apply under every package.
     values
         Parameters of the talks.
     fixed
-        Those of them that were set, and are therefore not drawn.
+        Keys of the talks' parameters that were set explicitly, and are therefore not sampled.
     guarantees
         Whether a guarantee with a response is given or on the table at all.
     """
@@ -85,12 +85,12 @@ class Setting:
 
     @property
     def framework(self) -> Any:
-        """What stands in the place of a framework's name in stored rows."""
+        """A placeholder whose ``name`` fills the framework column of stored runs."""
         return _Named("talks" if self.guarantees else WITHOUT_GUARANTEE)
 
     @property
     def space(self) -> Space:
-        """The packages on the table: without guarantees, only those under which nobody is bound to respond."""
+        """The packages under negotiation. If `guarantees` is false, only those without a guaranteed response."""
         return space_of(self.values, self.guarantees)
 
     def without_guarantees(self) -> Setting:
@@ -99,7 +99,7 @@ class Setting:
         return replace(self, values={**self.values, **none_given}, guarantees=False)
 
     def canonical(self) -> dict[str, Any]:
-        """The setting fully resolved, as plain JSON values."""
+        """Return all parameter values of the talks and their cease-fires as JSON-compatible data."""
         base = resolve("multi-tier", self.scenario, self.settings)
         return {
             "framework": {"name": self.framework.name},
@@ -115,17 +115,17 @@ class Setting:
         return hashlib.sha256(text.encode()).hexdigest()
 
     def digest(self) -> str:
-        """SHA-256 of the canonical form."""
+        """Return the SHA-256 digest of all parameter values."""
         return self._digest
 
 
 def space_of(values: Mapping[str, Value], guarantees: bool = True) -> Space:
-    """The packages on the table under some parameters of the talks.
+    """Return the packages under negotiation for the given parameters of the talks.
 
     Raises
     ------
     BadInput
-        An unknown issue or option, or nothing left without a response where no guarantee is on the table.
+        If an issue or option is unknown, or if `guarantees` is false and every package includes a guarantee.
     """
     narrowed = {issue.name: str(values[f"table.{issue.name}"]) for issue in issues()}
     if is_given(values):
@@ -141,7 +141,7 @@ def _without_response(whole: Space) -> Space:
     kept = ~whole.has({"guarantee": RESPONDING})
     if not kept.any():
         allowed = (
-            "an option without a response besides: talks are held against the same ones without guarantees"
+            "a list that includes observe-only or none, because talks without guarantees are the baseline"
         )
         raise BadInput("table.guarantee", "only guarantees", allowed)
     return Space(whole.choices[kept])
@@ -159,23 +159,23 @@ def resolve_talks(
     settings: Mapping[str, Any] | None = None,
     days: float | None = None,
 ) -> Setting:
-    """Turn names and settings into a setting of the talks.
+    """Combine a scenario name and settings into a validated `Setting` for talks.
 
     Parameters
     ----------
     framework
         ``observe-only`` gives talks without any guarantee; any other name leaves the guarantee to the settings.
     scenario
-        Of the cease-fires.
+        The scenario of the cease-fires.
     settings
-        Dotted keys of the talks and of the cease-fire, sorted out here.
+        Parameters of the talks and of the cease-fires, by dotted key.
     days
-        Length of the course; as ``talks.horizon_days``.
+        Length of the run; equivalent to ``talks.horizon_days``.
 
     Raises
     ------
     BadInput
-        An unknown key, a value that is not allowed, or a key of the framework, which the terms decide.
+        If a key or value is invalid. Keys of the framework are rejected, because the agreed package sets them.
     """
     given = plain_settings(settings)
     if days is not None:
@@ -188,7 +188,10 @@ def resolve_talks(
     for key in theirs:
         if key.startswith("framework."):
             raise BadInput(
-                key, theirs[key], "nothing: in talks the terms agreed decide the framework", where="--set"
+                key,
+                theirs[key],
+                "no framework.* settings, because in talks the terms agreed decide the framework",
+                where="--set",
             )
         if key not in ceasefire_schema() and key not in COMBINED:
             known = [*COMBINED, *schema(), *ceasefire_schema()]
@@ -197,16 +200,14 @@ def resolve_talks(
                 nearest=nearest(key, known),
             )  # fmt: skip
     for key, rule in custom_parties(theirs).items():
-        allowed = (
-            "one of the shipped decision rules: what packages are worth is simulated on the compiled engine"
-        )
+        allowed = "a built-in decision rule, because packages are valued with the compiled engine"
         raise BadInput(key, rule, allowed, where="--set")
     resolve("multi-tier", scenario, theirs)
     found = values(ours, "--set")
     if float(found["worth.years"]) > LONGEST_WORTH:
         raise BadInput("worth.years", found["worth.years"], f"at most {LONGEST_WORTH:g} (y)", where="--set")
     space_of(found, framework != WITHOUT_GUARANTEE)
-    _check_clock(found)
+    _check_consistency(found)
     fixed = frozenset(schema()) if found["talks.uncertainty"] == "none" else frozenset(ours)
     setting = Setting(scenario, theirs, found, fixed)
     return setting.without_guarantees() if framework == WITHOUT_GUARANTEE else setting
@@ -226,14 +227,14 @@ def guarantees_of(study: Study) -> list[str]:
 
 
 def _as_text(key: str, value: Any) -> Any:
-    """Options that look like numbers, as a study file may have them, are names all the same."""
+    """Convert a numeric option, such as a term of 15 years, to its name as a string."""
     if (key.startswith("table.") or key == GIVEN_TERM) and isinstance(value, int | float):
         return str(as_kind(int, value))
     return value
 
 
-def _check_clock(values: Mapping[str, Value]) -> None:
-    """What must hold across parameters of the talks."""
+def _check_consistency(values: Mapping[str, Value]) -> None:
+    """Raise `BadInput` if the talks' timetable, trust step or bargaining strategies are inconsistent."""
     rounds, hours = int(values["talks.rounds"]), float(values["talks.round_hours"])
     if rounds * hours > 24.0 * float(values["talks.session_days"]):
         allowed = "rounds that end before the next session: talks.rounds x talks.round_hours within talks.session_days"
@@ -243,22 +244,22 @@ def _check_clock(values: Mapping[str, Value]) -> None:
         raise BadInput("worth.trust_step", values["worth.trust_step"], "a step that divides 1", where="--set")
     for side in ("talks.russia", "talks.ukraine"):
         if values["talks.protocol"] == "mediated" and values[side] not in CONCEDING:
-            allowed = f"{', '.join(CONCEDING)}: it answers offers, and needs talks.protocol=alternating"
+            allowed = f"{', '.join(CONCEDING)}; any other strategy reacts to offers and needs talks.protocol=alternating"
             raise BadInput(side, values[side], allowed, where="--set")
 
 
 def explained(key: str) -> str:
-    """What a key of the talks means: value, unit, range, source and status.
+    """Return a description of a parameter of the talks, with value, unit, range, source and status.
 
     Raises
     ------
     BadInput
-        No such key.
+        If there is no such key.
     """
     specs = schema()
     found = [specs[k].sentence() for k in specs if k == key or k.startswith(f"{key}.")]
     if not found:
-        allowed = "a dotted key of the talks (those of a cease-fire: ceasefire run --explain)"
+        allowed = "a parameter of the talks (for cease-fire parameters, use ceasefire run --explain)"
         raise BadInput("--explain", key, allowed, nearest=nearest(key, list(specs)))
     return "\n".join(found)
 
@@ -267,51 +268,51 @@ def explained(key: str) -> str:
 
 WARNING = ("formal_warning", "record_of_noncompliance")
 SUSPENSION = ("support_suspension",)
-"""What tiers do against Ukraine where they bind it, as in the shipped two-sided framework."""
+"""Measures of the later tiers against Ukraine if a guarantee binds both sides, as in the two-sided framework."""
 
 
 def framework_of(options: tuple[Option, ...]) -> str:
-    """Name of the response framework that a package stands for."""
+    """Return the name of the framework that a package's guarantee option selects."""
     return next(option.framework for option in options if option.framework)
 
 
 @lru_cache(maxsize=16)
-def _law(framework: str) -> Framework:
+def _load_framework(framework: str) -> Framework:
     return frameworks.load(framework)
 
 
 def ceasefire(setting: Setting, code: int, extra: Mapping[str, Any] | None = None) -> Scenario:
-    """The cease-fire that a package sets up.
+    """Return the scenario of the cease-fire that follows agreement on a package.
 
     Parameters
     ----------
     setting
-        What holds whatever is agreed.
+        Parameters that apply under every package.
     code
-        Of the package.
+        The package's code.
     extra
-        Further settings of the cease-fire, which come last.
+        Further cease-fire settings, which take precedence.
     """
     options = options_of(code)
     name = framework_of(options)
-    law = _law(name)
-    base = patched(_shipped(setting.scenario), setting.settings)
+    framework = _load_framework(name)
+    base = patched(_scenario_values(setting.scenario), setting.settings)
     found: dict[str, Any] = dict(setting.settings)
     for option in options:
         for key, factor in option.scale.items():
             found[key] = _scaled(key, float(found.get(key, base[key])), factor)
         for key, value in option.set.items():
-            if law.tiers or not key.startswith(("entry.", "framework.deployment")):
+            if framework.tiers or not key.startswith(("entry.", "framework.deployment")):
                 found[key] = value
-        found |= _without(law, option)
+        found |= _without(framework, option)
         if option.binds_ukraine:
-            found |= _binding(law)
+            found |= _binding(framework)
     return resolve(name, setting.scenario, found | dict(extra or {}))
 
 
 @lru_cache(maxsize=8)
-def _shipped(scenario: str) -> Mapping[str, Value]:
-    """The scenario's own values."""
+def _scenario_values(scenario: str) -> Mapping[str, Value]:
+    """Return the parameter values of a named scenario before any settings are applied (cached)."""
     return resolve("observe-only", scenario).values
 
 
@@ -320,10 +321,10 @@ def _scaled(key: str, value: float, factor: float) -> float:
     return min(spec.max, max(spec.min, value * factor))
 
 
-def _without(law: Framework, option: Option) -> dict[str, Any]:
-    """Tiers without the measures that an option rules out."""
+def _without(framework: Framework, option: Option) -> dict[str, Any]:
+    """Return the settings that remove from each tier the measures that an option rules out."""
     found: dict[str, Any] = {}
-    for number, tier in enumerate(law.tiers, 1):
+    for number, tier in enumerate(framework.tiers, 1):
         measures = tier.measures.Russia.value
         kept = [m for m in measures if m not in option.without]
         if len(kept) < len(measures):
@@ -331,10 +332,10 @@ def _without(law: Framework, option: Option) -> dict[str, Any]:
     return found
 
 
-def _binding(law: Framework) -> dict[str, Any]:
-    """A framework that binds Ukraine too: a warning first, suspension of support later."""
+def _binding(framework: Framework) -> dict[str, Any]:
+    """Return the settings that make a framework bind Ukraine too: first a warning, then suspension of support."""
     found: dict[str, Any] = {"framework.binds": "Russia,Ukraine"}
-    last = len(law.tiers)
+    last = len(framework.tiers)
     for number in range(1, last + 1):
         measures = (WARNING if number == 1 else ()) + (SUSPENSION if number > 1 or last == 1 else ())
         found[f"framework.tier_{number}.measures.Ukraine"] = ",".join(measures)

@@ -1,8 +1,8 @@
-"""What packages are worth under the shipped settings, stored so that a first negotiation starts at once.
+"""Precomputed package values for the default settings, so that a first negotiation starts immediately.
 
-``python -m experiments.talks.shipped`` writes the file. It holds summaries of cease-fires by `Worth.key`, so other
-settings use the ones that they share. It is used only while it matches the model: the same `SEMANTICS`, the same code
-in the rules (comments and docstrings aside), and the same results of a few runs, which each process simulates again.
+``python -m experiments.talks.shipped`` regenerates the file. Its summaries are indexed by `Worth.key`, so other
+settings reuse those that apply to them. The file is used only if the model version, the code of the rules (ignoring
+comments and docstrings) and the results of a few test runs all match the current model.
 """
 
 from __future__ import annotations
@@ -34,16 +34,16 @@ type Floats = NDArray[np.float64]
 
 FILE = Path(__file__).with_name("worth.npz")
 TRUSTS = (0.5, 1.0, 1.5)
-"""Steps of trust that are stored. Talks begin at 1; after a truce they interpolate between two steps."""
+"""The precomputed levels of trust in the guarantee. Talks start at 1, and later values are interpolated."""
 PROBED, PROBE_RUNS = 8, 6
-"""Cease-fires that are simulated again to check the file, and runs of each."""
+"""Number of packages that are simulated again to check the file, and number of runs for each."""
 TOLERANCE = 1e-9
-"""Relative; the last digits of an exponential differ between processors."""
+"""Relative tolerance when the file is checked, because the last digits of ``exp`` differ between processors."""
 
 
 @dataclass(frozen=True)
 class Contents:
-    """The file: `rules` and `probe` of the model that wrote it, and the summaries by key."""
+    """The precomputed file: the rules digest and test results of the model that wrote it, and summaries by key."""
 
     rules: str
     probe: Floats
@@ -51,7 +51,7 @@ class Contents:
 
 
 def find(key: int) -> Summary | None:
-    """The stored summary under a `Worth.key`; None if it is missing or another model made it."""
+    """Return the precomputed summary for a `Worth.key`, or None if it is missing or out of date."""
     contents = _read()
     if contents is None or key not in contents.rows or not _matches():
         return None
@@ -60,17 +60,17 @@ def find(key: int) -> Summary | None:
 
 
 def stale() -> bool:
-    """Whether the file lacks a summary of the shipped settings, or another model made it."""
+    """Return whether the precomputed file is incomplete or out of date."""
     worth = _shipped_worth()
     return any(find(worth.key(*entry)) is None for entry in _entries(worth))
 
 
 def renew(workers: int | None = None) -> None:
-    """Simulate the cease-fires of the shipped settings and write `FILE`."""
+    """Regenerate the precomputed file by simulating the packages of the default settings."""
     worth = _shipped_worth(workers or processors())
     entries = list(_entries(worth))
     rows = {}
-    with bar(len(entries), "simulating what packages are worth", "summary") as shown:
+    with bar(len(entries), "simulating package values", "summary") as shown:
         for entry in entries:
             rows[worth.key(*entry)] = _row(worth.summary(*entry))
             shown.update()
@@ -83,13 +83,13 @@ def renew(workers: int | None = None) -> None:
 
 
 def rules() -> str:
-    """SHA-256 of `SEMANTICS` and the code of the rules, whatever their files are named."""
+    """Return a SHA-256 digest of the model version and the rules' code, ignoring comments and file names."""
     codes = sorted(code_of_source(source_text(path)) for path in rule_sources())
     return hashlib.sha256("\0".join([str(SEMANTICS), *codes]).encode()).hexdigest()
 
 
 def code_of_source(source: bytes) -> str:
-    """Python source without comments, docstrings, blank lines and spacing."""
+    """Return Python source code without its comments, docstrings, blank lines and spacing."""
     words = []
     for token in tokenize.generate_tokens(io.StringIO(source.decode()).readline):
         if token.type in (tokenize.INDENT, tokenize.DEDENT):
@@ -100,7 +100,7 @@ def code_of_source(source: bytes) -> str:
 
 
 def probe() -> Floats:
-    """Summaries of a few runs, spread over the guarantees: they show a change in the engine or in its tables."""
+    """Simulate a few runs of several packages and return their summaries, to detect changes in the model."""
     worth = _shipped_worth()
     seed, rows = int(worth.setting.values["worth.seed"]), []
     for number in range(PROBED):
@@ -117,7 +117,7 @@ def _shipped_worth(threads: int = 1) -> Worth:
 
 
 def _entries(worth: Worth) -> Iterator[tuple[int, Times, float, int | None]]:
-    """Arguments of `Worth.summary` for all that is stored; the jackknife needs trust 1 only."""
+    """Yield the arguments of `Worth.summary` for each precomputed entry. Jackknife entries need only trust 1."""
     for trust in TRUSTS:
         batches = [None, *range(worth.batches)] if trust == 1.0 else [None]
         for code in worth.codes:
@@ -132,7 +132,7 @@ def _row(summary: Summary) -> Floats:
 
 @cache
 def _read() -> Contents | None:
-    """None for a missing or damaged file, which costs time and changes no result."""
+    """Read the precomputed file. Return None if it is missing or damaged; the values are then simulated."""
     try:
         with np.load(io.BytesIO(FILE.read_bytes()), allow_pickle=False) as file:
             rows = dict(zip(file["keys"].tolist(), file["rows"], strict=True))
