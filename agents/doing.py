@@ -84,8 +84,6 @@ class Snapshot:
             return self.leadership(party.place)
         return [Activity(type(party).__name__, TAKES_PART, "It is a third party, and acts once a day.")]
 
-    # -- Russia and Ukraine ------------------------------------------------------------------------
-
     def leadership(self, side: int) -> list[Activity]:
         """Return the ongoing violations of Russia (0) or Ukraine (1), most severe first, or else its compliance."""
         sectors = self.world.sectors
@@ -139,8 +137,6 @@ class Snapshot:
             if row.actor == actor and row.event in events and sector in (None, row.sector):
                 return row
         return None
-
-    # -- states that can be called -----------------------------------------------------------------
 
     def responder(self, index: int) -> list[Activity]:
         """Return a state's response to each active tier that has asked it, or one entry saying why it is idle."""

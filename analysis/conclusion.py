@@ -24,7 +24,8 @@ from analysis.results import Results
 from analysis.results_folder import open_unchecked
 from analysis.stored_tables import refuse_all_failed, store_table
 from analysis.table_files import csv_text
-from experiments.storage.folder import LIKELY, UKRAINE_ACTS_RUNS, store_file, store_files
+from experiments.storage.folder import store_file, store_files
+from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
 from packaging_support.names import former_names
 
 if TYPE_CHECKING:

@@ -17,19 +17,13 @@ from experiments.parameter_sets import COLUMN as PARAMETER_SET
 from experiments.plan import PROVENANCE, STUDY_FILE
 from experiments.running.progress import say
 from experiments.running.shards import read_shard
-from experiments.storage.folder import (
-    BASELINES,
-    LEDGER,
-    RUNS,
-    UKRAINE_ACTS_RUNS,
-    LedgerEntry,
-    describe_damage,
-    describe_holder,
-    is_derived,
-    read_provenance,
-    scan_ledger,
-)
-from experiments.storage.store import MOVE, REPORT, TORN, Fault, Report, folder_advice, inspect_folder, load
+from experiments.storage.checksums import LedgerEntry, describe_damage, scan_ledger
+from experiments.storage.folder import read_provenance
+from experiments.storage.integrity import MOVE, TORN, Fault, Report, folder_advice, inspect_folder
+from experiments.storage.layout import BASELINES, LEDGER, RUNS, UKRAINE_ACTS_RUNS, is_derived
+from experiments.storage.lock import describe_holder
+from experiments.storage.manifest import REPORT
+from experiments.storage.store import load
 from experiments.study import Study, stored_study
 
 if TYPE_CHECKING:

@@ -11,7 +11,8 @@ from analysis.effects.study_tables import append_columns
 from analysis.point_columns import with_parameters
 from analysis.table_files import csv_text
 from environment.errors import RunFailed
-from experiments.storage.folder import BASELINES, store_file
+from experiments.storage.folder import store_file
+from experiments.storage.layout import BASELINES
 from experiments.storage.store import load
 from experiments.study import Study
 

@@ -27,15 +27,16 @@ from environment.errors import BadInput, RunFailed
 from environment.plain_values import plain_arguments, whole_number
 from experiments.engines import DEFAULT_ENGINE, custom_parties, engine_path, engine_rules_digest
 from experiments.identity import SEMANTICS
-from experiments.plan import study_toml
 from experiments.running.progress import say
 from experiments.running.warmup import warm
 from experiments.scenario import Scenario
-from experiments.storage.folder import ASSESSMENT, store_file
+from experiments.storage.folder import store_file
+from experiments.storage.layout import ASSESSMENT
 from experiments.storage.store import load
 from experiments.study import DEFAULT_SEED, Study
 from experiments.study_model import DEFAULT_RUNS
 from experiments.sweep import run_sweep
+from experiments.toml_text import study_toml
 
 HOME = Path("results")
 FEWEST_RUNS = 20

@@ -7,7 +7,7 @@ from collections.abc import MutableMapping
 from analysis.results import Results
 from analysis.results_folder import ukraine_alone_frame
 from experiments.running.in_memory import group_records, simulate_groups
-from experiments.storage.folder import UKRAINE_ALONE
+from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import DEFAULT_SEED, Study
 from experiments.sweep import design_of
 

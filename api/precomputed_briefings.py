@@ -16,8 +16,8 @@ from environment import frameworks
 from experiments.design import FULL, Design, Group
 from experiments.running.in_memory import group_records, simulate_groups
 from experiments.running.progress import say
-from experiments.storage.folder import UKRAINE_ALONE
 from experiments.storage.journal import journal, write_whole
+from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import DEFAULT_SEED, Study
 from experiments.sweep import design_of
 

@@ -9,7 +9,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, CeasefireError, nearest
-from experiments.study import DEFAULT_SEED, NESTED, Study, override, stored_study, with_stored_files
+from experiments.study import DEFAULT_SEED, NESTED, Study, override, stored_study
+from experiments.study_files import with_stored_files
 
 if TYPE_CHECKING:
     from analysis.results import Results

@@ -12,8 +12,9 @@ from api.studies import add_framework, as_study, replaced_fields, study_from_fie
 from environment.errors import BadInput, RunFailed
 from environment.frameworks import Framework
 from environment.plain_values import plain_arguments, plain_settings, whole_number
-from experiments.study import Study, override, with_files
-from experiments.study_model import blamed
+from experiments.study import Study, override
+from experiments.study_faults import blamed
+from experiments.study_files import with_files
 
 if TYPE_CHECKING:
     from analysis.answer import Result

@@ -18,9 +18,10 @@ from environment.plain_values import plain_arguments, plain_settings, whole_numb
 from experiments.running.progress import bar
 from experiments.running.warmup import warm
 from experiments.talks import shipped
-from experiments.talks.engine import ENGINES, OUTCOMES, course, prepare
+from experiments.talks.engine import ENGINES, course, prepare
+from experiments.talks.outcomes import OUTCOMES
 from experiments.talks.setting import WITHOUT_GUARANTEE, Setting, resolve_talks
-from experiments.talks.worth import Told, Worth
+from experiments.talks.worth import PackageValues, ProgressCallback
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -100,7 +101,7 @@ def talks(
     return Negotiation(setting, worth, negotiation, seed, replication, _origin(worth))
 
 
-def _origin(worth: Worth) -> str:
+def _origin(worth: PackageValues) -> str:
     """Return whether the package values at the start of the talks are precomputed."""
     found = [
         shipped.find(worth.key(code, times)) is not None for code in worth.codes for times in set(worth.times)
@@ -191,7 +192,7 @@ def _simulate_package_values(settings: Sequence[Setting], progress: bool) -> Non
 
 
 @contextmanager
-def progress_bar() -> Iterator[Told]:
+def progress_bar() -> Iterator[ProgressCallback]:
     """Yield a callback that shows progress on standard error if simulating package values takes time."""
     with ExitStack() as stack:
 

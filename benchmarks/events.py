@@ -18,6 +18,7 @@ from typing import Any
 import click
 import numpy as np
 import pandas as pd
+from experiments.warmup import warm
 from scipy import stats
 from tabulate import tabulate
 
@@ -28,8 +29,7 @@ from analysis.evidence.measures import HORIZONS, Batch, SimulatedCeasefire, Tall
 from benchmarks.common import Figures, finish, say_machine, timed
 from environment.compiler.kernel import ROOT
 from experiments.identity import SEMANTICS
-from experiments.sampling import draws
-from experiments.warmup import warm
+from experiments.posterior import draws
 
 DOCS = ROOT / "docs"
 CHECKS, REAL = ("events.md", "Checks"), ("validation.md", "Truces in Donbas")

@@ -37,7 +37,7 @@ from experiments.study import NESTED, SHIPPED, load_study, override
 from experiments.sweep import design_of
 from experiments.talks import engine
 from experiments.talks.setting import resolve_talks
-from experiments.talks.worth import Worth
+from experiments.talks.worth import PackageValues
 from page import answers
 from page.request import CeasefireRequest
 
@@ -214,7 +214,7 @@ def commitment() -> Cost:
     source = PLAN.other_results["commitment"].command.split()[2]
     study, full = load_study(source), int(resolve_talks().values["worth.runs"])
     small = study.model_copy(update={"settings": {**study.settings, "worth.runs": WORTH_RUNS}})
-    took, worth, table = [], list[Work](), Worth._at
+    took, worth, table = [], list[Work](), PackageValues._at
 
     def not_counted(*arguments: Any) -> Any:
         """A table of worth is made once a point, and not once in so many courses."""
@@ -228,7 +228,7 @@ def commitment() -> Cost:
         worth += [
             Work(call.args[0], full) for call in simulated.mock_calls if len(call.args[2]) == WORTH_RUNS
         ]
-        with patch.object(Worth, "_at", not_counted):
+        with patch.object(PackageValues, "_at", not_counted):
             for course in range(number * COURSES, (number + 1) * COURSES):
                 took.append(seconds(engine.simulate, setting, 1, course))
     more, years = sampled(worth)

@@ -13,8 +13,8 @@ from environment.framework_text import WIDTH, describe
 from environment.frameworks import Framework, caveats, from_text, leaves, load, load_measures, schema, shipped
 from environment.sourced import table_of
 from environment.toml_files import is_toml
-from experiments.plan import toml_value
 from experiments.study import name_of
+from experiments.toml_text import toml_value
 
 
 def _load(name: str, settings: Mapping[str, Any]) -> Framework:

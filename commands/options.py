@@ -97,7 +97,8 @@ def check_out(out: str | None, results: Path | None = None) -> Path | None:
         If the path is a file, is not writable, or lies inside a results folder.
     """
     from environment.errors import BadInput
-    from experiments.storage.folder import LEDGER, is_ours
+    from experiments.storage.folder import is_ours
+    from experiments.storage.layout import LEDGER
 
     if out is None:
         return None
@@ -121,7 +122,7 @@ def check_out(out: str | None, results: Path | None = None) -> Path | None:
 def check_installed(what: str, extra: str, *libraries: str) -> None:
     """Raise an error with installation advice if the running command lacks an optional library."""
     from api import extras
-    from environment.errors import as_typed
+    from environment.extras import as_typed
 
     extras.check_installed(what, extra, *libraries, command=as_typed())
 

@@ -87,7 +87,7 @@ def run_command(
 def _explained(wanted: str) -> str:
     """Return the ``--explain`` text: the description of a parameter, or the parameters that match a word."""
     from environment.parameters import devices_last
-    from experiments.keys import clauses, explain_parameters, meanings_of
+    from experiments.explaining import clauses, explain_parameters, meanings_of
     from experiments.scenario import explain
     from experiments.what_ifs import PATTERNS
 

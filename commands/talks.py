@@ -18,8 +18,8 @@ from commands.options import Options, check_out
 from commands.stopping import resumable, stoppable
 from environment.frameworks import caveats
 from environment.log import write
-from environment.talks.packages import schema
-from experiments.keys import explain_parameters, meanings_of
+from environment.talks.parameters import schema
+from experiments.explaining import explain_parameters, meanings_of
 from experiments.study import Study
 from experiments.talks.setting import explained, guarantees_of
 from packaging_support.names import former_names

@@ -43,10 +43,10 @@ from compat.shown import (
 )
 from environment.parameters import PARTNERS, defaults
 from experiments.design import FULL, OBSERVE_ONLY
-from experiments.keys import LOSS, describe_violator
 from experiments.parameter_sets import fixed_keys, ordered_draws
 from experiments.scenario import UKRAINE_ACTS, Scenario, is_left_to_ukraine, partner_tiers
 from experiments.sweep import scenario_at
+from experiments.violators import LOSS, describe_violator
 
 if TYPE_CHECKING:
     from experiments.study import Study

@@ -18,9 +18,9 @@ from compat.printed_answer import Summary
 from compat.shown import ANYWAY, WAR, Shown, capital, from_to, guessed, signed
 from environment import frameworks
 from environment.parameters import expanded, schema
-from experiments.keys import describe_violator
 from experiments.parameter_sets import fixed_keys, ordered_draws
 from experiments.scenario import Scenario
+from experiments.violators import describe_violator
 
 MOST = 5
 

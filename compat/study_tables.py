@@ -17,7 +17,7 @@ from analysis.results_folder import ukraine_alone_frame
 from experiments.design import OBSERVE_ONLY
 from experiments.running.in_memory import group_records, simulate_groups
 from experiments.scenario import Scenario, has_same_baselines
-from experiments.storage.folder import UKRAINE_ALONE
+from experiments.storage.layout import UKRAINE_ALONE
 from experiments.sweep import design_of
 
 if TYPE_CHECKING:

@@ -14,12 +14,13 @@ import sys
 from collections.abc import Iterable, Sequence
 from datetime import date, time
 from functools import cache, partial
-from importlib.metadata import requires
-from importlib.util import find_spec
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from environment.platforms import python_command, shell_join, shell_quote
-from packaging_support.names import PACKAGE, PREFIX
+from packaging_support.names import former_names
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
+
 
 LONGEST_NAME = 200  # characters that are compared: comparing takes quadratic time
 BACKSLASH = r"; write a Windows path in single quotes: 'C:\Users\me\own.toml'"
@@ -171,43 +172,3 @@ def _short(value: Any, limit: int = 120) -> str:
     except ValueError:  # Python refuses to print integers of more than 4,300 digits
         text = "a number too long to print"
     return text if len(text) <= limit else text[: limit - 3] + "..."
-
-
-# -- Commands that install optional parts, for error messages ----------------------------------
-#
-# The project is not on the public package index, where its name may be somebody else's: an installed package names
-# the libraries that are missing, a checkout its own extra.
-
-
-def how_to_install(extra: str, command: str = "") -> str:
-    """Return the shell command that installs an optional extra in the user's environment.
-
-    Parameters
-    ----------
-    extra
-        The name of the extra in pyproject.toml.
-    command
-        The command that needs it, such as ``ceasefire app``. In a checkout, the result also runs this command.
-    """
-    python, own = python_command(), shell_quote(sys.executable)
-    if PREFIX:
-        pip = f"{own} -m pip install" if find_spec("pip") else f"{python} -m uv pip install --python {own}"
-        return f"{pip} {shell_join(libraries(extra))}"
-    return (
-        f"{python} -m uv run --extra {extra} {command}" if command else f"{python} -m uv sync --extra {extra}"
-    )
-
-
-def as_typed() -> str:
-    """Return the current command line, quoted for the shell."""
-    return shell_join(["ceasefire", *sys.argv[1:]])
-
-
-def libraries(extra: str) -> list[str]:
-    """Return the pip requirements of one of the installed package's extras."""
-    parts = [text.partition(";") for text in requires(PACKAGE) or []]
-    return [
-        name.strip()
-        for name, _, marker in parts
-        if marker.replace("'", '"').split() == ["extra", "==", f'"{extra}"']
-    ]

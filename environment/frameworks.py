@@ -20,7 +20,6 @@ from pydantic import BaseModel, Field, StringConstraints, ValidationError, Valid
 from pydantic_core import PydanticCustomError
 
 from environment.errors import BadInput
-from environment.formatting import as_name
 from environment.parameters import DATA, Measure, load_measures
 from environment.plain_values import plain
 from environment.platforms import move
@@ -39,6 +38,7 @@ from environment.sourced import (
     table_of,
     with_others,
 )
+from environment.spellings import as_name
 from environment.tables import state_called, states
 from environment.toml_files import is_toml, parse_toml, read_text, user_path
 

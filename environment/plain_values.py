@@ -14,7 +14,7 @@ from functools import wraps
 from typing import Any
 
 from environment.errors import BadInput
-from environment.formatting import as_kind
+from environment.spellings import as_kind
 
 BUILT_IN = frozenset({bool, int, float, str, type(None)})
 EXACT_FLOATS = 2**53

@@ -29,8 +29,6 @@ WINDOWS, MACOS = "win32", "darwin"
 SYSTEM: str = sys.platform
 
 
-# -- Shell commands --------------------------------------------------------------------------------
-
 PLAIN_ON_WINDOWS = re.compile(r"[\w+=:./\\-]+")
 """An argument that needs no quotes in cmd.exe or PowerShell."""
 
@@ -71,8 +69,6 @@ def python_command() -> str:
     """Return the name by which users start Python; the usual Windows installer provides no ``python3``."""
     return "python" if SYSTEM == WINDOWS else "python3"
 
-
-# -- Files -----------------------------------------------------------------------------------------
 
 RETRY_SECONDS = 5.0
 """How long a denied rename is retried."""
@@ -139,9 +135,6 @@ def is_writable(folder: Path) -> bool:
     return True
 
 
-# -- Standard output and standard error ------------------------------------------------------------
-
-
 def _reader_has_gone(error: OSError) -> bool:
     """Return whether a write failed because its pipe was closed, which Windows reports as an invalid argument."""
     return error.errno == errno.EPIPE or (SYSTEM == WINDOWS and error.errno == errno.EINVAL)
@@ -195,8 +188,6 @@ def _reopened(stream: io.TextIOWrapper) -> Iterator[TextIO]:
         with suppress(OSError):
             reopened.flush()
 
-
-# -- Processors and memory -------------------------------------------------------------------------
 
 OWN_STATUS = Path("/proc/self/status")
 OWN_GROUPS, GROUPS = Path("/proc/self/cgroup"), Path("/sys/fs/cgroup")
@@ -259,8 +250,6 @@ def limit_memory(extra: int) -> None:
                 resource.RLIMIT_DATA, (min([int(used[1]) * 1024 + extra, *existing]), limits[1])
             )
 
-
-# -- Child processes -------------------------------------------------------------------------------
 
 CREATE_NEW_PROCESS_GROUP, CREATE_NO_WINDOW = 0x200, 0x8000000
 
@@ -332,9 +321,6 @@ def wait_for_parent(pid: int) -> bool:
     except OSError:
         return False
     return True
-
-
-# -- Serving the web app ---------------------------------------------------------------------------
 
 
 def reserve_address(listener: socket) -> None:

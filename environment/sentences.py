@@ -3,146 +3,22 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import Any
+from collections.abc import Callable, Iterable, Iterator
+from typing import TYPE_CHECKING
 
 from environment.choice_words import CHOICES, reason_phrases
+from environment.formatting import who
 from environment.log import Row, record
 from environment.parameters import level_names
-from environment.talks.packages import issue_of, issues
+from environment.talks.sentences import (
+    TALKS_DESCRIPTIONS,
+    EventRecord,
+    Retelling,
+)
+from packaging_support.names import former_names
 
-# -- The events of the talks told in sentences -------------------------------------------------
-
-type Told = dict[str, Any]
-
-ARTICLE = {"United Kingdom", "United States", "Netherlands"}
-
-
-def who(name: str | None) -> str:
-    """Return a state's name with the definite article if it needs one, as in "the Netherlands"."""
-    return f"the {name}" if name in ARTICLE else str(name)
-
-
-PREFIXES = {
-    "term": "guarantee for ",
-    "army": "size of Ukraine's forces: ",
-    "reconstruction": "reconstruction by ",
-    "sanctions": "sanctions ",
-    "binding": "binding on ",
-}
-"""Words that precede an option's label if the label does not identify its issue."""
-SAID_ALWAYS = ("line", "guarantee")
-"""Issues that a package's description always includes, even at their default option."""
-
-
-def package_sentence(package: Mapping[str, str]) -> str:
-    """Describe a package in one line: the line, the guarantee, and every other option that is not the default."""
-    parts = []
-    for issue in issues():
-        option = issue.options[issue.place(package[issue.name])]
-        if option is not issue.options[0] or issue.name in SAID_ALWAYS:
-            parts.append(PREFIXES.get(issue.name, "") + option.label)
-    return "; ".join(parts)
-
-
-def _package(e: Told) -> str:
-    return package_sentence(e["package"])
-
-
-def _told(e: Told) -> str:
-    return str(e.get("told") or _package(e))
-
-
-MOST_CHANGES = 3
-"""Largest number of changes that are listed between proposals. With more, the whole package is described."""
-
-
-class Retelling:
-    """Describes each proposal in the talks by how it differs from the previous one."""
-
-    def __init__(self) -> None:
-        self._last: Mapping[str, str] | None = None
-
-    def changed(self, e: Told) -> Told:
-        """Return the event with a description of its package, or of the changes to it, under the key ``told``."""
-        last, self._last = self._last, e["package"]
-        changes = (
-            [] if last is None else [name for name, option in e["package"].items() if last[name] != option]
-        )
-        if last is None or len(changes) > MOST_CHANGES:
-            return e | {"told": package_sentence(e["package"])}
-        if not changes:
-            return e | {"told": "the same again"}
-        told = (f"{_issue(name)}: {_label(name, e['package'][name])}" for name in changes)
-        return e | {"told": "as before, but " + "; ".join(told)}
-
-
-def _label(issue: str, option: str) -> str:
-    found = issue_of(issue)
-    return found.options[found.place(option)].label
-
-
-def _answer(e: Told) -> str:
-    if e["accepts"] == "yes":
-        return f"{who(e['actor'])} accepts"
-    objection = f"; its main objection: {_issue(e['objects_to'])}" if e["objects_to"] else ""
-    return f"{who(e['actor'])} declines{objection}"
-
-
-def _issue(name: str) -> str:
-    title = issue_of(name).title
-    return title[0].lower() + title[1:]
-
-
-def _consulted(e: Told) -> str:
-    if not e["vetoes"]:
-        return f"{who(e['actor'])} vetoes none of the {e['of']} packages"
-    return f"{who(e['actor'])} rules out {e['vetoes']} of the {e['of']} packages"
-
-
-def _talks_end(e: Told) -> str:
-    why = {
-        "agreement": "with an agreement",
-        "deadline": "without agreement, because the deadline has passed",
-        "walkout": f"because {who(e['actor'])} prefers the war to every package that is not vetoed",
-        "breakdown": "because of outside events",
-        "exhaustion": "because the war has ended in exhaustion",
-        "horizon": "without agreement by the end of the simulated period",
-    }
-    return (
-        f"the talks end after {e['rounds']} round{'' if e['rounds'] == 1 else 's'}, {why[str(e['outcome'])]}"
-    )
-
-
-def _returns(e: Told) -> str:
-    answer = "is willing to resume talks" if e["returns"] == "yes" else "refuses to resume talks"
-    return f"{who(e['actor'])} {answer} (partners are believed to be {e['trust']:.2f} times as reliable as promised)"
-
-
-TOLD_TALKS: dict[str, Callable[[Told], str]] = {
-    "talks_begin": lambda e: f"negotiation {e['talks']} begins",
-    "front_moves": lambda e: (
-        f"Russia takes {e['ground_km2']:.0f} km2; Ukraine still holds {e['donetsk_km2']:.0f} km2 of Donetsk oblast"
-    ),
-    "session_opens": lambda e: f"session {e['session']} opens in {e['venue']}",
-    "consulted": _consulted,
-    "offer": lambda e: f"{e['actor']} offers (round {e['round']}): {_told(e)}",
-    "text_tabled": lambda e: f"{who(e['actor'])} proposes (round {e['round']}): {_told(e)}",
-    "answer": _answer,
-    "agreement": lambda e: f"the parties agree in round {e['round']}: {_package(e)}",
-    "talks_end": _talks_end,
-    "return_considered": _returns,
-    "war_goes_on": lambda e: (
-        f"the war goes on; {e['ground_km2']:.0f} km2 are lost by the end of the simulated period"
-    ),
-    "war_ends": lambda e: (
-        f"the war ends in exhaustion along the current line, after {e['years']:.1f} years of fighting"
-    ),
-}
-"""Maps the name of each event in the talks to the function that describes it."""
-
-
-# -- The event log in plain English ------------------------------------------------------------
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 
 def _level(number: int | None) -> str:
@@ -156,28 +32,28 @@ def _percent(share: float) -> str:
     return f"{100 * share:.0f}%"
 
 
-def _accused(e: Told) -> str:
+def _accused(e: EventRecord) -> str:
     return f"a breach by {e['actor']}"
 
 
-def _verified(e: Told) -> str:
+def _verified(e: EventRecord) -> str:
     return (
         f"{_accused(e)} is confirmed in the {e['sector']} sector with probability {e['posterior']:.2f} "
         f"(probability that Russia ordered it {e['ordered']:.2f}; incident {e['evidence']}, attempt {e['attempt']})"
     )
 
 
-def _decided(e: Told) -> str:
+def _decided(e: EventRecord) -> str:
     verb = "honours its commitment" if e["honoured"] == "yes" else "does not honour its commitment"
     return f"{who(e['actor'])} {verb} at tier {e['tier']}"
 
 
-def _chosen(e: Told) -> str:
+def _chosen(e: EventRecord) -> str:
     reasons = f": {'; '.join(reason_phrases(e))}" if e["reasons"] else ""
     return f"{who(e['actor'])} {CHOICES[e['option']]} at tier {e['tier']}{reasons}"
 
 
-def _self_defence(e: Told) -> str:
+def _self_defence(e: EventRecord) -> str:
     verb = (
         "counter the attack at once, in self-defence"
         if e["acts"] == "yes"
@@ -186,7 +62,7 @@ def _self_defence(e: Told) -> str:
     return f"Ukraine's forces in the {e['sector']} sector {verb}"
 
 
-def _revalued(e: Told) -> str:
+def _revalued(e: EventRecord) -> str:
     rises = e["value"] > e["before"]
     if e["level"] == len(level_names()):
         what = (
@@ -197,43 +73,43 @@ def _revalued(e: Told) -> str:
     return f"Russia's {what} (value {e['before']:.2f} to {e['value']:.2f})"
 
 
-def _delivered(e: Told) -> str:
+def _delivered(e: EventRecord) -> str:
     late = ", after its deadline" if e["late"] == "yes" else ""
     detail = f"{_percent(e['strength'])} of the requested strength has arrived"
     return f"tier {e['tier']} is delivered: {detail}{late}"
 
 
-def _review(e: Told) -> str:
+def _review(e: EventRecord) -> str:
     answer = {"stop": "stops", "persist": "persists", "escalate": "decides to escalate"}[str(e["answer"])]
     return f"{e['actor']} reviews {_level(e['level'])} in the {e['sector']} sector and {answer}"
 
 
-def _opened(e: Told) -> str:
+def _opened(e: EventRecord) -> str:
     late = ", later than its deadline" if e["late"] == "yes" else ""
     return f"tier {e['tier']} opens{late}"
 
 
-def _begins(e: Told) -> str:
+def _begins(e: EventRecord) -> str:
     return f"{e['actor']} begins {_level(e['level'])} in the {e['sector']} sector ({e['source']})"
 
 
-def _opportunity(e: Told) -> str:
+def _opportunity(e: EventRecord) -> str:
     what = f"orders {_level(e['level'])}" if e["level"] else "complies"
     return f"{e['actor']} sees an opportunity in the {e['sector']} sector (value {e['value']:.2f}) and {what}"
 
 
-def _verification(e: Told) -> str:
+def _verification(e: EventRecord) -> str:
     disputed = ", disputed" if e["disputed"] == "yes" else ""
     due = e["due"] + e.get("began", 0.0)
     return f"verification of incident {e['evidence']} begins, due at hour {due:.1f}{disputed}"
 
 
-def _observed(e: Told) -> str:
+def _observed(e: EventRecord) -> str:
     state = f"now at the level of {_level(e['level'])}" if e["active"] == "yes" else "over"
     return f"monitors see that incident {e['evidence']} in the {e['sector']} sector is {state}"
 
 
-def _ending(e: Told) -> str:
+def _ending(e: EventRecord) -> str:
     began = e.get("began", 0.0)
     days = round((e["t"] - began) / 24) if began else e["t"] / 24  # talks end at any hour of the day
     return {
@@ -244,7 +120,7 @@ def _ending(e: Told) -> str:
     }[str(e["ending"])]
 
 
-def _reply(e: Told) -> str:
+def _reply(e: EventRecord) -> str:
     answer = (
         "retaliates beyond return fire"
         if e["retaliates"] == "yes"
@@ -253,41 +129,41 @@ def _reply(e: Told) -> str:
     return f"Ukraine {answer} in the {e['sector']} sector"
 
 
-def _missed(e: Told) -> str:
-    return f"tier {e['tier']} has missed its deadline, with {_percent(e['strength'])} of the requested strength in place"
+def _missed(e: EventRecord) -> str:
+    return f"tier {e['tier']} has missed its deadline, with {_percent(e['strength'])} of requested strength in place"
 
 
-def _strategic(e: Told) -> str:
+def _strategic(e: EventRecord) -> str:
     answer = "renounces it" if e["abrogates"] == "yes" else "continues to observe it"
     return f"{e['actor']} reviews the cease-fire and {answer}"
 
 
-def _withdraws(e: Told) -> str:
+def _withdraws(e: EventRecord) -> str:
     if e["actor"] == "United States":
         return "the United States withdraws: it no longer responds, leads, backs the coalition or supports the monitors"
     return f"{who(e['actor'])} withdraws and no longer responds"
 
 
-def _reliability_changes(e: Told) -> str:
+def _reliability_changes(e: EventRecord) -> str:
     whose = who(e["actor"]) if e["actor"] else "every coalition state"
     hidden = "" if e["public"] == "yes" else ", unknown to Russia and Ukraine"
     return f"the reliability of {whose} changes to {_percent(e['reliability'])}{hidden}"
 
 
-def _exchange(e: Told) -> str:
+def _exchange(e: EventRecord) -> str:
     chance = f"{e['chance']:.3f}" if e["chance"] >= 0.0005 or not e["chance"] else "below 0.001"
     result = "and it becomes direct war" if e["war"] == "yes" else f"(risk of direct war {chance})"
     return f"partners exchange fire with Russian forces in the {e['sector']} sector {result}"
 
 
-def _war_answered(e: Told) -> str:
+def _war_answered(e: EventRecord) -> str:
     comes = "responds" if e["comes"] == "yes" else "is offered, which is not enough"
     war = ", and it becomes direct war" if e["war"] == "yes" else ""
     strength = f"{_percent(e['strength'])} of the requested strength {comes}"
     return f"{e['actor']} has returned to war, and tier {e['tier']} is activated: {strength}{war}"
 
 
-DESCRIPTIONS: dict[str, Callable[[Told], str]] = {
+DESCRIPTIONS: dict[str, Callable[[EventRecord], str]] = {
     "ceasefire_begins": lambda e: "the cease-fire takes effect",
     "opportunity": _opportunity,
     "violation_begins": _begins,
@@ -350,12 +226,12 @@ DESCRIPTIONS: dict[str, Callable[[Told], str]] = {
     "framework_lapses": lambda e: "the framework expires at the end of its term",
     "strategic_review": _strategic,
     "ending": _ending,
-    **TOLD_TALKS,
+    **TALKS_DESCRIPTIONS,
 }
 """Maps the name of every event to the function that describes it."""
 
 
-def _line(event: Told, text: str) -> str:
+def _line(event: EventRecord, text: str) -> str:
     """Format a log line with the day and hour, the case's clock, the description and the relevant clause."""
     clock = (
         f"[case {event['case']}, hour {event['clock']:.1f}] "
@@ -376,7 +252,7 @@ QUIET = {"background", "strategic_review", "opportunity", "recorded", "response_
 """Events that the description leaves out by default; the log contains them."""
 
 
-def _roll_call(calls: list[Told]) -> str:
+def _roll_call(calls: list[EventRecord]) -> str:
     """Summarise the states' decisions at one tier in a line, with the most frequent reasons for declining."""
     chosen = [e for e in calls if e["event"] == "option_chosen"]
     if len(chosen) <= 1:
@@ -397,7 +273,7 @@ def story(rows: Iterable[Row], everything: bool = False) -> Iterator[str]:
     return (line for _, line in describe_events(rows, everything))
 
 
-def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[tuple[Told, str]]:
+def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[tuple[EventRecord, str]]:
     """Yield each event of a log as a dictionary, together with its line of text.
 
     Parameters
@@ -407,7 +283,7 @@ def describe_events(rows: Iterable[Row], everything: bool = False) -> Iterator[t
     everything
         Whether to include every event: each state's decision and arrival, daily counts, declined opportunities.
     """
-    calls: list[Told] = []
+    calls: list[EventRecord] = []
     retelling = Retelling()
     began = 0.0  # hour at which the current cease-fire took effect; later than 0 after talks
     for row in rows:
@@ -432,5 +308,5 @@ told = describe_events
 """Alias of `describe_events`, kept for compatibility."""
 
 
-def _same_call(one: Told, other: Told) -> bool:
+def _same_call(one: EventRecord, other: EventRecord) -> bool:
     return all(one[key] == other[key] for key in ("t", "case", "tier"))

@@ -26,7 +26,7 @@ from pydantic.fields import FieldInfo
 from pydantic_core import CoreSchema, ErrorDetails, PydanticCustomError, core_schema
 
 from environment.errors import BadInput, nearest
-from environment.formatting import NAME, as_kind, as_name, meant
+from environment.spellings import NAME, as_kind, as_name, meant
 
 MAX_ITEMS = 64  # names in one list
 
@@ -229,9 +229,6 @@ def table_of(field: FieldInfo) -> type[BaseModel] | None:
         if isinstance(option, type) and issubclass(option, BaseModel):
             return option
     return None
-
-
-# -- What pydantic found wrong, as one message: the field, what was received, what is allowed, what is near.
 
 
 def bad_input(fault: ValidationError, root: type[BaseModel], where: str) -> BadInput:

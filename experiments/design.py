@@ -22,9 +22,9 @@ from experiments import what_ifs
 from experiments.parameter_sets import calibrated_digest
 from experiments.running.progress import if_long
 from experiments.sampling import OVER_SETS, check_digest
-from experiments.storage.folder import UKRAINE_ALONE
+from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import NESTED, Study, Value
-from experiments.study_model import named
+from experiments.study_faults import locate_errors
 
 if TYPE_CHECKING:
     from experiments.scenario import Scenario
@@ -257,7 +257,7 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
     for index, values in enumerate(if_long(study.rows(), "checking design points", "point")):
         framework, settings = study.settings_at(values)
         first = study.first_replication(index)
-        with named(study, index, values):
+        with locate_errors(study, index, values):
             control, own_settings = controls.for_framework(framework, settings)
             arms = [
                 (arm, settings if arm == "full" else {**settings, "ladder.arm": arm})
@@ -302,7 +302,7 @@ def _share_baselines(study: Study, resolve: Resolver) -> bool:
     for values in study.grid():
         framework, settings = study.settings_at(values)
         if framework not in first:
-            with named(study, 0, values):
+            with locate_errors(study, 0, values):
                 first[framework] = resolve(framework, study.scenario, settings, study.days)
     return not all(map(_is_model_scenario, first.values())) or has_same_baselines([*first.values()])
 

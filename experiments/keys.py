@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-import math
-from collections.abc import Callable, Iterator, Mapping
-from typing import Any
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any
 
 from environment import frameworks, parameters
 from environment.errors import BadInput, nearest
-from environment.formatting import as_kind, meant
-from environment.framework_text import describe_key
-from environment.parameters import ATTACK_LOSS, BESIDE, VIOLATORS, Spec, Value, attack_losses
+from environment.parameters import Spec, Value
+from environment.spellings import as_kind, meant
 from experiments import what_ifs
+from packaging_support.names import former_names
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 
 def schema() -> Mapping[str, Spec]:
@@ -60,109 +62,3 @@ def unquote_number(key: str, value: Any) -> Any:
     leaf = frameworks.schema().get(key.removeprefix("framework.")) if key.startswith("framework.") else None
     kind = leaf.kind if leaf else type(spec.value) if spec else str
     return as_kind(kind, value) if kind in (int, float) else value
-
-
-# -- Types of violator: how much an hour of expanded attack costs one whose gain from it is 1 --
-#
-# That a violator attacks above a threshold is sound theory; where it stands is not known. Results are therefore given
-# by type, and a mixture of types only with its weights.
-
-__all__ = ["BESIDE", "LOSS", "VIOLATORS", "describe_violator", "violator_at"]
-
-LOSS = ATTACK_LOSS
-"""Key of the parameter that sets Russia's incentive to attack: the hourly cost of a major attack."""
-
-
-def violator_at(loss: float, beside: float = 1.0) -> str:
-    """Return the value of the ``violator`` setting whose attack cost is nearest to `loss` on a log scale.
-
-    Parameters
-    ----------
-    loss
-        Value of `LOSS`.
-    beside
-        Value of ``payoff.beside_attack``.
-    """
-    types = attack_losses(beside)
-    distance = {name: abs(math.log(max(loss, 1e-9) / typical)) for name, typical in types.items()}
-    return min(distance, key=distance.__getitem__)
-
-
-def describe_violator(values: Mapping[str, Any]) -> str:
-    """Return a label for Russia's incentive to attack, with the attack cost if that is not a standard value."""
-    loss, beside = float(values[LOSS]), float(values[BESIDE])
-    name = violator_at(loss, beside)
-    exact = math.isclose(loss, attack_losses(beside)[name], rel_tol=0.02)
-    return f"{name} motivated" + ("" if exact else f" ({LOSS} {loss:g})")
-
-
-# -- Parameters by key or by word: what ``--explain`` prints -----------------------------------
-
-WIDTH = 44
-PATIENCE = ("patien", "discount", "peace_ends")
-MOTIVE = ("motive", "gain to the violator", "payoff.collapse", "war_value")
-RELATED = {
-    **dict.fromkeys(("patient", "patience", "impatient", "impatience"), PATIENCE),
-    **dict.fromkeys(("wait", "waiting"), (*PATIENCE, "delay")),
-    **dict.fromkeys(("motive", "motives", "motivation"), MOTIVE),
-}
-"""Maps everyday search words to the terms that occur in parameter keys and descriptions."""
-TALKS = "ceasefire talks --explain"
-
-
-def explain_parameters(
-    query: str, meanings: Mapping[str, str], explain: Callable[[str], str], command: str
-) -> str:
-    """Return the output of ``--explain`` for a key, for search words, or for all keys if the query is empty.
-
-    Parameters
-    ----------
-    meanings
-        The description of every key.
-    explain
-        Function that explains one key or group of keys in full.
-    command
-        The command that explains a single key, which the last line mentions.
-
-    Raises
-    ------
-    BadInput
-        If the query is not a key and occurs in no description.
-    """
-    words = query.casefold().replace(",", " ").split()
-    if words:
-        try:
-            return explain(query.strip())
-        except BadInput as fault:
-            matches = {
-                key: text for key, text in meanings.items() if _mentions(f"{key} {text}".casefold(), words)
-            }
-            if not matches and command != TALKS:
-                from environment.talks import packages
-
-                others = meanings_of(packages.schema()).items()
-                matches = {key: text for key, text in others if _mentions(f"{key} {text}".casefold(), words)}
-                command = TALKS
-            if not matches:
-                allowed = "a key, or a word from a parameter's description (`--explain` alone lists all)"
-                raise BadInput("--explain", query, allowed, nearest=fault.nearest) from None
-    else:
-        matches = dict(meanings)
-    lines = [f"{key:<{WIDTH}} {text}" for key, text in matches.items()]
-    count = "1 parameter" if len(matches) == 1 else f"{len(matches)} parameters"
-    return "\n".join([*lines, "", f"{count}; {command} KEY describes one."])
-
-
-def meanings_of(specs: Mapping[str, Spec]) -> dict[str, str]:
-    """Return the description of each parameter, by key."""
-    return {key: spec.meaning for key, spec in specs.items()}
-
-
-def clauses() -> Iterator[tuple[str, str]]:
-    """Yield every ``framework.*`` key with its description."""
-    for key in frameworks.schema():
-        yield f"framework.{key}", describe_key(key)
-
-
-def _mentions(text: str, words: list[str]) -> bool:
-    return all(any(each in text for each in (word, *RELATED.get(word, ()))) for word in words)

@@ -18,9 +18,9 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from environment.parameters import defaults, expanded
-from experiments.keys import LOSS
+from experiments.posterior import draws as posterior_draws
 from experiments.priors import places, priors, values
-from experiments.sampling import draws as posterior_draws
+from experiments.violators import LOSS
 
 if TYPE_CHECKING:
     from experiments.scenario import Scenario

@@ -7,14 +7,12 @@ separate Monte Carlo noise from the effects of the parameters.
 
 from __future__ import annotations
 
-import csv
 import hashlib
 import math
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import cycle, pairwise
-from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 from warnings import catch_warnings, filterwarnings
 
@@ -22,76 +20,16 @@ import numpy as np
 from pydantic import BaseModel, ConfigDict, Field
 
 from environment.errors import BadInput, nearest, notice
-from environment.parameters import DATA, Spec, check, expanded, level_names
+from environment.parameters import Spec, check, expanded, level_names
 from experiments import what_ifs
 from experiments.keys import schema
+from experiments.posterior import draws, spaced_draws
 from experiments.priors import keys as calibrated_keys
+from packaging_support.names import former_names
 
-# -- The stored posterior: draws of a scenario's parameters that the calibration left, one a line
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
-POSTERIOR = DATA / "posterior.csv"
-
-
-def draws(size: int | None = None, path: Path | None = None) -> list[dict[str, float]]:
-    """Read parameter sets from a file of posterior draws.
-
-    Parameters
-    ----------
-    size
-        Number of draws to read from the start of the file; all by default.
-    path
-        A CSV file with dotted keys as its header and one draw per line. The default is the built-in posterior.
-
-    Returns
-    -------
-    list
-        One dictionary of parameter values per draw.
-
-    Raises
-    ------
-    BadInput
-        If the file is missing or malformed, or has fewer than `size` draws.
-    """
-    path = POSTERIOR if path is None else path
-    try:
-        lines = [line for line in csv.reader(path.read_text("utf-8").splitlines()) if line]
-    except (OSError, UnicodeDecodeError, csv.Error):
-        raise BadInput(
-            "posterior", path.name, "a readable file of posterior draws, as written by `ceasefire calibrate`"
-        ) from None
-    if len(lines) < 2:
-        raise BadInput("posterior", path.name, "a line of keys and at least one draw", where=path.name)
-    parsed = [
-        _draw(lines[0], line, f"{path.name}, line {number}") for number, line in enumerate(lines[1:], 2)
-    ]
-    if size is not None and not 1 <= size <= len(parsed):
-        raise BadInput("posterior", size, f"1 to {len(parsed)} draws, as many as {path.name} has")
-    return parsed[:size]
-
-
-def spaced_draws(count: int) -> list[dict[str, float]]:
-    """Return up to `count` evenly spaced draws from the built-in posterior."""
-    every = draws()
-    count = min(count, len(every))
-    return [every[i * len(every) // count] for i in range(count)]
-
-
-def _draw(keys: list[str], line: list[str], where: str) -> dict[str, float]:
-    if len(line) != len(keys) or len(set(keys)) < len(keys):
-        raise BadInput("draw", f"{len(line)} values", f"one for each of {len(set(keys))} keys", where=where)
-    draw = {}
-    for key, text in zip(keys, line, strict=True):
-        value = check(key, text, where)
-        if isinstance(value, str) or not math.isfinite(value):
-            raise BadInput(key, text, "a number", where=where)
-        draw[key] = float(value)
-    return draw
-
-
-# -- The sample of a study: method, size, keys and their ranges --------------------------------
-#
-# `read_sample` fills in the ranges of the evidence, so that a stored study contains all of them;
-# `experiments.sampling` draws the points.
 
 MOST_SAMPLED = 100_000
 LARGEST_SEED = 2**32 - 1
@@ -260,8 +198,6 @@ def within(key: str, names: Iterable[str]) -> bool:
     """Return whether a dotted key equals one of `names` or belongs to a group with such a name."""
     return any(key == name or (key.startswith(name + ".") and (name, key) != APART) for name in names)
 
-
-# -- Points of a sampled study, drawn with SALib: the same from the same words every time ------
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

@@ -5,9 +5,8 @@
 
 from __future__ import annotations
 
-import os
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
@@ -15,14 +14,17 @@ from typing import TYPE_CHECKING, Any
 from pydantic import ValidationError
 from pydantic_core import ErrorDetails
 
-from environment import frameworks
 from environment.errors import BadInput, nearest, notice
-from environment.formatting import as_kind, as_name, meant
 from environment.plain_values import plain_arguments, plain_settings
 from environment.sourced import NOTHING
+from environment.spellings import as_kind, as_name, meant
 from environment.toml_files import is_toml, read_toml, user_path
 from experiments.keys import unquote_number
 from experiments.sampling import Sample, read_sample
+from experiments.study_checks import check_study
+from experiments.study_files import (
+    with_files,
+)
 from experiments.study_model import (
     DEFAULT_SEED,
     FRAMEWORK_SETTINGS,
@@ -35,7 +37,6 @@ from experiments.study_model import (
     Study,
     Value,
     Violator,
-    check_study,
 )
 from experiments.study_toml import ALLOWED, commas_noticed, read_study_toml
 from packaging_support.names import former_names
@@ -321,94 +322,3 @@ def _names(fault: ErrorDetails) -> list[str]:
     if inner == "figure":
         return list(Mark.model_fields if "marks" in fault["loc"][:-1] else Figure.model_fields)
     return [*Study.model_fields, "frameworks"]
-
-
-# -- The file itself ---------------------------------------------------------------------------
-
-
-# -- The files that a study names: looked up beside it, and stored whole with it ---------------
-
-PARTY = re.compile(r"(.+\.py)(:\w+)|(.+\.npz)()", re.IGNORECASE)
-"""Matches a user-defined decision rule: ``FILE.py:CLASS``, or a solved policy in an ``.npz`` file."""
-
-
-def with_files(study: Study, base: Path) -> Study:
-    """Return the study with the contents of its framework and scenario files embedded.
-
-    Missing files are skipped, because a resumed folder may have copies of them (see `with_stored_files`).
-
-    Parameters
-    ----------
-    base
-        The study's folder, which is searched before the current folder.
-
-    Raises
-    ------
-    BadInput
-        If a file is invalid.
-    """
-    from experiments.scenario import read_patch
-
-    files = dict(study.files)
-    changes: dict[str, Any] = {}
-    for framework in _framework_names(study):
-        path = _find_file(framework, base)
-        if framework not in files and is_toml(framework) and path is not None:
-            files[framework] = frameworks.to_mapping(frameworks.load(path))
-    path = _find_file(study.scenario, base)
-    if study.scenario not in files and is_toml(study.scenario) and path is not None:
-        if study.kind == "talks":  # talks refer to their scenario by path
-            changes["scenario"] = str(path)
-        else:
-            name, values, _ = read_patch(str(path))
-            files[study.scenario] = {"name": name, "set": values}
-    changes["settings"] = {key: _resolve_rule_path(value, base) for key, value in study.settings.items()}
-    changes["parameters"] = {
-        key: tuple(_resolve_rule_path(value, base) for value in values)
-        for key, values in study.parameters.items()
-    }
-    return study.model_copy(update={**changes, "files": files})
-
-
-def with_stored_files(study: Study, folder: Path) -> Study:
-    """Return the study with any missing framework or scenario files taken from a results folder's copy."""
-    try:
-        stored = read_toml(folder / "study.toml").get("files", {})
-    except BadInput:
-        return study
-    named = {*_framework_names(study), study.scenario} - set(study.files)
-    files = {name: stored[name] for name in named if isinstance(stored, dict) and name in stored}
-    return study.model_copy(update={"files": {**study.files, **files}}) if files else study
-
-
-def _framework_names(study: Study) -> Iterator[str]:
-    """Yield the name or path of every framework that a study uses."""
-    yield study.framework
-    for lists in (study.parameters, *study.together.values()):
-        yield from map(str, lists.get("framework", ()))
-    for values in study.points:
-        yield str(values.get("framework", study.framework))
-    for names in study.named.values():
-        for values in names.values():
-            yield str(values.get("framework", study.framework))
-
-
-def _find_file(name: str, base: Path) -> Path | None:
-    """Find a file in the study's folder or the current folder; return None if it is in neither."""
-    path = user_path(name)
-    return next((place for place in (base / path, path) if place.is_file()), None)
-
-
-def _resolve_rule_path(value: Any, base: Path) -> Any:
-    """Resolve the path in a user-defined decision rule against the study's folder; leave other values unchanged."""
-    rule = PARTY.fullmatch(value) if isinstance(value, str) else None
-    if rule is None:
-        return value
-    file, name = (rule[1], rule[2]) if rule[1] else (rule[3], "")
-    path = user_path(file)
-    if path.is_file() or not (base / path).is_file():
-        return value
-    try:
-        return os.path.relpath(base / path) + name
-    except ValueError:  # on another Windows drive
-        return f"{(base / path).absolute()}{name}"

@@ -3,21 +3,24 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping
 from itertools import product
-from typing import Annotated, Any, Literal
+from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints
 from pydantic_core import PydanticCustomError
 
-from environment.errors import BadInput, nearest
-from environment.formatting import NAME
 from environment.frameworks import caveats
-from environment.parameters import expanded
-from experiments.keys import BESIDE, LOSS, VIOLATORS
+from environment.parameters import BESIDE, VIOLATORS, expanded
+from environment.spellings import NAME
 from experiments.sampling import ASSUMPTIONS, OVER_SETS, Sample, draw, within
 from experiments.study_toml import MOST_RUNS
+from experiments.violators import LOSS
+from packaging_support.names import former_names
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
+
 
 DEFAULT_SEED = 1
 DEFAULT_RUNS = 400
@@ -253,182 +256,3 @@ class Study(_Strict):
         return (
             points if len(free) == len(points[0]) else [{key: point[key] for key in free} for point in points]
         )
-
-
-# -- Checks that involve several fields of a study ---------------------------------------------
-
-FIXED_COLUMNS = (
-    "framework", "scenario", "arm", "point", "baseline", "replication", "seed", "status", "error", "command",
-    "ending", "days_survived", "parameter_set",
-)  # fmt: skip
-MOST_POINTS = 100_000
-MOST_REPLICATIONS = 2**32  # the replication number fills 32 bits of the random number generator's counter
-
-
-def check_study(study: Study, where: str) -> None:
-    """Check that the fields of a study are consistent with each other."""
-    if study.sample:
-        check_sampled(study, study.sample, where)
-    elif bool(study.parameters) == bool(study.points):
-        raise BadInput("parameters", [*study.parameters], "either 'parameters' or 'points'", where=where)
-    check_named(study, where)
-    if study.size() > MOST_POINTS:
-        raise BadInput("parameters", f"{study.size()} design points", f"at most {MOST_POINTS}", where=where)
-    for number, point in enumerate(study.points):
-        if tuple(point) != study.varied() or not point:
-            raise BadInput(
-                f"points.{number}", [*point], f"the keys {[*study.varied()]}, in order", where=where
-            )
-    rows = [tuple(map(repr, row.values())) for row in study.grid()]
-    twice = next((row for row in rows if rows.count(row) > 1), None) if len(set(rows)) < len(rows) else None
-    if twice:
-        raise BadInput(", ".join(study.varied()), ", ".join(twice), "each design point once", where=where)
-    for field in ("arms", "outcomes"):
-        listed = getattr(study, field)
-        if len(set(listed)) < len(listed):
-            raise BadInput(field, [*listed], "each name once", where=where)
-    if "full" not in study.arms:
-        raise BadInput("arms", [*study.arms], "a list that contains 'full'", where=where)
-    varied = (*study.parameters, *(study.points[0] if study.points else ()))
-    for key in study.settings:
-        if key in varied or key in ("ladder.arm", "framework"):
-            allowed = "a key that the study does not itself set; it varies " + ", ".join(varied)
-            raise BadInput(f"settings.{key}", study.settings[key], allowed, where=where)
-
-
-def check_named(study: Study, where: str) -> None:
-    """Check that the values of ``named`` and ``together`` parameters exist, and that no key is set twice."""
-    _check_together(study, where)
-    sources = {
-        key: ("named", [*names], {setting for settings in names.values() for setting in settings})
-        for key, names in study.named.items()
-    }
-    sources |= {
-        key: ("together", [*next(iter(lists.values()))], {*lists}) for key, lists in study.together.items()
-    }
-    others = {key for key in (*study.parameters, *study.settings) if key not in sources}
-    drawn = tuple(study.sample.keys) if study.sample else ()
-    for key, (table, values, own) in sources.items():
-        if key in (*FIXED_COLUMNS, *study.outcomes):
-            allowed = "a name that is not already a column of the results, such as " + ", ".join(
-                FIXED_COLUMNS
-            )
-            raise BadInput(table, key, allowed, where=where)
-        listed = (*study.parameters.get(key, ()), *(point[key] for point in study.points if key in point))
-        for number, value in enumerate(listed):
-            if value not in values:
-                known = ", ".join(map(str, values))
-                guess = nearest(str(value), [*map(str, values)])
-                raise BadInput(
-                    f"parameters.{key}.{number}", value, f"one of {known}", where=where, nearest=guess
-                )
-        twice = sorted(own & others) or _overlapping(own, drawn)
-        if twice:
-            allowed = "a key that is set in one place only"
-            raise BadInput(f"{table}.{key}", twice[0], allowed, where=where)
-        others |= own
-
-
-def _check_together(study: Study, where: str) -> None:
-    """Check that the lists of each ``together`` group have equal length, and that the first has no duplicates."""
-    for name, lists in study.together.items():
-        if name in study.named:
-            raise BadInput("together", name, "a name that is not also used in [named]", where=where)
-        (first, values), *others = lists.items()
-        if len(set(map(repr, values))) < len(values):
-            raise BadInput(f"together.{name}.{first}", [*values], "each value once", where=where)
-        for key, own in others:
-            if len(own) != len(values):
-                allowed = f"{len(values)} values, as many as {first} has"
-                raise BadInput(f"together.{name}.{key}", f"{len(own)} values", allowed, where=where)
-
-
-def _overlapping(keys: Iterable[str], others: Sequence[str]) -> list[str]:
-    """Return the keys that equal, contain or belong to one of the `others`, as ``a`` contains ``a.b``."""
-    return sorted(
-        key for key in keys if any(within(key, [other]) or within(other, [key]) for other in others)
-    )
-
-
-def check_sampled(study: Study, sample: Sample, where: str) -> None:
-    """Raise `BadInput` if a study's sample conflicts with its other fields."""
-    if study.kind != "ceasefire" or study.points or study.precision is not None:
-        allowed = "a study of cease-fires with a fixed number of runs, without 'points' and 'precision'"
-        raise BadInput("sample", sample.method, allowed, where=where)
-    if sample.size * study.runs > MOST_REPLICATIONS:
-        allowed = f"at most {MOST_REPLICATIONS:,} replications in total (sample.size times runs)"
-        raise BadInput("sample.size", sample.size, allowed, where=where)
-    if sample.method == ASSUMPTIONS and (study.parameters or study.arms != ("full",)):
-        allowed = "a study of one framework and setting, without 'parameters' and nested arms"
-        raise BadInput("sample.method", sample.method, allowed, where=where)
-    for key in sample.keys:
-        if _overlapping([key], [other for other in sample.keys if other != key]):
-            raise BadInput(
-                f"sample.keys.{key}",
-                key,
-                "keys that do not overlap, as reliability and reliability.usa do",
-                where=where,
-            )
-        if sample.method != ASSUMPTIONS and _overlapping([key], (*study.settings, *study.parameters)):
-            raise BadInput(f"sample.keys.{key}", key, "a key that the study does not itself set", where=where)
-
-
-# -- Where in a study a fault lies that shows only when its scenarios are resolved -------------
-
-OPTIONS = (None, "--set", "--days")
-"""Origins in a scenario's error messages that are replaced by the name of the study."""
-FIELDS = {"scenario.days": "days"}
-
-
-@contextmanager
-def named(study: Study, point: int, values: Mapping[str, Any]) -> Iterator[None]:
-    """Rewrite a `BadInput` from resolving a design point so that it names the responsible field of the study."""
-    try:
-        yield
-    except BadInput as fault:
-        if study.sample is not None:  # sampled values do not appear in the study's file
-            raise _moved(fault, fault.field, f"sampled point {point} of {study.name}") from None
-        place = next(
-            (
-                location
-                for key in (fault.field, f"framework.{fault.field}")
-                if (location := _place(study, values, key))
-            ),
-            None,
-        )
-        if place is None and fault.where not in OPTIONS:
-            raise
-        raise _moved(fault, place or FIELDS.get(fault.field, fault.field), study.name) from None
-
-
-@contextmanager
-def blamed(study: Study, source: str, typed: Mapping[str, Any]) -> Iterator[None]:
-    """Rewrite a study's `BadInput` so that it names the user's file, or ``--set`` for a command-line setting."""
-    try:
-        yield
-    except BadInput as fault:
-        if fault.where != study.name:
-            raise
-        key = fault.field.removeprefix("settings.")
-        if key in typed:
-            raise _moved(fault, key, "--set") from None
-        raise _moved(fault, fault.field, source) from None
-
-
-def _place(study: Study, values: Mapping[str, Any], key: str) -> str | None:
-    """Return the dotted path of the study field that sets a key, or None if no field does."""
-    for varied in values:
-        if varied in study.named:
-            name = str(values[varied])
-            if any(within(key, [own]) for own in study.named[varied].get(name, {})):
-                return f"named.{varied}.{name}.{key}"
-        elif varied in study.together:
-            if any(within(key, [own]) for own in study.together[varied]):
-                return f"together.{varied}.{key}"
-        elif within(key, [varied]):
-            return f"points.{varied}" if study.points else f"parameters.{varied}"
-    return next((f"settings.{own}" for own in study.settings if within(key, [own])), None)
-
-
-def _moved(fault: BadInput, field: str, where: str) -> BadInput:
-    return BadInput(field, fault.received, fault.allowed, where=where, nearest=fault.nearest)

@@ -11,7 +11,8 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput, notice
-from environment.formatting import NAME, listed
+from environment.formatting import listed
+from environment.spellings import NAME
 from environment.toml_files import decimal_commas, read_text, read_toml
 
 MOST_RUNS = 10_000_000

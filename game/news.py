@@ -14,10 +14,10 @@ from numpy.typing import NDArray
 
 from environment import tables
 from environment.choice_words import CHOICES
+from environment.formatting import who
 from environment.log import STANCES, Event, Row, actor_name
 from environment.parties import DECLINE, FORCE
 from environment.rules.draws import HOUR
-from environment.sentences import who
 from environment.state import UNAUTHORISED
 from game.seats import NAMED, OPTIONS, SIDES, Question
 

@@ -8,11 +8,10 @@ from typing import Any
 from analysis.one_run.summary import describe_parameters
 from environment import tables
 from environment.compiled_scenario import QUORUM, RUSSIA, SIDES, World
-from environment.formatting import listed
+from environment.formatting import listed, who
 from environment.frameworks import load_measures
 from environment.log import STANCES
 from environment.parties import AT_START, CALLED, CAME, COMING, WILL_NOT
-from environment.sentences import who
 from environment.state import ATTACK
 from experiments.scenario import Scenario
 from game.news import LEVELS

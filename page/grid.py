@@ -27,7 +27,7 @@ from experiments.design import OBSERVE_ONLY
 from experiments.parameter_sets import BLOCK, COLUMN, conditional_draws
 from experiments.running.workers import processors
 from experiments.scenario import Scenario
-from experiments.storage.folder import UKRAINE_ALONE
+from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import DEFAULT_SEED
 from packaging_support.names import former_names
 from page.estimates import ARMS, Known, arms_of, as_json, compared, intervals

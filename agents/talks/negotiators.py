@@ -11,8 +11,6 @@ import numpy as np
 
 from agents.talks.bargaining import NONE, Bools, Floats, Ints, yardstick
 
-# -- What a negotiator sees, and what every negotiator is: it proposes, it answers, it listens -
-
 
 @dataclass(frozen=True)
 class View:
@@ -107,9 +105,6 @@ def most_welcome(view: View, other: Floats, target: float) -> int:
     return int(among[np.argmax(view.own[among])])
 
 
-# -- Heuristic strategies: concession by the clock, and concession in kind ---------------------
-
-
 class TimeDependent(Negotiator):
     """A strategy that concedes over time, from its best gain to zero (Faratin, Sierra and Jennings 1998).
 
@@ -186,8 +181,6 @@ class TitForTat(Negotiator):
         product = np.where(both, view.own * view.other, -np.inf)
         return float(np.max(view.own, where=product == product.max(), initial=0.0))
 
-
-# -- Subgame-perfect play of the finite game of alternating offers -----------------------------
 
 OWN, OTHER = 0, 1
 """Indices of this side and the other side as the proposer."""
@@ -279,9 +272,6 @@ def _same(known: tuple[Floats, Floats, Bools, float, float], view: View) -> bool
     )
 
 
-# -- Learning what the other side cares about from what it offers ------------------------------
-
-
 class Bayesian(TimeDependent):
     """A time-dependent strategy that learns the other side's issue weights (Hindriks and Tykhonov 2008).
 
@@ -352,8 +342,6 @@ class Bayesian(TimeDependent):
             self._best = np.array(scales)
         return self._best
 
-
-# -- The strategies by the names of the literature, as a data file names them ------------------
 
 __all__ = ["STRATEGIES", "Bayesian", "BestResponse", "Negotiator", "TimeDependent", "TitForTat", "View"]
 

@@ -57,9 +57,9 @@ from analysis.quantities import (
 from analysis.results import Results
 from analysis.tables import Columns, Row, Table, place_text, places, text_table
 from environment.formatting import between, estimated, fixed, short
+from environment.parameters import VIOLATORS
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.identity import SEMANTICS
-from experiments.keys import VIOLATORS
 from experiments.scenario import UKRAINE_ACTS
 from packaging_support.names import former_names
 

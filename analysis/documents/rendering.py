@@ -16,7 +16,8 @@ import jinja2
 
 from analysis.figures.frame import words_in
 from analysis.quantities import describe_key
-from environment.errors import CeasefireError, RunFailed, how_to_install
+from environment.errors import CeasefireError, RunFailed
+from environment.extras import how_to_install
 
 STYLE = Path(__file__).with_name("page.css")
 ACCESSIBLE: Any = ["ua-1"]

@@ -48,16 +48,10 @@ from analysis.results_folder import ResultsFolder, group_of, open_unchecked
 from analysis.tables import Table
 from environment.errors import BadInput, CeasefireError, nearest
 from experiments.identity import SEMANTICS, describe_model_version, is_reproducible
-from experiments.storage.folder import (
-    LEDGER,
-    RUNS,
-    LedgerEntry,
-    describe_damage,
-    is_shard,
-    read_ledger,
-    read_provenance,
-)
-from experiments.storage.store import REPORT
+from experiments.storage.checksums import LedgerEntry, describe_damage, read_ledger
+from experiments.storage.folder import read_provenance
+from experiments.storage.layout import LEDGER, RUNS, is_shard
+from experiments.storage.manifest import REPORT
 
 CALCULATIONS: Mapping[str, Mapping[str, str]] = tomllib.loads(
     Path(__file__).with_name("calculations.toml").read_text("utf-8")

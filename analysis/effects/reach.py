@@ -23,8 +23,9 @@ from analysis.labels import improvement_sign
 from analysis.quantities import ENDS, KEPT, QUANTITIES, Arm, blocks_of, common_replications
 from analysis.residuals import adjusted_outcome
 from analysis.table_files import cell
+from environment.parameters import VIOLATORS
 from experiments.design import FULL, OBSERVE_ONLY
-from experiments.keys import LOSS, VIOLATORS
+from experiments.violators import LOSS
 from packaging_support.names import former_names
 
 if TYPE_CHECKING:

@@ -42,12 +42,13 @@ from analysis.quantities import (
     describe_ceasefires,
 )
 from analysis.table_files import cell
+from environment.parameters import VIOLATORS
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
-from experiments.keys import LOSS, VIOLATORS, violator_at
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
 from experiments.running.progress import if_long
 from experiments.running.shards import read_shard
-from experiments.storage.folder import LIKELY, UKRAINE_ACTS_RUNS
+from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
+from experiments.violators import LOSS, violator_at
 from packaging_support.names import former_names
 
 if TYPE_CHECKING:

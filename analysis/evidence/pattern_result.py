@@ -16,8 +16,8 @@ from analysis.evidence.patterns import wars_fit
 from analysis.tables import Table, csv_text, json_rows, write_copies
 from environment.formatting import estimated, listed
 from experiments.identity import SEMANTICS
-from experiments.running.cluster import CODE
-from experiments.sampling import POSTERIOR
+from experiments.posterior import POSTERIOR
+from experiments.running.versions import CODE
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

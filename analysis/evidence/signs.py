@@ -36,8 +36,8 @@ from environment.formatting import fixed
 from environment.parameters import COMBINED, schema
 from environment.toml_files import is_toml, read_toml, user_path
 from experiments.engines import ENGINES, load_engine
-from experiments.keys import LOSS
 from experiments.scenario import Scenario, resolve
+from experiments.violators import LOSS
 
 FILE = Path(__file__).with_name("signs.toml")
 TESTED = ("marginally", "strongly")

@@ -30,9 +30,9 @@ from analysis.sensitivity.regions import chance_sentence, region_sentence, regio
 from analysis.sensitivity.reversals import LEVEL, reversal_lines, reversals, reversals_table
 from analysis.stored_tables import store_table, stored_runs
 from analysis.table_files import csv_text
-from experiments.plan import read_points
 from experiments.sampling import ASSUMPTIONS
 from experiments.storage.folder import store_file, store_files
+from experiments.storage.points import read_points
 from experiments.study import Study, stored_study
 from packaging_support.names import former_names
 

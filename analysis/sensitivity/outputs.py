@@ -124,7 +124,7 @@ def outputs(
     runs
         The runs, as `experiments.storage.store.load` returns them.
     points
-        `row` and `moved` of the sampled points (`experiments.plan.read_points`).
+        `row` and `moved` of the sampled points (`experiments.storage.points.read_points`).
     grid
         The combinations (`Study.grid`).
     keys

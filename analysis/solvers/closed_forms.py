@@ -25,10 +25,10 @@ from environment.parameters import patched
 from environment.parties import Situation
 from environment.rules.draws import HOUR
 from environment.rules.incidents import RUSSIA_MAJORANT, opportunity_rate
-from experiments.compiled import live_run, promised
+from experiments.compiled import delivery_probabilities, live_run
 from experiments.running.progress import if_long
 from experiments.scenario import Scenario
-from experiments.storage.folder import describe_damage, scan_ledger
+from experiments.storage.checksums import describe_damage, scan_ledger
 from experiments.what_ifs import is_what_if, refuse_what_ifs
 
 if TYPE_CHECKING:
@@ -70,7 +70,7 @@ class StandaloneRussia:
     def __init__(self, scenario: Scenario) -> None:
         self.world, self.model = scenario.world, self
         self.live = live_run(scenario, seed=1, replication=0, keep_log=False)
-        self.beliefs = Beliefs(self, OWN, promised(scenario)[RUSSIA])
+        self.beliefs = Beliefs(self, OWN, delivery_probabilities(scenario)[RUSSIA])
 
 
 def _rational_russia(scenario: Scenario, reliability: float | None) -> StandaloneRussia:
@@ -247,7 +247,7 @@ def threshold_sentence(scenario: Scenario, threshold: float | None) -> str:
 
 def tier_probabilities(scenario: Scenario) -> tuple[float, ...]:
     """R_k of every tier: probability that a substantial force arrives in time, at full deployment."""
-    return promised(scenario)[RUSSIA].full
+    return delivery_probabilities(scenario)[RUSSIA].full
 
 
 # -- What stands beside the simulation of a study: its closed forms --

@@ -15,7 +15,6 @@ from agents.talks.preferences import Preferences
 from environment.frameworks import caveats
 from environment.log import TALKS_ENDINGS
 from environment.rules.draws import DAY
-from environment.talks.model import AGREED
 from environment.talks.packages import (
     PARTIES,
     PRINCIPALS,
@@ -29,10 +28,11 @@ from environment.talks.packages import (
     package_words,
     red_lines,
 )
+from environment.talks.protocols import AGREED
 from experiments.talks.course import Course, Meeting
-from experiments.talks.engine import admitted, share
+from experiments.talks.outcomes import admitted, share
 from experiments.talks.setting import RESPONDING, WITHOUT_GUARANTEE, Setting
-from experiments.talks.worth import Worth
+from experiments.talks.worth import PackageValues
 from packaging_support.names import former_names
 
 type Bools = NDArray[np.bool_]
@@ -118,7 +118,7 @@ def same_terms(space: Space) -> tuple[Bools, Bools]:
     return plan & np.isin(terms, terms[monitors]), monitors & np.isin(terms, terms[plan])
 
 
-def without_given_guarantee(setting: Setting, worth: Worth, course: Course) -> Meeting | None:
+def without_given_guarantee(setting: Setting, worth: PackageValues, course: Course) -> Meeting | None:
     """Return the start of the first talks as it would be with monitoring only; None if no guarantee is given."""
     if not is_given(setting.values) or not worth.responds.any():
         return None

@@ -11,7 +11,7 @@ from analysis.stored_tables import first_failure, store_table, stored_runs
 from analysis.talks.agreement import talks_rows
 from environment.errors import RunFailed
 from environment.frameworks import caveats
-from environment.talks.packages import schema
+from environment.talks.parameters import schema
 from experiments.design import OBSERVE_ONLY
 from experiments.storage.folder import store_file
 from experiments.study import Study, stored_study

@@ -32,9 +32,9 @@ from environment.outcomes import Outcome
 from environment.toml_files import user_path
 from experiments.study import Study
 from experiments.talks.course import Course, Meeting
-from experiments.talks.engine import course_outcomes
+from experiments.talks.outcomes import course_outcomes
 from experiments.talks.setting import Setting, guarantees_of
-from experiments.talks.worth import Worth
+from experiments.talks.worth import PackageValues
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -69,7 +69,7 @@ class Negotiation(Result):
     """
 
     setting: Setting
-    worth: Worth
+    worth: PackageValues
     course: Course
     seed: int
     replication: int

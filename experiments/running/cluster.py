@@ -18,80 +18,35 @@ import sys
 import threading
 import time
 import warnings
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from concurrent.futures import CancelledError
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from functools import lru_cache, partial
-from importlib import metadata
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self
 from uuid import uuid4
 
 from tqdm import tqdm
 
-from environment.compiler.kernel import ROOT, files_digest
-from environment.errors import BadInput, CeasefireError, RunFailed, how_to_install
-from experiments.engines import ENGINES, RunResult, engine_rules_digest
-from experiments.identity import LIBRARIES, SEMANTICS, SHORT
-from experiments.running.runner import Hire, Later
+from environment.compiler.kernel import ROOT
+from environment.errors import BadInput, CeasefireError, RunFailed
+from environment.extras import how_to_install
+from experiments.engines import ENGINES, RunResult
+from experiments.running.runner import PoolFactory, ShardDeferred
 from experiments.running.shards import Receipt, Task
+from experiments.running.versions import (
+    CODE,
+    code_digest,
+    difference,
+    versions,
+)
 from experiments.running.warmup import warm
 from experiments.running.workers import Show, Stopped, Worker, Workers
+from packaging_support.names import former_names
 
-# -- What must be the same on every machine that takes part in one sweep, and the words where it is not.
-#
-# Bytes follow from the model, from what stores its outcomes, and from the libraries below both.
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
-FOLDERS = ("packaging_support", "environment", "agents", "experiments")
-KINDS = (".py", ".toml", ".csv")
-
-type Versions = dict[str, str]
-"""Version numbers and digests, by the name of the component."""
-
-
-def code_digest() -> str:
-    """Return the SHA-256 digest of all source and data files that affect runs, as they are on disk now."""
-    paths = (path for folder in FOLDERS for path in sorted((ROOT / folder).rglob("*")))
-    return files_digest(path for path in paths if path.suffix in KINDS)
-
-
-CODE = code_digest()
-"""Digest of the code at import time. The files on disk may change while the process runs."""
-
-
-def versions(engine: str) -> Versions:
-    """Return the versions and digests that must match for two machines to write identical shards.
-
-    Parameters
-    ----------
-    engine
-        ``module:function``.
-    """
-    entries = {"semantics version": str(SEMANTICS), "rules digest": str(engine_rules_digest(engine))}
-    if engine == ENGINES["compiled"]:
-        from environment.compiler.kernel import loop_digest
-
-        entries["loop digest"] = loop_digest()
-    entries["code digest"] = CODE
-    entries["Python"] = f"{sys.version_info.major}.{sys.version_info.minor}"
-    return entries | {name: metadata.version(name) for name in LIBRARIES}
-
-
-def difference(ours: Mapping[str, str], theirs: Mapping[str, str]) -> str:
-    """Describe how a worker's versions differ from the local ones; return an empty string if they match."""
-    return ", ".join(
-        f"{name} {_short(theirs.get(name, 'unknown'))} there and {_short(value)} here"
-        for name, value in ours.items()
-        if theirs.get(name) != value
-    )
-
-
-def _short(value: str) -> str:
-    return value[:SHORT]
-
-
-# -- Shards simulated by the workers of a Dask scheduler; `experiments.running.runner` stores them, as it does those made
-# here.
 
 CONNECT_SECONDS = 10.0
 CLOSE_SECONDS = 3.0
@@ -119,7 +74,7 @@ type Answer = tuple[str, Any]
 
 
 @contextmanager
-def connected(address: str) -> Iterator[Hire]:
+def connected(address: str) -> Iterator[PoolFactory]:
     """Connect to a Dask scheduler and yield a pool factory for `experiments.running.runner.run_rounds`.
 
     Parameters
@@ -248,7 +203,7 @@ class Cluster:
         try:
             return self._submit(task)
         except KilledWorker:
-            raise Later(partial(self._isolate_fatal_runs, task)) from None
+            raise ShardDeferred(partial(self._isolate_fatal_runs, task)) from None
 
     def _submit(self, task: Task, known: Sequence[RunResult] = ()) -> tuple[Receipt, bytes]:
         """Submit a shard until a compatible worker completes it, and return its receipt and bytes."""
@@ -330,8 +285,6 @@ class Cluster:
             tqdm.write(f"ceasefire: {message}", file=sys.stderr)
         self._said = message
 
-
-# -- what a worker does ------------------------------------------------------------------------------
 
 CALL = "exec(program, room) or room['answer']"
 PROGRAM = """

@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
 from queue import Empty, SimpleQueue
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 
 from tqdm import tqdm
 
@@ -24,7 +24,12 @@ from experiments.engines import load_engine
 from experiments.running.progress import Forecast, bar
 from experiments.running.shards import RUN_MEMORY, Receipt, Task
 from experiments.running.workers import Show, Stopped, Workers
-from experiments.storage.folder import run_file, write_atomically
+from experiments.storage.folder import write_atomically
+from experiments.storage.layout import run_file
+from packaging_support.names import former_names
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 RUN_TIMEOUT = 300.0  # seconds per run, including compilation before the first
 MOST_SHARDS = 4096  # in progress at once
@@ -35,21 +40,21 @@ type Deliver = Callable[[Receipt], None]
 type Simulated = Callable[[], tuple[Receipt, bytes]]
 
 
-class Crew(Protocol):
+class WorkerPool(Protocol):
     """The interface of a pool of workers that simulate shards."""
 
     def room(self) -> int:
         """Return the number of shards that may be in progress at once."""
 
     def simulated(self, task: Task, show: Show) -> tuple[Receipt, bytes]:
-        """Simulate a shard and return its receipt and Parquet bytes; raise `Later` to postpone it."""
+        """Simulate a shard and return its receipt and Parquet bytes; raise `ShardDeferred` to postpone it."""
 
 
-type Hire = Callable[[str, float, int], AbstractContextManager[Crew]]
+type PoolFactory = Callable[[str, float, int], AbstractContextManager[WorkerPool]]
 """Creates a worker pool from an engine path, a time limit per run in seconds, and a memory limit in bytes."""
 
 
-class Later(Exception):
+class ShardDeferred(Exception):
     """Raised by a pool to have a shard retried alone, with the given function, after all other shards."""
 
     def __init__(self, simulated: Simulated) -> None:
@@ -74,7 +79,7 @@ def run_rounds(
     run_timeout: float = RUN_TIMEOUT,
     memory: int = RUN_MEMORY,
     reached: Callable[[], str] = str,
-    hire: Hire | None = None,
+    hire: PoolFactory | None = None,
     awaited: Collection[str] = (),
     meanwhile: Callable[[], None] | None = None,
 ) -> int:
@@ -179,10 +184,10 @@ class Progress:
         finally:
             self._stopped = True
 
-    def complete(self, tasks: Iterable[Task], crew: Crew, threads: ThreadPoolExecutor) -> None:
+    def complete(self, tasks: Iterable[Task], crew: WorkerPool, threads: ThreadPoolExecutor) -> None:
         """Simulate and store all tasks of one round. Deferred shards run last, one at a time."""
         todo = iter(tasks)
-        left, doing, later = next(todo, None), dict[Future[None], Task](), list[tuple[Task, Later]]()
+        left, doing, later = next(todo, None), dict[Future[None], Task](), list[tuple[Task, ShardDeferred]]()
         while left or doing:
             if self._stopped:
                 raise Stopped
@@ -194,7 +199,7 @@ class Progress:
                 task = doing.pop(each)
                 try:
                     each.result()
-                except Later as asked:
+                except ShardDeferred as asked:
                     later.append((task, asked))
         for task, alone in later:
             if self._stopped:

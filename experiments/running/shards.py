@@ -26,9 +26,6 @@ if TYPE_CHECKING:
     import pyarrow as pa
 
 
-# -- Reads the Parquet files of a results folder, in the calling thread alone ------------------
-
-
 def read_shard(
     source: bytes | Path, columns: Sequence[str] | None = None, *, drop_unused: bool = False
 ) -> pa.Table:
@@ -72,8 +69,6 @@ def _outcome_names(columns: Sequence[str]) -> Sequence[str]:
     """Return the outcomes among a shard's columns, which are those after ``command``."""
     return columns[columns.index("command") + 1 :] if "command" in columns else ()
 
-
-# -- Many runs of one scenario as one piece of work: a shard, whose bytes do not depend on where it is simulated.
 
 RUN_MEMORY = 4 * 2**30  # bytes that a worker may allocate after it has started up
 

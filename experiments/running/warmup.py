@@ -22,9 +22,10 @@ from typing import Any
 from filelock import FileLock, Timeout
 from tqdm import tqdm
 
+from environment.compiler.code_cache import LOCK, MARK, VARIABLE, CodeStore
 from environment.errors import CeasefireError
 from environment.platforms import detached
-from environment.sources import LOCK, MARK, VARIABLE, CodeStore, loop_sources
+from environment.sources import loop_sources
 from packaging_support.names import PREFIX, load_module
 
 KEPT = 6

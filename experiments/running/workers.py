@@ -21,13 +21,17 @@ from multiprocessing.connection import Connection, wait
 from multiprocessing.process import BaseProcess
 from queue import LifoQueue
 from types import ModuleType
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self
 
 from environment.errors import CeasefireError, RunFailed
 from environment.platforms import interrupts_blocked, limit_memory, start_fork_server
 from environment.platforms import processors as processors
 from experiments.engines import DEFAULT_ENGINE, ENGINES, RunResult, error_line, load_engine
 from experiments.running.shards import Receipt, Task, run_shard
+from packaging_support.names import former_names
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 ATTEMPTS = 2  # attempts at a run that kills its worker
 LOST_SHARDS = 4  # worker deaths per shard that no single run explains, before the sweep stops
@@ -55,7 +59,7 @@ class Stopped(Exception):
     """Raised when a task is cancelled because its result is no longer needed."""
 
 
-class Lost(Exception):
+class WorkerLost(Exception):
     """Raised when a worker process has died or, if `silent` is true, has timed out."""
 
     def __init__(self, why: str, silent: bool = False) -> None:
@@ -136,7 +140,7 @@ class Workers:
                 worker.give(task, results, careful=bool(deaths))
                 try:
                     return self._receive(worker, task, results, show, is_needed)
-                except Lost as lost:
+                except WorkerLost as lost:
                     alone, worker = worker.alone, None
                     self._blame(alone, task, lost, results, deaths)
         except BaseException:
@@ -154,7 +158,7 @@ class Workers:
             worker = Worker(self._engine, self._memory)
             try:
                 problem = worker.receive(START_SECONDS, lambda: not self._stopped)
-            except Lost as lost:
+            except WorkerLost as lost:
                 why = str(lost)
                 continue
             if problem:
@@ -185,7 +189,7 @@ class Workers:
         self,
         alone: int | None,
         task: Task,
-        lost: Lost,
+        lost: WorkerLost,
         results: dict[int, RunResult],
         deaths: Counter[int | None],
     ) -> None:
@@ -239,10 +243,10 @@ class Worker:
                 waited, last = waited + min(now - last, LONGEST_TICK), now
                 if waited > seconds:
                     self.end()
-                    raise Lost(f"no result within {seconds:g} seconds", silent=True)
+                    raise WorkerLost(f"no result within {seconds:g} seconds", silent=True)
             if self._pipe in ready:  # read the last message even if the process has exited
                 return self._pipe.recv()
-        raise Lost(self.end(0.2))  # a process that has closed its pipe is about to exit
+        raise WorkerLost(self.end(0.2))  # a process that has closed its pipe is about to exit
 
     def has_ended(self) -> bool:
         """Return whether the process has exited, without waiting for it."""
@@ -260,9 +264,6 @@ class Worker:
             with suppress(ValueError):
                 return f"the worker process was ended by {signal.Signals(-code).name}"
         return f"the worker process ended with exit code {code}"
-
-
-# -- in the process itself ---------------------------------------------------------------------------
 
 
 def serve(pipe: Connection, engine: str, memory: int) -> None:
@@ -305,9 +306,6 @@ def end_with_parent() -> None:
         os._exit(1)
 
     threading.Thread(target=watch, daemon=True).start()
-
-
-# -- how they are started ------------------------------------------------------------------------------
 
 
 def load_ahead(engine: str) -> bool:

@@ -16,7 +16,8 @@ from environment.platforms import shell_join
 from experiments.engines import DEFAULT_ENGINE, ENGINES
 from experiments.identity import SEMANTICS
 from experiments.plan import PROVENANCE, STUDY_FILE, library_versions
-from experiments.storage.folder import RUNS, is_derived, part_folders, read_provenance
+from experiments.storage.folder import part_folders, read_provenance
+from experiments.storage.layout import RUNS, is_derived
 
 RESTORE = "restore {} from a backup or another copy of the folder"
 

@@ -2,302 +2,43 @@
 
 from __future__ import annotations
 
-import errno
 import hashlib
 import json
 import os
 import re
 import shutil
-import socket
-import stat
-import time
 import uuid
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
-from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any
 
-from filelock import FileLock, Timeout, lock_descriptor
-
-from environment.errors import BadInput, CeasefireError, FolderInUse
-from environment.platforms import can_remove_open_files, flush_folder, move
+from environment.errors import BadInput, FolderInUse
+from environment.platforms import flush_folder, move
 from experiments.identity import is_reproducible
-from experiments.storage.copied_files import contents, is_system_file, original_bytes
+from experiments.storage.checksums import (
+    append_entry,
+    scan_ledger,
+)
+from experiments.storage.copied_files import contents, is_system_file
+from experiments.storage.layout import (
+    LEDGER,
+    PARTS,
+    SHARD_FOLDERS,
+    SUBFOLDERS,
+    TEMPORARY,
+)
+from experiments.storage.lock import (
+    LEASE,
+    describe_holder,
+    foreign_lease_error,
+    is_locked,
+    lease_is_ours,
+)
 from experiments.study import Study
 from packaging_support.names import former_names
 
-# -- Who may write into a results folder: one process at a time --------------------------------
-#
-# The lock is the operating system's, which releases it when the holder dies; the text in the file identifies the
-# holder.
-
-LEASE = "lease"
-MARK = b"ceasefire lease"
-PATIENCE = 0.5  # seconds: checking whether a folder is locked takes the lock for an instant
-WITHOUT_LOCKS = {errno.ENOSYS, errno.ENOLCK, errno.ENOTSUP, errno.EOPNOTSUPP}
-NO_LOCKS = (
-    "{} is on a file system without locks ({}), which are needed to prevent simultaneous writes: choose a folder on "
-    "another file system (--out), or have this one mounted with locks (Lustre: the option flock; NFS: its lock service)"
-)
-
-
-class Lease:
-    """An exclusive write lock on a results folder, as a context manager. The folder is created if necessary.
-
-    Raises
-    ------
-    FolderInUse
-        If another process holds the lock. The message names that process.
-    BadInput
-        If an unrelated file has the lock file's name. That file is left unchanged.
-    CeasefireError
-        If the file system does not support locks.
-    """
-
-    def __init__(self, folder: Path) -> None:
-        self._folder, self._path = folder, folder / LEASE
-        self._lock = FileLock(self._path, timeout=PATIENCE, fallback_to_soft=False, on_acquired=_sign)
-
-    def __enter__(self) -> Self:
-        self._folder.mkdir(parents=True, exist_ok=True)
-        if not lease_is_ours(self._folder):
-            raise foreign_lease_error(self._folder)
-        try:
-            self._lock.acquire()
-        except Timeout:
-            raise FolderInUse(describe_holder(self._folder)) from None
-        except PermissionError:
-            raise
-        except OSError as error:
-            with suppress(OSError):
-                if not self._path.stat().st_size:
-                    self._path.unlink()
-            if error.errno in WITHOUT_LOCKS:
-                raise CeasefireError(NO_LOCKS.format(self._folder, error.strerror)) from None
-            raise
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        if can_remove_open_files():
-            self._path.unlink(missing_ok=True)  # unlink before releasing; a waiting process notices
-        self._lock.release()
-
-
-def _sign(lease: int) -> None:
-    """Write this process's identity into the lock file, after the first byte, which Windows makes unreadable."""
-    since = datetime.now(UTC).isoformat(timespec="seconds")
-    holder = {"what": MARK.decode(), "pid": os.getpid(), "host": socket.gethostname(), "since": since}
-    os.write(lease, b" " + json.dumps(holder).encode() + b"\n")
-
-
-def _text(path: Path) -> bytes:
-    with path.open("rb") as file:
-        file.seek(1)
-        return file.read(1000)
-
-
-def lease_is_ours(folder: Path) -> bool:
-    """Return whether the folder's lock file is absent or genuine, rather than a link or an unrelated file."""
-    path = folder / LEASE
-    try:
-        status = path.lstat()
-        return stat.S_ISREG(status.st_mode) and (not status.st_size or MARK in _text(path))
-    except FileNotFoundError:
-        return True
-    except OSError:
-        return False
-
-
-def foreign_lease_error(folder: Path) -> BadInput:
-    """Return the error for a folder in which an unrelated file has the lock file's name."""
-    allowed = f"a folder without an unrelated file named {LEASE!r} (nothing was written)"
-    return BadInput("--out", str(folder), allowed)
-
-
-def is_locked(folder: Path) -> bool:
-    """Return whether a running process holds the folder's write lock."""
-    if (folder / LEASE).is_symlink():
-        return False
-    try:
-        with (folder / LEASE).open("r+b") as file:
-            return not lock_descriptor(file.fileno(), blocking=False)
-    except OSError:
-        return False
-
-
-def describe_holder(folder: Path) -> str:
-    """Return an error message that names the process holding a folder's write lock."""
-    holder = "another process"
-    for _ in range(20):  # the holder locks first, then writes its identity
-        try:
-            content = json.loads(_text(folder / LEASE))
-            holder = f"process {content['pid']} on {content['host']} since {content['since']}"
-            break
-        except (OSError, ValueError, KeyError, TypeError):
-            time.sleep(0.05)
-    return f"{folder} is being written by {holder}: wait for it, stop it, or choose another folder (--out)"
-
-
-# -- The ledger of a results folder: one checked line a file, written last, read first ---------
-#
-# A line holds name, number of runs, SHA-256 of the file and a checksum of itself. It is appended when the file is
-# whole and on disk; what the ledger does not name was never stored.
-
-LEDGER = "ledger"
-TABLES = (
-    "points", "headline", "effect", "talks", "sensitivity", "interactions", "regions", "reversals", "over-sample",
-    "alternatives", "thresholds", "uncertainty", "harm-endings", "harm-parameters",
-)  # fmt: skip
-"""Base names of the CSV files that a sweep may write."""
-ASSESSMENT = "assessment.json"
-"""File with the parts of a briefing that are not computed from its stored runs."""
-LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
-"""Files with a sweep's posterior estimates and with its Ukraine-alone runs."""
-BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
-NAME = re.compile(
-    rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE))}|({'|'.join(TABLES)})\.csv"
-    r"|(runs|baselines)/\w[\w.-]*\.parquet|failures/\w[\w.-]*\.txt|figures/\w[\w.-]*"
-)
-"""Matches the relative paths that a sweep may record. None of them can point outside the folder."""
-DIGEST = re.compile("[0-9a-f]{64}")
-
-type LedgerEntry = dict[str, Any]
-
-
-@dataclass
-class Scan:
-    """A parsed checksum file: the latest entry per file, damaged line numbers, and whether the end is truncated."""
-
-    entries: dict[str, LedgerEntry] = field(default_factory=dict)
-    damaged: list[int] = field(default_factory=list)
-    torn: bool = False
-
-
-def ledger_line(name: str, rows: int, sha256: str) -> bytes:
-    """Encode one line of the checksum file, including a checksum of the line itself."""
-    entry: LedgerEntry = {"name": name, "rows": rows, "sha256": sha256}
-    return (json.dumps({**entry, "check": _check(entry)}) + "\n").encode()
-
-
-def append_entry(folder: Path, name: str, rows: int, sha256: str) -> None:
-    """Record a completely written file in the folder's checksum file, and flush the record to disk."""
-    with (folder / LEDGER).open("ab") as file:
-        file.write(ledger_line(name, rows, sha256))
-        file.flush()
-        os.fsync(file.fileno())
-
-
-def ledger_text(entries: Iterable[LedgerEntry]) -> bytes:
-    """Encode entries as the content of a checksum file."""
-    return b"".join(ledger_line(entry["name"], entry["rows"], entry["sha256"]) for entry in entries)
-
-
-def scan_ledger(folder: Path) -> Scan:
-    """Parse a folder's checksum file, and return its valid entries and damaged lines.
-
-    A line is also damaged if it names a file that no sweep writes, even with a valid checksum.
-    A last line without a newline comes from an interrupted write. It is reported as truncated, not as damaged.
-
-    Raises
-    ------
-    BadInput
-        If the folder has no checksum file.
-    """
-    path = folder / LEDGER
-    if not path.is_file():
-        raise BadInput("folder", str(folder), "a results folder (this one has no checksum file 'ledger')")
-    lines = path.read_bytes().split(b"\n")
-    scan = Scan(torn=lines[-1] != b"")
-    for number, line in enumerate(lines[:-1], start=1):
-        try:
-            entry = json.loads(line)
-            check = entry.pop("check")
-            if check != _check(entry) or not _is_entry(entry):
-                raise ValueError
-            scan.entries[entry["name"]] = entry
-        except (ValueError, KeyError, AttributeError, TypeError, RecursionError):
-            scan.damaged.append(number)
-    return scan
-
-
-def read_ledger(folder: Path) -> dict[str, LedgerEntry]:
-    """Return the latest entry for each file in a folder's checksum file.
-
-    Raises
-    ------
-    BadInput
-        If the folder has no checksum file.
-    CeasefireError
-        If a line is damaged. A truncated last line is ignored.
-    """
-    scan = scan_ledger(folder)
-    if scan.damaged:
-        raise CeasefireError(f"{folder / LEDGER}: line {scan.damaged[0]} is damaged")
-    return scan.entries
-
-
-def is_derived(name: str) -> bool:
-    """Return whether a file is a derived output, such as a table or figure, that is not needed to read the runs."""
-    needed = name in ("study.toml", "provenance.json", UKRAINE_ACTS_RUNS) or is_shard(name)
-    return not needed and NAME.fullmatch(name) is not None
-
-
-def describe_damage(folder: Path, entry: Mapping[str, Any]) -> str | None:
-    """Compare a file with its checksum entry and describe the problem; return None if it is intact."""
-    try:
-        data = (folder / entry["name"]).read_bytes()
-    except FileNotFoundError:
-        return "is missing"
-    except OSError as error:
-        return f"cannot be read ({error.strerror})"
-    if original_bytes(entry["name"], data, entry["sha256"]) is not None:
-        return None
-    if is_derived(entry["name"]):
-        return "has changed since it was written"
-    return f"is damaged: its {len(data)} bytes do not match the recorded checksum"
-
-
-def _is_entry(entry: LedgerEntry) -> bool:
-    """Return whether a parsed line has a valid file name, row count and SHA-256 digest."""
-    name, rows, digest = entry["name"], entry["rows"], entry["sha256"]
-    return (
-        (isinstance(name, str) and NAME.fullmatch(name) is not None)
-        and (isinstance(rows, int) and not isinstance(rows, bool) and rows >= 0)
-        and (isinstance(digest, str) and DIGEST.fullmatch(digest) is not None)
-    )
-
-
-def _check(entry: Mapping[str, Any]) -> str:
-    return hashlib.sha256(json.dumps(entry, sort_keys=True).encode()).hexdigest()[:16]
-
-
-# -- The files of a results folder: which folder a sweep may use, and how files are written atomically.
-
-TEMPORARY, RUNS, FAILURES, QUARANTINE = ".tmp", "runs", "failures", "quarantine"
-EARLIER = "earlier"
-"""Subfolder that keeps existing shards while a sweep is extended with more runs or points."""
-PARTS = "parts"
-"""Subfolder for the results of a job array's parts, until they are merged."""
-BASELINES, UKRAINE_ALONE = "baselines", "ukraine-acts"
-"""The folder and the arm of the runs in which Ukraine acts alone.
-
-They are kept out of ``runs/`` because scripts assume that every arm there, except observe-only, is the framework.
-"""
-SHARD_FOLDERS = (RUNS, BASELINES)
-SUBFOLDERS = (TEMPORARY, *SHARD_FOLDERS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
 BEGINNING = {LEASE, LEDGER, TEMPORARY, *SHARD_FOLDERS, "study.toml", "provenance.json", "points.csv"}
-
-
-def run_file(shard: str) -> str:
-    """Return the path of a shard's file within a results folder."""
-    return f"{BASELINES if f'-{UKRAINE_ALONE}-' in shard else RUNS}/{shard}.parquet"
-
-
-def is_shard(name: str) -> bool:
-    """Return whether a path within a results folder is that of a shard."""
-    return name.partition("/")[0] in SHARD_FOLDERS
 
 
 def free_folder(study: Study, seed: int, root: Path = Path("results")) -> Path:

@@ -19,7 +19,7 @@ import platformdirs
 
 from environment.platforms import move
 from environment.sources import ROOT, files_digest
-from experiments.running.cluster import CODE
+from experiments.running.versions import CODE
 
 SOURCES = [path for folder in ("analysis", "page") for path in sorted((ROOT / folder).rglob("*.py"))]
 DIGEST = hashlib.sha256((CODE + files_digest(SOURCES)).encode()).hexdigest()

@@ -6,46 +6,39 @@ The caller must hold the folder's lock. The folder remains resumable if the proc
 from __future__ import annotations
 
 import hashlib
-import json
 import os
 import re
 import shutil
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-from contextlib import suppress
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
 from pathlib import Path
-from tempfile import TemporaryDirectory
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, CeasefireError
 from environment.platforms import flush_folder, move
-from experiments.design import Design, Shard
-from experiments.identity import SHARD_FORMAT
 from experiments.plan import PROVENANCE, STUDY_FILE, SweepPlan
-from experiments.running.progress import if_long, say
-from experiments.running.shards import Receipt, Task, read_shard
+from experiments.running.progress import if_long
+from experiments.running.shards import Task, read_shard
+from experiments.storage.checksums import LedgerEntry, Scan, describe_damage, ledger_text, scan_ledger
 from experiments.storage.copied_files import contents
-from experiments.storage.folder import (
+from experiments.storage.folder import read_provenance, store_file, write_atomically
+from experiments.storage.layout import (
     EARLIER,
     FAILURES,
     LEDGER,
     QUARANTINE,
     RUNS,
     SHARD_FOLDERS,
-    LedgerEntry,
-    Scan,
-    describe_damage,
     is_shard,
-    ledger_text,
-    make_subfolders,
-    read_provenance,
     run_file,
-    scan_ledger,
-    store_file,
-    write_atomically,
 )
 from experiments.storage.store import failure_file
 from experiments.study import Study, stored_study
+from packaging_support.names import former_names
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
+
 
 type Difference = tuple[str, Any, Any]
 """A mismatch between a stored and a requested sweep: field name, stored value and requested value."""
@@ -315,9 +308,6 @@ def _quarantine(folder: Path, name: str) -> str | None:
     return target
 
 
-# -- more runs or points -----------------------------------------------------------------------------
-
-
 def grow(folder: Path, plan: SweepPlan) -> None:
     """Prepare a folder for a larger sweep, setting its runs aside so that the new shards can reuse them.
 
@@ -365,175 +355,3 @@ def with_earlier(task: Task) -> Task:
 def remove_earlier(folder: Path) -> None:
     """Delete the shards that were set aside while a sweep was extended."""
     shutil.rmtree(folder / EARLIER, ignore_errors=True)
-
-
-# -- Resumes a folder after the model's source has changed, if the model still computes the runs that are stored.
-#
-# Stored shards are simulated again and must have the checksums in the ledger. New shards then carry the folder's
-# digest of the rules, so that they are those of an uninterrupted sweep; the provenance lists every source that made
-# runs.
-
-RUNS_COMPARED, FEWEST_SHARDS, MOST_SHARDS = 4000, 6, 100
-"""Size of the spot check after a change of source code, chosen to take a few seconds."""
-SOURCE = ("created", "engine", "rules", "loop", "git")
-"""The provenance keys that identify a version of the source code."""
-
-type Source = dict[str, Any]
-
-
-@dataclass(frozen=True, eq=False)
-class ContinuedPlan(SweepPlan):
-    """A plan that keeps a folder's original source digests, and lists all code versions that have added runs."""
-
-    first_loop: str | None = None
-    sources: tuple[Source, ...] = ()
-
-    def loop(self) -> str | None:
-        """Return the digest of the event loop with which the folder was started."""
-        return self.first_loop
-
-    def describe(self) -> dict[str, Any]:
-        """Return the provenance, including the list of source code versions."""
-        return super().describe() | {"sources": list(self.sources)}
-
-
-class _Differs(Exception):
-    """Raised when simulating a stored shard again gives different bytes."""
-
-
-def sources_of(provenance: Mapping[str, Any]) -> list[Source]:
-    """Return the source code versions that produced a folder's runs, oldest first."""
-    listed = provenance.get("sources")
-    if isinstance(listed, list) and listed and all(isinstance(each, dict) for each in listed):
-        return listed
-    return [{key: provenance.get(key) for key in SOURCE}]
-
-
-def record_sources(folder: Path, sources: Iterable[Source]) -> None:
-    """Add source code versions to a folder's provenance, unless they are already listed."""
-    provenance = read_provenance(folder) or {}
-    known = sources_of(provenance)
-    if new := [each for each in sources if not _is_among(each, known)]:
-        text = json.dumps(provenance | {"sources": known + new}, indent=2) + "\n"
-        store_file(folder, PROVENANCE, text.encode())
-
-
-def _is_among(source: Source, known: Iterable[Source]) -> bool:
-    """Return whether a source code version is in a list. Loop digests are compared only if both are recorded."""
-    return any(
-        each.get("rules") == source.get("rules") and len({each.get("loop"), source.get("loop")} - {None}) < 2
-        for each in known
-    )
-
-
-def continued(
-    folder: Path,
-    plan: SweepPlan,
-    design_of: Callable[[Study], Design],
-    run: Callable[..., int],
-    every: bool = False,
-) -> tuple[SweepPlan, bool]:
-    """Verify that a folder can be resumed, and return the plan to use and whether the folder must be extended.
-
-    Parameters
-    ----------
-    design_of
-        Function that builds the design of the stored study, if that differs from the requested one.
-    run
-        `experiments.running.runner.run_rounds` with the engine and the workers of the sweep.
-    every
-        Whether to compare all stored runs, even if the source is the same.
-
-    Raises
-    ------
-    BadInput
-        If the folder belongs to another sweep, or the current code does not reproduce its runs.
-    """
-    provenance = read_provenance(folder) or {}
-    entries = scan_ledger(folder).entries if (folder / LEDGER).is_file() else {}
-    shard_format = _shard_format(folder, provenance, entries)
-    if shard_format and shard_format != plan.shard_format:
-        plan = replace(plan, shard_format=shard_format)
-    sources = sources_of(provenance)
-    known = not provenance or _is_among({"rules": plan.rules, "loop": plan.loop()}, sources)
-    same = plan
-    if not known or len(sources) > 1:
-        rules, loop = provenance["rules"], provenance.get("loop")
-        same = ContinuedPlan(
-            plan.design,
-            plan.seed,
-            plan.engine,
-            rules,
-            plan.memory,
-            loop,
-            tuple(sources),
-            shard_format=plan.shard_format,
-        )
-    grown = check_same_sweep(folder, same)
-    if known and not every:
-        return same, grown
-    design = design_of(stored_study(folder)) if grown else plan.design
-    shards = [shard for shard in design.shards() if run_file(shard.name) in entries]
-    if not shards:
-        return (same, grown) if known else (plan, check_same_sweep(folder, plan))
-    chosen = shards if every else _sample(shards)
-    try:
-        _compare(replace(plan, design=design, rules=same.rules), chosen, entries, run)
-    except _Differs as shard:
-        check_same_sweep(folder, plan)  # raises a more specific error if the source code differs
-        allowed = f"results identical to those in {folder}; or a new folder (--out)"
-        raise BadInput(
-            str(shard), "different results when simulated again", allowed, where="--resume"
-        ) from None
-    compared, stored = (sum(shard.count for shard in each) for each in (chosen, shards))
-    why = "" if known else "the model's source has changed; "
-    more = " (--recheck compares all)" if compared < stored else ""
-    say(f"{folder}: {why}{compared:,} of {stored:,} stored runs were simulated again and are identical{more}")
-    return same, grown
-
-
-def _shard_format(
-    folder: Path, provenance: Mapping[str, Any], entries: Mapping[str, LedgerEntry]
-) -> int | None:
-    """Return the format of a folder's shards, or None if the folder does not tell."""
-    import pyarrow as pa
-    import pyarrow.parquet as pq
-
-    for name, entry in entries.items():  # an intact shard is proof, whereas the provenance may be damaged
-        if is_shard(name) and describe_damage(folder, entry) is None:
-            with suppress(pa.ArrowException, OSError):
-                return int((pq.read_schema(folder / name).metadata or {}).get(b"shard_format", 1))
-    stated = provenance.get("shard_format", 1)
-    return stated if provenance and stated in range(1, SHARD_FORMAT + 1) else None
-
-
-def _sample(shards: list[Shard]) -> list[Shard]:
-    """Choose shards for a spot check: one per arm, then one per scenario, until there are enough."""
-    mixed = sorted(shards, key=lambda shard: hashlib.sha256(shard.name.encode()).digest())
-    of_arms = {shard.group.arm: shard for shard in mixed}
-    of_groups = {shard.group.index: shard for shard in mixed}
-    chosen = dict.fromkeys(of_arms.values())
-    for shard in (*of_groups.values(), *mixed):
-        enough = len(chosen) >= FEWEST_SHARDS and sum(each.count for each in chosen) >= RUNS_COMPARED
-        if enough or len(chosen) >= MOST_SHARDS:
-            break
-        chosen[shard] = None
-    return list(chosen)
-
-
-def _compare(
-    plan: SweepPlan, shards: list[Shard], entries: Mapping[str, LedgerEntry], run: Callable[..., int]
-) -> None:
-    with TemporaryDirectory(prefix="ceasefire-") as name:
-        aside = Path(name)
-        make_subfolders(aside)
-
-        def compare(receipt: Receipt) -> None:
-            file = run_file(receipt.name)
-            (aside / file).unlink()
-            if receipt.sha256 != entries[file]["sha256"]:
-                raise _Differs(file)
-
-        tasks = (plan.task(aside, shard) for shard in shards)
-        total = sum(shard.count for shard in shards)
-        run([tasks], compare, total=total, reached=lambda: "comparing with stored runs")

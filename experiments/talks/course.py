@@ -9,101 +9,31 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from agents.talks.delegations import Broker, Europe, Principal, Reckoning, negotiator
+from agents.talks.delegations import Europe, GainCache, Principal, USMediator, negotiator
 from agents.talks.preferences import Preferences, drawn
-from environment.log import STANCES, Event, Row
+from environment.log import Event, Row
 from environment.outcomes import Outcome
 from environment.parameters import Value
 from environment.rules import draws
 from environment.rules.draws import DAY, HOUR, exponential, milliseconds, uniforms
-from environment.rules.slow import decayed
-from environment.rules.talks import believed_delivery, regrouped
-from environment.talks.model import AGREED, WEEK, YEAR, Front, Table, TalksModel
+from environment.rules.talks import regrouped
+from environment.talks.front import WEEK, Front
+from environment.talks.model import YEAR, TalksModel
 from environment.talks.packages import RUSSIA, UKRAINE, options_of
-from experiments.compiled import promised
+from environment.talks.parties import Table
+from environment.talks.protocols import AGREED
 from experiments.scenario import Scenario
-from experiments.talks.setting import Setting, ceasefire
-from experiments.talks.worth import Told, Worth
+from experiments.talks.memory import Memory
+from experiments.talks.setting import Setting
+from experiments.talks.terms import ceasefire
+from experiments.talks.worth import PackageValues, ProgressCallback
+from packaging_support.names import former_names
 
-# -- What is carried from truce to truce: what was seen of each tier, the US stance, and the trust that follows.
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
-AGAINST_RUSSIA, AGAINST_UKRAINE = "carried.", "carried.against_ukraine."
-
-
-@dataclass
-class Memory:
-    """The responses, failures and delays of each tier that the sides remember from earlier cease-fires (R25).
-
-    Responses and failures are counted in observations. Delays are in hours beyond the promised time and may be
-    negative. All decay with the half-life of beliefs. The memory of tier k applies to tier k of the next framework.
-    """
-
-    counts: dict[str, float] = field(default_factory=dict)  # by carried.* parameter key
-    stance: str = ""
-    at: int = 0  # time to which the counts have been decayed, in ms since the run began
-    half_life: float = 1.0  # days
-    strength: float = 1.0  # weight of the prior, in observations
-    promised: tuple[float, ...] = ()  # delivery probabilities of the partners' tiers in the last guarantee
-    tiers: tuple[int, ...] = ()  # numbers of those tiers
-    code: int = -1  # package code of that guarantee
-    began: str = ""  # initial US stance under that guarantee, which affects the delivery probabilities
-
-    def fade(self, now: int) -> None:
-        """Decay the remembered counts up to time `now`, in milliseconds."""
-        days = (now - self.at) / DAY
-        self.at = now
-        for key, count in self.counts.items():
-            self.counts[key] = decayed(count, self.half_life, days)
-
-    def settings(self) -> dict[str, float | str]:
-        """Return the settings that carry this memory and the US stance into the next cease-fire."""
-        stance = {"us.initial_stance": self.stance} if self.stance else {}
-        return {key: count for key, count in self.counts.items() if count != 0.0} | stance
-
-    def learn(self, scenario: Scenario, outcomes: dict[str, Outcome], code: int, ended: int) -> None:
-        """Update the memory from a finished cease-fire. Counts for tiers that it lacked only decay.
-
-        Parameters
-        ----------
-        scenario, outcomes
-            The scenario and outcomes of the cease-fire.
-        code
-            Code of the agreed package.
-        ended
-            End of the cease-fire, in milliseconds since the run began.
-        """
-        self.half_life = float(scenario.values["beliefs.half_life_days"])
-        self.strength = float(scenario.values["beliefs.strength"])
-        self.fade(ended)
-        tiers = scenario.world.tiers
-        for tier in range(1, tiers.size + 1):
-            for side, prefix in (("", AGAINST_RUSSIA), ("_ukraine", AGAINST_UKRAINE)):
-                for what in ("kept", "failed", "delay"):
-                    name = f"remembered_{what}_{tier}{side}"
-                    if name in outcomes:  # a side that is not bound has none
-                        self.counts[f"{prefix}{what}.tier_{tier}"] = float(outcomes[name])
-        self.stance = STANCES[int(outcomes["stance_at_end"])]
-        partners = tuple(k for k in range(tiers.size) if tiers.partners[k])
-        if partners:
-            odds = promised(scenario)[0]
-            self.promised = tuple(float(odds.full[k]) for k in partners)
-            self.tiers, self.code = tuple(k + 1 for k in partners), code
-            self.began = str(scenario.values["us.initial_stance"])
-
-    def believed(self) -> float:
-        """Return the believed probability of delivery, averaged over the partners' tiers (R45)."""
-        total = 0.0
-        for tier, odds in zip(self.tiers, self.promised, strict=True):
-            kept, failed = (
-                self.counts.get(f"{AGAINST_RUSSIA}{what}.tier_{tier}", 0.0) for what in ("kept", "failed")
-            )
-            total += believed_delivery(self.strength, odds, kept, failed)
-        return total / len(self.tiers) if self.tiers else 0.0
-
-
-# -- A course: talks, agreement, cease-fire, its ending, talks resumed or broken off; several truces in one run.
 
 type Simulate = Callable[[Scenario, int, int, bool], tuple[list[Row], dict[str, Outcome]]]
 """A function ``(scenario, seed, replication, keep_log)`` that returns one cease-fire's event log and outcomes."""
@@ -164,12 +94,12 @@ class _Run:
     def __init__(
         self,
         setting: Setting,
-        worth: Worth,
+        worth: PackageValues,
         simulate: Simulate,
         seed: int,
         replication: int,
         keep_log: bool,
-        told: Told | None,
+        told: ProgressCallback | None,
     ) -> None:
         self.told = told
         self.setting, self.worth, self.simulate = setting, worth, simulate
@@ -214,13 +144,11 @@ class _Run:
     def _last_ending(self) -> str:
         return str(self.course.truces[-1].outcomes["ending"]) if self.course.truces else ""
 
-    # -- the talks ---------------------------------------------------------------------------------
-
-    def _gain_tables(self) -> tuple[Reckoning, Reckoning]:
+    def _gain_tables(self) -> tuple[GainCache, GainCache]:
         """Return the parties' true gains, and the public estimate of them from the most likely parameter values."""
         table, shift = self.worth.table(self.trust, self.told), self.course.front.shift
         truth = Preferences(self.space, self.values, table, shift)
-        return Reckoning(truth), Reckoning(Preferences(self.space, self.setting.values, table, shift))
+        return GainCache(truth), GainCache(Preferences(self.space, self.setting.values, table, shift))
 
     def _talk(self) -> Meeting:
         truth, guess = self._gain_tables()
@@ -231,7 +159,7 @@ class _Run:
                 Principal(model, k, truth, guess, negotiator(model, k, guess)) for k in (RUSSIA, UKRAINE)
             )
             russia, ukraine = sides
-            return Table((russia, ukraine), Broker(model, truth, prior), Europe(model, truth))
+            return Table((russia, ukraine), USMediator(model, truth, prior), Europe(model, truth))
 
         gains = truth.gains(self.course.front.donetsk).copy()
         model = TalksModel(
@@ -249,8 +177,6 @@ class _Run:
         self._fought(model.now)
         self._log_exhaustion()
         return meeting
-
-    # -- a truce -----------------------------------------------------------------------------------
 
     def _truce(self, code: int) -> bool:
         """Simulate the cease-fire of an agreed package, and return whether the run ends with it."""
@@ -292,8 +218,6 @@ class _Run:
             return self.seed
         high, low = self._draw(draws.TRUCE, number, 0)
         return int(high * 2**32) << 32 | int(low * 2**32)
-
-    # -- war again ---------------------------------------------------------------------------------
 
     def _returns(self) -> bool:
         """Simulate a period of war, then return whether each side prefers some package, even a vetoed one, to war."""
@@ -349,12 +273,12 @@ class _Run:
 
 def unfold(
     setting: Setting,
-    worth: Worth,
+    worth: PackageValues,
     simulate: Simulate,
     seed: int,
     replication: int,
     keep_log: bool = True,
-    told: Told | None = None,
+    told: ProgressCallback | None = None,
 ) -> Course:
     """Simulate one run of talks and cease-fires, and return its record.
 

@@ -1,6 +1,6 @@
 """Precomputed package values for the default settings, so that a first negotiation starts immediately.
 
-``python -m experiments.talks.shipped`` regenerates the file. Its summaries are indexed by `Worth.key`, so other
+``python -m experiments.talks.shipped`` regenerates the file. Its summaries are indexed by `PackageValues.key`, so other
 settings reuse those that apply to them. The file is used only if the model version, the code of the rules (ignoring
 comments and docstrings) and the results of a few test runs all match the current model.
 """
@@ -27,8 +27,9 @@ from experiments.identity import SEMANTICS
 from experiments.running.progress import bar
 from experiments.running.workers import processors
 from experiments.talks.additive_outcomes import Rates, Summary, Times, summarise
+from experiments.talks.run_cache import simulate_runs, simulated
 from experiments.talks.setting import resolve_talks
-from experiments.talks.worth import Worth, simulate_runs, simulated
+from experiments.talks.worth import PackageValues
 
 type Floats = NDArray[np.float64]
 
@@ -51,7 +52,7 @@ class Contents:
 
 
 def find(key: int) -> Summary | None:
-    """Return the precomputed summary for a `Worth.key`, or None if it is missing or out of date."""
+    """Return the precomputed summary for a `PackageValues.key`, or None if it is missing or out of date."""
     contents = _read()
     if contents is None or key not in contents.rows or not _matches():
         return None
@@ -110,14 +111,14 @@ def probe() -> Floats:
     return np.array(rows)
 
 
-def _shipped_worth(threads: int = 1) -> Worth:
+def _shipped_worth(threads: int = 1) -> PackageValues:
     setting = resolve_talks()
     seed, runs = int(setting.values["worth.seed"]), int(setting.values["worth.runs"])
-    return Worth(setting, simulated(seed, runs, threads))
+    return PackageValues(setting, simulated(seed, runs, threads))
 
 
-def _entries(worth: Worth) -> Iterator[tuple[int, Times, float, int | None]]:
-    """Yield the arguments of `Worth.summary` for each precomputed entry. Jackknife entries need only trust 1."""
+def _entries(worth: PackageValues) -> Iterator[tuple[int, Times, float, int | None]]:
+    """Yield the arguments of `PackageValues.summary` for each precomputed entry (jackknife only at trust 1)."""
     for trust in TRUSTS:
         batches = [None, *range(worth.batches)] if trust == 1.0 else [None]
         for code in worth.codes:

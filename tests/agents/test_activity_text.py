@@ -171,7 +171,7 @@ def test_parties_of_the_user_s_own_get_no_reasons_of_the_shipped_rule() -> None:
     state.honours = lambda call: False
     model.run_until(100)
     assert envoy.doing()[:2] == ("Envoy", "takes part")
-    assert state.doing()[1:3] == (DECLINES, "It declines. It decides by a rule of the user's own.")
+    assert state.doing()[1:3] == (DECLINES, "It declines. It follows a user-defined decision rule.")
 
 
 def test_without_a_log_there_is_one_message() -> None:

@@ -16,7 +16,7 @@ from environment import frameworks
 from environment.compiled_scenario import RUSSIA
 from environment.parameters import level_names
 from environment.parties import Situation
-from experiments.compiled import promised, simulate_many
+from experiments.compiled import delivery_probabilities, simulate_many
 from experiments.compose import compose
 from experiments.scenario import resolve
 
@@ -54,7 +54,7 @@ def drawn(number, **changes):
 def agreement(simulated, expected):
     """By tier: the p-value of how often it came in time, if it comes as often as is expected in another scenario."""
     runs, found = simulate_many(simulated, 5, range(RUNS)), []
-    for tier, by_level in enumerate(promised(expected)[RUSSIA].by_level, 1):
+    for tier, by_level in enumerate(delivery_probabilities(expected)[RUSSIA].by_level, 1):
         came, failed = (int((runs[f"remembered_{kind}_{tier}"] > 0).sum()) for kind in ("kept", "failed"))
         level = simulated.values["script.level"]
         if level < ATTACK and simulated.world.tiers.trigger[tier - 1] == EXPANDED:
@@ -92,7 +92,7 @@ def test_russia_weighs_each_level_with_the_chance_of_that_level():
     russia = compose(scenario).parties.leaderships[RUSSIA]
     russia.prospects(Situation(0.0, 3, 0, 1.0, 0.0, 0.0, False, (0, 0, 0, 0), 1.0, True, 1.0, 1.0, 0.5))
     believed = russia.record["kinds"][0]["plan"]["belief"][:3, : ATTACK + 1]
-    np.testing.assert_allclose(believed, promised(scenario)[RUSSIA].by_level)
+    np.testing.assert_allclose(believed, delivery_probabilities(scenario)[RUSSIA].by_level)
     assert np.ptp(believed[1]) > 0.05
 
 

@@ -20,10 +20,10 @@ from analysis.likely import (
     simulate_draws,
 )
 from analysis.quantities import HOLDS
-from experiments.compiled import promised
-from experiments.keys import LOSS
-from experiments.sampling import draws
+from experiments.compiled import delivery_probabilities
+from experiments.posterior import draws
 from experiments.scenario import resolve
+from experiments.violators import LOSS
 
 
 def test_the_interval_is_the_plain_percentiles_without_noise():
@@ -115,7 +115,9 @@ def test_the_first_draws_span_the_incentive_to_attack_of_the_whole_posterior():
 def test_no_fitted_parameter_changes_the_delivery_of_tiers():
     usual = resolve()
     for draw in ordered_draws()[:3]:
-        assert repr(promised(replace(usual, values={**usual.values, **draw}))) == repr(promised(usual))
+        assert repr(delivery_probabilities(replace(usual, values={**usual.values, **draw}))) == repr(
+            delivery_probabilities(usual)
+        )
 
 
 def test_setting_a_calibrated_parameter_shifts_the_correlated_ones():

@@ -179,7 +179,7 @@ def test_a_sampled_study_prints_summarises_and_plots_the_same_numbers(method: st
 def test_resuming_a_folder_of_an_earlier_model_version_names_the_version(tmp_path: Path) -> None:
     folder = released("semantics-7", tmp_path)
     study = load_study(folder / "study.toml").model_copy(update={"fixed_parameters": False})
-    with pytest.raises(BadInput, match=r"^semantics: .* another version of the model made"):
+    with pytest.raises(BadInput, match=r"^semantics: .* written by another version of the model"):
         ceasefire.sweep(study, folder, resume=True, progress=False)
 
 

@@ -12,15 +12,16 @@ import numpy as np
 import pytest
 
 from analysis.effects import estimates
-from environment import errors as extras
-from environment import frameworks, platforms
+from environment import extras, frameworks, platforms
+from environment.compiler.code_cache import VARIABLE, CodeStore
 from environment.errors import BadInput, CeasefireError
 from environment.platforms import python_command
-from environment.sources import ROOT, VARIABLE, CodeStore
+from environment.sources import ROOT
 from experiments import plan
 from experiments.running import progress
 from experiments.running.workers import processors
-from experiments.storage.folder import Lease, make_subfolders, write_atomically
+from experiments.storage.folder import make_subfolders, write_atomically
+from experiments.storage.lock import FolderLock
 from experiments.study import _party
 from tests.released.inventory import GRID
 from tests.support.command_line import ceasefire, python
@@ -188,7 +189,7 @@ def test_a_file_system_without_locks_is_named_and_nothing_is_left(code, tmp_path
         raise OSError(code, os.strerror(code))
 
     monkeypatch.setattr("fcntl.flock", refuse)
-    with pytest.raises(CeasefireError) as caught, Lease(tmp_path / "out"):
+    with pytest.raises(CeasefireError) as caught, FolderLock(tmp_path / "out"):
         pass
     said = str(caught.value)
     assert str(tmp_path / "out") in said and os.strerror(code) in said and "--out" in said

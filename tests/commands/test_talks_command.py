@@ -13,13 +13,13 @@ from click.testing import Result
 
 from analysis.talks.negotiation import agreement_reason, open_issues
 from environment.log import TALKS_ENDINGS
-from environment.talks.model import AGREED
 from environment.talks.packages import package_words
+from environment.talks.protocols import AGREED
 from experiments.design import build_design, replay
 from experiments.storage.store import load
 from experiments.study import load_study
 from experiments.talks.course import Meeting
-from experiments.talks.engine import OUTCOMES
+from experiments.talks.outcomes import OUTCOMES
 from experiments.talks.setting import resolve_talks
 from tests.support.command_line import ROOT, ceasefire, in_a_process, printed
 
@@ -53,7 +53,7 @@ def test_a_negotiation_is_printed_with_its_zone_and_solutions():
     for part in (
         "4 packages of 2 issues; the United States proposes a text and the parties respond; Russia conceder",
         "session 1 opens in Abu Dhabi",
-        "the United States tables a text (round 1)",
+        "the United States proposes (round 1)",
         "Zone of agreement when the talks begin",
         "with a response to breaches",
         "Monte Carlo error",

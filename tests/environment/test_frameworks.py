@@ -147,23 +147,28 @@ SWITCHES: list[tuple[dict[str, object], str, object, str]] = [
     ({}, "deployment.half_life_days", 30.5, "arriving every 30.5 days"),
     ({}, "deployment.on_line", "yes", "stationed on the contact line"),
     ({}, "ukraine.action", "if-needed", "only if that is needed to stop it"),
-    ({}, "us.participates", False, "gives responses no backing"),
+    ({}, "us.participates", False, "provides no intelligence or logistics"),
     ({}, "tier_1.trigger", "persist", "If hostilities persist, tier 1"),
-    ({}, "tier_2.trigger", "expanded", "If the violation has become an expanded attack, tier 2"),
+    ({}, "tier_2.trigger", "expanded", "If the violation has become a major attack, tier 2"),
     ({}, "tier_2.opens_hours", 0, "tier 2 (Coalition forces) falls due within 72 hours"),
     ({"tier_3.expected_hours": 72}, "tier_3.deadline_hours", 72, "falls due at 72 hours on the clock"),
-    ({}, "tier_3.deadline_hours", 144, "opens at 72 hours and falls due by 144 hours"),
-    ({}, "tier_3.expected_hours", 120, "with delivery expected at 120 hours"),
+    ({}, "tier_3.deadline_hours", 144, "opens at 72 hours and is due by 144 hours"),
+    ({}, "tier_3.expected_hours", 120, "(expected at 120 hours)"),
     ({}, "tier_2.called", "GBR,FRA", "GBR and FRA each decide for themselves"),
     ({}, "tier_2.called", ["europe"], "the European states of the coalition each decide"),
     ({}, "tier_1.decision", "each", "Ukraine decides for itself"),
     ({}, "tier_1.decision", "unanimity", "Ukraine acts only if it agrees"),
     ({}, "tier_2.decision", "automatic", "coalition act without a further decision"),
-    ({"tier_2.quorum": "0.5"}, "tier_2.decision", "quorum", "act once 50% of the weight called agrees"),
+    (
+        {"tier_2.quorum": "0.5"},
+        "tier_2.decision",
+        "quorum",
+        "act once states with 50% of their combined strength agree",
+    ),
     ({}, "tier_3.decision", "unanimity", "act only if all of them agree"),
-    ({}, "tier_3.lead", "GBR", "act if GBR, in the lead, so decides"),
+    ({}, "tier_3.lead", "GBR", "act if the lead state, GBR, decides to"),
     ({}, "tier_2.preparation", "ad-hoc", "under arrangements made after the breach"),
-    ({}, "tier_2.required_strength", "0.55", "once 55% of the strength called"),
+    ({}, "tier_2.required_strength", "0.55", "once 55% of the requested strength"),
     ({}, "tier_3.measures.Russia", "sanctions", "the measures are sanctions against Russia"),
 ]
 
@@ -383,7 +388,7 @@ def test_further_faults_are_counted_and_an_unknown_key_offers_the_nearest():
     assert "mine.toml: tier_1.nome: got 'nome'; allowed: the keys name, trigger" in str(fault)
     assert str(fault).endswith("measures (and 1 more); did you mean 'name'?")
     assert str(refused_text('title = "The 24 h / 72 h plan"\n', "")) == (
-        "mine.toml: title: got nothing; allowed: a value, for it is required: text"
+        "mine.toml: title: got nothing; allowed: a value (the field is required): text"
     )
 
 

@@ -19,8 +19,8 @@ from environment.model import CeasefireModel
 from environment.parameters import schema
 from environment.parties import DECLINE, FORCE
 from environment.rules.draws import DAY, HOUR
-from environment.sentences import TOLD_TALKS
 from environment.state import CONFIRMED, RETALIATION, UNAUTHORISED
+from environment.talks.sentences import TALKS_DESCRIPTIONS
 from experiments.compose import compose
 from experiments.scenario import resolve, without_response
 from tests.support.scripted_runs import (
@@ -295,7 +295,9 @@ def test_the_random_scenarios_reach_every_part_of_the_protocol():
     for seed in (*SEEDS, 50):  # the last one ends in a war that partners answer
         seen |= {row.event for row in random_run(seed).rows}
     rare = {Event.RELAPSE}  # needs a recommitment first
-    talks = {event for event in Event if event.name.lower() in TOLD_TALKS}  # before a cease-fire, not in it
+    talks = {
+        event for event in Event if event.name.lower() in TALKS_DESCRIPTIONS
+    }  # before a cease-fire, not in it
     scheduled = {Event.STATE_WITHDRAWS, Event.STANCE_FIXED, Event.RELIABILITY_CHANGES}  # test_what_ifs.py
     assert seen >= set(Event) - rare - talks - scheduled
 

@@ -25,10 +25,11 @@ from commands import stopping
 from commands.options import check_out, offered
 from commands.workers import shared
 from environment import platforms
-from environment.errors import BadInput, how_to_install
+from environment.errors import BadInput
+from environment.extras import how_to_install
 from environment.platforms import MACOS, WINDOWS, shell_join, shell_quote, shell_split
 from experiments.running import cluster, workers
-from experiments.storage.folder import Lease, is_locked
+from experiments.storage.lock import FolderLock, is_locked
 from tests.support.command_line import ROOT, ceasefire, python
 from tests.support.processes import await_that, start
 
@@ -118,7 +119,7 @@ def test_a_share_that_cannot_flush_folders_is_accepted_but_a_disk_error_is_not(t
 
 
 def test_windows_does_not_delete_the_open_lock_file(windows, tmp_path, monkeypatch):
-    with Lease(tmp_path):
+    with FolderLock(tmp_path):
         monkeypatch.setattr(Path, "unlink", failing(errno.EACCES))
     assert not is_locked(tmp_path)
 
@@ -296,7 +297,7 @@ def test_a_pause_does_not_count_as_run_time(monkeypatch):
 
 
 def test_a_run_that_hangs_after_a_pause_still_times_out(monkeypatch):
-    with pytest.raises(workers.Lost, match="within 8 seconds"):
+    with pytest.raises(workers.WorkerLost, match="within 8 seconds"):
         receive_after([3600, *[0.25] * 33], monkeypatch)
 
 

@@ -13,7 +13,7 @@ from environment.compiled_scenario import Packed, World
 from environment.layout import blank_state, pack, records
 from environment.parameters import schema
 from environment.reuse import reused
-from experiments.compiled import packed, promised, simulate_many
+from experiments.compiled import delivery_probabilities, packed, simulate_many
 from experiments.parameter_sets import BLOCK, replication_scenario
 from experiments.scenario import Scenario, resolve
 
@@ -27,7 +27,9 @@ def assert_drawn_records_are_plain(scenario: Scenario, sets: int) -> None:
     fast = [packed(each) for each in drawn]  # all made first: a later set must not write into an earlier one
     assert len({found.world.tobytes() for found in fast}) == sets
     for each, found in zip(drawn, fast, strict=True):
-        assert contents(found) == contents(pack(World(each.framework, each.values), promised(scenario)))
+        assert contents(found) == contents(
+            pack(World(each.framework, each.values), delivery_probabilities(scenario))
+        )
 
 
 @pytest.mark.parametrize("framework", frameworks.shipped())
@@ -46,7 +48,7 @@ def test_drawn_sets_have_the_records_of_the_plain_path_with_settings(settings):
 def test_a_change_in_any_numeric_parameter_reaches_the_records():
     """Reuse must stay correct if other parameters are calibrated one day."""
     scenario, memo = resolve("forward-tripwire"), {}
-    odds, values = promised(scenario), dict(scenario.values)
+    odds, values = delivery_probabilities(scenario), dict(scenario.values)
     pack(World(scenario.framework, values, memo), odds)
     for key in schema():
         if isinstance(values[key], float) and values[key] > 0.0:
@@ -65,7 +67,7 @@ def test_drawn_sets_give_the_outcomes_of_the_plain_path():
 
 def test_what_no_calibrated_parameter_changes_is_computed_once(monkeypatch):
     scenario, calls = resolve(), []
-    promised(scenario)
+    delivery_probabilities(scenario)
     for module, name in ((compiled_scenario, "TierTable"), (leadership, "_risks")):
         function = getattr(module, name)
         monkeypatch.setattr(module, name, lambda *args, f=function, n=name: calls.append(n) or f(*args))

@@ -18,11 +18,12 @@ from environment import frameworks
 from environment.errors import BadInput
 from environment.toml_files import decimal_commas, parse_toml, read_toml
 from experiments.keys import meant, unquote_number
-from experiments.plan import study_toml, toml_value
 from experiments.scenario import SHIPPED, read_patch, resolve
 from experiments.study import SHIPPED as STUDIES
-from experiments.study import load_study, parse_study, stored_study, with_stored_files
+from experiments.study import load_study, parse_study, stored_study
+from experiments.study_files import with_stored_files
 from experiments.sweep import design_of
+from experiments.toml_text import study_toml, toml_value
 from tests.support.command_line import ceasefire, python
 
 TEXT = 'name = "été"\nx = [0.5, 1]\n\n[table]\n"a.b" = true\n'
@@ -83,7 +84,7 @@ def test_another_encoding_is_named_with_its_line_and_the_remedy(tmp_path):
     for saved, found in (
         ('a = 1\nname = "été"\n'.encode("cp1252"), "line 2: byte 0xE9"),
         (TEXT.encode("utf-16-le"), "line 1: byte 0xE9"),
-        ("a = 1".encode("utf-16-le"), "zero bytes"),
+        ("a = 1".encode("utf-16-le"), "null bytes"),
     ):
         path.write_bytes(saved)
         with pytest.raises(BadInput) as caught:
@@ -101,8 +102,8 @@ def test_another_encoding_is_named_with_its_line_and_the_remedy(tmp_path):
         ("x = “text”", 'write the straight quote "'),
         ("x\u00a0= 1", "write a plain space instead of U+00A0"),
         ("x = multi-tier", "write text in quotes"),
-        (r'x = "C:\Users\me\own.toml"', "write a path of Windows in single quotes"),
-        (r'x = "results\own.toml"', "write a path of Windows in single quotes"),
+        (r'x = "C:\Users\me\own.toml"', "write a Windows path in single quotes"),
+        (r'x = "results\own.toml"', "write a Windows path in single quotes"),
         ("```toml", "leave out the ```"),
     ],
 )

@@ -16,8 +16,8 @@ from experiments.design import build_design
 from experiments.running.shards import run_shard
 from experiments.running.warmup import warm
 from experiments.single import outcome_names
-from experiments.storage.folder import read_ledger
-from experiments.storage.store import inspect_folder
+from experiments.storage.checksums import read_ledger
+from experiments.storage.integrity import inspect_folder
 from experiments.sweep import run_sweep
 from tests.support.command_line import ROOT
 from tests.support.small_sweep import STUDY

@@ -9,7 +9,6 @@ import pytest
 
 from environment.parameters import defaults
 from experiments.design import FULL, OBSERVE_ONLY, replay
-from experiments.keys import LOSS
 from experiments.parameter_sets import (
     blocks,
     calibrated_digest,
@@ -18,11 +17,12 @@ from experiments.parameter_sets import (
     replication_scenario,
     set_index,
 )
-from experiments.plan import study_toml
 from experiments.scenario import resolve, without_partners
-from experiments.storage.folder import UKRAINE_ALONE
+from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import load_study, parse_study, stored_study
 from experiments.sweep import compare_study, design_of
+from experiments.toml_text import study_toml
+from experiments.violators import LOSS
 
 RESTRAINT = "truce.restraint"
 

@@ -13,13 +13,14 @@ import pytest
 from commands.sweep import sweep_command
 from environment.errors import BadInput
 from environment.parameters import level_names, schema
-from experiments import sampling as posterior
+from experiments import posterior
 from experiments.parameter_sets import ordered_draws
-from experiments.plan import points_csv, read_points, study_toml
 from experiments.sampling import Sample, draw, prior_draws, signed, uncertain
-from experiments.storage.store import inspect_folder
+from experiments.storage.integrity import inspect_folder
+from experiments.storage.points import points_csv, read_points
 from experiments.study import Study, load_study, override, parse_study
 from experiments.sweep import design_of
+from experiments.toml_text import study_toml
 
 KEYS: dict[str, Any] = {
     "reliability": [0.2, 0.8],

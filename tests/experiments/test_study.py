@@ -15,10 +15,10 @@ import pytest
 
 from environment.errors import BadInput
 from experiments.design import build_design, replay, round_bounds
-from experiments.plan import study_toml
 from experiments.scenario import resolve as real_resolve
 from experiments.scenario import without_response
 from experiments.study import NESTED, Study, load_study, override, parse_study, shipped_studies
+from experiments.toml_text import study_toml
 
 PLAIN: dict[str, Any] = {
     "name": "plain",

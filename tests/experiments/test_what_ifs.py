@@ -66,7 +66,7 @@ def events(
 
 
 def delivery(settings: dict[str, Any], framework: str = "multi-tier") -> tuple[float, ...]:
-    return compiled.promised(resolve(framework, settings=settings))[0].full
+    return compiled.delivery_probabilities(resolve(framework, settings=settings))[0].full
 
 
 def expectations(model: CeasefireModel, day: int) -> list[float]:

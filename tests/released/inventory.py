@@ -110,7 +110,7 @@ def scenario_keys() -> dict[str, list[Any]]:
 
 def talks_keys() -> dict[str, list[Any]]:
     """Return valid example values for every setting of the negotiations."""
-    from environment.talks.packages import schema, values
+    from environment.talks.parameters import schema, values
 
     return {
         key: _accepted(_candidates(spec), lambda value, key=key: values({key: value}))

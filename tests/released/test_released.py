@@ -29,7 +29,7 @@ from analysis.solvers.closed_forms import ClosedForms
 from ceasefire import main
 from environment import frameworks
 from environment.errors import CeasefireError, FolderInUse
-from environment.talks import packages as talks
+from environment.talks import parameters as talks
 from experiments.identity import SEMANTICS
 from experiments.scenario import resolve
 from experiments.study import parse_study

@@ -21,7 +21,7 @@ import numpy as np
 
 from environment.errors import BadInput
 from environment.log import ENDINGS, Event, Row, lines
-from environment.sentences import TOLD_TALKS
+from environment.talks.sentences import TALKS_DESCRIPTIONS
 from experiments.compose import compose
 from tests.support.configurations import Configuration, configuration, scenario_of
 
@@ -204,7 +204,7 @@ def limited() -> Iterator[None]:
 
 # -- coverage --------------------------------------------------------------------------------------
 
-OF_A_CEASEFIRE = [e for e in Event if e.name.lower() not in TOLD_TALKS]
+OF_A_CEASEFIRE = [e for e in Event if e.name.lower() not in TALKS_DESCRIPTIONS]
 WORDS = {f"event {e.name.lower()}": f'"event": "{e.name.lower()}"'.encode() for e in OF_A_CEASEFIRE} | {
     f"ending {name}": f'"ending": "{name}"'.encode() for name in ENDINGS
 }

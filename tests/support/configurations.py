@@ -19,8 +19,8 @@ from environment.log import STANCES
 from environment.parameters import Spec, schema
 from environment.what_ifs import GROUPS as RELIABILITIES
 from experiments import scenario as scenarios
-from experiments.plan import _key, toml_value
 from experiments.scenario import Scenario, resolve
+from experiments.toml_text import _key, toml_value
 from tests.support.dice import Dice
 from tests.support.drawn_frameworks import Law, bounds, changed, generated, patches, text
 

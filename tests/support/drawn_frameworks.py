@@ -13,7 +13,7 @@ from typing import Any
 
 from environment import frameworks, tables
 from environment.frameworks import PARTIES, TIER_KEYS, Leaf, load_measures
-from experiments.plan import toml_value
+from experiments.toml_text import toml_value
 from tests.support.dice import TINY, Dice
 
 type Law = dict[str, Any]

@@ -17,7 +17,8 @@ if __name__ == "__main__":
 
 from environment.errors import CeasefireError  # noqa: E402
 from experiments.running.shards import run_shard  # noqa: E402
-from experiments.storage.folder import run_file, write_atomically  # noqa: E402
+from experiments.storage.folder import write_atomically  # noqa: E402
+from experiments.storage.layout import run_file  # noqa: E402
 from experiments.study import NESTED, parse_study  # noqa: E402
 from experiments.sweep import run_sweep  # noqa: E402
 from tests.support.toy_engines import resolve, simulate  # noqa: E402

@@ -143,7 +143,8 @@ def assert_same_calibrated_results(folder: Path, other: Path) -> None:
 
 def shards_in(folder: Path) -> set[str]:
     """The shards that the ledger of a running sweep names."""
-    from experiments.storage.folder import is_shard, scan_ledger
+    from experiments.storage.checksums import scan_ledger
+    from experiments.storage.layout import is_shard
 
     entries = scan_ledger(folder).entries if (folder / "ledger").is_file() else ()
     return {name for name in entries if is_shard(name)}

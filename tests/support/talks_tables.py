@@ -9,8 +9,11 @@ import numpy as np
 
 from agents.talks.delegations import Principal, negotiator
 from environment.rules.talks import waiting
-from environment.talks.model import Front, Table, TalksModel
-from environment.talks.packages import Space, issues, values
+from environment.talks.front import Front
+from environment.talks.model import TalksModel
+from environment.talks.packages import Space, issues
+from environment.talks.parameters import values
+from environment.talks.parties import Table
 
 QUIET = {"talks.breakdown_per_year": 0.0, "talks.uncertainty": "none"}
 """Talks that nothing from outside ends."""

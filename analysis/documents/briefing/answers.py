@@ -40,9 +40,9 @@ from environment.framework_text import STATES, clauses
 from environment.frameworks import Tier
 from environment.parameters import level_names, load_measures, schema
 from experiments.design import OBSERVE_ONLY
-from experiments.keys import LOSS
 from experiments.parameter_sets import BLOCK, fixed_keys, ordered_draws
 from experiments.scenario import UKRAINE_ACTS, Scenario, partner_tiers
+from experiments.violators import LOSS
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 ABOVE, BELOW, UNCLEAR, UNKNOWN = "above", "below", "unclear", "unknown"

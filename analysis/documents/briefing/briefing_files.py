@@ -38,8 +38,8 @@ from analysis.results_folder import ResultsFolder, open_unchecked
 from analysis.study_answer import format_percent
 from environment.formatting import between, fixed
 from experiments.identity import SEMANTICS
-from experiments.storage.folder import ASSESSMENT
-from experiments.storage.store import REPORT
+from experiments.storage.layout import ASSESSMENT
+from experiments.storage.manifest import REPORT
 
 HTML, PDF = "brief.html", "brief.pdf"
 HERE = Path(__file__).parent

@@ -49,12 +49,13 @@ from analysis.quantities import (
 from analysis.results import Results
 from analysis.tables import csv_text
 from environment.frameworks import Framework
+from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
-from experiments.keys import LOSS, VIOLATORS
 from experiments.parameter_sets import fixed_keys
 from experiments.scenario import UKRAINE_ACTS, Scenario, partner_tiers, resolve
 from experiments.storage.store import load
 from experiments.study import DEFAULT_SEED, Study
+from experiments.violators import LOSS
 from packaging_support.names import former_names
 
 if TYPE_CHECKING:

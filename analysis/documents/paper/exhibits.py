@@ -57,8 +57,8 @@ from analysis.results import Results
 from analysis.tables import JOIN, Row, Table, cell, joined, text_table, varied
 from environment.formatting import short
 from environment.frameworks import caveats, shipped
+from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
-from experiments.keys import VIOLATORS
 from experiments.scenario import UKRAINE_ACTS
 
 if TYPE_CHECKING:

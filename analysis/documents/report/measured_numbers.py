@@ -20,8 +20,9 @@ from analysis.figures.sweep import MONITORS_ALONE, point_titles
 from analysis.named_numbers import Number, Selector, name_of, number, part_of
 from analysis.quantities import ENDS, HEADLINE, Quantity, describe_incentive, describe_key, describe_period
 from analysis.tables import cell, place_columns, places
+from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
-from experiments.keys import LOSS, VIOLATORS
+from experiments.violators import LOSS
 
 if TYPE_CHECKING:
     from analysis.results import Results

@@ -25,7 +25,7 @@ from environment.platforms import shell_join
 from experiments.design import OBSERVE_ONLY, Design, build_design, replay, run_again, typed_arm
 from experiments.identity import is_reproducible
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
-from experiments.storage.folder import BASELINES, UKRAINE_ALONE
+from experiments.storage.layout import BASELINES, UKRAINE_ALONE
 from experiments.storage.store import load
 from experiments.study import Study, load_study, override, shipped_studies
 from experiments.sweep import design_of

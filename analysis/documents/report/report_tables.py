@@ -54,7 +54,7 @@ from environment.formatting import fixed
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.running.progress import if_long
 from experiments.scenario import UKRAINE_ACTS
-from experiments.storage.folder import LIKELY, UKRAINE_ACTS_RUNS, is_shard
+from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS, is_shard
 
 ENDINGS = {**{cause: TITLES[cause] for cause in CAUSES}, "survived": "survived"}
 NOTE = (

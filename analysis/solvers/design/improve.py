@@ -22,7 +22,8 @@ from analysis.solvers.design.space import DesignSpace, Point, Value, Variable
 from analysis.solvers.design.wording import FrameworkChange, changes, describe_changes, reverted
 from environment.frameworks import TIER_KEYS, Framework
 from environment.parameters import expanded
-from experiments.sampling import prior_draws, spaced_draws
+from experiments.posterior import spaced_draws
+from experiments.sampling import prior_draws
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

@@ -20,7 +20,7 @@ from analysis.solvers.games.ceasefire_solution import as_sentences, solve_ceasef
 from analysis.solvers.games.tree import efg
 from environment.errors import BadInput
 from environment.platforms import processors
-from experiments.compiled import promised
+from experiments.compiled import delivery_probabilities
 from experiments.compose import compose
 from experiments.reduced import reduced
 from experiments.scenario import Scenario, without_response
@@ -43,7 +43,9 @@ def solve_framework(
         raise BadInput("--set", given, allowed)
     responders = compose(small, keep_log=False).parties.responders
     solution = exact.solve(small.world, responders, tolerance, _progress(name))
-    return SolvedFramework(name, solution, observed, promised(full)[0].full, None, None, [], small.digest())
+    return SolvedFramework(
+        name, solution, observed, delivery_probabilities(full)[0].full, None, None, [], small.digest()
+    )
 
 
 def simulated_check(

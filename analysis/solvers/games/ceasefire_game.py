@@ -38,7 +38,7 @@ from environment.rules.incidents import climb_cost, opportunity_value
 from environment.rules.tiers import BREACH, EXPANDED, halting_rate
 from environment.sourced import Leaf, Ranged, Table, bad_input
 from environment.toml_files import read_toml
-from experiments.compiled import promised
+from experiments.compiled import delivery_probabilities
 from experiments.scenario import Scenario
 from experiments.what_ifs import refuse_what_ifs
 
@@ -155,7 +155,7 @@ def case_parameters(
     """
     refuse_what_ifs(scenario.values, "the game treats the coalition as one player")
     scenario = _all_respond(scenario)
-    world, stakes, odds = scenario.world, stakes or shipped_stakes(), promised(scenario)[RUSSIA]
+    world, stakes, odds = scenario.world, stakes or shipped_stakes(), delivery_probabilities(scenario)[RUSSIA]
     if (
         not levels
         or levels != tuple(range(levels[0], levels[-1] + 1))

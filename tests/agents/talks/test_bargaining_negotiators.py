@@ -9,7 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agents.talks.bargaining import Bools, Floats, Ints, SingleText, objection
+from agents.talks.bargaining import Bools, Floats, Ints
+from agents.talks.mediation import SingleText, objection
 from agents.talks.negotiators import (
     STRATEGIES,
     Bayesian,

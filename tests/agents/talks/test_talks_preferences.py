@@ -13,19 +13,11 @@ from scipy import stats
 from agents.talks.preferences import FEATURES, REFUSED, Preferences, admitted_by_europe, admitted_by_us, drawn
 from environment.rules import draws
 from environment.rules.draws import uniforms
-from environment.talks.model import WEEK, Front
-from environment.talks.packages import (
-    PARTIES,
-    Space,
-    code_of,
-    is_drawn,
-    issues,
-    options_of,
-    red_lines,
-    schema,
-)
+from environment.talks.front import WEEK, Front
+from environment.talks.packages import PARTIES, Space, code_of, issues, options_of, red_lines
 from environment.talks.packages import space as space_of
-from environment.talks.packages import values as shipped
+from environment.talks.parameters import is_drawn, schema
+from environment.talks.parameters import values as shipped
 from tests.support.talks_tables import GIVES_WAY
 
 type Words = dict[str, str]

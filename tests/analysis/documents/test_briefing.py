@@ -38,10 +38,10 @@ from api.briefings import loopholes
 from api.in_memory import results_in_memory
 from api.precomputed_briefings import cited_groups, simulate
 from environment import frameworks
+from environment.parameters import VIOLATORS
 from experiments.compiled import simulate_many
 from experiments.design import OBSERVE_ONLY
 from experiments.identity import SEMANTICS
-from experiments.keys import VIOLATORS
 from experiments.parameter_sets import ordered_draws, over_sets
 from experiments.scenario import UKRAINE_ACTS, resolve
 from experiments.sweep import compare_study, design_of

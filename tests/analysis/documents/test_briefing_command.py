@@ -21,7 +21,8 @@ from api.sweeps import comparison
 from environment.errors import BadInput
 from environment.frameworks import load, shipped
 from experiments.scenario import partner_tiers
-from experiments.storage.folder import ASSESSMENT, store_file
+from experiments.storage.folder import store_file
+from experiments.storage.layout import ASSESSMENT
 from experiments.sweep import design_of
 from tests.support.command_line import ceasefire
 

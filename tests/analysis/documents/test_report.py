@@ -32,8 +32,8 @@ from analysis.results_folder import ResultsFolder, open_unchecked
 from analysis.tables import Table, joined, text_table
 from compat.analysis_functions import estimate_effects
 from environment.compiler.kernel import ROOT
-from experiments.storage.folder import Lease
-from experiments.storage.store import read_manifest
+from experiments.storage.lock import FolderLock
+from experiments.storage.manifest import read_manifest
 from experiments.study import load_study, override
 from tests.support import small_sweep
 from tests.support.command_line import ceasefire, in_a_process, printed
@@ -482,7 +482,7 @@ def test_a_report_replaces_a_changed_one_and_has_the_users_licence_or_none(copy)
     assert f"Report: {copy / 'report'}" in printed("report", str(copy), "--licence", "CC-BY-4.0")
     assert licence() == {"@id": "https://spdx.org/licenses/CC-BY-4.0"}
     assert "--licence CC-BY-4.0" in (copy / "report" / "report.html").read_text("utf-8")
-    with Lease(copy):  # it has let go of the folder
+    with FolderLock(copy):  # it has let go of the folder
         pass
     printed("verify", str(copy))
 
@@ -519,7 +519,7 @@ def test_an_incomplete_folder_is_refused_unless_partial(copy):
 
 def test_a_folder_that_a_sweep_is_writing_is_in_use(copy):
     before = digests(copy / "report")
-    with Lease(copy):
+    with FolderLock(copy):
         assert ceasefire("report", str(copy)).exit_code == 3
     assert digests(copy / "report") == before
 

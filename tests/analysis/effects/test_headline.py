@@ -15,11 +15,12 @@ from analysis.estimates import rate
 from analysis.quantities import HEADLINE, Arm, format_quantity, single_run_values
 from analysis.quantities import headline_estimates as measures
 from analysis.table_files import csv_text
+from environment.parameters import BESIDE, VIOLATORS
 from experiments.design import typed_arm
-from experiments.keys import BESIDE, LOSS, VIOLATORS, describe_violator, violator_at
 from experiments.scenario import resolve
 from experiments.study import parse_study
 from experiments.sweep import design_of
+from experiments.violators import LOSS, describe_violator, violator_at
 from tests.analysis.effects.test_effects import SWEEP, runs_frame
 from tests.support.command_line import printed, table_in
 

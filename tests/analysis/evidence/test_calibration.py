@@ -37,7 +37,7 @@ from analysis.evidence.calibration.space import (
 )
 from analysis.evidence.patterns import targets
 from environment.parameters import schema
-from experiments.sampling import draws
+from experiments.posterior import draws
 from tests.support.command_line import ceasefire
 
 GOAL, SPREAD = np.array([1.0, -0.5]), np.array([0.5, 1.0])

@@ -31,7 +31,7 @@ from analysis.evidence.signs import (
     simulate_outcomes,
 )
 from environment.errors import BadInput
-from experiments.keys import LOSS
+from experiments.violators import LOSS
 from tests.support.command_line import ceasefire
 
 ROW = {

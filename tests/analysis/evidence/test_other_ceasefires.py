@@ -9,7 +9,7 @@ import pandas as pd
 import pytest
 
 from analysis.evidence.patterns import LOOSE, case_tasks, cases, cases_table, wars_fit
-from experiments.sampling import draws
+from experiments.posterior import draws
 
 
 @pytest.fixture(scope="module")

@@ -35,7 +35,8 @@ from analysis.evidence.patterns import (
 from environment.log import Event
 from environment.parameters import level_names, schema
 from experiments.compiled import run
-from experiments.sampling import ORDERED_FIELDS, draws
+from experiments.posterior import draws
+from experiments.sampling import ORDERED_FIELDS
 from experiments.scenario import resolve
 from tests.support.command_line import ceasefire
 

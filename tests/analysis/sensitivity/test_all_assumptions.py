@@ -14,7 +14,7 @@ from analysis.results import Results
 from analysis.sensitivity.uncertainty import Uncertainty
 from environment.errors import BadInput
 from experiments import priors, sampling
-from experiments.storage.store import inspect_folder
+from experiments.storage.integrity import inspect_folder
 from experiments.study import load_study, override, parse_study
 from tests.support.command_line import printed
 

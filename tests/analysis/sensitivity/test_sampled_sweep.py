@@ -23,8 +23,9 @@ from analysis.sensitivity.reversals import Reversal, reversal_lines, reversals
 from analysis.sensitivity.sampled_results import SampledResults
 from commands.sweep_sampled import band_line, print_sampled
 from environment.errors import BadInput
-from experiments.plan import read_points
-from experiments.storage.store import inspect_folder, load
+from experiments.storage.integrity import inspect_folder
+from experiments.storage.points import read_points
+from experiments.storage.store import load
 from experiments.study import Study, parse_study
 from experiments.sweep import run_sweep
 from tests.support.stored_sweeps import rendering_nothing

@@ -512,7 +512,7 @@ REFUSED = {
     "--set readiness.initial=0.5": r"readiness.initial.*sets it to 1 \(or add --simulated\)",
     "--set payoff.discount_per_year=0": "payoff.discount_per_year.*a rate above 0",
     "--set verification.delay_hours=30": "verification.delay_hours.*at most 24 h",
-    "--simulated --set rules.russia=examples/cautious_neighbour.py:CautiousNeighbour": "cannot compile a party",
+    "--simulated --set rules.russia=examples/cautious_neighbour.py:CautiousNeighbour": "cannot run an agent",
 }
 
 

@@ -14,8 +14,8 @@ from analysis.talks.answer import answer_json, answer_sentences, concessions, te
 from analysis.talks.negotiation import _solution_lines, _table_share, talks_story
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.rules.draws import DAY
-from environment.talks.model import AGREED
 from environment.talks.packages import RUSSIA, UKRAINE, code_of, package_words, space
+from environment.talks.protocols import AGREED
 from experiments.talks.course import Course, Meeting, Truce
 from tests.commands.test_talks_command import talks
 
@@ -167,7 +167,7 @@ def test_times_in_a_later_ceasefire_count_from_its_own_start():
         row(130, Event.ENDING),
     ]
     *_, verification, ending = talks_story(first + second, everything=True)
-    assert verification.endswith("due at hour 2430.0") and ending.endswith("has held for all 30 days")
+    assert verification.endswith("due at hour 2430.0") and ending.endswith("has lasted all 30 days")
 
 
 def test_a_zone_that_opens_during_the_talks_is_not_denied():

@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 import ceasefire
-from environment.sources import ROOT, VARIABLE, CodeStore
+from environment.compiler.code_cache import VARIABLE, CodeStore
+from environment.sources import ROOT
 from experiments import compiled
 from experiments.compose import compose
 from experiments.running import warmup

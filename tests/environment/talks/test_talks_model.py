@@ -7,16 +7,17 @@ from typing import Any
 import numpy as np
 import pytest
 
-from agents.talks.delegations import Broker
+from agents.talks.delegations import USMediator
 from agents.talks.negotiators import STRATEGIES
-from agents.talks.preferences import Guess, Prior
+from agents.talks.preference_beliefs import AcceptanceModel, Prior
 from environment.log import Event, record, usa
 from environment.rules import draws
 from environment.rules.draws import DAY, HOUR, exponential
 from environment.sentences import story
-from environment.talks.model import AGREED, BREAKDOWN, DEADLINE, EXHAUSTION, HORIZON, WALKOUT, WEEK, Front
+from environment.talks.front import WEEK, Front
 from environment.talks.packages import issues, package_words
 from environment.talks.packages import space as space_of
+from environment.talks.protocols import AGREED, BREAKDOWN, DEADLINE, EXHAUSTION, HORIZON, WALKOUT
 from tests.support.talks_tables import Asked, Fixed, table_of, talks_keys
 
 SIZE = 40
@@ -101,7 +102,7 @@ def test_talks_end_with_what_comes_first_and_at_a_tie_with_the_war(deadline, hor
     assert model.outcome == outcome and model.booked == model.now == 80 * DAY
     (end,), (said,) = rows_of(model, Event.TALKS_END), story(rows_of(model, Event.TALKS_END))
     assert (
-        (record(end)["outcome"] == "exhaustion") == ("ended of exhaustion" in said) == (outcome == EXHAUSTION)
+        (record(end)["outcome"] == "exhaustion") == ("ended in exhaustion" in said) == (outcome == EXHAUSTION)
     )
 
 
@@ -245,7 +246,7 @@ def test_to_refuse_the_last_text_has_a_cost_which_is_less_for_russia(side, press
 
 @pytest.mark.parametrize("accepted", [True, False])
 def test_bayes_rule_of_one_answer_is_written_out(accepted):
-    guess = Guess(2, exponent=1.0, surprise=0.2)
+    guess = AcceptanceModel(2, exponent=1.0, surprise=0.2)
     guess.informed(np.array([[0.9, 0.1], [1.0, 1.0]], np.float32))
     guess.hears(0, accepted, 0.5)  # both insist on .5 of 1
     yes = 1.0 / (1.0 + np.exp(-(np.array([0.9, 0.1]) - 0.5) / 0.2))
@@ -256,7 +257,7 @@ def test_bayes_rule_of_one_answer_is_written_out(accepted):
 def test_the_mediator_finds_out_what_a_party_wants_and_accepts():
     tables = np.random.default_rng(5).normal(0.0, 1.0, (60, SIZE, 2))
     true = tables[3][:, 0]
-    guess = Guess(60, exponent=0.5, surprise=0.05)
+    guess = AcceptanceModel(60, exponent=0.5, surprise=0.05)
     guess.informed(Prior([Fixed(t) for t in tables]).gains(0.0)[0])
     progress = 0.8
     accepts = true >= true.max() * (1.0 - progress**2)
@@ -286,7 +287,7 @@ def test_ruling_out_packages_leaves_every_chance_as_it_is():
     start, slope = rng.normal(-1.0, 1.0, (size, 2)), rng.normal(0.0, 2e-4, (size, 2))
     offsets = [-50.0, *np.zeros(11)]  # under the first hypothesis no package is worth having
     prior = Prior(Sloped(start + offset + rng.normal(0.0, 0.3, start.shape), slope) for offset in offsets)
-    lazy, full = (Guess(prior.size, exponent=0.5, surprise=0.1) for _ in range(2))
+    lazy, full = (AcceptanceModel(prior.size, exponent=0.5, surprise=0.1) for _ in range(2))
     for area, share_open in ((3000.0, 1.0), (6000.0, 0.5), (1234.5, 0.01), (0.0, 0.0)):
         open_packages = rng.random(size) < share_open
         for guess, gains in ((lazy, prior.lazy_gains(area)), (full, prior.gains(area))):
@@ -303,7 +304,7 @@ def test_ruling_out_packages_leaves_every_chance_as_it_is():
 def broker(gains, rng, count, doubt):
     """A mediator that learns; its hypotheses are of the right kind, and none is true."""
     prior = Prior([Fixed(gains + rng.normal(0.0, doubt, gains.shape)) for _ in range(count)])
-    return lambda model: Broker(model, Fixed(gains), prior)
+    return lambda model: USMediator(model, Fixed(gains), prior)
 
 
 def test_a_mediator_that_learns_comes_to_an_agreement():

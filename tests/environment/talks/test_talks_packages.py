@@ -11,7 +11,7 @@ from environment import frameworks
 from environment.errors import BadInput
 from environment.parameters import DATA, load_measures
 from environment.parameters import schema as ceasefire_schema
-from environment.talks import packages as parameters
+from environment.talks import parameters
 from environment.talks.packages import (
     PARTIES,
     Space,
@@ -24,7 +24,8 @@ from environment.talks.packages import (
     space,
 )
 from experiments.scenario import Scenario, resolve
-from experiments.talks.setting import SUSPENSION, WARNING, ceasefire, resolve_talks
+from experiments.talks.setting import resolve_talks
+from experiments.talks.terms import SUSPENSION, WARNING, ceasefire
 
 STATUSES = {"stated", "inferred", "assumed"}
 NAMES = [issue.name for issue in issues()]

@@ -19,7 +19,7 @@ import pytest
 
 from environment.errors import BadInput, CeasefireError, RunFailed
 from experiments.running.cluster import GREETING, _greeted, connected
-from experiments.storage.store import inspect_folder
+from experiments.storage.integrity import inspect_folder
 from experiments.study import Study, override
 from packaging_support.names import FOLDERS
 from tests.support.command_line import printed
@@ -347,7 +347,7 @@ def test_a_port_on_which_something_else_listens_is_told_from_a_scheduler(said, m
 
         threading.Thread(target=answer, daemon=True).start()
         address = f"tcp://127.0.0.1:{server.getsockname()[1]}"
-        why = "what listens there is something else" if said else "timed out"
+        why = "another kind of server is listening" if said else "timed out"
         with pytest.raises(RunFailed, match=f"no Dask scheduler could be reached.*{why}"), connected(address):
             pass
 

@@ -21,7 +21,7 @@ from environment.platforms import shell_split
 from experiments.identity import SEMANTICS
 from experiments.storage.copied_files import is_system_file
 from experiments.storage.folder import check_folder, store_file
-from experiments.storage.store import inspect_folder
+from experiments.storage.integrity import inspect_folder
 from experiments.study import parse_study
 from experiments.sweep import run_sweep
 from tests.support.command_line import ceasefire, printed

@@ -11,7 +11,7 @@ import pytest
 
 from environment.errors import BadInput
 from experiments import design, sweep
-from experiments.storage.store import inspect_folder
+from experiments.storage.integrity import inspect_folder
 from experiments.study import NESTED, Study, parse_study
 from tests.support.small_sweep import run_here
 from tests.support.toy_engines import resolve

@@ -21,7 +21,7 @@ from experiments.running import shards as many
 from experiments.running.warmup import warm
 from experiments.scenario import resolve
 from experiments.storage import journal
-from experiments.talks import worth
+from experiments.talks import run_cache
 from page import answers, grid
 from tests.support.processes import ROOT, await_that, group_members, start
 
@@ -98,14 +98,14 @@ def test_stopped_answers_of_the_page_resume_and_are_the_same(tmp_path, monkeypat
 
 
 def test_ceasefires_without_a_response_are_simulated_once_for_all_reliabilities(tmp_path, monkeypatch):
-    monkeypatch.setattr(worth, "folder", lambda: tmp_path)
-    monkeypatch.setattr(worth, "_MEMORY", {})
-    real = worth.simulate_runs
-    done = calls_of(monkeypatch, worth, "simulate_runs")
+    monkeypatch.setattr(run_cache, "folder", lambda: tmp_path)
+    monkeypatch.setattr(run_cache, "_MEMORY", {})
+    real = run_cache.simulate_runs
+    done = calls_of(monkeypatch, run_cache, "simulate_runs")
     for framework, times in (("observe-only", 1), ("multi-tier", 1 + 2)):
         for reliability in (0.1, 0.9):
             scenario = resolve(framework, settings={"reliability": reliability})
-            assert np.array_equal(worth.simulated(1, 5, 1)(scenario), real(scenario, 1, range(5)))
+            assert np.array_equal(run_cache.simulated(1, 5, 1)(scenario), real(scenario, 1, range(5)))
         assert len(done) == times
 
 

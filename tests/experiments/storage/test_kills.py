@@ -17,8 +17,8 @@ import pyarrow.parquet as pq
 import pytest
 
 from experiments.plan import _git
-from experiments.storage.folder import read_ledger
-from experiments.storage.store import inspect_folder
+from experiments.storage.checksums import read_ledger
+from experiments.storage.integrity import inspect_folder
 from tests.support.command_line import ceasefire
 from tests.support.processes import ROOT, await_that, finish, group_members, kill_group, small_sweep, start
 from tests.support.small_sweep import sweep
@@ -65,7 +65,7 @@ def kill_and_go_on(tmp_path: Path, env: dict[str, str], whole: dict[str, str], k
             partly += 0 < len(shards_in(folder)) < count_shards(whole)
             if shards_in(folder):
                 assert {f.what for f in inspect_folder(folder).faults} <= {
-                    "is not in the ledger", "its last line is cut short",
+                    "has no recorded checksum", "its last line is cut short",
                 }  # fmt: skip
         assert stored(sweep(folder, resume=True)) == whole
         report = inspect_folder(folder)
@@ -151,11 +151,11 @@ HOLDER = """
 import sys
 from pathlib import Path
 from environment.errors import FolderInUse
-from experiments.storage.folder import Lease
+from experiments.storage.lock import FolderLock
 print("ready", flush=True)
 sys.stdin.readline()
 try:
-    with Lease(Path(sys.argv[1])):
+    with FolderLock(Path(sys.argv[1])):
         print("held", flush=True)
         sys.stdin.read()
 except FolderInUse as error:

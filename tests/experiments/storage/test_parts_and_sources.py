@@ -9,8 +9,9 @@ import pytest
 
 from commands.stopping import guarded
 from environment.errors import BadInput, FolderInUse
-from experiments.storage.folder import Lease, read_provenance
-from experiments.storage.store import inspect_folder
+from experiments.storage.folder import read_provenance
+from experiments.storage.integrity import inspect_folder
+from experiments.storage.lock import FolderLock
 from tests.support import small_sweep
 from tests.support.small_sweep import run_here
 from tests.support.toy_engines import simulate_at_once
@@ -63,14 +64,14 @@ def test_a_changed_rule_is_refused_and_changes_nothing(tmp_path, source):
 
 
 def test_recheck_compares_every_run(tmp_path, monkeypatch):
-    monkeypatch.setattr("experiments.storage.resume.RUNS_COMPARED", 1)
+    monkeypatch.setattr("experiments.storage.changed_source.RUNS_COMPARED", 1)
     simulated.clear()
     sweep(tmp_path)
     once = len(simulated)
     sweep(tmp_path, resume=True, recheck=True)
     assert len(simulated) == 2 * once
     changed.add(17)
-    with pytest.raises(BadInput, match="other runs"):
+    with pytest.raises(BadInput, match="different results when simulated again"):
         sweep(tmp_path, resume=True, recheck=True)
 
 
@@ -94,7 +95,7 @@ def test_parts_of_two_sources_join(tmp_path, source):
 def test_a_running_or_foreign_part_is_not_joined(tmp_path):
     part = sweep(tmp_path, part=(1, 2))
     before = files(tmp_path, "**/*")
-    with Lease(part), pytest.raises(FolderInUse):
+    with FolderLock(part), pytest.raises(FolderInUse):
         sweep(tmp_path, resume=True)
     with pytest.raises(BadInput, match="seed"):
         sweep(tmp_path, resume=True, seed=4)

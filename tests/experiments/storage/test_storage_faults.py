@@ -18,8 +18,11 @@ from analysis.stopping_rule import NarrowEnough
 from commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
 from experiments.identity import SEMANTICS
-from experiments.storage.folder import Lease, _check, ledger_line, store_file
-from experiments.storage.store import inspect_folder, load
+from experiments.storage.checksums import _check, ledger_line
+from experiments.storage.folder import store_file
+from experiments.storage.integrity import inspect_folder
+from experiments.storage.lock import FolderLock
+from experiments.storage.store import load
 from experiments.study import override
 from tests.support.command_line import printed
 from tests.support.processes import ROOT, finish, mounted, small_sweep
@@ -90,7 +93,11 @@ DAMAGE: dict[str, tuple[Callable[[Path], Any], str, int]] = {
     "an empty shard": (lambda f: shard(f, 4).write_bytes(b""), "runs/{4} is damaged", 1),
     "a missing shard": (lambda f: shard(f, 5).unlink(), "runs/{5} is missing", 1),
     "a damaged line": (lambda f: damage_line(f, f"runs/{shard(f, 2).name}"), "is damaged and left out", 1),
-    "a foreign file": (lambda f: (f / "runs" / "x.parquet").write_bytes(b"x"), "runs/x.parquet is not of", 0),
+    "a foreign file": (
+        lambda f: (f / "runs" / "x.parquet").write_bytes(b"x"),
+        "runs/x.parquet does not belong",
+        0,
+    ),
     "a damaged trace": (lambda f: flip(next(f.glob("failures/*"))), "failures/", 1),
     "a damaged study": (lambda f: flip(f / "study.toml"), "study.toml is damaged", 0),
     "a damaged provenance": (lambda f: flip(f / "provenance.json"), "provenance.json is damaged", 0),
@@ -120,7 +127,7 @@ def test_resume_removes_a_truncated_last_line_of_the_ledger(copy, whole):
     truncate(copy / "ledger", 30)
     faults = [(fault.file, fault.what) for fault in inspect_folder(copy).faults]
     assert faults[0] == ("ledger", "its last line is cut short")
-    assert [what for _, what in faults[1:]] == ["is not in the ledger"]  # what that line named
+    assert [what for _, what in faults[1:]] == ["has no recorded checksum"]  # what that line named
     assert_resumed(copy, whole)
 
 
@@ -197,7 +204,10 @@ def with_another_clause(framework: str, scenario: str, settings: dict[str, Any],
     ],
 )
 def test_resume_rejects_another_sweep(copy, tmp_path, monkeypatch, change, said):
-    other = "from tests.support.toy_engines import constant_share as simulate\ndef engine_digest(): return 'of another day'\n"
+    other = (
+        "from tests.support.toy_engines import constant_share as simulate\n"
+        "def engine_digest(): return 'of another day'\n"
+    )
     (tmp_path / "other_rules.py").write_text(other)
     monkeypatch.syspath_prepend(tmp_path)
     before = stored(copy)
@@ -273,9 +283,9 @@ def test_files_that_only_have_the_name_of_a_lease_are_not_changed(tmp_path, what
     else:
         (folder / "lease").symlink_to(victim if what.endswith("file") else tmp_path / "nothing")
     before = everything(tmp_path)
-    with pytest.raises(BadInput, match="a folder without a file 'lease' of another kind"):
+    with pytest.raises(BadInput, match="a folder without an unrelated file named 'lease'"):
         sweep(folder, resume=resume)
-    with pytest.raises(BadInput), Lease(folder):
+    with pytest.raises(BadInput), FolderLock(folder):
         pass
     assert everything(tmp_path) == before
 
@@ -398,10 +408,10 @@ def test_resume_rejects_another_sweep_despite_a_lost_ledger(copy, whole, data):
 @pytest.mark.parametrize(
     ("name", "said"),
     [
-        ("notes.md", "is not of a sweep"),
-        ("figures/other.svg", "is not in the ledger"),
-        ("failures/other.txt", "is not in the ledger"),
-        ("runs/other.parquet", "is not in the ledger"),
+        ("notes.md", "was not written by a sweep"),
+        ("figures/other.svg", "has no recorded checksum"),
+        ("failures/other.txt", "has no recorded checksum"),
+        ("runs/other.parquet", "has no recorded checksum"),
     ],
 )
 def test_verify_names_files_that_do_not_belong(copy, name, said):
@@ -419,7 +429,9 @@ def test_shards_outside_the_design_are_reported_and_quarantined(copy, whole):
     with (copy / "ledger").open("ab") as file:
         file.write(ledger_line(stranger, 40, hashlib.sha256(data).hexdigest()))
     report = inspect_folder(copy)
-    assert [(fault.file, fault.what) for fault in report.faults] == [(stranger, "is not of this design")]
+    assert [(fault.file, fault.what) for fault in report.faults] == [
+        (stranger, "does not belong to this study's design")
+    ]
     assert (report.shards, report.expected, report.complete) == (9, 10, False)
     assert_resumed(copy, whole, workers=1)
 
@@ -433,8 +445,8 @@ def test_a_sweep_without_its_effects_is_not_complete(copy):
 
 def test_traces_that_are_being_written_are_no_fault(copy):
     forget(copy, "failures/")
-    assert {fault.what for fault in inspect_folder(copy).faults} == {"is not in the ledger"}
-    with Lease(copy):
+    assert {fault.what for fault in inspect_folder(copy).faults} == {"has no recorded checksum"}
+    with FolderLock(copy):
         assert inspect_folder(copy).faults == []
 
 
@@ -465,7 +477,7 @@ def test_files_that_may_not_grow_end_the_sweep_with_one_sentence(tmp_path, env, 
         assert done.returncode == 1, (size, done.stderr)
         assert "File too large" in done.stderr and "Traceback" not in done.stderr
         assert {fault.what for fault in inspect_folder(folder).faults} <= {
-            "is not in the ledger", "its last line is cut short", "is missing, so the design is unknown",
+            "has no recorded checksum", "its last line is cut short", "is missing, so the design is unknown",
         }  # fmt: skip
     assert stored(sweep(folder, resume=True)) == stored(whole)
 

@@ -22,15 +22,9 @@ from analysis.stopping_rule import NarrowEnough
 from analysis.tables import varied
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
 from experiments.identity import SEMANTICS
-from experiments.storage.folder import (
-    Lease,
-    check_folder,
-    free_folder,
-    last_folder,
-    make_subfolders,
-    read_ledger,
-    store_file,
-)
+from experiments.storage.checksums import read_ledger
+from experiments.storage.folder import check_folder, free_folder, last_folder, make_subfolders, store_file
+from experiments.storage.lock import FolderLock
 from experiments.storage.store import load
 from experiments.study import NESTED, Study, parse_study
 from experiments.sweep import compare_study, run_sweep
@@ -215,7 +209,7 @@ def test_a_beginning_is_refused_unless_it_is_gone_on_with(tmp_path):
 
 
 def test_of_two_writers_at_the_same_moment_one_is_told_who_the_other_is(tmp_path):
-    with Lease(tmp_path / "out"):
+    with FolderLock(tmp_path / "out"):
         for resume in (False, True):
             with pytest.raises(FolderInUse, match=f"process {os.getpid()} on "):
                 sweep(tmp_path / "out", resume=resume)

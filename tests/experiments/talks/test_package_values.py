@@ -16,10 +16,11 @@ from environment.rules.draws import uniforms
 from environment.talks.packages import Space, code_of, issue_of, package_words, space
 from experiments import compiled as engine
 from experiments.scenario import Scenario
-from experiments.talks import worth as kept
-from experiments.talks.additive_outcomes import MONITORS, Brings, Times, summarise
+from experiments.talks import run_cache as kept
+from experiments.talks.additive_outcomes import MONITORS, Extrapolation, Times, summarise
+from experiments.talks.run_cache import COLUMNS, simulated
 from experiments.talks.setting import Setting, resolve_talks
-from experiments.talks.worth import COLUMNS, Worth, promised_mean, simulated
+from experiments.talks.worth import PackageValues, promised_mean
 
 type Floats = NDArray[np.float64]
 
@@ -95,7 +96,7 @@ def test_r43_what_a_cease_fire_brings_is_the_integral_of_its_process():
     """
     setting = setting_of(weight__ukraine__discount=0.25, weight__us__discount=0.02)
     rng = np.random.default_rng(17)
-    tables = np.stack([Worth(setting, hook(rng, 3_000)).table() for _ in range(30)])
+    tables = np.stack([PackageValues(setting, hook(rng, 3_000)).table() for _ in range(30)])
     mean, error = tables.mean(axis=0), tables.std(axis=0, ddof=1) / math.sqrt(30)
     rates = (0.08, 0.25, 0.02, 0.08)
     seen = set()
@@ -112,7 +113,7 @@ def test_r43_what_a_cease_fire_brings_is_the_integral_of_its_process():
 def test_a_guarantee_that_lapses_sooner_brings_more_of_what_is_bare():
     """The chance that the war returns falls with the term, and the order does not depend on the draws."""
     setting = setting_of()
-    table = Worth(setting, hook(np.random.default_rng(1), 4_000)).table()
+    table = PackageValues(setting, hook(np.random.default_rng(1), 4_000)).table()
     returns = {package_words(c)["term"]: table[0, k, 2] for k, c in enumerate(setting.space.codes.tolist())}
     assert returns["0"] > returns["5"] > returns["15"] > returns["30"] >= returns["50"]
 
@@ -123,7 +124,7 @@ def test_the_last_year_decides_what_comes_later():
     ending = np.concatenate([np.ones(600), np.zeros(400)])
     runs = np.array([lived, ending, 0 * lived, 0 * lived, 0 * lived, 0 * lived])
     times = Times(RHO, YEARS, HALF)
-    found = Brings({0: summarise(runs, times)}, False, 0.0, times).of(0, 0)
+    found = Extrapolation({0: summarise(runs, times)}, False, 0.0, times).of(0, 0)
     back = 0.5 / 400.0  # half an ending in 400 years
     later = 0.4 * math.exp(-RHO * YEARS) * back / (RHO + back)
     sooner = 0.6 * math.exp(-RHO * 0.5)
@@ -154,7 +155,7 @@ class Reliable:
 
 
 def test_between_steps_of_trust_the_worth_is_interpolated():
-    worth = Worth(setting_of(reliability=0.8, worth__trust_step=0.25), Reliable())
+    worth = PackageValues(setting_of(reliability=0.8, worth__trust_step=0.25), Reliable())
     low, high, full = worth.table(0.5), worth.table(0.75), worth.table(1.0)
     assert worth.table(0.6) == pytest.approx(0.6 * low + 0.4 * high)
     assert worth.table(0.9) == pytest.approx(0.4 * high + 0.6 * full)
@@ -168,7 +169,7 @@ def test_between_steps_of_trust_the_worth_is_interpolated():
 
 
 def test_trust_is_in_the_partners_and_not_in_oneself():
-    worth = Worth(setting_of(reliability=0.8), Reliable())
+    worth = PackageValues(setting_of(reliability=0.8), Reliable())
     for guarantee in ("multi-tier", "article-5"):
         found = worth.scenario(code_of({"guarantee": guarantee, "term": "15"}), 0.5).values
         assert [found[f"reliability.{who}"] for who in ("ukraine", "coalition", "usa")] == [0.95, 0.4, 0.4]
@@ -181,7 +182,7 @@ PLAN = code_of({"guarantee": "multi-tier", "term": "15"})
 
 def test_trust_is_the_factor_under_which_promises_are_what_is_believed():
     """At the values that are tried it is found again, between them nearly; and what was promised is trust 1."""
-    worth = Worth(setting_of(reliability=0.5), Reliable())
+    worth = PackageValues(setting_of(reliability=0.5), Reliable())
 
     def believed(trust: float) -> float:
         return promised_mean(worth.scenario(PLAN, trust))
@@ -198,17 +199,17 @@ def test_trust_is_the_factor_under_which_promises_are_what_is_believed():
 
 
 def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised():
-    sure = Worth(setting_of(reliability=1.0), Reliable())
+    sure = PackageValues(setting_of(reliability=1.0), Reliable())
     assert promised_mean(sure.scenario(PLAN, 1.0)) == pytest.approx(1.0)
     assert sure.trust_of(PLAN, 1.0) == 1.0 > sure.trust_of(PLAN, 0.9)
-    assert Worth(setting_of(reliability=0.0), Reliable()).trust_of(PLAN, 0.0) == 1.0
+    assert PackageValues(setting_of(reliability=0.0), Reliable()).trust_of(PLAN, 0.0) == 1.0
     assert sure.trust_of(MONITORS, 0.0) == 1.0
 
 
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
 def test_a_stance_of_the_united_states_that_was_known_is_no_matter_of_trust(stance):
     """What was promised in a truce that began with it is believed with trust 1 where nothing was seen."""
-    worth = Worth(setting_of(), Reliable())
+    worth = PackageValues(setting_of(), Reliable())
     promised = promised_mean(worth.scenario(PLAN, 1.0, {"us.initial_stance": stance}))
     assert worth.trust_of(PLAN, promised, stance) == pytest.approx(1.0)
     assert (promised != promised_mean(worth.scenario(PLAN))) == (stance != "conditional")
@@ -216,7 +217,7 @@ def test_a_stance_of_the_united_states_that_was_known_is_no_matter_of_trust(stan
 
 def test_the_mediator_s_hypotheses_are_replications_that_no_sweep_reaches():
     setting = setting_of(talks__hypotheses=3, worth__seed=7, forecast__years=1.5)
-    worth = Worth(setting, Reliable())
+    worth = PackageValues(setting, Reliable())
     prior = worth.prior(1.0, 0.2)
     assert worth.prior(1.0, 0.2) is prior and worth.prior(1.0, 0.0) is not prior
     for h in range(3):
@@ -231,7 +232,7 @@ def test_the_mediator_s_hypotheses_are_replications_that_no_sweep_reaches():
 
 def test_no_term_is_simulated_twice_and_monitors_only_serve_all():
     simulate = Reliable()
-    worth = Worth(setting_of(talks__on_the_table="guarantee term deployment army"), simulate)
+    worth = PackageValues(setting_of(talks__on_the_table="guarantee term deployment army"), simulate)
     worth.table()
     digests = [scenario.digest() for scenario in simulate.asked]
     assert len(set(digests)) == len(digests) == 8  # bare: 3 armies; plan: 3 places, 2 more armies
@@ -240,8 +241,10 @@ def test_no_term_is_simulated_twice_and_monitors_only_serve_all():
 
 
 def test_without_guarantees_nothing_with_a_response_may_be_agreed():
-    on = Worth(setting_of(), Reliable())
-    off = Worth(resolve_talks("observe-only", settings={"talks.on_the_table": "guarantee term"}), Reliable())
+    on = PackageValues(setting_of(), Reliable())
+    off = PackageValues(
+        resolve_talks("observe-only", settings={"talks.on_the_table": "guarantee term"}), Reliable()
+    )
     assert on.responds.any() and not off.responds.any()
     assert off.setting.space.size == 2  # monitors only, and nothing at all
 
@@ -253,10 +256,10 @@ def real(on_the_table, runs, **tables):
     """The worth of a table by the engine; terms share their simulated years, so nobody sees one coming to its end."""
     settings = {"talks.on_the_table": on_the_table, "worth.runs": runs, "payoff.peace_ends": 0.0}
     setting = resolve_talks(settings=settings | {f"table.{key}": value for key, value in tables.items()})
-    return Worth(setting, simulated(setting.values["worth.seed"], runs, 2))
+    return PackageValues(setting, simulated(setting.values["worth.seed"], runs, 2))
 
 
-def direct(worth: Worth, words: dict[str, str]) -> Floats:
+def direct(worth: PackageValues, words: dict[str, str]) -> Floats:
     """What a package brings, its own cease-fire being simulated."""
     lapsed = {"guarantee": "observe-only", "term": "0", "deployment": "none", "binding": "one-sided"}
     code, after = code_of(words), code_of(words | lapsed)
@@ -264,7 +267,7 @@ def direct(worth: Worth, words: dict[str, str]) -> Floats:
     responds = words["guarantee"] not in ("observe-only", "none")
     times = Times(RHO, worth.years, HALF)
     summaries = {each: summarise(runs, times) for each, runs in found.items()}
-    return Brings(summaries, responds, float(words["term"]), times).of(code, after)
+    return Extrapolation(summaries, responds, float(words["term"]), times).of(code, after)
 
 
 @pytest.fixture
@@ -340,7 +343,9 @@ def counted(own_cache, monkeypatch):
 def fetched(reliability=0.5, seed=1, runs=6):
     """The runs of a cease-fire, as a process that has just begun gets them."""
     kept._MEMORY.clear()
-    return simulated(seed, runs, 1)(Worth(setting_of(reliability=reliability), Reliable()).scenario(PLAN))
+    return simulated(seed, runs, 1)(
+        PackageValues(setting_of(reliability=reliability), Reliable()).scenario(PLAN)
+    )
 
 
 def test_what_was_simulated_is_read_from_disk_the_second_time(counted, own_cache):
@@ -397,6 +402,6 @@ def test_a_folder_that_cannot_be_written_costs_time_and_nothing_else(counted, ow
 
 def test_a_table_with_the_guarantee_on_it_takes_some_130_cease_fires():
     simulate = Reliable()
-    worth = Worth(resolve_talks(settings={"talks.guarantee": "negotiated"}), simulate)
+    worth = PackageValues(resolve_talks(settings={"talks.guarantee": "negotiated"}), simulate)
     assert worth.table().shape == (4, space().size, len(FEATURES))
     assert 120 <= len(simulate.asked) <= 140

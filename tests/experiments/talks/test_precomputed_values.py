@@ -9,8 +9,9 @@ import pytest
 
 from experiments import compiled
 from experiments.talks import engine, shipped
+from experiments.talks.run_cache import simulate_runs, simulated
 from experiments.talks.setting import resolve_talks
-from experiments.talks.worth import Worth, simulate_runs, simulated
+from experiments.talks.worth import PackageValues
 from tests.support.command_line import ceasefire
 
 TINY = {"talks.on_the_table": "guarantee", "table.guarantee": "observe-only|multi-tier", "worth.runs": 8}
@@ -30,8 +31,8 @@ def forget() -> None:
     shipped._matches.cache_clear()
 
 
-def stored(**settings) -> Worth:
-    return Worth(resolve_talks(settings=TINY | settings), refuse, shipped.find)
+def stored(**settings) -> PackageValues:
+    return PackageValues(resolve_talks(settings=TINY | settings), refuse, shipped.find)
 
 
 @pytest.fixture(scope="module")
@@ -76,7 +77,7 @@ def test_a_first_negotiation_simulates_no_worth(monkeypatch):
 def test_shipped_summaries_equal_those_of_all_their_runs():
     setting = resolve_talks()
     seed, runs = setting.values["worth.seed"], setting.values["worth.runs"]
-    fresh = Worth(setting, lambda scenario: simulate_runs(scenario, seed, range(runs)))
+    fresh = PackageValues(setting, lambda scenario: simulate_runs(scenario, seed, range(runs)))
     for place, trust, batch in ((25, 1.0, None), (25, 1.0, 3), (-1, 0.5, None)):
         entry = fresh.codes[place], fresh.times[0], trust, batch
         found = shipped._row(shipped.find(fresh.key(*entry)))
@@ -85,7 +86,7 @@ def test_shipped_summaries_equal_those_of_all_their_runs():
 
 def test_stored_tables_equal_simulated_ones_exactly(tiny):
     known = stored()
-    fresh = Worth(known.setting, simulated(known.setting.values["worth.seed"], 8, 1))
+    fresh = PackageValues(known.setting, simulated(known.setting.values["worth.seed"], 8, 1))
     for trust in (1.0, 0.7, 1.2):
         assert np.array_equal(known.table(trust), fresh.table(trust))
     tables = [fresh.without(np.delete(np.arange(8), batch)) for batch in range(8)]

@@ -15,21 +15,15 @@ from environment.outcomes import Outcome
 from environment.rules import draws
 from environment.rules.draws import DAY, exponential, uniforms
 from environment.rules.talks import believed_delivery
-from environment.talks.model import AGREED, EXHAUSTION
 from environment.talks.packages import code_of
+from environment.talks.protocols import AGREED, EXHAUSTION
 from experiments import compiled as engine
-from experiments.talks.course import Course, Memory, unfold
-from experiments.talks.engine import (
-    OUTCOMES,
-    TRUCES,
-    course,
-    course_outcomes,
-    outcome_types,
-    simulate,
-    simulate_mesa,
-    worth_of,
-)
-from experiments.talks.setting import Setting, ceasefire, resolve_talks
+from experiments.talks.course import Course, unfold
+from experiments.talks.engine import TRUCES, course, simulate, simulate_mesa, worth_of
+from experiments.talks.memory import Memory
+from experiments.talks.outcomes import OUTCOMES, course_outcomes, outcome_types
+from experiments.talks.setting import Setting, resolve_talks
+from experiments.talks.terms import ceasefire
 from experiments.talks.worth import promised_mean
 from tests.support.talks_tables import GIVES_WAY, talks_keys
 

@@ -24,10 +24,11 @@ from environment.talks.packages import (
 )
 from experiments.scenario import resolve
 from experiments.study import load_study, override
-from experiments.talks.engine import admitted, course, worth_of
-from experiments.talks.setting import ceasefire as ceasefire_of
+from experiments.talks.engine import course, worth_of
+from experiments.talks.outcomes import admitted
 from experiments.talks.setting import guarantees_of, resolve_talks
-from experiments.talks.worth import Worth
+from experiments.talks.terms import ceasefire as ceasefire_of
+from experiments.talks.worth import PackageValues
 from tests.support.talks_tables import GIVES_WAY
 
 KM2 = 5500.0
@@ -96,7 +97,7 @@ def test_the_control_has_no_guarantee_and_no_troops():
 
 
 def test_the_comparison_with_monitoring_only_needs_no_further_simulation():
-    worth = Worth(resolve_talks(), lambda scenario: np.empty(0))
+    worth = PackageValues(resolve_talks(), lambda scenario: np.empty(0))
     assert len(worth.codes) == 39 and set(worth.without_guarantees.codes) <= set(worth.codes)
 
 

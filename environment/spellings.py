@@ -1,0 +1,58 @@
+"""Interpret numbers, booleans and names as people write them in files, spreadsheets and commands."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+from unicodedata import normalize
+
+SWITCHES = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
+SHARE = re.compile(r"([+-]?\d+(?:[.,]\d+)?)\s*%")
+COMMA = re.compile(r"([+-]?\d+),(\d+)")
+NAME = "lower-case letters a to z, digits and hyphens"
+"""Description of the characters that are allowed in the name of a framework or study."""
+UNIT = re.compile(r"([+-]?\d+(?:\.\d+)?)\s*([^\W\d_]+)")
+
+
+def as_kind(kind: type, value: Any) -> Any:
+    """Convert a value to int, float or bool if possible; otherwise return it unchanged for validation to reject.
+
+    >>> as_kind(float, "0.5"), as_kind(int, 3.0), as_kind(bool, "Yes"), as_kind(int, "2.5")
+    (0.5, 3, True, '2.5')
+    """
+    if kind is bool and isinstance(value, str):
+        return SWITCHES.get(value.strip().lower(), value)
+    if kind not in (int, float) or not isinstance(value, str | float):
+        return value
+    try:
+        if kind is float:
+            return float(value)
+        if isinstance(value, str) and re.fullmatch(r"\s*[+-]?\d+\s*", value):
+            return int(value)  # a float would lose digits of a long seed
+        return int(float(value)) if float(value).is_integer() else value
+    except (ValueError, OverflowError):
+        return value
+
+
+def meant(value: Any, unit: str = "") -> str | None:
+    """Suggest the number intended by text such as "22%", "0,22" or "24 h"; return None if it is ambiguous.
+
+    If `unit` is given, text with a different unit gets no suggestion, because 2 days are not 2 hours.
+    """
+    text = value.strip() if isinstance(value, str) else ""
+    if share := SHARE.fullmatch(text):
+        return f"{float(share[1].replace(',', '.')) / 100:.10g}"
+    if (comma := COMMA.fullmatch(text)) and len(comma[2]) != 3:  # 1,234 may be a thousand or one
+        return f"{comma[1]}.{comma[2]}"
+    number = UNIT.fullmatch(text)
+    return number[1] if number and number[2][0].lower() == (unit or number[2])[0].lower() else None
+
+
+def as_name(text: str) -> str | None:
+    """Convert text into a valid framework or study name; return None if it has no Latin letters or digits.
+
+    >>> as_name("Größe 2"), as_name("План")
+    ('grosse-2', None)
+    """
+    plain = normalize("NFKD", text[:200].casefold()).encode("ascii", "ignore").decode()
+    return re.sub("[^a-z0-9]+", "-", plain).strip("-")[:60].strip("-") or None

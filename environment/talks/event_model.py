@@ -1,0 +1,106 @@
+"""A Mesa base model that is driven by an ordered event queue.
+
+Mesa keeps the agents and the clock, in hours. A separate queue keeps the events, because the order of simultaneous
+events is part of the model, whereas Mesa runs them first in, first out. One Mesa event triggers the next event time.
+"""
+
+from __future__ import annotations
+
+from abc import abstractmethod
+from typing import TYPE_CHECKING
+
+import mesa
+
+from environment.basics import Agenda, Entry
+from environment.log import Event, Row
+from environment.plain_values import whole_number
+from environment.rules.draws import DAY, HOUR, uniforms
+from packaging_support.names import former_names
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
+
+
+class EventQueueModel(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
+    """Base class for a Mesa model with an ordered event queue, counter-based random numbers and an event log.
+
+    Parameters
+    ----------
+    seed
+        0 to 2**64 - 1.
+    replication
+        0 to 2**32 - 1.
+    keep_log
+        Whether to keep the event log.
+    heartbeat
+        Whether Mesa's hourly step runs. It is slower than the model itself, so use it only for visualisation.
+    """
+
+    def __init__(self, seed: int, replication: int, keep_log: bool, heartbeat: bool) -> None:
+        seed = whole_number("seed", seed, 64)
+        super().__init__(rng=seed)
+        self.key0, self.key1 = seed & 0xFFFFFFFF, seed >> 32
+        self.replication = whole_number("replication", replication)
+        self.agenda = Agenda()
+        self.log: list[Row] = []
+        self.keep_log = keep_log
+        self.now = 0
+        if not heartbeat:
+            self._default_schedule.stop()
+
+    @property
+    @abstractmethod
+    def over(self) -> bool:
+        """Whether the simulation has ended."""
+
+    @abstractmethod
+    def happen(self, entry: Entry) -> None:
+        """Handle one event from the queue."""
+
+    def draw(self, stream: int, actor: int, index: int) -> tuple[float, float]:
+        """Return two uniform numbers in [0, 1), determined by the seed, replication and arguments (R01)."""
+        return uniforms(self.key0, self.key1, self.replication, stream, actor, index)
+
+    def note(
+        self,
+        event: Event,
+        actor: int = -1,
+        sector: int = -1,
+        level: int = -1,
+        case: int = -1,
+        clock: int = -1,
+        tier: int = -1,
+        clause: int = -1,
+        evidence: int = -1,
+        x: float = 0.0,
+        y: float = 0.0,
+        z: float = 0.0,
+    ) -> None:
+        """Append an event to the log, if a log is kept."""
+        if self.keep_log:
+            self.log.append(
+                Row(self.now, event, actor, sector, level, case, clock, tier, clause, evidence, x, y, z)
+            )
+
+    def step(self) -> None:
+        """Do nothing. The hourly step exists only so that a dashboard can sample the model."""
+
+    def _schedule_next(self) -> None:
+        time = self.agenda.next_time()
+        if time is not None:
+            self.schedule_event(self._on_instant, at=time / HOUR)
+
+    def _on_instant(self) -> None:
+        """Handle all events that are due at the next event time, in priority order."""
+        self.now = self.agenda.next_time() or 0
+        while not self.over and self.agenda.next_time() == self.now:
+            self.happen(self.agenda.pop())
+        if self.over:
+            self.agenda.clear()
+        else:
+            self._schedule_next()
+
+    @property
+    def day(self) -> int:
+        """Number of whole days since the beginning."""
+        return self.now // DAY

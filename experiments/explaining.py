@@ -1,0 +1,79 @@
+"""Look up parameters by key or by search word, for the ``--explain`` option."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+
+from environment import frameworks
+from environment.errors import BadInput
+from environment.framework_text import describe_key
+from environment.parameters import Spec
+
+WIDTH = 44
+PATIENCE = ("patien", "discount", "peace_ends")
+MOTIVE = ("motive", "gain to the violator", "payoff.collapse", "war_value")
+RELATED = {
+    **dict.fromkeys(("patient", "patience", "impatient", "impatience"), PATIENCE),
+    **dict.fromkeys(("wait", "waiting"), (*PATIENCE, "delay")),
+    **dict.fromkeys(("motive", "motives", "motivation"), MOTIVE),
+}
+"""Maps everyday search words to the terms that occur in parameter keys and descriptions."""
+TALKS = "ceasefire talks --explain"
+
+
+def explain_parameters(
+    query: str, meanings: Mapping[str, str], explain: Callable[[str], str], command: str
+) -> str:
+    """Return the output of ``--explain`` for a key, for search words, or for all keys if the query is empty.
+
+    Parameters
+    ----------
+    meanings
+        The description of every key.
+    explain
+        Function that explains one key or group of keys in full.
+    command
+        The command that explains a single key, which the last line mentions.
+
+    Raises
+    ------
+    BadInput
+        If the query is not a key and occurs in no description.
+    """
+    words = query.casefold().replace(",", " ").split()
+    if words:
+        try:
+            return explain(query.strip())
+        except BadInput as fault:
+            matches = {
+                key: text for key, text in meanings.items() if _mentions(f"{key} {text}".casefold(), words)
+            }
+            if not matches and command != TALKS:
+                from environment.talks import parameters
+
+                others = meanings_of(parameters.schema()).items()
+                matches = {key: text for key, text in others if _mentions(f"{key} {text}".casefold(), words)}
+                command = TALKS
+            if not matches:
+                allowed = "a key, or a word from a parameter's description (`--explain` alone lists all)"
+                raise BadInput("--explain", query, allowed, nearest=fault.nearest) from None
+    else:
+        matches = dict(meanings)
+    lines = [f"{key:<{WIDTH}} {text}" for key, text in matches.items()]
+    count = "1 parameter" if len(matches) == 1 else f"{len(matches)} parameters"
+    return "\n".join([*lines, "", f"{count}; {command} KEY describes one."])
+
+
+def meanings_of(specs: Mapping[str, Spec]) -> dict[str, str]:
+    """Return the description of each parameter, by key."""
+    return {key: spec.meaning for key, spec in specs.items()}
+
+
+def clauses() -> Iterator[tuple[str, str]]:
+    """Yield every ``framework.*`` key with its description."""
+    for key in frameworks.schema():
+        yield f"framework.{key}", describe_key(key)
+
+
+def _mentions(text: str, words: list[str]) -> bool:
+    return all(any(each in text for each in (word, *RELATED.get(word, ()))) for word in words)

@@ -1,0 +1,246 @@
+"""Check a results folder against its checksums and its design, without changing it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from environment.errors import BadInput, CeasefireError
+from experiments.design import pieces, round_bounds, shard_name
+from experiments.plan import POINTS_FILE, PROVENANCE, STUDY_FILE
+from experiments.running.progress import if_long
+from experiments.running.shards import read_shard
+from experiments.storage.advice import Advice, advice_for
+from experiments.storage.checksums import LedgerEntry, Scan, describe_damage, scan_ledger
+from experiments.storage.copied_files import contents
+from experiments.storage.folder import is_ours, read_provenance
+from experiments.storage.layout import (
+    BESIDE,
+    FAILURES,
+    LEDGER,
+    SHARD_FOLDERS,
+    SUBFOLDERS,
+    TABLES,
+    is_shard,
+    run_file,
+)
+from experiments.storage.lock import LEASE, is_locked
+from experiments.storage.manifest import REPORT, manifest_flaws, results_digest
+from experiments.storage.store import failure_file
+from experiments.study import Study, stored_study
+
+EFFECT, TALKS, FIGURES = "effect.csv", "talks.csv", "figures"
+FILES = {STUDY_FILE, PROVENANCE, *BESIDE, *(f"{name}.csv" for name in TABLES)}
+KNOWN = {*SUBFOLDERS, LEDGER, LEASE, REPORT}
+MOVE = "move it elsewhere"
+TORN = "its last line is cut short"
+
+
+@dataclass(frozen=True)
+class Fault:
+    """A problem in a results folder: the file, what is wrong with it, and how to repair it."""
+
+    file: str
+    what: str
+    do: str
+
+
+@dataclass
+class Report:
+    """The result of checking a folder: counts of intact files, rows and shards, and the problems found.
+
+    A folder is `finished` if its sweep has written every file, and `complete` if the required ones are also intact.
+    """
+
+    files: int = 0
+    rows: int = 0
+    faults: list[Fault] = field(default_factory=list)
+    shards: int = 0
+    expected: int | None = None
+    complete: bool = False
+    being_written: bool = False
+    finished: bool = False
+
+
+def folder_advice(folder: Path) -> Advice:
+    """Return how a results folder can be repaired or finished."""
+    return _advice(folder, scan_ledger(folder).entries if (folder / LEDGER).is_file() else {})
+
+
+def _advice(folder: Path, entries: Mapping[str, LedgerEntry]) -> Advice:
+    def is_unusable(name: str) -> bool:
+        return (
+            bool(describe_damage(folder, entries[name])) if name in entries else not (folder / name).is_file()
+        )
+
+    return advice_for(folder, set(filter(is_unusable, (STUDY_FILE, PROVENANCE))))
+
+
+def inspect_folder(folder: Path) -> Report:
+    """Check every file of a results folder and return a `Report`.
+
+    Raises
+    ------
+    BadInput
+        If the folder is not a results folder.
+    """
+    if not folder.is_dir() or not is_ours(folder):
+        raise BadInput("DIR", str(folder), "a results folder (one written by ceasefire sweep or compare)")
+    report = Report(being_written=is_locked(folder))
+    scan = scan_ledger(folder) if (folder / LEDGER).is_file() else Scan()
+    advice = _advice(folder, scan.entries)
+    report.faults += [
+        Fault(LEDGER, f"line {number} is damaged", advice.repair(LEDGER)) for number in scan.damaged
+    ]
+    if scan.torn and not report.being_written:
+        report.faults.append(Fault(LEDGER, TORN, advice.repair(LEDGER)))
+    names = if_long(sorted(scan.entries), "checking files", "file")
+    intact = {name for name in names if _check_file(folder, scan.entries[name], report, advice)}
+    _check_design(folder, scan.entries, intact, report, advice)
+    _check_report(folder, scan.entries, report, advice)
+    return report
+
+
+def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Report, advice: Advice) -> None:
+    """Check the folder's generated report, if there is one, against its manifest and the stored runs."""
+    place = folder / REPORT
+    if place.is_symlink() or place.is_file() or contents(place):
+        again = f"move {place} elsewhere, then {advice.report(partial=not report.finished)}"
+        report.faults += [
+            Fault(name, what, again) for name, what in manifest_flaws(place, results_digest(entries))
+        ]
+
+
+def _check_file(folder: Path, entry: LedgerEntry, report: Report, advice: Advice) -> bool:
+    name = entry["name"]
+    fault = describe_damage(folder, entry)
+    if fault is None and is_shard(name):
+        fault = _unreadable(folder / name, entry["rows"])
+    if fault:
+        report.faults.append(Fault(name, fault, advice.repair(name)))
+        return False
+    report.files += 1
+    report.rows += entry["rows"]
+    return True
+
+
+def _unreadable(path: Path, rows: int) -> str | None:
+    """Describe why a shard is not valid Parquet with the expected number of rows; return None if it is."""
+    import pyarrow as pa
+
+    try:
+        table = read_shard(path.read_bytes())
+    except (pa.ArrowException, OSError) as error:
+        return f"cannot be read as Parquet ({str(error).splitlines()[0][:100]})"
+    return None if table.num_rows == rows else f"has {table.num_rows} rows, but {rows} were recorded"
+
+
+def _check_design(
+    folder: Path, entries: Mapping[str, LedgerEntry], intact: set[str], report: Report, advice: Advice
+) -> None:
+    """Compare a folder's files with its design, and add missing or unrelated files to the report."""
+    origin = _read_origin(folder, entries)
+    if origin is None and not report.being_written:
+        report.faults += [
+            Fault(name, "is missing, so the design is unknown", advice.repair(name))
+            for name in (STUDY_FILE, PROVENANCE)
+            if name not in entries and not (folder / name).exists()
+        ]
+        if {STUDY_FILE, PROVENANCE} <= intact:
+            report.faults.append(
+                Fault(PROVENANCE, "does not describe a valid design", advice.repair(PROVENANCE))
+            )
+    expected = list(_expected(*origin)) if origin else []
+    shards: set[str] = set().union(*expected)
+    designed = shards | {failure_file(Path(name).stem) for name in shards}
+    if origin:
+        report.faults += [
+            Fault(name, "does not belong to this study's design", advice.repair(LEDGER))
+            for name in sorted(entries)
+            if (is_shard(name) or name.startswith(FAILURES + "/")) and name not in designed
+        ]
+    report.faults += _unknown(folder, entries, designed, report.being_written, advice)
+    report.shards = sum(is_shard(name) and (not origin or name in shards) for name in intact)
+    if origin:
+        _check_complete(set(entries), intact, origin[0], expected, report)
+
+
+def _unknown(
+    folder: Path, entries: Mapping[str, LedgerEntry], designed: set[str], being_written: bool, advice: Advice
+) -> Iterator[Fault]:
+    """Yield a problem for each file without a recorded checksum, except those that a running sweep is writing."""
+    for path in contents(folder):
+        name = path.name
+        if name in SUBFOLDERS and (path.is_symlink() or not path.is_dir()):
+            yield Fault(name, "is not a folder", MOVE)
+        elif name in FILES and name not in entries and not being_written:
+            yield Fault(name, "has no recorded checksum", advice.repair(LEDGER))
+        elif name not in FILES and name not in KNOWN:
+            yield Fault(name, "was not written by a sweep", MOVE)
+    unknown_design = not designed  # then any shard may be the sweep's own
+    for subfolder in (*SHARD_FOLDERS, FAILURES, FIGURES):
+        place = folder / subfolder
+        for path in () if place.is_symlink() else contents(place):
+            name = f"{subfolder}/{path.name}"
+            if name in entries or (being_written and (name in designed or subfolder == FIGURES)):
+                continue
+            yield Fault(
+                name,
+                "has no recorded checksum",
+                advice.repair(LEDGER)
+                if name in designed or (unknown_design and subfolder != FIGURES)
+                else MOVE,
+            )
+
+
+def _check_complete(
+    written: set[str], intact: set[str], study: Study, expected: list[set[str]], report: Report
+) -> None:
+    """Record in the report whether all required shards and tables have been written and are intact."""
+    required = set().union(*expected)
+    if study.precision is not None:
+        required = _up_to_last(expected, intact)
+    report.expected = len(required)
+    required |= {EFFECT, TALKS} if study.kind == "talks" else {EFFECT}
+    required |= {POINTS_FILE} if study.sample else set()
+    report.finished, report.complete = required <= written, required <= intact
+
+
+def _up_to_last(expected: list[set[str]], intact: set[str]) -> set[str]:
+    """Return the shards required by a sweep that stops early: each scenario's, up to its last stored round."""
+    files, going = set(expected[0]), set[str]()
+    for names in reversed(expected[1:]):
+        going |= {_scenario_of(name) for name in names & intact}
+        files |= {name for name in names if _scenario_of(name) in going}
+    return files
+
+
+def _scenario_of(name: str) -> str:
+    """Return the prefix of a shard's file name that identifies its scenario."""
+    return name.rpartition("-")[0]
+
+
+def _read_origin(folder: Path, entries: Mapping[str, LedgerEntry]) -> tuple[Study, Mapping[str, Any]] | None:
+    """Return the study and provenance of a folder, or None unless both are intact."""
+    if not {STUDY_FILE, PROVENANCE} <= entries.keys():
+        return None
+    if any(describe_damage(folder, entries[name]) for name in (STUDY_FILE, PROVENANCE)):
+        return None
+    try:
+        study = stored_study(folder)
+    except CeasefireError:
+        return None
+    provenance = read_provenance(folder)
+    return (study, provenance) if provenance else None
+
+
+def _expected(study: Study, provenance: Mapping[str, Any]) -> Iterator[set[str]]:
+    """Yield the set of shard file names for each round of a sweep."""
+    for bounds in round_bounds(study):
+        yield {
+            run_file(shard_name(group["group"], group["arm"], group.get("first", 0) + first))
+            for group in provenance["scenarios"]
+            for first, _ in pieces(*bounds)
+        }

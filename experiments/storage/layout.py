@@ -1,0 +1,52 @@
+"""The names of the files and subfolders in a results folder."""
+
+from __future__ import annotations
+
+import re
+
+LEDGER = "ledger"
+TABLES = (
+    "points", "headline", "effect", "talks", "sensitivity", "interactions", "regions", "reversals", "over-sample",
+    "alternatives", "thresholds", "uncertainty", "harm-endings", "harm-parameters",
+)  # fmt: skip
+"""Base names of the CSV files that a sweep may write."""
+ASSESSMENT = "assessment.json"
+"""File with the parts of a briefing that are not computed from its stored runs."""
+LIKELY, UKRAINE_ACTS_RUNS = "likely.json", "ukraine-acts.parquet"
+"""Files with a sweep's posterior estimates and with its Ukraine-alone runs."""
+BESIDE = (ASSESSMENT, LIKELY, UKRAINE_ACTS_RUNS)
+NAME = re.compile(
+    rf"study\.toml|provenance\.json|{'|'.join(map(re.escape, BESIDE))}|({'|'.join(TABLES)})\.csv"
+    r"|(runs|baselines)/\w[\w.-]*\.parquet|failures/\w[\w.-]*\.txt|figures/\w[\w.-]*"
+)
+"""Matches the relative paths that a sweep may record. None of them can point outside the folder."""
+
+
+TEMPORARY, RUNS, FAILURES, QUARANTINE = ".tmp", "runs", "failures", "quarantine"
+EARLIER = "earlier"
+"""Subfolder that keeps existing shards while a sweep is extended with more runs or points."""
+PARTS = "parts"
+"""Subfolder for the results of a job array's parts, until they are merged."""
+BASELINES, UKRAINE_ALONE = "baselines", "ukraine-acts"
+"""The folder and the arm of the runs in which Ukraine acts alone.
+
+They are kept out of ``runs/`` because scripts assume that every arm there, except observe-only, is the framework.
+"""
+SHARD_FOLDERS = (RUNS, BASELINES)
+SUBFOLDERS = (TEMPORARY, *SHARD_FOLDERS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
+
+
+def run_file(shard: str) -> str:
+    """Return the path of a shard's file within a results folder."""
+    return f"{BASELINES if f'-{UKRAINE_ALONE}-' in shard else RUNS}/{shard}.parquet"
+
+
+def is_shard(name: str) -> bool:
+    """Return whether a path within a results folder is that of a shard."""
+    return name.partition("/")[0] in SHARD_FOLDERS
+
+
+def is_derived(name: str) -> bool:
+    """Return whether a file is a derived output, such as a table or figure, that is not needed to read the runs."""
+    needed = name in ("study.toml", "provenance.json", UKRAINE_ACTS_RUNS) or is_shard(name)
+    return not needed and NAME.fullmatch(name) is not None

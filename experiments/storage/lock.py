@@ -1,0 +1,133 @@
+"""Lock a results folder, so that only one process writes to it at a time.
+
+The operating system releases the lock if its holder dies. The text in the lock file identifies the holder.
+"""
+
+from __future__ import annotations
+
+import errno
+import json
+import os
+import socket
+import stat
+import time
+from contextlib import suppress
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import TYPE_CHECKING, Self
+
+from filelock import FileLock, Timeout, lock_descriptor
+
+from environment.errors import BadInput, CeasefireError, FolderInUse
+from environment.platforms import can_remove_open_files
+from packaging_support.names import former_names
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
+
+
+LEASE = "lease"
+MARK = b"ceasefire lease"
+PATIENCE = 0.5  # seconds: checking whether a folder is locked takes the lock for an instant
+WITHOUT_LOCKS = {errno.ENOSYS, errno.ENOLCK, errno.ENOTSUP, errno.EOPNOTSUPP}
+NO_LOCKS = (
+    "{} is on a file system without locks ({}), which are needed to prevent simultaneous writes: choose a folder on "
+    "another file system (--out), or have this one mounted with locks (Lustre: the option flock; NFS: its lock service)"
+)
+
+
+class FolderLock:
+    """An exclusive write lock on a results folder, as a context manager. The folder is created if necessary.
+
+    Raises
+    ------
+    FolderInUse
+        If another process holds the lock. The message names that process.
+    BadInput
+        If an unrelated file has the lock file's name. That file is left unchanged.
+    CeasefireError
+        If the file system does not support locks.
+    """
+
+    def __init__(self, folder: Path) -> None:
+        self._folder, self._path = folder, folder / LEASE
+        self._lock = FileLock(self._path, timeout=PATIENCE, fallback_to_soft=False, on_acquired=_sign)
+
+    def __enter__(self) -> Self:
+        self._folder.mkdir(parents=True, exist_ok=True)
+        if not lease_is_ours(self._folder):
+            raise foreign_lease_error(self._folder)
+        try:
+            self._lock.acquire()
+        except Timeout:
+            raise FolderInUse(describe_holder(self._folder)) from None
+        except PermissionError:
+            raise
+        except OSError as error:
+            with suppress(OSError):
+                if not self._path.stat().st_size:
+                    self._path.unlink()
+            if error.errno in WITHOUT_LOCKS:
+                raise CeasefireError(NO_LOCKS.format(self._folder, error.strerror)) from None
+            raise
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        if can_remove_open_files():
+            self._path.unlink(missing_ok=True)  # unlink before releasing; a waiting process notices
+        self._lock.release()
+
+
+def _sign(lease: int) -> None:
+    """Write this process's identity into the lock file, after the first byte, which Windows makes unreadable."""
+    since = datetime.now(UTC).isoformat(timespec="seconds")
+    holder = {"what": MARK.decode(), "pid": os.getpid(), "host": socket.gethostname(), "since": since}
+    os.write(lease, b" " + json.dumps(holder).encode() + b"\n")
+
+
+def _text(path: Path) -> bytes:
+    with path.open("rb") as file:
+        file.seek(1)
+        return file.read(1000)
+
+
+def lease_is_ours(folder: Path) -> bool:
+    """Return whether the folder's lock file is absent or genuine, rather than a link or an unrelated file."""
+    path = folder / LEASE
+    try:
+        status = path.lstat()
+        return stat.S_ISREG(status.st_mode) and (not status.st_size or MARK in _text(path))
+    except FileNotFoundError:
+        return True
+    except OSError:
+        return False
+
+
+def foreign_lease_error(folder: Path) -> BadInput:
+    """Return the error for a folder in which an unrelated file has the lock file's name."""
+    allowed = f"a folder without an unrelated file named {LEASE!r} (nothing was written)"
+    return BadInput("--out", str(folder), allowed)
+
+
+def is_locked(folder: Path) -> bool:
+    """Return whether a running process holds the folder's write lock."""
+    if (folder / LEASE).is_symlink():
+        return False
+    try:
+        with (folder / LEASE).open("r+b") as file:
+            return not lock_descriptor(file.fileno(), blocking=False)
+    except OSError:
+        return False
+
+
+def describe_holder(folder: Path) -> str:
+    """Return an error message that names the process holding a folder's write lock."""
+    holder = "another process"
+    for _ in range(20):  # the holder locks first, then writes its identity
+        try:
+            content = json.loads(_text(folder / LEASE))
+            holder = f"process {content['pid']} on {content['host']} since {content['since']}"
+            break
+        except (OSError, ValueError, KeyError, TypeError):
+            time.sleep(0.05)
+    return f"{folder} is being written by {holder}: wait for it, stop it, or choose another folder (--out)"

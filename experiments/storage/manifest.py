@@ -1,0 +1,97 @@
+"""Write and check a report's manifest: the checksums of its files and of the runs that it describes."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+from collections.abc import Iterator, Mapping
+from pathlib import Path, PurePosixPath
+from typing import Any
+
+from experiments.storage.checksums import DIGEST, LedgerEntry
+from experiments.storage.copied_files import is_ignored, original_bytes
+from experiments.storage.layout import is_shard
+
+REPORT, MANIFEST = "report", "manifest.json"
+MARK = "ceasefire report"
+NAME = re.compile(r"(?:(?:figures|tables)/)?\w[\w.-]*")
+"""Matches the relative paths of a report's files. None of them can point outside the report."""
+
+
+def results_digest(entries: Mapping[str, LedgerEntry]) -> str:
+    """Return a SHA-256 digest that identifies a folder's study, provenance and runs."""
+    lines = sorted(
+        (name, entry["sha256"])
+        for name, entry in entries.items()
+        if is_shard(name) or name in ("study.toml", "provenance.json")
+    )
+    return hashlib.sha256(json.dumps(lines).encode()).hexdigest()
+
+
+def manifest_text(files: Mapping[str, bytes], results: str) -> bytes:
+    """Return the JSON content of a report's manifest.
+
+    Parameters
+    ----------
+    files
+        Every other file of the report, by name.
+    results
+        The `results_digest` of the runs that the report describes.
+    """
+    digests = {name: hashlib.sha256(files[name]).hexdigest() for name in sorted(files)}
+    content = {"what": MARK, "results": results, "files": digests}
+    return (json.dumps(content, indent=1) + "\n").encode()
+
+
+def read_manifest(folder: Path) -> dict[str, Any] | None:
+    """Return the manifest in a report's folder, or None if it is missing or invalid."""
+    try:
+        content = json.loads((folder / MANIFEST).read_bytes())
+        files = content["files"]
+        sound = content["what"] == MARK and isinstance(content["results"], str)
+        sound = sound and all(NAME.fullmatch(name) and DIGEST.fullmatch(files[name]) for name in files)
+    except (OSError, ValueError, KeyError, TypeError, AttributeError, RecursionError):
+        return None
+    return dict(content) if sound else None
+
+
+def manifest_flaws(folder: Path, results: str) -> Iterator[tuple[str, str]]:
+    """Compare a report with its manifest, and yield ``(file, problem)`` for each mismatch.
+
+    Parameters
+    ----------
+    folder
+        The report's folder.
+    results
+        The current `results_digest` of the results folder.
+    """
+    if folder.is_symlink() or not folder.is_dir():
+        yield REPORT, "is not a folder"
+        return
+    manifest = read_manifest(folder)
+    if manifest is None:
+        yield f"{REPORT}/{MANIFEST}", "is missing or is not a valid report manifest"
+        return
+    if manifest["results"] != results:
+        yield f"{REPORT}/{MANIFEST}", "describes different runs from those now stored"
+    for name, digest in manifest["files"].items():
+        flaw = _flaw(folder / name, digest)
+        if flaw:
+            yield f"{REPORT}/{name}", flaw
+    for path in sorted(folder.rglob("*")):
+        name = PurePosixPath(path.relative_to(folder)).as_posix()
+        if any(map(is_ignored, (path, *map(folder.joinpath, PurePosixPath(name).parents[:-1])))):
+            continue
+        if (path.is_symlink() or not path.is_dir()) and name != MANIFEST and name not in manifest["files"]:
+            yield f"{REPORT}/{name}", "is not in the report's manifest"
+
+
+def _flaw(path: Path, digest: str) -> str | None:
+    try:
+        data = path.read_bytes()
+    except FileNotFoundError:
+        return "is missing"
+    except OSError as error:
+        return f"cannot be read ({error.strerror})"
+    return "differs from the report's manifest" if original_bytes(path.name, data, digest) is None else None

@@ -1,0 +1,63 @@
+"""Write and read points.csv, the design points of a sampled study.
+
+Analyses read the stored points instead of sampling them again, so their results do not depend on SALib's version.
+"""
+
+from __future__ import annotations
+
+import csv
+import io
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from environment.errors import CeasefireError
+from experiments.sampling import draw
+from experiments.study import Study
+
+HEAD = ("point", "row", "moved")
+
+
+@dataclass(frozen=True)
+class StoredPoint:
+    """A line of points.csv: the point's sample row and its role in that row (see `sampling.Drawn`)."""
+
+    row: int
+    moved: str
+
+
+def points_csv(study: Study) -> str:
+    """Return the text of points.csv, with the number, row, role and parameter values of each sampled point."""
+    assert study.sample is not None
+    drawn = draw(study.sample)
+    sink = io.StringIO()
+    writer = csv.writer(sink, lineterminator="\n")
+    writer.writerow([*HEAD, *drawn.points[0]])
+    for number, (point, row, moved) in enumerate(zip(drawn.points, drawn.rows, drawn.moved, strict=True)):
+        writer.writerow([number, row, moved, *map(_text, point.values())])
+    return sink.getvalue()
+
+
+def read_points(folder: Path) -> list[StoredPoint]:
+    """Read the sampled points of a results folder, in order.
+
+    Raises
+    ------
+    CeasefireError
+        If points.csv is missing or malformed.
+    """
+    try:
+        lines = list(csv.reader((folder / "points.csv").read_text("utf-8").splitlines()))
+        if tuple(lines[0][: len(HEAD)]) != HEAD:
+            raise ValueError
+        return [StoredPoint(int(line[1]), line[2]) for line in lines[1:]]
+    except (OSError, ValueError, IndexError):
+        raise CeasefireError(
+            f"{folder / 'points.csv'}: the file is missing or does not contain the points of a sampled study"
+        ) from None
+
+
+def _text(value: Any) -> str:
+    if isinstance(value, bool):
+        return "true" if value else "false"
+    return value if isinstance(value, str) else repr(value)

@@ -1,0 +1,74 @@
+"""Trace an error in a design point's scenario back to the field of the study that caused it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any
+
+from environment.errors import BadInput
+from experiments.sampling import within
+from experiments.study_model import Study
+from packaging_support.names import former_names
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
+
+
+OPTIONS = (None, "--set", "--days")
+"""Origins in a scenario's error messages that are replaced by the name of the study."""
+FIELDS = {"scenario.days": "days"}
+
+
+@contextmanager
+def locate_errors(study: Study, point: int, values: Mapping[str, Any]) -> Iterator[None]:
+    """Rewrite a `BadInput` from resolving a design point so that it names the responsible field of the study."""
+    try:
+        yield
+    except BadInput as fault:
+        if study.sample is not None:  # sampled values do not appear in the study's file
+            raise _moved(fault, fault.field, f"sampled point {point} of {study.name}") from None
+        place = next(
+            (
+                location
+                for key in (fault.field, f"framework.{fault.field}")
+                if (location := _place(study, values, key))
+            ),
+            None,
+        )
+        if place is None and fault.where not in OPTIONS:
+            raise
+        raise _moved(fault, place or FIELDS.get(fault.field, fault.field), study.name) from None
+
+
+@contextmanager
+def blamed(study: Study, source: str, typed: Mapping[str, Any]) -> Iterator[None]:
+    """Rewrite a study's `BadInput` so that it names the user's file, or ``--set`` for a command-line setting."""
+    try:
+        yield
+    except BadInput as fault:
+        if fault.where != study.name:
+            raise
+        key = fault.field.removeprefix("settings.")
+        if key in typed:
+            raise _moved(fault, key, "--set") from None
+        raise _moved(fault, fault.field, source) from None
+
+
+def _place(study: Study, values: Mapping[str, Any], key: str) -> str | None:
+    """Return the dotted path of the study field that sets a key, or None if no field does."""
+    for varied in values:
+        if varied in study.named:
+            name = str(values[varied])
+            if any(within(key, [own]) for own in study.named[varied].get(name, {})):
+                return f"named.{varied}.{name}.{key}"
+        elif varied in study.together:
+            if any(within(key, [own]) for own in study.together[varied]):
+                return f"together.{varied}.{key}"
+        elif within(key, [varied]):
+            return f"points.{varied}" if study.points else f"parameters.{varied}"
+    return next((f"settings.{own}" for own in study.settings if within(key, [own])), None)
+
+
+def _moved(fault: BadInput, field: str, where: str) -> BadInput:
+    return BadInput(field, fault.received, fault.allowed, where=where, nearest=fault.nearest)

@@ -1,0 +1,139 @@
+"""Simulate the cease-fires that value packages, and cache them by scenario, code version, seed and number of runs."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import os
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import replace
+from functools import lru_cache
+from pathlib import Path
+
+import numpy as np
+import platformdirs
+from numpy.typing import NDArray
+
+from environment.compiler.kernel import files_digest, loop_digest, rules_digest
+from environment.parameters import DATA, defaults
+from environment.platforms import move
+from environment.rules.draws import DAY
+from experiments.identity import SEMANTICS
+from experiments.scenario import CHANCES, Scenario
+
+COLUMNS = ("years", "ending", "violence", "ground", "effort", "risk")
+"""The values that are kept from each run.
+
+They are its duration in years, its ending, violence in war-years, territory lost in 1,000 km2, the responders'
+effort, and the summed probabilities of direct war, which estimate that risk with less noise than a count of wars.
+"""
+KEPT_IN_MEMORY = 256 * 2**20  # bytes
+SEAL = hashlib.sha256().digest_size
+"""Length of the SHA-256 checksum at the end of each cache file, in bytes."""
+
+type Floats = NDArray[np.float64]
+type Simulated = Callable[[Scenario], Floats]
+"""A function that maps a scenario to a (6, runs) array with the `COLUMNS` of its runs."""
+
+
+def simulated(seed: int, runs: int, threads: int) -> Simulated:
+    """Return a function that simulates a scenario with the compiled engine and caches the result on disk.
+
+    Parameters
+    ----------
+    seed
+        The seed for all scenarios, so that they are compared with common random numbers.
+    runs
+        Number of runs per scenario.
+    threads
+        Number of threads to use.
+    """
+
+    def of(scenario: Scenario) -> Floats:
+        if not scenario.framework.tiers:  # reliability has no effect without tiers, so share the runs
+            usual = {key: value for key, value in defaults().items() if key in CHANCES}
+            scenario = replace(scenario, values={**scenario.values, **usual})
+        name = _name(scenario.digest(), seed, runs)
+        found = _load_cached(name)
+        if found is None:
+            found = simulate_runs(scenario, seed, range(runs), threads)
+            _store(name, found)
+        return found
+
+    return of
+
+
+def simulate_runs(scenario: Scenario, seed: int, replications: range, threads: int = 1) -> Floats:
+    """Simulate replications without the cache, and return their `COLUMNS` as a (6, runs) array."""
+    from experiments import compiled as engine
+
+    result = engine.results(scenario, seed, replications, threads)
+    return np.array(
+        [
+            result["now"] / (365.0 * DAY),
+            result["ending"].astype(np.float64),
+            result["t_violence"] / 365.0,
+            result["t_ground"] / 1000.0,
+            result["t_responder_cost"],
+            result["t_war_risk"],
+        ]
+    )
+
+
+def _name(digest: str, seed: int, runs: int) -> str:
+    key = f"{digest}|{_sources()}|{SEMANTICS}|{seed}|{runs}"
+    return hashlib.sha256(key.encode()).hexdigest()[:40]
+
+
+@lru_cache(maxsize=1)
+def _sources() -> str:
+    """Return a digest of the engine's code and data tables, so that any change invalidates the cache."""
+    tables = files_digest(sorted(DATA.glob("*.csv")))
+    return f"{rules_digest()}|{loop_digest()}|{tables}"
+
+
+def folder() -> Path:
+    """Return the cache folder for the runs that value packages."""
+    return Path(platformdirs.user_cache_dir("ceasefire")) / "worth"
+
+
+def _load_cached(name: str) -> Floats | None:
+    """Return cached runs from memory or disk, or None if they are missing or fail their checksum."""
+    if name not in _MEMORY:
+        try:
+            data = (folder() / name[:2] / f"{name}.npy").read_bytes()
+        except OSError:
+            return None
+        whole, seal = data[:-SEAL], data[-SEAL:]
+        if hashlib.sha256(whole).digest() != seal:
+            return None
+        _keep(name, np.load(io.BytesIO(whole), allow_pickle=False))
+    return _MEMORY[name]
+
+
+def _keep(name: str, found: Floats) -> None:
+    """Add runs to the in-memory cache, clearing it first if it would exceed its size limit."""
+    if sum(kept.nbytes for kept in _MEMORY.values()) + found.nbytes > KEPT_IN_MEMORY:
+        _MEMORY.clear()
+    _MEMORY[name] = found
+
+
+def _store(name: str, found: Floats) -> None:
+    """Cache runs in memory, and write them to disk atomically with a checksum."""
+    _keep(name, found)
+    buffer = io.BytesIO()
+    np.save(buffer, found, allow_pickle=False)
+    whole = buffer.getvalue()
+    place = folder() / name[:2]
+    aside = place / f".{name}.{os.getpid()}.tmp"
+    try:
+        place.mkdir(parents=True, exist_ok=True)
+        aside.write_bytes(whole + hashlib.sha256(whole).digest())
+        move(aside, place / f"{name}.npy")
+    except OSError:  # a full or read-only disk makes it slower, not wrong
+        with suppress(OSError):
+            aside.unlink(missing_ok=True)
+
+
+_MEMORY: dict[str, Floats] = {}

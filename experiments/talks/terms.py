@@ -1,0 +1,90 @@
+"""Translate an agreed package into the scenario of the cease-fire that follows."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import lru_cache
+from typing import Any
+
+from environment import frameworks
+from environment.frameworks import Framework
+from environment.parameters import Value, patched
+from environment.parameters import schema as ceasefire_schema
+from environment.talks.packages import Option, options_of
+from experiments.scenario import Scenario, resolve
+from experiments.talks.setting import Setting
+
+WARNING = ("formal_warning", "record_of_noncompliance")
+SUSPENSION = ("support_suspension",)
+"""Measures of the later tiers against Ukraine if a guarantee binds both sides, as in the two-sided framework."""
+
+
+def framework_of(options: tuple[Option, ...]) -> str:
+    """Return the name of the framework that a package's guarantee option selects."""
+    return next(option.framework for option in options if option.framework)
+
+
+@lru_cache(maxsize=16)
+def _load_framework(framework: str) -> Framework:
+    return frameworks.load(framework)
+
+
+def ceasefire(setting: Setting, code: int, extra: Mapping[str, Any] | None = None) -> Scenario:
+    """Return the scenario of the cease-fire that follows agreement on a package.
+
+    Parameters
+    ----------
+    setting
+        Parameters that apply under every package.
+    code
+        The package's code.
+    extra
+        Further cease-fire settings, which take precedence.
+    """
+    options = options_of(code)
+    name = framework_of(options)
+    framework = _load_framework(name)
+    base = patched(_scenario_values(setting.scenario), setting.settings)
+    found: dict[str, Any] = dict(setting.settings)
+    for option in options:
+        for key, factor in option.scale.items():
+            found[key] = _scaled(key, float(found.get(key, base[key])), factor)
+        for key, value in option.set.items():
+            if framework.tiers or not key.startswith(("entry.", "framework.deployment")):
+                found[key] = value
+        found |= _without(framework, option)
+        if option.binds_ukraine:
+            found |= _binding(framework)
+    return resolve(name, setting.scenario, found | dict(extra or {}))
+
+
+@lru_cache(maxsize=8)
+def _scenario_values(scenario: str) -> Mapping[str, Value]:
+    """Return the parameter values of a named scenario before any settings are applied (cached)."""
+    return resolve("observe-only", scenario).values
+
+
+def _scaled(key: str, value: float, factor: float) -> float:
+    spec = ceasefire_schema()[key]
+    return min(spec.max, max(spec.min, value * factor))
+
+
+def _without(framework: Framework, option: Option) -> dict[str, Any]:
+    """Return the settings that remove from each tier the measures that an option rules out."""
+    found: dict[str, Any] = {}
+    for number, tier in enumerate(framework.tiers, 1):
+        measures = tier.measures.Russia.value
+        kept = [m for m in measures if m not in option.without]
+        if len(kept) < len(measures):
+            found[f"framework.tier_{number}.measures.Russia"] = ",".join(kept)
+    return found
+
+
+def _binding(framework: Framework) -> dict[str, Any]:
+    """Return the settings that make a framework bind Ukraine too: first a warning, then suspension of support."""
+    found: dict[str, Any] = {"framework.binds": "Russia,Ukraine"}
+    last = len(framework.tiers)
+    for number in range(1, last + 1):
+        measures = (WARNING if number == 1 else ()) + (SUSPENSION if number > 1 or last == 1 else ())
+        found[f"framework.tier_{number}.measures.Ukraine"] = ",".join(measures)
+    return found

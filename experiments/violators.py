@@ -1,0 +1,39 @@
+"""Classify Russia's incentive to attack by the hourly cost of a major attack.
+
+Theory says that a violator attacks above a threshold, but not where the threshold lies. Results are therefore also
+reported for a low and a high incentive.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping
+from typing import Any
+
+from environment.parameters import ATTACK_LOSS, BESIDE, attack_losses
+
+LOSS = ATTACK_LOSS
+"""Key of the parameter that sets Russia's incentive to attack: the hourly cost of a major attack."""
+
+
+def violator_at(loss: float, beside: float = 1.0) -> str:
+    """Return the value of the ``violator`` setting whose attack cost is nearest to `loss` on a log scale.
+
+    Parameters
+    ----------
+    loss
+        Value of `LOSS`.
+    beside
+        Value of ``payoff.beside_attack``.
+    """
+    types = attack_losses(beside)
+    distance = {name: abs(math.log(max(loss, 1e-9) / typical)) for name, typical in types.items()}
+    return min(distance, key=distance.__getitem__)
+
+
+def describe_violator(values: Mapping[str, Any]) -> str:
+    """Return a label for Russia's incentive to attack, with the attack cost if that is not a standard value."""
+    loss, beside = float(values[LOSS]), float(values[BESIDE])
+    name = violator_at(loss, beside)
+    exact = math.isclose(loss, attack_losses(beside)[name], rel_tol=0.02)
+    return f"{name} motivated" + ("" if exact else f" ({LOSS} {loss:g})")
