@@ -1,4 +1,4 @@
-"""The answer of a sweep comes while the other types of violator are still simulated."""
+"""Test that a sweep reports its main result while the arms for other incentives are still running."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ TYPED = STUDY.model_copy(update={"arms": ("full",), "violators": ("strongly",)})
 sweep = partial(run_sweep, TYPED, progress=False, simulate=simulate_at_once, resolve=resolve)
 
 
-class Crew:
-    """Simulates in this process; the further violator's runs wait until they are released."""
+class BlockingPool:
+    """An in-process pool that blocks the high-incentive runs until they are released."""
 
     def __init__(self):
         self.released = threading.Event()
@@ -42,9 +42,9 @@ class Crew:
 
 
 @pytest.fixture
-def crew(monkeypatch):
-    crew = Crew()
-    monkeypatch.setattr("experiments.running.runner.Workers", lambda *_, size: nullcontext(crew))
+def pool(monkeypatch):
+    pool = BlockingPool()
+    monkeypatch.setattr("experiments.running.runner.Workers", lambda *_, size: nullcontext(pool))
     monkeypatch.setattr(
         "analysis.figures.sweep.draw", lambda table, *_, **__: {"effect.svg": table.to_csv().encode()}
     )
@@ -52,15 +52,15 @@ def crew(monkeypatch):
         "analysis.conclusion.draw_estimates",
         lambda wording: {"estimates.svg": wording.answer().text().encode()},
     )
-    return crew
+    return pool
 
 
-def test_files_made_early_are_those_of_the_whole_sweep(crew, tmp_path):
+def test_early_outputs_equal_those_written_at_the_end(pool, tmp_path):
     own = []
 
     def first(folder, shards):
         own.append(Draft(folder, shards))
-        crew.released.set()
+        pool.released.set()
 
     early = read_ledger(
         sweep(tmp_path / "early", first=first, finish=lambda folder: conclude(folder, early=own[0]))
@@ -70,9 +70,9 @@ def test_files_made_early_are_those_of_the_whole_sweep(crew, tmp_path):
     assert {name for name in late if late[name] != early[name]} <= {"provenance.json"}
 
 
-def test_an_answer_that_cannot_be_printed_is_reported_and_loses_nothing(crew, tmp_path, capsys):
+def test_an_answer_that_cannot_be_printed_is_reported_and_loses_nothing(pool, tmp_path, capsys):
     def full(*_):
-        crew.released.set()
+        pool.released.set()
         raise OSError("no space left")
 
     with pytest.raises(OSError, match="no space left"):
@@ -81,8 +81,8 @@ def test_an_answer_that_cannot_be_printed_is_reported_and_loses_nothing(crew, tm
     assert inspect_folder(tmp_path).complete and "figures/effect.svg" in read_ledger(tmp_path)
 
 
-def test_points_prepared_as_needed_give_the_same_runs(crew, tmp_path, monkeypatch):
-    crew.released.set()
+def test_points_prepared_as_needed_give_the_same_runs(pool, tmp_path, monkeypatch):
+    pool.released.set()
     kept = read_ledger(sweep(tmp_path / "kept"))
     monkeypatch.setattr("experiments.design.MOST_KEPT", 0)
     point = build_design(TYPED, resolve).points[0]

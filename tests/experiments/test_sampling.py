@@ -1,4 +1,4 @@
-"""Sampled designs: the same points from the same words, in order and in bounds, or one message that says why not."""
+"""Test that sampled designs are reproducible and within bounds, and that invalid ones get a clear message."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import pytest
 from commands.sweep import sweep_command
 from environment.errors import BadInput
 from environment.parameters import level_names, schema
-from experiments import posterior
+from experiments import posterior, sampling
 from experiments.parameter_sets import ordered_draws
 from experiments.sampling import Sample, draw, prior_draws, signed, uncertain
 from experiments.storage.integrity import inspect_folder
@@ -38,7 +38,7 @@ def study_of(sample: dict[str, Any], **more: Any) -> Study:
     ("method", "size", "points", "rows"),
     [("latin-hypercube", 10, 10, 10), ("sobol", 8, 40, 8), ("morris", 5, 20, 5)],
 )
-def test_points_are_many_within_their_ranges_and_the_same_again(method, size, points, rows):
+def test_samples_have_the_expected_size_and_range_and_are_reproducible(method, size, points, rows):
     study = study_of({"method": method, "size": size, "keys": KEYS})
     found = study.rows()
     assert len(found) == study.size() == points
@@ -46,17 +46,17 @@ def test_points_are_many_within_their_ranges_and_the_same_again(method, size, po
     assert {row["us.initial_stance"] for row in found} == {"committed", "conditional", "disengaged"}
     assert all(isinstance(row["verification.attempts"], int) for row in found)
     assert {study.first_replication(k) for k in range(points)} == {3 * row for row in range(rows)}
-    posterior._drawn.cache_clear()
+    sampling._drawn.cache_clear()
     assert study.rows() == found
     other = study_of({"method": method, "size": size, "keys": KEYS, "seed": 2})
     assert other.rows() != found
 
 
-def test_seed_0_is_a_seed():
-    """SALib would take it for none."""
+def test_seed_0_is_reproducible():
+    """SALib treats a seed of 0 as no seed."""
     sample = Sample(method="latin-hypercube", size=5, keys={"reliability": (0.0, 1.0)}, seed=0)
     first = draw(sample).points
-    posterior._drawn.cache_clear()
+    sampling._drawn.cache_clear()
     assert draw(sample).points == first
 
 
@@ -141,7 +141,7 @@ def test_a_sobol_sample_of_any_size_is_drawn_and_one_line_says_which_sizes_are_b
     assert line.startswith("ceasefire: sample.size is 6: ") and "such as 4 or 8" in line
 
 
-def test_settings_out_of_joint_are_refused_with_the_point_that_has_them():
+def test_an_inconsistent_sampled_point_is_named_in_the_error():
     keys = {"framework.tier_2.deadline_hours": [1, 100]}
     study = study_of({"method": "latin-hypercube", "size": 20, "keys": keys})
     with pytest.raises(BadInput, match=r"^sampled point \d+ of s: .*tier_2"):
@@ -164,24 +164,24 @@ def test_every_point_is_crossed_with_the_grid_on_the_same_random_numbers():
     assert len(set(names)) == len(names) == 9 and {shard.first for shard in design.shards()} == {0, 3, 6}
 
 
-def test_draws_of_the_posterior_are_crossed_with_a_grid_which_goes_before_them(tmp_path, monkeypatch):
+def test_posterior_draws_are_crossed_with_a_grid_that_overrides_them(tmp_path, monkeypatch):
     file = tmp_path / "posterior.csv"
     file.write_text(
         "reliability.tier_2,war.intensity,truce.restraint\n0.3,1.5,0.4\n0.6,2.5,0.5\n0.4,2.0,0.6\n"
     )
     monkeypatch.setattr(posterior, "POSTERIOR", file)
-    posterior._drawn.cache_clear()
+    sampling._drawn.cache_clear()
     study = override(load_study("reliability"), "--posterior", sample={"method": "posterior", "size": 2})
     assert study.varied() == ("war.intensity", "truce.restraint", "reliability")
     assert study.size() == 2 * 10 and study.rows()[10]["war.intensity"] == 2.5
     with pytest.raises(BadInput, match="1 to 3 draws"):
         posterior.draws(4)
-    with pytest.raises(BadInput, match="can be read"):
+    with pytest.raises(BadInput, match="a readable file"):
         posterior.draws(1, tmp_path / "none.csv")
     file.write_text("war.intensty\n1\n")
     with pytest.raises(BadInput, match=r"did you mean 'war\.intensity'"):
         posterior.draws()
-    posterior._drawn.cache_clear()
+    sampling._drawn.cache_clear()
 
 
 def test_the_points_are_stored_and_read_without_drawing_them(tmp_path):
@@ -202,7 +202,7 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_pat
     file.write_text("reliability.tier_2,war.intensity\n" + "".join(f"0.3,{1 + k / 10}\n" for k in range(8)))
     ordered_draws()  # cached now, so that later tests get the built-in draws
     monkeypatch.setattr(posterior, "POSTERIOR", file)
-    posterior._drawn.cache_clear()
+    sampling._drawn.cache_clear()
     out = tmp_path / "out"
     short = {"scenario.days": 60.0}
     sweep_command("us-backing", posterior=6, runs=4, out=out, workers=1, settings=short, everything=True)
@@ -221,4 +221,4 @@ def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_pat
         sweep_command("drivers", posterior=6)
     with pytest.raises(BadInput, match=r"sample.*posterior"):
         sweep_command("commitment", posterior=6)
-    posterior._drawn.cache_clear()
+    sampling._drawn.cache_clear()

@@ -1,4 +1,4 @@
-"""Studies and designs: what is accepted, what is refused and how it is said, what is run."""
+"""Test the validation of studies, their error messages, and the designs that they expand into."""
 
 from __future__ import annotations
 
@@ -30,23 +30,23 @@ PLAIN: dict[str, Any] = {
 
 @dataclass(frozen=True)
 class Scenario:
-    """Stands for a resolved scenario: what it was resolved from is what it is."""
+    """A fake scenario that is identified by the arguments from which it was resolved."""
 
     framework: Any
     name: str
     settings: dict[str, Any]
 
     def canonical(self) -> dict[str, Any]:
-        law = {key[10:]: value for key, value in self.settings.items() if key.startswith("framework.")}
+        clauses = {key[10:]: value for key, value in self.settings.items() if key.startswith("framework.")}
         attribution = {"observe-only": "parties"}.get(self.framework.name, "commission")
-        law = {"monitoring.coverage": 1.0, "attribution.by": attribution, **law}
-        return {"framework": {"name": self.framework.name, **law}}
+        clauses = {"monitoring.coverage": 1.0, "attribution.by": attribution, **clauses}
+        return {"framework": {"name": self.framework.name, **clauses}}
 
     def digest(self) -> str:
         if self.framework.name == "observe-only":
-            law = self.canonical()["framework"]
+            clauses = self.canonical()["framework"]
             plain = {key: value for key, value in self.settings.items() if not key.startswith("framework.")}
-            return repr((self.name, sorted(plain.items()), sorted(law.items())))
+            return repr((self.name, sorted(plain.items()), sorted(clauses.items())))
         text = json.dumps([self.framework.name, self.name, self.settings], sort_keys=True)
         return hashlib.sha256(text.encode()).hexdigest()
 
@@ -58,8 +58,8 @@ def resolve(framework: str, scenario: str, settings: dict[str, Any], days: float
 def strip(scenario: Any) -> Any:
     """Observe-only with the scenario's own monitoring and attribution."""
     plain = {key: value for key, value in scenario.settings.items() if not key.startswith("framework.")}
-    law = scenario.canonical()["framework"]
-    kept = {f"framework.{key}": law[key] for key in ("monitoring.coverage", "attribution.by")}
+    clauses = scenario.canonical()["framework"]
+    kept = {f"framework.{key}": clauses[key] for key in ("monitoring.coverage", "attribution.by")}
     return Scenario(SimpleNamespace(name="observe-only"), scenario.name, {**plain, **kept})
 
 
@@ -72,13 +72,13 @@ def refused(raw: dict[str, Any]) -> BadInput:
 
 
 @pytest.mark.parametrize("name", shipped_studies())
-def test_a_shipped_study_reads_and_writes_back_to_an_equal_study(name):
+def test_a_built_in_study_round_trips_through_toml(name):
     study = load_study(name)
     assert study.name == name
     assert parse_study(tomllib.loads(study_toml(study)), "again") == study
 
 
-def test_the_shipped_studies_are_the_promised_ones():
+def test_the_documented_studies_are_built_in():
     promised = {"reliability", "speed", "verification", "cohesion", "us-backing", "frameworks"}
     assert promised <= set(shipped_studies())
     values = load_study("reliability").parameters["reliability"]
@@ -208,7 +208,7 @@ def design_of(**changes: Any) -> Any:
     return build_design(parse_study(raw, "x"), resolve, strip)
 
 
-def test_points_share_observe_only_where_the_parameter_is_the_frameworks_own():
+def test_points_share_a_baseline_that_their_parameter_does_not_affect():
     design = design_of()
     arms = [group.arm for group in design.groups]
     assert arms == ["observe-only"] + ["opportunities", "reviews", "full"] * 3
@@ -229,7 +229,7 @@ def test_a_number_of_runs_replaces_the_precision_of_a_study():
     assert override(study, "x", seed=4).precision == 0.15
 
 
-def test_points_have_an_observe_only_of_their_own_where_the_parameter_reaches_it():
+def test_points_have_separate_baselines_if_their_parameter_affects_them():
     grid = {
         "verification.delay_hours": [6, 24],
         "reliability": [0.2, 0.5],
@@ -260,7 +260,7 @@ def test_monitoring_is_the_same_in_both_arms_unless_the_study_says_otherwise():
     assert refused({**PLAIN, "comparison": "observe-onyl"}).nearest == "observe-only"
 
 
-def test_a_key_is_dropped_by_whole_words_only():
+def test_framework_settings_match_whole_key_components_only():
     design = design_of(parameters={"reliability_of_sensors": [1, 2]})
     assert [point.baseline for point in design.points] == [0, 1]
 

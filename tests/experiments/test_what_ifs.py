@@ -86,9 +86,6 @@ def quiet_model(settings: dict[str, Any]) -> CeasefireModel:
     return CeasefireModel(resolve(settings=QUIET | settings))
 
 
-# -- keys ------------------------------------------------------------------------------------------
-
-
 def test_unused_settings_are_not_among_the_parameters():
     assert resolve().values.keys() == schema().keys()
     assert not any(key.startswith(("state.", "schedule.")) for key in schema())
@@ -139,9 +136,6 @@ def test_explain_describes_one_key_or_all_forms():
     assert "schedule.NAME.us.stance" in explain("schedule")
 
 
-# -- Single states -----------------------------------------------------------------------------------
-
-
 def test_r38_settings_that_repeat_the_defaults_change_nothing():
     same = {"state.DEU.reliability": 0.7, "state.DEU.strength": 25, "state.DEU.takes_part": 1}
     assert events(BUSY | same | {"state.USA.withdrawal_day": 40}) == events(BUSY)
@@ -185,9 +179,6 @@ def test_r38_without_any_partner_nothing_is_expected_and_nobody_is_asked():
     assert {e["actor"] for e in found if e["event"] == "response_decided"} == {"Ukraine"}
 
 
-# -- Scheduled changes -------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("name", CHANGES)
 def test_r39_the_log_before_a_change_equals_that_without_it(name):
     usual, changed = events(BUSY), events(BUSY | CHANGES[name][0])
@@ -198,7 +189,7 @@ def test_r39_the_log_before_a_change_equals_that_without_it(name):
 
 
 @pytest.mark.parametrize("name", CHANGES)
-def test_r39_expectations_change_on_the_day_to_those_of_a_scenario_that_began_so(name):
+def test_r39_expectations_after_a_change_equal_those_with_it_from_the_start(name):
     scheduled, from_start, usual = map(quiet_model, (*CHANGES[name], {}))
     assert expectations(scheduled, DAY - 1) == expectations(usual, DAY - 1)
     assert expectations(scheduled, DAY) == expectations(from_start, DAY) != expectations(usual, DAY)
@@ -304,9 +295,6 @@ def test_r39_cease_fires_are_shorter_if_support_ends_earlier(earlier, later):
     assert gained.mean() > 3 * gained.std(ddof=1) / np.sqrt(len(gained))
 
 
-# -- those that cannot use what-ifs ------------------------------------------------------------------
-
-
 def test_solvers_and_talks_refuse_what_ifs(tmp_path):
     settings = {"state.Germany.reliability": 0.1}
     file = tmp_path / "own.toml"
@@ -335,9 +323,6 @@ def test_a_sample_draws_whole_days():
     assert len(set(days)) == 6 and all(isinstance(day, int) for day in days)
 
 
-# -- the Mesa model ----------------------------------------------------------------------------------
-
-
 def agent(model: CeasefireModel, code: str) -> Any:
     return next(each for each in model.parties.responders if each.iso3 == code)
 
@@ -345,7 +330,7 @@ def agent(model: CeasefireModel, code: str) -> Any:
 def test_a_state_that_has_withdrawn_says_so():
     model = CeasefireModel(resolve(settings=QUIET | CHANGES["France withdraws"][0]))
     model.run_until(24 * DAY)
-    assert agent(model, "FRA").doing().why.startswith("It withdrew on day")
+    assert agent(model, "FRA").doing().why == f"It withdrew on day {DAY}."
 
 
 @pytest.mark.parametrize(
@@ -407,9 +392,6 @@ def test_ordinary_use_of_a_model_gives_no_warning():
         model.run()
         agent(model, "DEU").remove()
         assert mesa.batch_run(Labelled, {"reliability": [0.2]}, rng=[1], max_steps=2, display_progress=False)
-
-
-# -- baselines ---------------------------------------------------------------------------------------
 
 
 def groups(parameters: dict[str, Any], settings: dict[str, Any]) -> dict[str, list[Any]]:

@@ -1,4 +1,4 @@
-"""Alternating offers against Rubinstein's and Ståhl's divisions: of one negotiator, and at a real table."""
+"""Compare alternating offers with the closed-form solutions of Rubinstein and Ståhl."""
 
 from __future__ import annotations
 
@@ -15,18 +15,18 @@ GRID = 1_000
 
 
 def rubinstein(first, second):
-    """Share of who offers first, by the two discounts, where offers alternate without end (Rubinstein 1982)."""
+    """Return the first proposer's share in an infinite game with these discount factors (Rubinstein 1982)."""
     return (1.0 - second) / (1.0 - first * second)
 
 
 def stahl(first, second, rounds):
-    """The same in a known number of rounds: who offers last takes all (Ståhl 1972)."""
+    """Return the first proposer's share in a game with a known number of rounds (Ståhl 1972)."""
     pairs, ratio = rounds // 2, first * second
     return rubinstein(first, second) * (1.0 - ratio**pairs) + (ratio**pairs if rounds % 2 else 0.0)
 
 
 def cake(crumbs, delta_own, delta_other, turns):
-    """Package i gives the speaker i crumbs and the other the rest."""
+    """Return a view in which package i gives the proposer i of `crumbs` equal units, and the other side the rest."""
     own = np.linspace(0.0, 1.0, crumbs + 1)
     return View(own, 1.0 - own, np.ones(crumbs + 1, np.bool_), 0.0, turns, delta_own, delta_other)
 
@@ -39,21 +39,21 @@ def test_the_best_response_offers_rubinstein_s_share(own, other):
 
 
 @pytest.mark.parametrize(("own", "other"), [(0.5, 0.5), (0.25, 0.5), (1.0, 0.5)])
-def test_the_best_response_plays_stahl_s_finite_game_to_the_crumb(own, other):
+def test_best_response_matches_stahl_exactly(own, other):
     for turns in range(1, 9):
         offered = BestResponse().propose(cake(2**14, own, other, turns))
         assert offered == round(2**14 * stahl(own, other, turns))
 
 
 @pytest.mark.parametrize("turns", [2, 3, 6])
-def test_the_best_response_takes_its_next_turn_s_worth_and_not_a_crumb_less(turns):
+def test_best_response_accepts_exactly_its_continuation_value(turns):
     view, me = cake(2**14, 0.5, 0.25, turns), BestResponse()
     least = round(2**14 * 0.5 * stahl(0.5, 0.25, turns - 1))
     assert me.accepts(view, least) and not me.accepts(view, least - 1)
 
 
 def divided(gap_days, rates, rounds, breakdown=0.0, **options):
-    """Who spoke first and its share, of two who play their best with one round a session; they agree at once."""
+    """Run talks between two best-response negotiators, and return the first proposer and its share."""
     share = np.arange(GRID + 1) / GRID
     settings = talks_keys(protocol="alternating", russia="best-response", ukraine="best-response", rounds=1)
     settings |= talks_keys(
@@ -70,7 +70,7 @@ def divided(gap_days, rates, rounds, breakdown=0.0, **options):
     ("gap", "rates", "rounds"),
     [(6.0, (2.0, 2.0), 600), (365.0, (2.0, 2.0), 10), (30.0, (2.0, 0.5), 120), (90.0, (0.8, 1.5), 40)],
 )
-def test_two_who_play_their_best_divide_as_rubinstein_says_whoever_speaks_first(gap, rates, rounds):
+def test_two_best_responses_reach_the_rubinstein_division(gap, rates, rounds):
     shares = dict(divided(gap, rates, rounds, replication=replication) for replication in range(4))
     assert set(shares) == {0, 1}
     for first, share in shares.items():
@@ -81,20 +81,20 @@ def test_two_who_play_their_best_divide_as_rubinstein_says_whoever_speaks_first(
 
 
 @pytest.mark.parametrize("rounds", [1, 2, 3, 4, 7])
-def test_a_game_of_a_few_rounds_is_divided_as_stahl_says(rounds):
+def test_short_talks_reach_the_stahl_division(rounds):
     """With a deadline that is near, who has the last word counts; the clock and the rounds agree about it."""
     delta = math.exp(-1.2 * 100.0 / 365.0)
     _, share = divided(100.0, (1.2, 1.2), rounds)
     assert share == pytest.approx(stahl(delta, delta, rounds), abs=(rounds + 1) / GRID)
 
 
-def test_talks_that_may_break_down_are_those_of_less_patient_parties():
+def test_risk_of_breakdown_acts_like_a_higher_discount_rate():
     """Breakdown at a rate is discounting at that rate more, where what is lost is the agreement (R46)."""
     risky, hasty = divided(30.0, (0.5, 0.1), 120, breakdown=1.5), divided(30.0, (2.0, 1.6), 120)
     assert abs(round(GRID * (risky[1] - hasty[1]))) <= 1
 
 
-def test_who_waits_in_a_war_that_may_end_by_itself_is_less_patient():
+def test_the_possible_end_of_the_war_acts_like_a_higher_discount_rate():
     """The end of the war is discounting at its rate more, since there is then nothing left to gain (R44)."""
     ending = divided(60.0, (0.5, 0.1), 60, war_years=1.0 / 1.5)
     assert ending == divided(60.0, (2.0, 1.6), 60) != divided(60.0, (0.5, 0.1), 60)

@@ -1,4 +1,4 @@
-"""Negotiators and the mediator: what each never does, how each concedes, and what it learns."""
+"""Test how the bargaining strategies concede and learn, and how the mediator revises its proposals."""
 
 from __future__ import annotations
 
@@ -25,19 +25,19 @@ TURNS = 20
 
 
 def view(own: Floats, other: Floats, turn: int = 0, turns: int = TURNS, free: Bools | None = None) -> View:
-    """Turn 0, 1, ... of a negotiation that ends after so many turns."""
+    """Return a negotiator's view at a given turn, counted from 0."""
     opened = np.ones(len(own), np.bool_) if free is None else free
     return View(own, other, opened, turn / turns, turns - turn, 0.95, 0.9)
 
 
 def line(options: int = 101) -> tuple[Floats, Floats]:
-    """Gains of two sides that divide 1 in equal steps, package i giving the first i of them."""
+    """Return the gains of two sides that divide 1 in equal steps."""
     own = np.linspace(0.0, 1.0, options)
     return own, own[::-1].copy()
 
 
 def domain(seed: int, issues: int = 4, options: int = 4) -> tuple[Ints, list[Floats], list[Floats]]:
-    """(choices, values of one side, values of the other) of an additive problem; the sides' interests differ."""
+    """Return the packages and both sides' option values for a random additive problem with opposed interests."""
     rng = np.random.default_rng(seed)
     choices = np.array(list(product(range(options), repeat=issues)), np.int64)
     one = [np.sort(rng.uniform(0, 1, options)) for _ in range(issues)]
@@ -51,7 +51,7 @@ def additive(choices: Ints, values: list[Floats], weights: Floats) -> Floats:
 
 
 def make(name: str, packages: int) -> Negotiator:
-    """A negotiator of any name; the learner's packages have two issues, of parity and of size."""
+    """Create a negotiator by strategy name. The Bayesian one sees two issues."""
     if name in ("boulware", "conceder"):
         return STRATEGIES[name](exponent=0.2 if name == "boulware" else 5.0)
     if name == "bayesian":
@@ -63,14 +63,12 @@ def make(name: str, packages: int) -> Negotiator:
     return STRATEGIES[name]()
 
 
-# -- what none of them does ------------------------------------------------------------------------
-
 whole = st.integers(-3, 6).map(float)
 
 
 @pytest.mark.parametrize("name", sorted(STRATEGIES))
 @given(st.data())
-def test_no_negotiator_offers_or_takes_what_is_closed_or_worse_than_no_agreement(name, data):
+def test_no_negotiator_offers_or_accepts_a_vetoed_or_losing_package(name, data):
     size = data.draw(st.integers(2, 10))
     own, other = (np.array(data.draw(st.lists(whole, min_size=size, max_size=size))) for _ in range(2))
     free = np.array(data.draw(st.lists(st.booleans(), min_size=size, max_size=size)))
@@ -90,7 +88,7 @@ def test_no_negotiator_offers_or_takes_what_is_closed_or_worse_than_no_agreement
 
 
 @pytest.mark.parametrize("name", sorted(STRATEGIES))
-def test_every_negotiator_takes_its_best_at_once(name):
+def test_every_negotiator_accepts_its_best_package_immediately(name):
     own, other = line(11)
     me = make(name, 11)
     me.hears(view(own, other), 10)
@@ -98,17 +96,14 @@ def test_every_negotiator_takes_its_best_at_once(name):
 
 
 @pytest.mark.parametrize(("name", "exponent"), [("boulware", 1.01), ("conceder", 0.99), ("boulware", 0.0)])
-def test_an_exponent_that_belies_the_name_is_refused(name, exponent):
+def test_an_exponent_outside_the_range_of_the_strategy_is_rejected(name, exponent):
     with pytest.raises(ValueError, match="exponent"):
         STRATEGIES[name](exponent=exponent)
 
 
-# -- concession by the clock -----------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("exponent", [0.2, 1.0, 5.0])
 @pytest.mark.parametrize("turn", [0, 5, 19])
-def test_the_target_is_faratin_s_and_what_is_accepted_that_of_the_next_turn(exponent, turn):
+def test_time_dependent_targets_follow_faratin(exponent, turn):
     own, other = line(1001)
     me, now = TimeDependent(exponent), view(2.0 * own, other, turn)
     target = 2.0 * (1.0 - (turn / TURNS) ** (1.0 / exponent))
@@ -120,20 +115,17 @@ def test_the_target_is_faratin_s_and_what_is_accepted_that_of_the_next_turn(expo
             assert me.accepts(now, package) == (2.0 * own[package] >= following)
 
 
-def test_of_equal_packages_the_most_welcome_is_offered_then_its_own_best_then_the_first():
+def test_offers_favour_the_other_side_then_own_gain_then_the_lowest_index():
     own = np.array([4.0, 3.0, 3.0, 3.5, 3.5, 1.0])
     other = np.array([0.0, 2.0, 5.0, 5.0, 5.0, 9.0])
     assert TimeDependent(1.0).propose(view(own, other, 5)) == 3  # target 3
     assert TimeDependent(1.0).propose(view(own, other, 0)) == 0
 
 
-def test_vetoes_lower_the_aim_to_the_best_that_is_left():
+def test_vetoes_lower_the_target_to_the_best_remaining_package():
     own, other = line(11)
     free = np.arange(11) < 6
     assert TimeDependent(1.0).propose(view(own, other, 0, free=free)) == 5
-
-
-# -- concession in kind ----------------------------------------------------------------------------
 
 
 def having_heard(*offers):
@@ -143,19 +135,16 @@ def having_heard(*offers):
     return me
 
 
-def test_tit_for_tat_mirrors_the_last_concession_and_takes_back_what_is_taken_back():
+def test_tit_for_tat_mirrors_concessions_and_retractions():
     offers = (10, 20, 22, 17, 17)  # in its own gains: +.10, +.02, -.05, 0
     assert [having_heard(*offers[:k]).propose(view(*line())) for k in range(1, 6)] == [100, 90, 88, 93, 93]
 
 
-def test_tit_for_tat_does_not_go_past_the_nash_solution_nor_hold_a_concession_against_it():
+def test_tit_for_tat_never_concedes_beyond_the_nash_solution():
     me, now = having_heard(0, 49, 90), view(*line())
     assert me.propose(now) == 50 and me.accepts(now, 50) and not me.accepts(now, 49)
     assert having_heard(0, 49, 90, 80).propose(now) == 60  # what went beyond the bound is not owed
     assert having_heard(0, 50).propose(view(*line(), free=now.own < 0.805)) == 50  # a veto: not .80 - .50
-
-
-# -- best response ---------------------------------------------------------------------------------
 
 
 def subgame(own: Floats, other: Floats, deltas: tuple[float, float], turns: int, mine: bool) -> int:
@@ -170,7 +159,7 @@ def subgame(own: Floats, other: Floats, deltas: tuple[float, float], turns: int,
 
 
 @given(st.data(), st.integers(1, 7))
-def test_the_best_response_is_the_recursion_s(data, turns):
+def test_best_response_matches_a_recursive_solution(data, turns):
     size = data.draw(st.integers(2, 9))
     own, other = (np.array(data.draw(st.lists(whole, min_size=size, max_size=size))) for _ in range(2))
     now, me = view(own, other, 0, turns), BestResponse()
@@ -184,12 +173,12 @@ def test_the_best_response_is_the_recursion_s(data, turns):
         assert me.accepts(now, offer) == bool(own[offer] >= max(0.0, least))
 
 
-def test_of_offers_that_are_worth_the_same_to_it_the_best_response_makes_the_most_generous():
+def test_best_response_breaks_ties_in_favour_of_the_other_side():
     own, other = np.array([5.0, 6.0, 6.0, 6.0, 2.0]), np.array([7.0, 1.0, 3.0, 3.0, 9.0])
     assert BestResponse().propose(view(own, other, 0, 1)) == 2
 
 
-def test_the_best_response_sees_what_has_changed_in_place():
+def test_best_response_notices_gains_modified_in_place():
     own, other = line(101)
     me = BestResponse()
     assert me.propose(view(own, other, 0, 1)) == 100
@@ -197,10 +186,7 @@ def test_the_best_response_sees_what_has_changed_in_place():
     assert me.propose(view(own, other, 0, 1)) == 99
 
 
-# -- learning --------------------------------------------------------------------------------------
-
-
-def test_who_hears_a_linear_conceder_learns_its_weights_and_offers_it_more_at_the_same_price():
+def test_bayesian_negotiator_learns_the_weights_and_makes_better_offers():
     weights, more = np.array([2.2, 0.4, 1.2, 0.2]), []
     for seed in range(5):
         choices, mine, theirs = domain(seed, options=8)  # fine enough to follow a target closely
@@ -243,10 +229,7 @@ def test_the_likelihood_is_the_normal_density_about_a_linear_concession():
     assert me.posterior == pytest.approx(likely / likely.sum())
 
 
-# -- mediation -------------------------------------------------------------------------------------
-
-
-def test_the_first_text_is_best_for_who_is_worst_off_and_then_as_the_mediator_likes():
+def test_first_draft_favours_the_worst_off_party_then_the_mediator():
     estimates = np.array([[4.0, 1.0], [2.0, 2.0], [3.0, 2.0], [1.0, 8.0]])  # least shares .125, .25, .25, .25
     own = np.array([0.0, 0.0, 1.0, 2.0])
     choices = np.arange(4)[:, None]
@@ -268,7 +251,7 @@ def test_a_party_objects_to_the_issue_whose_change_would_help_it_most():
 @given(
     st.integers(0, 255), st.sets(st.integers(0, 255), max_size=40), st.sets(st.integers(-1, 3), max_size=3)
 )
-def test_a_revision_is_the_best_open_neighbour_that_answers_an_objection(text, refused, issues):
+def test_a_revision_is_the_best_nearby_package_that_addresses_an_objection(text, refused, issues):
     choices, mine, theirs = domain(3)
     estimates = np.column_stack([additive(choices, v, np.ones(4)) - 1.0 for v in (mine, theirs)])
     free = np.arange(256) % 5 != 0

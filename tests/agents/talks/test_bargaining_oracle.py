@@ -1,9 +1,8 @@
-"""The solutions of bargaining against a library of negotiation (NegMAS, AGPL), on random additive problems.
+"""Compare the bargaining solutions with NegMAS (AGPL) on random additive problems.
 
-The library is imported inside the tests alone, so that who has not asked for the group "oracle" needs nothing of it;
-without it these tests fail, they do not skip. Its Kalai-Smorodinsky point over finite packages is that of most
-equal shares, ours that of the greatest least share; they are one on a fine line, and ours is its egalitarian
-point ("kalai") of utilities in shares of the ideal.
+NegMAS is imported only inside these tests, which fail rather than skip without it. On a finite set, its
+Kalai-Smorodinsky point has the most equal shares, whereas ours maximises the smallest share. The two coincide on a fine
+grid, and ours equals its egalitarian ("kalai") point for utilities scaled by their ideal values.
 """
 
 from __future__ import annotations
@@ -23,7 +22,7 @@ SEEDS = range(100)
 
 
 class Problem(NamedTuple):
-    """A problem as the library holds it, and the same as gains of its packages, in the library's order."""
+    """A bargaining problem as NegMAS utility functions, and as an array of gains in the same order."""
 
     spaces: list[Any]
     packages: list[tuple[int, ...]]
@@ -55,7 +54,7 @@ def problem(seed: int, parties: int = 2) -> Problem:
 
 
 def chosen(found: Any, front: tuple[int, ...]) -> set[int]:
-    """Numbers of the packages that the library holds to be the solution."""
+    """Return the indices of the packages that NegMAS selects."""
     return {front[i] for _, i in found}
 
 
@@ -68,7 +67,7 @@ def ranges_of(spaces: list[Any], packages: list[tuple[int, ...]]) -> list[tuple[
 
 
 @pytest.mark.parametrize("parties", [2, 3])
-def test_nash_welfare_and_the_egalitarian_solution_are_the_library_s(parties):
+def test_nash_utilitarian_and_egalitarian_solutions_match_negmas(parties):
     from negmas.preferences import ops
 
     agreed = 0
@@ -92,7 +91,7 @@ def test_nash_welfare_and_the_egalitarian_solution_are_the_library_s(parties):
     assert agreed > len(SEEDS) // 4
 
 
-def test_kalai_smorodinsky_is_the_library_s_egalitarian_point_of_shares():
+def test_kalai_smorodinsky_matches_the_normalised_egalitarian_point_of_negmas():
     from negmas.preferences import ops
 
     compared = 0
@@ -110,7 +109,7 @@ def test_kalai_smorodinsky_is_the_library_s_egalitarian_point_of_shares():
     assert compared > len(SEEDS) // 2
 
 
-def test_kalai_smorodinsky_is_the_library_s_on_a_fine_line():
+def test_kalai_smorodinsky_matches_negmas_on_a_fine_grid():
     from negmas import make_issue
     from negmas.preferences import MappingUtilityFunction, ops
 

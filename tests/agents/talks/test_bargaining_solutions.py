@@ -1,4 +1,4 @@
-"""Solutions of bargaining over packages: equal to counting by hand, also at the edges and in any unit."""
+"""Compare the bargaining solutions with brute force, including edge cases and extreme units."""
 
 from __future__ import annotations
 
@@ -22,9 +22,6 @@ PROBLEMS = hnp.arrays(np.float64, SHAPES, elements=st.integers(-4, 9).map(float)
 """Small whole numbers: many ties, duplicates, zeros, and every sum, product and share exact or well apart."""
 
 
-# -- by hand ---------------------------------------------------------------------------------------
-
-
 def exact(gains: Floats) -> list[list[Fraction]]:
     return [[Fraction(g) for g in row] for row in gains.tolist()]
 
@@ -34,7 +31,7 @@ def dominated(row: list[Fraction], rows: list[list[Fraction]]) -> bool:
 
 
 def by_hand(gains: Floats, name: str) -> int:
-    """The first package of the greatest key, package by package, in exact fractions."""
+    """Find a solution by brute force, in exact fractions."""
     rows = exact(gains)
     agreed = [i for i, row in enumerate(rows) if min(row) >= 0]
     if not agreed:
@@ -54,7 +51,7 @@ def by_hand(gains: Floats, name: str) -> int:
 
 @pytest.mark.parametrize("name", SOLUTIONS)
 @given(gains=PROBLEMS)
-def test_a_solution_is_the_one_found_by_hand(name, gains):
+def test_solutions_match_brute_force(name, gains):
     expected = by_hand(gains, name)
     assert getattr(s, name)(gains) == expected
     assert getattr(s.solve(gains), name) == expected
@@ -62,14 +59,14 @@ def test_a_solution_is_the_one_found_by_hand(name, gains):
 
 
 @given(PROBLEMS)
-def test_the_front_is_the_one_found_by_hand(gains):
+def test_pareto_front_matches_brute_force(gains):
     rows = exact(gains)
     expected = [i for i, row in enumerate(rows) if not dominated(row, rows)]
     assert s.pareto_front(gains).tolist() == expected
     assert s.solve(gains).front.tolist() == expected
 
 
-def test_the_front_for_two_is_that_for_many_and_large_ones_are_quick():
+def test_two_party_front_matches_the_general_algorithm_and_duplicates_are_kept():
     rng = np.random.default_rng(3)
     gains = np.round(rng.normal(size=(5000, 2)), 2)
     idle = np.column_stack([gains, np.zeros(len(gains))])
@@ -90,9 +87,6 @@ def test_the_zone_is_where_nobody_loses(gains):
     assert s.acceptable(gains).tolist() == [[g >= 0 for g in row] for row in gains.tolist()]
 
 
-# -- the edges -------------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize(
     ("gains", "chosen"),
     [([[0, 0], [0, 0]], 0), ([[1, -1], [-1, 1]], -1), ([[0, 1, 1], [0, 2, 2], [-1, 9, 9]], 1)],
@@ -104,7 +98,7 @@ def test_all_solutions_agree_at_the_edges(gains, chosen):
     np.testing.assert_array_equal(list(s.distances(gains, 1).values()), math.nan if chosen < 0 else 0.0)
 
 
-def test_a_split_by_hand():
+def test_solutions_and_distances_in_a_worked_example():
     gains = np.array([[10.0, 0.0], [6.0, 3.0], [4.0, 4.0], [0.0, 5.0], [3.0, 3.0]])
     found = s.solve(gains)
     assert found.front.tolist() == [0, 1, 2, 3]
@@ -119,16 +113,13 @@ def test_a_split_by_hand():
     assert s.distances(wider, 4) == away
 
 
-# -- units -----------------------------------------------------------------------------------------
-
-
-def test_where_not_all_can_gain_at_once_units_do_not_matter_to_nash_either():
+def test_nash_is_scale_invariant_when_not_all_parties_can_gain():
     gains = np.array([[0.0, 1.0, 0.0], [0.0, 0.0, 2.0], [3.0, 2.0, 0.0], [2.0, 0.0, 2.0]])
     for third in (0.3, 1.0, 1.7, 50.0):
         assert s.nash(gains * [1.0, 1.0, third]) == 2  # shares (1, 1) against (2/3, 1)
 
 
-def test_on_a_fine_line_the_solutions_are_those_of_the_continuum():
+def test_solutions_on_a_fine_grid_match_the_continuous_ones():
     """u + v/2 <= 1: Nash and Kalai-Smorodinsky halve it (1/2, 1), equal gains are 2/3, the greatest sum is (0, 2)."""
     u = np.linspace(0.0, 1.0, 6001)
     gains = np.column_stack([u, 2.0 * (1.0 - u)])
@@ -146,7 +137,7 @@ def test_extreme_units_of_utility_neither_vanish_nor_overflow(scale):
     assert all(0 <= d < 2 for d in s.distances(gains, 0).values())
 
 
-def test_the_distance_to_the_front_is_the_nearest_of_those_that_all_accept():
+def test_pareto_distance_uses_the_nearest_acceptable_efficient_package():
     gains = np.array([[8.0, 2.0], [2.0, 8.0], [6.0, 1.0], [7.0, -1.0], [6.1, 1.2]])
     away = [s.distances(gains, i)["pareto"] for i in range(3)]
     assert away[:2] == [0.0, 0.0]

@@ -1,4 +1,4 @@
-"""R40-R47: what packages are worth to the parties, term by term; draws, red lines, vetoes."""
+"""Test the parties' gains from packages, their sampled preferences, red lines and vetoes (R40-R47)."""
 
 from __future__ import annotations
 
@@ -55,11 +55,8 @@ def gains(settings, worth, km2=KM2, shift=0.0):
     return Preferences(space_with(PACKAGES), values(settings), worth, shift).gains(km2)
 
 
-# -- by hand ---------------------------------------------------------------------------------------
-
-
 def by_hand(party, words, features, v, before):
-    """The gain of a package written out term by term, with nothing of the code's."""
+    """Compute the gain from a package term by term, independently of `Preferences`."""
     name = PARTIES[party].lower()
     rho = v[f"weight.{name}.discount"]
     chosen = {issue.name: words.get(issue.name, issue.options[0].name) for issue in issues()}
@@ -115,8 +112,8 @@ OTHER |= {"red_line.no-cession": 2.0, "stakes.army.600.russia": 0.6, "stakes.lin
 
 @pytest.mark.parametrize("shift", [0.0, 0.2, 0.65])
 @pytest.mark.parametrize("settings", [{}, OTHER], ids=["shipped", "other"])
-def test_r41_r44_r47_gains_are_what_pen_and_paper_give(settings, shift):
-    """Each party by a worth of its own; also where power has shifted already, by less than the terms would and more."""
+def test_r41_r44_r47_gains_match_an_independent_calculation(settings, shift):
+    """Cover different outcomes per party, and earlier power shifts both below and above the package's."""
     worth = np.random.default_rng(1).uniform(0, 1, (4, len(PACKAGES), len(FEATURES)))
     for (place, party), found in np.ndenumerate(gains(settings, worth, shift=shift)):
         features = dict(zip(FEATURES, worth[party, place], strict=True))
@@ -124,17 +121,14 @@ def test_r41_r44_r47_gains_are_what_pen_and_paper_give(settings, shift):
         assert found == pytest.approx(expected, abs=1e-12)
 
 
-def test_the_disputed_area_counts_by_what_is_left_of_it():
+def test_gains_from_territory_scale_with_the_remaining_disputed_area():
     weight = {p: float(values({})[f"weight.{PARTIES[p].lower()}.ground"]) for p in (RUSSIA, UKRAINE)}
     more, less = (gains({}, worth_of(4), km2=km2) for km2 in (5000.0, 3000.0))
     assert (more - less)[0] == pytest.approx(0.0)
     assert (more - less)[1] == pytest.approx([0.5 * 2 * weight[RUSSIA], -0.6 * 2 * weight[UKRAINE], 0.0, 0.0])
 
 
-# -- red lines -------------------------------------------------------------------------------------
-
-
-def test_by_default_russia_alone_refuses_what_it_says_it_will_not_accept():
+def test_by_default_only_russia_has_absolute_red_lines():
     whole = space_of()
     found = Preferences(whole, shipped({}), worth_of(whole.size)).gains(KM2)
     own = {"deployment": ("none",), "sequence": ("comprehensive",), "line": ("zone", "withdrawal")}
@@ -142,14 +136,14 @@ def test_by_default_russia_alone_refuses_what_it_says_it_will_not_accept():
     assert (np.delete(found, RUSSIA, axis=1) > REFUSED).all()
 
 
-def test_russia_refuses_nothing_that_every_package_holds_or_that_the_war_has_settled():
+def test_russia_does_not_refuse_unavoidable_or_obsolete_red_lines():
     first = space_of("line guarantee")  # all have the cease-fire first
     known = Preferences(first, shipped({}), worth_of(first.size))
     assert np.array_equal(known.gains(KM2)[:, RUSSIA] == REFUSED, first.has({"line": ("current",)}))
     assert (known.gains(0.0) > REFUSED).all()
 
 
-def test_what_russia_takes_to_be_its_due_is_no_gain_to_it_until_the_war_has_brought_it():
+def test_the_territorial_claim_lowers_russian_gains_while_the_area_is_disputed():
     modest, demanding = ({"weight.russia.aims": share} for share in (0.0, 1.0))
     less = gains(modest, worth_of(4)) - gains(demanding, worth_of(4))
     assert less[0, RUSSIA] == pytest.approx(values({})["weight.russia.ground"] * KM2 / 1000.0)
@@ -171,10 +165,7 @@ def test_a_red_line_is_a_cost_or_a_refusal():
                 assert absolute[place, party] == cost[place, party] == free[place, party]
 
 
-# -- the war, and time -----------------------------------------------------------------------------
-
-
-def test_a_shift_of_power_makes_the_war_that_returns_worse_and_no_other():
+def test_a_shift_of_power_affects_only_the_value_of_renewed_war():
     calm = [gains({"forecast.shift": s}, worth_of(4, violence=0.3, direct_war=0.1)) for s in (0.0, 0.5)]
     assert np.array_equal(*calm)
     brings = worth_of(4, **{"return": 0.6, "shifted": 0.4})
@@ -183,7 +174,7 @@ def test_a_shift_of_power_makes_the_war_that_returns_worse_and_no_other():
     assert np.array_equal(after[:, [US, EUROPE]], before[:, [US, EUROPE]])
 
 
-def test_r44_what_comes_later_is_worth_less_by_discounting_and_by_the_war_s_own_end():
+def test_r44_delay_is_discounted_by_time_and_by_the_possible_end_of_the_war():
     settings = {"weight.russia.discount": 0.4, "forecast.years": 5.0}
     known = Preferences(space_with(PACKAGES), values(settings), worth_of(4))
     assert known.waiting(RUSSIA, 0.7) == pytest.approx(math.exp(-(0.4 + 0.2) * 0.7))
@@ -207,9 +198,6 @@ def test_r42_the_front_moves_week_by_week_and_takes_donetsk_while_it_is_there():
     assert whole.donetsk == pytest.approx(max(0.0, 5500.0 - 0.6 * whole.taken))
     faster, same = Front(0.0, 5500.0, shift=0.3), Front(0.0, 5500.0)
     assert faster.advance(v, 0, WEEK, draw) == pytest.approx(1.3 * same.advance(v, 0, WEEK, draw))
-
-
-# -- draws -----------------------------------------------------------------------------------------
 
 
 def drawn_with(seed: int, replication: int, settings: dict[str, Any] | None = None) -> dict[str, Any]:
@@ -238,7 +226,7 @@ def test_r40_drawn_values_lie_in_their_ranges_and_follow_their_distribution_inde
     assert drawn_forecast == {f"forecast.{name}" for name in ("years", "tempo", "shift", "optimism")}
 
 
-def test_a_draw_is_indexed_by_its_key_so_that_a_new_parameter_moves_none():
+def test_preference_draws_are_indexed_by_parameter_key():
     asked = []
     drawn(values({}), frozenset(), lambda *at: asked.append(at) or (0.5, 0.5))
     keys = [key for key in schema() if is_drawn(key)]
@@ -246,14 +234,12 @@ def test_a_draw_is_indexed_by_its_key_so_that_a_new_parameter_moves_none():
     assert len(set(asked)) == len(keys)
 
 
-def test_what_somebody_set_is_not_drawn_and_moves_no_other_draw():
+def test_an_explicit_setting_is_not_sampled_and_changes_no_other_draw():
     free, fixed = drawn_with(3, 4), drawn_with(3, 4, {"forecast.years": 1.5, "red_line.no-cession": 0.9})
     changed = {key for key in free if free[key] != fixed[key]}
     assert changed == {"forecast.years", "red_line.no-cession"}
     assert fixed["forecast.years"] == 1.5 and fixed["red_line.no-cession"] == 0.9
 
-
-# -- vetoes ----------------------------------------------------------------------------------------
 
 VETOED = space_of("line guarantee term deployment monitoring")
 
@@ -285,7 +271,7 @@ def test_the_united_states_withholds_its_part_and_may_tie_it_to_donbas():
     assert not (admitted_by_us(VETOED, worse, "donbas") & ~left).any()
 
 
-def test_what_is_kept_whatever_becomes_of_the_peace_is_said_of_each_issue():
+def test_every_issue_states_how_long_its_value_lasts():
     lasts = {issue.name: issue.lasts for issue in issues()}
     assert {name for name, how in lasts.items() if how == "for good"} == {"line", "sequence"}
     guarded = {name for name, how in lasts.items() if how == "guarantee"}

@@ -1,4 +1,4 @@
-"""R40-R47, the rules of the talks, each against another way to the same number."""
+"""Compare each rule of the talks (R40-R47) with an independent calculation."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def test_a_draw_from_a_range_is_the_quantile_of_the_triangular_distribution(low,
     assert [triangular(low, mode, high, u) for u in shares] == pytest.approx(shape.ppf(shares), abs=1e-9)
 
 
-def test_a_flow_is_worth_its_discounted_expectation():
+def test_annuity_equals_the_discounted_integral():
     def flow(years: float) -> float:
         return math.exp(-0.08 * years) * math.exp(-0.5 * years)
 
@@ -41,7 +41,7 @@ def test_a_flow_is_worth_its_discounted_expectation():
 
 
 @pytest.mark.parametrize(("cost", "ground"), [(1.0, 0.25), (1.25, -0.08)])
-def test_a_war_is_worth_its_flow_until_it_ends(cost, ground):
+def test_war_value_is_its_annual_flow_times_the_annuity(cost, ground):
     flow = -cost + ground * 7.0 * 365.0 / 1000.0
     assert war_value(cost, ground, 7.0, 2.0, 0.08) == pytest.approx(flow * annuity(0.08, 0.5))
 
@@ -51,7 +51,7 @@ def test_ground_is_lost_in_the_disputed_area_only_while_any_is_left():
     assert ground_in_donetsk(10.0, 0.6, 2.0) == 2.0
 
 
-def test_later_years_weigh_what_is_left_of_the_peace():
+def test_later_years_are_weighted_by_discounted_survival():
     def left(years: float) -> float:
         return later_share(0.08, 0.2, 0.01, years)
 
@@ -60,7 +60,7 @@ def test_later_years_weigh_what_is_left_of_the_peace():
     assert later_weight(0.02, 2.0, 0.5, 0.0) == 0.0
 
 
-def test_a_rate_is_never_zero_and_tends_to_what_was_counted():
+def test_estimated_rates_are_positive_and_converge_to_the_observed_rate():
     assert rate_per_year(0.0, 256.0) == pytest.approx(0.5 / 256.0)
     assert rate_per_year(2000.0, 10_000.0) == pytest.approx(0.2, rel=1e-3)
     assert rate_per_year(0.0, 0.0) == 0.5
@@ -72,7 +72,7 @@ def test_a_gain_that_comes_later_is_discounted_and_lost_if_the_war_is_over_by_th
     assert waiting(0.08, years, 2.0) == pytest.approx(math.exp(-0.08 * years) * still)
 
 
-def test_what_is_believed_of_a_tier_is_the_posterior_mean():
+def test_believed_delivery_is_the_beta_posterior_mean():
     after = stats.beta(8.0 * 0.4 + 2.0, 8.0 * 0.6 + 5.0)
     assert believed_delivery(8.0, 0.4, 2.0, 5.0) == pytest.approx(float(after.mean()))
     assert believed_delivery(8.0, 0.4, 0.0, 0.0) == pytest.approx(0.4)
@@ -84,6 +84,6 @@ def test_power_shifts_with_the_length_of_a_pause(days, share):
     assert regrouped(days, 180.0) == pytest.approx(share)
 
 
-def test_a_breakdown_comes_as_an_exponential_time():
+def test_time_to_breakdown_is_exponential():
     assert breakdown_chance(0.4, 0.5) == pytest.approx(float(stats.expon(scale=2.5).cdf(0.5)))
     assert breakdown_chance(0.0, 3.0) == 0.0

@@ -1,4 +1,4 @@
-"""The table: sessions, rounds, deadline, breakdown, walkout; the two protocols; the mediator that learns; its log."""
+"""Test the negotiation model: its timetable, endings, two protocols, learning mediator and event log."""
 
 from __future__ import annotations
 
@@ -39,9 +39,6 @@ def rows_of(model, event):
     return [row for row in model.log if row.event == event]
 
 
-# -- the clock -------------------------------------------------------------------------------------
-
-
 CLOCKS = {
     "two weeks apart": (14.0, 4, 8.0, 180.0),
     "the last session is cut short": (10.0, 5, 12.0, 31.0),
@@ -53,7 +50,7 @@ CLOCKS = {
 
 @pytest.mark.parametrize(("apart", "rounds", "hours", "days"), CLOCKS.values(), ids=CLOCKS)
 @pytest.mark.parametrize("start", [0, 100 * DAY + 5 * HOUR])
-def test_rounds_are_held_when_due_and_who_speaks_knows_how_many_are_left(apart, rounds, hours, days, start):
+def test_rounds_follow_the_timetable_and_count_down_to_the_deadline(apart, rounds, hours, days, start):
     settings = talks_keys(session_days=apart, rounds=rounds, round_hours=hours, deadline_days=days)
     model, opens = played(PIE, settings, start=start), np.arange(0.0, days, apart) * 24.0
     due = sorted(at + k * hours for at in opens for k in range(rounds) if at + k * hours < days * 24.0)
@@ -96,7 +93,7 @@ def test_talks_break_down_at_the_instant_that_is_drawn():
         (80, 90, 80, EXHAUSTION),
     ],
 )
-def test_talks_end_with_what_comes_first_and_at_a_tie_with_the_war(deadline, horizon, exhaustion, outcome):
+def test_talks_end_at_the_earliest_limit_and_exhaustion_wins_ties(deadline, horizon, exhaustion, outcome):
     settings = talks_keys(deadline_days=deadline - 50.0)
     model = played(PIE, settings, start=50 * DAY, horizon=horizon * DAY, exhaustion=exhaustion * DAY)
     assert model.outcome == outcome and model.booked == model.now == 80 * DAY
@@ -107,7 +104,7 @@ def test_talks_end_with_what_comes_first_and_at_a_tie_with_the_war(deadline, hor
 
 
 @pytest.mark.parametrize("side", [0, 1])
-def test_who_sees_nothing_better_than_the_war_walks_out(side):
+def test_a_side_walks_out_if_it_prefers_war_to_every_package(side):
     gains = PIE.copy()
     gains[:, side] = -0.01
     model = played(gains)
@@ -115,14 +112,14 @@ def test_who_sees_nothing_better_than_the_war_walks_out(side):
     assert model.outcome == WALKOUT and end.actor == side and model.now == 0 and end.y == 0
 
 
-def test_who_sees_nothing_but_what_is_vetoed_walks_out():
+def test_a_side_walks_out_if_all_its_acceptable_packages_are_vetoed():
     gains = np.column_stack([np.where(X > 0.5, X, -1.0), np.full(SIZE, 0.1)])
     model = played(gains, vetoed=np.flatnonzero(X > 0.5))
     assert model.outcome == WALKOUT and rows_of(model, Event.TALKS_END)[0].actor == 0
     assert played(gains, vetoed=np.flatnonzero(X <= 0.5)).outcome == DEADLINE
 
 
-def test_the_war_goes_on_while_they_talk_and_is_booked_once():
+def test_territory_lost_during_talks_is_counted_once():
     front, alone = Front(0.0, 5500.0), Front(0.0, 5500.0)
     model = played(PIE, talks_keys(deadline_days=40.0, session_days=9.0), front=front, start=2 * DAY)
     moves = rows_of(model, Event.FRONT_MOVES)
@@ -137,10 +134,7 @@ def alternating(strategy, **settings):
     return talks_keys(protocol="alternating", russia=strategy, ukraine=strategy, **settings)
 
 
-# -- the log ---------------------------------------------------------------------------------------
-
-
-def test_the_log_tells_the_talks_in_order_and_in_words():
+def test_the_log_records_the_talks_in_order():
     model = played(PIE, alternating("boulware", boulware=0.01, deadline_days=40.0), vetoed=[3])
     assert model.outcome == AGREED  # in the last turn, when nothing is left to wait for
     assert [row.time for row in model.log] == sorted(row.time for row in model.log)
@@ -158,16 +152,13 @@ def test_the_log_tells_the_talks_in_order_and_in_words():
     assert venues == ["Abu Dhabi", "Geneva", "Istanbul"]
 
 
-def test_nothing_is_logged_where_no_log_is_kept_and_nothing_changes():
+def test_disabling_the_log_does_not_change_the_result():
     kept, bare = (table_of(PIE, {"talks.protocol": "alternating"}, keep_log=keep) for keep in (True, False))
     assert kept.run() == bare.run() and kept.now == bare.now and not bare.log and kept.log
 
 
-# -- alternating offers ----------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("strategy", ["boulware", "linear", "conceder", "tit-for-tat", "best-response"])
-def test_offers_alternate_and_are_better_than_war_for_who_makes_them_and_open(strategy):
+def test_offers_alternate_and_are_never_vetoed_or_worse_than_war(strategy):
     rng = np.random.default_rng(4)
     gains = rng.normal(0.0, 1.0, (SIZE, 2))
     gains[0] = 0.05
@@ -197,10 +188,7 @@ def test_a_boulware_concedes_later_than_a_conceder_in_days():
     assert slow.now > even.now + 14 * DAY > quick.now + 28 * DAY
 
 
-# -- one text --------------------------------------------------------------------------------------
-
-
-def test_a_text_is_tabled_both_answer_and_say_what_they_mind():
+def test_both_sides_reply_to_a_proposal_and_name_their_objections():
     """Three issues with options worth something; the mediator's texts are given, so all that follows is by hand."""
     space = space_of("army reconstruction sanctions")
     worth = np.array([[0.0, 3.0, -1.0], [0.0, 1.0, 2.0], [0.0, 0.5, 4.0]])  # to Russia, in that order
@@ -234,18 +222,15 @@ def test_a_text_that_both_accept_is_agreed():
 @pytest.mark.parametrize(
     ("side", "pressure", "agreed"), [(1, 0.09, False), (1, 0.11, True), (0, 0.39, False), (0, 0.41, True)]
 )
-def test_to_refuse_the_last_text_has_a_cost_which_is_less_for_russia(side, pressure, agreed, days, rounds):
+def test_rejecting_the_final_proposal_costs_russia_less_than_ukraine(side, pressure, agreed, days, rounds):
     gains = np.full((SIZE, 2), 1.0)
     gains[7, side] = -0.1
     model = played(gains, talks_keys(pressure=pressure, deadline_days=days), lambda m: Asked(m, [7]))
     assert (model.agreed == 7) == agreed and model.progress.rounds == rounds
 
 
-# -- the mediator learns ---------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("accepted", [True, False])
-def test_bayes_rule_of_one_answer_is_written_out(accepted):
+def test_the_posterior_after_one_reply_follows_bayes_rule(accepted):
     guess = AcceptanceModel(2, exponent=1.0, surprise=0.2)
     guess.informed(np.array([[0.9, 0.1], [1.0, 1.0]], np.float32))
     guess.hears(0, accepted, 0.5)  # both insist on .5 of 1
@@ -282,7 +267,7 @@ class Sloped:
         return self.start[:, side] + self.slope[:, side] * area
 
 
-def test_ruling_out_packages_leaves_every_chance_as_it_is():
+def test_pruning_packages_does_not_change_acceptance_probabilities():
     rng, size = np.random.default_rng(3), 2500
     start, slope = rng.normal(-1.0, 1.0, (size, 2)), rng.normal(0.0, 2e-4, (size, 2))
     offsets = [-50.0, *np.zeros(11)]  # under the first hypothesis no package is worth having
@@ -302,7 +287,7 @@ def test_ruling_out_packages_leaves_every_chance_as_it_is():
 
 
 def broker(gains, rng, count, doubt):
-    """A mediator that learns; its hypotheses are of the right kind, and none is true."""
+    """Return a factory for a mediator whose hypotheses are noisy versions of the true gains."""
     prior = Prior([Fixed(gains + rng.normal(0.0, doubt, gains.shape)) for _ in range(count)])
     return lambda model: USMediator(model, Fixed(gains), prior)
 
@@ -321,13 +306,10 @@ def test_a_mediator_that_learns_comes_to_an_agreement():
     assert len(rounds) >= 8 and np.mean(rounds) > 1
 
 
-# -- all of them -----------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("protocol", ["mediated", "alternating"])
 @pytest.mark.parametrize("strategy", sorted(STRATEGIES))
-def test_every_way_of_bargaining_comes_to_an_end(protocol, strategy):
-    """Against every other, and itself: a package that both can bear, or none."""
+def test_every_pair_of_strategies_terminates_reproducibly(protocol, strategy):
+    """Any agreement must be acceptable to both sides."""
     rng = np.random.default_rng(7)
     for seed, other in enumerate(sorted(STRATEGIES), 1):
         gains = rng.normal(0.1, 0.5, (SMALL.size, 2))
@@ -346,14 +328,14 @@ def test_every_way_of_bargaining_comes_to_an_end(protocol, strategy):
 
 
 def learnt(drawn: dict[str, Any], likeliest: dict[str, Any]) -> list[float]:
-    """What two who learn come to think of the other's issues; gains are the same whatever is said of the parameters."""
+    """Return the issue weights that two Bayesian negotiators infer, with fixed gains and varied parameters."""
     gains = np.random.default_rng(3).normal(0.1, 0.5, (SMALL.size, 2))
     settings = alternating("bayesian", hypotheses=20, surprise=0.05)
     model = played(gains, settings | drawn, space=SMALL, guess=gains * 0.5, likeliest=settings | likeliest)
     return [float(factor) for mind in model.table.principals for factor in mind.negotiator.factors]
 
 
-def test_who_learns_starts_from_the_likeliest_stakes_of_the_other_and_not_from_those_drawn():
+def test_bayesian_negotiators_use_public_and_not_private_stakes():
     secret = {f"stakes.{issue}.russia": v for issue, v in (("army.600", 2.0), ("sanctions.lifted", -3.0))}
     secret |= {f"stakes.{issue}.ukraine": v for issue, v in (("army.600", -3.0), ("sanctions.phased", 2.0))}
     assert learnt(secret, {}) == learnt({}, {}) != learnt({}, secret)

@@ -1,4 +1,4 @@
-"""Packages of the talks: data that are well-formed, coherent spaces, and the cease-fires that terms set up."""
+"""Test the data of the talks, the sets of compatible packages, and the scenarios that packages create."""
 
 from __future__ import annotations
 
@@ -33,17 +33,14 @@ OPTIONS = [(issue.name, option) for issue in issues() for option in issue.option
 IDS = [f"{name}.{option.name}" for name, option in OPTIONS]
 
 
-# -- the data --------------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize(("issue", "option"), OPTIONS, ids=IDS)
-def test_an_option_says_where_it_comes_from_and_names_what_exists(issue, option):
+def test_every_option_has_a_source_and_valid_references(issue, option):
     assert option.status in STATUSES and option.source and option.label
     for party, (low, mode, high) in option.worth.items():
         assert party in PARTIES and low <= mode <= high
-    law = {f"framework.{key}" for key in frameworks.schema()}
+    framework_keys = {f"framework.{key}" for key in frameworks.schema()}
     for key in option.set:
-        assert key in ceasefire_schema() or key in law, key
+        assert key in ceasefire_schema() or key in framework_keys, key
     for key, factor in option.scale.items():
         assert key in ceasefire_schema() and isinstance(ceasefire_schema()[key].value, float), key
         assert 0.0 < factor != 1.0
@@ -71,8 +68,8 @@ def test_a_red_line_belongs_to_a_party_and_can_be_crossed(line):
     assert crossed.any() and not crossed.all()
 
 
-def test_the_first_option_of_an_issue_is_the_yardstick_of_the_others():
-    """Nothing is worth anything by itself in the package of first options, and that package goes together."""
+def test_the_first_option_of_each_issue_is_a_neutral_reference():
+    """The first options have no direct value and are compatible with each other."""
     assert all(not issue.options[0].worth and not issue.options[0].scale for issue in issues())
     assert code_of({}) == 0 and 0 in space().codes
 
@@ -84,7 +81,7 @@ def test_every_parameter_of_the_talks_lies_in_its_range_and_names_its_source():
             assert spec.min <= spec.low <= float(spec.value) <= spec.high <= spec.max, key
 
 
-def test_every_party_has_a_stake_of_every_option_and_a_cost_of_its_red_lines():
+def test_every_option_value_and_red_line_is_a_parameter():
     stakes = {key for key in parameters.schema() if key.startswith("stakes.")}
     assert len(stakes) == len(OPTIONS) * len(PARTIES)
     option = next(o for name, o in OPTIONS if (name, o.name) == ("sanctions", "lifted"))
@@ -93,10 +90,7 @@ def test_every_party_has_a_stake_of_every_option_and_a_cost_of_its_red_lines():
     assert {f"red_line.{line.name}" for line in red_lines()} <= set(parameters.schema())
 
 
-# -- spaces ----------------------------------------------------------------------------------------
-
-
-def test_the_whole_space_is_what_goes_together_and_nothing_else():
+def test_the_full_space_contains_exactly_the_compatible_packages():
     every = Space(np.indices([len(issue.options) for issue in issues()], np.int8).reshape(len(NAMES), -1).T)
     clashes = [every.has({name: (o.name,)}) & ~every.has(o.needs) for name, o in OPTIONS if o.needs]
     coherent = ~np.any(clashes, axis=0)
@@ -107,7 +101,7 @@ def test_the_whole_space_is_what_goes_together_and_nothing_else():
     assert 40_000 < space().size < every.size
 
 
-def test_codes_are_numbers_of_packages_and_come_back():
+def test_package_codes_round_trip():
     codes = space().codes
     assert (np.diff(codes) > 0).all()
     for place in np.linspace(0, space().size - 1, 300).astype(int).tolist():
@@ -129,7 +123,7 @@ def test_released_package_codes_keep_their_meaning():
 
 
 def tabled(on_the_table, shown, **narrowed):
-    """The packages of a table, by their options of the issues shown."""
+    """List the packages under negotiation by their options for the issues in `shown`."""
     packages = map(package_words, space(on_the_table, tuple(narrowed.items())).codes)
     return sorted(" ".join(package[issue] for issue in shown.split()) for package in packages)
 
@@ -137,7 +131,7 @@ def tabled(on_the_table, shown, **narrowed):
 RESPONDING = ["ad-hoc", "collective-defence", "multi-tier", "multi-tier-europe"]
 
 
-def test_a_closed_issue_is_settled_by_its_first_option_that_is_left_and_goes_with_the_rest():
+def test_a_closed_issue_takes_its_first_permitted_compatible_option():
     settled = [f"{name} 5 none current" for name in RESPONDING]
     settled += ["none 0 none current", "observe-only 0 none current"]
     assert tabled("guarantee", "guarantee term deployment line") == settled
@@ -145,7 +139,7 @@ def test_a_closed_issue_is_settled_by_its_first_option_that_is_left_and_goes_wit
     assert found == ["800 zone", "uncapped zone"]
 
 
-def test_narrowing_an_issue_takes_no_package_off_the_table_in_which_it_makes_no_sense():
+def test_restricting_an_issue_keeps_packages_to_which_it_does_not_apply():
     bound = [f"{name} two-sided" for name in RESPONDING] + ["none one-sided", "observe-only one-sided"]
     assert tabled("guarantee binding", "guarantee binding", binding="two-sided") == bound
     found = tabled("guarantee term", "guarantee term", guarantee="none|article-5", term="50|15")
@@ -175,15 +169,13 @@ def test_narrowing_an_issue_takes_no_package_off_the_table_in_which_it_makes_no_
         ({"worth.years": 6.0}, ("worth.years", "at most 5")),
     ],
 )
-def test_a_bad_table_is_refused_with_what_is_allowed(settings, said):
+def test_invalid_settings_are_rejected_with_the_allowed_values(settings, said):
     with pytest.raises(BadInput) as caught:
         resolve_talks(settings=settings)
     for part in said:
         assert part in str(caught.value)
     assert "\n" not in str(caught.value)
 
-
-# -- terms -----------------------------------------------------------------------------------------
 
 SETTING = resolve_talks()
 PLAN = {"guarantee": "multi-tier", "term": "15", "deployment": "rear"}
@@ -205,14 +197,14 @@ def scenario_of(**words: str) -> Scenario:
         ("multi-tier-europe", {"guarantee": "multi-tier-europe"}),
     ],
 )
-def test_a_package_is_the_shipped_framework_but_for_its_term(framework, change):
+def test_a_package_equals_the_built_in_framework_except_for_its_term(framework, change):
     found = ceasefire(SETTING, code_of(PLAN | change))
     assert found.digest() == resolve(framework, settings={"entry.term_days": 5479.0}).digest()
     assert found.digest() != resolve(framework).digest()
 
 
 @pytest.mark.parametrize("framework", ["observe-only", "none"])
-def test_without_a_guarantee_a_package_is_the_shipped_framework(framework):
+def test_a_package_without_a_guarantee_equals_the_built_in_framework(framework):
     assert scenario_of(guarantee=framework).digest() == resolve(framework).digest()
 
 
@@ -262,7 +254,7 @@ def test_binding_both_sides_adds_consequences_for_ukraine_alone():
         assert set(WARNING) <= set(tiers[0].measures.Ukraine.value)
 
 
-def test_scales_multiply_and_settings_of_the_study_come_first():
+def test_option_multipliers_compound_and_apply_after_user_settings():
     both = scenario_of(line="withdrawal", army="600")
     base = float(resolve().values["halting.by_ukraine"])
     assert both.values["halting.by_ukraine"] == pytest.approx(base * 0.85 * 0.86)

@@ -1,4 +1,4 @@
-"""Sweeps on a cluster of real Dask processes: the same bytes, whoever is killed, and nobody works who may not."""
+"""Test sweeps on a local Dask cluster: identical results, killed processes and incompatible workers."""
 
 from __future__ import annotations
 
@@ -68,13 +68,10 @@ def nothing_left(folder: Path) -> bool:
     return list((folder / ".tmp").iterdir()) == [] and not (folder / "lease").exists()
 
 
-# -- the same bytes ----------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize(
     "engine", ["tests.support.toy_engines:simulate", "tests.support.toy_engines:simulate_many"]
 )
-def test_a_cluster_leaves_the_same_bytes(tmp_path, two, whole, engine):
+def test_a_cluster_writes_the_same_bytes_as_local_workers(tmp_path, two, whole, engine):
     folder = sweep(tmp_path / "out", cluster=two.address, workers=None, simulate=engine)
     assert stored(folder) == whole
     assert inspect_folder(folder).complete and nothing_left(folder)
@@ -82,7 +79,7 @@ def test_a_cluster_leaves_the_same_bytes(tmp_path, two, whole, engine):
 
 @pytest.mark.parametrize("engine", ["compiled", pytest.param("mesa", marks=pytest.mark.long)])
 @pytest.mark.usefixtures("unrendered")
-def test_the_command_leaves_the_same_bytes_on_one_worker_under_a_nanny_and_here(tmp_path, env, engine):
+def test_the_command_gives_the_same_results_locally_and_under_a_dask_nanny(tmp_path, env, engine):
     (tmp_path / "study.toml").write_text(CALIBRATED_STUDY)
     words = ("sweep", str(tmp_path / "study.toml"), "--engine", engine, "--out")
     with cluster(tmp_path, env) as one:
@@ -108,13 +105,10 @@ def other_runs(scenario: Any, seed: int, replication: int) -> dict[str, Any]:
     return simulate_at_once(scenario, seed, replication) | {"violence": 99.0}
 
 
-# -- who is killed -----------------------------------------------------------------------------------
-
-
 def under_fire(
     room: Path, env: dict[str, str], study: Study, seed: int, mean: float, most: int
 ) -> tuple[dict[str, str], int]:
-    """A sweep whose two workers are killed as a Poisson process and started again: what it stored, and the kills."""
+    """Run a sweep while killing and restarting workers at random; return its file digests and the kill count."""
     draw, over, kills = random.Random(seed), threading.Event(), 0
 
     with cluster(room, env, workers=2) as target:
@@ -155,7 +149,7 @@ def test_workers_killed_as_a_poisson_process_change_no_byte(tmp_path, env, runs,
     assert kills >= least, "too few kills to say anything"
 
 
-def test_a_scheduler_that_is_killed_ends_the_sweep_which_goes_on_here(tmp_path, env, whole):
+def test_a_sweep_resumes_locally_after_its_scheduler_is_killed(tmp_path, env, whole):
     folder = tmp_path / "out"
     with cluster(tmp_path, env, workers=1) as doomed:
         killer = threading.Thread(
@@ -169,7 +163,7 @@ def test_a_scheduler_that_is_killed_ends_the_sweep_which_goes_on_here(tmp_path, 
     assert stored(sweep(folder, resume=True)) == whole
 
 
-def test_the_command_says_how_to_go_on_and_an_interrupt_ends_it_with_130(tmp_path, env, two):
+def test_an_interrupt_exits_with_130_and_prints_how_to_resume(tmp_path, env, two):
     (tmp_path / "study.toml").write_text(
         COMMAND_STUDY.replace("days = 2", "days = 365").replace("= 12", "= 50000")
     )
@@ -185,11 +179,8 @@ def test_the_command_says_how_to_go_on_and_an_interrupt_ends_it_with_130(tmp_pat
     assert nothing_left(folder)
 
 
-# -- who may not take part -----------------------------------------------------------------------------
-
-
 def other_version(room: Path) -> Path:
-    """A copy of the repository in which a rule is another."""
+    """Copy the repository and modify one rule file."""
     copy = room / "copy"
     for name in FOLDERS:
         shutil.copytree(ROOT / name, copy / name, ignore=shutil.ignore_patterns("__pycache__"))
@@ -200,9 +191,7 @@ def other_version(room: Path) -> Path:
     return copy
 
 
-def test_a_worker_of_another_version_is_refused_by_name_and_a_late_one_that_is_right_does_the_work(
-    tmp_path, env, whole, capsys
-):
+def test_an_incompatible_worker_is_named_and_a_compatible_one_does_the_work(tmp_path, env, whole, capsys):
     copy = other_version(tmp_path)
     path = os.pathsep.join([str(copy), str(copy / "tests")])
     with cluster(tmp_path, env) as mixed:
@@ -247,9 +236,6 @@ def test_a_worker_needs_no_file_of_the_sweep(tmp_path, env, whole):
         assert stored(sweep(hidden / "out", cluster=apart.address, workers=None)) == whole
 
 
-# -- poison --------------------------------------------------------------------------------------------
-
-
 FEW = STUDY.model_copy(update={"runs": 20, "parameters": {"reliability": (0.5,)}})
 
 
@@ -259,7 +245,7 @@ def rows_of(folder: Path) -> Any:
     return load(folder, ("status", "error", "replication", "arm", "violence"))
 
 
-def test_a_poisonous_run_is_the_same_row_as_it_is_here(tmp_path, two):
+def test_a_crashing_run_gives_the_same_row_locally_and_on_a_cluster(tmp_path, two):
     far = sweep(tmp_path / "far", study=FEW, simulate=poison, cluster=two.address, workers=None, bare=True)
     here = sweep(tmp_path / "here", study=FEW, simulate=poison, bare=True)
     rows = rows_of(far)
@@ -271,7 +257,7 @@ def test_a_poisonous_run_is_the_same_row_as_it_is_here(tmp_path, two):
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="looks at who watches")
-def test_a_run_that_takes_its_whole_worker_along_costs_one_row(tmp_path, env):
+def test_a_run_that_kills_its_dask_worker_fails_alone(tmp_path, env):
     """Dask gives up at the first death, since each further one costs the start of a worker."""
     over = threading.Event()
     with cluster(tmp_path, env | {"DASK_DISTRIBUTED__SCHEDULER__ALLOWED_FAILURES": "0"}, 1) as target:
@@ -296,26 +282,21 @@ def test_a_run_that_takes_its_whole_worker_along_costs_one_row(tmp_path, env):
     assert nothing_left(folder)
 
 
-# -- what is given -------------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize(
     "address", ["here", "http://here:1", "tcp://here", "tcp://:8786", "tcp://here:0", "tcp://here:70000", ""]
 )
-def test_an_address_that_is_none_is_bad_input(tmp_path, address):
+def test_a_malformed_address_is_rejected(tmp_path, address):
     with pytest.raises(BadInput, match=r"--cluster: got .*; allowed: tcp://HOST:PORT or tls://HOST:PORT"):
         sweep(tmp_path / "out", cluster=address, workers=None)
     assert not (tmp_path / "out").exists()
 
 
-def test_workers_cannot_be_counted_beside_a_cluster(tmp_path, nobody):
+def test_workers_and_cluster_are_mutually_exclusive(tmp_path, nobody):
     with pytest.raises(BadInput, match="--workers: got 3"):
         sweep(tmp_path / "out", cluster=f"tcp://{nobody}", workers=3)
 
 
-def test_an_address_nobody_listens_at_ends_the_sweep_before_anything_is_written(
-    tmp_path, nobody, monkeypatch
-):
+def test_an_unreachable_scheduler_fails_before_anything_is_written(tmp_path, nobody, monkeypatch):
     monkeypatch.setattr("experiments.running.cluster.CONNECT_SECONDS", 1.0)
     with pytest.raises(RunFailed, match=rf"no Dask scheduler could be reached at tcp://{nobody} \("):
         sweep(tmp_path / "out", cluster=f"tcp://{nobody}", workers=None)
@@ -335,7 +316,7 @@ def test_tls_without_certificates_says_what_to_set(tmp_path, nobody):
 
 
 @pytest.mark.parametrize("said", [b"", b"SSH-2.0-OpenSSH_9.6\r\n", b"HTTP/1.1 400 Bad Request\r\n\r\n"])
-def test_a_port_on_which_something_else_listens_is_told_from_a_scheduler(said, monkeypatch):
+def test_another_kind_of_server_is_not_mistaken_for_a_scheduler(said, monkeypatch):
     monkeypatch.setattr("experiments.running.cluster.CONNECT_SECONDS", 1.0)
     with socket.create_server(("127.0.0.1", 0)) as server:
 

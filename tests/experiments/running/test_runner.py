@@ -1,4 +1,4 @@
-"""The runner among runs that raise, hang, leave and are killed: each costs one row."""
+"""Test that a run that raises, hangs or crashes becomes one failed row and affects no other run."""
 
 from __future__ import annotations
 
@@ -36,14 +36,14 @@ BAD = 3  # the replication that misbehaves
 
 @dataclass(frozen=True)
 class Scenario:
-    """What a misbehaving run needs to know."""
+    """Selects how the faulty replication fails."""
 
     how: str = "well"
     folder: str = ""
 
 
 def behave(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
-    """A run that behaves as its scenario says, at one replication."""
+    """Simulate a toy run that fails at replication `BAD` in the way that the scenario selects."""
     if replication == BAD:
         _misbehave(scenario)
     return {"violence": seed + replication / 8, "ending": "survived"}
@@ -79,7 +79,7 @@ def return_rubbish(scenario: Scenario, seed: int, replication: int) -> dict[str,
 
 
 def behave_together(scenario: Scenario, seed: int, replications: range) -> dict[str, Any]:
-    """The same runs, many at once."""
+    """Simulate the runs of `behave` as a batch engine."""
     if BAD in replications:
         _misbehave(scenario)
     violence = np.array([seed + replication / 8 for replication in replications])
@@ -98,7 +98,7 @@ def tasks_of(
 
 
 def run(scenario: Scenario, simulate: Any = behave, order: Any = list, **options: Any) -> dict[str, bytes]:
-    """The stored shards, byte for byte, and what the tracebacks say."""
+    """Run three shards, and return their bytes and failure logs by name."""
     found: dict[str, Receipt] = {}
 
     def deliver(receipt: Receipt) -> None:
@@ -127,7 +127,7 @@ def flat(stored: dict[str, bytes]) -> list[dict[str, Any]]:
 
 
 def one_bad(stored: dict[str, bytes]) -> dict[str, Any]:
-    """The failed run, having made sure that all others are as they should be."""
+    """Check that only replication `BAD` failed, and return its row."""
     rows = flat(stored)
     assert [row["replication"] for row in rows] == list(range(18))
     for row in rows:
@@ -157,7 +157,7 @@ def test_bytes_depend_neither_on_workers_nor_on_order_nor_on_the_engine(alone, w
 
 
 @ENGINES
-def test_a_task_needs_no_worker_and_no_folder_and_may_be_done_twice(tmp_path, alone, engine):
+def test_run_shard_is_repeatable_and_writes_no_files(tmp_path, alone, engine):
     first, second = ([run_shard(task) for task in tasks_of(tmp_path, Scenario(), engine)] for _ in range(2))
     assert first == second
     assert [(row["replication"], row["error"]) for row in flat(alone)] == [(k, None) for k in range(18)]
@@ -175,7 +175,7 @@ def test_a_task_needs_no_worker_and_no_folder_and_may_be_done_twice(tmp_path, al
         ("killed", "SIGKILL" if KILL != signal.SIGTERM else "exit code 15"),
     ],
 )
-def test_a_run_that_raises_or_takes_its_worker_along_costs_one_row_whoever_ran_it(how, said):
+def test_a_run_that_raises_or_crashes_fails_alone_with_any_engine(how, said):
     runs = [run(Scenario(how), engine, workers=n) for engine in (behave, behave_together) for n in (1, 3)]
     for stored in runs:
         bad = one_bad(stored)
@@ -185,7 +185,7 @@ def test_a_run_that_raises_or_takes_its_worker_along_costs_one_row_whoever_ran_i
 
 
 @ENGINES
-def test_a_run_that_hangs_costs_one_row_and_its_time(engine):
+def test_a_run_that_hangs_times_out_alone(engine):
     began = time.monotonic()
     bad = one_bad(run(Scenario("hang"), engine, run_timeout=2.0))
     assert bad["error"] == "no result within 2 seconds"
@@ -194,12 +194,12 @@ def test_a_run_that_hangs_costs_one_row_and_its_time(engine):
 
 @pytest.mark.skipif(sys.platform != "linux", reason="memory is limited where the system can")
 @ENGINES
-def test_a_run_that_eats_memory_costs_one_row(engine):
+def test_a_run_that_exceeds_the_memory_limit_fails_alone(engine):
     bad = one_bad(run(Scenario("eat"), engine, memory=2**29))
     assert bad["error"] == f"MemoryError: the run needs more memory than {RUN_MEMORY // 2**20} MiB"
 
 
-def test_many_poisonous_runs_in_one_shard_cost_a_row_each():
+def test_several_crashing_runs_in_one_shard_fail_individually():
     rows = flat(run(Scenario(), behave_badly))
     assert [row["replication"] for row in rows if row["status"] == "failed"] == [1, 4, 7, 10, 13, 16]
     assert {row["error"] for row in rows} == {None, "the worker process ended with exit code 9"}
@@ -213,7 +213,7 @@ def behave_badly(scenario: Scenario, seed: int, replications: range) -> dict[str
 
 
 @ENGINES
-def test_a_worker_killed_from_outside_costs_nothing(tmp_path, alone, engine):
+def test_a_worker_killed_from_outside_loses_no_runs(tmp_path, alone, engine):
     assert run(Scenario("killed once", str(tmp_path)), engine) == alone
     assert (tmp_path / "mark").exists()
 
@@ -232,7 +232,7 @@ def test_a_text_that_cannot_be_stored_fails_its_run():
 
 
 def return_half_a_character(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
-    """Runs whose outcome, or whose error, is no text."""
+    """Simulate runs whose outcome or error contains a lone surrogate."""
     if replication == BAD:
         raise ValueError("half \ud800")
     return {"ending": "half \ud800" if replication % 2 else "whole"}
@@ -273,7 +273,7 @@ def test_workers_that_cannot_start_end_the_sweep(tmp_path, monkeypatch, line, sa
 
 
 @pytest.mark.skipif(os.name != "posix", reason="signals to a process group")
-def test_an_interrupt_stops_all_workers_and_passes_on(tmp_path):
+def test_an_interrupt_stops_all_workers_and_is_reraised(tmp_path):
     (tmp_path / "slow.py").write_text(
         textwrap.dedent("""
         import os, pathlib, time
@@ -314,10 +314,10 @@ def test_an_interrupt_stops_all_workers_and_passes_on(tmp_path):
 
 
 def ends_after_interrupt(folder: Path, steps: int) -> bool:
-    """Whether a sweep ends if Ctrl-C strikes the calling thread at so many returns after the first shard is done."""
+    """Return whether a sweep stops if Ctrl-C arrives `steps` function returns after its first shard."""
     delivered, counted, struck = [], itertools.count(), []
 
-    class Crew:
+    class FakePool:
         def room(self):
             return 2
 
@@ -339,7 +339,7 @@ def ends_after_interrupt(folder: Path, steps: int) -> bool:
                 [tasks],
                 delivered.append,
                 progress=False,
-                hire=lambda *_: nullcontext(Crew()),
+                hire=lambda *_: nullcontext(FakePool()),
             )
         except KeyboardInterrupt:
             struck.append(True)
@@ -358,7 +358,7 @@ def test_a_sweep_ends_wherever_an_interrupt_strikes(tmp_path):
         assert ends_after_interrupt(tmp_path, steps), steps
 
 
-def test_bad_input_comes_back_whole_from_another_process():
+def test_bad_input_survives_pickling():
     said = BadInput("tier_2.deadline_hours", "soon", "a number", where="my.toml", nearest="tier_1")
     back = pickle.loads(pickle.dumps(said))
     assert str(back) == str(said) and vars(back) == vars(said)

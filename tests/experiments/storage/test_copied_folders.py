@@ -107,9 +107,6 @@ def follow(advice: str, folder: Path, backup: Path | None = None) -> None:
     shutil.copy(backup / restore[1], folder / restore[1])
 
 
-# -- Git and system files --------------------------------------------------------------------------
-
-
 @needs_git
 @pytest.mark.parametrize("name", RELEASED)
 def test_released_folders_open_after_git_and_a_file_manager(name, tmp_path):
@@ -198,9 +195,6 @@ def test_files_can_be_stored_after_the_empty_temporary_folder_was_dropped(tmp_pa
     printed("verify", str(folder))
 
 
-# -- Changed files ---------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("name", ["effect.csv", "headline.csv", "likely.json"])
 @pytest.mark.parametrize("change", [save_in_a_spreadsheet, Path.unlink])
 def test_a_changed_derived_file_is_reported_but_does_not_block_the_runs(tmp_path, name, change, capsys):
@@ -258,9 +252,6 @@ def test_converted_line_ends_in_a_run_file_are_damage(tmp_path, name):
     path.write_bytes(path.read_bytes().replace(b"\n", b"\r\n"))
     with pytest.raises(CeasefireError, match=f"{name} is damaged"):
         Results(tmp_path / "semantics-7")
-
-
-# -- Advice ----------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(

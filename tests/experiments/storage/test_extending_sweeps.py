@@ -20,7 +20,7 @@ simulated: list[tuple[Any, int]] = []
 
 
 class Killed(Exception):
-    """Stands for a kill between two shards."""
+    """Simulates a kill between two shards."""
 
 
 def simulate(scenario: Any, seed: int, replication: int) -> dict[str, Any]:
@@ -89,7 +89,7 @@ GROWN = {
 
 
 @pytest.mark.parametrize(("small", "large"), GROWN.values(), ids=GROWN)
-def test_what_is_missing_is_added_as_if_all_had_been_run_at_once(small, large, tmp_path):
+def test_an_extended_sweep_equals_one_that_was_run_at_once(small, large, tmp_path):
     whole = run(tmp_path / "whole", large)
     needed = set(simulated)
     simulated.clear()

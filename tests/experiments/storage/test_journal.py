@@ -1,4 +1,4 @@
-"""The renewal resumes: every long step keeps what it has finished, however it is stopped, and leaves no process."""
+"""Test that the long steps that regenerate published results resume after interruption and leave no processes."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def kept(tmp_path, monkeypatch):
 
 
 def calls_of(monkeypatch, module, name, stop_at=None):
-    """Notes the first argument of each call, and presses Ctrl-C at one of them."""
+    """Record the first argument of each call to a function, and raise KeyboardInterrupt at call `stop_at`."""
     real, calls = getattr(module, name), []
 
     def noted(first, *rest, **named):
@@ -48,7 +48,7 @@ def calls_of(monkeypatch, module, name, stop_at=None):
     return calls
 
 
-def test_entries_outlive_two_torn_ends_and_go_when_the_work_is_done(kept):
+def test_journal_entries_survive_truncation_and_are_deleted_on_success(kept):
     for number in range(2):
         with suppress(KeyboardInterrupt), journal.journal("work") as known:
             known[f"entry {number}"] = number
@@ -140,7 +140,7 @@ renewal()
 @posix
 @pytest.mark.slow
 @pytest.mark.parametrize("number", ["SIGTERM", "SIGKILL"])
-def test_a_signal_to_the_renewal_alone_ends_its_step(number, env, tmp_path):
+def test_a_signal_to_the_parent_command_ends_its_running_step(number, env, tmp_path):
     compiled = os.environ.get("CEASEFIRE_CACHE") or platformdirs.user_cache_dir("ceasefire")
     own = {"XDG_CACHE_HOME": str(tmp_path), "CEASEFIRE_CACHE": compiled}
     warm()

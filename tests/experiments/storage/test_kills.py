@@ -1,4 +1,4 @@
-"""Kill -9 at any instant and go on: the same bytes as without; only one writes, and a dead one does not hold."""
+"""Test that killed sweeps resume to identical results, and that only one process can write to a folder."""
 
 from __future__ import annotations
 
@@ -40,8 +40,10 @@ def whole(tmp_path_factory):
     return stored(sweep(tmp_path_factory.mktemp("whole") / "out"))
 
 
-def kill_and_go_on(tmp_path: Path, env: dict[str, str], whole: dict[str, str], kills: int, seed: int) -> None:
-    """Kill sweeps at random instants, going on with the same folder until it is whole, then with a new one."""
+def kill_and_resume(
+    tmp_path: Path, env: dict[str, str], whole: dict[str, str], kills: int, seed: int
+) -> None:
+    """Kill and resume sweeps at random times, and compare each finished folder with an uninterrupted one."""
     draw, number, partly, done = random.Random(seed), 0, 0, 0
     while done < kills:
         folder = tmp_path / f"out{number}"
@@ -74,13 +76,13 @@ def kill_and_go_on(tmp_path: Path, env: dict[str, str], whole: dict[str, str], k
     assert partly >= kills // 8, "too few kills hit a sweep half done to say anything"
 
 
-def test_killed_at_random_instants_and_gone_on_with_it_is_the_same(tmp_path, env, whole):
-    kill_and_go_on(tmp_path, env, whole, kills=12, seed=1)
+def test_a_sweep_killed_at_random_times_resumes_to_the_same_bytes(tmp_path, env, whole):
+    kill_and_resume(tmp_path, env, whole, kills=12, seed=1)
 
 
 @pytest.mark.long
-def test_killed_at_many_random_instants_and_gone_on_with_it_is_the_same(tmp_path, env, whole):
-    kill_and_go_on(tmp_path, env, whole, kills=200, seed=2)
+def test_a_sweep_killed_200_times_resumes_to_the_same_bytes(tmp_path, env, whole):
+    kill_and_resume(tmp_path, env, whole, kills=200, seed=2)
 
 
 @pytest.mark.parametrize("kills", [2, pytest.param(20, marks=pytest.mark.long)])
@@ -145,8 +147,6 @@ def test_asking_git_takes_no_lock(tmp_path, monkeypatch):
     assert (tmp_path / ".git" / "index").read_bytes() != before, "the test would not have seen a lock taken"
 
 
-# -- leases ----------------------------------------------------------------------------------------
-
 HOLDER = """
 import sys
 from pathlib import Path
@@ -164,7 +164,7 @@ except FolderInUse as error:
 
 
 def race(folder: Path, env: dict[str, str], count: int) -> list[tuple[subprocess.Popen[str], str]]:
-    """Processes that ask for a folder at once, each with its answer. The winner holds it until its input ends."""
+    """Start processes that lock a folder at once, and return each with its reply. The winner waits for input."""
     words = [sys.executable, "-c", HOLDER, str(folder)]
     racers = [start(words, env, cwd=ROOT, stdin=subprocess.PIPE) for _ in range(count)]
     assert {racer.stdout.readline() for racer in racers} == {"ready\n"}
@@ -174,7 +174,7 @@ def race(folder: Path, env: dict[str, str], count: int) -> list[tuple[subprocess
 
 
 @pytest.mark.parametrize("trial", range(3))
-def test_of_eight_that_begin_at_once_one_holds_the_folder(tmp_path, env, trial):
+def test_exactly_one_of_eight_racing_processes_gets_the_lock(tmp_path, env, trial):
     racers = race(tmp_path, env, 8)
     errors = [racer.communicate(timeout=60)[1] for racer, _ in racers]
     (winner,) = [racer for racer, answer in racers if answer == "held\n"]
@@ -182,7 +182,7 @@ def test_of_eight_that_begin_at_once_one_holds_the_folder(tmp_path, env, trial):
     assert not (tmp_path / "lease").exists()
 
 
-def test_a_dead_holder_s_lease_is_taken_over(tmp_path, env):
+def test_the_lock_of_a_dead_process_is_taken_over(tmp_path, env):
     ((first, _),) = race(tmp_path, env, 1)
     kill_group(first)
     assert json.loads((tmp_path / "lease").read_bytes())["pid"] == first.pid
@@ -201,9 +201,6 @@ def test_of_two_sweeps_on_one_folder_the_second_exits_3_and_names_the_first(tmp_
     _, errors = first.communicate(timeout=60)
     assert first.returncode == 0, errors
     assert stored(tmp_path / "out") == whole
-
-
-# -- readers ---------------------------------------------------------------------------------------
 
 
 def test_readers_see_only_whole_shards_while_a_sweep_runs(tmp_path, env):

@@ -75,7 +75,7 @@ def test_recheck_compares_every_run(tmp_path, monkeypatch):
         sweep(tmp_path, resume=True, recheck=True)
 
 
-def test_parts_join_to_the_whole_and_only_what_they_lack_is_simulated(tmp_path):
+def test_merging_parts_simulates_only_the_missing_runs(tmp_path):
     whole, folder = sweep(tmp_path / "whole"), tmp_path / "array"
     parts = [sweep(folder, part=(number, 4)) for number in (1, 2, 3, 4)]
     min(parts[0].glob("runs/*")).write_bytes(b"damaged")
@@ -84,7 +84,7 @@ def test_parts_join_to_the_whole_and_only_what_they_lack_is_simulated(tmp_path):
     assert len(simulated) == 40 and not (folder / "parts").exists() and not inspect_folder(folder).faults
 
 
-def test_parts_of_two_sources_join(tmp_path, source):
+def test_parts_from_two_code_versions_are_merged(tmp_path, source):
     sweep(tmp_path / "array", part=(1, 2))
     source.append("second")
     sweep(tmp_path / "array", part=(2, 2))

@@ -1,4 +1,4 @@
-"""What goes wrong with disks and files: named, set aside, and only what is lost is made again."""
+"""Test that damaged files and disk errors are reported, and that resuming recomputes only what was lost."""
 
 from __future__ import annotations
 
@@ -42,15 +42,12 @@ def copy(whole, tmp_path):
     return Path(shutil.copytree(whole, tmp_path / "copy"))
 
 
-# -- damage ----------------------------------------------------------------------------------------
-
-
 def shard(folder: Path, number: int) -> Path:
     return sorted(folder.glob("runs/*"))[number]
 
 
 def everything(folder: Path) -> dict[Path, Any]:
-    """All that is in a folder: digests of files, targets of links."""
+    """Return the digests of a folder's files and the targets of its links."""
     return digests(folder) | {path: path.is_symlink() and path.readlink() for path in folder.rglob("*")}
 
 
@@ -65,7 +62,7 @@ def lines(folder: Path) -> list[bytes]:
 
 
 def forget(folder: Path, *names: str) -> None:
-    """Take the lines with these names out of the ledger."""
+    """Remove the entries of these files from the checksum file."""
     kept = [line for line in lines(folder) if not any(name.encode() in line for name in names)]
     (folder / "ledger").write_bytes(b"".join(kept))
 
@@ -82,8 +79,10 @@ def damage_line(folder: Path, name: str) -> None:
 
 
 def assert_resumed(folder: Path, whole: Path, **options: Any) -> None:
-    """Resuming gives the bytes of the sweep that was never harmed, in a folder that verifies."""
-    assert stored(sweep(folder, resume=True, simulate=simulate_at_once, **options)) == stored(whole)
+    """Resume in this process, and check that the folder verifies and equals the undamaged one."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("experiments.sweep.run_rounds", run_here)
+        assert stored(sweep(folder, resume=True, simulate=simulate_at_once, **options)) == stored(whole)
     verify_command(str(folder))
 
 
@@ -145,9 +144,6 @@ def test_resume_rejects_results_of_unknown_origin(copy):
         sweep(copy, resume=True)
 
 
-# -- verify ----------------------------------------------------------------------------------------
-
-
 def test_verify_accepts_an_intact_folder(whole, capsys):
     verify_command(str(whole), "json")
     said = json.loads(capsys.readouterr().out)
@@ -182,9 +178,6 @@ def test_verify_rejects_other_folders(tmp_path):
     for folder in (tmp_path, tmp_path / "thesis.tex", tmp_path / "nowhere"):
         with pytest.raises(BadInput):
             verify_command(str(folder))
-
-
-# -- another sweep ---------------------------------------------------------------------------------
 
 
 def with_another_clause(framework: str, scenario: str, settings: dict[str, Any], days: float | None) -> Any:
@@ -348,7 +341,7 @@ def test_a_subfolder_that_is_a_link_or_a_file_is_rejected(copy, room, what):
 
 
 @pytest.mark.slow
-def test_what_lies_in_the_temporary_folder_is_cleared_and_no_link_followed(copy, whole):
+def test_the_temporary_folder_is_cleared_without_following_links(copy, whole):
     outside = copy.parent / "outside"
     outside.mkdir()
     (outside / "victim.txt").write_text("keep")
@@ -360,11 +353,8 @@ def test_what_lies_in_the_temporary_folder_is_cleared_and_no_link_followed(copy,
     assert stored(copy) == stored(whole)
 
 
-# -- anything at all -------------------------------------------------------------------------------
-
-
 def harms(whole: Path, kind: str) -> Iterator[tuple[str, bytes | None]]:
-    """A file and its harmed bytes, for every file or line of the ledger; None where the file is lost."""
+    """Yield a file name and damaged content for every file or checksum line; None means a deleted file."""
     for name in digests(whole) if kind.endswith("file") else ["ledger"]:
         parts = lines(whole) if kind.endswith("line") else [(whole / name).read_bytes()]
         for number, part in enumerate(map(bytearray, parts)):
@@ -443,18 +433,15 @@ def test_a_sweep_without_its_effects_is_not_complete(copy):
     assert (report.faults, report.shards, report.complete) == ([], 10, False)
 
 
-def test_traces_that_are_being_written_are_no_fault(copy):
+def test_failure_logs_of_a_running_sweep_are_not_reported_as_damage(copy):
     forget(copy, "failures/")
     assert {fault.what for fault in inspect_folder(copy).faults} == {"has no recorded checksum"}
     with FolderLock(copy):
         assert inspect_folder(copy).faults == []
 
 
-# -- disks -----------------------------------------------------------------------------------------
-
-
 @pytest.mark.skipif(os.name != "posix", reason="Windows flushes no folder")
-def test_a_file_is_on_the_disk_before_it_has_its_name_and_the_ledger_names_it_last(copy, monkeypatch):
+def test_a_file_is_flushed_then_renamed_then_recorded(copy, monkeypatch):
     new, flushed = copy / "new.csv", []
 
     def note(handle):
@@ -467,7 +454,7 @@ def test_a_file_is_on_the_disk_before_it_has_its_name_and_the_ledger_names_it_la
 
 
 @pytest.mark.slow
-def test_files_that_may_not_grow_end_the_sweep_with_one_sentence(tmp_path, env, whole):
+def test_a_file_size_limit_ends_the_sweep_without_a_traceback(tmp_path, env, whole):
     resource = pytest.importorskip("resource")
     folder, sizes = tmp_path / "out", (100, 1000, 2500, 4000)
     env = env | {"PYTHONDONTWRITEBYTECODE": "1"}  # the limit would cut that short too
@@ -497,7 +484,7 @@ def test_a_full_disk_ends_the_sweep_with_one_sentence_and_it_can_be_resumed(tmp_
 
 
 def command(study: Path, folder: Path, *words: str) -> list[str]:
-    """The words that sweep two days of the real model."""
+    """Return the command line for a two-day sweep of the real model."""
     study.write_text(COMMAND_STUDY)
     options = ["--workers", "2", "--out", str(folder), *words]
     return [sys.executable, str(ROOT / "ceasefire.py"), "sweep", str(study), *options]
@@ -521,7 +508,7 @@ def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path, env):
         printed("verify", words[-1])
 
 
-def test_a_folder_that_cannot_be_written_is_one_sentence(tmp_path, env):
+def test_an_unwritable_folder_gives_a_one_line_error(tmp_path, env):
     with mounted(tmp_path / "disk", "1m") as remount:
         if remount:
             remount("ro")
@@ -532,9 +519,6 @@ def test_a_folder_that_cannot_be_written_is_one_sentence(tmp_path, env):
         done = finish(small_sweep(tmp_path / "disk" / "out"), env)
         assert done.returncode == 1
         assert len(done.stderr.splitlines()) == 1 and "Traceback" not in done.stderr
-
-
-# -- precision -------------------------------------------------------------------------------------
 
 
 def precise(width: float, runs: int = 3000) -> Any:

@@ -1,4 +1,4 @@
-"""The results folder: what is written, what is refused, what a reader trusts."""
+"""Test the contents of a results folder, the checks before writing, and the checks when reading."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ from tests.support.toy_engines import Scenario, resolve, simulate_at_once
 
 
 def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
-    """With an outcome that is a whole number, and one that is so only at first."""
+    """Simulate a toy run with one integer outcome and one that is an integer only in early replications."""
     row = simulate_at_once(scenario, seed, replication)
     return row | {"cases": int(row["violence"]), "odd": 0 if replication < 60 else 0.5}
 
@@ -54,7 +54,7 @@ def folder(tmp_path_factory):
     return sweep(tmp_path_factory.mktemp("sweep") / "out", workers=2)
 
 
-def test_the_folder_holds_what_is_promised(folder):
+def test_a_results_folder_has_the_documented_files(folder):
     assert {path.name for path in folder.iterdir()} == {
         *("study.toml", "provenance.json", "ledger", "runs", "baselines", ".tmp", "failures")
     }
@@ -78,7 +78,7 @@ def test_another_seed_gives_other_bytes(folder, tmp_path):
     assert digests(sweep(tmp_path / "other", seed=4) / "runs") != digests(folder / "runs")
 
 
-def test_rows_are_one_a_run_in_the_order_of_the_design(folder):
+def test_there_is_one_row_per_run_in_design_order(folder):
     frame = load(folder)
     # stance reaches observe-only, reliability does not: two of those, three arms at four points
     assert len(frame) == (2 + 3 * 4) * 70
@@ -137,7 +137,7 @@ def copy(folder, tmp_path):
     return Path(shutil.copytree(folder, tmp_path / "copy"))
 
 
-def test_a_reader_sees_only_what_the_ledger_names(copy):
+def test_load_ignores_shards_without_a_recorded_checksum(copy):
     shards = sorted((copy / "runs").iterdir())
     (copy / "runs" / "999999-full-00000000.parquet").write_bytes(shards[0].read_bytes())
     before = len(load(copy))
@@ -166,7 +166,7 @@ def test_a_changed_ledger_line_is_named(copy):
         load(copy)
 
 
-def test_a_folder_that_is_not_ours_is_not_read(tmp_path):
+def test_load_rejects_an_unrelated_folder(tmp_path):
     with pytest.raises(BadInput):
         load(tmp_path)
 
@@ -200,7 +200,7 @@ def test_bad_input_leaves_nothing_behind(tmp_path, bad):
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_beginning_is_refused_unless_it_is_gone_on_with(tmp_path):
+def test_a_started_folder_is_accepted_only_with_resume(tmp_path):
     check_folder(tmp_path)
     make_subfolders(tmp_path)
     check_folder(tmp_path, resume=True)
@@ -208,7 +208,7 @@ def test_a_beginning_is_refused_unless_it_is_gone_on_with(tmp_path):
         check_folder(tmp_path)
 
 
-def test_of_two_writers_at_the_same_moment_one_is_told_who_the_other_is(tmp_path):
+def test_a_second_writer_is_told_which_process_holds_the_lock(tmp_path):
     with FolderLock(tmp_path / "out"):
         for resume in (False, True):
             with pytest.raises(FolderInUse, match=f"process {os.getpid()} on "):
@@ -216,7 +216,7 @@ def test_of_two_writers_at_the_same_moment_one_is_told_who_the_other_is(tmp_path
     assert list((tmp_path / "out").iterdir()) == []
 
 
-def test_the_default_folder_is_the_first_that_is_free_and_the_last_is_gone_on_with(tmp_path):
+def test_the_default_folder_is_the_first_unused_one_or_the_latest_when_resuming(tmp_path):
     assert last_folder(STUDY, 3, tmp_path) == tmp_path / "small-seed3"
     for name in ("small-seed3", "small-seed3-2", "small-seed3-3"):
         found = free_folder(STUDY, 3, tmp_path)
@@ -225,7 +225,7 @@ def test_the_default_folder_is_the_first_that_is_free_and_the_last_is_gone_on_wi
         assert last_folder(STUDY, 3, tmp_path) == found
 
 
-def test_a_file_placed_again_counts_as_the_last(tmp_path):
+def test_rewriting_a_file_updates_its_checksum_only_if_it_changed(tmp_path):
     make_subfolders(tmp_path)
     store_file(tmp_path, "figures/effect.svg", b"one")
     store_file(tmp_path, "figures/effect.svg", b"two")
@@ -257,6 +257,7 @@ def test_effect_csv_has_a_row_for_each_point_and_outcome(copy):
     assert rows["effect"][2] == pytest.approx(0.25) and (copy / "figures" / "effect.svg").is_file()
 
 
+@pytest.mark.usefixtures("svg_only")
 def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_path):
     stances = ["firm;late", "loose"]
     study = parse_study({"parameters": {"reliability": [0.5], "stance": stances}}, "test")

@@ -1,4 +1,4 @@
-"""What a cease-fire brings (R43): against integrals of a known process, by trust, put together, and kept on disk."""
+"""Test package values (R43): against known integrals, by level of trust, their additivity, and their cache."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from environment.rules.draws import uniforms
 from environment.talks.packages import Space, code_of, issue_of, package_words, space
 from experiments import compiled as engine
 from experiments.scenario import Scenario
-from experiments.talks import run_cache as kept
+from experiments.talks import run_cache
 from experiments.talks.additive_outcomes import MONITORS, Extrapolation, Times, summarise
 from experiments.talks.run_cache import COLUMNS, simulated
 from experiments.talks.setting import Setting, resolve_talks
@@ -27,9 +27,6 @@ type Floats = NDArray[np.float64]
 RHO, YEARS, HALF = 0.08, 2.0, 180.0 / 365.0
 
 
-# -- a process that is known -----------------------------------------------------------------------
-
-
 class Known:
     """Cease-fires that end at constant yearly rates (return of the war, direct war), with yearly flows."""
 
@@ -38,7 +35,7 @@ class Known:
         self.flows = np.array([violence, ground, 0.0, 0.0, effort, 0.0, 0.0, 0.0])
 
     def runs(self, rng: np.random.Generator, size: int) -> Floats:
-        """(6, size), as an engine would give them."""
+        """Sample a (6, size) array of runs in the engine's format."""
         until = rng.exponential(1.0 / (self.back + self.war), size)
         lived = np.minimum(until, YEARS)
         is_war = rng.random(size) < self.war / (self.back + self.war)
@@ -47,7 +44,7 @@ class Known:
         return np.array([lived, ending, violence, ground, effort, self.war * lived])
 
     def brings(self, rho: float, start: float = 0.0, end: float = math.inf) -> Floats:
-        """(8,): by numerical integration, given that it stands at the start; power shifts with the pause's length."""
+        """Return the eight discounted outcomes between two times, by numerical integration."""
         rate = rho + self.back + self.war
 
         def shifted(t: float) -> float:
@@ -64,7 +61,7 @@ BARE = Known(0.9, 0.01, 0.35, 0.5, 0.0)
 
 
 def theory(rho: float, term: float | None) -> Floats:
-    """What is promised until the term, what is left afterwards; with no term, for ever what is bare."""
+    """Return the exact outcomes of a guarantee for `term` years (None: no guarantee), then monitoring only."""
     if term is None:
         return BARE.brings(rho)
     left = math.exp(-(PROMISED.back + PROMISED.war - BARE.back - BARE.war) * term)
@@ -88,7 +85,7 @@ def setting_of(**settings: Any) -> Setting:
 
 
 @pytest.mark.slow
-def test_r43_what_a_cease_fire_brings_is_the_integral_of_its_process():
+def test_r43_package_outcomes_match_the_integrals_of_a_known_process():
     """Thirty batches of 3,000 runs; held to four standard errors and half a per cent.
 
     The half per cent is what is known of the method: flows are discounted to the middle of a run (0.1%), and half an
@@ -110,7 +107,7 @@ def test_r43_what_a_cease_fire_brings_is_the_integral_of_its_process():
     assert seen == {option.years or None for option in issue_of("term").options} and len(seen) >= 5
 
 
-def test_a_guarantee_that_lapses_sooner_brings_more_of_what_is_bare():
+def test_a_shorter_guarantee_makes_renewed_war_more_likely():
     """The chance that the war returns falls with the term, and the order does not depend on the draws."""
     setting = setting_of()
     table = PackageValues(setting, hook(np.random.default_rng(1), 4_000)).table()
@@ -118,8 +115,8 @@ def test_a_guarantee_that_lapses_sooner_brings_more_of_what_is_bare():
     assert returns["0"] > returns["5"] > returns["15"] > returns["30"] >= returns["50"]
 
 
-def test_the_last_year_decides_what_comes_later():
-    """A cease-fire that is shaky for a year and then holds is worth what comes later at the later rate."""
+def test_extrapolation_uses_the_rate_of_the_last_simulated_year():
+    """Early failures must not raise the rate that is extrapolated."""
     lived = np.concatenate([np.full(600, 0.5), np.full(400, YEARS)])
     ending = np.concatenate([np.ones(600), np.zeros(400)])
     runs = np.array([lived, ending, 0 * lived, 0 * lived, 0 * lived, 0 * lived])
@@ -138,11 +135,8 @@ def test_the_last_year_decides_what_comes_later():
     assert brings["peace"] == brings["guarded"] == pytest.approx(known + rest)
 
 
-# -- trust -----------------------------------------------------------------------------------------
-
-
 class Reliable:
-    """Simulates nothing: violence is what the promises are worth, and every question is noted."""
+    """A fake simulator whose violence is 1 minus the US reliability. It records the scenarios that it receives."""
 
     def __init__(self) -> None:
         self.asked: list[Scenario] = []
@@ -154,7 +148,7 @@ class Reliable:
         return np.array([np.full(8, YEARS), np.zeros(8), violence, 0 * violence, 0 * violence, 0 * violence])
 
 
-def test_between_steps_of_trust_the_worth_is_interpolated():
+def test_values_are_interpolated_between_trust_levels():
     worth = PackageValues(setting_of(reliability=0.8, worth__trust_step=0.25), Reliable())
     low, high, full = worth.table(0.5), worth.table(0.75), worth.table(1.0)
     assert worth.table(0.6) == pytest.approx(0.6 * low + 0.4 * high)
@@ -168,7 +162,7 @@ def test_between_steps_of_trust_the_worth_is_interpolated():
     assert np.array_equal(bare[0], bare[2]) and np.allclose(bare[1], bare[2])
 
 
-def test_trust_is_in_the_partners_and_not_in_oneself():
+def test_trust_scales_the_reliability_of_partners_but_not_of_ukraine():
     worth = PackageValues(setting_of(reliability=0.8), Reliable())
     for guarantee in ("multi-tier", "article-5"):
         found = worth.scenario(code_of({"guarantee": guarantee, "term": "15"}), 0.5).values
@@ -180,8 +174,8 @@ def test_trust_is_in_the_partners_and_not_in_oneself():
 PLAN = code_of({"guarantee": "multi-tier", "term": "15"})
 
 
-def test_trust_is_the_factor_under_which_promises_are_what_is_believed():
-    """At the values that are tried it is found again, between them nearly; and what was promised is trust 1."""
+def test_trust_is_recovered_from_the_believed_delivery_probability():
+    """Recovery is exact at grid points and approximate between them."""
     worth = PackageValues(setting_of(reliability=0.5), Reliable())
 
     def believed(trust: float) -> float:
@@ -207,8 +201,8 @@ def test_trust_is_one_where_promises_are_certain_or_nothing_is_promised():
 
 
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
-def test_a_stance_of_the_united_states_that_was_known_is_no_matter_of_trust(stance):
-    """What was promised in a truce that began with it is believed with trust 1 where nothing was seen."""
+def test_a_known_us_stance_does_not_change_trust(stance):
+    """Without observations, trust is 1 under any initial stance."""
     worth = PackageValues(setting_of(), Reliable())
     promised = promised_mean(worth.scenario(PLAN, 1.0, {"us.initial_stance": stance}))
     assert worth.trust_of(PLAN, promised, stance) == pytest.approx(1.0)
@@ -230,7 +224,7 @@ def test_the_mediator_s_hypotheses_are_replications_that_no_sweep_reaches():
     assert (prior.gains(5000.0)[1] != calm).any()
 
 
-def test_no_term_is_simulated_twice_and_monitors_only_serve_all():
+def test_no_scenario_is_simulated_twice():
     simulate = Reliable()
     worth = PackageValues(setting_of(talks__on_the_table="guarantee term deployment army"), simulate)
     worth.table()
@@ -249,18 +243,15 @@ def test_without_guarantees_nothing_with_a_response_may_be_agreed():
     assert off.setting.space.size == 2  # monitors only, and nothing at all
 
 
-# -- put together ----------------------------------------------------------------------------------
-
-
 def real(on_the_table, runs, **tables):
-    """The worth of a table by the engine; terms share their simulated years, so nobody sees one coming to its end."""
+    """Return package values from the real engine, with look-ahead disabled so that all terms share their runs."""
     settings = {"talks.on_the_table": on_the_table, "worth.runs": runs, "payoff.peace_ends": 0.0}
     setting = resolve_talks(settings=settings | {f"table.{key}": value for key, value in tables.items()})
     return PackageValues(setting, simulated(setting.values["worth.seed"], runs, 2))
 
 
 def direct(worth: PackageValues, words: dict[str, str]) -> Floats:
-    """What a package brings, its own cease-fire being simulated."""
+    """Return a package's outcomes by simulating it directly, without the additive approximation."""
     lapsed = {"guarantee": "observe-only", "term": "0", "deployment": "none", "binding": "one-sided"}
     code, after = code_of(words), code_of(words | lapsed)
     found = {c: worth.simulate(worth.scenario(c)) for c in (code, after)}
@@ -272,14 +263,14 @@ def direct(worth: PackageValues, words: dict[str, str]) -> Floats:
 
 @pytest.fixture
 def own_cache(tmp_path, monkeypatch):
-    """A folder of one's own for what is simulated."""
-    monkeypatch.setattr(kept, "folder", lambda: tmp_path / "worth")
-    monkeypatch.setattr(kept, "_MEMORY", {})
+    """Redirect the run cache to an empty temporary folder."""
+    monkeypatch.setattr(run_cache, "folder", lambda: tmp_path / "worth")
+    monkeypatch.setattr(run_cache, "_MEMORY", {})
     yield tmp_path / "worth"
 
 
 @pytest.mark.slow
-def test_a_package_that_differs_in_one_issue_is_what_its_simulation_says(own_cache):
+def test_the_approximation_is_exact_if_one_issue_differs(own_cache):
     worth = real("guarantee term army sanctions", 24, guarantee="observe-only|multi-tier", term="5|15")
     table = worth.setting.space
     places = np.flatnonzero(table.has({"army": ("800",)}) | table.has({"sanctions": ("kept",)}))
@@ -303,7 +294,7 @@ SEVERAL = [
     ("runs", "count"),
     [pytest.param(256, 2, marks=pytest.mark.slow), pytest.param(512, 6, marks=pytest.mark.long)],
 )
-def test_changes_add_up_nearly_in_a_package_that_differs_in_several_issues(runs, count):
+def test_the_approximation_is_close_if_several_issues_differ(runs, count):
     """The gains of both sides miss by less than 0.25 war-years; red lines and stakes are of this size and larger."""
     errors = []
     for package in SEVERAL[:count]:
@@ -322,12 +313,9 @@ def test_changes_add_up_nearly_in_a_package_that_differs_in_several_issues(runs,
     assert np.abs(errors).max() < 0.25 and np.sqrt(np.square(errors).mean()) < 0.12
 
 
-# -- on disk ---------------------------------------------------------------------------------------
-
-
 @pytest.fixture
 def counted(own_cache, monkeypatch):
-    """Which cease-fires the engine was asked for; it answers at once, with something of the scenario's."""
+    """Replace the engine with a fast fake, and return the list of scenario digests that it receives."""
     asked: list[str] = []
 
     def results(scenario: Scenario, seed: int, replications: range, threads: int) -> dict[str, Any]:
@@ -341,8 +329,8 @@ def counted(own_cache, monkeypatch):
 
 
 def fetched(reliability=0.5, seed=1, runs=6):
-    """The runs of a cease-fire, as a process that has just begun gets them."""
-    kept._MEMORY.clear()
+    """Return a scenario's runs with the in-memory cache cleared, as in a new process."""
+    run_cache._MEMORY.clear()
     return simulated(seed, runs, 1)(
         PackageValues(setting_of(reliability=reliability), Reliable()).scenario(PLAN)
     )
@@ -357,7 +345,7 @@ def test_what_was_simulated_is_read_from_disk_the_second_time(counted, own_cache
     assert not list(own_cache.rglob("*.tmp")) and np.array_equal(np.load(file), first)
 
 
-def test_what_is_kept_is_kept_by_scenario_seed_and_number_of_runs(counted, own_cache):
+def test_runs_are_cached_by_scenario_seed_and_count(counted, own_cache):
     for scenario, seed, runs in ((0.5, 1, 6), (0.6, 1, 6), (0.5, 2, 6), (0.5, 1, 7), (0.5, 1, 6)):
         found = fetched(scenario, seed, runs)
         assert found[1, 0] == pytest.approx(2 * (scenario + seed)) and found.shape[1] == runs
@@ -393,14 +381,14 @@ def test_a_damaged_file_is_simulated_again(damage, counted, own_cache):
     assert len(counted) == 2 and file.read_bytes() == whole
 
 
-def test_a_folder_that_cannot_be_written_costs_time_and_nothing_else(counted, own_cache):
+def test_an_unwritable_cache_does_not_change_results(counted, own_cache):
     own_cache.parent.mkdir(exist_ok=True)
     own_cache.write_text("a file where the folder would be")
     first = fetched()
     assert np.array_equal(fetched(), first) and len(counted) == 2
 
 
-def test_a_table_with_the_guarantee_on_it_takes_some_130_cease_fires():
+def test_a_negotiated_guarantee_needs_about_130_scenarios():
     simulate = Reliable()
     worth = PackageValues(resolve_talks(settings={"talks.guarantee": "negotiated"}), simulate)
     assert worth.table().shape == (4, space().size, len(FEATURES))

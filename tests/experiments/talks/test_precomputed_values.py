@@ -1,4 +1,4 @@
-"""The stored worth of packages: current, equal to what is simulated, and unused once the model differs."""
+"""Test that precomputed package values are current, equal simulated ones, and are ignored if the model changes."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def refuse(scenario):
 
 
 def forget() -> None:
-    """As another process would begin."""
+    """Clear the caches of the precomputed file, as in a new process."""
     shipped._read.cache_clear()
     shipped._matches.cache_clear()
 
@@ -53,7 +53,7 @@ def use_tiny(patch: pytest.MonkeyPatch, folder: Path) -> Path:
 
 @pytest.fixture
 def tiny(tiny_bytes, tmp_path, monkeypatch):
-    """A file of two packages in place of the shipped one."""
+    """Replace the precomputed file with one for two packages."""
     use_tiny(monkeypatch, tmp_path).write_bytes(tiny_bytes)
     yield shipped.FILE
     forget()
@@ -65,7 +65,7 @@ def test_the_shipped_file_is_current_and_small():
 
 
 @pytest.mark.slow
-def test_a_first_negotiation_simulates_no_worth(monkeypatch):
+def test_a_default_negotiation_uses_only_precomputed_values(monkeypatch):
     monkeypatch.setattr(engine, "simulated", lambda *how: refuse)
     monkeypatch.setattr(engine, "_WORTHS", {})
     done = ceasefire("talks", "--seed", "1")
@@ -74,7 +74,7 @@ def test_a_first_negotiation_simulates_no_worth(monkeypatch):
 
 
 @pytest.mark.slow
-def test_shipped_summaries_equal_those_of_all_their_runs():
+def test_precomputed_summaries_equal_fresh_simulations():
     setting = resolve_talks()
     seed, runs = setting.values["worth.seed"], setting.values["worth.runs"]
     fresh = PackageValues(setting, lambda scenario: simulate_runs(scenario, seed, range(runs)))
@@ -105,12 +105,12 @@ def test_stored_tables_equal_simulated_ones_exactly(tiny):
     ],
     ids=str,
 )
-def test_other_cease_fires_are_simulated(setting, tiny):
+def test_settings_that_change_package_values_trigger_simulation(setting, tiny):
     with pytest.raises(Simulates):
         stored(**setting).table()
 
 
-def test_other_bargaining_uses_the_stored_worth(tiny):
+def test_bargaining_settings_reuse_the_precomputed_values(tiny):
     other = stored(**{"talks.protocol": "alternating", "weight.russia.aims": 0})
     assert np.array_equal(other.table(), stored().table())
 
@@ -143,7 +143,7 @@ def test_a_changed_default_makes_the_file_stale(tiny, monkeypatch):
     assert shipped.stale()
 
 
-def test_comments_and_docstrings_are_no_part_of_a_rule():
+def test_the_rules_digest_ignores_comments_and_docstrings():
     code = shipped.code_of_source
     plain = code(b"def f(x):\n    if x:\n        x += 1\n    return x\n")
     assert plain == code(

@@ -1,4 +1,4 @@
-"""The commitment problem through engine and preferences: closed forms of a cease-fire that ends at a known rate."""
+"""Compare simulated gains with closed forms of the commitment problem, for a cease-fire with a constant hazard."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ NOTHING: dict[str, Any] = {
     "endings.review_days": 1.0,
     "payoff.peace_at_start": 1.0,
 }
-"""Nothing is ever fired; Russia looks once a day whether it gives the cease-fire up, by chance alone."""
+"""Settings without any violence, in which Russia renounces the cease-fire with a fixed daily probability."""
 
 
 @cache
 def degenerate(hazard: float, **talks: Any) -> Setting:
-    """A cease-fire that ends at a known rate, per year, and else brings nothing; only the line is on the table."""
+    """Return talks about the line only, whose cease-fire has no violence and ends at a known annual rate."""
     chance = -math.expm1(-hazard / 365.0)
     settings = NOTHING | {
         "abrogation.peace_russia": math.log(1.0 / chance - 1.0),  # logit of the chance of a day
@@ -63,7 +63,7 @@ HAZARDS = (0.05, 0.2, 0.6, 1.5)
 
 
 def weights(setting, hazard, rho):
-    """Discounted: the chance that war returns, that times the share of the shift by then, the share of time at peace.
+    """Return the discounted probability of renewed war, the same weighted by the power shift, and the peace share.
 
     With k = rho + h and the shift's rate g, the second is h [1/k - 1/(k+g)].
     """
@@ -73,7 +73,7 @@ def weights(setting, hazard, rho):
 
 
 def closed_form(setting, hazard, party, line="current", stake=0.0):
-    """Value of the peace (with the return of war, a stake that lasts as long, and no land), and of the war now."""
+    """Return the exact values of peace (excluding land) and of continued war to a party."""
     v, name = setting.values, ("russia", "ukraine")[party]
     rho = v[f"weight.{name}.discount"]
     ground = (1.0 if party == RUSSIA else -1.0) * v[f"weight.{name}.ground"] * v["forecast.tempo"] * 0.365
@@ -96,13 +96,13 @@ def engine_gains(setting):
 
 
 def theory(peace, war, error):
-    """The gain, within four Monte-Carlo errors and half a per cent of what the return of war costs."""
+    """Return the exact gain, with a tolerance of four Monte Carlo errors plus 0.5% of the value of peace."""
     return pytest.approx(peace - war, abs=4.0 * error + 0.005 * abs(peace))
 
 
 @pytest.mark.parametrize("hazard", HAZARDS)
-def test_peace_on_each_line_is_worth_what_the_theory_says(hazard):
-    """Apart from the land: a belt given up makes the war that returns worse."""
+def test_gains_on_each_line_match_the_closed_form(hazard):
+    """Ceding fortified ground makes renewed war worse, beyond the value of the land."""
     setting = degenerate(hazard, forecast__donetsk_km2=0.0)
     gains, error = engine_gains(setting)
     for party in (RUSSIA, UKRAINE):
@@ -117,8 +117,8 @@ def test_peace_on_each_line_is_worth_what_the_theory_says(hazard):
 
 
 @pytest.mark.parametrize("hazard", [0.2, 1.5])
-def test_a_stake_that_lasts_as_long_as_the_peace_is_worth_what_the_theory_says(hazard):
-    """The stake of what is agreed in any case: rho / (rho + h) of it is left, for each as it discounts."""
+def test_a_stake_that_ends_with_the_peace_matches_the_closed_form(hazard):
+    """Each side keeps rho / (rho + h) of the stake, where rho is its own discount rate."""
     stakes = {f"stakes__guarantee__observe-only__{name}": 0.8 for name in ("russia", "ukraine")}
     setting = degenerate(hazard, weight__ukraine__discount=0.3, **stakes)
     gains, error = engine_gains(setting)
@@ -128,8 +128,8 @@ def test_a_stake_that_lasts_as_long_as_the_peace_is_worth_what_the_theory_says(h
         assert (gains - without)[:, party] == pytest.approx(0.8 * rho / (rho + hazard), abs=0.05)
 
 
-def test_the_worse_a_promise_is_kept_the_less_land_does_ukraine_give_for_it():
-    """The zone shuts where the theory says; until pauses are so short that little power shifts in them."""
+def test_ukraine_cedes_less_land_for_a_less_durable_cease_fire():
+    """The effect reverses once cease-fires are so short that little power shifts."""
     kept, expected, accepted = [], [], []
     for hazard in HAZARDS:
         setting = degenerate(hazard)

@@ -1,4 +1,4 @@
-"""Courses of talks and truces: both engines alike, what is carried from truce to truce, and books that agree."""
+"""Test whole runs of talks: agreement between engines, memory between cease-fires, and consistent outcomes."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ DANGER = SHORT | {
 
 
 def random_settings(seed: int) -> dict[str, Any]:
-    """Small tables of every kind."""
+    """Return random settings for talks over a small set of packages."""
     rng = np.random.default_rng(seed)
 
     def one(*values: Any) -> Any:
@@ -121,8 +121,8 @@ def setting_of(settings: dict[str, Any], framework: str = "multi-tier") -> Setti
     return _setting(framework, tuple(settings.items()))
 
 
-def told(settings, seed, replication, logged=True, ran=None):
-    """A course, with the logs of its truces or without (they are most of the work); `ran` collects their scenarios."""
+def simulate_run(settings, seed, replication, logged=True, ran=None):
+    """Simulate a run of talks, optionally without the slow cease-fire logs. `ran` collects their scenarios."""
 
     def run(scenario, seed, number, _):
         if ran is not None:
@@ -134,8 +134,11 @@ def told(settings, seed, replication, logged=True, ran=None):
 
 
 def courses(settings, seed, count):
-    """So many courses: the first by both engines, the others without the logs of their truces."""
-    return [both(setting_of(settings), seed, 0), *(told(settings, seed, r, False) for r in range(1, count))]
+    """Simulate `count` runs: the first with both engines, and the others without cease-fire logs."""
+    return [
+        both(setting_of(settings), seed, 0),
+        *(simulate_run(settings, seed, r, False) for r in range(1, count)),
+    ]
 
 
 def outcomes_of(settings, found):
@@ -146,11 +149,8 @@ def rows_of(found, *events):
     return [row for row in found.rows if row.event in events]
 
 
-# -- both engines ----------------------------------------------------------------------------------
-
-
 def both(setting: Setting, seed: int, replication: int) -> Course:
-    """A course by both engines, whose bytes are equal, with a log and without."""
+    """Simulate a run with both engines, with and without a log, check that all agree, and return it."""
     mesa, compiled = (course(setting, seed, replication, how) for how in ("mesa", "compiled"))
     assert list(lines(mesa.rows)) == list(lines(compiled.rows)) and mesa.rows == compiled.rows
     outcomes = course_outcomes(setting, worth_of(setting), compiled)
@@ -163,8 +163,8 @@ def both(setting: Setting, seed: int, replication: int) -> Course:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
-def test_both_engines_tell_the_same_course_byte_for_byte(seed):
-    """Also without a log; and the books of each are audited."""
+def test_both_engines_give_identical_runs(seed):
+    """Compare runs with and without a log, and check their outcomes against the log."""
     setting = setting_of(random_settings(seed), "observe-only" if seed == 5 else "multi-tier")
     for replication in range(2):
         found = both(setting, 2**40 * seed + seed, replication)
@@ -174,7 +174,7 @@ def test_both_engines_tell_the_same_course_byte_for_byte(seed):
 
 @pytest.mark.long
 @pytest.mark.parametrize("seed", range(100, 130))
-def test_both_engines_tell_the_same_course_byte_for_byte_long(seed):
+def test_both_engines_give_identical_runs_for_many_settings(seed):
     for replication in range(4):
         both(setting_of(random_settings(seed)), seed, replication)
 
@@ -188,7 +188,7 @@ def test_both_engines_agree_where_truces_break(settings):
 
 def _search(settings: dict[str, Any], wanted: Any, most: int = 80) -> Course:
     for replication in range(most):
-        found = told(settings, 1, replication)
+        found = simulate_run(settings, 1, replication)
         if wanted(found):
             both(setting_of(settings), 1, replication)
             return found
@@ -209,8 +209,8 @@ def test_a_course_may_end_in_a_direct_war():
 
 
 @pytest.mark.slow
-def test_a_party_that_trusts_no_more_breaks_off():
-    """Ukraine, to whom terms with a cost for good are worth it while promises are believed."""
+def test_a_side_that_loses_trust_refuses_further_talks():
+    """Ukraine accepts a permanent cost only while it trusts the guarantee."""
     settings = DISTRUST | {
         "table.line": "current", "talks.uncertainty": "none", "forecast.shift": 0.0, "worth.runs": 128,
         "stakes.line.current.russia": 1.0, "stakes.line.current.ukraine": 0.0,
@@ -237,14 +237,11 @@ def test_a_party_that_trusts_no_more_breaks_off():
 
 
 @pytest.mark.slow
-def test_a_course_may_have_several_truces_and_no_more_than_it_is_allowed():
+def test_a_run_can_have_several_cease_fires_up_to_the_limit():
     found = _search(BRITTLE, lambda c: len(c.truces) >= 3)
     assert [row.x for row in rows_of(found, Event.TALKS_BEGIN)] == [k + 1 for k in range(len(found.meetings))]
     assert len(found.truces) <= min(4, len(found.meetings))
     assert max(len(each.truces) for each in courses(BRITTLE | {"talks.truces": 2}, 1, 12)) == 2
-
-
-# -- what is carried -------------------------------------------------------------------------------
 
 
 REMEMBERING = DISTRUST | {
@@ -258,13 +255,13 @@ REMEMBERING = DISTRUST | {
 
 
 @pytest.mark.slow
-def test_what_was_seen_of_the_promises_is_carried_and_fades_until_the_next_truce():
+def test_observed_responses_decay_and_carry_over_to_the_next_cease_fire():
     """Through the pause and through the talks: to the day on which the next cease-fire takes effect."""
     checked = longer = 0
     for replication in range(200):
         if checked >= 5 and longer >= 2 and replication >= 40:
             break
-        found = told(REMEMBERING, 1, replication, False, scenarios := [])
+        found = simulate_run(REMEMBERING, 1, replication, False, scenarios := [])
         assert len(scenarios) == len(found.truces)
         for before, after, scenario in zip(found.truces, found.truces[1:], scenarios[1:], strict=False):
             days = after.began / DAY - (before.began / DAY + before.days)
@@ -284,7 +281,7 @@ def test_what_was_seen_of_the_promises_is_carried_and_fades_until_the_next_truce
     assert checked >= 5 and longer >= 2
 
 
-def test_trust_follows_from_what_is_remembered_when_they_ask_themselves_whether_to_return():
+def test_trust_follows_from_the_memory_when_new_talks_are_considered():
     """Also after talks that failed, when more has faded; it is the factor under which promises are as believed."""
     settings = REMEMBERING | {"talks.breakdown_per_year": 12.0}  # some talks must fail after a truce
     worth = worth_of(setting_of(settings))
@@ -292,7 +289,7 @@ def test_trust_follows_from_what_is_remembered_when_they_ask_themselves_whether_
     for replication in range(600):
         if checked >= 5 and after_failure >= 1:
             break
-        found = told(settings, 1, replication, False, scenarios := [])
+        found = simulate_run(settings, 1, replication, False, scenarios := [])
         asked = [row for row in found.rows if row.event == Event.RETURN_CONSIDERED and row.actor == 0]
         assert [row.y for row in asked] == found.trusts
         for row in asked:
@@ -317,7 +314,7 @@ def test_trust_follows_from_what_is_remembered_when_they_ask_themselves_whether_
     assert checked >= 5 and after_failure >= 1
 
 
-def test_tiers_that_a_truce_did_not_have_fade_once_and_a_truce_without_tiers_wipes_nothing():
+def test_memories_of_absent_tiers_decay_but_are_not_erased():
     terms = (("multi-tier", "15"), ("article-5", "15"), ("observe-only", "0"))
     plan, one, bare = (ceasefire(setting_of(SHORT), code_of({"guarantee": g, "term": t})) for g, t in terms)
     memory, seen = Memory(), {"stance_at_end": 1}
@@ -362,13 +359,10 @@ def test_the_delays_that_a_simulated_truce_ends_with_are_remembered():
     assert 0.0 < memory.settings()["carried.delay.tier_3"] == outcomes["remembered_delay_3"] < 50.0
 
 
-# -- land, power, and the war's own end ------------------------------------------------------------
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(("line", "left"), [("zone", 0.5), ("withdrawal", 0.0)])
 def test_land_is_ceded_once(line, left):
-    """What is left of it when they meet again is less by what went, and by what the war took since."""
+    """At later talks, the disputed area excludes ceded and captured land."""
     settings = BRITTLE | {
         "table.line": line,
         "stakes.line.withdrawal.ukraine": 3.0,
@@ -388,13 +382,13 @@ def test_land_is_ceded_once(line, left):
 @pytest.mark.slow
 @pytest.mark.parametrize(("army", "factor"), [("800", 1.0), ("600", 1.4)])
 def test_a_truce_leaves_a_shift_of_power_that_grows_with_its_length(army, factor):
-    """Each adds to what earlier ones left, so that several leave what one as long as all of them would."""
+    """Several cease-fires shift power as much as one of their combined length."""
     settings = BRITTLE | {
         "talks.on_the_table": "guarantee army", "table.army": army, "forecast.shift": 0.1,
         "forecast.regrouping_days": 100.0, "stakes.guarantee.multi-tier.ukraine": 20.0, "abrogation.peace_russia": 15.0,
     }  # fmt: skip
     lengths, several = set(), 0
-    for found in (told(settings, 4, replication, False) for replication in range(32)):
+    for found in (simulate_run(settings, 4, replication, False) for replication in range(32)):
         quiet = sum(truce.days for truce in found.truces)
         assert found.front.shift == pytest.approx(0.1 * factor * (1.0 - 0.5 ** (quiet / 100.0)))
         lengths |= {round(truce.days) for truce in found.truces}
@@ -407,7 +401,7 @@ STUBBORN = talks_keys(protocol="alternating", russia="boulware", ukraine="boulwa
 
 @pytest.mark.slow
 @pytest.mark.parametrize("strategies", [{}, STUBBORN], ids=["agree", "stubborn"])
-def test_the_war_ends_by_itself_after_as_long_as_is_drawn(strategies):
+def test_the_war_ends_in_exhaustion_at_the_sampled_time(strategies):
     """Between talks, in the pause after a truce, or while they talk."""
     settings = BRITTLE | {"forecast.years": 2.0, "talks.deadline_days": 200.0} | strategies
     every = courses(settings, 8, 40)
@@ -425,7 +419,7 @@ def test_the_war_ends_by_itself_after_as_long_as_is_drawn(strategies):
 
 
 @pytest.mark.slow
-def test_who_failed_to_agree_meets_again_after_a_pause_and_no_more_often_than_allowed():
+def test_failed_talks_resume_after_a_pause_up_to_the_limit():
     settings = talks_keys(
         protocol="mediated", pressure=0.0, meetings=3, deadline_days=30.0, breakdown_per_year=3.0
     )
@@ -446,8 +440,8 @@ def test_who_failed_to_agree_meets_again_after_a_pause_and_no_more_often_than_al
 
 
 @pytest.mark.slow
-def test_the_first_truce_is_the_run_of_its_scenario_alone():
-    agreed = {r: found for r in range(6) if (found := told(BRITTLE, 9, r)).truces}
+def test_the_first_cease_fire_equals_a_standalone_run():
+    agreed = {r: found for r in range(6) if (found := simulate_run(BRITTLE, 9, r)).truces}
     assert len(agreed) >= 3
     for replication, found in agreed.items():
         first = found.truces[0]
@@ -460,35 +454,29 @@ def test_the_first_truce_is_the_run_of_its_scenario_alone():
         assert first.outcomes == outcomes and first.days == outcomes["days_survived"]
 
 
-def test_a_settlement_that_comes_first_takes_effect_later():
+def test_a_comprehensive_settlement_delays_the_cease_fire():
     table = {"talks.on_the_table": "sequence", "table.sequence": "comprehensive", "table.line": "current"}
     settings = SHORT | table | {"forecast.shift": 0.0, "abrogation.peace_russia": 40.0}
-    found = next(each for r in range(20) if (each := told(settings, 2, r, False)).truces)
+    found = next(each for r in range(20) if (each := simulate_run(settings, 2, r, False)).truces)
     assert found.truces[0].began - found.meetings[0].ended == 90 * DAY
-
-
-# -- draws -----------------------------------------------------------------------------------------
 
 
 @pytest.mark.slow
 def test_courses_at_different_points_of_a_design_share_their_draws():
-    drawn = told(BRITTLE, 6, 1).values
-    assert told(BRITTLE | {"reliability": 0.9}, 6, 1).values == drawn
-    assert told(BRITTLE | {"forecast.years": 3.0}, 6, 1).values == drawn | {"forecast.years": 3.0}
+    drawn = simulate_run(BRITTLE, 6, 1).values
+    assert simulate_run(BRITTLE | {"reliability": 0.9}, 6, 1).values == drawn
+    assert simulate_run(BRITTLE | {"forecast.years": 3.0}, 6, 1).values == drawn | {"forecast.years": 3.0}
     assert course(setting_of(BRITTLE, "observe-only"), 6, 1, "compiled").values == drawn
-    assert told(BRITTLE, 6, 0).values != drawn != told(BRITTLE, 7, 1).values
+    assert simulate_run(BRITTLE, 6, 0).values != drawn != simulate_run(BRITTLE, 7, 1).values
 
 
 def test_without_uncertainty_a_course_has_the_likeliest_values():
     settings = BRITTLE | {"talks.uncertainty": "none"}
-    assert told(settings, 1, 2, False).values == setting_of(settings).values
-
-
-# -- the books -------------------------------------------------------------------------------------
+    assert simulate_run(settings, 1, 2, False).values == setting_of(settings).values
 
 
 def audit(found: Course, outcomes: dict[str, Outcome]) -> None:
-    """Hold the outcomes of a course to its log."""
+    """Check that the outcomes of a run agree with its event log."""
     rows = found.rows
     assert [row.time for row in rows] == sorted(row.time for row in rows)
     begins = [row.time for row in rows if row.event == Event.CEASEFIRE_BEGINS]
@@ -532,8 +520,8 @@ def audit(found: Course, outcomes: dict[str, Outcome]) -> None:
 
 
 @pytest.mark.slow
-def test_without_guarantees_the_talks_are_those_over_what_is_left_and_nothing_else():
-    """A package that cannot be agreed steers nobody: neither what the mediator tables nor what anybody insists on."""
+def test_excluded_guarantees_do_not_influence_the_talks():
+    """Unavailable packages affect neither the mediator's proposals nor the sides' demands."""
     table = (
         GIVES_WAY
         | talks_keys(on_the_table="line guarantee army sanctions", hypotheses=20)

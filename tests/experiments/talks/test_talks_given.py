@@ -52,9 +52,6 @@ def gains(setting, **features):
     return Preferences(setting.space, setting.values, table).gains(KM2)
 
 
-# -- what is on the table --------------------------------------------------------------------------
-
-
 def test_by_default_the_plan_is_given_and_troops_are_negotiated():
     setting = resolve_talks()
     assert options(setting, "guarantee") == {"multi-tier"} and options(setting, "term") == {"15"}
@@ -110,9 +107,6 @@ def test_partners_can_withhold_troops_and_sensors_but_not_a_given_guarantee():
     assert not admitted(negotiated, -np.ones((negotiated.space.size, 4))).any()
 
 
-# -- the value of no agreement ---------------------------------------------------------------------
-
-
 @pytest.mark.parametrize(("party", "name"), [(RUSSIA, "russia"), (US, "us"), (EUROPE, "europe")])
 @pytest.mark.parametrize(("guarded", "returns"), [(0.0, 0.0), (0.5, 0.0), (0.3, 0.4)])
 def test_refusing_an_agreement_only_postpones_a_given_guarantee(party, name, guarded, returns):
@@ -141,9 +135,6 @@ def test_russia_gains_more_from_the_same_package_if_it_cannot_prevent_the_guaran
     assert (more[:, RUSSIA] > 0.0).all()
     # Ceding land no longer pays for the guarantee, which was a red line of Ukraine's.
     assert more[:, UKRAINE] == pytest.approx([0.0, 0.15, 0.15])
-
-
-# -- directional tests on the engine ---------------------------------------------------------------
 
 
 def years_survived(reliability):
@@ -185,9 +176,6 @@ def test_russia_accepts_troops_only_if_its_red_lines_are_costs():
     )
     assert firm and all(each["deployment"] == "none" for each in firm)
     assert any(each["deployment"] == "rear" for each in flexible)
-
-
-# -- what is printed -------------------------------------------------------------------------------
 
 
 @pytest.mark.slow
