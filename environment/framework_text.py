@@ -194,10 +194,10 @@ def _deployment(framework: Framework) -> str:
     half_life = framework.deployment.half_life_days.value
     place = "on the contact line" if framework.deployment.on_line.value else "behind the contact line"
     if half_life == 0:
-        return f"The partners' forces are in place from the start, {place}."
+        return f"Partner forces are in place from the start, {place}."
     unit = "day" if half_life == 1 else "days"
     ramp = f"with half of the remainder arriving every {_number(half_life)} {unit}"
-    return f"The partners' forces build up after the cease-fire, {ramp}, and are stationed {place}."
+    return f"Partner forces build up after the cease-fire, {ramp}, and are stationed {place}."
 
 
 def _ukraine(framework: Framework) -> str:

@@ -144,7 +144,9 @@ def test_a_command_refuses_a_file_past_a_limit_before_heavy_libraries_load(tmp_p
     for each in words:
         done = python("-c", code, *each, tmp_path / "mine.toml", check=False)
         assert done.returncode == 2 and done.stdout == "[]\n"
-        assert done.stderr.startswith(f"ceasefire: {tmp_path / 'mine.toml'}: file: got 'deeper nesting'")
+        assert done.stderr.startswith(
+            f"ceasefire: {tmp_path / 'mine.toml'}: file: got 'too many levels of nesting'"
+        )
 
 
 def test_a_number_past_the_limit_is_named_by_its_key():
