@@ -25,14 +25,14 @@ from environment import frameworks
 from environment.errors import BadInput
 from environment.framework_text import clauses
 from environment.log import lines
-from environment.parameters import COMBINED, Spec, devices_last, schema
+from environment.parameters import COMBINED, VIOLATORS, Spec, devices_last, schema
 from environment.sentences import story
 from environment.toml_files import read_text
 from experiments.compiled import run
 from experiments.design import OBSERVE_ONLY
-from experiments.keys import LOSS, VIOLATORS, violator_at
 from experiments.parameter_sets import ordered_draws
 from experiments.scenario import shipped, title_and_summary
+from experiments.violators import LOSS, violator_at
 from packaging_support.names import former_names
 from page.estimates import RUNS, compared
 from page.request import MOST_DAYS, PLAN, CeasefireRequest, baseline_request, own_framework
