@@ -12,7 +12,8 @@ from environment.errors import BadInput
 from environment.frameworks import Framework
 from environment.plain_values import plain
 from experiments import study_model
-from experiments.study import load_study, parse_study, with_files
+from experiments.study import load_study, parse_study
+from experiments.study_files import with_files
 
 DESIGN_KEYS = {"parameters", "points", "frameworks", "named", "together", "sample"}
 """A dictionary with one of these keys describes a whole study; any other is a grid of values."""
@@ -119,7 +120,7 @@ class Study(study_model.Study):
         >>> ceasefire.Study.load(path).runs
         100
         """
-        from experiments.plan import study_toml
+        from experiments.toml_text import study_toml
 
         Path(path).write_text(study_toml(self), "utf-8", newline="\n")
         return Path(path)

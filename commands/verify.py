@@ -13,7 +13,7 @@ from experiments.storage.folder import read_provenance
 from packaging_support.names import former_names
 
 if TYPE_CHECKING:
-    from experiments.storage.store import Report
+    from experiments.storage.integrity import Report
 
 
 class DamagedResults(CeasefireError):
@@ -22,7 +22,7 @@ class DamagedResults(CeasefireError):
 
 def verify_command(folder: str, form: str = "text") -> None:
     """Check a results folder and print each problem with its remedy. Raise `DamagedResults` if there is any."""
-    from experiments.storage.store import folder_advice, inspect_folder
+    from experiments.storage.integrity import folder_advice, inspect_folder
 
     report = inspect_folder(Path(folder))
     provenance = read_provenance(Path(folder))

@@ -30,8 +30,7 @@ from analysis.talks.answer import (
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.parameters import Value
 from environment.rules.draws import DAY
-from environment.sentences import TOLD_TALKS, package_sentence, story
-from environment.talks.model import AGREED
+from environment.sentences import story
 from environment.talks.packages import (
     ALL,
     GIVEN_ISSUES,
@@ -44,10 +43,12 @@ from environment.talks.packages import (
     issues,
     package_words,
 )
+from environment.talks.protocols import AGREED
+from environment.talks.sentences import TALKS_DESCRIPTIONS, package_sentence
 from experiments.talks.course import Course, Meeting
-from experiments.talks.engine import admitted, course_outcomes, in_zone, room, zone_outcomes
+from experiments.talks.outcomes import admitted, course_outcomes, in_zone, room, zone_outcomes
 from experiments.talks.setting import Setting
-from experiments.talks.worth import Worth
+from experiments.talks.worth import PackageValues
 from packaging_support.names import former_names
 
 POINTS = {
@@ -66,12 +67,16 @@ ALWAYS = {"ceasefire_begins", "ending"}
 
 def talks_story(rows: Iterable[Row], everything: bool = False) -> Iterator[str]:
     """Return a negotiation's events as sentences. Cease-fires show only their start and end unless `everything`."""
-    kept = (row for row in rows if everything or Event(row.event).name.lower() in ALWAYS | TOLD_TALKS.keys())
+    kept = (
+        row
+        for row in rows
+        if everything or Event(row.event).name.lower() in ALWAYS | TALKS_DESCRIPTIONS.keys()
+    )
     return story(list(kept), everything)
 
 
 def course_lines(
-    setting: Setting, worth: Worth, course: Course, everything: bool = False, heading: str = ""
+    setting: Setting, worth: PackageValues, course: Course, everything: bool = False, heading: str = ""
 ) -> Iterator[str]:
     """Yield the lines of a negotiation's full report: the answer, every round and the analysis.
 
@@ -93,7 +98,7 @@ def course_lines(
     yield from _conclusion(setting, worth, course)
 
 
-def _conclusion(setting: Setting, worth: Worth, course: Course) -> Iterator[str]:
+def _conclusion(setting: Setting, worth: PackageValues, course: Course) -> Iterator[str]:
     """Yield the lines on the zone of agreement, the bargaining solutions, and how talks and cease-fires ended."""
     yield from _zone_lines(setting, worth, course)
     yield ""
@@ -106,7 +111,7 @@ def _conclusion(setting: Setting, worth: Worth, course: Course) -> Iterator[str]
         yield f"Cease-fire {number}: from day {truce.began // DAY}, {format_days(truce.days)}, ending: {ending}"
 
 
-def _zone_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]:
+def _zone_lines(setting: Setting, worth: PackageValues, course: Course) -> Iterator[str]:
     outcomes = zone_outcomes(course.meetings[0], worth.responds)
     error = zone_error(setting, worth, course.values)
     yield "Zone of agreement when the talks begin (share of the packages on the table that each prefers to war)"
@@ -127,7 +132,7 @@ def _zone_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]
     yield "  room: the greatest gain over war that both can have at once, in war-years; below 0 there is no zone"
 
 
-def _group_lines(setting: Setting, worth: Worth, course: Course) -> Iterator[str]:
+def _group_lines(setting: Setting, worth: PackageValues, course: Course) -> Iterator[str]:
     """Yield the rows that compare the guarantee with monitoring only, and Western troops with none."""
     first, control = course.meetings[0], without_given_guarantee(setting, worth, course)
     subject = "the plan" if control is None else "the guarantee"
@@ -214,7 +219,7 @@ def agreement_reason(talks: Meeting) -> str:
 
 
 def course_json(
-    setting: Setting, worth: Worth, course: Course, seed: int, replication: int
+    setting: Setting, worth: PackageValues, course: Course, seed: int, replication: int
 ) -> dict[str, Any]:
     """Return a negotiation as JSON values.
 
@@ -256,7 +261,7 @@ def course_json(
     }
 
 
-def zone_sizes(first: Meeting, worth: Worth, outcomes: Mapping[str, Any]) -> dict[str, Any]:
+def zone_sizes(first: Meeting, worth: PackageValues, outcomes: Mapping[str, Any]) -> dict[str, Any]:
     """Return the size and share of the zone of agreement: overall, and for packages with and without a response."""
     both = zone(first.gains[:, PRINCIPALS]) & first.open
 
@@ -289,7 +294,7 @@ def solutions(setting: Setting, first: Meeting) -> dict[str, Any]:
     }
 
 
-def with_absolute_red_lines(setting: Setting, worth: Worth, course: Course) -> Mapping[str, Any]:
+def with_absolute_red_lines(setting: Setting, worth: PackageValues, course: Course) -> Mapping[str, Any]:
     """Return the statistics of the zone of agreement if red lines are treated as refusals rather than costs."""
     values = {**course.values, "talks.red_lines": "absolute"}
     gains = Preferences(setting.space, values, worth.table()).gains(float(values["forecast.donetsk_km2"]))
@@ -297,7 +302,7 @@ def with_absolute_red_lines(setting: Setting, worth: Worth, course: Course) -> M
     return zone_outcomes(first, worth.responds)
 
 
-def zone_error(setting: Setting, worth: Worth, values: Mapping[str, Value]) -> float:
+def zone_error(setting: Setting, worth: PackageValues, values: Mapping[str, Value]) -> float:
     """Return the Monte Carlo standard error of the zone of agreement's share, by a jackknife over batches of runs.
 
     Parameters

@@ -14,7 +14,7 @@ from analysis.quantities import QUANTITIES
 from environment import frameworks, parameters
 from environment.framework_text import describe
 from environment.parameters import Spec, load_measures
-from environment.talks import packages
+from environment.talks import parameters as talks
 from experiments import scenario
 from experiments.study import load_study, shipped_studies
 
@@ -71,7 +71,7 @@ def all_parameters() -> Iterator[str]:
     yield "## Cease-fire parameters"
     yield from parameter_groups(parameters.schema())
     yield "## Negotiation parameters"
-    yield from parameter_groups(packages.schema())
+    yield from parameter_groups(talks.schema())
 
 
 def built_in_frameworks() -> Iterator[str]:

@@ -14,6 +14,7 @@ from analysis.results import Results
 from analysis.sensitivity.uncertainty import Uncertainty
 from environment.errors import BadInput
 from experiments import priors, sampling
+from experiments.posterior import draws
 from experiments.storage.integrity import inspect_folder
 from experiments.study import load_study, override, parse_study
 from tests.support.command_line import printed
@@ -25,7 +26,7 @@ def test_every_parameter_with_a_range_varies_and_the_calibrated_ones_follow_the_
     assert {*load_study("all-assumptions").sample.keys} == {*sampling.uncertain()} - {*priors.keys()}
     points = pd.DataFrame(parse_study(SMALL, "test").rows())
     assert {*points} == {*sampling.uncertain()} and (points.nunique() > 1).all()
-    posterior = sampling.draws()
+    posterior = draws()
     assert all(point in posterior for point in points[[*priors.keys()]].to_dict("records"))
 
 
