@@ -166,7 +166,7 @@ def rendered(
 def _lay_out(figure: Figure) -> None:
     """Compute the figure's layout once, and freeze it for all formats."""
     figure.draw_without_rendering()
-    figure.set_layout_engine("none")
+    figure.set_layout_engine(None)  # "none" would leave a placeholder, for which `savefig` draws twice
     for axes in figure.axes:  # the layout's last digits differ from run to run
         left, bottom, across, up = axes.get_position().bounds
         axes.set_position((round(left, 4), round(bottom, 4), round(across, 4), round(up, 4)))

@@ -81,10 +81,14 @@ class SampledResults(Result):
         return self.pooled.uncertainty if self.pooled else None
 
     def summary(self) -> pd.DataFrame:
-        """Return the main table.
+        """Return the main table of the sampled study.
 
-        For a sensitivity design it ranks the parameters. For a Latin hypercube it has the effect pooled over the
-        sample. Both come with 95% Monte Carlo intervals. For posterior draws it is `Results.summary`.
+        Returns
+        -------
+        pandas.DataFrame
+            An ``estimate`` with its 95% Monte Carlo interval (``low``, ``high``): each parameter's sensitivity
+            for a Sobol' or Morris design, or the pooled effect for a Latin hypercube. For a sample of complete
+            parameter sets, the table of `Results.summary`.
         """
         if self.pooled:
             return self.pooled.summary()

@@ -66,6 +66,16 @@ class Uncertainty(Result):
     ----------
     table, endings, markers : pandas.DataFrame
         The contents of ``uncertainty.csv``, ``harm-endings.csv`` and ``harm-parameters.csv``.
+
+    Examples
+    --------
+    This sample is far too small for percentiles. The built-in study has 400 parameter sets.
+
+    >>> import ceasefire
+    >>> study = {"sample": {"method": "assumptions", "size": 4}}
+    >>> uncertainty = ceasefire.sweep(study, runs=2, days=30, workers=1).uncertainty
+    >>> uncertainty.summary().index[:3].tolist()
+    ['contribution', 'gain', 'war']
     """
 
     def __init__(self, wording: StudyAnswer, parameters: pd.DataFrame, deployment_days: float = 0.0) -> None:
@@ -113,7 +123,15 @@ class Uncertainty(Result):
         return harm_markers(harm.to_numpy(float), self._parameters.loc[harm.index])
 
     def summary(self) -> pd.DataFrame:
-        """Return `table`, indexed by quantity."""
+        """Return the mean of each quantity and its distribution over the parameter sets.
+
+        Returns
+        -------
+        pandas.DataFrame
+            Indexed by quantity: the ``mean`` with its 95% Monte Carlo interval (``low``, ``high``), and the
+            ``median``, ``p05`` and ``p95`` over parameter sets. The rows ``harm`` and ``help`` are the shares of
+            sets in which the partners lower or raise survival by more than 5 percentage points.
+        """
         return self.table.set_index("quantity").drop(columns=["sets", "runs"])
 
     def files(self) -> dict[str, bytes]:
@@ -217,7 +235,18 @@ class Uncertainty(Result):
         return f"Where they do harm, {'; '.join(parts)}." if parts else ""
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot the partners' contribution by percentile of the parameter sets, and return the Matplotlib axes."""
+        """Plot the partners' contribution by percentile of the parameter sets.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. The default is a new figure.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
         axes = axes_or_new(ax, SIZE)
         axes.set(xlabel="Percentile of the parameter sets, Monte Carlo noise removed", xlim=(0, 100))
         axes.set_ylabel(f"{capital(CONTRIBUTION)}, percentage points")

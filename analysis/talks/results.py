@@ -128,10 +128,14 @@ class Negotiation(Result):
         return values | {"package_values": self.package_values}
 
     def summary(self) -> pd.DataFrame:
-        """Return the shares of packages that ``Russia``, ``Ukraine`` and ``both`` prefer to war when talks begin.
+        """Return the shares of packages that each side prefers to war when the talks begin.
 
-        ``both`` leaves out vetoed packages. The rows are all packages; those with the plan (or another given guarantee)
-        and with monitoring only whose other terms are the same; and those with and without Western troops.
+        Returns
+        -------
+        pandas.DataFrame
+            The columns ``Russia``, ``Ukraine`` and ``both``, the last excluding vetoed packages. The rows are all
+            packages; those with the guarantee and with monitoring only, on the same other terms; and those with
+            and without Western troops.
         """
         first, space = self.course.meetings[0], self.setting.space
         subject = "the plan" if space.has({"guarantee": (PLAN,)}).any() else "the guarantee"

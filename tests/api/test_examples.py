@@ -13,6 +13,7 @@ RETURNED = {
     "ChangeResults": "analysis.changes",
     "Negotiation": "analysis.talks.results",
     "SampledResults": "analysis.sensitivity.sampled_results",
+    "Uncertainty": "analysis.sensitivity.uncertainty",
 }
 """Result classes that public functions return, with their modules."""
 NAMES = ["ceasefire", *ceasefire.__all__, *RETURNED]
@@ -40,14 +41,13 @@ def test_every_public_name_has_an_example_that_is_not_skipped(name):
     "name", [pytest.param(name, marks=() if name in QUICK else pytest.mark.slow) for name in NAMES]
 )
 def test_the_examples_give_their_output(name, tmp_path, monkeypatch):
-    """Examples start in an empty folder and namespace. A method's example may continue that of its class."""
+    """Examples start in an empty folder. A method's example may continue that of its class."""
     if name in EXTRAS:
         pytest.importorskip(EXTRAS[name])
     monkeypatch.setattr("analysis.survival.restraint.RESAMPLES", 5)  # no example reads this interval
     monkeypatch.chdir(tmp_path)
     runner, report = doctest.DocTestRunner(verbose=False), []
     first, *methods = docstrings(name)
-    first.globs = {"__name__": "__main__"}
     runner.run(first, out=report.append, clear_globs=False)
     for method in methods:
         method.globs = dict(first.globs)
