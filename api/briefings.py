@@ -41,7 +41,7 @@ from experiments.toml_text import study_toml
 HOME = Path("results")
 FEWEST_RUNS = 20
 LOOPHOLE = "Loophole: "
-"""Begins the sentences about a solved policy that describe a loophole."""
+"""The prefix that marks a loophole among the sentences that describe the optimal violator's policy."""
 
 
 @names_arguments
@@ -68,11 +68,21 @@ def brief(
     framework : str or Path, default "multi-tier"
         A built-in name or a TOML file.
     runs : int, default 400
-        Runs per case and type of violator; at least 20.
+        Runs per case and per level of Russia's incentive to attack; at least 20.
+    seed : int, default 1
+        The seed of the random numbers.
+    fixed_parameters : bool, default False
+        Whether to use the default parameter values instead of the calibrated parameter sets.
     full : bool, default False
         Whether to add the annexes: the term of a guarantee, the value of each part, and debated variants.
-    seed, fixed_parameters, workers, progress, settings, **keywords
-        As for `ceasefire.sweep`.
+    workers : int, optional
+        The number of worker processes. By default it is chosen automatically.
+    progress : bool, default True
+        Whether to show progress on standard error.
+    settings : mapping, optional
+        Parameter values by key, such as ``{"verification.success": 0.9}``.
+    **keywords
+        Further settings, such as ``reliability=0.6``.
 
     Returns
     -------
@@ -89,8 +99,9 @@ def brief(
     Examples
     --------
     >>> import ceasefire
-    >>> ceasefire.brief(reliability=0.6).summary().index.tolist()  # doctest: +SKIP
-    ['monitoring only', 'Ukraine alone', 'the plan']
+    >>> briefing = ceasefire.brief("observe-only", runs=20, progress=False)
+    >>> briefing.summary().index[0]
+    'monitoring only'
     """
     name, given = name_or_path("framework", framework), merged_settings(settings, keywords)
     runs, seed = whole_number("runs", runs, least=FEWEST_RUNS), whole_number("seed", seed, 64)

@@ -23,9 +23,9 @@ from experiments.sweep import design_of
 
 
 def cited_groups(design: Design) -> Iterator[Group]:
-    """Yield the arms that the page of a briefing cites.
+    """Yield the scenarios whose results appear in a briefing, so that the others need not be simulated.
 
-    It cites the changes for the main type of violator only, and Ukraine alone only for the framework as agreed.
+    Changes are cited only at Russia's main incentive, and Ukraine alone only for the unchanged framework.
     """
     agreed = [point for point in design.points if point.values[CASE] == AGREED]
     compared = [point for point in design.points if point.values[CASE] in (AGREED, *RELIABLE)]

@@ -1,4 +1,4 @@
-"""What ``ceasefire paper`` does: the working paper from stored results, and the sweeps that are missing."""
+"""``ceasefire paper``: build the working paper from stored results, and optionally simulate missing ones."""
 
 from __future__ import annotations
 
@@ -39,12 +39,12 @@ def paper_command(
     archive: str | None,
     workers: int | None,
 ) -> None:
-    """Build the paper; parameters as the options of ``ceasefire paper``."""
+    """Build the paper. The parameters are the options of ``ceasefire paper``."""
     stored = PaperResults(load_plan(), Path(), runs).at_default()
     stored = replace(stored, home=Path(results)) if results else stored
     folder = Path(out) if out else stored.folder("paper")
     if folder.resolve() in {stored.folder(name).resolve() for name in stored.plan.studies}:
-        raise BadInput("--out", str(folder), "a folder of its own (this one is for the results of a study)")
+        raise BadInput("--out", str(folder), "a separate folder (this one stores the results of a study)")
     check_out(str(folder))
     check_paper_folder(folder)
     if archive:
@@ -61,13 +61,13 @@ def paper_command(
 
 
 def _make_missing(results: PaperResults, workers: int | None) -> None:
-    """Make what is missing or was cut short, each by its own command; what they print goes to standard error."""
+    """Simulate each missing or interrupted study in a subprocess, with progress on standard error."""
     missing, plan = unmade(results), results.plan
     stored = sum(
         results.is_stored(name) for name in (*plan.studies, *plan.other_results) if name not in missing
     )
     if not missing:
-        print(f"All {stored} results are stored; nothing is to be simulated.", file=sys.stderr)
+        print(f"All {stored} results are already stored, so nothing needs to be simulated.", file=sys.stderr)
         return
     warm()
     cores = workers or processors()
@@ -83,51 +83,51 @@ def _make_missing(results: PaperResults, workers: int | None) -> None:
 
 
 def unmade(results: PaperResults) -> list[str]:
-    """Results that are missing, or whose command was stopped, perhaps between two of its files."""
+    """Return the names of the paper's studies that are missing or were interrupted."""
     missing, names = results.missing(optional=True), (*results.plan.studies, *results.plan.other_results)
-    return [name for name in names if name in missing or _mark(results, name).exists()]
+    return [name for name in names if name in missing or _unfinished_marker(results, name).exists()]
 
 
-def _mark(results: PaperResults, name: str) -> Path:
-    """A file that exists from the start of a command to its end."""
+def _unfinished_marker(results: PaperResults, name: str) -> Path:
+    """Return the path of the marker file that exists while a study's command has not finished."""
     return results.home / f".{name}.unfinished"
 
 
 def make_results(results: PaperResults, name: str, workers: int | None) -> None:
-    """Make the results of a study, or other results of the paper, by their own command."""
+    """Run the command that simulates one of the paper's studies. Raise `RunFailed` if it leaves no results."""
     command = results.command(name)
     words = shell_split(command)[1:]
-    if words[1].endswith(".toml"):  # a study beside the plan is named from the root of the repository
+    if words[1].endswith(".toml"):  # the path is relative to the repository's root
         words[1] = str(ROOT / words[1])
     results.home.mkdir(parents=True, exist_ok=True)
-    _mark(results, name).touch()
+    _unfinished_marker(results, name).touch()
     code = run_part(words, workers)
     if code and not (code == FAILED and results.is_stored(name)):
-        raise RunFailed(f"what the paper needs could not be made: {command} ended with exit code {code}")
+        raise RunFailed(f"a study for the paper failed: {command} ended with exit code {code}")
     if not code or name == SIGNS:  # a wrong direction is a result; other failures are tried again next time
-        _mark(results, name).unlink()
+        _unfinished_marker(results, name).unlink()
 
 
 def _summary(paper: Paper, folder: Path) -> str:
-    """What was built and how its claims fared, in a few lines."""
+    """Return a few lines on how many claims the results support and where the paper was written."""
     verdicts = [each.verdict for each in paper.verdicts.values()]
     lines = [
-        f"{verdicts.count(HOLDS)} of {len(verdicts)} claims are borne out by {len(paper.numbers)} numbers."
+        f"The results support {verdicts.count(HOLDS)} of {len(verdicts)} claims ({len(paper.numbers)} numbers)."
     ]
     lines += [
-        f"  not supported at this size: {each.name}"
+        f"  not supported by these runs: {each.name}"
         for each in paper.verdicts.values()
         if each.verdict == UNSUPPORTED
     ]
     if ABSENT in verdicts:
-        lines.append(f"Left out, since their results are not there: {verdicts.count(ABSENT)}.")
+        lines.append(f"{verdicts.count(ABSENT)} claims are omitted because their studies have not been run.")
     if paper.reduced:
-        lines.append("Reduced: some results have fewer runs than the paper in full asks for.")
+        lines.append("This is a reduced paper: some studies have fewer runs than the full paper requires.")
     return "\n".join([*lines, f"Paper: {folder / 'paper.pdf'}"])
 
 
 def run_part(words: Sequence[str], workers: int | None = None) -> int:
-    """Run a subcommand of ``ceasefire`` in a process of its own, which ends with this one; returns its exit code."""
+    """Run a ``ceasefire`` subcommand in a child process that stops if this one does, and return its exit code."""
     program = [sys.executable, *(("-P", "-m", PACKAGE) if PREFIX else (str(ROOT / f"{PACKAGE}.py"),))]
     environment = {**os.environ, PART: str(os.getpid())}
     shared = [] if workers is None else ["--workers", str(workers)]

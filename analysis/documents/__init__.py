@@ -1,1 +1,1 @@
-"""Everything that is written for a reader: printed summaries, reports, briefings, the paper and the findings."""
+"""Documents built from stored results: printed tables, reports, briefings, the paper and the findings page."""

@@ -48,25 +48,25 @@ else:
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 SMALL = 0.001
-"""p-values below this are printed as such."""
+"""Smaller p-values are printed as ``< 0.001``."""
 MOST_ROWS = 40
-"""Rows of a section that are printed; all of them go into files and JSON."""
+"""The maximum number of rows printed per table. Files and JSON output contain all rows."""
 
 
 @dataclass(frozen=True)
 class Section:
-    """One table with what the reader must know.
+    """One table of ``ceasefire effects``, with its heading and explanation.
 
-    Parameters
+    Attributes
     ----------
     name
-        Short and stable: the key in JSON and the name of the file.
+        The key in JSON output, and the name of the exported file.
     title, note
-        Heading, and what is asked and how to read it.
+        The heading, and a note on how to read the table.
     frame
-        All rows.
+        The complete data.
     columns
-        What is printed: the text of a row, by heading.
+        For each printed heading, a function that formats a row's cell.
     """
 
     name: str
@@ -76,30 +76,30 @@ class Section:
     columns: Columns
 
     def text(self) -> str:
-        """Heading, note and the first rows as plain text."""
+        """Return the heading, the note and the table's first rows as plain text."""
         table = Table.by_row(self.frame.head(MOST_ROWS), self.columns).text()
         more = max(0, len(self.frame) - MOST_ROWS)
         left_out = f"\n... and {more} more rows; --format json and --out have them all." if more else ""
         return f"{self.title.upper()}\n{self.note}\n\n{table}{left_out}"
 
     def records(self) -> list[dict[str, Any]]:
-        """All rows as JSON has them, null where there is no number."""
+        """Return all rows as dictionaries for JSON, with None for missing values."""
         return json_rows(self.frame)
 
 
 def build_sections(
     results: Results, names: Iterable[str], outcome: str | None, width: float, target: float
 ) -> list[Section]:
-    """Sections by name; those without a row are left out.
+    """Compute and return the named tables of ``ceasefire effects``, omitting empty ones.
 
     Parameters
     ----------
     outcome
-        A column of the runs; the study's first by default.
+        The outcome to analyse, by default the study's first.
     width
-        Of the intervals that runs needed are counted for.
+        The interval width for which the required number of runs is estimated.
     target
-        Share by which outcomes improve in the section ``reach``.
+        The relative improvement that the table ``reach`` looks for.
     """
     measured = outcome or results.outcomes[0]
     frames: Mapping[str, Callable[[], pd.DataFrame]] = {
@@ -179,7 +179,7 @@ def _section(name: str, frame: pd.DataFrame, sign: int, blanks: Mapping[str, Any
 
 
 def _in_unit(row: Row, value: float) -> str:
-    """Return a difference of attacks as it is, and any other in percentage points."""
+    """Format a difference in attacks per year, or in percentage points for any other quantity."""
     return (
         fixed(value, 2)
         if row["quantity"] == ATTACKS
@@ -201,7 +201,7 @@ def _interval_over_sets(row: Row) -> str:
 
 
 def _cell(row: Row, column: str | Mapping[str, Any], sign: int) -> str:
-    """The text of a cell; `column` is as in effect_sections.toml."""
+    """Format one cell of a row according to its column's specification in effect_sections.toml."""
     if isinstance(column, str):
         column = {"value": column}
     if "text" in column:
@@ -225,7 +225,7 @@ def _cell(row: Row, column: str | Mapping[str, Any], sign: int) -> str:
 
 
 def rounded(value: float, digits: int) -> str:
-    """A number with fixed decimals; an infinite one lies beyond what was observed."""
+    """Format a number with fixed decimals, or as "beyond" if it is infinite, meaning outside the simulated range."""
     return "beyond" if math.isinf(value) else fixed(value, digits)
 
 

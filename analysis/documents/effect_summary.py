@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from analysis.results import Results
 
 MOST_POINTS_SHOWN = 10
-"""Rows of the table. Of more design points, those with the strongest and the weakest effect are shown."""
+"""The maximum number of rows printed. Larger studies show the design points with the largest and smallest effects."""
 SIGNIFICANCE = 0.05
 WHO_EARLIER = (
     "In that model version, reliability applies to everyone who is asked to respond, Ukraine included."

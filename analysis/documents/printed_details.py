@@ -1,4 +1,4 @@
-"""The further tables of a study's estimates that ``--all`` prints: quiet cease-fires, choices, attacks and harm."""
+"""Format the extra tables that ``--all`` prints on quiet cease-fires, partners' choices, attacks and harm."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from analysis.study_answer import Line, StudyAnswer, format_percent, format_poin
 from analysis.tables import text_table
 
 type Column = tuple[str, str, str]
-"""A heading, a quantity and its baseline."""
+"""A table column: its heading, the quantity shown, and the baseline subtracted (empty for none)."""
 MOST_MARKERS = 8
 
 
 def detail_tables(answer: StudyAnswer) -> Iterator[str]:
-    """Yield each table as text, for the lines of the main table. One for which the runs lack the columns is omitted."""
+    """Yield text tables on quiet cease-fires, partners' choices and major attacks, if the runs recorded them."""
     if not answer.table.points:
         return
     survival = answer.table.survival

@@ -1,4 +1,4 @@
-"""Pages by Jinja and PDFs by Typst: nothing is fetched, and the same content gives the same bytes."""
+"""Render HTML with Jinja and PDF with Typst, offline and reproducibly."""
 
 from __future__ import annotations
 
@@ -21,21 +21,19 @@ from environment.extras import how_to_install
 
 STYLE = Path(__file__).with_name("page.css")
 ACCESSIBLE: Any = ["ua-1"]
-"""Standard of PDF that makes headings, tables and the words for figures known to a screen reader."""
+"""The PDF/UA standard, which tags headings, tables and alternative text for screen readers."""
 
 
 @dataclass(frozen=True)
 class Drawing:
-    """A figure of a document.
+    """A rendered figure with its caption.
 
-    Parameters
+    Attributes
     ----------
     name
-        Stem of its files.
-    caption
-        What the reader must know.
+        The file name without its extension.
     files
-        Bytes by name, ``NAME.svg`` and, where they are needed, ``NAME.png`` and ``NAME.pdf``.
+        The contents of ``NAME.svg``, and optionally of ``NAME.png`` and ``NAME.pdf``.
     """
 
     name: str
@@ -52,22 +50,22 @@ class Drawing:
         title, alt = words_in(self.svg)
         if alt:
             return title, alt
-        missing = f"What is drawn stands in the tables. {self.caption}"  # in a figure of an earlier version
+        missing = f"The tables list the plotted values. {self.caption}"  # old figures have no description
         return describe_key(self.name.replace("-", " ")).capitalize(), missing
 
     @property
     def title(self) -> str:
-        """What it shows."""
+        """The figure's title, read from its SVG."""
         return self._words[0]
 
     @property
     def alt(self) -> str:
-        """What is seen in it, in words."""
+        """The figure's alternative text for screen readers."""
         return self._words[1]
 
 
 def html_page(template: Path, filters: Mapping[str, Callable[..., Any]], **values: Any) -> str:
-    """A page of HTML with its style inside."""
+    """Render a Jinja template and return a self-contained HTML page with an inline style sheet."""
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(template.parent),
         autoescape=True,
@@ -81,27 +79,27 @@ def html_page(template: Path, filters: Mapping[str, Callable[..., Any]], **value
 
 
 def embedded(figure: Drawing) -> str:
-    """The SVG of a figure as an address that holds it: its ids cannot clash with those of another."""
+    """Return a figure's SVG as a data URL, which keeps its element ids separate from those of other figures."""
     return f"data:image/svg+xml;base64,{base64.b64encode(figure.svg).decode()}"
 
 
 def has_typst() -> bool:
-    """Whether the package that sets a PDF is installed."""
+    """Return whether Typst, which typesets the PDFs, is installed."""
     return find_spec("typst") is not None
 
 
 def pdf_document(template: Path, content: Mapping[str, Any], figures: Iterable[Drawing]) -> bytes:
-    """A document as a PDF that can be read aloud (PDF/UA).
+    """Typeset a template and return an accessible PDF (PDF/UA).
 
     Parameters
     ----------
     template
-        A file of Typst that reads its content from ``data.json`` and each figure from ``NAME.svg``.
+        A Typst file that reads its content from ``data.json`` and each figure from ``NAME.svg``.
 
     Raises
     ------
     CeasefireError, RunFailed
-        As of `typeset`.
+        If Typst is not installed, or rejects the document.
     """
     files = {f"{figure.name}.svg": figure.svg for figure in figures}
     files |= {"data.json": json.dumps(content).encode(), "main.typ": template.read_bytes()}
@@ -116,23 +114,23 @@ def typeset(
     ppi: float | None = None,
     standards: Any = ACCESSIBLE,
 ) -> list[bytes]:
-    """Set a document of Typst with its own fonts and without a date.
+    """Compile a Typst document reproducibly, and return a list with the PDF or with one PNG per page.
 
     Parameters
     ----------
     files
-        Text, data and figures by their paths.
+        The source, data and figure files, by relative path.
     main
-        The file that is set.
-    form
-        ``pdf``: one file of all pages; ``png``: a picture of each, to look at, with `ppi` dots an inch.
+        The path of the file to compile.
+    ppi
+        The resolution of PNG output, in pixels per inch.
 
     Raises
     ------
     CeasefireError
         If Typst is not installed.
     RunFailed
-        If it rejects the text; says where.
+        If Typst rejects the document.
     """
     try:
         import typst
@@ -150,5 +148,5 @@ def typeset(
             )  # fmt: skip
         except typst.TypstError as error:
             reasons = "\n".join(filter(None, (str(error), *map(str, getattr(error, "hints", ())))))
-            raise RunFailed(f"Typst cannot set {main}: {reasons}".replace(place, "")) from None
+            raise RunFailed(f"Typst cannot compile {main}: {reasons}".replace(place, "")) from None
     return made if isinstance(made, list) else [made]

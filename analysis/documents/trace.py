@@ -1,4 +1,4 @@
-"""A reported number traced to its runs: what it is, which files it rests on, and whether it is reproduced."""
+"""Trace a number in a report or paper to its stored runs, verify their checksums and recalculate it."""
 
 from __future__ import annotations
 
@@ -57,21 +57,21 @@ CALCULATIONS: Mapping[str, Mapping[str, str]] = tomllib.loads(
     Path(__file__).with_name("calculations.toml").read_text("utf-8")
 )
 """How a number is calculated, by its file and column."""
-READ = "read from the stored file, which another command has calculated"
+READ = "read from the stored file that another command wrote"
 MOST_LISTED = 20
 PAPER = "paper"
-"""Folder of a working paper among its results."""
+"""The name of the subfolder in which the working paper is built, next to its results."""
 POINTED = ("effect.csv", "talks.csv")
-"""Files of a results folder whose rows are design points."""
+"""The CSV files of a results folder that have one row per design point."""
 WITH_UKRAINE_ALONE = (ESTIMATES_FILE, *RESTS_ON, f"{OWN}design.csv", f"{OWN}brief.csv")
-"""Tables of a report whose numbers also rest on the runs of Ukraine alone."""
+"""The report tables that also need the runs of the baseline "Ukraine alone"."""
 PACKAGED = (LIKELY, EARLIER)
-"""Studies of the paper whose numbers rest on files of the package."""
+"""The prefixes of the paper's numbers that have no results folder of their own."""
 
 
 @dataclass(frozen=True)
 class TracedShard:
-    """A file of runs: its name, SHA-256 as the ledger has it, its rows, and what is wrong with it (empty: nothing)."""
+    """A file of runs with its recorded checksum and row count. `fault` describes any damage."""
 
     name: str
     sha256: str
@@ -81,26 +81,26 @@ class TracedShard:
 
 @dataclass(frozen=True)
 class Traced:
-    """A number and where it comes from.
+    """A reported number with its provenance and the result of recalculating it.
 
-    Parameters
+    Attributes
     ----------
     number, macro
-        As reported.
+        The number as reported, and the name of its LaTeX macro.
     function
-        How it is calculated.
+        A description of the calculation.
     cell
-        Its text in the file that its source names; empty if that cannot be read, None if the source names no file.
+        The number's text in its source CSV file. It is empty if unreadable, and None if there is no such file.
     shards, scenarios
-        The files of runs behind it, and the digest of each scenario by arm.
+        The run files behind the number, and the checksum of each arm's scenario.
     sweep
-        The command that repeats all runs; empty if only another version of the model does.
+        The command that repeats all runs, or empty for runs of another model version.
     origin
-        Which version of the model made the runs.
+        A sentence that names the model version that made the runs.
     reproducible
-        Whether this version of the model reproduces them.
+        Whether the installed model version reproduces the runs.
     recalculated
-        The number from the stored runs; None if a file is damaged, or for a closed form of another version.
+        The number computed from the stored runs, or None if that was impossible.
     """
 
     number: Number
@@ -116,7 +116,7 @@ class Traced:
 
     @property
     def equal(self) -> bool:
-        """Whether it is reproduced, to the last digit that is stored."""
+        """Whether the recalculated value and interval equal the reported ones in every stored digit."""
         again = self.recalculated
         if again is None:
             return False
@@ -125,12 +125,12 @@ class Traced:
 
     @property
     def outdated(self) -> bool:
-        """Whether it is a closed form of another version of the model, which no stored run can confirm."""
+        """Whether the number is a closed-form result of another model version, and so cannot be recalculated."""
         return not self.reproducible and "name=threshold" in self.number.source
 
     @property
     def in_file(self) -> bool:
-        """Whether the file that its source names has the same value."""
+        """Whether the number's source CSV file contains the reported value."""
         try:
             return self.cell is not None and float(self.cell) == self.number.value
         except ValueError:
@@ -138,14 +138,14 @@ class Traced:
 
 
 def reports_under(places: Iterable[Path]) -> list[Path]:
-    """Folders of reports at or in some places, each a results folder or a report's folder."""
+    """Return the report and paper folders that are among the given folders or directly inside them."""
     names = ("", REPORT, PAPER)
     folders = [place / name for place in places for name in names if (place / name / JSON).is_file()]
     return list(dict.fromkeys(folders))
 
 
 def candidates(numbers: Mapping[str, Number], text: str) -> list[Number]:
-    """The numbers with this name, else with this macro, else printed like this."""
+    """Return the numbers that match `text`, trying their names, then their LaTeX macros, then their printed values."""
     if text in numbers:
         return [numbers[text]]
     plain = text.removeprefix("\\")
@@ -162,32 +162,32 @@ def _printed_forms(number: Number) -> tuple[str, ...]:
 
 
 def unknown_number(numbers: Iterable[str], text: str) -> BadInput:
-    """The error for a name that no report has."""
+    """Return the error to raise when no report contains the requested number."""
     names = list(numbers)
     allowed = f"the name, macro or printed value of one of {len(names)} numbers (numbers.json lists them)"
     return BadInput("NUMBER", text, allowed, nearest=nearest(text, names))
 
 
 def trace(report: Path, number: Number) -> Traced:
-    """Trace a number of a report, or of a working paper.
+    """Verify the runs behind a number of a report or paper, recalculate the number, and return the findings.
 
     Parameters
     ----------
     report
-        Folder of the report inside its results folder, or of the paper among its results.
+        The report's folder inside its results folder, or the paper's folder next to its results.
 
     Raises
     ------
     BadInput
-        If the results that the number rests on are not beside it.
+        If the results are not found there.
     CeasefireError
-        If they cannot be read.
+        If the results cannot be read.
     """
     if files_of_paper(report):
         return _trace_paper(report, number)
     folder = report.absolute().parent
     if not (folder / "ledger").is_file():
-        allowed = f"a report inside its results folder (no runs are beside {report})"
+        allowed = f"a report inside its results folder (the parent of {report} contains no runs)"
         raise BadInput("--report", str(report), allowed)
     stored, selector = open_unchecked(folder), Selector.parse(number.source)
     point, baselines = _point(stored, selector), selector.file in WITH_UKRAINE_ALONE
@@ -217,7 +217,7 @@ def trace(report: Path, number: Number) -> Traced:
 
 
 def _point(stored: ResultsFolder, selector: Selector) -> int | None:
-    """Return the design point that a number is about; None if it rests on all runs."""
+    """Return the design point that a number describes, or None if it depends on all runs."""
     row = dict(selector.row)
     if selector.file == ESTIMATES_FILE:
         return int(row["point"])
@@ -232,7 +232,7 @@ def _is_of_other_runs(stored: ResultsFolder, selector: Selector) -> bool:
 def _shards(
     folder: Path, entries: Mapping[str, LedgerEntry], names: Iterable[str]
 ) -> tuple[TracedShard, ...]:
-    """Files of runs, each compared with the ledger."""
+    """Check the named run files against their recorded checksums, and return the result for each."""
     shards = ((name, entries[name]) for name in names)
     return tuple(
         TracedShard(name, e["sha256"], e["rows"], describe_damage(folder, e) or "") for name, e in shards
@@ -242,10 +242,10 @@ def _shards(
 def _runs_behind(
     stored: ResultsFolder, point: int | None, baselines: bool
 ) -> tuple[tuple[TracedShard, ...], dict[str, str]]:
-    """The files of runs behind a point, and its scenarios; all of them for an unknown point."""
+    """Return a design point's checked run files and scenario checksums. If `point` is None, check all run files."""
     try:
         names = stored.shards_of(point)
-    except (CeasefireError, StopIteration):  # the very shard that says which comparison arm is damaged
+    except (CeasefireError, StopIteration):  # the file that identifies the point's baseline is damaged
         names = stored.shards_of(None)
     names += baseline_shards(stored, point) if baselines else []
     shards = _shards(stored.folder, stored.entries, names)
@@ -255,7 +255,7 @@ def _runs_behind(
 
 
 def _recalculate(inputs: ReportContext, number: Number) -> Number | None:
-    """The number of the same name, calculated from the stored runs."""
+    """Recompute a reported number from the stored runs, or return None if they give no number of that name."""
     if number.source.startswith(f"{OWN}brief.csv"):
         from analysis.documents.briefing.measurements import recalculated  # it builds on the report's modules
 
@@ -278,7 +278,7 @@ def _recalculate(inputs: ReportContext, number: Number) -> Number | None:
 
 
 def _cell(report: Path, selector: Selector) -> str:
-    """The text of a number in the file that its source names."""
+    """Return the text of the CSV cell that a selector identifies, or an empty string if it cannot be read."""
     inside = selector.file.startswith(REPORT + "/")
     path = report / selector.file.removeprefix(REPORT + "/") if inside else report.parent / selector.file
     try:
@@ -301,13 +301,13 @@ def _function(stored: ResultsFolder, selector: Selector) -> str:
 
 
 def full(number: Number) -> str:
-    """A number with all digits that are stored, and its interval."""
+    """Format a number with all its stored digits, its interval and its unit."""
     span = "" if math.isnan(number.low) else f" [{number.low:.10g}, {number.high:.10g}]"
     return f"{number.value:.10g}{span}" + (f" {number.unit}" if number.unit else "")
 
 
 def as_json(traced: Traced) -> dict[str, Any]:
-    """What was traced as plain JSON values."""
+    """Return a trace as a dictionary for ``ceasefire trace --format json``."""
     recalculated = traced.recalculated
     return {
         **traced.number.as_json(),
@@ -326,43 +326,43 @@ def as_json(traced: Traced) -> dict[str, Any]:
 
 
 def as_text(traced: Traced) -> list[str]:
-    """What was traced, in lines for a reader."""
+    """Return the lines that ``ceasefire trace`` prints for one number."""
     number = traced.number
-    in_file = "the same there" if traced.in_file else f"there it is {traced.cell or 'not to be read'}"
+    in_file = "the file agrees" if traced.in_file else f"the file has {traced.cell or 'no readable value'}"
     other_runs = [shard.name for shard in traced.shards] == [RESTS_ON[f"{OWN}{GUESSED}.csv"]]
     unit, stored = ("parameter sets", "means") if other_runs else ("replications", "runs")
     lines = [
         f"{number.name} = {number.text} {number.interval}".rstrip(),
         f"  {number.what}",
         *([f"  now called      {number.same_as}"] if number.same_as else []),
-        f"  in full         {full(number)}",
+        f"  all digits      {full(number)}",
         f"  macro           \\{traced.macro}",
         f"  made from       {number.source}"
         if traced.cell is None
-        else f"  stands in       {number.source} ({in_file})",
+        else f"  stored in       {number.source} ({in_file})",
         f"  calculated by   {traced.function}",
-        f"  rests on        {number.runs} {unit}, study {number.study}, seed {number.seed}",
+        f"  based on        {number.runs} {unit}, study {number.study}, seed {number.seed}",
     ]
     lines += [f"  scenario        {digest}  {arm}" for arm, digest in traced.scenarios.items()]
     lines += [
         f"  {f'{shard.rows:>6} runs' if shard.rows else 'file':<16}{shard.name}  SHA-256 {shard.sha256}, "
-        f"{shard.fault or 'as in the ledger'}"
+        f"{shard.fault or 'checksum matches'}"
         for shard in traced.shards[:MOST_LISTED]
     ]
     if len(traced.shards) > MOST_LISTED:
         bad = sum(bool(shard.fault) for shard in traced.shards)
         lines.append(
-            f"                  and {len(traced.shards) - MOST_LISTED} more files; damaged in all: {bad}"
+            f"                  and {len(traced.shards) - MOST_LISTED} more files; {bad} damaged in total"
         )
     lines += [f"  origin          {traced.origin}"]
-    if traced.reproducible:  # a report that another version left here lists commands of that version
+    if traced.reproducible:  # another model version's commands would give different runs
         lines += [f"  all runs again  {traced.sweep}"] if traced.sweep else []
         single = [command for command in number.replay if command.endswith(f"--replication {K}")]
         lines += [f"  one run again   {command}" for command in single]
     if traced.outdated:
-        return [*lines, "  calculated again: only by that version, since it is a closed form of the model"]
+        return [*lines, "  cannot be recalculated: this closed-form result needs the model version that made it"]
     if traced.recalculated is None:
-        return [*lines, "  calculated again: not possible, a file that it rests on is damaged"]
+        return [*lines, "  recalculation is not possible, because an input file is damaged"]
     read, verdict = traced.function == READ, "equal" if traced.equal else "NOT EQUAL"
     again = "read again from the stored file" if read else f"calculated again from the stored {stored}"
     return [*lines, f"  {again}: {full(traced.recalculated)}: {verdict}"]
@@ -372,7 +372,7 @@ def as_text(traced: Traced) -> list[str]:
 
 
 def _trace_paper(folder: Path, number: Number) -> Traced:
-    """Trace a number of a paper whose folder is among the results that it was made from."""
+    """Trace a number of the working paper to the results folders next to the paper's folder."""
     known, study = read_numbers(folder / JSON), number.study
     macro, command = macros(known)[number.name], number.replay[0] if number.replay else ""
     if study in PACKAGED:
@@ -382,7 +382,7 @@ def _trace_paper(folder: Path, number: Number) -> Traced:
     results = PaperResults(load_plan(), folder.absolute().parent, number.runs or None)
     stored = results.folder(study)
     if not stored.is_dir():
-        raise BadInput("--report", str(folder), f"a paper among its results (there is no {stored})")
+        raise BadInput("--report", str(folder), f"a paper next to its results folders ({stored} is missing)")
     provenance, swept = read_provenance(stored) or {}, study in results.plan.studies
     # An archive may leave runs out.
     entries = read_ledger(stored) if (stored / LEDGER).is_file() and (stored / RUNS).is_dir() else {}
@@ -397,7 +397,7 @@ def _trace_paper(folder: Path, number: Number) -> Traced:
 
 
 def _study_numbers(results: PaperResults, name: str) -> Iterator[Number]:
-    """The numbers of a study from its stored runs, closed forms included."""
+    """Recompute and yield all numbers that the paper takes from one study."""
     stored = read_studies(results, [name])[name]
     yield from study_numbers(stored, results)
     if name == "reliability":
@@ -405,7 +405,7 @@ def _study_numbers(results: PaperResults, name: str) -> Iterator[Number]:
 
 
 def _paper_cell(folder: Path, source: str) -> str | None:
-    """The text of a number in a results folder; None if its source names no cell, or that of a missing report."""
+    """Return the text of the CSV cell that a paper's number comes from, or None if there is no such cell."""
     try:
         selector = Selector.parse(source)
     except BadInput:

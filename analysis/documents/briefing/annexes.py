@@ -1,7 +1,6 @@
-"""What ``ceasefire brief --full`` adds: the term of a guarantee, the worth of each part, and debated variants.
+"""Define the annexes of ``ceasefire brief --full``: long-term results, the value of each clause, and variants.
 
-Each annex is a study of named cases of its own, so that it is stored, resumed and traced like the briefing itself, and
-a table with the sentences that its numbers allow.
+Each annex is a separate study, so it is stored, resumed and traced like the briefing itself.
 """
 
 from __future__ import annotations
@@ -40,20 +39,20 @@ from experiments.study import Study
 
 YEARS = (1, 5, 15, 50)
 REFERENCE_TROOPS = 22_500
-"""Troops that the measures' own figures are taken to stand for: the middle of 15,000 to 30,000."""
+"""The force size that the default parameters are assumed to describe: the middle of 15,000 to 30,000 troops."""
 TROOPS = (10_000, 20_000, 30_000, 40_000, 50_000)
 FORCE = "reassurance_force_land"
 FIELDS = ("denial", "punishment", "cost", "war_weight")
-"""What a measure does; one that is removed does none of it."""
+"""The parameters of a response measure that are set to 0 to remove it."""
 NO_DEADLINE = 720.0
-"""Hours after which a response that was due earlier no longer matters."""
+"""A deadline in hours that is long enough to represent having no deadline."""
 SHOWN = ("marginally", "strongly")
-"""Types of violator in the tables."""
+"""The levels of Russia's incentive to attack that the annexes show: calibrated and high."""
 THOUSANDS = re.compile(r"(?<=\d) (?=\d{3}\b)")
 
 
 def _term(framework: Framework) -> Cases:
-    """Every horizon, with the guarantee in force throughout, under every assumption on how the long run goes."""
+    """Return the cases that follow a guarantee for up to 50 years, under each set of long-run assumptions."""
 
     def lasting(years: int) -> dict[str, Any]:
         return {"scenario.days": 365.0 * years, "entry.term_days": 366.0 * years}
@@ -67,7 +66,7 @@ def _term(framework: Framework) -> Cases:
 
 
 def _parts(framework: Framework) -> Cases:
-    """Each tier, measure, deadline and clause removed in turn, as far as the framework has it."""
+    """Return the cases that remove each of a framework's tiers, measures, deadlines and clauses in turn."""
     cases: Cases = {AGREED: {}}
     for number in range(1, len(framework.tiers) + 1):
         cases[f"without tier {number}"] = {f"reliability.tier_{number}": 0.0}
@@ -88,7 +87,7 @@ def _parts(framework: Framework) -> Cases:
 
 
 def _variants(framework: Framework) -> Cases:
-    """Variants that are debated; the size of the force scales what it denies, punishes and costs."""
+    """Return the cases for publicly debated variants. A force's effects and cost scale with its number of troops."""
     cases: Cases = {AGREED: {}}
     if framework == frameworks.load(PLAN):
         cases |= VARIATIONS["plan"]
@@ -104,7 +103,7 @@ def _variants(framework: Framework) -> Cases:
 
 
 def _other_clauses(framework: Framework, table: str) -> Cases:
-    """The cases of a table of cases.toml whose clause the framework does not have already."""
+    """Return the cases in a table of cases.toml that would actually change a clause of this framework."""
     cases = {}
     for name, settings in VARIATIONS[table].items():
         ((key, value),) = settings.items()
@@ -120,19 +119,19 @@ ANNEXES = {
     "variants": (_variants, 1.0),
     "shares": (lambda framework: coalitions(measures_of(framework), FIELDS), 0.45),
 }
-"""By key, as in answers.toml: the cases of a framework, and the share of the briefing's runs that each takes."""
+"""For each annex, the function that builds its cases and its number of runs as a fraction of the briefing's."""
 
 
 def annex_studies(
     framework: str, settings: Mapping[str, Any], runs: int, seed: int, fixed_parameters: bool = False
 ) -> dict[str, Study]:
     """Return the studies of the annexes by key; none for a framework that calls no partner."""
-    law = frameworks.load(framework)
-    if not partner_tiers(law):
+    loaded = frameworks.load(framework)
+    if not partner_tiers(loaded):
         return {}
     return {
         key: study_of(
-            key, f"{law.title}: {WORDS['annex'][key]['title']}", framework, cases(law), settings,
+            key, f"{loaded.title}: {WORDS['annex'][key]['title']}", framework, cases(loaded), settings,
             max(20, round(share * runs)), seed, ("strongly",), fixed_parameters,
         )
         for key, (cases, share) in ANNEXES.items()
@@ -140,7 +139,7 @@ def annex_studies(
 
 
 def annex_table(key: str, measured: Selection) -> NumberTable:
-    """The table of an annex; its words stand under its key in answers.toml."""
+    """Return the table of one annex, with its introductory text from answers.toml."""
     words, study = WORDS["annex"][key], measured.study
     columns: Mapping[str, str] = words["columns"]
     shown = [violator for violator in SHOWN if violator in measured.violators] or measured.violators
@@ -173,7 +172,7 @@ def annex_table(key: str, measured: Selection) -> NumberTable:
     ]
     if key in ("parts", "variants"):
         texts.insert(0, largest_effects(measured, shown[0], names))
-    runs = f"Each row rests on {study.runs:,} runs for each incentive."
+    runs = f"Each row is based on {study.runs:,} runs for each incentive."
     dash = (
         " A dash means that the runs are too few for an interval." if any("-" in row for row in rows) else ""
     )
@@ -193,7 +192,7 @@ def largest_effects(measured: Selection, violator: str, names: Mapping[str, str]
     if sure:
         most = max(sure, key=lambda case: abs(holds[case].value))
         effect = effect_on_holding(measured, violator, most)
-        first = f"Largest change with the {incentive}: {names[most]}. Then {effect}."
+        first = f"With the {incentive}, the case “{names[most]}” matters most: {effect}."
     second = "None of the changes clearly lowers the risk of direct war."
     if lower:
         least = min(lower, key=lambda case: war[case].value)
@@ -201,5 +200,5 @@ def largest_effects(measured: Selection, violator: str, names: Mapping[str, str]
             measured.mark(f"{CHANGE}-war", violator, least),
             effect_on_holding(measured, violator, least),
         )
-        second = f"The risk of direct war falls most with this: {names[least]}, by {by}; {effect}."
+        second = f"The risk of direct war falls most in the case “{names[least]}”, by {by}; {effect}."
     return f"{first} {second}"

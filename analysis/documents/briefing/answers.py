@@ -1,4 +1,4 @@
-"""The text of a briefing: five questions that officials ask, answered from the numbers by the words of answers.toml.
+"""Write a briefing's answers to five policy questions, using the sentence templates in answers.toml.
 
 Intervals decide which sentence is used. A number in a text is a placeholder with its name (`Selection.mark`), which
 `analysis.documents.briefing.briefing_files` prints with its interval. All numbers come from one study's runs.
@@ -46,9 +46,9 @@ from experiments.violators import LOSS
 
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 ABOVE, BELOW, UNCLEAR, UNKNOWN = "above", "below", "unclear", "unknown"
-"""Where an interval lies against a mark."""
+"""The position of an interval relative to a threshold: above it, below it, containing it, or unavailable."""
 NONE, IMPOSSIBLE = "none", "impossible"
-"""An event that no run had, and one that no run can have."""
+"""Sentence keys for an event that did not occur in any run, and for one that the framework makes impossible."""
 FIRE = "fire"
 LEVELS = {1: "harassing fire", 2: "shelling", 3: "a deep strike", 4: "an incursion", 5: "a major attack"}
 BLANK = re.compile(r"\{([^{}]+)\}")
@@ -56,7 +56,7 @@ CASES = {
     "alone": OBSERVE_ONLY, "ukraine": UKRAINE_ACTS, "half": "half", "few": reliable(RELIABILITIES[0]),
     "all": reliable(1.0),
 }  # fmt: skip
-"""What may follow a quantity in a text, and the case that it stands for."""
+"""Maps the CASE in a ``{quantity:CASE}`` placeholder to the name of the simulated case."""
 POSTERIOR_MEANS = {
     **{
         name + end: (name, case)
@@ -69,7 +69,7 @@ POSTERIOR_MEANS = {
 }
 """The keys of ``best_guesses`` in the JSON output, each with its quantity and case."""
 MOST_CHANGES = 2
-"""Most changes that an answer names."""
+"""The maximum number of changes listed under "What would change it"."""
 DECISIONS = {
     "automatic": "no further decision is needed",
     "each": "each state decides for itself",
@@ -77,7 +77,7 @@ DECISIONS = {
     "unanimity": "all states must agree",
     "lead": "{lead} decides",
 }
-"""Who decides that a tier acts."""
+"""A description of each procedure by which states decide to launch a response tier."""
 
 
 class PosteriorMean(NamedTuple):
@@ -89,22 +89,22 @@ class PosteriorMean(NamedTuple):
 
 @dataclass(frozen=True)
 class AnsweredQuestion:
-    """One question with its answer.
+    """One of a briefing's five questions, with its answer.
 
-    Parameters
+    Attributes
     ----------
     key
-        Names its anchor.
+        The id of its section in the HTML page.
     question, answer
-        The answer in a sentence or two, with its numbers.
+        The question, and the answer in one or two sentences.
     facts
-        What the framework itself says, in sentences.
+        Sentences on the relevant clauses of the framework.
     depends
-        On which kind of violator the conclusion depends.
+        A sentence on whether the conclusion depends on Russia's incentive to attack.
     condition, change
-        What it assumes; which change tried would move it most.
+        What the answer assumes, and which of the tested changes affect it most.
     rows
-        The quantities that it rests on.
+        The quantities that the answer uses.
     """
 
     key: str
@@ -119,7 +119,7 @@ class AnsweredQuestion:
 
 @dataclass(frozen=True)
 class NumberTable:
-    """A table of a briefing: a name in the first column, marks of numbers in the others; `texts` stand above it."""
+    """A briefing's table. Each row has a label and placeholders for numbers, and `texts` introduce the table."""
 
     key: str
     title: str
@@ -129,7 +129,7 @@ class NumberTable:
 
 
 def side(estimate: Estimate, mark: float) -> str:
-    """Where an estimate lies against a mark, by its interval."""
+    """Return whether an estimate's interval is above the threshold `mark`, below it, contains it or is missing."""
     if math.isnan(estimate.value) or math.isnan(estimate.low):
         return UNKNOWN
     return ABOVE if estimate.low > mark else BELOW if estimate.high < mark else UNCLEAR
@@ -166,14 +166,16 @@ def effect_on_holding(measured: Selection, violator: str, case: str) -> str:
 
 
 class Briefing:
-    """A briefing on a framework; its sentences are about one type of violator, the `main` one.
+    """The text and tables of a briefing on one framework.
+
+    Sentences refer to one level of Russia's incentive to attack, which the attribute ``main`` names.
 
     Parameters
     ----------
     measured
-        Its numbers.
+        The estimates to cite.
     assessment
-        The loopholes that the framework leaves.
+        The framework's loopholes.
     """
 
     def __init__(self, measured: Selection, assessment: Assessment | None = None) -> None:
@@ -198,7 +200,7 @@ class Briefing:
 
     @cached_property
     def lead(self) -> list[str]:
-        """What the framework achieves, what partners add, what it risks, and what that rests on."""
+        """The briefing's opening sentences on survival, the partners' contribution, risk and required reliability."""
         words, both = WORDS["lead"], self._is_known(HOLDS, UKRAINE_ACTS)
         if self.partners:
             first = [words["achieves"], words["added"]] if both else [words["achieves_one_baseline"]]
@@ -251,9 +253,9 @@ class Briefing:
 
     @property
     def sure(self) -> str:
-        """How sure the numbers are: their intervals, what was varied, and what was assumed."""
+        """A paragraph on uncertainty: what the intervals mean, and which parameters were varied."""
         words, fixed = WORDS["sure"], fixed_keys(self.scenario)
-        texts = ["How sure that is:", self.basis_note[0].lower() + self.basis_note[1:], self.error_note]
+        texts = ["Uncertainty:", self.basis_note[0].lower() + self.basis_note[1:], self.error_note]
         if self.calibrated:
             texts[1] = texts[1].removesuffix(words["square"]) + words["square"]
             incentive = words["set" if LOSS in fixed else "open"].format(self.measured.incentive(self.main))
@@ -264,12 +266,12 @@ class Briefing:
 
     @property
     def assumptions(self) -> str:
-        """A note on the good faith of the parties."""
+        """A sentence that says whether Russia is assumed to sign in good faith."""
         faith = WORDS["sure"]["faith"].get(f"{float(self.scenario.values[UNMEANT]):g}")
         return f"{faith or WORDS['sure']['faith']['other']} This is not a forecast."
 
     def needed_reliability(self) -> str:
-        """What is known of the reliability that halves attacks: the key of its sentence."""
+        """Choose the sentence on how reliable partners must be to halve attacks, and return its key in answers.toml."""
         reached = self.measured.get(REACH, self.main, "half")
         if not math.isnan(reached.value):
             counted = self._is_known(REACH_KEPT, "half") and self._is_known(KEPT)
@@ -286,7 +288,7 @@ class Briefing:
 
     @cached_property
     def answers(self) -> list[AnsweredQuestion]:
-        """The answer to every question."""
+        """The briefing's five questions with their answers."""
         return [self._answer(question) for question in WORDS["question"]]
 
     def _answer(self, question: Mapping[str, Any]) -> AnsweredQuestion:
@@ -317,7 +319,7 @@ class Briefing:
         return self.filled(" ".join([text, *more]))
 
     def _answer_without_partners(self, question: Mapping[str, Any]) -> AnsweredQuestion:
-        """The answer for a framework that calls no partner: how the cease-fire goes without them."""
+        """Answer a question about partners for a framework that has none, by reporting survival or attacks instead."""
         quantity = str(question["instead"])
         text = str(WORDS["instead"][quantity])
         others = [
@@ -339,7 +341,7 @@ class Briefing:
         )
 
     def filled(self, text: str, violator: str = "") -> str:
-        """A text of answers.toml with its blanks filled."""
+        """Fill in a sentence template from answers.toml, and return it with placeholders for its named numbers."""
         main = violator or self.main
         known = {
             "subject": self.subject,
@@ -357,7 +359,7 @@ class Briefing:
         return BLANK.sub(fill, text)
 
     def frequency(self, key: str) -> str:
-        """A probability of the scenario as a frequency, with the range of the evidence."""
+        """Format a probability parameter as "41 times in 100", followed by its plausible range."""
         spec, value = schema()[key], float(self.scenario.values[key])
         assert spec.low is not None and spec.high is not None  # every probability has a range
         by = f"attribution.{self.framework.attribution.by.value}.success"
@@ -365,7 +367,7 @@ class Briefing:
         return f"{scale * value:.3g} times in 100 (range {scale * spec.low:.3g} to {scale * spec.high:.3g})"
 
     def dependence(self, quantity: str, mark: float, words: Mapping[str, str]) -> str:
-        """On which kind of violator a conclusion depends: types agree whose intervals lie on the same side."""
+        """Return a sentence on whether a quantity is on the same side of the threshold `mark` at every incentive."""
         if len(self.violators) == 1:
             return f"Only the {self.measured.incentive(self.main)} was simulated."
         sides: dict[str, list[str]] = {}
@@ -387,7 +389,7 @@ class Briefing:
         return f"{start}: {'; '.join(parts)}."
 
     def largest_changes(self, quantity: str) -> str:
-        """The changes tried that surely move a quantity most, each with what it does to the cease-fire."""
+        """Return sentences on the tested changes that have the largest significant effects on a quantity."""
         tried = changes_of(self.framework)
         subject = (
             "one-year survival" if quantity == HOLDS else QUANTITIES[quantity].words.format(year="a year")
@@ -404,12 +406,12 @@ class Briefing:
         for case in largest:
             verb = "rises" if moved[case].value > 0 else "falls"
             by = self.measured.mark(f"{CHANGE}-{quantity}", self.main, case)
-            texts.append(f"If {tried[case].words}, {subject} {verb} by {by}{self._price(quantity, case)}.")
+            texts.append(f"If {tried[case].words}, {subject} {verb} by {by}{self._survival_clause(quantity, case)}.")
             subject = "it"
         return " ".join(texts)
 
-    def _price(self, quantity: str, case: str) -> str:
-        """What a change does to the cease-fire, as the end of a sentence on another quantity."""
+    def _survival_clause(self, quantity: str, case: str) -> str:
+        """Return a clause on how a change affects survival, to append to a sentence about another quantity."""
         if quantity == HOLDS:
             return ""
         clause = effect_on_holding(self.measured, self.main, case)
@@ -418,7 +420,7 @@ class Briefing:
     # -- what the framework says ---------------------------------------------------------------------
 
     def facts(self, name: str) -> list[str]:
-        """Sentences about the framework."""
+        """Return sentences that describe one aspect of the framework, such as its "measures" or "authority"."""
         tiers = list(enumerate(self.framework.tiers, 1))
         if name == "measures":
             return [f"Tier {number}, {tier.name}: {listed(_measures(tier))}." for number, tier in tiers]
@@ -441,18 +443,18 @@ class Briefing:
         return [BLANK.sub(lambda blank: blanks[blank[1]], WORDS["facts"][name])]
 
     def breach_threshold(self) -> str:
-        """Which violations reach the threshold of a breach."""
+        """Return a sentence on which violations are severe enough to count as a breach."""
         mark, values = self.framework.breach.materiality.value, self.scenario.values
         severities = [float(values[f"ladder.{name}.severity"]) for name in level_names()]
         least = next((level for level, severity in enumerate(severities, 1) if severity >= mark), None)
         if least is None:
-            return "No single violation reaches that mark."
+            return "No single violation is severe enough to count as a breach."
         below = [LEVELS[level] for level in LEVELS if level < least]
-        less = f"; {listed(below, 'or')} alone is recorded and opens no case" if below else ""
-        return f"A day of {_or_worse(least)} reaches that mark{less}."
+        less = f"; {listed(below, 'or')} alone is recorded but triggers no response" if below else ""
+        return f"A day of {_or_worse(least)} counts as a breach{less}."
 
     def armed_measures(self) -> dict[str, int]:
-        """Measures that exchange fire, by the lowest level of violation that they answer so."""
+        """Return each combat measure with the lowest level of violation against which it may open fire."""
         spectrum, levels = load_measures(), dict[str, int]()
         for tier in self.framework.tiers:
             least = max(LEVELS) if tier.trigger.value == "expanded" else 1
@@ -463,10 +465,10 @@ class Briefing:
         return levels
 
     def engagement(self) -> list[str]:
-        """Which measures may fire on which violations."""
+        """Return sentences on the rules of engagement: which measures may open fire against which violations."""
         measures = self.armed_measures()
         return [
-            f"Fire may be exchanged in answer to {_or_worse(level)} by: "
+            f"Measures that may open fire in response to {_or_worse(level)}: "
             f"{listed([name for name, own in measures.items() if own == level])}."
             for level in sorted({*measures.values()}, reverse=True)
         ]
@@ -475,12 +477,12 @@ class Briefing:
 
     @cached_property
     def arms(self) -> dict[str, str]:
-        """The rows of the first table, each with its case: the baselines that were run, then the framework."""
+        """Maps the row labels of the summary table to simulated cases: the baselines, then the framework."""
         cases = {label: case for case, label in BASELINES.items() if self._is_known(HOLDS, case)}
         return cases if any(map(self._is_baseline, BASELINES)) else cases | {self.subject: AGREED}
 
     def best_table(self) -> NumberTable:
-        """Return the first table: monitoring only, Ukraine alone and the framework."""
+        """Return the summary table of survival and risk with monitoring only, Ukraine alone and the framework."""
         heads = dict(WORDS["first_table"])
         if not self.partners or not self._is_known(ADDED):
             del heads[ADDED]
@@ -499,7 +501,7 @@ class Briefing:
         return self.measured.mark(quantity, violator, case, "+" if quantity == ADDED else "=")
 
     def table(self) -> NumberTable:
-        """What is measured, a row a quantity and a column a type of violator; unknown quantities are left out."""
+        """Return a table with one row per estimated quantity and one column per level of Russia's incentive."""
         rows = []
         for name in YEARLY:
             head = WORDS["first_table"].get(name, QUANTITIES[name].head).replace("\n", " ")
@@ -520,7 +522,7 @@ def _or_worse(level: int) -> str:
 
 
 def _authority(number: int, tier: Tier) -> str:
-    """Who decides that a tier acts."""
+    """Return a sentence on who decides to launch a response tier, and from which hour."""
     lead = STATES.get(tier.lead.value, tier.lead.value) if tier.lead else ""
     decision = DECISIONS[tier.decision.value].format(lead=lead)
     return f"Tier {number}: {decision}, from hour {tier.opens_hours.value:g} after the breach."

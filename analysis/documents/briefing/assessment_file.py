@@ -1,4 +1,4 @@
-"""The file ``assessment.json`` of a briefing's results folder."""
+"""Read and write ``assessment.json``, which stores a briefing's loopholes and its estimates per parameter set."""
 
 from __future__ import annotations
 
@@ -32,6 +32,6 @@ class Assessment:
 
     @classmethod
     def read(cls, text: str) -> Self:
-        """Return the assessment in the text of a file."""
+        """Parse the text of ``assessment.json`` and return the assessment."""
         values: Mapping[str, Any] = json.loads(text)
         return cls(values["draws"] and PosteriorDraws.read(values["draws"]), values["loopholes"])

@@ -1,4 +1,4 @@
-"""A briefing as files: a page of HTML that stands alone, a PDF, and its numbers as JSON, CSV and LaTeX macros."""
+"""Render a briefing as a self-contained HTML page and a PDF, and export its numbers as JSON, CSV and LaTeX."""
 
 from __future__ import annotations
 
@@ -44,12 +44,12 @@ from experiments.storage.manifest import REPORT
 HTML, PDF = "brief.html", "brief.pdf"
 HERE = Path(__file__).parent
 MARK = re.compile(r"\[\[(\S+?)(?: ([-+=]))?\]\]")
-"""A number in a text, as `Selection.mark` writes it."""
+"""Matches the placeholder ``[[NAME FORM]]`` that stands for a number in a briefing's text."""
 
 
 @dataclass(frozen=True)
 class BriefingFiles:
-    """A briefing that was written: its folder, its text and annexes, all their numbers, and its files by name."""
+    """A written briefing: its folder, text, annexes, named numbers and file contents."""
 
     folder: Path
     briefing: Briefing
@@ -64,13 +64,12 @@ def write_briefing(folder: Path, annexes: Mapping[str, Path]) -> BriefingFiles:
     Parameters
     ----------
     annexes
-        Results folders of `analysis.documents.briefing.annexes` by key; each gets a report with its numbers, so that
-        they can be traced.
+        The results folder of each annex, by key. Each gets a list of its numbers for ``ceasefire trace``.
 
     Raises
     ------
     BadInput, CeasefireError
-        If it is no results folder.
+        If the folder is not a readable results folder.
     """
     stored = open_unchecked(folder)
     file = folder / ASSESSMENT
@@ -102,12 +101,12 @@ def briefing_files(
     numbers: Mapping[str, Number] | None = None,
     model: int = SEMANTICS,
 ) -> dict[str, bytes]:
-    """Every file by name; without the PDF where Typst is not installed.
+    """Return the contents of a briefing's files by name. The PDF is omitted if Typst is not installed.
 
     Parameters
     ----------
     numbers
-        Those of the briefing and its annexes; of the briefing alone by default.
+        The numbers of the briefing and its annexes. The default is the briefing's own.
     model
         The model version that made the runs.
     """
@@ -129,12 +128,12 @@ def page(
     command: str = "",
     model: int = SEMANTICS,
 ) -> str:
-    """The text of brief.html.
+    """Return a briefing as an HTML page.
 
     Parameters
     ----------
     command
-        Stores the runs behind it; empty where they are stored.
+        For a precomputed briefing, the command that the reader must run before tracing a number.
     """
     filters = {"numbers": partial(_html, numbers=numbers or briefing.measured.numbers)}
     texts = content(briefing, annexes, model)
@@ -145,7 +144,7 @@ def page(
 def content(
     briefing: Briefing, annexes: Sequence[NumberTable] = (), model: int = SEMANTICS
 ) -> dict[str, Any]:
-    """Return the texts and tables of both templates, with placeholders for the numbers."""
+    """Return the texts and tables for the HTML and PDF templates, with placeholders for the numbers."""
     words, selection = WORDS["page"], briefing.measured
     blanks = {
         "runs": selection.study.runs,
@@ -177,7 +176,7 @@ def content(
 
 
 def with_numbers(value: Any, numbers: Mapping[str, Number]) -> Any:
-    """Texts, also in lists and tables, with their numbers printed."""
+    """Return a string, list or mapping with every number placeholder replaced by the formatted number."""
     if isinstance(value, str):
         return MARK.sub(lambda mark: _printed(mark, numbers), value)
     if isinstance(value, Mapping):
@@ -186,7 +185,7 @@ def with_numbers(value: Any, numbers: Mapping[str, Number]) -> Any:
 
 
 def _html(text: str, numbers: Mapping[str, Number]) -> Markup:
-    """A text as HTML in which each number shows its name when it is pointed at."""
+    """Return escaped HTML in which each placeholder becomes its number, with the number's name as a tooltip."""
     span = '<span class="number" title="{}">{}</span>'
     pieces, last = [], 0
     for mark in MARK.finditer(text):
@@ -197,7 +196,7 @@ def _html(text: str, numbers: Mapping[str, Number]) -> Markup:
 
 
 def _printed(mark: re.Match[str], numbers: Mapping[str, Number]) -> str:
-    """A number with its interval and unit; in a sentence, whose verb says the direction, a change has no sign."""
+    """Format a placeholder's number with its interval and unit. The sign is dropped after "rises" or "falls"."""
     name, form = mark.groups()
     number = numbers.get(name)
     if number is None:
@@ -223,7 +222,7 @@ def _printed(mark: re.Match[str], numbers: Mapping[str, Number]) -> str:
 
 
 def _joined(interval: str) -> str:
-    """An interval that is not broken over two lines of a cell."""
+    """Return an interval with non-breaking spaces, so that it stays on one line."""
     return interval.replace(" ", "\N{NO-BREAK SPACE}")
 
 
@@ -275,14 +274,14 @@ def plot_reliability(briefing: Briefing, axes: Axes) -> tuple[str, str]:
 
 
 def _finding(half: float, most: float) -> str:
-    """What the figure shows, in a sentence.
+    """Return the title of the briefing's figure, which states how many attacks reliable partners prevent.
 
     Parameters
     ----------
     half
-        Reliability at which attacks fall by half.
+        The reliability at which major attacks fall by half, or NaN.
     most
-        Share of them that full reliability prevents.
+        The share of major attacks prevented at full reliability.
     """
     if not math.isnan(half):
         return f"Partners with a reliability of {100 * half:.0f}% prevent half of the attacks"

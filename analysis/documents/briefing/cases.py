@@ -1,4 +1,4 @@
-"""The cases behind a briefing: as agreed, over reliabilities, one change at a time, and sets of measures."""
+"""Define the study behind a briefing: the framework as agreed, a range of reliabilities, and single changes."""
 
 from __future__ import annotations
 
@@ -21,34 +21,34 @@ from experiments.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study
 from experiments.study_files import with_files
 
 CASE = "case"
-"""The parameter that names a case."""
+"""The name of the swept parameter whose values are the briefing's cases."""
 AGREED = "as agreed"
 PLAN = "multi-tier"
 RELIABILITIES = (0.05, 0.15, 0.3, 0.45, 0.6, 0.8, 1.0)
 FURTHER = ("hardly", "strongly")
-"""Types of violator beside the scenario's own, whose incentive to attack is calibrated."""
+"""The low and high incentives to attack, which are simulated in addition to the calibrated one."""
 HORIZON = "scenario.days"
 ONLY_RESPONDERS = ("measures", "us", "war", "beliefs.credibility")
-"""Settings that cannot reach a cease-fire in which nobody responds, so that cases share their observe-only."""
+"""Settings that have no effect with monitoring only, so cases that differ in them can share that baseline."""
 VARIATIONS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
-"""The cases of cases.toml, by table."""
+"""The contents of cases.toml, which lists the alternative assumptions and clauses to simulate."""
 
 type Cases = dict[str, dict[str, Any]]
-"""Settings by dotted key, by name of the case."""
+"""Maps the name of each simulated case to its settings."""
 
 
 @dataclass(frozen=True)
 class Change:
-    """One assumption or clause replaced by another that the evidence or the reports allow.
+    """A plausible alternative to one assumption or clause, which a briefing simulates.
 
-    Parameters
+    Attributes
     ----------
     words
-        What happens, as it follows "if".
+        A description that completes a sentence beginning with "If".
     settings
-        By dotted key.
+        The parameter values to set, by key.
     frameworks
-        ``with tiers``, ``without tiers`` or ``all``; only tiers that call partners count.
+        Where the change applies: ``with tiers`` (frameworks with partners), ``without tiers`` or ``all``.
     """
 
     words: str
@@ -60,22 +60,22 @@ CHANGES = {name: Change(**change) for name, change in VARIATIONS["changes"].item
 
 
 def reliable(value: float) -> str:
-    """Name of the case in which everybody keeps commitments with this probability."""
+    """Return the name of the case in which partners have the given reliability."""
     return f"reliability {value:g}"
 
 
 RELIABLE = {reliable(value): value for value in RELIABILITIES}
-"""These cases, each with its probability."""
+"""The partners' reliability in each case of the briefing's reliability sweep."""
 
 
 def changes_of(framework: Framework) -> Mapping[str, Change]:
-    """The changes that a briefing on a framework tries."""
+    """Return the alternative assumptions and clauses that apply to a framework, by name."""
     kinds = ("all", "with tiers" if partner_tiers(framework) else "without tiers")
     return {name: change for name, change in CHANGES.items() if change.frameworks in kinds}
 
 
 def measures_of(framework: Framework) -> list[str]:
-    """The measures that a framework names against Russia, each once."""
+    """Return the distinct response measures that a framework uses against Russia."""
     return list(dict.fromkeys(name for tier in framework.tiers for name in tier.measures.Russia.value))
 
 
@@ -89,7 +89,7 @@ def brief_study(
     framework
         A built-in name or a TOML file.
     settings
-        By dotted key; they apply in every case that does not change them.
+        Parameter values by key. They apply in every case that does not override them.
 
     Raises
     ------
@@ -97,14 +97,14 @@ def brief_study(
         For a framework or a setting that cannot be used.
     """
     if HORIZON in settings:
-        allowed = "no other horizon than a year, which the sentences are about"
+        allowed = "only the default, because a briefing always describes a year"
         raise BadInput(HORIZON, settings[HORIZON], allowed)
-    law = frameworks.load(framework)
+    loaded = frameworks.load(framework)
     cases: Cases = {AGREED: {}}
-    if partner_tiers(law):
+    if partner_tiers(loaded):
         cases |= {case: {"reliability": value} for case, value in RELIABLE.items()}
-    cases |= {name: dict(change.settings) for name, change in changes_of(law).items()}
-    return study_of("", law.title, framework, cases, settings, runs, seed, FURTHER, fixed_parameters)
+    cases |= {name: dict(change.settings) for name, change in changes_of(loaded).items()}
+    return study_of("", loaded.title, framework, cases, settings, runs, seed, FURTHER, fixed_parameters)
 
 
 def study_of(
@@ -118,9 +118,9 @@ def study_of(
     violators: Sequence[str] = FURTHER,
     fixed_parameters: bool = False,
 ) -> Study:
-    """A study of named cases of a framework, ``brief-FRAMEWORK`` or ``brief-FRAMEWORK-PART``.
+    """Return a study of a framework's named cases, called ``brief-FRAMEWORK`` or ``brief-FRAMEWORK-PART``.
 
-    A setting that some case changes is made in the other cases, since a study may set a key in one place only.
+    A study cannot both fix and vary a key, so a setting that any case overrides is copied into the other cases.
     """
     name = framework if framework in frameworks.shipped() else name_of(Path(framework))
     changed = {key for case in cases.values() for key in case}
@@ -148,47 +148,42 @@ def study_of(
 
 
 def _overlaps(key: str, others: Iterable[str]) -> bool:
-    """Whether a key is one of the others, a part of one, or a group that one belongs to."""
+    """Return whether a dotted key equals, contains or is contained in any of the other keys."""
     return any(f"{key}.".startswith(f"{other}.") or f"{other}.".startswith(f"{key}.") for other in others)
 
 
 # -- Each measure's share: Shapley values over sampled orders of adding them -------------------------
-#
-# A coalition of measures is a case of a study, in which the other measures have no effect. The Shapley value of a
-# measure is the mean change when it is added to those before it, over all orders. Orders are drawn in pairs, each
-# with its reverse, which lowers the error, and every coalition meets the same random events. Intervals contain the
-# error of the orders drawn and that of the runs.
 
 PAIRS = 6
-"""Pairs of orders that are drawn."""
+"""The number of random orders of the measures that are sampled. Each is also used in reverse."""
 SEED = 1
 COALITION = re.compile("measures ([01]+)")
-"""Name of a coalition: 1 for each measure that works."""
+"""Matches the name of a subset of measures, such as "measures 101", where 1 marks an active measure."""
 
 
 def orders(measures: int) -> list[list[int]]:
-    """Orders of adding measures, each followed by its reverse."""
+    """Return random permutations of the measures' indices, each followed by its reverse."""
     random = np.random.default_rng(SEED)
     drawn = [random.permutation(measures).tolist() for _ in range(PAIRS)]
     return [order for one in drawn for order in (one, one[::-1])]
 
 
 def coalition(members: Sequence[int], measures: int) -> str:
-    """Name of the case in which some measures work; `AGREED` for all."""
+    """Return the name of the case in which only the measures with the given indices are active."""
     if len(members) == measures:
         return AGREED
     return "measures " + "".join("1" if place in members else "0" for place in range(measures))
 
 
 def coalitions(names: Sequence[str], fields: Sequence[str]) -> Cases:
-    """The cases that the orders pass through, each with its settings.
+    """Return the settings for every subset of measures that the sampled Shapley values need, by case name.
 
     Parameters
     ----------
     names
         The framework's measures.
     fields
-        What is set to 0 in a measure that does not work.
+        The parameters that are set to 0 to switch a measure off.
     """
     cases: Cases = {AGREED: {}}
     for order in orders(len(names)):
@@ -209,11 +204,11 @@ def shapley(
     Parameters
     ----------
     outcomes
-        By case: (n,) of the same replications.
+        The outcome of each replication, by case. All cases use the same replications.
     relative
-        Whether values are falls relative to the mean without any measure, or plain rises.
+        Whether to report reductions relative to the mean without any measure, instead of absolute increases.
     blocks
-        (n,): the block of each replication, by which errors are clustered; None at fixed parameters.
+        The block of each replication, for clustered errors, or None at fixed parameters.
     """
     none = Paired.mean(outcomes[coalition((), measures)]).by_block(blocks)
     steps: dict[int, list[Floats]] = {place: [] for place in range(measures)}
@@ -232,7 +227,7 @@ def shapley(
 
 
 def _with_interval(share: Paired, pairs: Floats) -> Estimate:
-    """Both errors added up, with the degrees of freedom of Welch and Satterthwaite."""
+    """Return a Shapley value whose interval combines the errors of runs and of sampled orders (Welch-Satterthwaite)."""
     value = float(share.value)
     if share.too_few_blocks:
         return Estimate(value, math.nan, math.nan, math.nan)

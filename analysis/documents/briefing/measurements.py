@@ -1,6 +1,6 @@
 """Select the numbers of a briefing from the results of its study.
 
-Each case is a design point, and each type of violator has its own table in `Results.tables`. Levels and differences
+Each case is a design point, and each level of Russia's incentive has a table in `Results.tables`. Levels and differences
 from the baselines are rows of these tables. The reliability that halves attacks, simultaneous intervals of changes and
 Shapley values are computed from the same arms, with errors clustered by block.
 """
@@ -71,10 +71,10 @@ POSTERIOR = "posterior-"
 """Prefix of the numbers whose interval is the 90% interval over parameter sets. Others have the Monte Carlo one."""
 HALF, HALF_WORDS = 0.5, "half"
 BASELINES = {OBSERVE_ONLY: MONITORING_ONLY, UKRAINE_ACTS: UKRAINE_ALONE}
-"""The arm of each baseline, by the name that takes the place of a case in its numbers."""
+"""Maps the name that each baseline has in a briefing's numbers to its label in the table of estimates."""
 OF_BASELINES = {OBSERVE_ONLY: (HOLDS, ATTACKS, WAR, "confirmed"), UKRAINE_ACTS: (HOLDS, ATTACKS, WAR)}
 OF_CALLS = ("comes", "calls")
-"""Quantities that depend on which tiers call partners."""
+"""The quantities that count requests to partners, and so depend on which tiers involve partners."""
 GAINS = {
     (GAINED, AGREED): (HOLDS, MONITORING_ONLY, OWN),
     (ADDED, AGREED): (HOLDS, UKRAINE_ALONE, OWN),
@@ -83,9 +83,9 @@ GAINS = {
     (PREVENTED, UKRAINE_ACTS): (PREVENTED, MONITORING_ONLY, UKRAINE_ALONE),
     (SPARED, AGREED): (SPARED, MONITORING_ONLY, OWN),
 }
-"""The quantity, baseline and arm in the table of estimates of each comparison with a baseline."""
+"""Maps each gain that a briefing cites to its (quantity, baseline, arm) in the table of estimates."""
 KEYS = ("quantity", "violator", "case", "setting")
-"""Columns of brief.csv that identify a number; `setting` names what it is the effect of."""
+"""The columns of brief.csv that identify a number. ``setting`` names the change whose effect is estimated."""
 MEANINGS = {
     REACH: "Reliability at which major attacks per year fall by half, in per cent",
     REACH_KEPT: "Share of their commitments that partners keep at that reliability, in per cent",
@@ -102,9 +102,9 @@ SMALL = 0.015
 """Gains in survival below this size are printed with a decimal."""
 
 type Key = tuple[str, str, str]
-"""Quantity, type of violator and case."""
+"""Identifies a briefing's estimate by its quantity, Russia's incentive to attack and the simulated case."""
 type Selected = Iterator[tuple[str, str, Row]]
-"""Quantity, case and row."""
+"""A stream of (quantity, case, estimate) triples."""
 
 
 @dataclass(frozen=True)
@@ -116,9 +116,9 @@ class Selection:
     study : Study
         The study of the cases. Its name begins the name of every number.
     rows : mapping
-        By quantity, type of violator and case.
+        The estimates, by quantity, Russia's incentive and case.
     replays : mapping, optional
-        The command that replays one run, by type of violator and case. Empty if the runs are not stored.
+        The command that replays one run, by incentive and case. Empty if the runs are not stored.
     precomputed : bool, default False
         Whether the rows were read from the package.
     """
@@ -130,7 +130,7 @@ class Selection:
 
     @classmethod
     def from_results(cls, results: Results) -> Self:
-        """Select the rows from results whose runs have the columns `QUANTITY_COLUMNS`."""
+        """Return the estimates that a briefing cites, from results whose runs include `QUANTITY_COLUMNS`."""
         study, framework = results.study, scenario_of(results.study).framework
         rows = {
             (quantity, violator, case): row
@@ -142,7 +142,7 @@ class Selection:
 
     @property
     def violators(self) -> list[str]:
-        """The types of violator, in order."""
+        """The simulated levels of Russia's incentive to attack, from low to high."""
         return list(dict.fromkeys(violator for _, violator, _ in self.rows))
 
     @property
@@ -156,7 +156,7 @@ class Selection:
         return {key: row.monte_carlo for key, row in self.rows.items()}
 
     def row(self, quantity: str, violator: str, case: str = AGREED) -> Row:
-        """Return a row; all NaN if the runs do not give it.
+        """Return the estimate of a quantity for one incentive and case. All its fields are NaN if it is unavailable.
 
         A 90% interval that ends at the estimate was stretched to reach it, because a few noisy sets dominate the mean.
         It is left out, except where ``ceasefire compare`` gives it.
@@ -172,7 +172,7 @@ class Selection:
         return self.row(quantity, violator, case).monte_carlo
 
     def incentive(self, violator: str) -> str:
-        """Return a type of violator in words, such as "high incentive"."""
+        """Return a label such as "high incentive" for a value of the setting ``violator``."""
         drawn = self._draws_incentive and violator == own_violator(self.study.loss())
         return f"{'calibrated' if drawn else INCENTIVES[violator]} incentive"
 
@@ -194,7 +194,7 @@ class Selection:
 
     @cached_property
     def numbers(self) -> dict[str, Number]:
-        """The known rows as numbers by name."""
+        """Every available estimate as a named, traceable `Number`."""
         known = [(key, row) for key in self.rows if (row := self.row(*key)).is_known]
         return registry(
             [self._number(*key, row) for key, row in known]
@@ -221,7 +221,7 @@ class Selection:
 
 
 def _digits(quantity: str, row: Row) -> int:
-    """Return the decimals of a number. The headline has those of ``ceasefire compare``."""
+    """Return how many decimals to print for an estimate, matching ``ceasefire compare`` for the main results."""
     if quantity in (GAINED, ADDED):
         return int(0 < abs(row.estimate) < SMALL)
     if quantity == WAR:
@@ -241,10 +241,10 @@ def _meaning(quantity: str, case: str) -> str:
 
 
 def scenario_of(study: Study, more: Mapping[str, Any] | None = None) -> Scenario:
-    """Return the scenario of a briefing as agreed, with further settings if any are given."""
+    """Return the scenario of a briefing's unchanged framework, with the settings in `more` applied."""
     framework, settings = study.settings_at({CASE: AGREED})
-    law, patch = (study.files.get(name, name) for name in (framework, study.scenario))
-    return resolve(framework=law, scenario=patch, settings={**settings, **(more or {})}, days=study.days)
+    source, patch = (study.files.get(name, name) for name in (framework, study.scenario))
+    return resolve(framework=source, scenario=patch, settings={**settings, **(more or {})}, days=study.days)
 
 
 # -- Rows of one type of violator --------------------------------------------------------------------
@@ -306,7 +306,7 @@ def _over_reliability(table: EstimateTable, points: Mapping[str, int]) -> Select
 
 
 def _shares(arms: Mapping[str, Arm], measures: Sequence[str]) -> Selected:
-    """Yield each measure's share in the fall in violence and in the risk of direct war; needs every coalition."""
+    """Yield each measure's Shapley value for violence and direct war, if all required subsets were simulated."""
     if len(arms) < len(coalitions(measures, ())):
         return
     violence = {case: compensated(arm.runs, "violence") for case, arm in arms.items()}
@@ -318,7 +318,7 @@ def _shares(arms: Mapping[str, Arm], measures: Sequence[str]) -> Selected:
 
 
 def as_row(estimate: Estimate) -> Row:
-    """Return a row that has only the Monte Carlo uncertainty of an estimate."""
+    """Convert an `Estimate` to a `Row` without an interval over parameter sets."""
     return Row(estimate.value, mc_error=estimate.error, low=estimate.low, high=estimate.high)
 
 
@@ -333,12 +333,12 @@ def stored_results(stored: ResultsFolder, point: int | None = None) -> Results:
 
 
 def measured(stored: ResultsFolder, point: int | None = None) -> Selection:
-    """Select the rows of a stored briefing, or those that the runs of one design point give."""
+    """Return a briefing's estimates from its results folder, optionally for only one design point."""
     return Selection.from_results(stored_results(stored, point))
 
 
 def brief_csv(numbers: Mapping[str, Number]) -> str:
-    """Return the text of brief.csv: each number with its place, value, interval and runs."""
+    """Return the text of brief.csv, with each number's name, case, value, interval and sample size."""
     rows = []
     for each in numbers.values():
         place = dict(Selector.parse(each.source).row)
@@ -348,7 +348,7 @@ def brief_csv(numbers: Mapping[str, Number]) -> str:
 
 
 def replays_of(stored: ResultsFolder) -> dict[tuple[str, str], str]:
-    """Return the command that replays one run, by type of violator and case."""
+    """Return the command that replays one run of a briefing, by Russia's incentive and case."""
     commands, cases = replay_commands(stored).runs, [str(row[CASE]) for row in stored.study.rows()]
     own = own_violator(stored.study.loss())
     return {

@@ -1,4 +1,4 @@
-"""A written briefing as the result of `ceasefire.brief`: its short answer, its full text and its JSON."""
+"""The result object that `ceasefire.brief` returns."""
 
 from __future__ import annotations
 
@@ -38,10 +38,28 @@ class BriefingResult(Result, BriefingFiles):
         The folder with ``brief.html`` and ``brief.pdf``. Its parent holds the runs.
     numbers : dict
         Every number of the briefing and its annexes, by name.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> briefing = ceasefire.brief("observe-only", runs=20, progress=False)
+    >>> (briefing.folder / "brief.html").is_file()
+    True
     """
 
     def answer(self) -> Answer:
-        """Return the headline: the first sentences and the first table of the briefing."""
+        """Return the briefing's opening sentences and summary table.
+
+        Returns
+        -------
+        Answer
+            The question, sentences, table and notes that ``print`` shows.
+
+        Examples
+        --------
+        >>> briefing.answer().heads[0]
+        'framework'
+        """
         briefing, table = self.briefing, self.briefing.best_table()
         sentences = [capital(text.partition(": ")[2]) for text in briefing.lead[:-1]]
         return Answer(
@@ -57,7 +75,20 @@ class BriefingResult(Result, BriefingFiles):
         )
 
     def summary(self) -> pd.DataFrame:
-        """Return the first table: survival with its interval, the partners' contribution, attacks and direct war."""
+        """Return the briefing's main estimates for the framework and its baselines.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One-year ``survival`` with its interval, the partners' ``contribution``, major ``attacks`` per year and
+            the yearly risk of direct ``war``. The interval is ``p05`` to ``p95`` over parameter sets, or the Monte
+            Carlo interval ``low`` to ``high`` at fixed parameters.
+
+        Examples
+        --------
+        >>> briefing.summary().columns.tolist()
+        ['survival', 'p05', 'p95', 'contribution', 'attacks', 'war']
+        """
         briefing, rows = self.briefing, {}
         for label, case in briefing.arms.items():
             survival, added, attacks, war = (
@@ -69,9 +100,22 @@ class BriefingResult(Result, BriefingFiles):
         return pd.DataFrame.from_dict(rows, orient="index")
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot the attacks prevented against the partners' reliability, and return the Matplotlib axes.
+        """Plot the attacks prevented against the partners' reliability, or survival if there are no partners.
 
-        For a framework that binds no partner, plot the survival of the first table instead.
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. By default a new figure is created.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+
+        Examples
+        --------
+        >>> briefing.plot().get_xlabel()
+        'One-year survival (%)'
         """
         axes = axes_or_new(ax)
         if self.briefing.partners:
@@ -88,7 +132,18 @@ class BriefingResult(Result, BriefingFiles):
         return axes
 
     def details(self) -> str:
-        """Return the rest of the briefing as text: the table by incentive, the five answers and the loopholes."""
+        """Return the part of the briefing that follows its headline.
+
+        Returns
+        -------
+        str
+            The table by Russia's incentive to attack, the five answers and the loopholes.
+
+        Examples
+        --------
+        >>> "Could it become war with Russia?" in briefing.details()
+        True
+        """
         briefing, table = self.briefing, self.briefing.table()
         lines = [briefing.lead[-1], briefing.sure, "", f"{table.title}:"]
         text = [*self._wrapped(lines), *self._table(table)]
@@ -106,7 +161,18 @@ class BriefingResult(Result, BriefingFiles):
         return text_table(table.heads, "l", with_numbers(table.rows, self.numbers)).text("plain").splitlines()
 
     def as_json(self) -> dict[str, Any]:
-        """Return the texts and the numbers as plain JSON values."""
+        """Return the briefing's texts and numbers as JSON-compatible values.
+
+        Returns
+        -------
+        dict
+            One entry of the list that ``ceasefire brief --format json`` prints.
+
+        Examples
+        --------
+        >>> len(briefing.as_json()["answers"])
+        5
+        """
         briefing = self.briefing
         texts = {
             "framework": briefing.measured.study.framework,
@@ -127,7 +193,28 @@ class BriefingResult(Result, BriefingFiles):
         return {**with_numbers(texts, self.numbers), "numbers": numbers, "best_guesses": means}
 
     def save(self, folder: str | Path) -> Path:
-        """Copy the page, the PDF and the numbers into a folder, and return its path."""
+        """Copy the briefing's web page, PDF and numbers into a folder.
+
+        Parameters
+        ----------
+        folder : str or Path
+            The destination, which is created if necessary. Files of the same names are replaced.
+
+        Returns
+        -------
+        pathlib.Path
+            The folder.
+
+        Raises
+        ------
+        OSError
+            If the folder cannot be written.
+
+        Examples
+        --------
+        >>> (briefing.save("my-briefing") / "numbers.csv").is_file()
+        True
+        """
         target = Path(folder)
         target.mkdir(parents=True, exist_ok=True)
         files = {name: self.files[name] for name in (HTML, PDF) if name in self.files}

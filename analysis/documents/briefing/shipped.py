@@ -27,9 +27,9 @@ from packaging_support.names import former_names
 
 FOLDER = Path(__file__).with_name("data")
 RUNS = DEFAULT_RUNS
-"""Runs per case and type of violator: the default of ``ceasefire compare``, so that the headline is the same."""
+"""The runs per case of a precomputed briefing. It equals the default of ``ceasefire compare``, so the two agree."""
 FIELDS = ("estimate", "low", "high", "p05", "p95", "mc_error")
-"""The fields of a row, in the order in which a file lists them."""
+"""The order in which a precomputed briefing's JSON file lists the fields of each estimate."""
 
 
 def load(name: str) -> Briefing | None:

@@ -1,1 +1,1 @@
-"""The working paper from stored results: its numbers, claims, tables and figures; nothing is simulated here."""
+"""Build the working paper's numbers, claims, tables and figures from stored results, without simulating."""

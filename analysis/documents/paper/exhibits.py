@@ -1,4 +1,4 @@
-"""The tables and figures of the paper."""
+"""Build the paper's tables as rows of formatted text, for Typst, CSV, LaTeX and Markdown."""
 
 from __future__ import annotations
 
@@ -21,6 +21,7 @@ from analysis.documents.paper.paper_numbers import (
     WORDING,
     compare_findings,
     main_drivers,
+    validation_rows,
 )
 from analysis.documents.paper.plan import (
     AGREED_PLAN,
@@ -40,6 +41,7 @@ from analysis.documents.paper.plan import (
 )
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimators import Row as EstimateRow
+from analysis.figures.estimates import COLOURS
 from analysis.figures.frame import (
     BLUE,
     GREEN,
@@ -71,14 +73,14 @@ BY_POINT: Mapping[str, Any] = tomllib.loads((SOURCES / "tables.toml").read_text(
 PLAIN = (*TABLED, "attacks")
 """Quantities that are not printed in per cent."""
 MOST_DRIVERS = 12
-"""Parameters of the table of what drives the effect."""
+"""The number of parameters listed in the table of sensitivity indices."""
 PURE = ("share", "ratio", "rate ratio", "shape")
-"""Units of pure numbers, which are not printed."""
+"""Dimensionless units, which are not printed."""
 MET = {"inside": "met", "touches": "touched", "outside": "missed"}
 
 
 def with_interval(number: Number, percent: bool = False) -> str:
-    """A number with its interval, as it is or in per cent."""
+    """Format a number with its interval in square brackets, optionally as a percentage."""
     texts, prefix = printed(number), "percent_" if percent else ""
     return f"{texts['percent' if percent else 'text']} {texts[f'{prefix}interval']}".rstrip()
 
@@ -86,7 +88,7 @@ def with_interval(number: Number, percent: bool = False) -> str:
 def paper_tables(
     results: PaperResults, studies: Mapping[str, Results], numbers: Mapping[str, Number]
 ) -> dict[str, Table]:
-    """Every table but those of the claims and the studies."""
+    """Return the paper's tables of results, by name."""
 
     def text(study: str, quantity: str, *place: str) -> str:
         return with_interval(numbers[name_of(study, quantity, *place)], quantity not in PLAIN)
@@ -131,7 +133,7 @@ def paper_tables(
             continue
         keys = [key.split(".") for key in about["columns"].values()]
         rows = [[*place, *(text(name, *key, *place) for key in keys)] for place in places]
-        if about["places"] == ["years"]:  # of the study's days
+        if about["places"] == ["years"]:  # the study gives its horizons in days
             rows = [[f"{float(days) / YEAR:g}", *row] for days, *row in rows]
         tables[name] = text_table((*about["places"], *about["columns"]), about["align"], rows)
     if results.is_stored(LEARNING):
@@ -241,7 +243,7 @@ def _rows(file: Path) -> list[dict[Any, Any]]:
 
 
 def _between(row: Row, value: str, low: str = "", high: str = "") -> str:
-    """A value with its interval; empty if it is missing."""
+    """Format a CSV row's value with its interval, or return an empty string if the value is missing."""
     names, digits = (value, low or f"{value}_low", high or f"{value}_high"), _digits(row)
     value, low, high = (number_text(float(row[name]), digits) for name in names)
     return "" if pd.isna(row[names[0]]) else f"{value} [{low}, {high}]"
@@ -252,11 +254,11 @@ def _digits(row: Row) -> int:
 
 
 def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
-    """The tables that other commands have calculated, as far as they are stored."""
+    """Yield the name and table of each stored validation, directional-test and sensitivity result."""
     rows: list[tuple[str, ...]] = []
     if results.is_stored(VALIDATION):
         folder = results.folder(VALIDATION)
-        for row in _rows(folder / "patterns.csv"):
+        for row in validation_rows(folder, "patterns").to_dict("records"):
             low, high = (number_text(row[end], _digits(row)) for end in ("target_low", "target_high"))
             target = f"{low} to {high}" + ("" if row["unit"] in PURE else f" {row['unit']}")
             ours = _between(row, "ours", "low", "high")
@@ -265,7 +267,7 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
         heads = ("", "pattern", "target", "default", "posterior", "use", "")
         yield VALIDATION, text_table(heads, "lplllll", rows)
         rows = []
-        for row in _rows(folder / "other-ceasefires.csv"):  # to which nothing was fitted
+        for row in validation_rows(folder, "other-ceasefires").to_dict("records"):
             observed = " to ".join(dict.fromkeys(short(row[f"observed_{end}"]) for end in ("low", "high")))
             ours = f"{short(row['ours'])} [{short(row['low'])}, {short(row['high'])}]".replace("inf", "later")
             met = "met" if row["verdict"] == "inside" else "missed"
@@ -295,7 +297,7 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
 
 
 def claims_table(verdicts: Mapping[str, Verdict], numbers: Mapping[str, Number]) -> Table:
-    """Every claim: what it is about, its condition, the numbers in it, and whether it holds."""
+    """Return a table of every claim with its topic, condition, numbers and verdict."""
     rows = []
     for number, each in enumerate(verdicts.values(), start=1):
         names = each.looked_at if each.verdict != ABSENT else ()
@@ -313,31 +315,31 @@ KINDS: Mapping[str, str] = {
     "incursions": "local incursions",
     "attacks": "major attacks",
 }
-"""Kinds of violation, by the key of their yearly rate."""
+"""The label of each kind of violation, keyed by the quantity that measures its yearly rate."""
 ENDS: Mapping[str, tuple[str, float, str, str]] = {
     " low": ("low end of the range", 0.14, BLUE, "o"),
     " high": ("high end", -0.14, RED, "s"),
-    "": ("another rule of choice", 0.0, "#000000", "D"),
+    "": ("another decision rule", 0.0, "#000000", "D"),
 }
-"""By the end of an assumption's name: label, place beside the middle of its line, colour and marker."""
+"""The label, vertical offset, colour and marker of an assumption in the sensitivity figure, by its name's suffix."""
 CHOSEN: Mapping[str, tuple[str, str, str]] = {
     "observe-only": (MONITORING_ONLY, GREY, "o"),
-    "ukraine-acts": (UKRAINE_ALONE, GREEN, "P"),
-    "ad-hoc": ("negotiated after each breach", ORANGE, "D"),
+    "ukraine-acts": (UKRAINE_ALONE, COLOURS[UKRAINE_ALONE], "P"),
+    "ad-hoc": ("negotiated after each breach", GREEN, "D"),
     "multi-tier-europe": ("without the United States", "#56B4E9", "^"),
     "multi-tier": ("the plan", BLUE, "o"),
     "forward-tripwire": ("with the force on the line", RED, "s"),
     "collective-defence": ("collective defence", PURPLE, "v"),
 }
-"""Frameworks in the figure: what they are called there, colour and marker; the table has all."""
+"""The label, colour and marker of each framework that the figures show."""
 REFERENCES: Mapping[str, dict[str, Any]] = {
     MONITORING_ONLY: {"ls": ":", "lw": 0.9},
     UKRAINE_ALONE: {"ls": "-", "lw": 0.5},
 }
-"""Lines of what a curve is compared with."""
+"""The line styles of the two baselines."""
 OPEN: Mapping[str, Any] = {"mfc": "white", "mew": 0.8}
-"""The markers of Ukraine acting alone."""
-PREFERRED = "packages preferred to the war"
+"""The hollow marker style used for the baseline "Ukraine alone"."""
+PREFERRED = "peace terms preferred to war"
 TALKED = (
     (0, PREFERRED, "accepts_ukraine_with_response", "firm", "Ukraine", (BLUE, "-", "o")),
     (0, PREFERRED, "accepts_russia_with_response", "firm", "firm Russia", (ORANGE, "-", "s")),
@@ -346,14 +348,14 @@ TALKED = (
     (1, "talks that agree", "agreed", "flexible", "flexible Russia", (GREEN, "--", "^")),
     (1, "talks that agree", "agreed_with_troops", "flexible", "on troops (flexible)", (PURPLE, "--", "D")),
 )
-"""Curves of the figure of the talks: panel, its label, column, Russia's stance, name and look."""
+"""The curves in the figure on talks: panel, axis label, data column, Russia's stance, legend label and style."""
 
 type Seen = Iterator[str]
-"""What is seen in a figure, part by part, for readers who do not see it."""
+"""The phrases that make up a figure's alternative text."""
 
 
 def draw_figures(studies: Mapping[str, Results], results: PaperResults) -> dict[str, bytes]:
-    """Every figure of the paper as SVG, PNG and PDF; of some studies alone, theirs."""
+    """Render the paper's figures for the given studies, and return their SVG, PNG and PDF files by name."""
     data: dict[str, Any] = dict(studies)
     if studies.keys() >= results.plan.studies.keys() and results.is_stored(TALKS):
         data[TALKS] = pd.read_csv(results.folder(TALKS) / "talks.csv")
@@ -362,7 +364,7 @@ def draw_figures(studies: Mapping[str, Results], results: PaperResults) -> dict[
 
 
 def _reliability(panels: Sequence[Axes], stored: Results) -> Seen:
-    """What is reported first against reliability, a curve for each type of violator, its two references as lines."""
+    """Plot survival and major attacks against the partners' reliability, with one curve per incentive to attack."""
     measures = {"holds": "one-year survival", "attacks": "major attacks per year"}
     for axes, (measure, label) in zip(panels, measures.items(), strict=True):
         for name, look in VIOLATOR_LINES.items():
@@ -401,16 +403,16 @@ def _displacement(panels: Sequence[Axes], stored: Results) -> Seen:
 
 
 def _deadlines(panels: Sequence[Axes], stored: Results) -> Seen:
-    """Deadlines missed, in two parts: called too late, and called in time but not met."""
+    """Plot the share of response deadlines missed, split by whether partners were asked before the deadline."""
     table = pd.DataFrame(stored.study.rows()).astype(str)
     for key in ("missed", "late"):
         table[key] = [table_of(stored).row(key, point).estimate for point in table.index]
     for axes, (commitments, rows) in zip(panels, table.groupby("commitments", sort=False), strict=True):
         missed, late = rows["missed"].to_numpy(), (rows["missed"] * rows["late"]).to_numpy()
         places = np.arange(len(rows))[::-1]
-        axes.barh(places, late, 0.6, color=BLUE, label="called after the deadline")
+        axes.barh(places, late, 0.6, color=BLUE, label="asked after the deadline")
         rest: dict[str, Any] = {"color": ORANGE, "hatch": "//", "edgecolor": "white", "lw": 0}
-        axes.barh(places, missed - late, 0.6, late, label="called in time, not met", **rest)
+        axes.barh(places, missed - late, 0.6, late, label="asked in time", **rest)
         axes.set_yticks(places, rows["verification"].to_list())
         axes.set(title=f"commitments {commitments}", xlim=(0, 1.05 * table["missed"].max()))
         _in_percent(axes.xaxis)
@@ -420,7 +422,7 @@ def _deadlines(panels: Sequence[Axes], stored: Results) -> Seen:
 
 
 def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
-    """What the plan adds to the chance of holding a year, at either end of each assumption, by type of violator."""
+    """Plot the plan's gain in one-year survival at both ends of each assumption's range."""
     names = [cell(row["assumption"]) for row in stored.study.rows()]
     end_of = {name: next(end for end in ENDS if name.endswith(end)) for name in names}
     ranges = [name.removesuffix(" low") for name in names if end_of[name] == " low"]
@@ -450,7 +452,8 @@ def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
             else:
                 axes.axvline(gain, color=GREY, lw=0.8, ls=":")
                 yield f"{INCENTIVES[violator]}, {UKRAINE_ALONE}: {gain:.0%} as assumed"
-        axes.set_yticks([*lines.values()], [*lines] if axes is panels[0] else [""] * len(lines))
+        labels = [WORDING["assumption-labels"].get(name, name) for name in lines]
+        axes.set_yticks([*lines.values()], labels if axes is panels[0] else [""] * len(lines))
         axes.grid(axis="y", lw=0.3)
         axes.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0, symbol=""))
         least, most = (end(gains, key=lambda name: gains[name].estimate) for end in (min, max))
@@ -462,14 +465,14 @@ def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
 
 
 def _own_gains(stored: Results, violator: str) -> dict[int, float]:
-    """By design point, what Ukraine acting alone adds to monitors alone; stored for the study's own violator alone."""
+    """Return the gain in survival of Ukraine alone over monitoring only, for each design point that has both."""
     table = stored.tables[violator]
     rows = {point: table.row(LASTS, point, MONITORING_ONLY, UKRAINE_ALONE) for point in table.points}
     return {point: row.estimate for point, row in rows.items() if row.is_known}
 
 
 def _frameworks(panels: Sequence[Axes], stored: Results) -> Seen:
-    """The chance of holding a year against the risk of direct war, a panel for each type of violator."""
+    """Plot each framework's one-year survival against its risk of direct war, with one panel per incentive."""
     table = stored.levels[stored.levels["arm"] != OBSERVE_ONLY]
     for axes, violator in zip(panels, VIOLATORS, strict=True):
         rows = table[table["violator"] == violator].set_index("framework")
@@ -509,13 +512,13 @@ def _in_percent(*scales: Any) -> None:
 
 
 def _interval(axes: Axes, estimate: EstimateRow, y: float, colour: str, lw: float, **marker: Any) -> None:
-    """An estimate as a marker on the line of its interval."""
+    """Plot an estimate as a marker on a horizontal error bar."""
     axes.hlines(y, estimate.low, estimate.high, color=colour, lw=lw)
     axes.plot([estimate.estimate], [y], color=colour, ls="none", **marker)
 
 
 def _curve(axes: Axes, rows: pd.DataFrame, column: str, label: str, look: tuple[str, str, str]) -> None:
-    """A column with its interval as a band, against the values that were varied."""
+    """Plot a column against the swept parameter, with its interval as a band."""
     colour, dashes, marker = look
     at, middle, low, high = (
         joined(rows)[["value", column, f"{column}_low", f"{column}_high"]].astype(float).to_numpy().T
@@ -525,7 +528,7 @@ def _curve(axes: Axes, rows: pd.DataFrame, column: str, label: str, look: tuple[
 
 
 def _first_and_last(panels: Sequence[Axes]) -> Seen:
-    """The first and the last point of each named curve, as the axes write them."""
+    """Yield alternative text that gives the first and last point of each labelled curve."""
     for axes in panels:
         form = ".0%" if isinstance(axes.yaxis.get_major_formatter(), PercentFormatter) else ".2f"
         for line in (line for line in axes.get_lines() if not str(line.get_label()).startswith("_child")):
@@ -536,20 +539,20 @@ def _first_and_last(panels: Sequence[Axes]) -> Seen:
 
 @dataclass(frozen=True)
 class PaperFigure:
-    """A figure of panels side by side.
+    """The specification of a figure with panels side by side.
 
-    Parameters
+    Attributes
     ----------
     name, study, title
-        Stem of its files, the results that it shows, and what it is about.
+        The file name without its extension, the study that is plotted, and the title.
     draw
-        Draws the results into the panels.
+        A function that plots the results on the panels and yields alternative text.
     panels, height
-        How many there are, and their height in inches.
+        The number of panels, and their height in inches.
     below
-        A label below all panels, which then share the scale of the first.
+        An x-axis label shared by all panels.
     one_legend
-        Whether the first panel's legend stands for all of them.
+        Whether to show only the first panel's legend, above the whole figure.
     """
 
     name: str
@@ -563,7 +566,7 @@ class PaperFigure:
     one_legend: bool = True
 
     def render(self, data: Results | pd.DataFrame) -> dict[str, bytes]:
-        """Its files by name."""
+        """Draw the figure and return its SVG, PNG and PDF files by name."""
         with house_style():
             figure = Figure(figsize=(7.0, self.height), layout="constrained")
             grid: list[Any] = list(figure.subplots(1, self.panels, squeeze=False, sharey=self.same_y).flat)
@@ -599,4 +602,3 @@ FIGURES = (
     ),
     PaperFigure("commitment", TALKS, "Packages preferred to war, and talks that agree", _talks, 2, one_legend=False),
 )  # fmt: skip
-"""In the order of the paper's files."""

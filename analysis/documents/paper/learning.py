@@ -23,7 +23,7 @@ from analysis.tables import Table, text_table
 
 ARMS = {MONITORING_ONLY: MONITORING_ONLY, UKRAINE_ALONE: UKRAINE_ALONE, FRAMEWORK: "the plan"}
 GAIN, EDGE = "gain", "edge"
-"""A learned policy's advantage in its own objective: over the built-in agent, and over the other learned policy."""
+"""Keys for a learned policy's gain in utility: over the built-in agent, and over the other learned policy."""
 COLUMNS = {
     HOLDS: "lasts a year, %",
     QUIET: "lasts and is quiet, %",
@@ -34,11 +34,11 @@ COLUMNS = {
 }
 DIGITS = {"war": 3, UTILITY: 0, WITH_WAR: 0, GAIN: 0, EDGE: 0, "incursions": 1, "strikes": 1, "intensity": 3}
 CONTRASTS = {"added": UKRAINE_ALONE, "gained": MONITORING_ONLY, "learning": BUILT_IN, "added-change": BOTH}
-"""The baselines from which the plan's differences are named."""
+"""The baseline that is subtracted in each difference, keyed by the last part of the number's name."""
 
 
 def learning_numbers(folder: Path) -> Iterator[Number]:
-    """Yield ``learning.QUANTITY.RUSSIA.PLACE``, where the place is an arm or a key of `CONTRASTS`, and the sizes."""
+    """Yield the stored estimates of ``ceasefire learn`` as numbers named ``learning.QUANTITY.RUSSIA.ARM``."""
     result = LearningResult.load(folder)
     places = {(arm, ""): arm for arm in ARMS} | {(FRAMEWORK, of): name for name, of in CONTRASTS.items()}
     for row in result.estimates.to_dict("records"):
@@ -62,7 +62,7 @@ def learning_numbers(folder: Path) -> Iterator[Number]:
 
 
 def learning_table(numbers: Mapping[str, Number]) -> Table:
-    """Return the outcomes of each arm against each Russia, with Monte Carlo intervals. Failed searches are marked."""
+    """Return a table of outcomes against the built-in and the learned Russian policies, marking failed searches."""
 
     def text(key: str, russia: str, arm: str) -> str:
         if (key, russia) == (GAIN, BUILT_IN):

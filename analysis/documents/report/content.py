@@ -1,4 +1,4 @@
-"""The text and the figures of a report in order, and the works that it cites: the same for page and PDF."""
+"""Assemble the text, tables, figures and references that a report's HTML page and PDF share."""
 
 from __future__ import annotations
 
@@ -39,31 +39,31 @@ from experiments.talks.setting import guarantees_of
 
 TEXTS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 MOST_VALUES = 12
-"""Values of a parameter that are listed."""
+"""The maximum number of a swept parameter's values that a report lists."""
 FIELD = re.compile(r"^\s*(\w+) = \{(.*)\},?$", re.MULTILINE)
-"""A field of an entry of references.bib."""
+"""Matches one ``name = {value}`` field of a BibTeX entry."""
 
 type Pairs = tuple[tuple[str, str], ...]
 
 
 @dataclass(frozen=True)
 class Content:
-    """A report in order.
+    """Everything that the report templates display.
 
-    Parameters
+    Attributes
     ----------
     title, question, lead
-        The study's, and the answer in at most three sentences.
+        The study's title and question, and the answer in at most three sentences.
     basis
-        The kind and the number of the runs behind the answer; empty for talks and for sampled studies.
+        A sentence on the kind and number of runs. It is empty for talks and sampled studies.
     warning
-        What a reader must know first; empty where the sweep has ended and the tree was clean.
+        Caveats shown at the top, such as an unfinished sweep or failed runs.
     design, provenance
-        (label, text) pairs.
+        (label, text) pairs that describe the study and the software that ran it.
     frameworks
-        (name, title, clauses) of every framework.
+        The name, title and clauses of each framework.
     again
-        (what for, command) pairs.
+        (purpose, command) pairs for reproducing the results.
     """
 
     title: str
@@ -83,7 +83,7 @@ class Content:
 
 
 def content(data: ReportContext, tables: Sequence[Table], figures: Sequence[Drawing]) -> Content:
-    """Put a report together from its parts."""
+    """Return a report's content, given its tables and figures."""
     study = data.study
     labels, references = " ".join(mark.label for mark in study.figure.marks), TEXTS["references"]
     works = [*references["always"], *(key for name, key in references["named"].items() if name in labels)]
@@ -104,14 +104,14 @@ def content(data: ReportContext, tables: Sequence[Table], figures: Sequence[Draw
         tables=tables,
         figures=figures,
         frameworks=tuple(
-            (law.name, law.title, tuple((clause.id, clause.sentence) for clause in clauses(law)))
+            (framework.name, framework.title, tuple((clause.id, clause.sentence) for clause in clauses(framework)))
             for name in framework_names(study)
-            if (law := _framework(data, name)) is not None
+            if (framework := _framework(data, name)) is not None
         ),
         assumed=TEXTS["assumed"],
         not_for=TEXTS["not_for"],
         provenance=tuple(_provenance(data)),
-        again=tuple(_again(data, tables)),
+        again=tuple(_reproduction_commands(data, tables)),
         references=[*map(reference, sorted(works))],
     )
 
@@ -120,27 +120,27 @@ def _warnings(data: ReportContext) -> Iterator[str]:
     provenance = data.stored.provenance
     yield from frameworks.caveats(framework_names(data.study))
     if data.stored.missing:
-        yield f"This sweep has not ended: {data.stored.missing}. Every number here may change."
+        yield f"This sweep is unfinished: {data.stored.missing}. Every number here may change."
     if data.stored.changed:
         yield data.stored.describe_changed()
     if len(data.failures):
-        yield f"{len(data.failures)} runs failed and are left out with their pairs."
+        yield f"{len(data.failures)} runs failed. They and the runs paired with them are excluded."
     if data.talks is None and not has_residuals(data.runs):
         yield NO_RESIDUALS
     if (provenance.get("git") or {}).get("dirty"):
-        yield "The code differed from its commit when this was swept."
+        yield "The code had uncommitted changes when this study was run."
     if not is_reproducible(provenance):
         yield describe_model_version(provenance)
         if "reliability" in data.study.varied() and int(provenance.get("semantics") or 0) < UKRAINE_APART:
             yield WHO_EARLIER
     elif data.commands.changed:
-        yield "The scenarios cannot be resolved as they were swept: code, data or a file has changed since."
+        yield "The study's scenarios cannot be rebuilt, because code, data or an input file has changed since it ran."
 
 
 def _design(data: ReportContext) -> Iterator[tuple[str, str]]:
     study = data.study
     talks = study.kind == "talks"
-    yield "What a run is", "a course of talks and its truces" if talks else "one cease-fire"
+    yield "One run", "a negotiation and the cease-fires that follow it" if talks else "one cease-fire"
     if not talks:
         first = data.stored.provenance.get("first_scenario") or {}
         yield "About", ceasefires_of(study, first.get("parameters") or {})
@@ -165,7 +165,7 @@ def _with_title(study: Study, name: str) -> str:
 
 
 def _values(values: Sequence[Any], sampled: bool) -> str:
-    """The values of a parameter; only the ends of many numbers, and of those that are drawn."""
+    """Format a parameter's values as a list, or as a range if they are many or randomly sampled."""
     different = list(dict.fromkeys(values))
     numeric = all(isinstance(value, int | float) for value in different)
     if len(different) <= MOST_VALUES and not (sampled and numeric and len(different) > 1):
@@ -176,14 +176,14 @@ def _values(values: Sequence[Any], sampled: bool) -> str:
 
 
 def framework_names(study: Study) -> list[str]:
-    """The frameworks of a study, each once; for talks, the guarantees that are given or named as options."""
+    """Return the distinct frameworks that a study uses. For talks, return the guarantees that it includes."""
     if study.kind == "talks":
         return guarantees_of(study)
     return list(dict.fromkeys(study.settings_at(row)[0] for row in study.rows()))
 
 
 def _framework(data: ReportContext, name: str) -> Framework | None:
-    """A framework as it was swept at its first design point; as it is shipped, where that is not known."""
+    """Return a framework with the study's settings applied if possible, else unmodified, or None if it is missing."""
     design = data.commands.design
     if design is not None and data.talks is None:
         for point in design.points:
@@ -199,8 +199,8 @@ def _provenance(data: ReportContext) -> Iterator[tuple[str, str]]:
     provenance, unknown = data.stored.provenance, "not known"
     git, versions = provenance.get("git") or {}, provenance.get("versions") or {}
     machine = [str(value) for value in (provenance.get("machine") or {}).values() if value is not None]
-    tree = {None: "", True: ", with changes", False: ", clean"}[git.get("dirty")]
-    yield "Swept", str(provenance.get("created", unknown))
+    tree = {None: "", True: ", with uncommitted changes", False: ", clean"}[git.get("dirty")]
+    yield "Simulated", str(provenance.get("created", unknown))
     yield "Engine", str(provenance.get("engine", unknown))
     yield "Commit", f"{git.get('commit') or unknown}{tree}"
     yield "Rules", f"SHA-256 {provenance.get('rules') or unknown}"
@@ -210,13 +210,13 @@ def _provenance(data: ReportContext) -> Iterator[tuple[str, str]]:
     yield "Machine", ", ".join(machine) or unknown
 
 
-def _again(data: ReportContext, tables: Sequence[Table]) -> Iterator[tuple[str, str]]:
-    """The commands that reproduce runs and report, and those for the last number of the first table of both arms."""
+def _reproduction_commands(data: ReportContext, tables: Sequence[Table]) -> Iterator[tuple[str, str]]:
+    """Yield (purpose, command) pairs that reproduce the runs and the report, and that trace an example number."""
     if data.commands.sweep:
-        yield "The runs", data.commands.sweep
-    yield "This report, from the stored runs", data.command
+        yield "Simulate the runs again", data.commands.sweep
+    yield "Rebuild this report from the stored runs", data.command
     yield (
-        "A check of every file against its checksum",
+        "Check every file against its checksum",
         data.commands.report.replace(" report ", " verify ", 1),
     )
     tables = [table for table in tables if table.name not in (GUESSED, GAIN)]
@@ -224,14 +224,14 @@ def _again(data: ReportContext, tables: Sequence[Table]) -> Iterator[tuple[str, 
     example = next((number for table in tables[:1] for number in table.numbers if number.name in names), None)
     if example is not None:
         trace = shell_join(["ceasefire", "trace", example.name])
-        yield "Where a number comes from, and whether the runs reproduce it", trace
+        yield "Show where a number comes from and recalculate it", trace
         single = [command for command in example.replay if command.endswith(f"--replication {K}")]
         if single:
-            yield "A single run behind it (K: any replication below the number of pairs)", single[-1]
+            yield "Replay a single run behind that number (replace K with a replication number)", single[-1]
 
 
 def reference(key: str) -> str:
-    """A work of references.bib in a line: authors, year, title and where it was published."""
+    """Format an entry of references.bib as one line with authors, year, title and publication."""
     entry = (ROOT / "references.bib").read_text("utf-8").partition(f"{{{key},\n")[2].partition("\n}")[0]
     work = {name: re.sub(r"[{}]|\\(?=&)", "", text) for name, text in FIELD.findall(entry)}
     volume = f"{work['volume']} ({work['number']})" if "volume" in work else ""
@@ -245,7 +245,7 @@ def reference(key: str) -> str:
 
 
 def drawings(data: ReportContext) -> list[Drawing]:
-    """All figures that suit a study, the main one first."""
+    """Draw and return all figures of a report, with the main figure first."""
     if data.stored.sampled:
         return list(_stored(data))
     if data.talks is not None:
@@ -256,7 +256,7 @@ def drawings(data: ReportContext) -> list[Drawing]:
 
 
 def _stored(data: ReportContext) -> Iterator[Drawing]:
-    """The figures that a sampled sweep has drawn itself, as far as they are as the ledger has them."""
+    """Yield the figures stored in a sampled study's results folder, skipping any that fail their checksum."""
     figures: dict[str, dict[str, bytes]] = {}
     for name, entry in sorted(data.stored.entries.items()):
         path = data.stored.folder / name
@@ -296,15 +296,15 @@ def _map(data: ReportContext) -> Drawing:
 def _talks(data: ReportContext, table: pd.DataFrame) -> Drawing:
     study = data.study
     caption = (
-        "A party accepts a package that it prefers to the war. The worth of packages is simulated once a point; its "
-        "own error is not in the intervals."
+        "A party accepts a package of terms if it prefers the package to continued war. Package values are simulated "
+        "once per design point, and the intervals omit their error."
     )
     files = draw_talks(table, data.caption(), study.figure.x_label, marks_of(study))
     return Drawing("zone", data.caption(caption), files)
 
 
 def _single_points(data: ReportContext) -> Iterator[Drawing]:
-    """How cease-fires end, and how the outcome is spread."""
+    """Yield the figures of how cease-fires end and how the outcome varies between runs, for typical design points."""
     points = typical_points(data)
     if points:
         yield _incidence(data, points)
@@ -332,7 +332,7 @@ def _spread(data: ReportContext, point: ComparedArms) -> Drawing:
     ]
     marked = notable_runs(point.full, point.control, outcome)
     caption = "Cumulative distribution over runs, at the design point with the median effect; "
-    caption += "numbers are single runs, listed below."
+    caption += "numbered markers are the single runs listed below."
     return Drawing(
         "spread", data.caption(caption), draw_spread(arms, marked, describe_key(outcome), data.caption())
     )

@@ -1,4 +1,4 @@
-// The PDF of a report. Everything that it says comes from data.json; nothing is fetched and no date is taken.
+// The PDF template of a report. Its content comes from data.json. It has no date, so that builds are reproducible.
 #let report = json("data.json")
 
 #set document(title: report.title, date: none, author: "Ceasefire")
@@ -77,8 +77,8 @@
 #for entry in report.figures.slice(calc.min(1, report.figures.len())) { figure-of(entry) }
 #for entry in report.tables { if entry.name in ("failures", "single-runs") { table-of(entry) } }
 
-Every number in these tables has a name and stands in `numbers.json` and `numbers.tex`; `ceasefire trace` says which
-runs it comes from and calculates it again.
+Every number in these tables has a name in `numbers.json` and `numbers.tex`. `ceasefire trace NAME` lists the runs behind the
+number and recalculates it.
 
 = Design
 #pairs(report.design)
@@ -95,14 +95,14 @@ runs it comes from and calculates it again.
   }
 ]
 
-= What is assumed, and what the model is not for
+= Assumptions and limits
 #for text in report.assumed { list.item(text) }
 The model is not for #report.not_for.slice(0, -1).join(", "), or #report.not_for.last().
 
 = Provenance
 #pairs(report.provenance)
 
-= How to make it again
+= How to reproduce this report
 #for (what, command) in report.again {
   block(below: 0.4em)[#what:]
   block(fill: luma(244), inset: 6pt, width: 100%, below: 0.9em, raw(command))

@@ -22,15 +22,15 @@ ESTIMATES = "estimates"
 """The name of the main table."""
 ESTIMATES_FILE = f"{OWN}{ESTIMATES}.csv"
 KEY = ("point", "arm", "quantity", "baseline")
-"""The columns that identify a row of that file. ``arm`` is empty for the design point's own framework."""
+"""The columns that identify a row of ``estimates.csv``. ``arm`` is empty unless the row describes a baseline."""
 
 
 class MainTable(Table):
-    """A table whose files of data have one row for each number that the page shows."""
+    """A report's main table. Its exported data files have one row per displayed number."""
 
     @property
     def note(self) -> str:
-        """The caption. The page leaves nothing out, although it has fewer rows than the files."""
+        """The caption, without the usual notice about omitted rows."""
         return self.caption
 
 
@@ -62,7 +62,7 @@ def main_tables(data: ReportContext) -> list[Table]:
 
 
 def recalculate(results: Results, number: Number) -> Number:
-    """Return a number of the main table with the value and the interval that `results` give for its row."""
+    """Recompute a number of the main table, with its interval, from `results` and return it."""
     key = dict(Selector.parse(number.source).row)
     row = results.table.row(key["quantity"], int(key["point"]), key["baseline"], key["arm"])
     value, low, high = map(round_significant, (row.estimate, *results.wording.interval(row)))

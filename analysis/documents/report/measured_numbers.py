@@ -1,7 +1,7 @@
-"""The numbers of a study with their names: its report and the working paper both take them from here.
+"""Give each estimate of a study a unique name, which reports and the working paper share.
 
-A name is STUDY.QUANTITY.PLACE, with the type of violator before the place in what is reported first. Names that earlier
-releases gave a number stay with it as `analysis.named_numbers.Number.former`.
+Names have the form ``STUDY.QUANTITY.POINT``, such as ``reliability.effect.0.41``. The main outcomes insert Russia's
+incentive before the design point. Names from earlier releases are kept in `analysis.named_numbers.Number.former`.
 """
 
 from __future__ import annotations
@@ -29,12 +29,12 @@ if TYPE_CHECKING:
     from experiments.study import Study
 
 OWN = "report/tables/"
-"""Where the tables of a report stand in a results folder."""
+"""The path of a report's tables within a results folder."""
 DECLARED = tomllib.loads(Path(__file__).with_name("report_tables.toml").read_text("utf-8"))
 BEFORE = "_before"
-"""Ends the names of columns about observe-only."""
+"""The suffix of columns that describe the monitoring-only baseline."""
 SIDES = {"": "framework", BEFORE: MONITORS_ALONE}
-"""What stands above the columns of each arm."""
+"""The heading for the framework's columns and for the baseline's, by column suffix."""
 UNITS = {"attacks": "1/year", "intensity": "share of open war"}
 
 type Row = Mapping[Any, Any]
@@ -45,36 +45,36 @@ type Row = Mapping[Any, Any]
 
 @dataclass(frozen=True)
 class Column:
-    """A measured column of a table.
+    """The specification of a numeric column in a report's table.
 
-    Parameters
+    Attributes
     ----------
     key
-        Column of the frame; the number's value, and its part of the number's name.
+        The data frame's column. It also becomes part of each number's name.
     head
-        What stands above it.
+        The column heading.
     what
-        A sentence, with ``{outcome}``, ``{framework}`` and ``{at}`` filled in.
+        A description, with the placeholders ``{outcome}``, ``{framework}`` and ``{at}``.
     digits, unit
-        As of `Number`.
+        The decimals and the unit to print.
     interval
-        Columns of the interval, if it has one.
+        The columns with the interval's lower and upper ends, if there are any.
     stored
-        Whether the column is one of the stored file, rather than of the report's own table.
+        Whether the values come from a CSV file of the sweep, rather than one written by the report.
     optional
-        Whether it is left out of the page where nothing is in it.
+        Whether to omit the column if all its values are missing.
     runs
-        Column of the replications that it rests on.
+        The column with the sample size.
     percent
-        Whether it is a share that is shown in per cent, with two decimals fewer.
+        Whether to show the values as percentages, with two fewer decimals.
     likely
-        Whether its interval is the 90% interval over parameter sets.
+        Whether the interval is the 90% interval over parameter sets.
     group
-        Neighbours of one group stay together on a page.
+        Adjacent columns of the same group stay together when a wide table is split.
     bare
-        Whether a table shows the value without its interval.
+        Whether to hide the interval.
     typed
-        Whether names of its numbers have the type of violator.
+        Whether the numbers' names include Russia's incentive to attack.
     """
 
     key: str
@@ -94,12 +94,12 @@ class Column:
 
 
 def columns_of(table: str, **usual: Any) -> list[Column]:
-    """The columns of a table in report_tables.toml."""
+    """Return the columns that report_tables.toml declares for a table. Keyword arguments set their defaults."""
     return [Column(key, **usual | fields) for key, fields in DECLARED["columns"][table].items()]
 
 
 def talks_columns(table: str) -> list[Column]:
-    """The columns of one of the tables of talks, all of them columns of talks.csv."""
+    """Return the columns of a table about talks, whose values come from ``talks.csv``."""
     return [
         replace(column, interval=(f"{column.key}_low", f"{column.key}_high"))
         for column in columns_of(table, stored=True)
@@ -107,12 +107,12 @@ def talks_columns(table: str) -> list[Column]:
 
 
 def filled(frame: pd.DataFrame, columns: Sequence[Column]) -> list[Column]:
-    """The columns without the optional ones that hold nothing."""
+    """Return the columns to display, dropping optional ones whose values are all missing."""
     return [each for each in columns if not each.optional or frame[each.key].notna().any()]
 
 
 class Headline(NamedTuple):
-    """What is reported first of one type of violator; `further` is that type, or empty for the study's own."""
+    """The main outcomes at one level of Russia's incentive. `further` names the level unless it is the main one."""
 
     violator: str
     further: str
@@ -121,12 +121,12 @@ class Headline(NamedTuple):
 
     @property
     def table(self) -> str:
-        """The name of its table."""
+        """The name of the report table that shows these outcomes."""
         return f"headline-{self.further}" if self.further else "headline"
 
 
 def headlines(data: Results) -> Iterator[Headline]:
-    """Yield survival, attacks, war and violence for every type of violator that was run."""
+    """Yield survival, attacks, risk of war and violence for each simulated level of Russia's incentive."""
     headline = data.levels
     year = describe_period(float(headline["days"].max())) if len(headline) else ""
     for violator in VIOLATORS if len(headline) else ():
@@ -139,7 +139,10 @@ def headlines(data: Results) -> Iterator[Headline]:
 
 
 def beside_observe_only(rows: pd.DataFrame, more: Sequence[str] = ()) -> pd.DataFrame:
-    """One row a design point, the measures of its observe-only beside its own; `more` are further ones of its own."""
+    """Return one row per design point, with its monitoring-only outcomes added as ``*_before`` columns.
+
+    `more` names additional outcomes of the framework to keep.
+    """
     full = rows[rows["arm"] != OBSERVE_ONLY]
     names = {each.key + end: each.key + BEFORE + end for each in HEADLINE if each.key in rows for end in ENDS}
     alone = rows[rows["arm"] == OBSERVE_ONLY].set_index("baseline")[[*names]].rename(columns=names)
@@ -162,7 +165,7 @@ def _headline_column(measure: Quantity, side: str, year: str) -> Column:
 
 
 def stored_text(value: Any) -> str:
-    """A value of a parameter as tables have it, in which every number is a float."""
+    """Format a parameter value as it appears in stored tables, which treat all numbers as floats."""
     return cell(float(value) if isinstance(value, int | float) and not isinstance(value, bool) else value)
 
 
@@ -171,20 +174,20 @@ def stored_text(value: Any) -> str:
 
 @dataclass(frozen=True)
 class Naming:
-    """Makes the numbers of one study.
+    """A factory that turns one study's estimates into named, traceable numbers.
 
-    Parameters
+    Attributes
     ----------
     name
-        Begins every name.
+        The study's name, which begins every number's name.
     study
-        As it was swept; None where a table of it is all that is known.
+        The study, or None if only a table of its results is available.
     seed, runs, replay
-        As of `Number`, for a number that rests on all runs.
+        The default seed, sample size and reproduction commands of each number.
     one_baseline
-        Whether all design points are compared with the same observe-only.
+        Whether all design points share one monitoring-only baseline.
     single_runs
-        Gives the commands that replay the runs of a design point and a further type of violator.
+        A function that returns the commands for replaying a run, given a design point and an incentive.
     """
 
     name: str
@@ -196,12 +199,12 @@ class Naming:
     single_runs: Callable[[int, str], tuple[str, ...]] | None = None
 
     def number(self, parts: Sequence[str], value: float, source: Selector, **fields: Any) -> Number:
-        """One number; `parts` are those of its name after the study, `fields` the others of `Number`."""
+        """Return a `Number` whose name joins the study's name and `parts`."""
         usual = {"study": self.name, "seed": self.seed, "runs": self.runs, "replay": self.replay}
         return number(name_of(self.name, *parts), value, source=str(source), **usual | fields)
 
     def design(self, values: Mapping[str, float], unit: str = "paired replications") -> dict[str, Number]:
-        """Numbers of the design, by their row of ``[design]`` in report_tables.toml; counts keep all digits."""
+        """Return named numbers that describe the study's size, such as its counts of runs and design points."""
         numbers = {}
         for key, value in values.items():
             source, exact = Selector(f"{OWN}design.csv", (("name", key),), "value"), key != "threshold"
@@ -224,27 +227,26 @@ class Naming:
         violator: str = "",
         single_runs: bool = True,
     ) -> list[list[Number]]:
-        """By row and column, the numbers of a table with a row a design point; nan where one is undefined.
+        """Convert a table of estimates to named numbers, and return them by row and column.
 
         Parameters
         ----------
         frame
-            Rows with `point`, `runs`, each parameter and the columns; `framework`, `outcome` and `violator` where it
-            has them.
+            One row per design point, with ``point``, ``runs``, the swept parameters and the given columns.
         table
-            Name of the report's table that has them.
+            The name of the report table that shows the numbers.
         file
-            File of the results folder that has the columns marked as stored.
+            The sweep's CSV file that contains the columns marked as `Column.stored`.
         prefix
-            Begins the names of the columns in the names of the numbers.
+            A prefix for the quantity in each number's name.
         violator
-            Type of violator that the runs are of; empty for the study's own.
+            The level of Russia's incentive, or empty for the study's main level.
         single_runs
-            Whether the runs of a design point and of its observe-only replay its numbers; else the sweep does.
+            Whether to record commands that replay single runs, instead of the command for the whole sweep.
         """
         rows: list[Row] = [*frame.to_dict("records")]
         replays = self.single_runs if single_runs else None
-        # Where observe-only is a design point too, that point has the name.
+        # If observe-only is also a design point, the baseline needs a different name.
         taken = any(OBSERVE_ONLY in map(part_of, values) for values in self._values.values())
 
         def numbers_of(row: Row) -> Iterator[Number]:
@@ -283,11 +285,11 @@ class Naming:
         ]
 
     def _is_shared(self, column: Column) -> bool:
-        """Whether all rows have the same number in it."""
+        """Return whether a column describes a baseline that all design points share."""
         return self.one_baseline and column.typed and column.key.endswith(BEFORE)
 
     def incentive(self, violator: str) -> str:
-        """Return Russia's incentive to attack for a type of violator, such as "calibrated incentive"."""
+        """Return a label such as "calibrated incentive" for a value of the setting ``violator``."""
         study = self.study
         if study is None or study.fixed_parameters or study.loss() is not None:
             return describe_incentive(violator, drawn=False)
@@ -298,16 +300,16 @@ class Naming:
         return [self.distinct.get(each, each[1]) for each in places(row).items()]
 
     def title_at(self, point: int) -> str:
-        """The title of the framework of a design point."""
+        """Return the title of a design point's framework."""
         return self._titles[point] if self._titles else ""
 
     def titled(self, row: Row) -> dict[str, str]:
-        """The values of a row by parameter, a framework by its title."""
+        """Return a row's swept parameter values, with a framework's title in place of its name."""
         where = places(row)
         return where | ({"framework": self.title_at(int(row["point"]))} if "framework" in where else {})
 
     def place_words(self, row: Row) -> str:
-        """What is varied and its value in words."""
+        """Describe a row's design point in words, such as "reliability 0.5"."""
         return ", ".join(
             f"“{value}”" if key == "framework" else f"{describe_key(key)} {value}"
             for key, value in self.titled(row).items()
@@ -319,13 +321,13 @@ class Naming:
 
     @cached_property
     def _values(self) -> dict[str, list[str]]:
-        """By parameter that is varied, its values as tables have them."""
+        """The distinct values of each swept parameter, as text."""
         rows, keys = (self.study.rows(), self.study.varied()) if self.study else ([], ())
         return {key: [*dict.fromkeys(stored_text(row[key]) for row in rows)] for key in keys}
 
     @cached_property
     def distinct(self) -> Mapping[tuple[str, str], str]:
-        """By parameter and value: values that would be equal in names, each with a number at its end."""
+        """Numbered labels for parameter values, such as "< 24 h" and "> 24 h", that would give the same name."""
         names: dict[tuple[str, str], str] = {}
         for key, values in self._values.items():
             groups: dict[str, list[str]] = {}

@@ -1,4 +1,4 @@
-"""Tables that fit on a page: wide ones in blocks of a few columns, headings in two lines, and their LaTeX."""
+"""Split wide tables into blocks that fit a printed page, and write them as LaTeX."""
 
 from __future__ import annotations
 
@@ -14,25 +14,25 @@ from analysis.named_numbers import SCOPE
 from analysis.tables import Cell, Table, exported, latex_text
 
 BARE = "-tabular"
-"""Ends the name of a table of LaTeX that has neither caption nor label."""
+"""The file-name suffix of a LaTeX table without a caption or label."""
 MOST_COLUMNS, MOST_LABELS = 5, 2
-"""Columns of a block, and those among them that say what a row is about; more of the latter are joined."""
+"""The maximum number of columns in a block, and of label columns before they are merged into one."""
 PAGE, GAP = 340.0, 8.0
-"""Points: the text of LaTeX's article, and the room between two columns."""
+"""The text width of LaTeX's article class and the gap between columns, in points."""
 LABELS = (160.0, 130.0, 110.0, 90.0)
-"""Points to which labels may be wrapped; the widest that needs no further block is taken."""
+"""Candidate widths for row labels, in points. The widest that gives the fewest blocks is used."""
 ALONE, OWN = f", {MONITORS_ALONE}", ", framework"
-"""End the headings of a measure in each arm."""
+"""The suffixes of column headings for the monitoring-only baseline and for the framework."""
 LONG = 40
-"""Rows from which a table is a longtable."""
+"""Tables with more rows than this use LaTeX's ``longtable``."""
 LETTERS = (
     (re.compile(r"[ .,:;()\[\]'|!fijlrt-]"), 3.2),
     (re.compile(r"[A-Z%&#@+mw]"), 7.4),
     (re.compile(r".", re.DOTALL), 4.8),
 )
-"""Points that a letter of Computer Modern takes in a small type, about; the first pattern that matches counts."""
+"""Approximate character widths in small Computer Modern, in points. The first matching pattern applies."""
 MOST_LINES, FRAME_LINES = 38, 4
-"""Lines of a float below its caption, and those that the heading and the rules of a block take."""
+"""The maximum number of lines in a LaTeX float, and the lines taken by a block's heading and rules."""
 SHORT_HEAD = 10
 LONG_WORD = re.compile(r"\S{16,}")
 CYRILLIC = re.compile(r"[\u0400-\u04ff]")
@@ -41,16 +41,16 @@ BETWEEN = "\\par\\medskip\n"
 
 @dataclass(frozen=True)
 class Block:
-    """Some columns of a table, its labels first.
+    """A part of a wide table that fits the page: the row labels and some of the columns.
 
-    Parameters
+    Attributes
     ----------
     heads
-        The two lines of each heading.
+        The two lines of each column heading.
     align
-        A letter a column, l or r.
+        One letter per column: ``l`` for left or ``r`` for right.
     widths
-        Points to which each column is wrapped; 0 where it is not.
+        The width in points at which each column wraps, or 0 for no wrapping.
     """
 
     heads: Sequence[tuple[str, str]]
@@ -59,7 +59,7 @@ class Block:
     widths: Sequence[float]
 
     def height(self, row: Sequence[str]) -> int:
-        """How many lines a row takes, about."""
+        """Estimate the number of printed lines in a row after wrapping."""
         texts = zip(row, self.widths, strict=True)
         return max(
             math.ceil(1.2 * width(text) / room) if 0 < room < width(text) else 1 for text, room in texts
@@ -67,18 +67,18 @@ class Block:
 
     @property
     def lines(self) -> int:
-        """How many lines it takes, about."""
+        """The estimated height of the block in printed lines."""
         return FRAME_LINES + sum(map(self.height, self.rows))
 
 
 @lru_cache(4096)
 def width(text: str) -> float:
-    """Points that a text takes, about."""
+    """Estimate the printed width of a text in points."""
     return sum(next(size for kind, size in LETTERS if kind.match(letter)) for letter in text)
 
 
 def two_lines(head: str) -> tuple[str, str]:
-    """A heading broken after its comma, else where its halves are most alike; a short one is the second line."""
+    """Split a heading into two lines, at a comma or near its middle. A short heading gets an empty first line."""
     head = head.replace("_", " ")
     breaks = [each.end() - 1 for each in re.finditer(", " if ", " in head else " ", head)]
     if len(head) <= SHORT_HEAD or not breaks:
@@ -88,13 +88,13 @@ def two_lines(head: str) -> tuple[str, str]:
 
 
 def blocks(table: Table, page: float = PAGE) -> list[Block]:
-    """A table in blocks of at most `MOST_COLUMNS` that are at most `page` points wide; each repeats the labels."""
+    """Split a table into blocks at most `page` points wide, each of which repeats the row labels."""
     table = _alone_as_row(table)
     return min((_blocks(table, page, room) for room in LABELS), key=len)
 
 
 def _alone_as_row(table: Table) -> Table:
-    """Monitors alone as the first row instead of columns of their own, where all rows share them."""
+    """Move the monitoring-only columns into a first row, if their values are the same in every row."""
     alone = {head.removesuffix(ALONE): k for k, head in enumerate(table.heads) if head.endswith(ALONE)}
     own = {head.removesuffix(OWN): k for k, head in enumerate(table.heads) if not head.endswith(ALONE)}
     shared = all(len({row[k].text for row in table.rows}) == 1 for k in alone.values())
@@ -116,7 +116,7 @@ def _blocks(table: Table, page: float, label_room: float) -> list[Block]:
     lines = [*map(two_lines, heads)]
     needed = [max(map(width, {*lines[k], *(row[k] for row in rows)})) for k in range(len(heads))]
     least = [max(map(width, each)) for each in lines[:labels]]
-    rooms = _shared(needed[:labels], least, label_room if measured else page - GAP * labels)
+    rooms = _share_width(needed[:labels], least, label_room if measured else page - GAP * labels)
     wrapped = [room if room < own else 0.0 for room, own in zip(rooms, needed, strict=False)]
     parts = _packed(
         [GAP + own for own in needed[labels:]],
@@ -135,8 +135,8 @@ def _blocks(table: Table, page: float, label_room: float) -> list[Block]:
     ]
 
 
-def _shared(needed: Sequence[float], least: Sequence[float], room: float) -> list[float]:
-    """Narrow columns get what they need, and the others share the rest, the longer ones more."""
+def _share_width(needed: Sequence[float], least: Sequence[float], room: float) -> list[float]:
+    """Divide the available width among columns. Narrow ones get what they need, and wide ones share the rest."""
     given, order = [*needed], sorted(range(len(needed)), key=needed.__getitem__)
     for done, place in enumerate(order):
         share = math.sqrt(needed[place]) / (sum(math.sqrt(needed[k]) for k in order[done:]) or 1)
@@ -146,7 +146,7 @@ def _shared(needed: Sequence[float], least: Sequence[float], room: float) -> lis
 
 
 def _packed(widths: Sequence[float], groups: Sequence[str], room: float, most: int) -> list[list[int]]:
-    """Numbers of the columns of each block; a group is only split where no block holds it."""
+    """Return the column indices of each block, keeping groups of columns together where they fit."""
 
     def fits(columns: Sequence[int]) -> bool:
         return len(columns) <= most and sum(widths[k] for k in columns) <= room
@@ -170,14 +170,14 @@ def _packed(widths: Sequence[float], groups: Sequence[str], room: float, most: i
 
 
 def table_files(table: Table, study: str) -> dict[str, bytes]:
-    """A table in every form of a report, by the ending of its file's name."""
+    """Export a table as LaTeX, Markdown, CSV, Excel and Stata, and return the contents by file-name suffix."""
     bare = _with_packages(BETWEEN.join(map(_tabular, blocks(table))), "booktabs")
     texts = {".tex": latex(table, study), f"{BARE}.tex": bare, ".md": table.markdown()}
     return exported(table.frame) | {ending: text.encode() for ending, text in texts.items()}
 
 
 def latex(table: Table, study: str) -> str:
-    """A table with caption and label: floats of a page at most, or longtables where it has many rows."""
+    """Return a table as LaTeX with a caption and label, using ``longtable`` if it has many rows."""
     every = blocks(table)
     first = f"\\caption{{{latex_text(f'{table.title}. {table.note}')}}}{_label(table.name, study)}"
     later = f"\\caption[]{{{latex_text(table.title)}, continued.}}"
@@ -200,7 +200,7 @@ def _with_packages(source: str, packages: str) -> str:
 
 
 def _label(name: str, study: str) -> str:
-    """``tab:STUDY:NAME``, or the author's prefix for the study; the first table of a name is also ``tab:NAME``."""
+    """Return LaTeX that labels a table ``tab:STUDY:NAME``, and also ``tab:NAME`` if that label is still free."""
     taken = f"CfTable:{name}\\endcsname"
     return (
         f"%\n\\ifdefined{SCOPE}\\label{{tab:{SCOPE}:{name}}}\\else\\label{{tab:{study}:{name}}}%\n"
@@ -210,7 +210,7 @@ def _label(name: str, study: str) -> str:
 
 def _pages(every: Sequence[Block]) -> Iterator[list[Block]]:
     page: list[Block] = []
-    for block in (part for each in every for part in _short(each)):
+    for block in (part for each in every for part in _split_rows(each)):
         if page and sum(each.lines for each in (*page, block)) > MOST_LINES:
             yield page
             page = []
@@ -218,13 +218,13 @@ def _pages(every: Sequence[Block]) -> Iterator[list[Block]]:
     yield page
 
 
-def _short(block: Block) -> list[Block]:
-    """A block in parts that are no longer than a float."""
+def _split_rows(block: Block) -> list[Block]:
+    """Split a block by rows into parts that each fit on one page."""
     if block.lines <= MOST_LINES or len(block.rows) == 1:
         return [block]
     half = len(block.rows) // 2
     return [
-        part for rows in (block.rows[:half], block.rows[half:]) for part in _short(replace(block, rows=rows))
+        part for rows in (block.rows[:half], block.rows[half:]) for part in _split_rows(replace(block, rows=rows))
     ]
 
 

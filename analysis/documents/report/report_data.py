@@ -1,4 +1,4 @@
-"""The context of a report: its results folder, its `Results`, and the commands that reproduce the runs."""
+"""Load the stored runs and estimates that a report is built from."""
 
 from __future__ import annotations
 
@@ -35,28 +35,27 @@ from packaging_support.names import former_names
 # -- The commands that simulate the runs again -------------------------------------------------------
 
 MOST_RESOLVED = 1000
-"""Scenarios up to which a design is resolved: each takes about ten milliseconds."""
+"""The maximum number of scenarios that are rebuilt to derive replay commands. Each takes about 10 ms."""
 FROM_FILE = "ceasefire sweep study.toml --out DIR"
-"""The command for a study that does not come with the project; what follows it names the same folder."""
+"""The command that repeats a user's own study from its stored file."""
 K = "K"
-"""Stands for the number of a replication in a command."""
+"""The placeholder for the replication number in a printed command."""
 
 
 @dataclass(frozen=True)
 class ReplayCommands:
-    """The commands that reproduce results.
+    """The shell commands that reproduce a results folder.
 
-    Parameters
+    Attributes
     ----------
     sweep, report
-        Commands for all runs and for the report; `sweep` is empty where only another version of the model reproduces
-        the runs.
+        The commands for the runs and for the report. `sweep` is empty for results of another model version.
     runs
-        By group: the command of one run of it, up to the number of the replication.
+        The command for one run of each scenario, without ``--replication``, by scenario number.
     design
-        The design, where its scenarios are still those that were swept; else None.
+        The study's design, or None if it was not rebuilt or no longer gives the stored scenarios.
     changed
-        Whether the scenarios are others today.
+        Whether the study now gives different scenarios from the stored ones.
     """
 
     sweep: str
@@ -66,12 +65,12 @@ class ReplayCommands:
     changed: bool = False
 
     def single_runs(self, groups: Iterable[int]) -> tuple[str, ...]:
-        """The commands of some groups, ``K`` for the replication."""
+        """Return the command that replays one run of each given scenario, with ``K`` as the replication number."""
         return tuple(f"{self.runs[group]} --replication {K}" for group in groups if group in self.runs)
 
 
 def replay_commands(stored: ResultsFolder) -> ReplayCommands:
-    """The commands of a results folder."""
+    """Return the commands that reproduce a results folder's sweep, report and single runs."""
     if not is_reproducible(stored.provenance):
         return ReplayCommands("", shell_join(["ceasefire", "report", "DIR"]), {}, None)
     few = len(stored.groups) <= MOST_RESOLVED and not stored.sampled
@@ -87,12 +86,12 @@ def replay_commands(stored: ResultsFolder) -> ReplayCommands:
 
 
 def sweep_again(study: Study) -> str:
-    """The command that sweeps a study again, by its shipped name where it is one, else from its study.toml."""
+    """Return the command that repeats a study: by name if it is built in, otherwise from its ``study.toml``."""
     if study.name not in shipped_studies():
         return FROM_FILE
     shipped = load_study(study.name)
     changes: dict[str, Any] = {"seed": study.seed, "precision": study.precision, "runs": study.runs}
-    changes["violators"] = study.violators  # further types of violator change no other run
+    changes["violators"] = study.violators  # additional incentives do not affect the other runs
     changes |= {"days": study.days, "fixed_parameters": study.fixed_parameters or None}
     more = {key: value for key, value in study.settings.items() if shipped.settings.get(key) != value}
     if override(shipped, "shipped study", **changes, settings=more) != study:
@@ -107,7 +106,7 @@ def sweep_again(study: Study) -> str:
 
 
 def _same_design(stored: ResultsFolder) -> Design | None:
-    """The design of the study today, if that gives the very scenarios that were swept."""
+    """Rebuild a stored study's design, and return it only if its scenarios match the stored ones."""
     study = stored.study
     try:
         design = build_design(study, resolve_talks) if study.kind == "talks" else design_of(study)  # type: ignore[arg-type]
@@ -118,7 +117,7 @@ def _same_design(stored: ResultsFolder) -> Design | None:
 
 
 def _from_study(stored: ResultsFolder) -> Iterator[tuple[int, str]]:
-    """Yield the commands of the framework's arms. The settings of the baselines do not follow from the study alone."""
+    """Yield each scenario's number and replay command without rebuilding the design. Baselines are skipped."""
     study, rows = stored.study, stored.study.rows()
     for group in stored.groups:
         if group["arm"].startswith((OBSERVE_ONLY, UKRAINE_ALONE)) or group["point"] >= len(rows):
@@ -134,7 +133,7 @@ def _from_study(stored: ResultsFolder) -> Iterator[tuple[int, str]]:
 
 
 class ReportContext:
-    """What a report is made from. Its tables and figures select their numbers from `results`.
+    """The inputs of a report: a results folder, its loaded runs and the estimates computed from them.
 
     Parameters
     ----------
@@ -164,7 +163,7 @@ class ReportContext:
 
     @cached_property
     def results(self) -> Results:
-        """The results of these runs."""
+        """The `Results` computed from the loaded runs."""
         alone: pd.DataFrame | None
         if self.baseline_runs is not None:
             alone = ukraine_alone_frame(self.baseline_runs, self.study, self.stored.groups)
@@ -174,7 +173,7 @@ class ReportContext:
 
     @cached_property
     def baseline_runs(self) -> pd.DataFrame | None:
-        """The runs in `baseline_shards`, failed ones included; None if there are none."""
+        """The runs of the baseline "Ukraine alone", including failed ones, or None if none were loaded."""
         if not self.baseline_shards:
             return None
         shards = {Path(name).stem for name in self.baseline_shards}
@@ -210,12 +209,12 @@ class ReportContext:
 
     @property
     def done(self) -> pd.DataFrame:
-        """The complete runs."""
+        """The runs that finished without an error."""
         return self.runs[self.runs["status"] == "done"]
 
     @cached_property
     def naming(self) -> Naming:
-        """What makes its numbers."""
+        """The factory that gives this report's numbers their names."""
         sweep, baselines = (
             self.commands.sweep,
             sum(each["arm"] == OBSERVE_ONLY for each in self.stored.groups),
@@ -227,7 +226,7 @@ class ReportContext:
 
     @cached_property
     def talks(self) -> pd.DataFrame | None:
-        """Rows as `analysis.talks.agreement.talks_rows` gives them, with `point`; None for a study of cease-fires."""
+        """The estimates of a study of talks, one row per design point, or None for a study of cease-fires."""
         if self.study.kind != "talks":
             return None
         table = with_cells(talks_rows(self.runs, self.study.varied()))
@@ -236,14 +235,14 @@ class ReportContext:
 
     @cached_property
     def theory(self) -> ClosedForms | None:
-        """The closed forms, for runs at fixed parameters whose scenarios are still those that were swept."""
+        """The closed-form results, or None unless the study used fixed parameters and its scenarios are unchanged."""
         if self.calibrated or self.commands.design is None or self.talks is not None or self.stored.sampled:
             return None
         return closed_forms(self.study, self.commands.design.scenarios, self.stored.folder)
 
     @cached_property
     def pairs(self) -> tuple[int, int]:
-        """Fewest and most paired replications of a design point."""
+        """The minimum and maximum number of paired replications per design point."""
         if self.stored.sampled:
             return self.study.runs, self.study.runs
         runs = self.results.primary["runs"]
@@ -251,7 +250,7 @@ class ReportContext:
 
     @cached_property
     def horizons(self) -> list[float]:
-        """Days for which the runs of each design point are followed."""
+        """The number of days simulated at each design point."""
         study = self.study
         key = "talks.horizon_days" if study.kind == "talks" else "scenario.days"
         first = self.stored.provenance.get("first_scenario") or {}
@@ -277,7 +276,7 @@ class ReportContext:
         return self.study.caveats()
 
     def baseline(self, point: int) -> int:
-        """Number of the observe-only arm that a design point is compared with."""
+        """Return the index of the monitoring-only baseline that a design point is compared with."""
         return self._baselines[point]
 
     @cached_property
@@ -286,7 +285,7 @@ class ReportContext:
         return dict(zip(first["point"], first["baseline"], strict=True))
 
     def number(self, parts: Sequence[str], value: float, source: Selector, **fields: Any) -> Number:
-        """A number of the report, as `naming` makes it."""
+        """Return a `Number` whose name joins the study's name and `parts`."""
         return self.naming.number(parts, value, source, **fields)
 
 
@@ -308,7 +307,7 @@ def report_context(
     shards = baseline_shards(stored, point) if baselines else []
     data = ReportContext(stored, stored.runs(point), replay_commands(stored), licence, shards)
     if not (data.done["arm"] != OBSERVE_ONLY).any():
-        raise RunFailed(f"{stored.folder}: no run under a framework is complete, so nothing can be reported")
+        raise RunFailed(f"{stored.folder} has no completed run of a framework, so there is nothing to report")
     return data
 
 
@@ -327,12 +326,12 @@ def baseline_shards(stored: ResultsFolder, point: int | None = None) -> list[str
 
 
 def groups_of(data: ReportContext, point: int, violator: str = "") -> list[int]:
-    """Numbers of the scenarios behind a design point: its comparison arm and the full arm.
+    """Return the scenario numbers of a design point's monitoring-only baseline and of its framework.
 
     Parameters
     ----------
     violator
-        A further type of violator; empty for the study's own.
+        The level of Russia's incentive, or empty for the study's main level.
     """
     groups, rows, baseline = data.stored.groups, data.runs, data.baseline(point)
     if not violator:
@@ -346,7 +345,7 @@ def groups_of(data: ReportContext, point: int, violator: str = "") -> list[int]:
 
 
 def point_of(stored: ResultsFolder, row: Mapping[str, str]) -> int | None:
-    """The design point that the row of a selector is about; None if that is not one."""
+    """Return the design point with the parameter values in `row`, or None unless exactly one matches."""
     if stored.sampled:
         return None
     points = []
@@ -362,7 +361,7 @@ def point_of(stored: ResultsFolder, row: Mapping[str, str]) -> int | None:
 
 @dataclass(frozen=True)
 class ComparedArms:
-    """The complete runs of a design point and those of its comparison arm, of the same replications."""
+    """A design point's estimates, with its paired runs under the framework (`full`) and monitoring only (`control`)."""
 
     row: Mapping[Any, Any]
     full: pd.DataFrame
@@ -370,7 +369,7 @@ class ComparedArms:
 
 
 def typical_points(data: ReportContext) -> list[ComparedArms]:
-    """The design point with the largest effect and the one with the median effect, on the same comparison arm."""
+    """Return the design point with the largest effect, and the median one among those that share its baseline."""
     known = data.results.primary.dropna(subset=["effect"])
     rows = known.sort_values(["effect", "point"], kind="stable").to_dict("records")
     if not rows:

@@ -1,4 +1,4 @@
-"""The tables of a report: gains over the baselines, outcomes, effects, endings, talks, the design, and any other."""
+"""Build a report's tables of survival, outcomes, effects, endings, talks and study design."""
 
 from __future__ import annotations
 
@@ -62,22 +62,22 @@ NOTE = (
     "nobody responds, so the risk of direct war is 0. Violence of 100% is open war along the whole line."
 )
 OTHER_TABLES = ("effect.csv", "headline.csv", "talks.csv", "points.csv")
-"""Files of a folder that have tables of their own, and the points of a sample, which are settings."""
+"""CSV files that `csv_tables` skips, because they have a dedicated table or list only settings."""
 LABELS = ("parameter", "value")
-"""Columns that say where a row stands, whatever is in them."""
+"""Columns that are always treated as row labels, even if their values are numeric."""
 DIGITS = 3
-"""Decimals of a number of which nothing else is known."""
+"""The default number of decimals for values read from a CSV file."""
 MOST_FAILURES = 20
 
 
 def report_tables(data: ReportContext) -> list[Table]:
-    """The tables of what was measured, of single runs and of the design."""
+    """Return a report's tables of estimates, notable runs, failed runs and study design."""
     others = filter(None, (single_runs_table(data), failures_table(data)))
     return [*measured_tables(data), *others, design_table(data)]
 
 
 def measured_tables(data: ReportContext) -> list[Table]:
-    """The tables whose numbers are calculated from runs or read from the folder's own files."""
+    """Return the tables of estimates that suit the kind of study: a grid, a random sample or talks."""
     if data.stored.sampled:
         return csv_tables(data)
     if data.talks is not None:
@@ -100,32 +100,34 @@ def number_table(
     groups: Sequence[str] = (),
     **about: str,
 ) -> Table:
-    """A table with words at the left and named numbers at the right; a dash stands for a number that is undefined.
+    """Return a table with text labels on the left and named numbers on the right. Missing numbers become dashes.
 
     Parameters
     ----------
     labels, numbers
-        Of each row that is shown.
+        The cells of each displayed row.
     frame
-        All rows.
+        The complete data, for export.
     measured
-        How many columns hold numbers.
-    intervals, likely
-        Whether cells show the intervals, for all columns or for each, and whether they are 90% intervals.
+        The number of numeric columns.
+    intervals
+        Whether to show intervals, for all columns or for each.
+    likely
+        Whether they are 90% intervals over parameter sets, which get round brackets.
     groups
-        As of `Table`.
+        A group name per numeric column. A group stays together when the table is split.
     about
-        ``name``, ``title`` and ``caption``.
+        The table's ``name``, ``title`` and ``caption``.
     """
 
     def cell(number: Number | None, interval: bool) -> Cell:
         if number is None:
             return Cell("-")
         shown = number.shown
-        doubt = (
+        brackets = (
             f"({shown.interval[1:-1].replace(',', ' to')})" if likely and shown.interval else shown.interval
         )
-        return Cell(f"{shown.text} {doubt if interval else ''}".strip(), number.name)
+        return Cell(f"{shown.text} {brackets if interval else ''}".strip(), number.name)
 
     each = [intervals] * measured if isinstance(intervals, bool) else intervals
     rows = tuple(
@@ -148,16 +150,16 @@ def measured_table(
     intervals: bool = True,
     **about: str,
 ) -> Table:
-    """A table of measured columns, one row a design point, each number registered.
+    """Return a table of estimates with one row per design point and a name for every number.
 
     Parameters
     ----------
     frame
         Rows with `point`, `framework`, each parameter and the columns; `outcome` and `runs` where it has them.
     file, prefix, violator, single_runs
-        As of `analysis.documents.report.measured_numbers.Naming.measured`.
+        Passed to `analysis.documents.report.measured_numbers.Naming.measured`.
     intervals, about
-        As of `number_table`.
+        Passed to `number_table`.
     """
     shown, first = filled(frame, columns), frame.head(MOST_ROWS)
     numbers = data.naming.measured(
@@ -178,7 +180,7 @@ def measured_table(
 
 
 def place_words(data: ReportContext, row: Mapping[Any, Any]) -> str:
-    """What is varied and its value in words, a framework by its title."""
+    """Describe a row's design point in words, such as "reliability 0.5"."""
     return data.naming.place_words(row)
 
 
@@ -187,14 +189,14 @@ def place_words(data: ReportContext, row: Mapping[Any, Any]) -> str:
 GUESSED, GAIN = "likely", "gain"
 """Names of the tables with 90% intervals over parameter sets and with Monte Carlo intervals."""
 RESTS_ON = {f"{OWN}{GUESSED}.csv": LIKELY, f"{OWN}{GAIN}.csv": UKRAINE_ACTS_RUNS}
-"""By the file of a table, the further file that it needs in a results folder of model version 7."""
+"""The additional input file that each survival table needs in a results folder of model version 7."""
 REFERENCES = {HOLDS + BEFORE: MONITORS_ALONE, HOLDS + study_tables.ACTS: UKRAINE_ALONE}
-"""Columns that become the first two rows where all design points share them."""
+"""The baselines' survival columns, which are shown as rows if all design points share their values."""
 GUESSES = {
     HOLDS + BEFORE: HOLDS + ALONE, HOLDS + study_tables.ACTS: HOLDS + ACTS, HOLDS: HOLDS,
     HOLDS + study_tables.ADDED: ADDED, GAINED: GAINED, "war": "war",
 }  # fmt: skip
-"""By column, its key in `analysis.effects.study_tables.LIKELY_ROWS`."""
+"""Maps each column of the table of posterior means to its key in `analysis.effects.study_tables.LIKELY_ROWS`."""
 
 
 def likely_tables(data: ReportContext) -> list[Table]:
@@ -280,7 +282,7 @@ def _gain_table(data: ReportContext, name: str, frame: pd.DataFrame, about: Mapp
 
 
 def _with_reference_rows(table: Table, repeated: list[bool]) -> Table:
-    """The columns of `REFERENCES` as the first rows, without the design points that repeat them."""
+    """Turn the two baseline columns into the first two rows, and drop design points that duplicate a baseline."""
     labels, own = table.texts, table.texts + len(REFERENCES)
     first = [
         (Cell(label), *[Cell("")] * (labels - 1), cell, *[Cell("")] * (len(table.heads) - own - 1))
@@ -303,7 +305,7 @@ def _with_reference_rows(table: Table, repeated: list[bool]) -> Table:
 
 
 def headline_tables(data: ReportContext) -> Iterator[Table]:
-    """A table for the study's own violator, then one for every other type that was run."""
+    """Yield a table of the main outcomes for each simulated level of Russia's incentive to attack."""
     for each in headlines(data.results):
         columns = [column for column in each.columns if column.key != f"war{BEFORE}"]  # 0 by construction
         incentive = data.naming.incentive(each.violator)
@@ -317,7 +319,7 @@ def headline_tables(data: ReportContext) -> Iterator[Table]:
 
 
 def effect_tables(data: ReportContext) -> list[Table]:
-    """All tables of measured effects, the main one first."""
+    """Return the tables that compare the framework with its baseline, starting with the primary outcome."""
     outcomes, primary = data.study.outcomes, data.results.primary
     if data.talks is not None:
         return [*_other_effects(data, outcomes)]
@@ -344,7 +346,7 @@ def effect_tables(data: ReportContext) -> list[Table]:
 
 
 def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Table]:
-    """The effects on the other outcomes, each a table of its own."""
+    """Yield one table of relative effects for each of the given outcomes."""
     effects = data.results.all_effects
     control = MONITORS_ALONE if data.talks is None else "the same talks without any guarantee"
     for outcome in outcomes:
@@ -354,11 +356,11 @@ def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Tab
         columns = columns_of("effect" if data.talks is None else "talks-effect")
         if data.talks is None and improvement_sign(outcome) < 0:
             rows, change = as_improvements(rows), "rise"
-            turned = "With the sign turned, so that a rise is above 0: "
+            turned = "Sign reversed, so that an increase is positive: "
             columns = [replace(each, stored=False, what=turned + each.what) for each in columns]
         yield measured_table(
             data, rows, columns, name=f"effect-{outcome.replace('_', '-')}", title=f"Effect on {describe_key(outcome)}",
-            caption=data.caption(f"An effect above 0 is a {change} against {control}, on the same random numbers."),
+            caption=data.caption(f"A positive effect is a {change} compared with {control}."),
             prefix=f"{outcome}-",
         )  # fmt: skip
 
@@ -386,7 +388,7 @@ def endings_table(data: ReportContext) -> Table:
 
 
 def _shares_of_endings(data: ReportContext) -> pd.DataFrame:
-    """One row a design point: the share of each ending in both arms, with its interval."""
+    """Return the share of each ending with its interval, for the framework and monitoring only, by design point."""
     arms, rows = arms_by_point(data.runs), []
     primary = data.results.primary
     points = primary[["framework", *place_columns(primary), "point"]].to_dict("records")
@@ -403,7 +405,7 @@ def _shares_of_endings(data: ReportContext) -> pd.DataFrame:
 
 
 def talks_tables(data: ReportContext, talks: pd.DataFrame) -> Iterator[Table]:
-    """The tables of a study of talks."""
+    """Yield the tables of how often talks agree and which terms each party accepts."""
     for name, about in DECLARED["talks"].items():
         caption = data.caption(about["caption"])
         yield measured_table(
@@ -421,8 +423,8 @@ def talks_tables(data: ReportContext, talks: pd.DataFrame) -> Iterator[Table]:
 
 
 def design_table(data: ReportContext) -> Table:
-    """How much was run: design points, pairs, runs, failures, and the threshold in closed form."""
-    unit = "courses" if data.talks is not None else "paired replications"
+    """Return a table of the study's size, seed and failed runs, with the closed-form reliability threshold if any."""
+    unit = "negotiations" if data.talks is not None else "paired replications"
     values: dict[str, float | None] = {
         "points": len(data.study.rows()),
         "pairs": data.pairs[0],
@@ -439,12 +441,12 @@ def design_table(data: ReportContext) -> Table:
     )
     return number_table(
         ("what", "value"), [(head,) for head in heads], [[number] for number in numbers.values()], frame, measured=1,
-        name="design", title="The design in numbers", caption=data.caption(),
+        name="design", title="Size of the study", caption=data.caption(),
     )  # fmt: skip
 
 
 def single_runs_table(data: ReportContext) -> Table | None:
-    """The single runs that the figure of the spread marks, each with the command that replays it."""
+    """Return a table of typical and extreme runs with their replay commands, or None if the study has none."""
     points = typical_points(data) if data.talks is None and not data.stored.sampled else []
     if not points:
         return None
@@ -453,17 +455,17 @@ def single_runs_table(data: ReportContext) -> Table | None:
     commands = dict(zip(("control", "treated"), map(data.commands.runs.get, groups), strict=False))
     rows = []
     for number, run in enumerate(notable_runs(arms.full, arms.control, outcome), 1):
-        command = commands.get(run.arm)  # none where only the study is left to derive it from
+        command = commands.get(run.arm)  # a baseline has none if the design could not be rebuilt
         replay = f"{command} --replication {run.replication}" if command else "-"
         rows.append((str(number), run.words, str(run.replication), fixed(run.value, 2), replay))
     return text_table(
         ("run", "why", "replication", describe_key(outcome), "replay"), "lllll", rows, name="single-runs",
-        title="Single runs worth a look", caption=data.caption(f"At {place_words(data, arms.row)}."),
+        title="Typical and extreme runs", caption=data.caption(f"At {place_words(data, arms.row)}."),
     )  # fmt: skip
 
 
 def failures_table(data: ReportContext) -> Table | None:
-    """The failed runs, the first ones with the command that replays each; None if none failed."""
+    """Return a table of the failed runs with their errors and replay commands, or None if no run failed."""
     failed = data.failures.sort_values(["arm", "point", "replication"])
     if failed.empty:
         return None
@@ -472,7 +474,7 @@ def failures_table(data: ReportContext) -> Table | None:
     shown = frame.head(MOST_FAILURES).map(
         lambda value: str(int(value) if isinstance(value, float) else value)
     )
-    caption = f"{len(failed)} of {data.simulated} runs failed and are left out with their pairs."
+    caption = f"{len(failed)} of {data.simulated} runs failed. They and the runs paired with them are excluded."
     rows = shown.to_numpy().tolist()
     table = text_table([*frame], "lllll", rows, "failures", "Failed runs", caption)
     return replace(table, frame=frame)
@@ -482,7 +484,7 @@ def failures_table(data: ReportContext) -> Table | None:
 
 
 def csv_tables(data: ReportContext) -> list[Table]:
-    """A table for every further file of comma-separated values that is as the sweep wrote it."""
+    """Return a table for each additional CSV file in the results folder that matches its checksum."""
     tables = []
     for name in sorted(data.stored.entries):
         elsewhere = name in OTHER_TABLES and not (name == "effect.csv" and data.stored.sampled)
@@ -493,7 +495,7 @@ def csv_tables(data: ReportContext) -> list[Table]:
 
 
 def csv_table(data: ReportContext, name: str, text: str) -> Table:
-    """A table of any file: columns of words at the left, every other cell a number with a name."""
+    """Convert CSV text to a report table, with text columns as row labels and a name for every number."""
     rows = list(csv.DictReader(io.StringIO(text)))
     every = list(rows[0]) if rows else next(csv.reader(io.StringIO(text)), ["(empty)"])
     repeated = set()  # columns that repeat what `value` says
@@ -513,7 +515,7 @@ def csv_table(data: ReportContext, name: str, text: str) -> Table:
     bounds = {f"{head}_{end}" for head in heads for end in ("low", "high")}
     values = [head for head in heads if head not in labels and head not in bounds]
     names = {tuple(part_of(row[label]) for label in labels if row[label]) for row in rows}
-    if len(names) < len(rows) or not labels:  # then the number of a row names it
+    if len(names) < len(rows) or not labels:  # without unique labels, rows are numbered
         labels = []
     stem = name.removesuffix(".csv")
 
@@ -536,5 +538,5 @@ def csv_table(data: ReportContext, name: str, text: str) -> Table:
     ]
     return number_table(
         [*(labels or ["row"]), *values], where, numbers, pd.DataFrame(rows, columns=every), measured=len(values),
-        name=stem, title=f"From {name}", caption=data.caption(f"As {name} of the results folder has it."),
+        name=stem, title=f"From {name}", caption=data.caption(f"Read from {name} in the results folder."),
     )  # fmt: skip
