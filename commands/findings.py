@@ -1,6 +1,6 @@
-"""``ceasefire findings``: the page of current results, and with ``--all`` everything else that is published.
+"""``ceasefire findings``: write the findings page, and with ``--all`` regenerate every other published result.
 
-Each step leaves its results where the next renewal finds them, so that the same command resumes after a cut.
+Each step stores its results, so repeating an interrupted command resumes it.
 """
 
 from __future__ import annotations
@@ -12,38 +12,47 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
+from urllib.parse import quote
 
 from analysis.documents.briefing import shipped
 from analysis.documents.findings import (
     HEADLINE_BEGINS,
     HEADLINE_ENDS,
-    PICTURE,
     STUDIES,
-    TEXTS,
     findings_page,
-    headline_figure,
-    sections,
+    page_figures,
     with_headline,
 )
-from analysis.documents.paper.plan import DRIVERS, SOURCES, TALKS, PaperPlan, PaperResults, load_plan
-from analysis.documents.paper.working_paper import Paper, build_paper, build_parts, write_paper
+from analysis.documents.findings_downloads import downloads, downloads_section
+from analysis.documents.paper.archive import write_paper
+from analysis.documents.paper.plan import (
+    DRIVERS,
+    TALKS,
+    PaperPlan,
+    PaperResults,
+    load_plan,
+    study_file,
+    with_wording_of,
+)
+from analysis.documents.paper.working_paper import Paper, build_paper, build_parts
+from analysis.results_folder import open_results
 from api.sweeps import sweep
 from commands.options import check_out
 from commands.paper import make_results, unmade
 from commands.stopping import stoppable
 from commands.workers import announce, format_duration, slowness
-from environment.errors import BadInput
+from environment.errors import BadInput, CeasefireError
 from environment.frameworks import shipped as frameworks
 from environment.sources import APART, ROOT, files_digest, rules_digest
 from experiments.identity import SEMANTICS
 from experiments.running.warmup import warm
 from experiments.running.workers import processors
 from experiments.scenario import resolve
-from experiments.study import NESTED, SHIPPED, load_study, override
+from experiments.study import NESTED, Study, override
 from experiments.sweep import design_of
 
 FIGURE, PAPER = "reliability.png", "paper.pdf"
-"""Written beside the page."""
+"""The two files that are written next to the findings page instead of into its subfolder."""
 
 
 def findings_command(
@@ -55,7 +64,7 @@ def findings_command(
     seed: int,
     workers: int | None,
 ) -> None:
-    """Write the page; parameters as the options of ``ceasefire findings``."""
+    """Write the findings page. The parameters are the options of ``ceasefire findings``."""
     page = _page(out)
     front = _readme(readme)
     plan = load_plan()
@@ -64,15 +73,15 @@ def findings_command(
     home = Path(results) if results else Path("results") / f"findings-{runs}-seed{seed}-{basis(plan)}"
     stored = PaperResults(plan, home, runs if runs < full else None)
     studies = {
-        name: override(load_study(_file(plan.studies[name].study)), "command line", runs=runs, seed=seed)
-        for name in STUDIES
+        name: override(plan.studies[name].load(), "command line", runs=runs, seed=seed) for name in STUDIES
     }
     studies["reliability"] = override(studies["reliability"], "command line", arms=NESTED)
+    studies = {name: study for name, study in studies.items() if not _is_simulated(stored, study)}
     sweeps = {
         name: partial(sweep, study, home / name, workers=workers, resume=True)
         for name, study in studies.items()
     }
-    with stoppable(lambda: f"What was finished is kept in {home}; the same command resumes"):
+    with stoppable(lambda: f"Finished runs are kept in {home}; the same command resumes"):
         warm()
         if everything:
             first = [
@@ -81,66 +90,65 @@ def findings_command(
                 if not stored.is_stored(name)
             ]
             run_steps([*first, *remaining_steps(stored, workers)], plan.probe_ms, workers)
-        else:
+        elif studies:
             announce([(design_of(study), home / name) for name, study in studies.items()], seed, workers)
         for simulate in sweeps.values():
             simulate()
     command = f"ceasefire findings{' --all' if everything else ''} --runs {runs} --seed {seed}"
-    paper = build_paper(stored) if everything else build_parts(stored, STUDIES)
+    paper = build_paper(stored) if everything else build_parts(stored, STUDIES, figures=False)
     if everything:
         write_paper(paper.files, home / "paper")
-    publish(paper, stored if everything else None, command, page, front)
+    publish(paper, stored, command, page, front)
     if page is not None:
         print(f"Results folders: {home}")
 
 
+def _is_simulated(results: PaperResults, study: Study) -> bool:
+    """Return whether a study's results are stored complete and intact, ignoring changes to its wording."""
+    if not results.is_stored(study.name):
+        return False
+    try:
+        stored = open_results(results.folder(study.name), strict=True)
+    except CeasefireError:  # resuming the sweep repairs the folder, or explains why it cannot
+        return False
+    return with_wording_of(study, stored.study) == study
+
+
 def publish(
-    paper: Paper, stored: PaperResults | None, command: str, page: Path | None, front: tuple[Path, str] | None
+    paper: Paper, stored: PaperResults, command: str, page: Path | None, front: tuple[Path, str] | None
 ) -> None:
-    """Write the page with its figures, or print it if `page` is None, and put the headline into a README.
+    """Write the findings page with its figures, CSV files and paper, or print the page if `page` is None.
 
     Parameters
     ----------
-    stored
-        The results behind a whole paper, which is then written beside the page; None if `paper` has only its parts.
     front
-        The path and the text of the README.
+        The path and text of a README whose main result is to be updated.
     """
-    figures = {} if page is None else _figures(page, paper)
-    paths = {name: path for name, (path, _) in figures.items()}
-    more = sections(stored, {TALKS: "\n\n".join(map(paper.text, TALKS_CLAIMS))}) if stored else []
-    text = findings_page(paper, command, paths, more)
+    if page is None:
+        print(findings_page(paper, command), end="")
+    else:
+        for name, data in _page_files(paper, stored, command, page).items():
+            (page.parent / name).parent.mkdir(parents=True, exist_ok=True)
+            (page.parent / name).write_bytes(data)
+        print(f"Findings: {page}\nFigure: {page.parent / FIGURE}")
+        if PAPER in paper.files:
+            print(f"Paper: {page.parent / PAPER}")
     if front is not None:
         front[0].write_text(with_headline(front[1], paper, command), encoding="utf-8", newline="\n")
-        print(f"Headline figures: {front[0]}", file=sys.stderr)
-    if page is None:
-        print(text, end="")
-        return
-    page.parent.mkdir(parents=True, exist_ok=True)
-    for path, data in figures.values():
-        (page.parent / path).parent.mkdir(exist_ok=True)
-        (page.parent / path).write_bytes(data)
-    page.write_text(text, encoding="utf-8", newline="\n")
-    print(f"Findings: {page}\nFigure: {page.parent / FIGURE}")
-    if stored:
-        (page.parent / PAPER).write_bytes(paper.files[PAPER])
-        print(f"Paper: {page.parent / PAPER}")
+        print(f"Main result: {front[0]}", file=sys.stderr)
 
 
-def _file(study: str) -> Path:
-    """Return the file of a study as the paper's plan names it."""
-    return SOURCES / study if study.endswith(".toml") else SHIPPED / f"{study}.toml"
-
-
-def _figures(page: Path, paper: Paper) -> dict[str, tuple[str, bytes]]:
-    """Return the path and the bytes of each figure of the page. All but `FIGURE` go into a folder named as the page."""
-    files = {**paper.files, f"figures/{PICTURE}.png": headline_figure(paper.studies["frameworks"])}
-    names = (PICTURE, *(finding["figure"] for finding in TEXTS["findings"] if "figure" in finding))
-    return {
-        name: (FIGURE if f"{name}.png" == FIGURE else f"{page.stem}/{name}.png", files[f"figures/{name}.png"])
-        for name in names
-        if f"figures/{name}.png" in files
-    }
+def _page_files(paper: Paper, stored: PaperResults, command: str, page: Path) -> dict[str, bytes]:
+    """Return the findings page and every file that goes with it, by path relative to the page's folder."""
+    folder = page.stem if page.suffix else f"{page.name}-files"
+    figures = page_figures(paper)
+    files = {f"{name}.png": data for name, data in figures.items()} | downloads(paper, stored)
+    files |= {PAPER: paper.files[PAPER]} if PAPER in paper.files else {}
+    paths = {name: name if name in (FIGURE, PAPER) else f"{folder}/{name}" for name in files}
+    links = {name: quote(path) for name, path in paths.items()}
+    images = {name: links[f"{name}.png"] for name in figures}
+    text = findings_page(paper, command, images, [downloads_section(paper, stored, links)])
+    return {paths[name]: data for name, data in files.items()} | {page.name: text.encode()}
 
 
 def _page(out: str | None) -> Path | None:
@@ -154,7 +162,7 @@ def _page(out: str | None) -> Path | None:
 
 
 def _readme(name: str | None) -> tuple[Path, str] | None:
-    """The file that takes the headline figures, and its text; refused before the work if it has no place for them."""
+    """Return the path and text of the README to update. Raise `BadInput` if it lacks the two marker comments."""
     if name is None:
         return None
     path = Path(name)
@@ -167,25 +175,24 @@ def _readme(name: str | None) -> tuple[Path, str] | None:
     return path, text
 
 
-TALKS_CLAIMS = ("talks", "talks-red-lines", "talks-agreement", "talks-troops")
 TALKS_DATA = ("issues", "red_lines", "talks")
-"""Files of `environment/data/` that decide how talks go."""
+"""The files in ``environment/data/`` that affect the results of talks."""
 TRUSTED = 60.0
-"""Seconds of planned work after which the time that steps really took counts more than the first forecast."""
+"""The weight of the initial speed estimate, in seconds of work. After that much work, measured times dominate."""
 
 
 @dataclass(frozen=True)
 class Step:
-    """A step of the renewal that is still to be done.
+    """One pending step in regenerating the published results.
 
-    Parameters
+    Attributes
     ----------
     command
-        As a reader would type it.
+        The equivalent shell command, shown to the user.
     seconds
-        Processor time on the machine of the paper's plan.
+        The expected processor time on the machine where the studies were timed.
     do
-        Does it.
+        A function that performs the step.
     """
 
     command: str
@@ -194,9 +201,9 @@ class Step:
 
 
 def basis(plan: PaperPlan) -> str:
-    """Eight digits for all that published numbers rest on: with another model they are others."""
+    """Return an eight-digit checksum of the model and studies, which gives each version its own results folder."""
     names = [*(each.study for each in plan.studies.values()), f"{TALKS}.toml", DRIVERS]
-    files = [*map(_file, names)]
+    files = [*map(study_file, names)]
     files += [path for folder in APART for path in sorted((ROOT / folder).rglob("*.py"))]
     files += [ROOT / "environment" / "data" / f"{name}.toml" for name in TALKS_DATA]
     files += sorted((ROOT / "analysis" / "evidence").glob("*.toml"))
@@ -206,7 +213,7 @@ def basis(plan: PaperPlan) -> str:
 
 
 def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step]:
-    """What remains to be done after the studies of the page; stored results are left out."""
+    """Yield the steps that ``--all`` adds: outdated precomputed files and the paper's missing studies."""
     from experiments.talks import shipped as worth
     from page import answers
 
@@ -224,15 +231,15 @@ def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step
 
 
 def run_steps(todo: Sequence[Step], usual: float, workers: int | None) -> None:
-    """Do steps in their order; before each, print how long the rest takes.
+    """Run the steps in order, printing the estimated remaining time before each.
 
     Parameters
     ----------
     usual
-        Time of a cease-fire on the machine of the plan, in ms.
+        Milliseconds per simulated year on the machine where the steps were timed.
     """
     if not todo:
-        print("Everything is simulated already.", file=sys.stderr)
+        print("All studies are already stored, so nothing needs to be simulated.", file=sys.stderr)
         return
     workers = workers or processors()
     planned, taken = TRUSTED, TRUSTED * slowness(usual) / workers

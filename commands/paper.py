@@ -9,16 +9,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from analysis.documents.paper.archive import check_archive, check_paper_folder, write_archive, write_paper
 from analysis.documents.paper.claims import ABSENT, HOLDS, UNSUPPORTED
 from analysis.documents.paper.plan import SIGNS, PaperResults, load_plan
-from analysis.documents.paper.working_paper import (
-    Paper,
-    build_paper,
-    check_archive,
-    check_paper_folder,
-    write_archive,
-    write_paper,
-)
+from analysis.documents.paper.working_paper import Paper, build_paper
 from commands.options import check_out
 from commands.stopping import FAILED, PART, stoppable
 from commands.workers import format_cores, format_duration, slowness

@@ -1,5 +1,4 @@
-// Functions by which the text asks for what was computed. Everything comes from data.json; a name that is not
-// there has stopped the build before Typst is called, and would stop it here.
+// Functions that insert computed numbers, claims, tables and figures from data.json. An unknown name stops the build.
 
 #let data = json("data.json")
 #let accent = rgb("#0072B2")
@@ -11,7 +10,7 @@
   if found == none { panic("no " + kind + " called " + name) }
   found
 }
-// A number of results that need not be stored is a dash.
+// A number from optional results that are missing prints as a dash.
 #let number(name) = data.numbers.at(name, default: (
   text: "–", interval: "", percent: "–", percent_interval: "", what: "", unit: "",
   less_text: "–", less_interval: "", less_percent: "–", less_percent_interval: "",
@@ -21,8 +20,7 @@
 
 #let in-points(text) = text + if text in ("1", "+1", "−1", "-1") { " point" } else { " points" }
 
-// A number; with its interval; in per cent; as a difference in percentage points. With "less-" the sign is turned: falls are
-// printed as positive numbers.
+// Print a number plain (n), with its interval (ci), as a percentage (pct) or in percentage points (pts). The "less-" forms reverse the sign.
 #let n(name) = number(name).text
 #let ci(name) = joined(number(name).text, number(name).interval)
 #let pct(name) = number(name).percent + "%"
@@ -32,15 +30,14 @@
 #let less-pctci(name) = joined(number(name).less_percent + "%", number(name).less_percent_interval)
 #let less-pts(name) = joined(in-points(number(name).less_percent), number(name).less_percent_interval)
 #let what(name) = number(name).what
-// With a plus where it rises: a number, in per cent, in percentage points.
+// Print a difference with its sign: plain, as a percentage or in percentage points.
 #let signed(name) = joined(number(name).signed_text, number(name).interval)
 #let change(name) = joined(number(name).signed_percent + "%", number(name).percent_interval)
 #let more(name) = joined(in-points(number(name).signed_percent), number(name).percent_interval)
-// The interval alone, in words: of a share, and of a difference in percentage points.
+// Print only the interval of a share or of a difference.
 #let span(name) = [#number(name).percent_low to #number(name).percent_high%]
 #let spanpts(name) = [#number(name).percent_low to #number(name).percent_high points]
-// A share in per cent without the sign; a posterior mean with its 90% interval: plain, in per cent, in percentage points; that
-// interval alone, with its name.
+// `hundred` prints a percentage without "%". The "guess" forms print a posterior mean with its 90% interval, and `interval` only that interval.
 #let hundred(name) = number(name).percent
 #let ranged(value, name) = (value + " " + number(name).percent_range).trim()
 #let guess(name) = ranged(number(name).percent, name)
@@ -62,8 +59,7 @@
 #let count(name) = data.counts.at(name)
 #let there(name) = name in data.there
 
-// A claim: the sentence that its numbers support, and a mark where they support none (which only a reduced paper or a
-// draft may print).
+// Print the sentence that a claim's numbers support. In a draft, an unsupported claim is underlined and flagged in the margin.
 #let marked(body) = {
   underline(stroke: (paint: warning, thickness: .6pt, dash: "dotted"), offset: 2.2pt, body)
   box(context place(
@@ -109,5 +105,5 @@
   if name not in data.figures { panic("no figure called " + name) }
   figure(image("/figures/" + name + ".svg", width: width), caption: caption, placement: placement)
 }
-// What the caption of a figure of simulations says: runs, interval, seed.
+// The caption sentence that gives a study's runs and kind of interval.
 #let how(study) = [#n(study + ".pairs") paired runs per point over calibrated parameter sets, with #data.confidence Monte Carlo intervals.]

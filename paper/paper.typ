@@ -34,13 +34,13 @@
   text(size: 10.5pt, data.plan.authors.join(", "))
   parbreak()
   v(.5em, weak: true)
-  text(size: 9pt, fill: quiet)[Working paper. Made from stored results by #raw("ceasefire paper") with model version #data.model, rules #raw(data.rules).]
+  text(size: 9pt, fill: quiet)[Working paper. Generated from stored results by #raw("ceasefire paper") with model version #data.model.]
 })
 
 #if data.reduced or data.unsupported.len() > 0 [
   #block(width: 100%, inset: 7pt, stroke: .6pt + warning, radius: 2pt, below: 1.2em, text(size: 9pt, fill: warning)[
     #set par(first-line-indent: 0pt)
-    *Draft.* #if data.reduced [Some results below have fewer runs than the paper asks for.]
+    *Draft.* #if data.reduced [Some results below have fewer runs than the full paper requires.]
     #if data.unsupported.len() > 0 [#str(data.unsupported.len()) of #str(data.claims.len()) claims are not supported by their numbers; they are
       underlined and marked in the margin.]
   ])

@@ -44,8 +44,6 @@ else:
     __getattr__ = former_names(__name__)
 
 
-# -- The sections ------------------------------------------------------------------------------------
-
 WORDS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 SMALL = 0.001
 """Smaller p-values are printed as ``< 0.001``."""

@@ -13,26 +13,16 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
-from analysis.documents.paper.paper_numbers import (
-    EARLIER,
-    closed_forms,
-    count_verdicts,
-    likely_numbers,
-    other_numbers,
-    study_numbers,
-)
+from analysis.documents.paper.archive import files_of_paper
+from analysis.documents.paper.earlier_results import EARLIER, count_verdicts
+from analysis.documents.paper.paper_numbers import closed_forms, likely_numbers, study_numbers
 from analysis.documents.paper.plan import LIKELY, PaperResults, load_plan
-from analysis.documents.paper.working_paper import files_of_paper, read_studies, theory_beside
+from analysis.documents.paper.table_numbers import other_numbers
+from analysis.documents.paper.working_paper import read_studies, theory_beside
 from analysis.documents.report.main_table import ESTIMATES_FILE, recalculate
 from analysis.documents.report.measured_numbers import DECLARED, OWN
-from analysis.documents.report.report_data import (
-    K,
-    ReportContext,
-    baseline_shards,
-    point_of,
-    replay_commands,
-    report_context,
-)
+from analysis.documents.report.replay import K, replay_commands
+from analysis.documents.report.report_data import ReportContext, baseline_shards, point_of, report_context
 from analysis.documents.report.report_tables import (
     GAIN,
     GUESSED,
@@ -360,15 +350,15 @@ def as_text(traced: Traced) -> list[str]:
         single = [command for command in number.replay if command.endswith(f"--replication {K}")]
         lines += [f"  one run again   {command}" for command in single]
     if traced.outdated:
-        return [*lines, "  cannot be recalculated: this closed-form result needs the model version that made it"]
+        return [
+            *lines,
+            "  cannot be recalculated: this closed-form result needs the model version that made it",
+        ]
     if traced.recalculated is None:
         return [*lines, "  recalculation is not possible, because an input file is damaged"]
     read, verdict = traced.function == READ, "equal" if traced.equal else "NOT EQUAL"
     again = "read again from the stored file" if read else f"calculated again from the stored {stored}"
     return [*lines, f"  {again}: {full(traced.recalculated)}: {verdict}"]
-
-
-# -- numbers of a working paper --------------------------------------------------------------------
 
 
 def _trace_paper(folder: Path, number: Number) -> Traced:

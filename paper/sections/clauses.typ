@@ -2,7 +2,7 @@
 
 #heading(numbering: none)[Appendix: the plan, clause by clause]
 
-This is the plan as the model reads it. Each value is _stated_ in a source, _inferred_ from one, or _assumed_. Reports differ on some clauses, for instance on whether the
+The table shows how the model represents the plan. Each value is _stated_ in a source, _inferred_ from one, or _assumed_. Reports differ on some clauses, for instance on whether the
 clock starts with the breach or with its verification; the model can switch between these readings.
 
 #{
@@ -12,7 +12,7 @@ clock starts with the breach or with its verification; the model can switch betw
   table(
     columns: (2.1cm, 1fr, 2.6cm), stroke: none, inset: (x: 3.5pt, y: 2.6pt), align: left + top,
     table.hline(stroke: .9pt),
-    table.header(..([clause], [what it says], [its values are]).map(head => text(weight: "semibold", head))),
+    table.header(..([clause], [content], [basis of values]).map(head => text(weight: "semibold", head))),
     table.hline(stroke: .5pt),
     ..clauses.values().map(it => (it.heading, it.sentence, text(fill: quiet, it.status))).flatten(),
     table.hline(stroke: .9pt),

@@ -5,7 +5,7 @@
 #let lead(body) = strong(body)
 #let change = [_What would change it._]
 
-== How much of the gain is Ukraine’s own?
+== How much of the gain comes from the partners?
 
 #lead[#claim("earns-lead")] #claim("earns") #claim("earns-how") #claim("holds") @tab-who-earns compares the three incentives.
 
@@ -36,13 +36,13 @@
 
 == Would collective defence do better?
 
-#lead[#claim("collective-lead")] #claim("collective") #claim("collective-cause")
+#lead[#claim("collective-lead")] #claim("collective") #claim("collective-risk") #claim("collective-cause")
 
 #change #claim("collective-change")
 
-== What if partners do not keep their word?
+== How reliable do the partners need to be?
 
-#lead[#claim("reliability-lead")] #claim("reliability") #claim("choices") #claim("reliability-effect")
+#lead[#claim("reliability-lead")] #claim("reliability") #claim("negotiated") #claim("choices") #claim("reliability-effect")
 
 #fig("reliability", [One-year survival (left) and major attacks per year (right) against the reliability of partners, by Russia’s
   incentive to attack. #how("reliability")])
@@ -69,32 +69,40 @@
 
 #change #claim("month-change")
 
-== Is a cease-fire that lasts also quiet?
+== Does the plan also stop lesser violations?
 
-#lead[#claim("quiet-lead")] #claim("quiet") #claim("grown") #claim("deadlines-why")
+#lead[#claim("quiet-lead")] #claim("quiet") #claim("grown")
 
-#change #claim("violations-ends") #claim("quiet-change")
+#change #claim("violations-ends")
 
 #fig("displacement", [Russian violations per year in force, with the calibrated incentive to attack.
   #how("frameworks")])
 
+== Does the plan meet its deadlines?
+
+#lead[#claim("deadlines-lead")] #claim("deadlines-why")
+
+#change #claim("quiet-change")
+
 #if there("learning") [
   == Does the plan deter a Russia that learns?
 
-  #lead[#claim("learning-lead")] #claim("learning") #claim("learning-attacks") #claim("learning-war")
+  #lead[#claim("learning-lead")] #claim("learning") #claim("learning-search") #claim("learning-attacks") #claim("learning-war")
 
   #change #claim("learning-change")
 ]
 
 #if there("commitment") [
-  == Would the parties agree? Talks at fixed parameters
+  == Does the guarantee make an agreement more likely?
 
-  Ukraine and its partners agree the guarantee without Russia, so the model takes the plan as given. Russia and Ukraine negotiate the line, Western
-  troops in Ukraine, the size of Ukraine's army, reconstruction, sanctions and the sequence. Each compares a package of terms with continued war, which
-  postpones the guarantee but does not prevent it @raiffa1982 @fearon1995. The cease-fire that a package sets up is simulated with the model above, at
-  fixed parameters. What the terms and continued war are worth to each party is assumed. #claim("talks")
+  #lead[#claim("talks-lead")] Ukraine and its partners agree the guarantee without Russia, so the model takes the plan as given. Russia and Ukraine negotiate the front line, Western
+  troops in Ukraine, the size of Ukraine's army, reconstruction, sanctions and whether a cease-fire precedes a settlement. Each compares a package of terms with continued war, which
+  postpones the guarantee but does not prevent it @raiffa1982 @fearon1995. We value each package by simulating the resulting cease-fire at
+  fixed parameters. #claim("talks")
 
-  #claim("talks-red-lines") #claim("talks-agreement") #claim("talks-troops")
+  #claim("talks-red-lines") #claim("talks-agreement")
+
+  #change #claim("talks-troops")
 
   #fig("commitment", [Talks under a given guarantee. Left: packages that each party prefers to continued war; a firm Russia refuses most of them by
     assumption. Right: talks that agree, and that agree on Western troops. #n("commitment.runs") talks per point at fixed parameters, with

@@ -2,26 +2,26 @@
 
 = Limits <sec-limits>
 
-*One unmeasured assumption divides the gain.* How much Ukraine's local action does against a major attack decides what is left for the partners to add. We also assume
-that with monitoring only, Ukraine merely returns fire and retaliates.
+*The partners' share of the gain depends on an unmeasured quantity:* how well Ukraine's local action works against a major attack. We also assume
+that with monitoring only, Ukraine does no more than return fire and retaliate.
 
-*The main intervals cover only the calibrated parameters.* Unlike the study of all assumptions, they hold fixed how reliable partners are and how quickly forces halt an attack. The latter is judgement, and small
-forces have rarely deterred @reiter2021 @musgrave2023. A measure's effect depends on the share of the called strength that arrives, not on its absolute size, so the model cannot
-say how large a force is needed. The ends of the intervals are estimated from four runs per set and can be off by several points.
+*The main intervals cover only the calibrated parameters.* They leave out uncertainty about how reliable partners are and how quickly forces halt an attack. The halting rate is assumed, and small
+forces have rarely deterred in the past @reiter2021 @musgrave2023. A response's effect depends on the share of the requested strength that arrives, so the model cannot
+say how many troops are needed. The ends of the intervals are estimated from four runs per parameter set and can be off by several points.
 
 *The time to collapse is assumed,* and was set so that the last tier can arrive. #claim("collapse")
 
 *The effects of verification and of protection are uncertain.* #claim("verification") #claim("moral-hazard")
 
-*Results over five years or more are the least certain.* They depend on how US backing responds to Ukraine's conduct. Motives are the same in every cease-fire of a parameter set
-unless a result says otherwise, which probably makes long-run survival too low. The economy, mobilisation, nuclear signals and new weapons are left out.
+*Results over five years or more are the least certain.* They depend on how US backing responds to Ukraine's conduct. Russia's motives are the same in every cease-fire of a parameter set
+unless a result says otherwise, which probably makes long-run survival too low. The economy, mobilisation, nuclear escalation and new weapons are left out.
 
 *The evidence is thin.* The model is checked against few cease-fires, nearly all of which had lasted a month, and nothing about the partners is calibrated. Three parameters were
 chosen after seeing results: the value of fire during an incursion, the limit on how much earlier breaches rally the partners, and the value of US backing to Ukraine. Russia's red lines in the
 talks are assumptions.
 
 *The parties are simple.* Ukraine hardly ever renounces a cease-fire, even under daily strikes, so one can last in name only. Russia does not learn which states fight.
-Nobody probes a commitment in order to learn, or plans a pause in order to regroup. States have no public opinion. There is no winter, and power outages affect
+Nobody tests a commitment in order to learn about it, or plans a pause in order to regroup. States have no public opinion. There is no winter, and power outages affect
 no decision. The length of the line changes the violations recorded, but by default not the opportunities to attack.
 
 *Only states that respond can be drawn into war.* With monitoring only, the model therefore has no risk of direct war, whatever follows the end of a cease-fire.
@@ -29,10 +29,10 @@ no decision. The length of the line changes the violations recorded, but by defa
 *The text of the plan is not public.* Several of its clauses are known from press reports, which differ. The American guarantee was unsigned when this paper was written.
 
 The model compares frameworks under stated assumptions. It is not for predicting what a government will do, for choosing targets, forces or rules of engagement, or for arguing that a
-commitment is safe. Its subject is a war in which people die. "Violence" here is a share of open war along the line, not a count of the dead.
+commitment is safe. Its subject is a war in which people die. "Violence" here is a share of full-scale fighting; the model does not count casualties.
 
 = Data and replication <sec-replication>
 
-Every number, table and figure in this paper is computed from stored simulations, and every finding is worded by its numbers. From the replication archive,
-#raw("ceasefire paper") rebuilds the paper byte for byte, and #raw("ceasefire trace NAME") leads from a number to its runs and calculates it again. The supplement lists all numbers
+Every number, table and figure in this paper is computed from stored simulations, and each sentence about a result is printed only if a stated condition on the numbers is true. From the replication archive,
+#raw("ceasefire paper") rebuilds the paper byte for byte, and #raw("ceasefire trace NAME") recalculates any number from its runs. The supplement lists all numbers
 (#raw("numbers.json")) and tables (#raw("tables/")), among them the studies with their seeds and checksums and the conditions of all claims.

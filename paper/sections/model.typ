@@ -2,91 +2,90 @@
 
 = The model <sec-model>
 
-The model is agent-based @terhoeven2025 and covers a line of #count("line")~km in #count("sectors") sectors, event by event, for #p("scenario.days")
-unless a result says otherwise. This section gives each mechanism with its reason; the repository has the full description by the ODD+D protocol
+The model is an agent-based, discrete-event simulation @terhoeven2025. It covers a front line of #count("line")~km in #count("sectors") sectors, for #p("scenario.days")
+unless stated otherwise. This section summarises its mechanisms. The repository has a full description that follows the ODD+D protocol
 @grimm2020 @mueller2013.
 
 == The plan and two baselines
 
-With _monitoring only_, violations are recorded and nobody is bound to act. Ukraine returns fire and may retaliate. With _Ukraine alone_, its forces also
-move to halt a confirmed breach, and no partner is bound. _The plan_ adds the coalition and the United States, whose forces build up over the first
-months (the appendix has its clauses). The second baseline is needed because Ukraine might halt violations without any plan: only the step
-from there is the _partners' contribution_. Both baselines identify the perpetrator of a violation as the plan's commission does.
+With _monitoring only_, violations are recorded but nobody is committed to respond. Ukraine returns fire and may retaliate. With _Ukraine alone_, its forces also
+try to halt a confirmed breach. _The plan_ adds the coalition and the United States, whose forces build up over the first
+months; the appendix lists its clauses. Ukraine might halt violations without any plan, so we define the _partners' contribution_ as the difference between
+the plan and Ukraine alone. All three use the same procedure to identify the perpetrator of a violation.
 
-== From a violation to its end
+== Violations and responses
 
-*Violations have levels,* since a violator that is deterred from one may turn to another. Opportunities arise along the line, more often where an army is
-locally superior and rested. At each, Russia complies or orders harassing fire, sustained shelling, a deep strike, a local incursion or a major attack.
-Ukraine chooses among the first three. An order for a major attack retains #ppct("payoff.beside_attack") of the value that fire alone would have had, and one for an incursion
-#ppct("payoff.beside_incursion"). Without the latter, limited land grabs would be rare, although they are common @altman2017. An incursion that lasts a day without help from
-partners gains #ppct("opportunities.opening") in value, so it can grow into a major attack. A major attack can go worse than expected and be called off. Units of both
+*Violations differ in severity,* so a violator that is deterred from one kind can turn to another. Opportunities arise along the line, more often where an army is
+locally superior and rested. At each opportunity, Russia either complies or orders harassing fire, sustained shelling, a deep strike, a local incursion or a major attack.
+Ukraine can order only the first three. Russia can keep firing while it attacks on the ground: it keeps #ppct("payoff.beside_attack") of the value of that fire during a major attack, and
+#ppct("payoff.beside_incursion") during an incursion. Otherwise small land grabs would be rare in the model, although they are common in history @altman2017. If partners do not respond to an
+incursion within a day, its value rises by #ppct("opportunities.opening"), so it can grow into a major attack. Russia can call off an attack that goes badly. Units on both
 sides also fire without orders.
 
-*Partners act on findings,* since the perpetrator of a violation can be in doubt. Monitors detect a violation with a probability that depends on
-its level, on darkness and on jamming. An undisputed attempt by the plan's commission to identify the perpetrator takes #p("verification.delay_hours") on average, and
-#ppct("verification.success") of attempts are conclusive. The plan's clock runs meanwhile. An inquiry into an incursion or a major attack continues until it identifies the attacker, and
-Ukraine defends itself against a major attack without waiting for it.
+*Partners respond only to verified breaches.* Monitors detect a violation with a probability that depends on
+its severity, on darkness and on jamming. A commission then tries to identify the perpetrator. An undisputed attempt takes #p("verification.delay_hours") on average, and
+#ppct("verification.success") of attempts are conclusive. This time counts towards the plan's deadlines. An inquiry into an incursion or a major attack continues until it identifies the attacker, and
+Ukraine defends itself against a major attack without waiting for the result.
 
-*A response denies, punishes and risks war,* in proportion to the strength that arrives. It raises the rate at which a violation is halted and imposes costs on
-the violator. The part of it that fights may exchange fire with Russian forces. Each exchange becomes direct war with a probability of #ppct("war.per_exchange"), the share of uses of force between states that did
-so @gibler2016, times assumed factors for the measure, the strength and the severity. Against a major attack only
-#ppct("halting.local_in_attack") of Ukraine's local action counts, because much of that defence would happen without any plan.
+*A response halts violations, imposes costs and risks war,* each in proportion to the strength that arrives. Partners who use force may exchange fire with Russian forces.
+The base probability that an exchange becomes direct war is #ppct("war.per_exchange"), the historical rate for uses of force between states
+@gibler2016. We multiply it by assumed factors for the type of response, its strength and the severity of the breach. Ukraine's local action has only
+#ppct("halting.local_in_attack") of its usual effect against a major attack, because Ukraine would resist such an attack even without a plan.
 
-*The cease-fire ends* by _collapse_, when a major attack continues unhalted for #p("endings.collapse_hours"), by _abrogation_, when a party renounces it
-at a review every #p("endings.review_days"), or by _direct war_ between Russia and those who respond. After a collapse or an abrogation the partners are called
-once more, now against an open war and less reliably. Otherwise a violator could escape every response by ending the cease-fire. The risk of that response counts
-in every result.
+*A cease-fire can end in three ways.* It _collapses_ if a major attack continues for #p("endings.collapse_hours"). A party can _renounce_ it
+at a review held every #p("endings.review_days"). Or _direct war_ can break out between Russia and the partners. After a collapse or a renunciation, the partners are asked
+to respond once more, although they are less willing to join an open war. Without this rule, a violator could avoid any response by ending the cease-fire. All reported risks
+of direct war include this last response.
 
 == How a violator decides
 
-A threat deters only someone who looks ahead. The violator therefore solves the stages $j$ between its daily reviews and the hours at which a tier is due
-backwards, as in models of perfect deterrence @zagare2000. With $m$ the value of the opportunity, $g_ell$ and $k_ell$ the gain and loss per hour at
-level $ell$, $eta$ the believed rate at which it is halted and $T$ the length of the stage, continuing is worth
+The violator looks ahead, as in models of perfect deterrence @zagare2000. Its daily reviews and the deadlines of the tiers divide a violation into stages $j$, which it solves by
+backward induction. Let $m$ be the value of the opportunity, $g_ell$ and $k_ell$ the gain and loss per hour at
+severity $ell$, $eta$ the rate at which the violator expects to be halted, and $T$ the length of the stage. The value of continuing is
 $ V_j (ell) = (m g_ell - k_ell) (1 - e^(-eta T)) / eta + (1 - e^(-eta T)) thin S
   + e^(-eta T) EE [ p thin (W_(j+1)^+ - C_(j+1)) + (1 - p) thin W_(j+1) ], $ <eq-value>
-where $S$ is the value of a violation that has ended and may still draw a response, $p$ the believed probability that the next tier is called and delivered, $C$ its cost
-to the violator, the risk of direct war included, and $W$ the value of the best option afterwards: stop, continue or escalate ($W^+$ once that tier has come). Choice is
-quantal response @mckelvey1995 @signorino1999, since governments err: better options are likelier, and none is certain.
+where $S$ is the value of a violation that has ended but may still draw a response. The violator expects the next tier to arrive with probability $p$, at a cost $C$
+that includes the risk of direct war. $W$ is the value of its best next option (stop, continue or escalate), and $W^+$ is that value after the tier has arrived. Governments
+make mistakes, so choices follow a quantal response @mckelvey1995 @signorino1999: better options are more likely, but none is certain.
 
-Being identified as the perpetrator has a cost, which is how monitoring restrains, and severe violations forgo a share of the value of peace. Russia expects
-Ukraine's retaliation. It knows how much of the force is deployed and when a guarantee lapses, so protection that is still to come makes an attack cheaper now
-@powell2006. Russia may also sign in bad faith, under pressure or for a pause @werner2005; the peace then has no value to it, and only the response
-to a war can deter it.
+Monitoring restrains a violator because being identified has a cost. Severe violations also reduce the value of the peace, and Russia expects
+Ukraine to retaliate. Russia knows how much of the force is deployed and when the guarantee expires, so it may prefer to attack before the force is complete
+@powell2006. It may also sign in bad faith, under pressure or to gain a pause @werner2005. The peace then has no value to Russia, and only the expected response
+can deter a new war.
 
-No evidence settles how much an attack tempts Russia. At a typical opportunity an hour of major attack gains one unit. Its cost is a fitted parameter
-with a median of #data.violators.marginally units, and the main results use this _calibrated incentive_ with its uncertainty. We also set the cost to
-#data.violators.hardly (_low incentive_) and to #data.violators.strongly (_high incentive_). Some opportunities are much better than the typical one, so an attack seldom pays
-with the low incentive and often with the high one. The other fitted parameters follow as far as they are correlated with this cost, so that they still agree
-with the evidence. No finding relies on the low incentive.
+The evidence says little about Russia's incentive to attack. We scale payoffs so that an hour of major attack gains one unit at a typical opportunity. Its cost is calibrated,
+with a median of #data.violators.marginally units, and the main results use this _calibrated incentive_ with its uncertainty. Attacks can still pay, because some opportunities are much better than the typical one.
+They seldom pay at a cost of #data.violators.hardly (_low incentive_) and often pay at #data.violators.strongly (_high incentive_). In these two cases we draw the other calibrated
+parameters conditional on the cost. No finding relies on the low incentive.
 
 == How partners choose
 
-Each state that is called declines, supports without combat, or uses force. The _reliability_ $r$ is the probability that it responds at all in a reference case:
-a first, verified breach of medium severity, with rested partners and no risk of war. The situation shifts that probability:
+A state that is asked to respond can decline, give support without combat, or use force. Its _reliability_ $r$ is the probability that it responds in either way in a reference case:
+a first, verified breach of medium severity, with no fatigue and no risk of war. Circumstances shift the probability $P_i$ that state $i$ responds:
 $ "logit" P_i = "logit" r + "will"_i + "solidarity" + "backing" + "severity" + "record" \
   - "exposure"_i - "fatigue"_i - "doubt" - "fear". $ <eq-promise>
-States follow one another and the United States. A severe breach makes them more willing, and so do earlier breaches, up to a limit. Exposure to Russia,
-fatigue, doubt about the finding and fear of war make them less willing @snyder1984. Without prior agreement they respond less often, since refusing breaks no
-promise @tomz2023. Partners face similar politics, so in #ppct("cohesion.in_step") of calls one random draw decides for all. If a tier is automatic, a state's own
+States are more willing if other states respond (solidarity), if the United States backs them, if the breach is severe and, up to a limit, if there were earlier breaches (record). Exposure to Russia,
+fatigue, doubt about the perpetrator and fear of war make them less willing @snyder1984. Without prior agreement they respond less often, since refusing breaks no
+promise @tomz2023. Partners face similar politics, so in #ppct("cohesion.in_step") of requests they share one random draw. If a tier is automatic, a state's own
 circumstances can raise its probability but not lower it.
 
 A coalition state that responds uses force with a probability of #ppct("response.fights") in the reference case, unless its public pledge rules out troops. For the United States the
-probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody uses force unless it does. Both probabilities are judgement. All partners have the reliability of defence pacts in
+probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody uses force unless it does. Both probabilities are assumed. We give all partners the reliability of defence pacts found by
 #cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). That study counts allies who did what their treaty required, and these partners have pledged a response
-whose form they choose. Most of those treaties required fighting, so the value is cautious. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is judgement. The stance of the United States is public and can change between committed,
+whose form they choose. Most of those treaties required fighting, so the value is conservative here. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. The stance of the United States is public and can change between committed,
 conditional and disengaged. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
 
-Russia starts from the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of the called strength arrives within #p("beliefs.waits_hours"), whatever the plan
-promises. It first expects each tier at its deadline, discounts the tier by #ppct("beliefs.delay_discount") for each day of expected delay, and learns from arrivals and failures.
+Russia's initial belief in a response does not come from the plan's text. It is the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of the requested strength arrives within #p("beliefs.waits_hours").
+Russia first expects each tier at its deadline and discounts it by #ppct("beliefs.delay_discount") for each day of expected delay. It updates both beliefs as responses arrive or fail to.
 
-== What is measured
+== Outcomes and uncertainty
 
-Results assume that both sides sign in good faith, unless they say otherwise. We report how often a cease-fire lasts a year, the major attacks per year
-while it is in force, and the risk of direct war per year. The _deterrence effect_ is the share of the violence with monitoring only that the plan prevents, summed over
-the line and the year, with open war counted from the day on which a cease-fire ends. Its parts are general deterrence (violations that never begin), immediate
-deterrence (those that stop at a review) and denial, after #cite(<huth1984>, form: "prose").
+Unless stated otherwise, both sides sign in good faith. We report _one-year survival_ (the share of cease-fires still in force after a year), major attacks per year
+in force, and the risk of direct war per year. The _deterrence effect_ is the share of violence that the plan prevents, compared with monitoring only. Violence is summed over
+the line and the year, and counts as full-scale war from the day on which a cease-fire ends. Following #cite(<huth1984>, form: "prose"), we split this effect into general deterrence
+(violations that never begin), immediate deterrence (violations that the violator stops) and denial (violations that forces halt).
 
-Unless a section says that its parameters are fixed, runs are spread over _calibrated parameter sets_: posterior draws of the fitted parameters, Russia's
-incentive among them. Each block of four runs uses one set, and an estimate is the mean over all runs. All comparisons are paired: each framework meets the same
-sets, opportunities and moods @salmon2011. Round brackets give the _#(data.interval)_ over the sets, after removing the noise of their runs. Square brackets give the
+Unless a section says that its parameters are fixed, runs are spread over _calibrated parameter sets_: posterior draws of the calibrated parameters, including Russia's
+incentive. Each block of four runs uses one set, and an estimate is the mean over all runs. All comparisons are paired: each framework gets the same
+parameter sets and random numbers @salmon2011. Round brackets give the _#(data.interval)_ over the sets, after removing Monte Carlo noise. Square brackets give the
 #data.confidence _Monte Carlo interval_, clustered by block, which shows only how precisely the runs determine the mean.

@@ -2,17 +2,17 @@
 
 = Sensitivity to assumptions <sec-robustness>
 
-Gains, losses and fears are assumptions. @fig-assumptions changes some of them one at a time, and shows what the plan then adds to monitoring only.
+Most payoffs and response parameters are assumed. @fig-assumptions varies the main ones one at a time, and shows the plan's gain in survival over monitoring only.
 #claim("robust") #claim("holds-change") #claim("holds-term")
 
-The form of the model is an assumption too. #claim("core") #claim("earlier") The supplement lists them.
+The model's structure is also an assumption. #claim("core") #claim("earlier") The supplement lists them.
 
-#fig("assumptions", [What the plan adds to one-year survival, each assumption changed alone to the low or high end of its range. Grey:
-  all as assumed. Open markers: what Ukraine adds by acting alone, simulated for the calibrated incentive. #how("assumptions")]) <fig-assumptions>
+#fig("assumptions", [The plan's gain in one-year survival when one assumption is moved to either end of its range. The grey line and band show the
+  default assumptions. Open markers show the gain with Ukraine alone, for the calibrated incentive only. #how("assumptions")]) <fig-assumptions>
 
 #if there("drivers") [
-  *Sensitivity at fixed parameters.* @tab-drivers varies the main parameters together over their whole ranges, and fixes the others at their defaults.
-  A total-order index is the share of the variance of #what("drivers.signal")
+  *Global sensitivity.* @tab-drivers varies the main parameters together over their whole ranges, and fixes the others at their defaults.
+  A total-order Sobol index is the share of the variance of #what("drivers.signal")
   that a parameter explains alone or with others. #claim("drivers")
 
   #tabled("drivers", [Parameters that explain most of the variance of #what("drivers.signal").], size: 8.3pt) <tab-drivers>

@@ -19,17 +19,9 @@ from analysis.documents.briefing.answers import (
     effect_on_holding,
     side,
 )
-from analysis.documents.briefing.cases import (
-    AGREED,
-    CASE,
-    PLAN,
-    VARIATIONS,
-    Cases,
-    coalitions,
-    measures_of,
-    study_of,
-)
+from analysis.documents.briefing.cases import AGREED, CASE, PLAN, VARIATIONS, Cases, measures_of, study_of
 from analysis.documents.briefing.measurements import CHANGE, SHARE, Selection
+from analysis.documents.briefing.shapley_values import coalitions
 from analysis.quantities import HOLDS
 from environment import frameworks
 from environment.frameworks import Framework

@@ -406,7 +406,9 @@ class Briefing:
         for case in largest:
             verb = "rises" if moved[case].value > 0 else "falls"
             by = self.measured.mark(f"{CHANGE}-{quantity}", self.main, case)
-            texts.append(f"If {tried[case].words}, {subject} {verb} by {by}{self._survival_clause(quantity, case)}.")
+            texts.append(
+                f"If {tried[case].words}, {subject} {verb} by {by}{self._survival_clause(quantity, case)}."
+            )
             subject = "it"
         return " ".join(texts)
 
@@ -416,8 +418,6 @@ class Briefing:
             return ""
         clause = effect_on_holding(self.measured, self.main, case)
         return f"; {clause}" if clause.startswith("the effect") else f", and {clause}"
-
-    # -- what the framework says ---------------------------------------------------------------------
 
     def facts(self, name: str) -> list[str]:
         """Return sentences that describe one aspect of the framework, such as its "measures" or "authority"."""
@@ -472,8 +472,6 @@ class Briefing:
             f"{listed([name for name, own in measures.items() if own == level])}."
             for level in sorted({*measures.values()}, reverse=True)
         ]
-
-    # -- the numbers in a table ----------------------------------------------------------------------
 
     @cached_property
     def arms(self) -> dict[str, str]:

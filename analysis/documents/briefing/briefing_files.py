@@ -226,9 +226,6 @@ def _joined(interval: str) -> str:
     return interval.replace(" ", "\N{NO-BREAK SPACE}")
 
 
-# -- the figure ------------------------------------------------------------------------------------
-
-
 def drawings(briefing: Briefing) -> list[Drawing]:
     """Draw the attacks prevented against the partners' reliability; nothing if the framework binds no partner."""
     if not any(

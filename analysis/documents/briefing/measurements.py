@@ -1,6 +1,6 @@
 """Select the numbers of a briefing from the results of its study.
 
-Each case is a design point, and each level of Russia's incentive has a table in `Results.tables`. Levels and differences
+Each case is a design point, and each incentive to attack has its own table in `Results.tables`. Levels and differences
 from the baselines are rows of these tables. The reliability that halves attacks, simultaneous intervals of changes and
 Shapley values are computed from the same arms, with errors clustered by block.
 """
@@ -16,18 +16,9 @@ from typing import TYPE_CHECKING, Any, Self
 
 import pandas as pd
 
-from analysis.documents.briefing.cases import (
-    AGREED,
-    CASE,
-    COALITION,
-    RELIABILITIES,
-    RELIABLE,
-    changes_of,
-    coalitions,
-    measures_of,
-    shapley,
-)
-from analysis.documents.report.report_data import K, replay_commands
+from analysis.documents.briefing.cases import AGREED, CASE, RELIABILITIES, RELIABLE, changes_of, measures_of
+from analysis.documents.briefing.shapley_values import COALITION, coalitions, shapley
+from analysis.documents.report.replay import K, replay_commands
 from analysis.effects.reach import ATTACKS, REACHED, find_target_value, response_curve
 from analysis.effects.study_tables import own_violator
 from analysis.estimate_table import COMPARED, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
@@ -247,9 +238,6 @@ def scenario_of(study: Study, more: Mapping[str, Any] | None = None) -> Scenario
     return resolve(framework=source, scenario=patch, settings={**settings, **(more or {})}, days=study.days)
 
 
-# -- Rows of one type of violator --------------------------------------------------------------------
-
-
 def _select(study: Study, framework: Framework, table: EstimateTable) -> Selected:
     points = {str(point.values[CASE]): number for number, point in table.points.items()}
     cases = study.named[CASE]
@@ -320,9 +308,6 @@ def _shares(arms: Mapping[str, Arm], measures: Sequence[str]) -> Selected:
 def as_row(estimate: Estimate) -> Row:
     """Convert an `Estimate` to a `Row` without an interval over parameter sets."""
     return Row(estimate.value, mc_error=estimate.error, low=estimate.low, high=estimate.high)
-
-
-# -- Stored briefings --------------------------------------------------------------------------------
 
 
 def stored_results(stored: ResultsFolder, point: int | None = None) -> Results:

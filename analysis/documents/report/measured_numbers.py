@@ -40,9 +40,6 @@ UNITS = {"attacks": "1/year", "intensity": "share of open war"}
 type Row = Mapping[Any, Any]
 
 
-# -- What is measured ------------------------------------------------------------------------------
-
-
 @dataclass(frozen=True)
 class Column:
     """The specification of a numeric column in a report's table.
@@ -167,9 +164,6 @@ def _headline_column(measure: Quantity, side: str, year: str) -> Column:
 def stored_text(value: Any) -> str:
     """Format a parameter value as it appears in stored tables, which treat all numbers as floats."""
     return cell(float(value) if isinstance(value, int | float) and not isinstance(value, bool) else value)
-
-
-# -- Its names -------------------------------------------------------------------------------------
 
 
 @dataclass(frozen=True)

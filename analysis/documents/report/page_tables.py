@@ -166,9 +166,6 @@ def _packed(widths: Sequence[float], groups: Sequence[str], room: float, most: i
     return parts
 
 
-# -- LaTeX -----------------------------------------------------------------------------------------
-
-
 def table_files(table: Table, study: str) -> dict[str, bytes]:
     """Export a table as LaTeX, Markdown, CSV, Excel and Stata, and return the contents by file-name suffix."""
     bare = _with_packages(BETWEEN.join(map(_tabular, blocks(table))), "booktabs")
@@ -224,7 +221,9 @@ def _split_rows(block: Block) -> list[Block]:
         return [block]
     half = len(block.rows) // 2
     return [
-        part for rows in (block.rows[:half], block.rows[half:]) for part in _split_rows(replace(block, rows=rows))
+        part
+        for rows in (block.rows[:half], block.rows[half:])
+        for part in _split_rows(replace(block, rows=rows))
     ]
 
 

@@ -85,9 +85,6 @@ def measured_tables(data: ReportContext) -> list[Table]:
     return [*headline_tables(data), *effect_tables(data), *csv_tables(data)]
 
 
-# -- numbers in tables -----------------------------------------------------------------------------
-
-
 def number_table(
     heads: Sequence[str],
     labels: Iterable[Iterable[str]],
@@ -183,8 +180,6 @@ def place_words(data: ReportContext, row: Mapping[Any, Any]) -> str:
     """Describe a row's design point in words, such as "reliability 0.5"."""
     return data.naming.place_words(row)
 
-
-# -- survival with monitoring only, with Ukraine alone, and at each design point -------------------
 
 GUESSED, GAIN = "likely", "gain"
 """Names of the tables with 90% intervals over parameter sets and with Monte Carlo intervals."""
@@ -301,9 +296,6 @@ def _with_reference_rows(table: Table, repeated: list[bool]) -> Table:
     )
 
 
-# -- what happens ----------------------------------------------------------------------------------
-
-
 def headline_tables(data: ReportContext) -> Iterator[Table]:
     """Yield a table of the main outcomes for each simulated level of Russia's incentive to attack."""
     for each in headlines(data.results):
@@ -313,9 +305,6 @@ def headline_tables(data: ReportContext) -> Iterator[Table]:
             data, each.frame, columns, name=each.table, title=f"Outcomes: {incentive}",
             caption=data.caption(NOTE), violator=each.further,
         )  # fmt: skip
-
-
-# -- effects ---------------------------------------------------------------------------------------
 
 
 def effect_tables(data: ReportContext) -> list[Table]:
@@ -419,9 +408,6 @@ def talks_tables(data: ReportContext, talks: pd.DataFrame) -> Iterator[Table]:
         )
 
 
-# -- the design, single runs and failures ----------------------------------------------------------
-
-
 def design_table(data: ReportContext) -> Table:
     """Return a table of the study's size, seed and failed runs, with the closed-form reliability threshold if any."""
     unit = "negotiations" if data.talks is not None else "paired replications"
@@ -474,13 +460,12 @@ def failures_table(data: ReportContext) -> Table | None:
     shown = frame.head(MOST_FAILURES).map(
         lambda value: str(int(value) if isinstance(value, float) else value)
     )
-    caption = f"{len(failed)} of {data.simulated} runs failed. They and the runs paired with them are excluded."
+    caption = (
+        f"{len(failed)} of {data.simulated} runs failed. They and the runs paired with them are excluded."
+    )
     rows = shown.to_numpy().tolist()
     table = text_table([*frame], "lllll", rows, "failures", "Failed runs", caption)
     return replace(table, frame=frame)
-
-
-# -- any other table of the folder -----------------------------------------------------------------
 
 
 def csv_tables(data: ReportContext) -> list[Table]:

@@ -18,17 +18,9 @@ from analysis.documents.briefing.annexes import annex_studies, annex_table
 from analysis.documents.briefing.answers import ABOVE, BELOW, UNCLEAR, UNKNOWN, WORDS, Briefing, side
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.briefing_files import briefing_files, page, with_numbers
-from analysis.documents.briefing.cases import (
-    AGREED,
-    CHANGES,
-    brief_study,
-    coalition,
-    coalitions,
-    orders,
-    reliable,
-    shapley,
-)
+from analysis.documents.briefing.cases import AGREED, CHANGES, brief_study, reliable
 from analysis.documents.briefing.measurements import ADDED, CHANGE, REACH, SPARED, Key, Selection
+from analysis.documents.briefing.shapley_values import coalition, coalitions, orders, shapley
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimates import Estimate
 from analysis.estimators import Row

@@ -6,7 +6,7 @@ import re
 import pytest
 
 from analysis.documents.paper.claims import HOLDS, Claim, is_true, judge, refuse_unsupported, sentence
-from analysis.documents.paper.paper_numbers import (
+from analysis.documents.paper.earlier_results import (
     DEPENDS,
     LARGER,
     REVERSED,

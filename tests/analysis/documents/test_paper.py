@@ -22,6 +22,7 @@ from analysis.conclusion import conclude
 from analysis.documents.briefing import shipped
 from analysis.documents.findings import HEADLINE_BEGINS, HEADLINE_ENDS, STUDIES, headline_figure
 from analysis.documents.paper import plan as paper_plan
+from analysis.documents.paper.archive import MANIFEST, MARK, write_archive, write_paper
 from analysis.documents.paper.claims import (
     ABSENT,
     UNSUPPORTED,
@@ -29,27 +30,11 @@ from analysis.documents.paper.claims import (
     load_claims,
     refuse_unsupported,
 )
-from analysis.documents.paper.paper_numbers import likely_numbers, main_drivers, study_numbers
-from analysis.documents.paper.plan import (
-    SELECTIONS,
-    SOURCES,
-    TABLED,
-    PaperResults,
-    load_plan,
-    open_study,
-    point_at,
-)
-from analysis.documents.paper.working_paper import (
-    MAIN,
-    MANIFEST,
-    MARK,
-    NAMED,
-    build_paper,
-    read_studies,
-    refuse_other_model,
-    write_archive,
-    write_paper,
-)
+from analysis.documents.paper.paper_numbers import likely_numbers, study_numbers
+from analysis.documents.paper.plan import SOURCES, PaperResults, load_plan
+from analysis.documents.paper.selections import SELECTIONS, TABLED, open_study, point_at
+from analysis.documents.paper.table_numbers import main_drivers
+from analysis.documents.paper.working_paper import MAIN, NAMED, build_paper, read_studies, refuse_other_model
 from analysis.documents.rendering import typeset
 from analysis.documents.report.report_data import report_data
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables

@@ -20,7 +20,8 @@ from scipy import optimize, stats
 from analysis.documents.report.content import content, framework_names
 from analysis.documents.report.main_table import main_tables
 from analysis.documents.report.page_tables import table_files
-from analysis.documents.report.report_data import ReportContext, replay_commands, report_context, sweep_again
+from analysis.documents.report.replay import replay_commands, sweep_again
+from analysis.documents.report.report_data import ReportContext, report_context
 from analysis.documents.report.report_files import write_report
 from analysis.documents.report.report_tables import columns_of, effect_tables, measured_table
 from analysis.documents.trace import trace

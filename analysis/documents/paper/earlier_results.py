@@ -1,0 +1,73 @@
+"""Check which findings of an earlier model version the current results reproduce."""
+
+from __future__ import annotations
+
+import math
+import tomllib
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
+
+from analysis.named_numbers import Number, number, number_text
+from environment.compiler.kernel import ROOT
+
+EARLIER = "earlier"
+FILE = ROOT / "paper" / "earlier.toml"
+STANDS, SMALLER, LARGER, UNCLEAR, REVERSED, DEPENDS = (
+    "stands", "stands, smaller", "stands, larger", "no longer shown", "reversed", "turns on an assumption",
+)  # fmt: skip
+COUNTED = {
+    "stand": (STANDS, SMALLER, LARGER), "smaller": (SMALLER,), "larger": (LARGER,), "unclear": (UNCLEAR,),
+    "reversed": (REVERSED,), "depend": (DEPENDS,),
+}  # fmt: skip
+
+
+class EarlierFinding(NamedTuple):
+    """A finding of an earlier model version, with its old and current estimates and whether it is reproduced."""
+
+    finding: str
+    then: str
+    now: str
+    verdict: str
+
+
+def compare_findings(numbers: Mapping[str, Number]) -> list[EarlierFinding]:
+    """Return each finding in ``paper/earlier.toml`` beside its current estimate, if that has been computed."""
+    findings = []
+    for each in tomllib.loads(FILE.read_text("utf-8"))["finding"]:
+        if {*each["numbers"]} <= numbers.keys():
+            now, unit = [numbers[name] for name in each["numbers"]], each["unit"]
+            ends = {"low": each["low"], "high": each["high"]}
+            then = number("earlier.then", each["value"], digits=now[0].digits, **ends)
+            verdicts = {verdict(then, one) for one in now}
+            agreed = STANDS if verdicts <= {*COUNTED["stand"]} else DEPENDS
+            text = " or ".join(dict.fromkeys(_text(one, unit) for one in now))
+            overall = verdicts.pop() if len(verdicts) == 1 else agreed
+            findings.append(EarlierFinding(each["text"], _text(then, unit), text, overall))
+    return findings
+
+
+def verdict(then: Number, now: Number) -> str:
+    """Classify an earlier effect as reproduced, smaller, larger, reversed or no longer significant."""
+    if math.isnan(now.low) or now.low <= 0 <= now.high:
+        return UNCLEAR
+    if (now.value > 0) != (then.value > 0):
+        return REVERSED
+    if now.low <= then.high and then.low <= now.high:
+        return STANDS
+    return SMALLER if abs(now.value) < abs(then.value) else LARGER
+
+
+def count_verdicts(numbers: Mapping[str, Number]) -> Iterator[Number]:
+    """Yield the number of findings of the earlier model version, in total and by whether they are reproduced."""
+    verdicts = [each.verdict for each in compare_findings(numbers)]
+    for name, those in ({"findings": {*verdicts}} | COUNTED).items() if verdicts else ():
+        count = sum(each in those for each in verdicts)
+        yield number(f"{EARLIER}.{name}", count, digits=0, what=f"earlier findings: {name}", source=FILE.name)
+
+
+def _text(one: Number, unit: str) -> str:
+    """Format a number with its sign and interval, multiplied by 100 if `unit` is per cent or percentage points."""
+    scale, digits = (100, max(0, one.digits - 2)) if unit else (1, one.digits)
+    value, low, high = (number_text(scale * each, digits) for each in (one.value, one.low, one.high))
+    sign = "+" if one.value > 0 and value.strip("0.,") else ""
+    return f"{sign}{value}{unit}" + ("" if math.isnan(one.low) else f" [{low}, {high}]")

@@ -1,0 +1,339 @@
+"""Draw the working paper's figures."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+import pandas as pd
+from matplotlib.figure import Figure
+from matplotlib.ticker import PercentFormatter
+
+from analysis.documents.paper.plan import (
+    AGREED_PLAN,
+    TALKS,
+    PaperResults,
+)
+from analysis.documents.paper.selections import INCENTIVES, SELECTIONS, point_at, table_of
+from analysis.documents.paper.wording import WORDING
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
+from analysis.estimators import Row as EstimateRow
+from analysis.figures.estimates import COLOURS
+from analysis.figures.frame import (
+    BLUE,
+    GREEN,
+    GREY,
+    ORANGE,
+    PURPLE,
+    RED,
+    VIOLATOR_LINES,
+    house_style,
+    rendered,
+)
+from analysis.named_numbers import number_text
+from analysis.quantities import LASTS
+from analysis.results import Results
+from analysis.tables import cell, joined, varied
+from experiments.design import OBSERVE_ONLY
+from experiments.keys import VIOLATORS
+from experiments.scenario import UKRAINE_ACTS
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+
+KINDS: Mapping[str, str] = {
+    "shelling": "harassing fire, shelling",
+    "strikes": "deep strikes",
+    "incursions": "local incursions",
+    "attacks": "major attacks",
+}
+"""The label of each kind of violation, keyed by the quantity that measures its yearly rate."""
+ENDS: Mapping[str, tuple[str, float, str, str]] = {
+    " low": ("low end of the range", 0.14, BLUE, "o"),
+    " high": ("high end", -0.14, RED, "s"),
+    "": ("another decision rule", 0.0, "#000000", "D"),
+}
+"""The label, vertical offset, colour and marker of an assumption in the sensitivity figure, by its name's suffix."""
+CHOSEN: Mapping[str, tuple[str, str, str]] = {
+    "observe-only": (MONITORING_ONLY, GREY, "o"),
+    "ukraine-acts": (UKRAINE_ALONE, COLOURS[UKRAINE_ALONE], "P"),
+    "ad-hoc": ("negotiated after each breach", GREEN, "D"),
+    "multi-tier-europe": ("without the United States", "#56B4E9", "^"),
+    "multi-tier": ("the plan", BLUE, "o"),
+    "forward-tripwire": ("with the force on the line", RED, "s"),
+    "collective-defence": ("collective defence", PURPLE, "v"),
+}
+"""The label, colour and marker of each framework that the figures show."""
+REFERENCES: Mapping[str, dict[str, Any]] = {
+    MONITORING_ONLY: {"ls": ":", "lw": 0.9},
+    UKRAINE_ALONE: {"ls": "-", "lw": 0.5},
+}
+"""The line styles of the two baselines."""
+OPEN: Mapping[str, Any] = {"mfc": "white", "mew": 0.8}
+"""The hollow marker style used for the baseline "Ukraine alone"."""
+PREFERRED = "peace terms preferred to war"
+TALKED = (
+    (0, PREFERRED, "accepts_ukraine_with_response", "firm", "Ukraine", (BLUE, "-", "o")),
+    (0, PREFERRED, "accepts_russia_with_response", "firm", "firm Russia", (ORANGE, "-", "s")),
+    (0, PREFERRED, "accepts_russia_with_response", "flexible", "flexible Russia", (ORANGE, "--", "^")),
+    (1, "talks that agree", "agreed", "firm", "firm Russia", (GREEN, "-", "s")),
+    (1, "talks that agree", "agreed", "flexible", "flexible Russia", (GREEN, "--", "^")),
+    (1, "talks that agree", "agreed_with_troops", "flexible", "on troops (flexible)", (PURPLE, "--", "D")),
+)
+"""The curves in the figure on talks: panel, axis label, data column, Russia's stance, legend label and style."""
+
+type Seen = Iterator[str]
+"""The phrases that make up a figure's alternative text."""
+
+
+def draw_figures(studies: Mapping[str, Results], results: PaperResults) -> dict[str, bytes]:
+    """Render the paper's figures for the given studies, and return their SVG, PNG and PDF files by name."""
+    data: dict[str, Any] = dict(studies)
+    if studies.keys() >= results.plan.studies.keys() and results.is_stored(TALKS):
+        data[TALKS] = pd.read_csv(results.folder(TALKS) / "talks.csv")
+    files = (figure.render(data[figure.study]) for figure in FIGURES if figure.study in data)
+    return {name: content for each in files for name, content in each.items()}
+
+
+def _reliability(panels: Sequence[Axes], stored: Results) -> Seen:
+    """Plot survival and major attacks against the partners' reliability, with one curve per incentive to attack."""
+    measures = {"holds": "one-year survival", "attacks": "major attacks per year"}
+    for axes, (measure, label) in zip(panels, measures.items(), strict=True):
+        for name, look in VIOLATOR_LINES.items():
+            own = stored.levels[stored.levels["violator"] == name]
+            alone = own["arm"] == OBSERVE_ONLY
+            _curve(axes, own[~alone], measure, INCENTIVES[name], look)
+            acts = own["point"] == point_at(stored, {"reliability": 0.0}, "figure")
+            for (words, style), rows in zip(
+                REFERENCES.items(), (own[alone], own[acts & ~alone]), strict=True
+            ):
+                level = float(rows.iloc[0][measure])
+                axes.axhline(level, color=look[0], zorder=0, label=f"_{INCENTIVES[name]}, {words}", **style)
+        axes.set(ylabel=label, xlabel="reliability of partners")
+    _in_percent(panels[0].yaxis)
+    yield from _first_and_last(panels)
+    for words, style in REFERENCES.items():
+        panels[0].plot([], [], color=GREY, label=words, **style)
+
+
+def _displacement(panels: Sequence[Axes], stored: Results) -> Seen:
+    """Plot the yearly number of each kind of violation under the plan and both baselines."""
+    names = (OBSERVE_ONLY, UKRAINE_ACTS, AGREED_PLAN)
+    for axes, (key, words) in zip(panels, KINDS.items(), strict=True):
+        for place, name in enumerate(names):
+            label, colour, _ = CHOSEN[name]
+            row = table_of(stored).row(key, point_at(stored, {"framework": name}, "figure"))
+            text = number_text(row.estimate, 1 if row.estimate >= 10 else 2)
+            axes.bar(place, row.estimate, 0.7, color=colour, label=label)
+            axes.vlines(place, row.low, row.high, color="black", lw=0.9)
+            top = (place, float(np.nanmax([row.estimate, row.high])))
+            axes.annotate(text, top, (0, 2), textcoords="offset points", ha="center", fontsize=8)
+            yield f"{words}, {label}: {text} per year"
+        axes.set(title=words, xticks=[])
+        axes.margins(y=0.12)
+    panels[0].set_ylabel("Russian violations per year")
+
+
+def _deadlines(panels: Sequence[Axes], stored: Results) -> Seen:
+    """Plot the share of response deadlines missed, split by whether partners were asked before the deadline."""
+    table = pd.DataFrame(stored.study.rows()).astype(str)
+    for key in ("missed", "late"):
+        table[key] = [table_of(stored).row(key, point).estimate for point in table.index]
+    for axes, (commitments, rows) in zip(panels, table.groupby("commitments", sort=False), strict=True):
+        missed, late = rows["missed"].to_numpy(), (rows["missed"] * rows["late"]).to_numpy()
+        places = np.arange(len(rows))[::-1]
+        axes.barh(places, late, 0.6, color=BLUE, label="asked after the deadline")
+        rest: dict[str, Any] = {"color": ORANGE, "hatch": "//", "edgecolor": "white", "lw": 0}
+        axes.barh(places, missed - late, 0.6, late, label="asked in time", **rest)
+        axes.set_yticks(places, rows["verification"].to_list())
+        axes.set(title=f"commitments {commitments}", xlim=(0, 1.05 * table["missed"].max()))
+        _in_percent(axes.xaxis)
+    panels[0].set_ylabel("verification")
+    where = "commitments {commitments}, verification {verification}: {missed:.0%}"
+    return (where.format_map(row) for row in table.to_dict("records"))
+
+
+def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
+    """Plot the plan's gain in one-year survival at both ends of each assumption's range."""
+    names = [cell(row["assumption"]) for row in stored.study.rows()]
+    end_of = {name: next(end for end in ENDS if name.endswith(end)) for name in names}
+    ranges = [name.removesuffix(" low") for name in names if end_of[name] == " low"]
+    lines = {name: -k for k, name in enumerate([*ranges, *(name for name in names[1:] if not end_of[name])])}
+    for axes, violator in zip(panels, stored.tables, strict=True):
+        gains = {name: SELECTIONS["held"].row(stored.tables[violator], k) for k, name in enumerate(names)}
+        assumed = gains[names[0]]
+        axes.axvspan(assumed.low, assumed.high, color=GREY, alpha=0.2, lw=0)
+        axes.axvline(assumed.estimate, color=GREY, lw=0.8)
+        for name in names[1:]:
+            _, shift, colour, marker = ENDS[end_of[name]]
+            _interval(
+                axes,
+                gains[name],
+                lines[name.removesuffix(end_of[name])] + shift,
+                colour,
+                1,
+                marker=marker,
+                ms=3.5,
+            )
+        axes.set_title(INCENTIVES[violator])
+        for point, gain in _own_gains(stored, violator).items():
+            if point:
+                end = end_of[names[point]]
+                y = lines[names[point].removesuffix(end)] + ENDS[end][1]
+                axes.plot([gain], [y], ENDS[end][3], color=ENDS[end][2], ms=3.5, zorder=1.5, **OPEN)
+            else:
+                axes.axvline(gain, color=GREY, lw=0.8, ls=":")
+                yield f"{INCENTIVES[violator]}, {UKRAINE_ALONE}: {gain:.0%} as assumed"
+        labels = [WORDING["assumption-labels"].get(name, name) for name in lines]
+        axes.set_yticks([*lines.values()], labels if axes is panels[0] else [""] * len(lines))
+        axes.grid(axis="y", lw=0.3)
+        axes.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0, symbol=""))
+        least, most = (end(gains, key=lambda name: gains[name].estimate) for end in (min, max))
+        ends = (f"{gains[name].estimate:.0%} ({name})" for name in (least, most))
+        yield f"{INCENTIVES[violator]}: from {' to '.join(ends)}"
+    for label, _, colour, marker in ENDS.values():
+        panels[0].plot([], [], marker, color=colour, ms=3.5, label=label)
+    panels[0].plot([], [], "o:", color=GREY, ms=3.5, lw=0.8, label=UKRAINE_ALONE, **OPEN)
+
+
+def _own_gains(stored: Results, violator: str) -> dict[int, float]:
+    """Return the gain in survival of Ukraine alone over monitoring only, for each design point that has both."""
+    table = stored.tables[violator]
+    rows = {point: table.row(LASTS, point, MONITORING_ONLY, UKRAINE_ALONE) for point in table.points}
+    return {point: row.estimate for point, row in rows.items() if row.is_known}
+
+
+def _frameworks(panels: Sequence[Axes], stored: Results) -> Seen:
+    """Plot each framework's one-year survival against its risk of direct war, with one panel per incentive."""
+    table = stored.levels[stored.levels["arm"] != OBSERVE_ONLY]
+    for axes, violator in zip(panels, VIOLATORS, strict=True):
+        rows = table[table["violator"] == violator].set_index("framework")
+        for name, (label, colour, marker) in CHOSEN.items():
+            x, x_low, x_high = map(float, rows.loc[name, ["holds", "holds_low", "holds_high"]])
+            y, y_low, y_high = map(float, rows.loc[name, ["war", "war_low", "war_high"]])
+            axes.hlines(y, x_low, x_high, color=colour, lw=0.9)
+            axes.vlines(x, y_low, y_high, color=colour, lw=0.9)
+            axes.plot([x], [y], marker, color=colour, ms=5.5, label=label)
+        axes.set_title(INCENTIVES[violator])
+        _in_percent(axes.xaxis, axes.yaxis)
+    panels[0].set_ylabel("risk of direct war per year")
+    where = "{name}, {incentive}: {holds:.0%} last, risk {war:.1%}"
+    shown = table[table["framework"].isin(CHOSEN)].to_dict("records")
+    return (
+        where.format_map(
+            row | {"name": CHOSEN[row["framework"]][0], "incentive": INCENTIVES[row["violator"]]}
+        )
+        for row in shown
+    )
+
+
+def _talks(panels: Sequence[Axes], table: pd.DataFrame) -> Seen:
+    """Plot the packages that each side accepts and the talks that agree, by reliability and Russia's stance."""
+    where = varied(table)
+    table = joined(table).assign(value=where["reliability"].to_numpy())
+    for panel, y_label, column, stance, label, look in TALKED:
+        _curve(panels[panel], table[where["russia"].to_numpy() == stance], column, label, look)
+        panels[panel].set(ylabel=y_label, ylim=(0, 1), xlabel="reliability of partners")
+        _in_percent(panels[panel].yaxis)
+    return _first_and_last(panels)
+
+
+def _in_percent(*scales: Any) -> None:
+    for axis in scales:
+        axis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+
+
+def _interval(axes: Axes, estimate: EstimateRow, y: float, colour: str, lw: float, **marker: Any) -> None:
+    """Plot an estimate as a marker on a horizontal error bar."""
+    axes.hlines(y, estimate.low, estimate.high, color=colour, lw=lw)
+    axes.plot([estimate.estimate], [y], color=colour, ls="none", **marker)
+
+
+def _curve(axes: Axes, rows: pd.DataFrame, column: str, label: str, look: tuple[str, str, str]) -> None:
+    """Plot a column against the swept parameter, with its interval as a band."""
+    colour, dashes, marker = look
+    at, middle, low, high = (
+        joined(rows)[["value", column, f"{column}_low", f"{column}_high"]].astype(float).to_numpy().T
+    )
+    axes.fill_between(at, low, high, color=colour, alpha=0.15, lw=0)
+    axes.plot(at, middle, color=colour, ls=dashes, marker=marker, ms=3.2, lw=1.3, label=label)
+
+
+def _first_and_last(panels: Sequence[Axes]) -> Seen:
+    """Yield alternative text that gives the first and last point of each labelled curve."""
+    for axes in panels:
+        form = ".0%" if isinstance(axes.yaxis.get_major_formatter(), PercentFormatter) else ".2f"
+        for line in (line for line in axes.get_lines() if not str(line.get_label()).startswith("_child")):
+            (x, *_, to_x), (y, *_, to_y) = np.asarray(line.get_data(), np.float64)
+            what = f"{axes.get_ylabel()}, {str(line.get_label()).removeprefix('_')}"
+            yield f"{what}: {format(y, form)} at {x:g}, {format(to_y, form)} at {to_x:g}"
+
+
+@dataclass(frozen=True)
+class PaperFigure:
+    """The specification of a figure with panels side by side.
+
+    Attributes
+    ----------
+    name, study, title
+        The file name without its extension, the study that is plotted, and the title.
+    draw
+        A function that plots the results on the panels and yields alternative text.
+    panels, height
+        The number of panels, and their height in inches.
+    below
+        An x-axis label shared by all panels.
+    one_legend
+        Whether to show only the first panel's legend, above the whole figure.
+    """
+
+    name: str
+    study: str
+    title: str
+    draw: Callable[[Sequence[Axes], Any], Seen]
+    panels: int
+    height: float = 2.9
+    below: str = ""
+    same_y: bool = False
+    one_legend: bool = True
+
+    def render(self, data: Results | pd.DataFrame) -> dict[str, bytes]:
+        """Draw the figure and return its SVG, PNG and PDF files by name."""
+        with house_style():
+            figure = Figure(figsize=(7.0, self.height), layout="constrained")
+            grid: list[Any] = list(figure.subplots(1, self.panels, squeeze=False, sharey=self.same_y).flat)
+            seen = "; ".join(self.draw(grid, data))
+            layout: dict[str, Any] = {"frameon": False, "columnspacing": 1.2, "handlelength": 2.0}
+            if self.one_legend:
+                lines, labels = grid[0].get_legend_handles_labels()
+                figure.legend(
+                    lines, labels, loc="outside upper center", ncols=3 if len(labels) > 4 else 4, **layout
+                )
+            else:
+                for axes in grid:
+                    axes.legend(loc="lower center", bbox_to_anchor=(0.5, 1.0), ncols=2, **layout)
+            if self.below:
+                figure.supxlabel(self.below, fontsize=9)
+            return rendered(figure, self.name, self.title, seen)
+
+
+GAINED = "What the plan adds to one-year survival under other assumptions"
+POINTS = "gain in one-year survival over monitoring only, in percentage points"
+FIGURES = (
+    PaperFigure(
+        "reliability", "reliability", "Survival and major attacks against reliability", _reliability, 2
+    ),
+    PaperFigure("displacement", "frameworks", "Each kind of violation per year", _displacement, len(KINDS), 2.2),
+    PaperFigure(
+        "deadlines", "deadlines", "Deadlines missed", _deadlines, 2, 2.4, "share of deadlines missed", same_y=True
+    ),
+    PaperFigure("assumptions", "assumptions", GAINED, _assumptions, 2, 4.0, POINTS),
+    PaperFigure(
+        "frameworks", "frameworks", "One-year survival and the risk of direct war", _frameworks,
+        len(VIOLATORS), below="one-year survival", same_y=True,
+    ),
+    PaperFigure("commitment", TALKS, "Packages preferred to war, and talks that agree", _talks, 2, one_legend=False),
+)  # fmt: skip

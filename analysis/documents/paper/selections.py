@@ -1,0 +1,105 @@
+"""Select the estimates that the paper cites from a study's results."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from analysis.effects.deterrence import PARTS
+from analysis.estimate_table import ATTACKS, CHANGES, MONITORING_ONLY, OWN, EstimateTable
+from analysis.estimators import Row
+from analysis.quantities import CHOICES, COURSES, LASTS, QUIET, Quantity, describe_incentive
+from analysis.quantities import QUANTITIES as CATALOGUE
+from analysis.results import Results
+from analysis.results_folder import open_results, run_columns
+from analysis.tables import cell
+from environment.errors import BadInput, nearest
+from experiments.keys import VIOLATORS
+from experiments.storage.store import load
+
+
+class Selection(NamedTuple):
+    """Identifies an estimate at any design point by its quantity, the baseline subtracted from it, and its arm."""
+
+    key: str
+    baseline: str = ""
+    arm: str = OWN
+
+    @property
+    def quantity(self) -> Quantity:
+        """The underlying quantity, whether the estimate is a level, a difference or a relative change."""
+        return CATALOGUE[CHANGES.get(self.key, self.key)]
+
+    def row(self, table: EstimateTable, point: int) -> Row:
+        """Return the estimate at a design point."""
+        return table.row(self.key, point, self.baseline, self.arm)
+
+
+TABLED = ("effect", *PARTS)
+"""The deterrence effect and its components, which are read from `Results.primary`."""
+SELECTIONS: Mapping[str, Selection] = {
+    **{
+        key: Selection(key)
+        for key in ("holds", "war", LASTS, "kept", "missed", "late", QUIET, *CHOICES, *COURSES)
+    },
+    **{key: Selection(key) for key in ("shelling", "strikes", "incursions", "lesser", "retaliations")},
+    **{key: Selection(key, MONITORING_ONLY) for key in CHANGES},
+    "held": Selection(LASTS, MONITORING_ONLY),
+    "lasts-watched": Selection(LASTS, arm=MONITORING_ONLY),
+    "whole-risk": Selection("war-by"),
+    "attacks-a-year": Selection(ATTACKS),
+    "fire-rise": Selection("shelling-change", MONITORING_ONLY),
+}
+"""The estimates that ``paper.toml`` can request, keyed by the word used in the names of their numbers."""
+INCENTIVES = {name: describe_incentive(name, drawn=True) for name in VIOLATORS}
+"""Labels such as "high incentive" for each value of the setting ``violator``."""
+
+
+def known[T](kind: str, name: str, all_known: Mapping[str, T], where: str) -> T:
+    """Return ``all_known[name]``, or raise `BadInput` with the closest match."""
+    if name not in all_known:
+        raise BadInput(kind, name, "; ".join(all_known), where=where, nearest=nearest(name, all_known))
+    return all_known[name]
+
+
+def place(values: Mapping[str, Any]) -> str:
+    """Return the values of a design point as text."""
+    return ", ".join(f"{key}={cell(value)}" for key, value in values.items())
+
+
+def point_at(stored: Results, values: Mapping[str, Any], where: str) -> int:
+    """Return the number of the design point with these values; raise BadInput if the study has none."""
+    points = {place(dict(sorted(row.items()))): point for point, row in enumerate(stored.study.rows())}
+    return known("design point", place(dict(sorted(values.items()))), points, where)
+
+
+def table_of(stored: Results, violator: str | None = None) -> EstimateTable:
+    """Return a study's estimates for one level of Russia's incentive to attack, by default the main level."""
+    return known("violator", violator or next(iter(stored.tables)), stored.tables, stored.study.name)
+
+
+def pairs_of(stored: Results) -> int:
+    """Return the largest number of paired replications at a design point."""
+    return int(stored.primary["runs"].max())
+
+
+def runs_of(stored: Results) -> int:
+    """Return the number of runs of a study, including those of Ukraine alone."""
+    return len(stored.core_runs) + (0 if stored.without_partners is None else len(stored.without_partners))
+
+
+def open_study(folder: Path, quantities: Sequence[str]) -> Results:
+    """Load a stored study with the outcome columns that the given keys of `SELECTIONS` need.
+
+    Raises
+    ------
+    BadInput, CeasefireError
+        If the folder is not a results folder, or is incomplete or damaged.
+    """
+    stored = open_results(folder, strict=True)  # the paper also reads the stored tables
+    rows = [
+        known("quantity", each, SELECTIONS, stored.study.name) for each in quantities if each not in TABLED
+    ]
+    columns = run_columns(stored.study, *(column for row in rows for column in row.quantity.columns))
+    return Results.from_runs(stored.study, load(folder, columns), stored.without_partners(), stored)

@@ -1,0 +1,122 @@
+"""Draw a report's figures, each with a caption and alternative text."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+import pandas as pd
+
+from analysis.documents.rendering import Drawing
+from analysis.documents.report.report_data import ComparedArms, ReportContext, typical_points
+from analysis.effects.spread import draw_spread, notable_runs
+from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE
+from analysis.figures.estimates import NAME, draw_estimates
+from analysis.figures.maps import draw_study_maps
+from analysis.figures.survival import draw_incidence
+from analysis.figures.sweep import draw_study, marks_of
+from analysis.figures.talks import draw_talks
+from analysis.quantities import describe_key
+from analysis.survival.curves import ending_curves
+from experiments.storage.copied_files import original_bytes
+
+
+def drawings(data: ReportContext) -> list[Drawing]:
+    """Draw and return all figures of a report, with the main figure first."""
+    if data.stored.sampled:
+        return list(_stored(data))
+    if data.talks is not None:
+        figures = [_talks(data, data.talks)]
+    else:
+        figures = [*_estimates(data), _map(data), _effect(data), *_single_points(data)]
+    return [figure for figure in figures if figure.files]
+
+
+def _stored(data: ReportContext) -> Iterator[Drawing]:
+    """Yield the figures stored in a sampled study's results folder, skipping any that fail their checksum."""
+    figures: dict[str, dict[str, bytes]] = {}
+    for name, entry in sorted(data.stored.entries.items()):
+        path = data.stored.folder / name
+        if name.startswith("figures/") and data.stored.has_intact(name):
+            drawn = original_bytes(name, path.read_bytes(), entry["sha256"])
+            figures.setdefault(path.stem, {})[path.name] = drawn or b""
+    for stem, files in figures.items():
+        if f"{stem}.svg" in files:
+            yield Drawing(stem, data.caption(), files)
+
+
+def _estimates(data: ReportContext) -> Iterator[Drawing]:
+    """Yield the main figure of the sweep, which plots the main table."""
+    if data.has_estimates:
+        wording = data.results.wording
+        yield Drawing(NAME, data.caption(interval=f"{wording.interval_name}s"), draw_estimates(wording))
+
+
+def _effect(data: ReportContext) -> Drawing:
+    study, files = data.study, draw_study(data.results, data.caption(), data.theory)
+    caption = (
+        f"Outcome: {describe_key(study.outcomes[0])}. Effect = 1 - framework / monitoring only, on the same "
+        "random numbers."
+    )
+    return Drawing("effect", data.caption(caption), files)
+
+
+def _map(data: ReportContext) -> Drawing:
+    files = draw_study_maps(data.results, data.caption(), data.theory)
+    return Drawing(
+        "map",
+        data.caption("A cease-fire lasts as long as it is in force, even if attacks occur and are halted."),
+        files,
+    )
+
+
+def _talks(data: ReportContext, table: pd.DataFrame) -> Drawing:
+    study = data.study
+    caption = (
+        "A party accepts a package of terms if it prefers the package to continued war. Package values are simulated "
+        "once per design point, and the intervals omit their error."
+    )
+    files = draw_talks(table, data.caption(), study.figure.x_label, marks_of(study))
+    return Drawing("zone", data.caption(caption), files)
+
+
+def _single_points(data: ReportContext) -> Iterator[Drawing]:
+    """Yield the figures of how cease-fires end and how the outcome varies between runs, for typical design points."""
+    points = typical_points(data)
+    if points:
+        yield _incidence(data, points)
+        yield _spread(data, points[-1])
+
+
+def _incidence(data: ReportContext, points: Sequence[ComparedArms]) -> Drawing:
+    horizon = data.horizons[int(points[0].row["point"])]
+    own, *others = (data.results.table.points[int(point.row["point"])].arms for point in points)
+    arms = {_label(data, points[0]): own[OWN]}
+    arms |= {name: own[name] for name in (MONITORING_ONLY, UKRAINE_ALONE) if name in own}
+    arms |= {_label(data, point): other[OWN] for point, other in zip(points[1:], others, strict=True)}
+    curves = {label: ending_curves(arm.runs, horizon) for label, arm in arms.items()}
+    caption = "Cumulative incidence of each ending, with pointwise intervals."
+    if others:
+        caption += " The design points are those with the largest and the median effect."
+    return Drawing("incidence", data.caption(caption), draw_incidence(curves, data.caption()))
+
+
+def _spread(data: ReportContext, point: ComparedArms) -> Drawing:
+    outcome = data.study.outcomes[0]
+    arms = [
+        (label, runs[outcome].to_numpy(float))
+        for label, runs in ((_label(data, point), point.full), (MONITORING_ONLY, point.control))
+    ]
+    marked = notable_runs(point.full, point.control, outcome)
+    caption = "Cumulative distribution over runs, at the design point with the median effect; "
+    caption += "numbered markers are the single runs listed below."
+    return Drawing(
+        "spread", data.caption(caption), draw_spread(arms, marked, describe_key(outcome), data.caption())
+    )
+
+
+def _label(data: ReportContext, point: ComparedArms) -> str:
+    title = data.naming.title_at(int(point.row["point"]))
+    if data.study.varied() == ("framework",):
+        return title
+    place = data.naming.place_words(point.row)
+    return place if "framework" in data.study.varied() else f"{title}, {place}"
