@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
-from analysis.documents.report.report_data import ReportContext, report_context
 from analysis.documents.report.replay import ReplayCommands
+from analysis.documents.report.report_data import ReportContext, report_context
 from analysis.point_columns import with_cells
 from compat.study_tables import StudyTables
 

@@ -140,9 +140,16 @@ def findings_page() -> str:
         lambda found: f'<img src="{_data_address("image/png", (FINDINGS.parent / found[1]).read_bytes())}"',
         body,
     )
+    body = re.sub(
+        r'<a href="([^":]+/([^"/]+\.csv))"',
+        lambda found: (
+            f'<a download="{found[2]}" href="{_data_address("text/csv", (FINDINGS.parent / found[1]).read_bytes())}"'
+        ),
+        body,
+    )
     style = (ROOT / "analysis" / "documents" / "page.css").read_text("utf-8")
     return (
         '<!doctype html>\n<html lang="en"><meta charset="utf-8"><title>Findings of Ceasefire</title>'
         '<meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">'
-        f"<style>{style}img {{ max-width: 100%; }} details {{ overflow-x: auto; }}</style><main>{body}</main></html>\n"
+        f"<style>{style}img {{ max-width: 100%; }} table {{ display: block; overflow-x: auto; }}</style><main>{body}</main></html>\n"
     )

@@ -58,16 +58,25 @@ def downloads_section(paper: Paper, results: PaperResults, links: Mapping[str, s
         (link(name), stored.study.title, f"`{results.plan.studies[name].source}`")
         for name, stored in paper.studies.items()
     )
-    others = (
-        (link(name), about["about"]) for name, about in TEXTS["downloads"].items() if f"{name}.csv" in links
-    )
+
+    def listed(check: str | None) -> str:
+        return "\n".join(
+            f"- {link(name)}: {about['about']}."
+            for name, about in TEXTS["downloads"].items()
+            if f"{name}.csv" in links
+            and check == (about["study"] if about.get("study") in TEXTS["checks"] else None)
+        )
+
     parts = [
         "## Tables",
         TEXTS["studies"],
         text_table(("File", "Study", "Argument of `ceasefire sweep`"), "l", studies).text("github"),
         TEXTS["other_tables"],
-        text_table(("File", "Contents"), "l", others).text("github"),
+        listed(None),
     ]
+    for name, check in TEXTS["checks"].items():
+        if summary := paper.text(*check["claims"]):
+            parts += [f"### {check['title']}", f"{summary} See [validation](validation.md).", listed(name)]
     return "\n\n".join(parts)
 
 

@@ -6,7 +6,7 @@ We calibrated #count("fitted") of the model's #count("parameters") parameters to
 partners. The held-out patterns and directional tests below keep the calibrated parameters at their default values.
 
 #if there("validation") [
-  *Held-out patterns.* The patterns in @tab-patterns were not used in calibration. The test is not blind, however. An earlier version of the model
+  *Held-out patterns.* #claim("patterns") @tab-patterns lists the held-out ones. The test is not blind, however. An earlier version of the model
   did not match the historical effect of armed peacekeepers, and we then added mechanisms that we knew would change that result. #claim("forces") #claim("observers")
   #claim("shape") #claim("alive")
 

@@ -1,4 +1,4 @@
-"""Briefings and annexes from invented numbers, which choose their sentences; Shapley values; precomputed briefings."""
+"""Test briefings and annexes on invented numbers, Shapley values, and the precomputed briefings."""
 
 from __future__ import annotations
 
@@ -82,7 +82,7 @@ def answer_to(key: str, **given: Any) -> Any:
 
 
 def page_of(assessment: Assessment | None, monkeypatch: pytest.MonkeyPatch) -> str:
-    """The page of a briefing, made where Typst is not installed."""
+    """Return the HTML of a briefing that is built without Typst."""
     monkeypatch.setattr("analysis.documents.briefing.briefing_files.has_typst", lambda: False)
     files = briefing_files(briefing_of(assessment=assessment, **OVER_SETS))
     assert set(files) == {"brief.html", "numbers.json", "numbers.tex", "tables/brief.csv"}
@@ -191,7 +191,7 @@ def test_a_briefing_has_the_three_arms_of_compare(name):
     assert arms(study) == arms(comparison) and len(arms(study)) == 3
 
 
-def test_loopholes_of_what_cannot_be_solved_are_not_known():
+def test_an_unsolvable_scenario_has_no_list_of_loopholes():
     assert loopholes(resolve(settings={"verification.attempts": 2, "monitoring.night": 0.5})) is None
 
 
@@ -203,7 +203,7 @@ def test_an_assessment_reads_back():
 
 
 @pytest.mark.parametrize("question", WORDS["question"], ids=lambda question: str(question["key"]))
-def test_an_interval_decides_on_which_side_of_a_mark_a_number_lies_and_each_side_has_its_sentence(question):
+def test_each_position_of_the_interval_gives_a_different_answer(question):
     name, mark = question["quantity"], question["mark"]
     sides = {
         ABOVE: (2, 1.5, 2.5),
@@ -243,10 +243,10 @@ HIGH, LOW, HALF = (0.8, 0.7, 0.9), (0.2, 0.1, 0.3), (0.5, 0.4, 0.6)
         ((0.27, 0.21, 0.36), LOW, HIGH, "once the reliability of partners is at least"),
         ((0.9, 0.7, 1.0), LOW, HALF, "not certain that even full reliability is enough"),
         (NONE, HIGH, HIGH, "even if the reliability of partners is only 5%"),
-        (NONE, LOW, HIGH, "cannot be named with these runs"),
+        (NONE, LOW, HIGH, "cannot be estimated from these runs"),
         (NONE, LOW, LOW, "do not fall by half"),
-        (NONE, LOW, HALF, "whether that is half is not certain"),
-        (NONE, NONE, NONE, "these runs are too few to name"),
+        (NONE, LOW, HALF, "which may be more or less than half"),
+        (NONE, NONE, NONE, "these runs are too few to estimate"),
     ],
 )
 def test_a_reliability_is_named_only_where_it_is_reached(reach, few, full, expected):
@@ -279,7 +279,7 @@ SAFER = {"war_changes": {"repeated breaches": (-0.003, -0.004, -0.002)}}
             "change",
             "is within Monte Carlo",
         ),
-        ({}, "breach", "facts", "A day of shelling or worse reaches that mark; harassing fire alone"),
+        ({}, "breach", "facts", "A day of shelling or worse counts as a breach; harassing fire alone"),
         (
             {"settings": {"framework.breach.materiality": 0.5}},
             "breach",
@@ -342,7 +342,7 @@ def test_forces_that_may_not_fight_have_no_risk_of_war(tmp_path):
         ("ukraine-acts", {"framework.deployment.on_line": True}, set()),
     ],
 )
-def test_what_a_briefing_rules_out_is_what_no_run_has(framework, settings, expected):
+def test_events_that_a_briefing_rules_out_never_occur_in_runs(framework, settings, expected):
     made = briefing_of(framework, settings | STRONGLY)
     runs = simulate_many(made.scenario, 1, range(20))
     absent = {
@@ -367,7 +367,7 @@ def test_a_wide_interval_is_not_reported_as_close_to_the_mark(question):
     assert "about" not in (answer.answer + answer.depends).lower()
 
 
-def test_an_undecided_type_of_violator_does_not_show_that_the_conclusion_depends_on_it():
+def test_an_inconclusive_incentive_is_not_reported_as_a_dependence():
     assert answer_to("war", war_strongly=(0.008, 0.002, 0.02)).depends.startswith("By incentive")
     assert answer_to("war", **RISKY).depends.startswith("The conclusion depends on Russia's incentive")
 
@@ -389,10 +389,10 @@ def test_sentences_stay_true_for_missing_tiny_and_negative_numbers():
 
 def test_fire_is_exchanged_only_where_a_tier_is_triggered():
     first = answer_to("forces").facts[0]
-    assert "coordinated strikes" in first and "in answer to a major attack by" in first
+    assert "coordinated strikes" in first and "in response to a major attack:" in first
 
 
-def test_every_blank_in_the_words_is_a_quantity_or_known():
+def test_every_placeholder_in_the_templates_is_defined():
     text = str(WORDS | {"page": "", "sure": ""})
     names = {name.partition(":")[0] for name in re.findall(r"\{([a-z][a-z.: -]*)\}", text)}
     known = {"reach-kept", "model", "subject", "added", "times", "reach", "spared", "strength", "build-up"}
@@ -419,7 +419,7 @@ def test_quantities_agree_with_a_calculation_by_hand():
     assert estimate_change(QUANTITIES["comes"], part, part) == Estimate(0.0, 0.0, 0.0, 0.0)
 
 
-def test_intervals_that_hold_together_are_wider_than_one_alone():
+def test_simultaneous_intervals_are_wider_than_single_ones():
     fire = np.random.default_rng(1).poisson(3.0, (2, 200))
     after, before = (
         Arm({"replication": np.arange(200), "exchanges": each, "days_survived": np.full(200, 365.0)})
@@ -430,13 +430,11 @@ def test_intervals_that_hold_together_are_wider_than_one_alone():
     assert many.low < one.low < one.high < many.high
 
 
-# -- annexes ---------------------------------------------------------------------------------------
-
 NO_INTERVAL = (0.01, math.nan, math.nan)
 
 
 def printed_annex(held: dict[str, Any], war: dict[str, Any]) -> tuple[str, dict[str, list[str]]]:
-    """The annex on parts as printed, from changes by case in the chance of holding and the risk of war."""
+    """Return the first sentence and the cells of the annex "parts", given changes in survival and in the risk of war."""
     rows = {(name, "marginally", AGREED): row_of(0.5, 0.4, 0.6) for name in ("holds", "war")}
     for name, changes in (("holds", held), ("war", war)):
         for case, ends in changes.items():
@@ -469,7 +467,7 @@ def test_changes_show_their_sign_and_unknown_ones_a_dash():
         (
             (0.1, 0.05, 0.2),
             (-0.01, -0.02, -0.005),
-            "with this: without tier 2, by 1.00 percentage points [0.50, 2.00]",
+            "in the case “without tier 2”, by 1.00 percentage points [0.50, 2.00]",
         ),
         ((-0.1, -0.2, 0.1), (-0.01, -0.02, -0.005), "survival is within"),
         ((-0.1, -0.2, 0.1), NO_INTERVAL, "no change moves one-year survival"),
@@ -479,17 +477,14 @@ def test_the_first_sentence_of_an_annex_follows_its_numbers(held, war, expected)
     assert expected in printed_annex({"without tier 2": held}, {"without tier 2": war})[0]
 
 
-# -- Shapley values --------------------------------------------------------------------------------
-
-
 def game(worth, measures, noise=0.0):
-    """Outcomes of every coalition: 10 less what its members prevent together, the same luck in all."""
-    luck = np.random.default_rng(1).normal(0, noise, 400)
+    """Return outcomes for each subset of measures: 10 minus the subset's value, plus noise that all subsets share."""
+    shared_noise = np.random.default_rng(1).normal(0, noise, 400)
     groups = [order[:size] for order in orders(measures) for size in range(measures + 1)]
-    return {coalition(members, measures): 10 - worth(frozenset(members)) + luck for members in groups}
+    return {coalition(members, measures): 10 - worth(frozenset(members)) + shared_noise for members in groups}
 
 
-def test_coalitions_set_what_does_not_work_to_zero():
+def test_inactive_measures_are_set_to_zero():
     cases = coalitions(["sanctions", "military_support"], ["denial"])
     assert cases[AGREED] == {}
     assert cases["measures 00"] == {"measures.sanctions.denial": 0.0, "measures.military_support.denial": 0.0}
@@ -531,11 +526,8 @@ def test_errors_of_shares_are_clustered_by_block():
     assert math.isnan(few.low)
 
 
-# -- precomputed briefings -------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("name", frameworks.shipped())
-def test_every_shipped_framework_has_a_briefing_of_this_model(name):
+def test_every_built_in_framework_has_a_current_precomputed_briefing(name):
     again = f"`python -m analysis.documents.briefing.shipped {name}` simulates it again"
     made = shipped.load(name)
     assert made is not None, again
@@ -598,17 +590,17 @@ def test_the_figure_of_a_briefing_names_the_reliability_that_halves_attacks(monk
     assert "reliability of 27% prevent half" in titles[0] and "prevent 80% of the attacks" in titles[1]
 
 
-def test_shipped_briefings_are_small():
+def test_precomputed_briefings_are_small():
     files = list(shipped.FOLDER.iterdir())
     assert {path.stem for path in files} == set(frameworks.shipped())
     assert sum(path.stat().st_size for path in files) < 300_000
 
 
-def test_shipped_numbers_read_back_are_those_that_were_written():
+def test_a_precomputed_briefing_survives_a_round_trip():
     assert shipped.text_of(shipped.load("none")) == (shipped.FOLDER / "none.json").read_text("utf-8")
 
 
-def test_shipped_numbers_of_another_version_are_not_used(monkeypatch):
+def test_a_precomputed_briefing_of_another_model_version_is_ignored(monkeypatch):
     monkeypatch.setattr(shipped, "SEMANTICS", SEMANTICS + 1)
     assert shipped.load("multi-tier") is None
     assert shipped.load("../data/multi-tier") is None

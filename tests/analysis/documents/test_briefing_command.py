@@ -1,7 +1,8 @@
-"""``ceasefire brief`` from end to end: files, numbers that trace to their runs, other settings, other sentences."""
+"""Test ``ceasefire brief`` from end to end: its files, traceable numbers and settings."""
 
 from __future__ import annotations
 
+import doctest
 import html
 import json
 import re
@@ -10,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from analysis.documents.briefing import result
 from analysis.documents.briefing.annexes import ANNEXES, annex_studies
 from analysis.documents.briefing.briefing_files import write_briefing
 from analysis.documents.briefing.cases import brief_study
@@ -20,19 +22,34 @@ from api.precomputed_briefings import simulate
 from api.sweeps import comparison
 from environment.errors import BadInput
 from environment.frameworks import load, shipped
+from experiments import sweep
 from experiments.scenario import partner_tiers
 from experiments.storage.folder import store_file
 from experiments.storage.layout import ASSESSMENT
 from experiments.sweep import design_of
 from tests.support.command_line import ceasefire
+from tests.support.small_sweep import run_here
 
 FRAMEWORKS = Path(__file__).parents[3] / "environment" / "data" / "frameworks"
 
 
 @pytest.fixture(autouse=True)
 def _solved(monkeypatch):
-    """Solving a framework takes a minute, and has tests of its own."""
+    """Replace the search for loopholes, which takes a minute and is tested elsewhere."""
     monkeypatch.setattr("api.briefings.loopholes", lambda _: ["Stay below the threshold."])
+
+
+@pytest.fixture
+def in_process(monkeypatch):
+    """Simulate in the test's process, because worker processes take seconds to start."""
+    monkeypatch.setattr(sweep, "run_rounds", run_here)
+
+
+@pytest.fixture
+def headline_only(monkeypatch):
+    """Simulate only the framework as agreed, for a test that reads no other case."""
+    for others in ("CHANGES", "RELIABLE"):
+        monkeypatch.setattr(f"analysis.documents.briefing.cases.{others}", {})
 
 
 @pytest.fixture(scope="module")
@@ -45,59 +62,61 @@ def test_a_briefing_is_written_traced_and_reused(place, monkeypatch):
     first = ceasefire("brief", "--runs", "20", "--out", "out", "--format", "json")
     assert first.exit_code == 0, first.output
     assert "Simulating" in first.stderr
-    (said,) = json.loads(first.stdout)
-    assert said["loopholes"] and "too few for an interval over parameter sets" in said["likely"]
+    (output,) = json.loads(first.stdout)
+    assert output["loopholes"] and "too few for an interval over parameter sets" in output["likely"]
     page = (place / "out" / "brief.html").read_text("utf-8")
-    assert all(answer["question"] in page for answer in said["answers"])
+    assert all(answer["question"] in page for answer in output["answers"])
     assert (
         "http" not in page.replace("http-equiv", "").replace("http://www.w3.org", "")
         and "<script" not in page
     )
     assert (place / "out" / "brief.pdf").read_bytes().startswith(b"%PDF")
-    assert set(json.loads((place / "out" / "numbers.json").read_text())) == set(said["numbers"])
-    assert (place / "out" / "numbers.csv").read_text().count("\n") == len(said["numbers"]) + 1
+    assert set(json.loads((place / "out" / "numbers.json").read_text())) == set(output["numbers"])
+    assert (place / "out" / "numbers.csv").read_text().count("\n") == len(output["numbers"]) + 1
 
     names = [
         name
-        for name in said["numbers"]
+        for name in output["numbers"]
         if name.endswith(".as-agreed") or "reach" in name or "change-war" in name
     ]
     for name in (names[0], next(each for each in names if "change" in each), names[-1]):
         traced = ceasefire("trace", name)
         assert traced.exit_code == 0 and "EQUAL" in traced.output.upper(), traced.output
         assert "NOT EQUAL" not in traced.output
-    assert ceasefire("verify", said["folder"]).exit_code == 0
+    assert ceasefire("verify", output["folder"]).exit_code == 0
 
     earlier = {"draws": {"holds": {"values": [0.5, 0.9], "error": 0.01}}, "loopholes": ["Known before."]}
-    store_file(Path(said["folder"]), ASSESSMENT, json.dumps(earlier).encode())
+    store_file(Path(output["folder"]), ASSESSMENT, json.dumps(earlier).encode())
     short = ceasefire("brief", "--runs", "20")
     assert short.exit_code == 0 and "Simulating" not in short.stderr
-    assert f"{round(100 * said['best_guesses']['holds']['best'])}% of cease-fires last a year" in short.stdout
-    assert len(short.stdout.splitlines()) < 25 and said["answers"][0]["question"] not in short.stdout
+    assert (
+        f"{round(100 * output['best_guesses']['holds']['best'])}% of cease-fires last a year" in short.stdout
+    )
+    assert len(short.stdout.splitlines()) < 25 and output["answers"][0]["question"] not in short.stdout
     again = ceasefire("brief", "--runs", "20", "--all")
-    assert all(answer["question"] in again.stdout for answer in said["answers"])
-    assert "Known before." in again.stdout and ceasefire("verify", said["folder"]).exit_code == 0
+    assert all(answer["question"] in again.stdout for answer in output["answers"])
+    assert "Known before." in again.stdout and ceasefire("verify", output["folder"]).exit_code == 0
 
 
+@pytest.mark.usefixtures("in_process", "no_pdf")
 def test_a_simulation_that_stores_nothing_gives_the_same_numbers(place, monkeypatch):
     monkeypatch.chdir(place)
-    (said,) = json.loads(ceasefire("brief", "observe-only", "--runs", "20", "--format", "json").stdout)
+    (output,) = json.loads(ceasefire("brief", "observe-only", "--runs", "20", "--format", "json").stdout)
     made = simulate(brief_study("observe-only", {}, 20, 1)).numbers
     simulated = {name: number.as_json() for name, number in made.items()}
-    assert simulated == {name: said["numbers"][name] | {"replay": []} for name in simulated}
+    assert simulated == {name: output["numbers"][name] | {"replay": []} for name in simulated}
     assert all(
         ".change-" in name and ".marginally." not in name
-        for name in said["numbers"].keys() - simulated.keys()
+        for name in output["numbers"].keys() - simulated.keys()
     )
 
 
 @pytest.mark.parametrize(("runs", "fixed"), [(80, False), (20, True)])
+@pytest.mark.usefixtures("in_process", "headline_only", "no_pdf")
 def test_the_headline_equals_that_of_compare(runs, fixed, place, monkeypatch):
     monkeypatch.chdir(place)
-    for others in ("CHANGES", "RELIABLE"):  # the headline needs none of these cases
-        monkeypatch.setattr(f"analysis.documents.briefing.cases.{others}", {})
     words = f"--runs {runs} --seed 3 --set violator=strongly".split() + ["--fixed-parameters"] * fixed
-    (said,) = json.loads(ceasefire("brief", *words, "--format", "json").stdout)
+    (output,) = json.loads(ceasefire("brief", *words, "--format", "json").stdout)
     ours = brief(runs=runs, seed=3, violator="strongly", fixed_parameters=fixed)
     study = comparison(("multi-tier",), {"violator": "strongly"})
     theirs = results_in_memory(study.model_copy(update={"runs": runs, "seed": 3, "fixed_parameters": fixed}))
@@ -107,19 +126,27 @@ def test_the_headline_equals_that_of_compare(runs, fixed, place, monkeypatch):
     printed = [row[1:3] + row[4:] for row in ours.answer().rows], [row[1:] for row in theirs.answer().rows]
     mine, compared = (re.findall(r"[-+]?[\d.]+%?", " ".join(map(" ".join, rows))) for rows in printed)
     assert mine == compared and len(mine) >= 9
-    assert said["basis"] == theirs.basis and Path(said["folder"]) == ours.folder.parent
+    assert output["basis"] == theirs.basis and Path(output["folder"]) == ours.folder.parent
 
     draws = json.loads((ours.folder.parent / ASSESSMENT).read_text("utf-8"))["draws"]
     if fixed:
-        assert said["best_guesses"] == {} and draws is None
+        assert output["best_guesses"] == {} and draws is None
         return
     for row in theirs.likely().itertuples():
-        means = said["best_guesses"][row.quantity]
+        means = output["best_guesses"][row.quantity]
         assert means["best"] == row.best and draws[row.quantity]["best"] == pytest.approx(row.best, rel=1e-5)
     traced = ceasefire(
-        "trace", "brief-multi-tier.posterior-added.strongly.as-agreed", "--report", said["folder"]
+        "trace", "brief-multi-tier.posterior-added.strongly.as-agreed", "--report", output["folder"]
     )
     assert traced.output.endswith(": equal\n"), traced.output
+
+
+@pytest.mark.usefixtures("in_process", "no_pdf")
+def test_the_docstring_examples_of_briefings_run(place, monkeypatch):
+    monkeypatch.chdir(place)
+    (example,) = doctest.DocTestFinder().find(brief, globs={})
+    assert doctest.DocTestRunner().run(example, clear_globs=False) == (0, 3)
+    assert doctest.testmod(result, extraglobs=example.globs) == (0, 9)
 
 
 def test_the_library_names_a_wrong_argument():
@@ -148,13 +175,14 @@ def test_a_briefing_of_model_version_7_opens_with_its_numbers(tmp_path):
     assert "at fixed parameters" in page and "model version 7" in page and "calibrated" not in page
 
 
+@pytest.mark.usefixtures("in_process", "headline_only", "no_pdf")
 def test_another_setting_gives_another_answer(place, monkeypatch):
     monkeypatch.chdir(place)
     words = ("--runs", "20", "--fixed-parameters", "--all", "--set")
     kept = ceasefire("brief", *words, "reliability=0.95").stdout
     broken = ceasefire("brief", *words, "reliability=0.1").stdout
-    assert "More often than not: partners answer" in kept
-    assert "Not reliably: partners answer only" in broken
+    assert "More often than not: partners respond to" in kept
+    assert "Not reliably: partners respond to only" in broken
     assert "at fixed parameters (20 runs each" in " ".join(kept.split())
 
 
@@ -182,19 +210,20 @@ def test_annexes_of_every_framework_can_be_simulated(name):
         assert len(design_of(studies[key]).points) == len(studies[key].named["case"]) > 5
 
 
+@pytest.mark.usefixtures("in_process", "headline_only")
 def test_a_full_briefing_has_annexes_whose_numbers_trace(place, monkeypatch):
     monkeypatch.chdir(place)
     done = ceasefire("brief", "article-5", "--full", "--runs", "20", "--out", "full", "--format", "json")
     assert done.exit_code == 0, done.output
     assert "the same command resumes" in done.stderr
-    (said,) = json.loads(done.stdout)
-    assert [table["key"] for table in said["annexes"]] == [*ANNEXES]
+    (output,) = json.loads(done.stdout)
+    assert [table["key"] for table in output["annexes"]] == [*ANNEXES]
     page = (place / "full" / "brief.html").read_text("utf-8")
     assert "an unknown number" not in page + done.stdout
-    assert all(table["title"] in html.unescape(page) for table in said["annexes"])
+    assert all(table["title"] in html.unescape(page) for table in output["annexes"])
     names = [
         name
-        for name in said["numbers"]
+        for name in output["numbers"]
         if name.startswith(("brief-article-5-term", "brief-article-5-shares"))
     ]
     for name in (names[0], names[-1]):
@@ -202,14 +231,15 @@ def test_a_full_briefing_has_annexes_whose_numbers_trace(place, monkeypatch):
         assert traced.exit_code == 0 and "NOT EQUAL" not in traced.output.upper(), traced.output
 
 
+@pytest.mark.usefixtures("in_process", "headline_only")
 def test_text_of_a_users_file_stays_text(place, monkeypatch):
     monkeypatch.chdir(place)
     title = "<script>alert(1)</script> #strong[x] {holds} $x$"
-    law = (FRAMEWORKS / "observe-only.toml").read_text("utf-8")
-    law = re.sub(
-        "(?m)^title = .*$", lambda _: f'title = "{title}"', law.replace('"observe-only"', '"mine"', 1)
+    source = (FRAMEWORKS / "observe-only.toml").read_text("utf-8")
+    source = re.sub(
+        "(?m)^title = .*$", lambda _: f'title = "{title}"', source.replace('"observe-only"', '"mine"', 1)
     )
-    (place / "mine.toml").write_text(law, "utf-8")
+    (place / "mine.toml").write_text(source, "utf-8")
     done = ceasefire("brief", "mine.toml", "--runs", "20", "--out", "mine")
     assert done.exit_code == 0 and done.stdout.startswith(title), done.output
     page = (place / "mine" / "brief.html").read_text("utf-8")

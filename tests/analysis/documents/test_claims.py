@@ -1,4 +1,4 @@
-"""Claims of paper, page and README follow the numbers: the plan helps, does harm, or nothing can be shown."""
+"""Test that claims choose the right sentence when the plan helps, does harm or has no clear effect."""
 
 import math
 import re
@@ -33,7 +33,7 @@ def test_every_claim_has_a_sentence_for_any_numbers(kind):
         assert "n/a" not in text, text
 
 
-HELPS = r"The partners’ contribution is \d|partners provide|fewer major attacks|reliable ones help more"
+HELPS = r"the partners add \d|partners provide|fewer major attacks|reliable ones help more"
 HARMS = r"fewer cease-fires last|more frequent under the plan|lower survival|do not raise"
 
 
@@ -46,12 +46,12 @@ def test_sentences_follow_the_sign_of_the_results(kind, right, wrong):
 
 
 @pytest.mark.parametrize("kind", ["unclear", "unknown"])
-def test_nothing_is_claimed_that_cannot_be_shown(kind):
+def test_inconclusive_results_give_inconclusive_sentences(kind):
     found = made_paper(kind)
     about_levels = ("price-lead", "month-lead")
     leads = (name for name in CLAIMS if name.endswith("-lead") and name not in about_levels)
     for name in ("answer-holds", *leads):
-        assert re.search(r"\bnot shown\b|\bshown to\b", found.text(name)), found.text(name)
+        assert re.search(r"\bno clear\b", found.text(name)), found.text(name)
 
 
 def test_the_headline_gives_levels_then_the_contribution_with_its_named_interval():
@@ -84,7 +84,7 @@ def test_a_conclusion_that_depends_on_an_assumption_names_it():
     assert "−20 points [−30, −10]" in text and "+20 points [10, 30]" in text
 
 
-def said(claim: str, **ends: tuple[float, float]) -> str:
+def sentence_with(claim: str, **ends: tuple[float, float]) -> str:
     """Return a claim's sentence when some numbers, named with underscores for dots, have these intervals."""
     numbers = made_numbers("unclear")
     for key, (low, high) in ends.items():
@@ -95,31 +95,32 @@ def said(claim: str, **ends: tuple[float, float]) -> str:
 
 def test_two_clauses_explain_the_risk_of_collective_defence_only_as_far_as_they_remove_it():
     extra = {"collective_risk": (0.003, 0.005)}
-    assert "explain the extra risk" in said("collective-cause", **extra, collective_both=(-0.005, -0.003))
-    assert "explain part of" in said("collective-cause", **extra, collective_both=(-0.002, -0.001))
-    assert "explain" not in said("collective-cause", **extra, collective_both=(-0.002, 0.001))
+    assert "explain the extra risk" in sentence_with(
+        "collective-cause", **extra, collective_both=(-0.005, -0.003)
+    )
+    assert "explain part of" in sentence_with("collective-cause", **extra, collective_both=(-0.002, -0.001))
+    assert "explain" not in sentence_with("collective-cause", **extra, collective_both=(-0.002, 0.001))
 
 
 def test_timing_is_named_as_the_cause_if_the_delay_removes_most_of_the_risk_and_the_veto_none():
     ends = {"collective_risk": (0.003, 0.005), "collective_delay": (-0.004, -0.002)}
-    assert "mainly from timing" in said("collective-cause", **ends, collective_veto=(-0.002, 0.002))
-    assert "mainly from timing" not in said("collective-cause", **ends, collective_veto=(-0.004, -0.002))
+    assert "mainly from timing" in sentence_with("collective-cause", **ends, collective_veto=(-0.002, 0.002))
+    assert "mainly from timing" not in sentence_with(
+        "collective-cause", **ends, collective_veto=(-0.004, -0.002)
+    )
 
 
 def test_a_mean_contribution_is_stated_even_if_some_parameter_sets_have_none():
     ends = {"frameworks_posterior_added_multi_tier": (-0.004, 0.32)}
-    text = said("answer-holds", **ends, frameworks_partners_add_marginally=(0.08, 0.14))
-    assert text.startswith("The partners’ contribution is") and "(90% interval 0 to 32)" in text
+    text = sentence_with("answer-holds", **ends, frameworks_partners_add_marginally=(0.08, 0.14))
+    assert "the partners add 16" in text and "(90% interval 0 to 32)" in text
 
 
 def test_the_cause_of_harm_is_the_ending_that_rises_most():
     russia, collapse = "all_assumptions_ending_renounced_by_russia", "all_assumptions_ending_collapse"
-    assert "Russia renounces" in said("whole-harm", **{russia: (0.2, 0.3), collapse: (0.05, 0.1)})
-    assert "collapse" in said("whole-harm", **{russia: (0.05, 0.1), collapse: (0.2, 0.3)})
-    assert "do not identify" in said("whole-harm", **{russia: (math.nan, math.nan)})
-
-
-# -- conditions ------------------------------------------------------------------------------------
+    assert "Russia renounces" in sentence_with("whole-harm", **{russia: (0.2, 0.3), collapse: (0.05, 0.1)})
+    assert "collapse" in sentence_with("whole-harm", **{russia: (0.05, 0.1), collapse: (0.2, 0.3)})
+    assert "do not identify" in sentence_with("whole-harm", **{russia: (math.nan, math.nan)})
 
 
 def test_the_first_case_with_a_true_condition_is_printed():
@@ -188,12 +189,9 @@ def test_expressions_outside_the_language_are_refused(condition):
         is_true(condition, VALUES, "test")
 
 
-def test_an_unknown_number_is_refused_in_parts_that_do_not_decide():
+def test_an_unknown_number_is_refused_even_after_a_true_alternative():
     with pytest.raises(BadInput, match=r"did you mean 'a\.b'"):
         is_true('value("a.b") > 0 or value("a.bb") > 0', VALUES, "test")
-
-
-# -- earlier findings ------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
@@ -206,7 +204,7 @@ def test_an_unknown_number_is_refused_in_parts_that_do_not_decide():
         ((-0.3, -0.2), REVERSED),
     ],
 )
-def test_an_earlier_finding_stands_if_it_is_found_again(ends, found):
+def test_an_earlier_finding_is_classified_by_its_new_interval(ends, found):
     then, now = (number("a.b", sum(each) / 2, low=each[0], high=each[1]) for each in ((0.2, 0.3), ends))
     assert verdict(then, now) == found
 
@@ -249,4 +247,4 @@ def test_a_contribution_that_rests_on_one_of_two_equally_good_policies_is_not_cl
 
     assert "only if it gains from the war" in text("learning-lead") and "either" not in text("learning-war")
     numbers[edge] = number(edge, 1.0, low=-9.0, high=11.0)
-    assert "not shown" in text("learning-lead") and "either result may apply" in text("learning-war")
+    assert "no clear gain" in text("learning-lead") and "either result may apply" in text("learning-war")

@@ -1,4 +1,4 @@
-"""Numbers with a name: names, macros, selectors and their files."""
+"""Test named numbers: their names, LaTeX macros, CSV selectors and JSON files."""
 
 from __future__ import annotations
 
@@ -55,12 +55,12 @@ def test_names_and_their_macros(parts, name, said):
     assert macro(name) == said and said.isalpha()
 
 
-def test_a_name_must_say_something():
+def test_a_name_of_only_punctuation_is_refused():
     with pytest.raises(BadInput):
         name_of("?", "effect")
 
 
-def test_macros_that_would_be_equal_are_told_apart():
+def test_colliding_macro_names_are_made_unique():
     names = ["a.effect.x-y", "a.effect.x_y", "a.effect.x+y", "a.effect.xy", "a.effect.x-yInterval".lower()]
     found = list(macros(names).values())
     assert len(set(found)) == len(found)
@@ -85,7 +85,7 @@ def test_a_registry_is_written_and_read_back(tmp_path):
     assert math.isnan(read_numbers(path)[ONE.name].high)
 
 
-def test_a_former_name_has_an_entry_that_says_the_name_of_today(tmp_path):
+def test_a_former_name_points_to_the_current_name(tmp_path):
     path = tmp_path / "numbers.json"
     path.write_text(numbers_json(registry([replace(TWO, former=("reliability.risk.0.41",))])), "utf-8")
     former = replace(TWO, name="reliability.risk.0.41", same_as=TWO.name)
@@ -100,7 +100,7 @@ def test_two_numbers_of_one_name_are_refused():
 
 
 @pytest.mark.parametrize("text", ["", "[]", "{}x", '{"a.b": 3}', '{"a.b": {"name": 3}}'])
-def test_what_is_no_registry_is_refused(text, tmp_path):
+def test_a_malformed_numbers_file_is_refused(text, tmp_path):
     path = tmp_path / "numbers.json"
     path.write_text(text, "utf-8")
     with pytest.raises(BadInput):

@@ -1,4 +1,4 @@
-"""The working paper: built from stored results to the same bytes, its claims checked, no number typed by hand."""
+"""Test the working paper and the findings on small simulations of all their studies."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ import math
 import os
 import re
 import shutil
+from functools import partial
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
@@ -18,10 +19,10 @@ import pytest
 from click.testing import CliRunner, Result
 
 import ceasefire
-from analysis.conclusion import conclude
-from analysis.documents.briefing import shipped
-from analysis.documents.findings import HEADLINE_BEGINS, HEADLINE_ENDS, STUDIES, headline_figure
+from analysis.documents.findings import HEADLINE_BEGINS, HEADLINE_ENDS, headline_figure
+from analysis.documents.findings import TEXTS as PAGE
 from analysis.documents.paper import plan as paper_plan
+from analysis.documents.paper import working_paper
 from analysis.documents.paper.archive import MANIFEST, MARK, write_archive, write_paper
 from analysis.documents.paper.claims import (
     ABSENT,
@@ -33,24 +34,28 @@ from analysis.documents.paper.claims import (
 from analysis.documents.paper.paper_numbers import likely_numbers, study_numbers
 from analysis.documents.paper.plan import SOURCES, PaperResults, load_plan
 from analysis.documents.paper.selections import SELECTIONS, TABLED, open_study, point_at
-from analysis.documents.paper.table_numbers import main_drivers
+from analysis.documents.paper.table_numbers import main_drivers, other_numbers
 from analysis.documents.paper.working_paper import MAIN, NAMED, build_paper, read_studies, refuse_other_model
 from analysis.documents.rendering import typeset
 from analysis.documents.report.report_data import report_data
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
 from analysis.documents.trace import CALCULATIONS
 from analysis.figures.estimates import draw_estimates
+from analysis.named_numbers import registry
 from analysis.quantities import LASTS, QUANTITIES, estimate_change
 from analysis.results_folder import open_results
+from analysis.solvers.learning.result import LearningResult
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
+from commands import findings
 from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from experiments import sweep
 from experiments.storage.folder import store_file
 from experiments.study import NESTED, load_study, override
-from page import answers
+from tests.analysis.documents.findings_code import not_printed
 from tests.support.small_sweep import run_here
+from tests.support.stored_sweeps import rendering_nothing
 from tests.support.typst_prose import Prose, prose
 
 RUNS = 4
@@ -79,7 +84,7 @@ OTHER_RESULTS = {
     "fall,,b.two,0.9,0.8,1,0.9,0.8,1,1,50,160\n"
     "effect,,b.two,0.1,0,0.2,0.15,0.05,0.3,2,0.3,3.2\neffect,,a.one,0.5,0.4,0.6,0.7,0.6,0.8,1,0.3,3.2\n",
 }
-"""Results of other commands, written by hand: their numbers are looked for in the paper."""
+"""Invented CSV results of validation, talks and sensitivity analysis, which would be slow to simulate."""
 OTHER_CEASEFIRES = (
     "name,what,unit,observed_low,observed_high,ours,low,high,verdict\n"
     "one,days until war,d,1043,1043,1450,30,inf,inside\n"
@@ -92,20 +97,20 @@ ASKED = "numbers", "parameters", "claims", "tables", "figures"
 
 @pytest.fixture(scope="session")
 def home(tmp_path_factory):
-    """Every study of the paper with a few runs."""
+    """Simulate every study of the paper with a few runs, and return the folder of results."""
     folder, plan = tmp_path_factory.mktemp("paper-results"), load_plan()
-    with pytest.MonkeyPatch.context() as patched:
+    with pytest.MonkeyPatch.context() as patched, rendering_nothing():
         patched.setattr(sweep, "run_rounds", run_here)
         for name, each in plan.studies.items():
             source = SOURCES / each.study if each.study.endswith(".toml") else each.study
             arms = NESTED if "--split" in PaperResults(plan, folder).command(name) else None
             study = override(load_study(source), "test", arms=arms)
             sweep.run_sweep(study, folder / name, runs=RUNS, progress=False)
-            store_file(folder / name, "effect.csv", b"")  # that it ended
+            store_file(folder / name, "effect.csv", b"")  # marks the sweep as finished
+        ceasefire.learn(generations=0, runs=RUNS, days=30, workers=1).save(folder / "learning")
     for name, text in OTHER_RESULTS.items():
         (folder / name).mkdir()
         (folder / name / plan.other_results[name].file).write_text(text, encoding="utf-8")
-    ceasefire.learn(generations=0, runs=RUNS, days=30, workers=1).save(folder / "learning")
     (folder / "validation" / "other-ceasefires.csv").write_text(OTHER_CEASEFIRES, encoding="utf-8")
     endings = (
         "ending,difference,low,high,median_day\ncollapse,-0.1,-0.2,0,\nrenounced_by_russia,0.3,0.2,0.4,14\n"
@@ -128,11 +133,23 @@ def built(results):
     return build_paper(results)
 
 
+@pytest.fixture
+def reusing(built, monkeypatch):
+    """Let another build reuse the estimates and figures of `built`, and skip the checks that it has passed."""
+    figures = {
+        name.removeprefix("figures/"): data
+        for name, data in built.files.items()
+        if name.startswith("figures/")
+    }
+    monkeypatch.setattr(
+        working_paper, "read_studies", lambda _, names: {name: built.studies[name] for name in names}
+    )
+    monkeypatch.setattr(working_paper, "draw_figures", lambda *_: figures)
+    monkeypatch.setattr(working_paper, "refuse_other_model", lambda *_: None)
+
+
 def invoke(*words: str) -> Result:
     return CliRunner().invoke(ceasefire.main, ["paper", *words], prog_name="ceasefire")
-
-
-# -- building --------------------------------------------------------------------------------------
 
 
 def test_the_paper_is_built_from_a_reduced_sweep(built):
@@ -152,7 +169,7 @@ def test_the_paper_is_built_from_a_reduced_sweep(built):
         assert rb"\toprule" in built.files[f"tables/{table}.tex"]
 
 
-def test_who_earns_the_gain_adds_up_for_every_violator(built):
+def test_gains_equal_the_differences_in_survival_at_every_incentive(built):
     table = pd.read_csv(io.BytesIO(built.files["tables/who-earns.csv"]), index_col=0, dtype=str)
     assert table.shape == (5, 3)
     for head, cells in table.items():
@@ -160,7 +177,7 @@ def test_who_earns_the_gain_adds_up_for_every_violator(built):
             int(cell.split()[0].replace("\N{MINUS SIGN}", "-")) for cell in cells
         )
         if head == "low incentive":
-            continue  # four runs that leave out known luck can hold more than 100 of 100
+            continue  # with four runs, variance reduction can push survival above 100%
         assert alone < plan, head
         assert (partners, whole) == pytest.approx((plan - acts, plan - alone), abs=1), head
     guess = built.numbers["likely.added.multi-tier"]
@@ -202,7 +219,7 @@ def test_every_released_name_of_a_posterior_mean_has_a_number(built, results):
     assert all(math.isfinite(built.numbers[name].value) for name in released)
 
 
-def test_who_earns_the_gain_is_the_first_table():
+def test_the_first_table_compares_the_plan_with_its_baselines():
     order = re.findall(r'#include "([^"]+)"', TEXTS["paper.typ"])
     text = "".join(TEXTS[name] for name in order)
     assert text[re.search(r"#tab|table\(", text).start() :].startswith('#tabled("who-earns"')
@@ -259,7 +276,7 @@ def test_results_of_other_commands_are_read(built):
     patterns = built.files["tables/validation.csv"].decode().splitlines()
     assert (
         patterns[1]
-        == 'P1,records a day,"260 to 1,100 records/d","644 [635, 654]","640 [500, 800]",fitted,met'
+        == 'P1,recorded violations per day with monitoring only,"260 to 1,100 records/d","644 [635, 654]","640 [500, 800]",fitted,met'
     )
     assert patterns[6].endswith(",by construction,missed")
     assert built.verdicts["talks"].case == 1, "Ukraine's share rises with reliability"
@@ -303,7 +320,7 @@ def test_the_paper_does_not_show_article_5(built):
 
 
 @pytest.mark.parametrize(("width", "word"), [(0.48, "effect"), (0.52, "line-days")])
-def test_drivers_are_those_of_the_effect_if_precise_else_of_the_fall(tmp_path, width, word):
+def test_sensitivity_uses_the_relative_effect_only_if_its_indices_are_precise(tmp_path, width, word):
     table = pd.read_csv(io.StringIO(OTHER_RESULTS["drivers"]))
     table["total_high"] = table["total_low"] + width
     table.to_csv(tmp_path / "sensitivity.csv", index=False)
@@ -327,9 +344,9 @@ def test_the_manifest_lists_every_file_with_its_digest(built, results):
 
 
 def test_numbers_are_listed_with_their_source_and_command(built):
-    said = json.loads(built.files["numbers.json"])
-    assert set(said) == set(built.numbers)
-    one = said["reliability.effect.0.41"]
+    data = json.loads(built.files["numbers.json"])
+    assert set(data) == set(built.numbers)
+    one = data["reliability.effect.0.41"]
     assert one["runs"] == RUNS
     assert "reliability=0.41" in one["source"]
     assert one["replay"][0].startswith("ceasefire sweep reliability --runs 4 ")
@@ -368,8 +385,8 @@ def test_names_of_earlier_papers_still_give_their_numbers_and_can_be_traced(buil
         assert done.exit_code == 0 and done.output.endswith(": equal\n"), done.output
 
 
-def little(text: str, *others: str) -> dict[str, bytes]:
-    """The files of a paper of one page."""
+def dummy_paper(text: str, *others: str) -> dict[str, bytes]:
+    """Return the files and manifest of a dummy paper in which every file contains `text`."""
     files = dict.fromkeys(("paper.pdf", *others), text.encode())
     return files | {MANIFEST: json.dumps({"what": MARK, "files": dict.fromkeys(files, "0" * 64)}).encode()}
 
@@ -391,28 +408,28 @@ def test_files_in_other_manifests_are_not_replaced(manifest, tmp_path):
     (tmp_path / "own.txt").write_text("mine", encoding="utf-8")
     (tmp_path / MANIFEST).write_text(json.dumps(manifest), encoding="utf-8")
     with pytest.raises(BadInput, match="--out"):
-        write_paper(little("new"), tmp_path)
+        write_paper(dummy_paper("new"), tmp_path)
     assert sorted(path.name for path in tmp_path.iterdir()) == [MANIFEST, "own.txt"]
 
 
 def test_a_link_in_the_folder_of_a_paper_is_not_followed(tmp_path):
     out, elsewhere = tmp_path / "paper", tmp_path / "elsewhere.pdf"
-    write_paper(little("old"), out)
+    write_paper(dummy_paper("old"), out)
     elsewhere.write_text("mine", encoding="utf-8")
     (out / "paper.pdf").unlink()
     (out / "paper.pdf").symlink_to(elsewhere)
     with pytest.raises(BadInput, match="link"):
-        write_paper(little("new"), out)
+        write_paper(dummy_paper("new"), out)
     assert elsewhere.read_text(encoding="utf-8") == "mine"
     (tmp_path / "way").symlink_to(out)
     with pytest.raises(BadInput, match="link"):
-        write_paper(little("new"), tmp_path / "way")
+        write_paper(dummy_paper("new"), tmp_path / "way")
 
 
 @pytest.mark.parametrize(("owner", "step", "name"), [(Path, "open", "paper.pdf"), (os, "replace", "new")])
 def test_an_interrupted_write_keeps_the_last_paper(owner, step, name, tmp_path, monkeypatch):
     out, usual = tmp_path / "paper", getattr(owner, step)
-    write_paper(little("old"), out)
+    write_paper(dummy_paper("old"), out)
 
     def interrupted(path, *words, **named):
         if path.name == name:
@@ -421,14 +438,14 @@ def test_an_interrupted_write_keeps_the_last_paper(owner, step, name, tmp_path, 
 
     with monkeypatch.context() as patched, pytest.raises(KeyboardInterrupt):
         patched.setattr(owner, step, interrupted)
-        write_paper({"a.txt": b"a", **little("new")}, out)
-    assert {path.name: path.read_bytes() for path in out.iterdir()} == little("old")
+        write_paper({"a.txt": b"a", **dummy_paper("new")}, out)
+    assert {path.name: path.read_bytes() for path in out.iterdir()} == dummy_paper("old")
     assert [path.name for path in tmp_path.iterdir()] == ["paper"]
-    write_paper(little("new"), out)
+    write_paper(dummy_paper("new"), out)
     assert (out / "paper.pdf").read_bytes() == b"new"
 
 
-def test_the_command_refuses_such_a_folder_before_it_builds(home, tmp_path):
+def test_an_unusable_output_folder_is_refused_before_building(home, tmp_path):
     (tmp_path / "own.txt").write_text("mine", encoding="utf-8")
     for out in (tmp_path, tmp_path / "own.txt", home / "reliability" / "paper"):
         done = invoke("--results", str(tmp_path / "none"), "--runs", str(RUNS), "--out", str(out))
@@ -436,34 +453,115 @@ def test_the_command_refuses_such_a_folder_before_it_builds(home, tmp_path):
 
 
 def test_files_of_an_earlier_paper_are_removed(tmp_path):
-    write_paper(little("old", "tables/old.csv"), tmp_path)
-    write_paper(little("new"), tmp_path)
+    write_paper(dummy_paper("old", "tables/old.csv"), tmp_path)
+    write_paper(dummy_paper("new"), tmp_path)
     assert sorted(p.name for p in tmp_path.rglob("*") if p.is_file()) == [MANIFEST, "paper.pdf"]
 
 
-def test_the_renewal_writes_page_figures_readme_and_paper(home, tmp_path, monkeypatch):
-    """With every study stored, `ceasefire findings --all` simulates its own two and writes all that is published."""
-    copy, readme = tmp_path / "results", tmp_path / "README.md"
-    shutil.copytree(home, copy, ignore=shutil.ignore_patterns(*STUDIES))
-    for name in ("first-month", "margins", "modules"):
-        conclude(copy / name)
-    readme.write_text(f"a\n{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nz\n", encoding="utf-8")
-    for stored in (shipped, answers):
-        monkeypatch.setattr(stored, "stale", list)
+@pytest.fixture
+def without_doubts(home, tmp_path, monkeypatch):
+    """Return a copy of the results without the study "doubts", which `findings` then simulates without figures."""
     monkeypatch.setattr(sweep, "run_rounds", run_here)
-    words = ["findings", "--all", "--runs", str(RUNS), "--results", str(copy), "--readme", str(readme)]
-    done = CliRunner().invoke(ceasefire.main, [*words, "--out", str(tmp_path / "docs" / "page.md")])
+    monkeypatch.setattr(findings, "sweep", rendering_nothing()(findings.sweep))
+    return shutil.copytree(home, tmp_path / "results", ignore=shutil.ignore_patterns("doubts"))
+
+
+def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
+    built, without_doubts, tmp_path, monkeypatch
+):
+    readme, docs = tmp_path / "README.md", tmp_path / "docs"
+    readme.write_text(f"a\n{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nz\n", encoding="utf-8")
+    monkeypatch.setattr(findings, "remaining_steps", lambda *_: [])  # tested in test_findings.py
+    monkeypatch.setattr(findings, "build_paper", lambda stored: stored.refuse_missing() or built)
+    words = [
+        "findings",
+        "--all",
+        "--runs",
+        str(RUNS),
+        "--results",
+        str(without_doubts),
+        "--readme",
+        str(readme),
+    ]
+    done = CliRunner().invoke(ceasefire.main, [*words, "--out", str(docs / "page.md")])
     assert done.exit_code == 0, done.output
-    page = (tmp_path / "docs" / "page.md").read_text("utf-8")
+    page = (docs / "page.md").read_text("utf-8")
     shown = re.findall(r"!\[[^]]+\]\(([^)]+)\)", page)
-    assert shown == ["page/headline.png", "page/frameworks.png", "reliability.png", "page/displacement.png"]
-    assert all((tmp_path / "docs" / name).stat().st_size > 10_000 for name in (*shown, "paper.pdf"))
+    assert shown == ["page/headline.png", "reliability.png"]
+    assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "paper.pdf"))
+    assert all(finding["asks"] in page for finding in PAGE["findings"])
     assert "### The model against the evidence" in page and "### Predictions of theory" in page
-    answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("\n\n")[0].strip()
+    answer = readme.read_text("utf-8").split(HEADLINE_BEGINS)[1].split("<!--")[0].strip()
     assert answer.startswith("**In the model, ") and answer in page
 
+    tables = {Path(name).stem: pd.read_csv(docs / name) for name in re.findall(r"\]\(([^)]+\.csv)\)", page)}
+    assert tables.keys() == {*built.studies, *PAGE["downloads"]}
+    name = "frameworks.posterior.holds.multi-tier"
+    plan = tables["frameworks"].set_index(["framework", "incentive", "quantity"])["estimate"]
+    listed = [
+        plan["multi-tier", "calibrated", "survival"],
+        tables["numbers"].set_index("name")["estimate"][name],
+    ]
+    assert listed == pytest.approx([built.numbers[name].value] * 2, abs=1e-5)
 
-# -- what is missing or too little -----------------------------------------------------------------
+
+@pytest.mark.usefixtures("unrendered")
+def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(without_doubts, tmp_path):
+    study = (without_doubts / "reliability" / "study.toml").read_bytes()
+    store_file(
+        without_doubts / "reliability", "study.toml", study.replace(b'title = "', b'title = "Outdated ', 1)
+    )
+    words = ["findings", "--runs", str(RUNS), "--workers", "1", "--results", str(without_doubts)]
+    first = CliRunner().invoke(ceasefire.main, [*words, "--out", str(tmp_path / "page.md")])
+    assert first.exit_code == 0 and "Simulating" in first.stderr, first.output
+    again = CliRunner().invoke(ceasefire.main, words)
+    assert again.exit_code == 0 and "Simulating" not in again.stderr
+    page = (tmp_path / "page.md").read_text("utf-8")
+    assert re.sub(r"!\[[^\n]*\n\n", "", page).partition("\n## Tables")[0] == again.stdout
+    assert load_study("reliability").title in page and "Outdated" not in page
+    other_seed = CliRunner().invoke(ceasefire.main, [*words, "--seed", "2"])
+    assert other_seed.exit_code == 2 and "seed" in other_seed.output
+
+
+FINDINGS = {finding["name"]: finding for finding in PAGE["findings"]}
+SMALL_STUDIES = {"whole": "all-assumptions", "talks": "commitment"}
+"""The findings whose results are invented in `home`, each with the study that a test simulates instead."""
+
+
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize("name", [name for name in FINDINGS if name not in SMALL_STUDIES])
+def test_the_code_of_a_finding_prints_its_numbers(name, built, results, tmp_path, monkeypatch):
+    monkeypatch.setattr(sweep, "run_rounds", run_here)
+    folders = {each.source: results.folder(study) for study, each in results.plan.studies.items()}
+    library = {
+        "compare": partial(ceasefire.compare, runs=RUNS, out=tmp_path / "out", workers=1, progress=False),
+        "sweep": lambda study: ceasefire.Results(folders[study]),
+        "learn": lambda: LearningResult.load(results.folder("learning")),
+    }
+    assert not_printed(FINDINGS[name], built.numbers, **library) == []
+
+
+@pytest.mark.usefixtures("unrendered")
+@pytest.mark.parametrize(("name", "stored"), SMALL_STUDIES.items())
+def test_the_code_for_all_assumptions_and_for_talks_prints_their_numbers(name, stored, tmp_path, monkeypatch):
+    monkeypatch.setattr(sweep, "run_rounds", run_here)
+    monkeypatch.chdir(SOURCES.parent)
+    results = PaperResults(load_plan(), tmp_path)
+    source = results.command(stored).split()[2]
+    study = load_study(source)
+    assert study.runs == results.runs_of(stored)
+    if study.sample:
+        smaller = {"sample": study.sample.model_copy(update={"size": 20}), "days": 90.0}
+    else:
+        settings = {"talks.on_the_table": "line sanctions", "talks.hypotheses": 8, "worth.runs": 8}
+        smaller = {
+            "settings": study.settings | settings,
+            "parameters": study.parameters | {"reliability": (0.0, 0.41, 1.0)},
+        }
+    swept = ceasefire.sweep(
+        study.model_copy(update=smaller), tmp_path / stored, runs=2, workers=1, progress=False
+    )
+    assert not_printed(FINDINGS[name], registry(other_numbers(results)), sweep={source: swept}.get) == []
 
 
 def test_missing_results_are_listed_with_their_commands(tmp_path):
@@ -475,8 +573,9 @@ def test_missing_results_are_listed_with_their_commands(tmp_path):
     assert "Traceback" not in done.output
 
 
+@pytest.mark.usefixtures("reusing")
 def test_the_paper_in_full_is_not_built_from_reduced_results(home):
-    with pytest.raises(BadInput, match=f"{RUNS} pairs a point"):
+    with pytest.raises(BadInput, match=f"{RUNS} runs per design point"):
         build_paper(PaperResults(load_plan(), home))
 
 
@@ -486,11 +585,11 @@ def test_results_of_another_model_are_refused(results, tmp_path):
     (tmp_path / "deadlines").unlink()
     shutil.copytree(results.folder("deadlines"), tmp_path / "deadlines")
     file = tmp_path / "deadlines" / "provenance.json"
-    said = json.loads(file.read_text(encoding="utf-8"))
-    said["scenarios"][3]["digest"] = "0" * 64
+    data = json.loads(file.read_text(encoding="utf-8"))
+    data["scenarios"][3]["digest"] = "0" * 64
     store_file(
-        tmp_path / "deadlines", file.name, json.dumps(said).encode()
-    )  # entered in the ledger: not damage, another model
+        tmp_path / "deadlines", file.name, json.dumps(data).encode()
+    )  # with a valid checksum, so that it does not count as damage
     with pytest.raises(BadInput, match=r"deadlines: got '1 of \d+ scenarios"):
         build_paper(PaperResults(results.plan, tmp_path, RUNS))
 
@@ -507,16 +606,18 @@ def test_runs_at_fixed_parameters_and_runs_of_another_study_are_refused(name, fo
         read_studies(PaperResults(load_plan(), tmp_path, 2), [name])
 
 
-def test_other_sweeps_simulated_by_other_rules_are_refused(results, tmp_path):
+def test_stored_talks_of_another_model_version_are_refused(results, tmp_path):
     own = PaperResults(results.plan, tmp_path, RUNS)
     own.folder("commitment").mkdir()
     shutil.copy(results.folder("deadlines") / "provenance.json", own.folder("commitment"))
     refuse_other_model(own, "commitment")
     file = own.folder("commitment") / "provenance.json"
-    said = json.loads(file.read_text(encoding="utf-8"))
-    file.write_text(json.dumps(said | {"semantics": 1}), encoding="utf-8")
+    data = json.loads(file.read_text(encoding="utf-8"))
+    file.write_text(json.dumps(data | {"rules": "0" * 64}), encoding="utf-8")  # as after editing a comment
+    refuse_other_model(own, "commitment")
+    file.write_text(json.dumps(data | {"semantics": 1}), encoding="utf-8")
     with pytest.raises(
-        BadInput, match=r"commitment: got 'runs that were simulated by other rules'.*sweep paper/commitment"
+        BadInput, match=r"commitment: got 'runs from another model version'.*sweep paper/commitment"
     ):
         refuse_other_model(own, "commitment")
 
@@ -524,10 +625,7 @@ def test_other_sweeps_simulated_by_other_rules_are_refused(results, tmp_path):
 def test_a_paper_does_not_overwrite_the_results_of_a_study(home):
     done = invoke("--results", str(home), "--runs", str(RUNS), "--out", str(home / "deadlines"))
     assert done.exit_code == 2
-    assert "a folder of its own" in done.output
-
-
-# -- no number is typed by hand --------------------------------------------------------------------
+    assert "a separate folder" in done.output
 
 
 def test_there_is_no_digit_in_the_prose():
@@ -542,13 +640,10 @@ def test_there_is_no_digit_in_the_prose():
 
 def test_there_is_no_digit_in_title_contrasts_or_claims():
     plan = load_plan()
-    told = [plan.title, plan.subtitle, *(contrast.what for contrast in plan.contrasts.values())]
+    texts = [plan.title, plan.subtitle, *(contrast.what for contrast in plan.contrasts.values())]
     for claim in load_claims(SOURCES).values():
-        told += [claim.about, *(prose(case.say) for case in claim.cases)]
-    assert [each for each in told if re.search(r"\d", each)] == []
-
-
-# -- names -----------------------------------------------------------------------------------------
+        texts += [claim.about, *(prose(case.say) for case in claim.cases)]
+    assert [each for each in texts if re.search(r"\d", each)] == []
 
 
 def test_every_name_in_the_text_exists(built):
@@ -571,7 +666,7 @@ def test_every_claim_is_made_in_the_text():
 
 
 def own_sources(folder: Path, **texts: str) -> Path:
-    """A copy of the paper's sources with something added to a file."""
+    """Copy the paper's sources to a folder, append text to the named files, and return the folder."""
     shutil.copytree(SOURCES, folder)
     for name, text in texts.items():
         file = folder / ("claims.toml" if name == "claims" else f"sections/{name}.typ")
@@ -579,6 +674,7 @@ def own_sources(folder: Path, **texts: str) -> Path:
     return folder
 
 
+@pytest.mark.usefixtures("reusing")
 def test_an_unknown_name_stops_the_build_with_the_nearest(results, tmp_path):
     sources = own_sources(tmp_path / "paper", limits='\n#n("reliability.efect.0.41")\n')
     with pytest.raises(BadInput, match=r"did you mean 'reliability\.effect\.0\.41'"):
@@ -586,12 +682,9 @@ def test_an_unknown_name_stops_the_build_with_the_nearest(results, tmp_path):
 
 
 def test_calculations_name_modules_and_functions_that_exist():
-    """`ceasefire trace` prints them, and a reader looks there."""
     texts = [text for columns in CALCULATIONS.values() for text in columns.values()]
     assert [*map(resolve_name, re.findall(r"\banalysis(?:\.\w+)+", " ".join(texts)))]
 
-
-# -- claims ----------------------------------------------------------------------------------------
 
 BROKEN = """
 [broken]
@@ -602,9 +695,8 @@ say = 'The plan prevents more than there is: #ci("reliability.effect.0.41").'
 """
 
 
-def test_a_claim_that_does_not_hold_is_refused_in_full_and_marked_in_a_reduced_paper(
-    results, built, tmp_path
-):
+@pytest.mark.usefixtures("reusing")
+def test_an_unsupported_claim_fails_a_full_paper_and_is_marked_in_a_reduced_one(results, built, tmp_path):
     sources = own_sources(tmp_path / "paper", claims=BROKEN, limits='\n#claim("broken")\n')
     alone = tmp_path / "studies alone"
     alone.mkdir()
@@ -620,22 +712,18 @@ def test_a_claim_that_does_not_hold_is_refused_in_full_and_marked_in_a_reduced_p
         refuse_unsupported(made.verdicts, made.numbers)
 
 
-# -- estimates -------------------------------------------------------------------------------------
-
-
 @pytest.fixture(scope="session")
 def reliability(results):
-    """The study in the released class, which selects from `Results`."""
+    """Return the reliability study wrapped in the released class `StudyRuns`."""
     return paper_plan.read_study("reliability", results.folder("reliability"), [*SELECTIONS])
 
 
 def test_damaged_and_unfinished_studies_are_refused(results, tmp_path):
-    """Nothing of the folder is believed that its ledger does not bear out."""
     forged, part = tmp_path / "forged", tmp_path / "part"
     for copy in (forged, part):
         shutil.copytree(results.folder("reliability"), copy)
-    told = (forged / "study.toml").read_text("utf-8")
-    (forged / "study.toml").write_text(told.replace('title = "', 'title = "Not '), "utf-8")
+    texts = (forged / "study.toml").read_text("utf-8")
+    (forged / "study.toml").write_text(texts.replace('title = "', 'title = "Not '), "utf-8")
     with pytest.raises(CeasefireError, match=r"study\.toml is damaged"):
         open_study(forged, ["effect"])
     kept = [line for line in (part / "ledger").read_bytes().splitlines(True) if b"effect.csv" not in line]

@@ -1,4 +1,4 @@
-"""`ceasefire report` and `ceasefire trace`: rebuilt to the byte, true to the runs, honest about damage."""
+"""Test that ``ceasefire report`` and ``ceasefire trace`` are reproducible, match the runs and detect damage."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ from tests.support.stored_sweeps import digests
 
 @pytest.fixture
 def folder(reported):
-    """A results folder with its report."""
+    """Return a results folder that contains a report."""
     return reported
 
 
@@ -59,14 +59,11 @@ def data(folder):
 
 @pytest.fixture
 def copy(folder, tmp_path):
-    """A copy that a test may harm."""
+    """Return a copy of the results folder that a test may modify."""
     return Path(shutil.copytree(folder, tmp_path / "copy"))
 
 
-# -- the same bytes --------------------------------------------------------------------------------
-
-
-def test_deleted_and_rebuilt_in_another_process_every_byte_is_the_same(copy):
+def test_a_report_rebuilt_in_another_process_is_byte_identical(copy):
     first = digests(copy / "report")
     shutil.rmtree(copy / "report")
     assert in_a_process("report", str(copy)).returncode == 0
@@ -113,15 +110,12 @@ def test_the_manifest_names_every_file(folder):
         assert {f"tables/{stem}{end}" for end in ends} <= set(found)
 
 
-# -- true to the runs ------------------------------------------------------------------------------
-
-
 VIOLENCE, DAYS = "violence - violence_residual", "days_survived - days_residual"
-"""Outcomes as estimates use them."""
+"""SQL expressions for the outcomes after variance reduction."""
 
 
 def columns(folder: Path, arm: str, value: float | None, name: str) -> Any:
-    """An outcome of one arm by replication, read by DuckDB."""
+    """Read one arm's outcome for each replication with DuckDB, independently of the project's loader."""
     where = "arm = 'observe-only'" if value is None else f"arm = '{arm}' and reliability = {value}"
     rows = duckdb.sql(
         f"select {name} from '{folder}/runs/*.parquet' where {where} order by replication"
@@ -131,7 +125,7 @@ def columns(folder: Path, arm: str, value: float | None, name: str) -> Any:
 
 
 def reach(values: Any) -> float:
-    """Errors from the estimate down to the low end: Hall's straightened t reaches the quantile there."""
+    """Return the distance from a mean to its lower confidence limit in standard errors, by Hall's transformation."""
     size, skew = len(values), float(stats.skew(values)) if np.ptp(values) > 0 else 0.0
     quantile = float(stats.t.ppf(0.975, size - 1))
 
@@ -143,7 +137,7 @@ def reach(values: Any) -> float:
 
 
 @pytest.mark.parametrize("value", [0.0, 0.41, 1.0])
-def test_numbers_are_those_of_the_runs_by_another_calculation(folder, numbers, value):
+def test_numbers_match_an_independent_calculation(folder, numbers, value):
     at = f"{value:g}"
     treated, control = columns(folder, "full", value, VIOLENCE), columns(folder, "", None, VIOLENCE)
     effect = numbers[f"little.effect.{at}"]
@@ -169,7 +163,7 @@ def test_numbers_are_those_of_the_runs_by_another_calculation(folder, numbers, v
 
 
 @pytest.mark.parametrize("every", [5, pytest.param(1, marks=pytest.mark.long)])
-def test_numbers_trace_to_their_runs_and_come_out_again(folder, numbers, every):
+def test_trace_reproduces_the_numbers_from_their_runs(folder, numbers, every):
     assert len(numbers) > 60
     for number in list(numbers.values())[::every]:
         traced = trace(folder / "report", number)
@@ -206,8 +200,8 @@ def test_names_of_earlier_reports_keep_their_numbers_macros_and_trace(folder, nu
     }
     for former, name in today.items():
         assert (numbers[former].same_as, numbers[former].value) == (name, numbers[name].value)
-        said = printed("trace", former, "--report", str(folder))
-        assert f"now called      {name}\n" in said and said.endswith(": equal\n")
+        output = printed("trace", former, "--report", str(folder))
+        assert f"now called      {name}\n" in output and output.endswith(": equal\n")
     held = numbers["little.holds.marginally.0.41"]
     assert f"{{\\CfLittleHoldsAtZeroPointFourOne}}{{{held.text}}}" in (
         folder / "report" / "numbers.tex"
@@ -216,7 +210,7 @@ def test_names_of_earlier_reports_keep_their_numbers_macros_and_trace(folder, nu
 
 
 def test_numbers_of_a_report_of_an_earlier_release_are_reproduced(folder, numbers, monkeypatch):
-    """It knew no other names, and gave the parts of an effect no interval."""
+    """Earlier reports had no aliases for names, and no intervals for the parts of an effect."""
     before = numbers["little.attacks_before.1"]
     source = before.source.replace("reliability=0,", "reliability=1,")
     assert source != before.source
@@ -238,10 +232,7 @@ def test_the_commands_that_replay_a_number_give_its_runs(folder, numbers):
         assert found == pytest.approx(columns(folder, arm, value, "violence")[7], rel=1e-12)
 
 
-# -- LaTeX; test_tables.py compiles it -------------------------------------------------------------
-
-
-def test_tables_are_ascii_and_one_for_a_float_of_the_authors_own_brings_neither_caption_nor_label(folder):
+def test_latex_tables_are_ascii_and_bare_ones_have_no_caption_or_label(folder):
     texts = {path.stem: path.read_text("utf-8") for path in (folder / "report").rglob("*.tex")}
     assert all(text.isascii() for text in texts.values())
     bare = texts["effect-tabular"]
@@ -257,7 +248,7 @@ def test_a_table_with_cyrillic_letters_names_the_font_encoding_that_it_needs(row
             assert (rb"\usepackage[T2A]{fontenc}" in files[ending].splitlines()[0]) == needed
 
 
-def test_macros_are_letters_and_each_is_its_number(folder, numbers):
+def test_macros_have_unique_alphabetic_names_and_the_right_values(folder, numbers):
     text = (folder / "report" / "numbers.tex").read_text("utf-8")
     defined = re.findall(r"^\\newcommand\{\\([A-Za-z]+)\}\{(.*)\}(?:% (.*))?$", text, re.MULTILINE)
     assert len({name for name, *_ in defined}) == text.count("newcommand") == text.count("gdef")
@@ -271,9 +262,6 @@ def test_shares_have_macros_in_per_cent_that_can_be_traced(folder):
     assert f"{{\\{macro}}}{{{text}}}" in (folder / "report" / "numbers.tex").read_text("utf-8")
     for typed in (macro, f"{text}%"):
         assert "little.effect.1 " in ceasefire("trace", typed, "--report", str(folder)).output
-
-
-# -- the answer ------------------------------------------------------------------------------------
 
 
 def test_the_report_begins_with_the_answer_table_and_figure_of_the_sweep(folder, numbers, data):
@@ -344,7 +332,7 @@ def test_the_command_of_a_built_in_study_repeats_its_horizon_and_its_kind_of_run
 
 
 def test_without_the_design_no_command_is_guessed_for_a_baseline(data, monkeypatch):
-    monkeypatch.setattr("analysis.documents.report.report_data.MOST_RESOLVED", 0)
+    monkeypatch.setattr("analysis.documents.report.replay.MOST_RESOLVED", 0)
     runs = replay_commands(data.stored).runs
     assert {data.stored.groups[group]["arm"] for group in runs} == {"opportunities", "reviews", "full"}
     assert runs.items() <= data.commands.runs.items()
@@ -381,7 +369,8 @@ def test_trace_checks_the_shard_of_ukraine_alone_and_needs_no_derived_file(copy,
     assert ceasefire("trace", "little.effect.0.41", "--report", str(copy)).exit_code == 0
 
 
-def test_the_title_of_a_users_framework_stands_in_text_tables_and_figures(tmp_path):
+@pytest.mark.usefixtures("svg_only")
+def test_a_users_framework_title_appears_in_text_tables_and_figures(tmp_path):
     file = tmp_path / "my-file.toml"
     file.write_text('name = "mine"\ntitle = "Watch; wait & see"\nsummary = "Nobody acts."\n', "utf-8")
     words = ["--runs", "4", "--set", "scenario.days=20", "--workers", "1", "--out", str(tmp_path / "out")]
@@ -395,11 +384,7 @@ def test_the_title_of_a_users_framework_stands_in_text_tables_and_figures(tmp_pa
     assert trace(built.folder, built.numbers["compare.gain-holds.mine"]).equal
 
 
-# -- the page and the crate ------------------------------------------------------------------------
-
-
-def test_the_page_has_no_script_and_words_for_its_pictures(folder):
-    """What it asks for in a browser is watched in test_report_page.py."""
+def test_the_page_has_no_script_and_every_figure_has_alt_text(folder):
     text = (folder / "report" / "report.html").read_text("utf-8")
     assert "<script" not in text and "@import" not in text and "url(" not in text
     ids = re.findall(r' id="([^"]*)"', text)
@@ -414,19 +399,19 @@ def test_the_crate_can_be_read_and_names_every_file_and_every_shard(folder):
     place = folder / "report"
     crate = ROCrate(place)
     assert crate.name == "A little study"
-    said = json.loads((place / "ro-crate-metadata.json").read_text("utf-8"))["@graph"]
-    by_id = {entry["@id"]: entry for entry in said}
+    output = json.loads((place / "ro-crate-metadata.json").read_text("utf-8"))["@graph"]
+    by_id = {entry["@id"]: entry for entry in output}
     for name, digest in digests(place).items():
         if name not in ("manifest.json", "ro-crate-metadata.json"):
             assert by_id[name]["sha256"] == digest
             assert by_id[name]["wasDerivedFrom"] == {"@id": "#runs"}
-    shards = {entry["sha256"] for entry in said if str(entry.get("name", "")).endswith(".parquet")}
+    shards = {entry["sha256"] for entry in output if str(entry.get("name", "")).endswith(".parquet")}
     assert shards == {*digests(folder / "runs").values(), *digests(folder / "baselines").values()}
     parts = {by_id[part["@id"]]["name"]: by_id[part["@id"]]["sha256"] for part in by_id["#runs"]["hasPart"]}
     assert {*parts.values()} == shards and len(parts) == 11
     results = {entry["@id"] for entry in by_id["#report"]["result"]}
     assert {"report.html", "numbers.json", "figures/effect.pdf"} <= results
-    references = re.findall(r'\{"@id": "([^"]+)"\}', json.dumps(said))
+    references = re.findall(r'\{"@id": "([^"]+)"\}', json.dumps(output))
     assert {each for each in references if not each.startswith("http")} <= set(by_id)
 
 
@@ -436,21 +421,18 @@ def test_the_pdf_is_tagged_and_has_its_fonts_inside(folder):
     assert b"pdfuaid" in data and b"/Lang" in data
 
 
-# -- the command -----------------------------------------------------------------------------------
-
-
-def test_a_report_elsewhere_lists_its_files_and_is_not_replaced_once_it_holds_the_users(folder, tmp_path):
+def test_out_writes_the_same_report_and_never_replaces_user_files(folder, tmp_path):
     out = tmp_path / "elsewhere"
     done = ceasefire("report", str(folder), "--out", str(out), "--format", "json")
     assert done.exit_code == 0, done.output
-    said = json.loads(done.stdout)
-    assert said["report"] == str(out) and set(said["figures"]) == {
+    output = json.loads(done.stdout)
+    assert output["report"] == str(out) and set(output["figures"]) == {
         "estimates",
         "effect",
         "incidence",
         "spread",
     }
-    assert set(said["files"]) == set(digests(out)) == set(digests(folder / "report"))
+    assert set(output["files"]) == set(digests(out)) == set(digests(folder / "report"))
     assert digests(out) == digests(folder / "report")
     (out / "chapter.tex").write_text("mine", "utf-8")
     done = ceasefire("report", str(folder), "--out", str(out))
@@ -458,7 +440,7 @@ def test_a_report_elsewhere_lists_its_files_and_is_not_replaced_once_it_holds_th
     assert (out / "chapter.tex").read_text("utf-8") == "mine"
 
 
-def test_verify_is_green_with_a_report_and_sees_a_change_in_it(copy):
+def test_verify_accepts_a_report_and_detects_changes_to_it(copy):
     printed("verify", str(copy))
     page = copy / "report" / "report.html"
     page.write_bytes(page.read_bytes().replace(b"little", b"Little", 1))
@@ -471,10 +453,11 @@ def test_verify_is_green_with_a_report_and_sees_a_change_in_it(copy):
     assert "report/numbers.tex: is missing" in done.output
 
 
+@pytest.mark.usefixtures("unrendered", "no_pdf")
 def test_a_report_replaces_a_changed_one_and_has_the_users_licence_or_none(copy):
     def licence() -> object:
-        said = json.loads((copy / "report" / "ro-crate-metadata.json").read_text("utf-8"))["@graph"]
-        return next(entry for entry in said if entry["@id"] == "./").get("license")
+        output = json.loads((copy / "report" / "ro-crate-metadata.json").read_text("utf-8"))["@graph"]
+        return next(entry for entry in output if entry["@id"] == "./").get("license")
 
     assert licence() is None
     (copy / "report" / "notes.txt").write_text("mine", "utf-8")
@@ -483,7 +466,7 @@ def test_a_report_replaces_a_changed_one_and_has_the_users_licence_or_none(copy)
     assert f"Report: {copy / 'report'}" in printed("report", str(copy), "--licence", "CC-BY-4.0")
     assert licence() == {"@id": "https://spdx.org/licenses/CC-BY-4.0"}
     assert "--licence CC-BY-4.0" in (copy / "report" / "report.html").read_text("utf-8")
-    with FolderLock(copy):  # it has let go of the folder
+    with Lease(copy):  # the report has released its lock
         pass
     printed("verify", str(copy))
 
@@ -492,7 +475,7 @@ def shard_of(copy: Path, part: str) -> Path:
     return next(path for path in sorted((copy / "runs").iterdir()) if part in path.name)
 
 
-def test_a_flipped_byte_in_a_shard_is_said(copy):
+def test_a_flipped_byte_in_a_shard_is_reported(copy):
     path = shard_of(copy, "full")  # of the first point, reliability 0
     data = bytearray(path.read_bytes())
     data[len(data) // 2] ^= 1
@@ -502,9 +485,10 @@ def test_a_flipped_byte_in_a_shard_is_said(copy):
     done = ceasefire("trace", "little.effect.0", "--report", str(copy))
     assert done.exit_code == 1 and path.name in done.output and "not possible" in done.output
     done = ceasefire("trace", "little.effect.1", "--report", str(copy))
-    assert done.exit_code == 0, "a number whose own runs are whole still comes out"
+    assert done.exit_code == 0, "a number whose own runs are intact can still be traced"
 
 
+@pytest.mark.usefixtures("unrendered", "no_pdf")
 def test_an_incomplete_folder_is_refused_unless_partial(copy):
     path = shard_of(copy, "000009")
     lines = (copy / "ledger").read_text("utf-8").splitlines(keepends=True)
@@ -525,7 +509,7 @@ def test_a_folder_that_a_sweep_is_writing_is_in_use(copy):
     assert digests(copy / "report") == before
 
 
-def test_nothing_but_results_is_reported_and_nothing_but_their_report_replaced(folder, copy, tmp_path):
+def test_invalid_input_and_output_folders_are_refused_unchanged(folder, copy, tmp_path):
     mine, empty = tmp_path / "mine", tmp_path / "empty"
     mine.mkdir()
     empty.mkdir()
@@ -541,16 +525,17 @@ def test_nothing_but_results_is_reported_and_nothing_but_their_report_replaced(f
     assert digests(tmp_path) == before
 
 
-# -- trace -----------------------------------------------------------------------------------------
-
-
 def test_a_number_is_found_by_name_by_macro_and_by_what_is_printed(folder, numbers):
     name, as_json = "little.effect.0.41", ("--format", "json")
-    said = json.loads(printed("trace", name, "--report", str(folder), *as_json))
-    assert said["equal"] and said["cell_equal"] and said["value"] == said["recomputed"] == numbers[name].value
-    assert all(shard["matches"] and len(shard["sha256"]) == 64 for shard in said["shards"])
-    for macro in (said["macro"], "\\" + said["macro"], said["macro"] + "Interval"):
-        assert json.loads(printed("trace", macro, "--report", f"{folder}/report", *as_json)) == said
+    output = json.loads(printed("trace", name, "--report", str(folder), *as_json))
+    assert (
+        output["equal"]
+        and output["cell_equal"]
+        and output["value"] == output["recomputed"] == numbers[name].value
+    )
+    assert all(shard["matches"] and len(shard["sha256"]) == 64 for shard in output["shards"])
+    for macro in (output["macro"], "\\" + output["macro"], output["macro"] + "Interval"):
+        assert json.loads(printed("trace", macro, "--report", f"{folder}/report", *as_json)) == output
     listed = printed("trace", numbers["little.effect.0"].text, "--report", str(folder))
     assert "little.effect.0 " in listed and listed.count("\n") > 3
     assert "calculated again from the stored runs" in printed("trace", name, cwd=folder.parent)
@@ -562,26 +547,24 @@ def test_a_typing_error_is_answered_with_the_nearest_name(folder, tmp_path):
     assert ceasefire("trace", "little.effect.1", "--report", str(tmp_path)).exit_code == 2
 
 
-def test_a_number_that_was_changed_by_hand_is_found_out(copy):
+def test_trace_detects_an_edited_number(copy):
     path = copy / "report" / "numbers.json"
-    said = json.loads(path.read_text("utf-8"))
-    said["little.effect.0.41"]["value"] *= 1.02
-    path.write_text(json.dumps(said), "utf-8")
+    output = json.loads(path.read_text("utf-8"))
+    output["little.effect.0.41"]["value"] *= 1.02
+    path.write_text(json.dumps(output), "utf-8")
     done = ceasefire("trace", "little.effect.0.41", "--report", str(copy))
     assert done.exit_code == 1 and "NOT EQUAL" in done.output and "the stored runs give" in done.output
     assert ceasefire("verify", str(copy)).exit_code == 1
 
 
-# -- other studies ---------------------------------------------------------------------------------
-
-
-def test_failed_runs_and_scenarios_that_cannot_be_resolved_are_said(tmp_path):
+@pytest.mark.usefixtures("unrendered", "no_pdf")
+def test_a_report_warns_of_failed_runs_and_changed_scenarios(tmp_path):
     place = small_sweep.sweep(tmp_path / "small")
     built = write_report(place)
     failed = [table for table in built.content.tables if table.name == "failures"]
     assert failed and "luck ran out" in failed[0].csv()
     assert built.numbers["small.failed"].value == len(failed[0].frame) > 0
-    assert "runs failed" in built.content.warning and "cannot be resolved" in built.content.warning
+    assert "runs failed" in built.content.warning and "cannot be rebuilt" in built.content.warning
     assert ceasefire("verify", str(place)).exit_code == 0
     assert trace(place / "report", built.numbers["small.effect.0.5"]).equal
     assert built.numbers["small.effect.1"].value == pytest.approx(0.5, abs=1e-6)  # violence is halved at 1
@@ -605,7 +588,7 @@ def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(copy, monkeyp
     assert ceasefire("verify", str(copy)).exit_code == 0
 
 
-def test_every_point_is_followed_for_its_own_days(folder):
+def test_each_design_point_has_its_own_horizon(folder):
     data = report_context(open_unchecked(folder))
     varied = {"days": None, "parameters": {"scenario.days": (30.0, 90.0)}}
     other = replace(data.stored, study=data.stored.study.model_copy(update=varied))
@@ -613,18 +596,18 @@ def test_every_point_is_followed_for_its_own_days(folder):
     assert ReportContext(other, data.runs, data.commands).horizons == [30.0, 90.0]
 
 
-def test_frameworks_behind_a_name_are_named(data):
+def test_frameworks_in_named_cases_are_listed(data):
     plans = {"ours": {"framework": "article-5"}, "theirs": {"reliability": 0.5}}
     varied = {"parameters": {"plan": tuple(plans)}, "named": {"plan": plans}}
     assert framework_names(data.stored.study.model_copy(update=varied)) == ["article-5", "multi-tier"]
 
 
 def effect_table(data: ReportContext, rows: pd.DataFrame) -> Table:
-    """A table of effects alone."""
+    """Return a report table with only the column of effects."""
     return measured_table(data, rows, columns_of("effect")[:1], name="effect", title="", caption="")
 
 
-def test_values_that_differ_in_signs_only_have_numbers_of_their_own(folder):
+def test_values_that_differ_only_in_punctuation_get_distinct_names(folder):
     data = report_context(open_unchecked(folder))
     names = ("< 24 h", "> 24 h", "later")
     study = data.stored.study.model_copy(update={"parameters": {"delay": names}})
@@ -634,15 +617,15 @@ def test_values_that_differ_in_signs_only_have_numbers_of_their_own(folder):
     assert [each.name.split(".", 2)[2] for each in table.numbers] == ["24-h-1", "24-h-2", "later"]
 
 
-def test_what_is_said_of_talks_is_held_against_the_same_talks(data):
+def test_talks_are_compared_with_the_same_talks_without_a_guarantee(data):
     data.__dict__["talks"] = data.results.primary  # as if they had been talks
     table = effect_tables(data)[0]
-    assert "the same talks without guarantees" in table.caption and "observe-only" not in table.caption
+    assert "the same talks without any guarantee" in table.caption and "observe-only" not in table.caption
     assert all("observe-only" not in number.what for number in table.numbers)
     names = ("accepts_ukraine_with_response", "accepts_russia_with_response", "agreed")
     row = {f"{name}{end}": x for name in names for end, x in (("", 0.5), ("_low", 0.2), ("_high", 0.7))}
-    said = talks_words(pd.DataFrame([row | {"parameter": "table.term", "value": "15|50"}]))
-    assert said.startswith("At table term 15|50 ") and said.count("0.50 [0.20, 0.70]") == 3
+    output = talks_words(pd.DataFrame([row | {"parameter": "table.term", "value": "15|50"}]))
+    assert output.startswith("At table term 15|50 ") and output.count("0.50 [0.20, 0.70]") == 3
 
 
 def test_the_command_of_a_trace_can_be_pasted_into_a_shell(data):
@@ -651,7 +634,7 @@ def test_the_command_of_a_trace_can_be_pasted_into_a_shell(data):
     assert "ceasefire trace 'little.effect.15|50'" in dict(content(data, [table], []).again).values()
 
 
-def test_shares_rest_on_the_runs_of_their_own_arm(folder):
+def test_shares_of_endings_use_the_sample_size_of_their_own_arm(folder):
     data = report_context(open_unchecked(folder))
     lost = (data.runs["arm"] == "full") & (data.runs["replication"] < 10)
     (table,) = (
@@ -666,14 +649,15 @@ def test_shares_rest_on_the_runs_of_their_own_arm(folder):
 @pytest.mark.parametrize(
     ("keys", "values"), [("plan", ["{}", "b", "c"]), ("r;plan", ["0.1;{}", "0.5;{}", "0.5;b"])]
 )
-def test_no_name_is_read_as_mathematics(folder, keys, values):
+@pytest.mark.usefixtures("svg_only")
+def test_dollar_signs_in_labels_are_not_parsed_as_mathematics(folder, keys, values):
     named = [value.format(r"$\nothing$") for value in values]
     assert draw(
         joined(report_context(open_unchecked(folder)).results.primary).assign(parameter=keys, value=named), ""
     )
 
 
-def test_a_name_that_stands_in_several_reports_is_asked_back_with_where(copy, monkeypatch, tmp_path):
+def test_trace_asks_for_a_report_if_a_name_is_in_several(copy, monkeypatch, tmp_path):
     (tmp_path / "results").mkdir()
     for name in ("one", "other"):
         (tmp_path / "results" / name).symlink_to(copy)

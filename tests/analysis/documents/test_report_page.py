@@ -1,4 +1,4 @@
-"""The page of a report in a real browser: it stands alone, fits a telephone, and a screen reader can say it all."""
+"""Test in a browser that a report's page is self-contained, fits a phone and is accessible."""
 
 from __future__ import annotations
 
@@ -17,14 +17,12 @@ WIDTHS = (360, 768, 1280)
 
 @pytest.fixture(scope="module")
 def address(reported: Path) -> str:
-    """Where the page is, as a file of this machine."""
+    """Return the file URL of a report's HTML page."""
     return (reported / "report" / "report.html").as_uri()
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_the_page_asks_nobody_and_can_be_read_by_everybody(
-    browser: Browser, address: str, scheme: Any
-) -> None:
+def test_the_page_makes_no_requests_and_is_accessible(browser: Browser, address: str, scheme: Any) -> None:
     from axe_playwright_python.sync_playwright import Axe
 
     watched, context = Watched(), browser.new_context(color_scheme=scheme)
@@ -38,7 +36,7 @@ def test_the_page_asks_nobody_and_can_be_read_by_everybody(
     paper = page.evaluate("getComputedStyle(document.documentElement).backgroundColor")
     assert paper == ("rgb(255, 255, 255)" if scheme == "light" else "rgb(18, 24, 30)")
     context.close()
-    # The page forbids every script, axe's too: with the same content and without that rule it is looked at.
+    # The page's security policy blocks all scripts, so bypass it to run axe.
     context = browser.new_context(color_scheme=scheme, bypass_csp=True)
     page = context.new_page()
     page.goto(address)
@@ -51,7 +49,7 @@ def test_the_page_asks_nobody_and_can_be_read_by_everybody(
     context.close()
 
 
-def test_the_skip_link_and_the_sections_lead_somewhere(browser: Browser, address: str) -> None:
+def test_every_internal_link_has_a_target(browser: Browser, address: str) -> None:
     context = browser.new_context(bypass_csp=True)
     page = context.new_page()
     page.goto(address)

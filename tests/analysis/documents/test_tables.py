@@ -1,4 +1,4 @@
-"""Tables as files and on a page: numbers stay numbers, text stays text, and nothing leaves the page."""
+"""Test the export of tables to spreadsheets, Markdown and LaTeX, including escaping and page width."""
 
 from __future__ import annotations
 
@@ -68,7 +68,7 @@ def test_options_and_quotes_of_a_command_can_be_copied_from_a_table_of_latex():
     assert latex_text("Wilson's [-0.5, 1]") == r"Wilson's [\ensuremath{-}0.5, 1]"
 
 
-def test_no_letter_of_a_cell_is_a_mark_of_markdown():
+def test_markdown_syntax_in_cells_is_escaped():
     hostile = ("a|b", "*x* _y_ `z`", "--set 'a=1' ...", "$1$ <b> [95%] @key #1 ^2 ~3", "two\nlines\\")
     _, rules, row = markdown_table(["head"] * 5, [hostile], "lrlrl").splitlines()
     cells = [cell.strip() for cell in re.split(r"(?<!\\)\|", row)[1:-1]]
@@ -77,8 +77,6 @@ def test_no_letter_of_a_cell_is_a_mark_of_markdown():
     assert not re.search(r"[|*_`$<>\[\]@#^~'\\]|--|\.\.", bare)
     assert [rule[-1] for rule in rules.strip("|").split("|")] == ["-", ":", "-", ":", "-"]
 
-
-# -- in a report -----------------------------------------------------------------------------------
 
 TITLE = "The 24 h / 72 h plan with a commander who may act at once"
 
@@ -109,14 +107,14 @@ def test_monitoring_only_is_a_row_only_where_all_points_share_it():
     assert [row[1] for row in own.rows] == ["68", "28"]
 
 
-def test_no_macro_in_per_cent_is_that_of_another_number():
+def test_percent_macros_do_not_collide_with_other_macros():
     first, second = macros(["a.b.x", "a.b.x-percent"]).values()
     assert second != f"{first}Percent"
 
 
 @pytest.mark.slow
 @pytest.mark.skipif(not (IN_CI or shutil.which("pdflatex")), reason="needs pdflatex with booktabs")
-def test_three_reports_compile_in_one_document_and_nothing_leaves_the_page(reported, tmp_path):
+def test_three_reports_compile_in_one_document_without_overflow(reported, tmp_path):
     shutil.copytree(reported / "report", tmp_path / "little")
     names = sorted(
         path.name for path in (tmp_path / "little" / "tables").glob("*.tex") if "tabular" not in path.name
