@@ -151,5 +151,6 @@ def findings_page() -> str:
     return (
         '<!doctype html>\n<html lang="en"><meta charset="utf-8"><title>Findings of Ceasefire</title>'
         '<meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">'
-        f"<style>{style}img {{ max-width: 100%; }} table {{ display: block; overflow-x: auto; }}</style><main>{body}</main></html>\n"
+        f"<style>{style}img {{ max-width: 100%; }} table {{ display: block; overflow-x: auto; }}</style>"
+        f"<main>{body}</main></html>\n"
     )

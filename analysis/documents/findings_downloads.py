@@ -25,18 +25,10 @@ DECIMALS = 5
 
 def downloads(paper: Paper, results: PaperResults) -> dict[str, bytes]:
     """Return the contents of the findings page's CSV files by name, for the studies that `paper` includes."""
-    effects = [
-        "reliability",
-        "effect",
-        "low",
-        "high",
-        *(part + end for part in PARTS for end in ENDS),
-        "runs",
-    ]
     tables = {
         "numbers": _cited_table(paper, results),
         **{name: pd.DataFrame(_estimates(stored)) for name, stored in paper.studies.items()},
-        "violence-prevented": paper.studies["reliability"].primary[effects],
+        "violence-prevented": _violence_prevented(paper.studies["reliability"]),
     }
     for name, about in TEXTS["downloads"].items():
         if about.get("study") in studies_of(paper.numbers):
@@ -100,6 +92,12 @@ def _estimates(stored: Results) -> Iterator[dict[str, object]]:
             for label, (quantity, baseline, arm) in selected.items():
                 if (row := table.row(quantity, point, baseline, arm)).is_known:
                     yield {**place, "quantity": label, **row._asdict()}
+
+
+def _violence_prevented(stored: Results) -> pd.DataFrame:
+    """Return the deterrence effect and its three parts at each design point, with Monte Carlo intervals."""
+    columns = ["effect", "low", "high", *(part + end for part in PARTS for end in ENDS), "runs"]
+    return pd.DataFrame(stored.study.rows()).join(stored.primary.set_index("point")[columns])
 
 
 def _cited_table(paper: Paper, results: PaperResults) -> pd.DataFrame:

@@ -434,7 +434,7 @@ NO_INTERVAL = (0.01, math.nan, math.nan)
 
 
 def printed_annex(held: dict[str, Any], war: dict[str, Any]) -> tuple[str, dict[str, list[str]]]:
-    """Return the first sentence and the cells of the annex "parts", given changes in survival and in the risk of war."""
+    """Return the first sentence and the cells of the annex "parts", given changes in survival and risk."""
     rows = {(name, "marginally", AGREED): row_of(0.5, 0.4, 0.6) for name in ("holds", "war")}
     for name, changes in (("holds", held), ("war", war)):
         for case, ends in changes.items():

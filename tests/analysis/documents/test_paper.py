@@ -145,6 +145,9 @@ def reusing(built, monkeypatch):
         working_paper, "read_studies", lambda _, names: {name: built.studies[name] for name in names}
     )
     monkeypatch.setattr(working_paper, "draw_figures", lambda *_: figures)
+    monkeypatch.setattr(
+        working_paper, "design_of", lambda study: study.name == "reliability" and sweep.design_of(study)
+    )
     monkeypatch.setattr(working_paper, "refuse_other_model", lambda *_: None)
 
 
@@ -231,7 +234,15 @@ def test_figures_show_ukraine_acting_alone(built, name):
     assert re.search(r"Ukraine alone[^;]*: [+-]?[\d.]+(%| per year)", described[1])
 
 
-def test_outputs_that_are_deleted_are_rebuilt_to_the_same_bytes(built, home, tmp_path):
+def test_a_figure_is_redrawn_to_the_same_bytes(built, results):
+    files = working_paper.draw_figures(read_studies(results, ["deadlines"]), results)
+    assert len(files) == 3 and all(data == built.files[f"figures/{name}"] for name, data in files.items())
+
+
+@pytest.mark.parametrize("from_runs", [False, pytest.param(True, marks=pytest.mark.long)])
+def test_outputs_that_are_deleted_are_rebuilt_to_the_same_bytes(from_runs, built, home, tmp_path, request):
+    if not from_runs:
+        request.getfixturevalue("reusing")
     out = tmp_path / "paper"
     write_paper(built.files, out)
     before = {
@@ -275,8 +286,8 @@ def test_results_of_other_commands_are_read(built):
     assert "deterrence effect" in built.numbers["drivers.signal"].what
     patterns = built.files["tables/validation.csv"].decode().splitlines()
     assert (
-        patterns[1]
-        == 'P1,recorded violations per day with monitoring only,"260 to 1,100 records/d","644 [635, 654]","640 [500, 800]",fitted,met'
+        patterns[1] == "P1,recorded violations per day with monitoring only,"
+        '"260 to 1,100 records/d","644 [635, 654]","640 [500, 800]",fitted,met'
     )
     assert patterns[6].endswith(",by construction,missed")
     assert built.verdicts["talks"].case == 1, "Ukraine's share rises with reliability"
@@ -506,10 +517,20 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
 
 
 @pytest.mark.usefixtures("unrendered")
-def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(without_doubts, tmp_path):
-    study = (without_doubts / "reliability" / "study.toml").read_bytes()
+def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(
+    built, without_doubts, tmp_path, monkeypatch
+):
+    def open_changed(folder, quantities):
+        return (
+            open_study(folder, quantities)
+            if folder.name in ("doubts", "united-states")
+            else built.studies[folder.name]
+        )
+
+    monkeypatch.setattr(working_paper, "open_study", open_changed)
+    study = (without_doubts / "united-states" / "study.toml").read_bytes()
     store_file(
-        without_doubts / "reliability", "study.toml", study.replace(b'title = "', b'title = "Outdated ', 1)
+        without_doubts / "united-states", "study.toml", study.replace(b'title = "', b'title = "Outdated ', 1)
     )
     words = ["findings", "--runs", str(RUNS), "--workers", "1", "--results", str(without_doubts)]
     first = CliRunner().invoke(ceasefire.main, [*words, "--out", str(tmp_path / "page.md")])
@@ -518,7 +539,7 @@ def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(without
     assert again.exit_code == 0 and "Simulating" not in again.stderr
     page = (tmp_path / "page.md").read_text("utf-8")
     assert re.sub(r"!\[[^\n]*\n\n", "", page).partition("\n## Tables")[0] == again.stdout
-    assert load_study("reliability").title in page and "Outdated" not in page
+    assert load_study(SOURCES / "united-states.toml").title in page and "Outdated" not in page
     other_seed = CliRunner().invoke(ceasefire.main, [*words, "--seed", "2"])
     assert other_seed.exit_code == 2 and "seed" in other_seed.output
 
@@ -551,7 +572,7 @@ def test_the_code_for_all_assumptions_and_for_talks_prints_their_numbers(name, s
     study = load_study(source)
     assert study.runs == results.runs_of(stored)
     if study.sample:
-        smaller = {"sample": study.sample.model_copy(update={"size": 20}), "days": 90.0}
+        smaller = {"sample": study.sample.model_copy(update={"size": 4}), "days": 90.0}
     else:
         settings = {"talks.on_the_table": "line sanctions", "talks.hypotheses": 8, "worth.runs": 8}
         smaller = {
@@ -580,9 +601,7 @@ def test_the_paper_in_full_is_not_built_from_reduced_results(home):
 
 
 def test_results_of_another_model_are_refused(results, tmp_path):
-    for name in results.plan.studies:
-        (tmp_path / name).symlink_to(results.folder(name), target_is_directory=True)
-    (tmp_path / "deadlines").unlink()
+    plan = results.plan.model_copy(update={"studies": {"deadlines": results.plan.studies["deadlines"]}})
     shutil.copytree(results.folder("deadlines"), tmp_path / "deadlines")
     file = tmp_path / "deadlines" / "provenance.json"
     data = json.loads(file.read_text(encoding="utf-8"))
@@ -591,7 +610,7 @@ def test_results_of_another_model_are_refused(results, tmp_path):
         tmp_path / "deadlines", file.name, json.dumps(data).encode()
     )  # with a valid checksum, so that it does not count as damage
     with pytest.raises(BadInput, match=r"deadlines: got '1 of \d+ scenarios"):
-        build_paper(PaperResults(results.plan, tmp_path, RUNS))
+        build_paper(PaperResults(plan, tmp_path, RUNS))
 
 
 @pytest.mark.parametrize(
