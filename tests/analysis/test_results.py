@@ -189,7 +189,7 @@ def test_the_command_prints_every_section_and_writes_reproducible_files(
 ):
     _, first = exported
     output = invoke(str(folder), "--all").output
-    for title in ("AGAINST OBSERVE-ONLY", "AMONG EACH", "ALONG EACH", "RUNS NEEDED", "HOW CEASE-FIRES END"):
+    for title in ("WITH MONITORING ONLY", "PAIRWISE", "ALONG EACH", "RUNS NEEDED", "HOW CEASE-FIRES END"):
         assert title in output
     # The second time its figures are those that were drawn apart from it.
     monkeypatch.setattr(Results, "figure", lambda found, name, outcome=None: pictures[name])

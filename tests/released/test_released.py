@@ -538,4 +538,4 @@ def test_a_closed_form_in_a_report_of_an_earlier_version_is_traced_without_an_er
     numbers = json.loads((stored / "report" / "numbers.json").read_text("utf-8"))
     assert numbers["tiny.threshold"]["value"] == 0.44
     traced = printed("trace", "tiny.threshold", "--report", str(stored))
-    assert ("only by that version" in traced) == (version != SEMANTICS)
+    assert ("needs the model version that made it" in traced) == (version != SEMANTICS)

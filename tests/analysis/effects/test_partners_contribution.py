@@ -165,7 +165,7 @@ def test_the_difference_between_two_frameworks_agrees_in_all_outputs(tmp_path):
     assert holds[MONITORING_ONLY] < holds[UKRAINE_ALONE] < holds["multi-tier-europe"] < holds["multi-tier"]
     pairs = printed("effects", "out", "--section", "pairs", cwd=tmp_path)
     ends = f"{100 * row['likely_low']:.1f} to {100 * row['likely_high']:.1f}"
-    assert pairs.index(ends) < pairs.index("AMONG EACH OTHER")
+    assert pairs.index(ends) < pairs.index("PAIRWISE COMPARISONS")
 
 
 @pytest.mark.slow

@@ -129,7 +129,7 @@ def test_a_cloned_report_is_verified_traced_and_rebuilt_to_the_same_bytes(tmp_pa
     printed("verify", str(clone))
     printed("effects", str(clone))
     traced = printed("trace", "tiny.effect.0.5", "--report", str(clone))
-    assert traced.endswith(": equal\n") and "the same there" in traced
+    assert traced.endswith(": equal\n") and "the file agrees" in traced
     printed("report", str(clone))
     assert digests(clone / "report") == digests(folder / "report")
 
@@ -218,7 +218,7 @@ def test_report_and_trace_use_the_runs_when_a_table_was_saved_again(tmp_path):
         save_in_a_spreadsheet(folder / name)
     assert "are not used: effect.csv, likely.json" in printed("report", str(folder))
     traced = printed("trace", "tiny.effect.0.5", "--report", str(folder))
-    assert traced.endswith(": equal\n") and "the same there" not in traced
+    assert traced.endswith(": equal\n") and "the file agrees" not in traced
 
 
 @pytest.mark.slow
