@@ -5,7 +5,7 @@
   set text(size: 8.5pt, fill: quiet)
   align(center, counter(page).display("1"))
 })
-#set text(font: "Libertinus Serif", size: 10.5pt, lang: "en", region: "gb")
+#set text(font: "Libertinus Serif", size: 10pt, lang: "en", region: "gb")
 #set par(justify: true, leading: .62em, first-line-indent: 1.2em, spacing: .62em)
 #set heading(numbering: "1.1")
 #show heading: it => { set text(hyphenate: false); set par(justify: false); it }

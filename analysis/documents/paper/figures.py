@@ -63,7 +63,7 @@ CHOSEN: Mapping[str, tuple[str, str, str]] = {
     "ad-hoc": ("negotiated after each breach", GREEN, "D"),
     "multi-tier-europe": ("without the United States", "#56B4E9", "^"),
     "multi-tier": ("the plan", BLUE, "o"),
-    "forward-tripwire": ("with the force on the line", RED, "s"),
+    "forward-tripwire": ("with the force on the line", "#000000", "s"),
     "collective-defence": ("collective defence", PURPLE, "v"),
 }
 """The label, colour and marker of each framework that the figures show."""
