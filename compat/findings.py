@@ -21,13 +21,10 @@ from analysis.documents.paper.plan import (
 )
 from analysis.documents.paper.selections import INCENTIVES
 from analysis.documents.paper.table_numbers import main_drivers
-from analysis.quantities import (
-    ENDS,
-    YEAR,
-    describe_incentive,
-    describe_period,
-)
-from analysis.tables import Columns, Row, Table, places, text_table
+from analysis.labels import describe_incentive
+from analysis.point_columns import Row, places
+from analysis.quantities import ENDS, YEAR, describe_period
+from analysis.tables import Columns, Table, text_table
 from environment.formatting import between, estimated, fixed, short
 
 MOST_DRIVERS = 10

@@ -18,23 +18,19 @@ import pandas as pd
 from analysis.documents.printed_sweep import (
     headline_note,
 )
-from analysis.effects.contrasts import CONTROL, MOST_PERMUTED, MOST_POINTS, PAIRS
+from analysis.effects.contrasts import CONTROL, MOST_POINTS, PAIRS
 from analysis.effects.deterrence import as_improvements, has_parts
-from analysis.effects.reach import describe_target, reach_sentence
+from analysis.effects.heterogeneity import MOST_PERMUTED
+from analysis.effects.reach_text import describe_target, reach_sentence
 from analysis.estimate_table import ATTACKS, CALIBRATED
 from analysis.estimates import CONFIDENCE, FEW
-from analysis.quantities import (
-    ENDS,
-    HEADLINE,
-    HOLDS,
-    QUANTITIES,
-    describe_period,
-    format_measure,
-    improvement_sign,
-)
+from analysis.labels import improvement_sign
+from analysis.point_columns import Row
+from analysis.quantities import ENDS, HEADLINE, HOLDS, QUANTITIES, describe_period, format_measure
 from analysis.study_answer import format_points
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
-from analysis.tables import Columns, Row, Table, cell, json_rows, narrow_head
+from analysis.table_files import cell
+from analysis.tables import Columns, Table, json_rows, narrow_head
 from environment.formatting import fixed
 from packaging_support.names import former_names
 

@@ -14,7 +14,9 @@ from analysis.effects.deterrence import as_improvements
 from analysis.estimate_table import WAR
 from analysis.estimates import CONFIDENCE
 from analysis.estimators import Row
-from analysis.quantities import NO_RESIDUALS, RELIABILITY, VIOLENCE, describe_key, improvement_sign
+from analysis.labels import RELIABILITY, describe_key, improvement_sign
+from analysis.quantities import VIOLENCE
+from analysis.residuals import NO_RESIDUALS
 from analysis.study_answer import capital, format_percent
 
 if TYPE_CHECKING:

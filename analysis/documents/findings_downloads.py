@@ -17,7 +17,8 @@ from analysis.effects.deterrence import PARTS
 from analysis.estimate_table import ATTACKS, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.quantities import ENDS
 from analysis.results import Results
-from analysis.tables import csv_text, text_table
+from analysis.table_files import csv_text
+from analysis.tables import text_table
 
 DECIMALS = 5
 """Decimals in the CSV files, which is well beyond the precision of any estimate."""

@@ -25,20 +25,10 @@ from analysis.estimate_table import COMPARED, MONITORING_ONLY, OWN, UKRAINE_ALON
 from analysis.estimates import Estimate
 from analysis.estimators import Row, level
 from analysis.named_numbers import Number, Selector, name_of, number, registry
-from analysis.quantities import (
-    HOLDS,
-    KEPT,
-    QUANTITIES,
-    QUANTITY_COLUMNS,
-    TERM,
-    YEARLY,
-    Arm,
-    compensated,
-    estimate_change,
-    war_risk,
-)
+from analysis.quantities import HOLDS, KEPT, QUANTITIES, QUANTITY_COLUMNS, TERM, YEARLY, Arm, estimate_change
+from analysis.residuals import adjusted_outcome, war_risk
 from analysis.results import Results
-from analysis.tables import csv_text
+from analysis.table_files import csv_text
 from environment.frameworks import Framework
 from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
@@ -297,7 +287,7 @@ def _shares(arms: Mapping[str, Arm], measures: Sequence[str]) -> Selected:
     """Yield each measure's Shapley value for violence and direct war, if all required subsets were simulated."""
     if len(arms) < len(coalitions(measures, ())):
         return
-    violence = {case: compensated(arm.runs, "violence") for case, arm in arms.items()}
+    violence = {case: adjusted_outcome(arm.runs, "violence") for case, arm in arms.items()}
     war = {case: war_risk(arm.runs).values for case, arm in arms.items()}
     for name, outcomes in (("violence", violence), (WAR, war)):
         shares = shapley(outcomes, len(measures), name == "violence", arms[AGREED].blocks)

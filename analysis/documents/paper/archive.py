@@ -15,16 +15,10 @@ from analysis.documents.paper.plan import ALL_ASSUMPTIONS, DRIVERS, PLAN_FILE, P
 from environment.errors import BadInput
 from environment.platforms import move
 from experiments.identity import describe_model_version
+from experiments.storage.checksums import DIGEST, read_ledger
 from experiments.storage.copied_files import contents
-from experiments.storage.folder import (
-    DIGEST,
-    FAILURES,
-    LEDGER,
-    SHARD_FOLDERS,
-    is_shard,
-    read_ledger,
-    read_provenance,
-)
+from experiments.storage.folder import read_provenance
+from experiments.storage.layout import FAILURES, LEDGER, SHARD_FOLDERS, is_shard
 
 MANIFEST, MARK = "manifest.json", "ceasefire paper"
 NAME = re.compile(r"(?:\w[\w.-]*/)*\w[\w.-]*")

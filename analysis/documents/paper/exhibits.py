@@ -29,9 +29,11 @@ from analysis.documents.paper.table_numbers import main_drivers, validation_rows
 from analysis.documents.paper.wording import WORDING
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.named_numbers import Number, name_of, number_text, printed
+from analysis.point_columns import Row
 from analysis.quantities import YEAR
 from analysis.results import Results
-from analysis.tables import JOIN, Row, Table, cell, text_table
+from analysis.table_files import JOIN, cell
+from analysis.tables import Table, text_table
 from environment.formatting import short
 from environment.frameworks import caveats, shipped
 from environment.parameters import VIOLATORS

@@ -33,11 +33,12 @@ from analysis.figures.frame import (
     rendered,
 )
 from analysis.named_numbers import number_text
+from analysis.point_columns import joined, varied
 from analysis.quantities import LASTS
 from analysis.results import Results
-from analysis.tables import cell, joined, varied
+from analysis.table_files import cell
+from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
-from experiments.keys import VIOLATORS
 from experiments.scenario import UKRAINE_ACTS
 
 if TYPE_CHECKING:

@@ -9,13 +9,14 @@ from typing import Any, NamedTuple
 from analysis.effects.deterrence import PARTS
 from analysis.estimate_table import ATTACKS, CHANGES, MONITORING_ONLY, OWN, EstimateTable
 from analysis.estimators import Row
-from analysis.quantities import CHOICES, COURSES, LASTS, QUIET, Quantity, describe_incentive
+from analysis.labels import describe_incentive
+from analysis.quantities import CHOICES, COURSES, LASTS, QUIET, Quantity
 from analysis.quantities import QUANTITIES as CATALOGUE
 from analysis.results import Results
 from analysis.results_folder import open_results, run_columns
-from analysis.tables import cell
+from analysis.table_files import cell
 from environment.errors import BadInput, nearest
-from experiments.keys import VIOLATORS
+from environment.parameters import VIOLATORS
 from experiments.storage.store import load
 
 

@@ -15,8 +15,10 @@ from analysis.documents.report.replay import K
 from analysis.documents.report.report_data import ReportContext
 from analysis.documents.report.report_tables import GAIN, GUESSED
 from analysis.effects.study_tables import ceasefires_of
-from analysis.quantities import NO_RESIDUALS, describe_key, framework_title, has_residuals
-from analysis.tables import Table, own_name
+from analysis.labels import describe_key, framework_title
+from analysis.point_columns import own_name
+from analysis.residuals import NO_RESIDUALS, has_residuals
+from analysis.tables import Table
 from environment import frameworks
 from environment.compiler.kernel import ROOT
 from environment.errors import CeasefireError

@@ -11,9 +11,10 @@ from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE, WAR
 from analysis.named_numbers import Number, Selector, round_significant
+from analysis.point_columns import joined, place_cells
 from analysis.quantities import HOLDS, YEAR
 from analysis.study_answer import capital
-from analysis.tables import Cell, Table, joined, place_cells
+from analysis.tables import Cell, Table
 
 if TYPE_CHECKING:
     from analysis.results import Results

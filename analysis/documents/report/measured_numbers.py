@@ -17,9 +17,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import pandas as pd
 
 from analysis.figures.sweep import MONITORS_ALONE, point_titles
+from analysis.labels import describe_incentive, describe_key
 from analysis.named_numbers import Number, Selector, name_of, number, part_of
-from analysis.quantities import ENDS, HEADLINE, Quantity, describe_incentive, describe_key, describe_period
-from analysis.tables import cell, place_columns, places
+from analysis.point_columns import place_columns, places
+from analysis.quantities import ENDS, HEADLINE, Quantity, describe_period
+from analysis.table_files import cell
 from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
 from experiments.violators import LOSS

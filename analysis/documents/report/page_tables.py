@@ -11,7 +11,8 @@ from itertools import groupby
 
 from analysis.figures.sweep import MONITORS_ALONE
 from analysis.named_numbers import SCOPE
-from analysis.tables import Cell, Table, exported, latex_text
+from analysis.table_files import exported
+from analysis.tables import Cell, Table, latex_text
 
 BARE = "-tabular"
 """The file-name suffix of a LaTeX table without a caption or label."""

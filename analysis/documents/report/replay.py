@@ -11,7 +11,7 @@ from environment.errors import CeasefireError
 from environment.platforms import shell_join
 from experiments.design import OBSERVE_ONLY, Design, build_design, replay, run_again
 from experiments.identity import is_reproducible
-from experiments.storage.folder import UKRAINE_ALONE
+from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import Study, load_study, override, shipped_studies
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks

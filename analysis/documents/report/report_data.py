@@ -15,16 +15,16 @@ from analysis.documents.report.replay import ReplayCommands, replay_commands
 from analysis.estimate_table import MONITORING_ONLY, OWN
 from analysis.estimates import CONFIDENCE
 from analysis.named_numbers import Number, Selector
-from analysis.quantities import complete_in_all
+from analysis.point_columns import with_cells
+from analysis.quantities import common_replications
 from analysis.results import Results
 from analysis.results_folder import ResultsFolder, group_of, run_columns, ukraine_alone_frame
 from analysis.solvers.closed_forms import ClosedForms, closed_forms
-from analysis.tables import with_cells
 from analysis.talks.agreement import talks_rows
 from environment.errors import RunFailed
 from experiments.design import OBSERVE_ONLY, typed_arm
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
-from experiments.storage.folder import BASELINES
+from experiments.storage.layout import BASELINES
 from experiments.storage.store import load
 from packaging_support.names import former_names
 
@@ -276,7 +276,7 @@ def typical_points(data: ReportContext) -> list[ComparedArms]:
     compared = []
     for row in chosen:
         arms = data.results.table.points[row["point"]].arms
-        paired = complete_in_all([arms[OWN].runs, arms[MONITORING_ONLY].runs])
+        paired = common_replications([arms[OWN].runs, arms[MONITORING_ONLY].runs])
         compared.append(ComparedArms(row, *map(pd.DataFrame, paired)))
     return [arms for arms in compared if len(arms.full)]
 

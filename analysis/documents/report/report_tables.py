@@ -30,26 +30,13 @@ from analysis.effects.deterrence import arms_by_point, as_improvements, has_part
 from analysis.effects.spread import notable_runs
 from analysis.effects.study_tables import LIKELY_ROWS, rows_of_own_violator
 from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE
+from analysis.labels import describe_key, improvement_sign
 from analysis.likely import ACTS, ADDED, ALONE, GAINED
 from analysis.named_numbers import NUMERAL, Number, Selector, part_of
-from analysis.quantities import (
-    ENDS,
-    HOLDS,
-    describe_key,
-    describe_period,
-    improvement_sign,
-)
+from analysis.point_columns import joined, own_name, place_cells, place_columns
+from analysis.quantities import ENDS, HOLDS, describe_period
 from analysis.survival.curves import CAUSES, TITLES, ending_shares
-from analysis.tables import (
-    MOST_ROWS,
-    Cell,
-    Table,
-    joined,
-    own_name,
-    place_cells,
-    place_columns,
-    text_table,
-)
+from analysis.tables import MOST_ROWS, Cell, Table, text_table
 from environment.formatting import fixed
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.running.progress import if_long

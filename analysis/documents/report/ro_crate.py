@@ -19,7 +19,7 @@ from analysis.documents.report.report_data import ReportContext
 from environment.errors import BadInput
 from experiments.identity import describe_model_version
 from experiments.plan import PROVENANCE, STUDY_FILE
-from experiments.storage.folder import LIKELY, UKRAINE_ACTS_RUNS
+from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
 
 CRATE = "ro-crate-metadata.json"
 VERSION = "1.2"

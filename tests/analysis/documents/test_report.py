@@ -28,9 +28,10 @@ from analysis.documents.trace import trace
 from analysis.figures.sweep import draw
 from analysis.figures.talks import talks_words
 from analysis.named_numbers import Selector, read_numbers, round_significant
+from analysis.point_columns import joined
 from analysis.results import Results
 from analysis.results_folder import ResultsFolder, open_unchecked
-from analysis.tables import Table, joined, text_table
+from analysis.tables import Table, text_table
 from compat.analysis_functions import estimate_effects
 from environment.compiler.kernel import ROOT
 from experiments.storage.lock import FolderLock
@@ -466,7 +467,7 @@ def test_a_report_replaces_a_changed_one_and_has_the_users_licence_or_none(copy)
     assert f"Report: {copy / 'report'}" in printed("report", str(copy), "--licence", "CC-BY-4.0")
     assert licence() == {"@id": "https://spdx.org/licenses/CC-BY-4.0"}
     assert "--licence CC-BY-4.0" in (copy / "report" / "report.html").read_text("utf-8")
-    with Lease(copy):  # the report has released its lock
+    with FolderLock(copy):  # the report has released its lock
         pass
     printed("verify", str(copy))
 

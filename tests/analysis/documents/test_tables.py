@@ -22,7 +22,8 @@ from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import csv_table
 from analysis.named_numbers import Selector, macros, number, numbers_tex
 from analysis.results_folder import open_unchecked
-from analysis.tables import exported, latex_text, markdown_table, text_table, write_copies
+from analysis.table_files import exported, write_copies
+from analysis.tables import latex_text, markdown_table, text_table
 from tests.conftest import IN_CI
 
 FRAME = pd.DataFrame(
