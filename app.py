@@ -1,4 +1,4 @@
-"""Mesa's page as Solara finds it: ``solara run app.py``."""
+"""Entry point of the Mesa dashboard for ``solara run app.py``."""
 
 from page.mesa import Layout, Page
 from page.solara_server import install

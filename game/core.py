@@ -1,4 +1,4 @@
-"""A cease-fire that stops at the decisions of its seats."""
+"""The `Game` class: a simulated cease-fire that pauses whenever a player has to decide."""
 
 from __future__ import annotations
 
@@ -93,7 +93,24 @@ class Game:
 
     @classmethod
     def first_with_a_decision(cls, setup: Setup, seed: int, replication: int) -> Game:
-        """Return the first game from `replication` on in which a seat is asked, for the environments."""
+        """Return the first game, from `replication` on, in which a player has a decision to make.
+
+        Parameters
+        ----------
+        setup : Setup
+            The seats and settings, from ``game.setup.make_setup``.
+        seed, replication : int
+            The seed, and the replication at which the search starts.
+
+        Returns
+        -------
+        Game
+
+        Raises
+        ------
+        BadInput
+            If no player has a decision in 500 replications.
+        """
         game = cls.__new__(cls)
         game._search(setup, seed, replication, SEARCHED)
         return game
@@ -116,8 +133,6 @@ class Game:
         self._asked: list[Question] = []
         self._play(tuple(choices))
 
-    # -- playing -----------------------------------------------------------------------------------
-
     def choose(self, option: str) -> None:
         """Answer the pending decision and run to the next one.
 
@@ -130,12 +145,36 @@ class Game:
         ------
         BadInput
             If the option is not legal now or the game is over. The game is then unchanged.
+
+        Examples
+        --------
+        >>> game = Game("russia", days=30)
+        >>> game.choose("comply")
+        >>> game.choices
+        ('comply',)
         """
         _check_choice(self._pending(option), option, "option")
         self._play((*self._choices, str(option)))
 
     def delegate(self) -> str:
-        """Let the built-in agent answer the pending decision, and return the option that it chose."""
+        """Let the built-in agent answer the pending decision.
+
+        Returns
+        -------
+        str
+            The option that the agent chose.
+
+        Raises
+        ------
+        BadInput
+            If the game is over.
+
+        Examples
+        --------
+        >>> game = Game("russia", days=30)
+        >>> game.delegate() == game.choices[0]
+        True
+        """
         option = self._pending(None).default
         self.choose(option)
         return option
@@ -191,8 +230,6 @@ class Game:
         own = [earlier for earlier in asked if earlier.seat == question.seat]
         return orders.is_asked(question, own, setup.scenario.world.horizon)
 
-    # -- what players are told ---------------------------------------------------------------------
-
     @property
     def briefing(self) -> str:
         """What the players are told at the start: their role, the framework and the parameter set."""
@@ -223,10 +260,28 @@ class Game:
         return list(news_lines(known_events(self._run.rows[last.place :], last.seat, last), last, None))
 
     def payoff(self, seat: str) -> float:
-        """Return a seat's payoff so far, from which the environments take their rewards.
+        """Return a seat's payoff so far, from which the reinforcement-learning environments take their rewards.
 
-        For Russia and Ukraine this is the model's utility. The model gives responding states none. Their payoff is 0
-        until the end, and then 1 if the cease-fire lasted, -1 after direct war, and otherwise 0.
+        Parameters
+        ----------
+        seat : str
+            One of the game's ``seats``.
+
+        Returns
+        -------
+        float
+            For Russia and Ukraine, the model's utility. For a responding state, 0 until the end, and then 1 if the
+            cease-fire lasted, -1 after direct war, and otherwise 0.
+
+        Raises
+        ------
+        BadInput
+            If the seat is not played in this game.
+
+        Examples
+        --------
+        >>> Game("usa", days=1).payoff("usa")
+        1.0
         """
         if seat not in self.seats:
             raise BadInput("seat", seat, listed(self.seats, "or"))
@@ -257,6 +312,14 @@ class Game:
         ------
         BadInput
             If the game is not over, or an argument is out of range.
+
+        Examples
+        --------
+        >>> game = Game("russia", days=5)
+        >>> while game.decision:
+        ...     game.choose(game.decision.options[0])
+        >>> game.debrief(runs=2, decisions=[1]).decisions[0]["chosen"]
+        'comply'
         """
         if self.decision is not None:
             raise BadInput("game", f"decision {self.decision.number} pending", "a game that is over")
@@ -269,10 +332,21 @@ class Game:
         wanted = [n for n in numbers if decisions is None or n in decisions]
         return debrief(self._run, self._setup, played, wanted, whole_number("runs", runs, 17, least=2))
 
-    # -- copying, saving and replaying -------------------------------------------------------------
-
     def copy(self) -> Game:
-        """Return an independent game at the same decision."""
+        """Copy the game, for example to try another option.
+
+        Returns
+        -------
+        Game
+            An independent game at the same decision.
+
+        Examples
+        --------
+        >>> game = Game("russia", days=30)
+        >>> game.copy().choose("comply")
+        >>> game.choices
+        ()
+        """
         twin = type(self).__new__(type(self))
         twin._begin(self._setup, self.seed, self.replication, self._choices)
         return twin
@@ -287,7 +361,18 @@ class Game:
         return type(self).load, (self.record(),)
 
     def record(self) -> dict[str, Any]:
-        """Return the settings, seed, replication and choices as plain data, from which `load` replays the game."""
+        """Return the data from which `load` replays the game.
+
+        Returns
+        -------
+        dict
+            The settings, seed, replication and choices, as plain values for JSON.
+
+        Examples
+        --------
+        >>> Game("russia", days=30).record()["seats"]
+        ['russia']
+        """
         head = {
             "format": FORMAT,
             "model_version": SEMANTICS,
@@ -304,7 +389,26 @@ class Game:
         return hashlib.sha256(text.encode()).hexdigest()[:16]
 
     def save(self, path: str | Path) -> None:
-        """Write `record` to a JSON file. An interrupted save leaves the earlier file intact."""
+        """Write the game's `record` to a JSON file. An interrupted save leaves the earlier file intact.
+
+        Parameters
+        ----------
+        path : str or Path
+            The file to write or replace.
+
+        Raises
+        ------
+        BadInput
+            If the file cannot be written.
+
+        Examples
+        --------
+        >>> import tempfile
+        >>> with tempfile.TemporaryDirectory() as folder:
+        ...     Game("russia", days=30).save(f"{folder}/game.json")
+        ...     Game.load(f"{folder}/game.json").seats
+        ('russia',)
+        """
         target = user_path(str(path))
         partial = target.with_name(f"{target.name}.partial")
         try:
@@ -319,12 +423,26 @@ class Game:
     @classmethod
     @names_arguments
     def load(cls, source: Mapping[str, Any] | str | Path) -> Game:
-        """Replay a game from its `record`, or from the file that `save` wrote.
+        """Replay a saved game up to its next decision.
+
+        Parameters
+        ----------
+        source : mapping, str or Path
+            The result of `record`, or a file written by `save`.
+
+        Returns
+        -------
+        Game
 
         Raises
         ------
         BadInput
             If the record is damaged, is of another model version, or does not replay as it was played.
+
+        Examples
+        --------
+        >>> Game.load(Game("russia", seed=7, days=30).record()).seed
+        7
         """
         record = read_record(source)
         seed = whole_number("seed", record.pop("seed"), 64)

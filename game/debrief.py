@@ -171,10 +171,10 @@ def debrief(
             }
         )
     days = finished.scenario.world.horizon / DAY
-    return Debrief(_course(finished), _course(ordinary), decisions, runs, days, setup.crisis)
+    return Debrief(_main_outcomes(finished), _main_outcomes(ordinary), decisions, runs, days, setup.crisis)
 
 
-def _course(run: SeatedRun) -> dict[str, Any]:
+def _main_outcomes(run: SeatedRun) -> dict[str, Any]:
     outcomes = run.outcomes()
     return {name: outcomes[name] for name in OUTCOMES} | {"text": wording.ending(outcomes)}
 

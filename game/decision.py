@@ -62,7 +62,12 @@ class Decision:
     @property
     def text(self) -> str:
         """The situation in words."""
-        return wording.situation(self._question, self._world)
+        return " ".join(self.facts.values())
+
+    @property
+    def facts(self) -> dict[str, str]:
+        """The sentences of `text`, grouped under headings such as "The breach" and "The danger"."""
+        return wording.facts(self._question, self._world)
 
     @property
     def labels(self) -> dict[str, str]:
@@ -71,7 +76,7 @@ class Decision:
 
     def to_dict(self) -> dict[str, Any]:
         """Return every public attribute as plain data for JSON."""
-        names = ("number", "seat", "kind", "situation", "text", "news", "events", "labels")
+        names = ("number", "seat", "kind", "situation", "text", "facts", "news", "events", "labels")
         return {name: copy.deepcopy(getattr(self, name)) for name in names} | {"options": list(self.options)}
 
     def __repr__(self) -> str:

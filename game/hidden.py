@@ -129,8 +129,6 @@ class Futures:
             3, event.kind, event.sector + 1, event.case + 1, event.actor + 1, event.detail
         ).exponential(mean, self._runs)
 
-    # -- what is drawn again -----------------------------------------------------------------------
-
     def _draw_keys(self) -> NDArray[np.int64]:
         """Draw the seeds of the future.
 
@@ -353,8 +351,6 @@ class Futures:
         waits = began + np.array([delay(u, disputed) for disputed in (False, True) for u in grid])
         weights = np.repeat([1.0 - world.dispute, world.dispute], len(grid)) * (waits > 0.0)
         self._add(self._rng(9, slot).choice(waits, self._runs, p=weights / weights.sum()), event)
-
-    # -- using a draw ------------------------------------------------------------------------------
 
     def apply(self, draw: int) -> None:
         """Write one draw into the run, which must be asking the same question again."""

@@ -131,8 +131,6 @@ class SeatedRun(loop.LiveRun):
         columns = outcome_columns(self.scenario.world, totals, result["ending"], result["now"])
         return {name: c[0] if isinstance(c, list) else c[0].item() for name, c in columns.items()}
 
-    # -- running, pausing and rewinding ------------------------------------------------------------
-
     def advance(self, decide: Callable[[Question], str | None], until: int | None = None) -> bool:
         """Run to the end, to a pause or to the instant `until`, and return whether the run was paused.
 
@@ -174,8 +172,6 @@ class SeatedRun(loop.LiveRun):
         self._room, self.roll_call = checkpoint.room, RollCall(())
         for part, saved in checkpoint.parts:
             part[:] = saved
-
-    # -- the loop's questions ----------------------------------------------------------------------
 
     def answer(self, question: int, who: int, x: float, y: float) -> float:
         """Answer a question of the loop, or pass its news to the built-in agent (`environment.questions.ask`)."""

@@ -1,4 +1,4 @@
-"""What a game is played under, and the JSON record from which it is replayed."""
+"""The seats and settings of a game, and the JSON record from which a game is replayed."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ FIELDS: dict[str, type | tuple[type, ...]] = {
 }
 """The keys of a record besides ``format`` and ``model_version``, with their types."""
 LARGEST_RECORD = 2**22
-"""Bytes."""
+"""Maximum size of a saved game, in bytes."""
 
 
 @dataclass(frozen=True)

@@ -28,13 +28,13 @@ PICKED = "This cease-fire was picked because it reaches a crisis, so it is not t
 
 
 def seat_name(seat: str) -> str:
-    """Return a seat's name as it stands in a sentence."""
+    """Return the name of a seat's party for use in a sentence, such as "the United States"."""
     return NAMES.get(seat) or who(tables.states()[members(seat)[0]].name)
 
 
 def briefing(seats: Sequence[str], scenario: Scenario, standing_orders: bool, crisis: bool) -> str:
     """Return what the players are told before their first decision."""
-    days, law = scenario.values["scenario.days"], scenario.framework
+    days, framework = scenario.values["scenario.days"], scenario.framework
     role = [
         f"You decide for {listed([*map(seat_name, seats)])} in one simulated cease-fire of {days:g} days.",
         "The model decides for everyone else.",
@@ -47,7 +47,7 @@ def briefing(seats: Sequence[str], scenario: Scenario, standing_orders: bool, cr
         [
             "This is a table-top exercise about a real war. Its events are simulated, and there is no score.",
             " ".join(role),
-            f"Framework: {law.title}. {law.summary}".strip(),
+            f"Framework: {framework.title}. {framework.summary}".strip(),
             f"The exercise uses {describe_parameters(scenario)}. A major attack that lasts "
             f"{scenario.values['endings.collapse_hours']:g} hours ends the cease-fire.",
         ]
@@ -69,38 +69,46 @@ def headline(question: Question) -> str:
     return "review of the cease-fire"
 
 
-def situation(question: Question, world: World) -> str:
-    """Return what the seat sees, as a paragraph."""
+def facts(question: Question, world: World) -> dict[str, str]:
+    """Return what the seat knows at a decision, as a few sentences under each of several headings."""
+    if question.kind == "call":
+        groups = _call(question, world)
+    else:
+        groups = _own_situation(question, world) | {"Background": _background(question.seen, world)}
+    return {heading: " ".join(sentences) for heading, sentences in groups.items() if sentences}
+
+
+def _own_situation(question: Question, world: World) -> dict[str, list[str]]:
+    """Return sentences on a decision of Russia or Ukraine, by heading."""
     seen = question.seen
     match question.kind:
-        case "call":
-            sentences = _call(question, world)
         case "opportunity":
-            sentences = [f"You have an opportunity to violate the cease-fire in the {_sector(seen)} sector."]
-            sentences += [_value(seen), *_case(seen)]
+            opening = f"You have an opportunity to violate the cease-fire in the {_sector(seen)} sector."
+            return {"The opportunity": [opening, _value(seen)], "The response": _case(seen)}
         case "review":
-            sentences = [
-                f"Your violation in the {_sector(seen)} sector has lasted {seen['age']:.0f} hours.",
-                f"Its level is {LEVELS[seen['level']]}.",
-                _value(seen),
-                *(_case(seen) or ["No case is open against you there."]),
-            ]
-            if seen["level"] == ATTACK:
-                left = world.p.endings_collapse_hours - seen["attack"]
-                sentences.append(
-                    f"If the attack goes on for {left:.0f} more hours, the cease-fire collapses."
-                )
+            left = world.p.endings_collapse_hours - seen["attack"]
+            danger = f"If the attack goes on for {left:.0f} more hours, the cease-fire collapses."
+            return {
+                "Your violation": [
+                    f"Your violation in the {_sector(seen)} sector has lasted {seen['age']:.0f} hours.",
+                    f"Its level is {LEVELS[seen['level']]}.",
+                    _value(seen),
+                ],
+                "The response": _case(seen) or ["No case is open against you there."],
+                "The danger": [danger] if seen["level"] == ATTACK else [],
+            }
         case "reply":
-            sentences = [
-                f"A Russian violation continues in the {_sector(seen)} sector.",
-                f"Monitors assess it as {LEVELS[seen['assessed_level']]}.",
-                f"Your standing with your partners is {seen['standing']:.0%}; a confirmed breach of yours lowers it.",
-            ]
-        case _:
-            sentences = ["Your leadership reviews whether to keep the cease-fire."]
-    if question.kind != "call":
-        sentences += _background(seen, world)
-    return " ".join(sentences)
+            return {
+                "The breach": [
+                    f"A Russian violation continues in the {_sector(seen)} sector.",
+                    f"Monitors assess it as {LEVELS[seen['assessed_level']]}.",
+                ],
+                "Your partners": [
+                    f"Your standing with your partners is {seen['standing']:.0%}; "
+                    "a confirmed breach of yours lowers it."
+                ],
+            }
+    return {"The review": ["Your leadership reviews whether to keep the cease-fire."]}
 
 
 def option_labels(question: Question, world: World) -> dict[str, str]:
@@ -179,22 +187,23 @@ def _stance(seen: dict[str, Any]) -> str:
     return f"US backing for Ukraine is {('withdrawn', *STANCES[1:])[seen['stance']]}."
 
 
-def _call(question: Question, world: World) -> list[str]:
+def _call(question: Question, world: World) -> dict[str, list[str]]:
+    """Return sentences on a call to respond, by heading."""
     seen = question.seen
     k, accused = seen["tier"], SIDES[seen["accused"]]
     if seen["at_war"]:
-        found = [
+        breach = [
             f"{accused} has ended the cease-fire, and the war has resumed. Responding cannot restore it."
         ]
     else:
-        found = [
+        breach = [
             f"A breach by {accused} in the {_sector(seen)} sector is confirmed.",
             f"The case is at hour {seen['clock']:.0f}.",
             f"Monitors see {LEVELS[seen['level']]} there.",
             f"The probability that its leadership ordered the breach is {seen['posterior']:.0%}.",
         ]
     again = " again, because the breach has become a major attack" if seen["again"] else ""
-    found.append(f"Tier {k + 1} ({world.framework.tiers[k].name}) now asks you to respond{again}.")
+    found = [f"Tier {k + 1} ({world.framework.tiers[k].name}) now asks you to respond{again}."]
     if seen["leads"]:
         found.append("You lead: the others are asked only if you respond, and use force only if you do.")
     elif seen["share"] > 0.0:
@@ -205,13 +214,14 @@ def _call(question: Question, world: World) -> list[str]:
         found.append("The framework makes this response automatic, so declining breaks it.")
     if question.seat != "usa":
         found.append(_stance(seen))
+    danger = []
     if "force" in question.options and seen["risk"] > 0.0 and seen["accused"] == RUSSIA:
         risk = f"{seen['risk']:.1%}" if seen["risk"] >= 0.001 else "below 0.1%"
-        found.append(
+        danger.append(
             f"If every state of the tier fought Russia for {world.p.planning_tail_hours / 24:g} days, the risk of "
             f"direct war would be {risk}. It is lower if fewer states fight or the fighting ends sooner."
         )
-    return found
+    return {"The breach": breach, "The request": found, "The danger": danger}
 
 
 def _call_labels(question: Question, world: World) -> list[str]:

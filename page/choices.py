@@ -50,7 +50,7 @@ class Call:
             sentences.append(f"The {UNITED_STATES} {CHOICES[option]}{_because(self.choices[UNITED_STATES])}.")
         if counts := Counter(others.values()):
             parts = [f"{counts[key]} {_verb(key, counts[key])}" for key in PLURALS if counts[key]]
-            sentences.append(f"Of the {'other ' * bool(option)}states called, {listed(parts)}.")
+            sentences.append(f"Of the {'other ' * bool(option)}states asked, {listed(parts)}.")
         return " ".join(sentences)
 
     def groups(self) -> list[str]:

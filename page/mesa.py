@@ -1,4 +1,4 @@
-"""The model in Mesa's own page: components and controls for `SolaraViz` (extra ``app``).
+"""The Mesa dashboard: components and controls for `SolaraViz` (extra ``app``).
 
 >>> from ceasefire.page.mesa import OPENING, chart, clocks, front  # doctest: +SKIP
 >>> page = SolaraViz(CeasefireModel(**OPENING), components=[front, clocks, chart])  # doctest: +SKIP
@@ -12,7 +12,7 @@ from typing import Any
 
 import solara
 from mesa.visualization import Slider, SolaraViz
-from mesa.visualization.utils import update_counter
+from mesa.visualization.utils import force_update, update_counter
 
 from environment import frameworks
 from environment.errors import BadInput
@@ -21,6 +21,7 @@ from environment.model import CeasefireModel
 from environment.parameters import VIOLATORS
 from experiments.keywords import CALIBRATED
 from page import mesa_pictures as pictures
+from page.mesa_model import DashboardModel
 from page.mesa_pictures import PICKED
 from page.panels import load_panels, loaded_panels, panel
 
@@ -37,7 +38,7 @@ OPENING: dict[str, Any] = {
     "fixed_parameters": False,
     **PICKED,
 }
-"""Arguments of the model that the page opens with: a major attack on day 3, for which all tiers are called."""
+"""Arguments of the dashboard's first model, in which an early major attack calls all three tiers."""
 
 
 def _select(key: str, label: str, values: Iterable[str]) -> dict[str, Any]:
@@ -45,62 +46,78 @@ def _select(key: str, label: str, values: Iterable[str]) -> dict[str, Any]:
 
 
 CONTROLS: dict[str, Any] = {
-    "framework": _select("framework", "Agreed response", frameworks.shipped()),
-    "violator": _select("violator", "An attack tempts Russia", [CALIBRATED, *VIOLATORS]),
-    "us.initial_stance": _select("us.initial_stance", "The United States begins", STANCES),
+    "framework": _select("framework", "Framework", frameworks.shipped()),
+    "violator": _select("violator", "Russia’s incentive to attack", [CALIBRATED, *VIOLATORS]),
+    "us.initial_stance": _select("us.initial_stance", "Initial US stance", STANCES),
     "reliability": Slider("Reliability", OPENING["reliability"], 0.0, 1.0, 0.01),
-    "hours_per_step": Slider("Hours a step", OPENING["hours_per_step"], 1, 24, 1),
+    "hours_per_step": Slider("Hours per step", OPENING["hours_per_step"], 1, 24, 1),
     "seed": {"type": "InputText", "label": "Seed", "value": str(OPENING["seed"])},
-    "replication": {"type": "InputText", "label": "Cease-fire number", "value": str(OPENING["replication"])},
+    "replication": {"type": "InputText", "label": "Replication", "value": str(OPENING["replication"])},
     "fixed_parameters": {
         "type": "Checkbox",
         "label": "Fixed parameters",
         "value": OPENING["fixed_parameters"],
     },
 }
-"""What a visitor can set, as `model_params`; Reset applies it. Any key of ``ceasefire run --set`` can be added."""
+"""The dashboard's inputs, as Mesa's ``model_params``. Reset applies them. Any key of ``--set`` can be added."""
 
 
 def _show(html: str) -> None:
-    """HTML and SVG cost a tenth of a matplotlib figure at each step, and follow the dark theme."""
+    """Display HTML with the dashboard's styles. It renders much faster than Matplotlib and follows the dark theme."""
     solara.Style(STYLE)
     solara.HTML(unsafe_innerHTML=html, classes=["ceasefire"])
 
 
 @solara.component
 def front(model: CeasefireModel) -> None:
-    """The front line, and every agent with what it is doing now."""
+    """Show the map, the value of Russia's options, and each partner's probability and choice."""
     update_counter.get()
     _show(pictures.everybody(model))
 
 
 @solara.component
 def clocks(model: CeasefireModel) -> None:
-    """The gravest open breach, with the clock of each tier of the response."""
+    """Show each tier's deadline and status for the most severe open breach."""
     update_counter.get()
     _show(pictures.tiers(model))
 
 
 @solara.component
 def chart(model: CeasefireModel) -> None:
-    """The course so far: violations, calls that partners honoured, and Russia's belief in each tier."""
+    """Plot the violations, the partners' choices and Russia's belief in each tier over time."""
     update_counter.get()
     _show(pictures.course(model))
 
 
 @solara.component
+def next_event(model: DashboardModel) -> None:
+    """Show a button that advances the model to its next notable event."""
+    update_counter.get()
+
+    def advance() -> None:
+        model.run_to_next_event()
+        force_update()
+
+    solara.Button(
+        "Next event", on_click=advance, color="primary", disabled=model.over, classes=["next-event"]
+    )
+
+
+@solara.component
 def Page() -> None:
-    """Mesa's page around a model of the visitor's own."""
-    model = solara.use_memo(lambda: CeasefireModel(**OPENING), [])
-    components = solara.use_memo(lambda: [front, clocks, chart, *loaded_panels()], [])
+    """Show the Mesa dashboard, with a separate model for each visitor."""
+    model = solara.use_memo(lambda: DashboardModel(**OPENING), [])
+    components = solara.use_memo(lambda: [next_event, front, clocks, chart, *loaded_panels()], [])
     with solara.Sidebar():
-        solara.Button("How often cease-fires hold", href="page/", text=True, style="text-transform: none")
+        solara.Button(
+            "Open the web app: results and seats", href="page/", text=True, style="text-transform: none"
+        )
     SolaraViz(model, components=components, model_params=CONTROLS, name="Cease-fire")
 
 
 @solara.component
 def Layout(children: Sequence[Any] = ()) -> None:
-    """Solara's frame, which it finds by this name. Bad input on Reset gets one message instead of a traceback."""
+    """Lay out the dashboard, and show invalid input as a message. Solara looks this component up by its name."""
     error, clear = solara.use_exception()
     if error is None:
         solara.AppLayout(children=list(children), sidebar_open=None)  # closed where it would cover the page

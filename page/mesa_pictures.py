@@ -1,41 +1,36 @@
-"""What the components of `page.mesa` show, as HTML and SVG with the classes of mesa.css."""
+"""Render the components of the Mesa dashboard as HTML and SVG, styled by mesa.css."""
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 from html import escape
 from typing import Any
 
 import numpy as np
 
-from agents.doing import BLOCKED, COMPLIES, DECLINES, DELIVERED, IDLE, SENDS, VIOLATES, Activity, Snapshot
+from agents.doing import COMPLIES, VIOLATES, Activity, Snapshot
 from analysis.one_run.history import DEEP_STRIKES, EXPANDED_ATTACK
-from environment import tables
-from environment.compiled_scenario import RUSSIA, SIDES
+from environment.compiled_scenario import SIDES
 from environment.frameworks import caveats
 from environment.log import OPTIONS, Event, record
 from environment.model import CeasefireModel
 from environment.parameters import load_measures
 from environment.rules.draws import DAY, HOUR
-from page.map import at, label
-from page.playback import ENDINGS, LEVELS, Playback, idle, self_defence_sentence
+from environment.sentences import DESCRIPTIONS
+from game.news import when
+from page.map import at, map_figure, positions
+from page.mesa_decisions import russias_options
+from page.mesa_model import latest_events
+from page.mesa_tiles import response_text, state_tiles
+from page.playback import ENDINGS, LEVELS, Playback, breaches_of, idle, self_defence_sentence
 
 PICKED = {"seed": 1, "replication": 25981}
-"""The cease-fire that the page opens with. The picture says that it was picked."""
-SIGNS = {
-    SENDS: ("sends", "M-3.5,0 H3.5 M0.5,-3 L3.5,0 L0.5,3"),
-    DELIVERED: ("delivered", "M-3.5,0 L-1,3 L3.5,-3"),
-    DECLINES: ("declines", "M-3,-3 L3,3 M3,-3 L-3,3"),
-    BLOCKED: ("blocked", "M-3.5,0 H3.5"),
-    IDLE: ("idle", ""),
-}
-"""By what a state is doing: its class, and the sign in its circle."""
-MARKS = {"support": "S", "force": "F"}
-"""Letter beside a state that responds, by its option."""
+"""Seed and replication of the dashboard's first cease-fire, which was picked for its events."""
 
 
 def _hour(model: CeasefireModel) -> float:
-    """The hour shown: Mesa's clock may have run past the ending."""
+    """Return the model's current hour, or the hour of the ending if Mesa's clock has run past it."""
     return model.now / HOUR if model.over else float(model.time)
 
 
@@ -43,40 +38,34 @@ def _hours(count: float) -> str:
     return "1 hour" if round(count) == 1 else f"{count:.0f} hours"
 
 
-# -- every agent in one picture --------------------------------------------------------------------------
-
-
 def everybody(model: CeasefireModel) -> str:
-    """The hour, the two leaderships, the front line, and every state that can be called."""
+    """Return HTML that shows all agents: the two sides, the map, Russia's options and the partners' choices."""
     snapshot, now = Snapshot(model), _hour(model)
-    leaderships = [snapshot.leadership(side) for side in range(len(SIDES))]
-    states = [(row, snapshot.responder(index)) for index, row in enumerate(tables.states())]
-    states.sort(key=lambda each: -each[0].weight)
-    defence = _self_defence(model, leaderships[RUSSIA])
-    counts = {what: sum(doing[0].what == what for _, doing in states) for what in SIGNS}
-    key = (
-        f'<li class="{SIGNS[what][0]}">{_sign(what)}{what}: {count}</li>' for what, count in counts.items()
-    )
+    russia, ukraine = (snapshot.leadership(side) for side in range(len(SIDES)))
+    forces = response_text(snapshot.responder(model.world.ukraine_state)[0], now).removeprefix("<br>")
     return f"""<div class="everybody">{_heading(model, now)}
-        <div class="sides">{"".join(_leadership(doing, now, defence) for doing in leaderships)}</div>
-        {_map([each for doing in leaderships for each in doing if each.what == VIOLATES])}
-        <div><ul class="states">{"".join(_state(row, doing, now) for row, doing in states)}</ul>
-        <ul class="key">{"".join(key)}</ul>
-        <p><small>Numbers: points of strength delivered, of the state’s full strength, by any of a tier’s measures.
-        F: uses force. S: supports without combat.
-        * Its pledge excludes troops. Point at a state for its pledge and reasons.</small></p></div></div>"""
+        <div class="sides">{_leadership(russia, now)}{_leadership(ukraine, now)}
+        <div class="party ukraine"><h3>Ukraine’s forces</h3><p>{_self_defence(model, russia) or forces}</p></div></div>
+        {_map([each for each in (*russia, *ukraine) if each.what == VIOLATES])}
+        {russias_options(model)}{state_tiles(model, snapshot, now)}</div>"""
+
+
+def _latest(model: CeasefireModel) -> str:
+    """Return a sentence on the latest notable event, with its own time."""
+    events = [record(row) for row in latest_events(model)]
+    text = escape("; ".join(DESCRIPTIONS[event["event"]](event) for event in events))
+    return f"Latest event, {when(events[0]['t'])}: {text}." if events else "Nothing has happened yet."
 
 
 def _heading(model: CeasefireModel, now: float) -> str:
-    day, hour = divmod(int(now), 24)
     note = "A simulated cease-fire."
     if {"seed": model.live.seed, "replication": model.live.replication} == PICKED:
-        note = "A simulated cease-fire, picked for its events under the opening settings. So early an attack is rare."
+        note = "A simulated cease-fire, picked for its events under the opening settings. Such early attacks are rare."
     note += " Fixed parameters." if model.parameter_set is None else f" Parameter set {model.parameter_set}."
     note = " ".join([note, *caveats([model.world.framework.name])])
     ending = ENDINGS[str(model.outcomes()["ending"])][0].format(days=now / 24) if model.over else ""
-    ending = ending and f'<p class="ending">{ending}</p>'
-    return f'<div class="when"><h2>Day {day + 1}, hour {hour}</h2><p class="quiet">{note}</p>{ending}</div>'
+    ending = f'<p class="ending">{ending}</p>' if ending else f'<p class="latest">{_latest(model)}</p>'
+    return f'<div class="when"><h2>{when(now).capitalize()}</h2><p class="quiet">{note}</p>{ending}</div>'
 
 
 def _self_defence(model: CeasefireModel, russia: Sequence[Activity]) -> str:
@@ -87,94 +76,43 @@ def _self_defence(model: CeasefireModel, russia: Sequence[Activity]) -> str:
     return " ".join(map(self_defence_sentence, latest.values()))
 
 
-def _leadership(doing: Sequence[Activity], now: float, defence: str) -> str:
+def _leadership(doing: Sequence[Activity], now: float) -> str:
     first, more = doing[0], doing[1:]
-    defends = f" {defence}" if first.who == "Ukraine" else ""
     tip = " ".join(f"<b>{_violation(each, now)}</b> {each.why}" for each in more)
     others = f" And {len(more)} more." if more else ""
     return f"""<div class="party {first.who.lower()}" tabindex="0"><h3>{first.who}</h3>
-        <p>{_violation(first, now)}{others}{defends}</p><p class="quiet">{first.why}</p>
+        <p>{_violation(first, now)}{others}</p><p class="quiet">{first.why}</p>
         {tip and f'<p class="tip">{tip}</p>'}</div>"""
 
 
 def _violation(doing: Activity, now: float) -> str:
     if doing.level is None:
-        return "Keeps the cease-fire." if doing.what == COMPLIES else "Renounces the cease-fire."
+        return "Complies with the cease-fire." if doing.what == COMPLIES else "Renounces the cease-fire."
     place = "" if doing.level == DEEP_STRIKES else f" {at(doing.sector or '')}"
     return f"{LEVELS[doing.level].capitalize()}{place}; began {_hours(now - (doing.since or 0.0))} ago."
 
 
-def _sign(what: str) -> str:
-    shapes = f'<circle r="7.5"/><path d="{SIGNS[what][1]}"/>'
-    return f'<svg viewBox="-9 -9 18 18" role="img" aria-label="{what}">{shapes}</svg>'
-
-
-def _state(row: tables.State, doing: Sequence[Activity], now: float) -> str:
-    first = doing[0]
-    sent = "–" if first.strength is None else f"{first.strength:.{int(first.strength < 9.95)}f}"
-    pledge, mark = f"Public pledge: {escape(row.pledge)}.", "*" if row.rules_out_troops else ""
-    letter = MARKS.get(first.option or "") if first.what in (SENDS, DELIVERED) else None
-    option = f'<b class="option">{letter}</b>' if letter else ""
-    return f"""<li class="party {SIGNS[first.what][0]}" tabindex="0">
-        <span class="name">{_sign(first.what)}{first.who}{mark}{option}<small>{sent} of {row.weight}</small></span>
-        <p class="tip"><b>{first.who}.</b> {pledge}{"".join(_response(each, now) for each in doing)}</p></li>"""
-
-
-def _response(doing: Activity, now: float) -> str:
-    if doing.tier is None:
-        return f"<br>{doing.why}"
-    what = doing.what
-    if doing.strength is not None:
-        what += f" {doing.strength:.1f} points"
-    if doing.until is not None:
-        what += f", due in {_hours(doing.until - now)}"
-    return f"<br><b>Tier {doing.tier}, breach {at(doing.sector or '')}: {what}.</b> {doing.why}"
-
-
 def _map(violations: Sequence[Activity]) -> str:
-    """A sketch of the line with the violations of this hour. Partners' forces have no place in the model."""
-    places = {
-        each.name: (50 + (each.lon - 32.9) * 38, 18 + (51 - each.lat) * 68) for each in tables.sectors()
-    }
-    inland = [place for name, place in places.items() if "border" not in name]
-    held = [*inland, *((min(x + 75, 298), y + 45) for x, y in reversed(inland))]
-    svg = f'<path class="held" d="{_path(held)}Z"/><path class="line front" d="{_path([*places.values()])}"/>'
-    svg += '<text class="quiet" x="4" y="150">UKRAINE</text><text class="quiet" x="215" y="30">RUSSIA</text>'
-    svg += '<text class="quiet" x="138" y="298">RUSSIAN-HELD<tspan x="138" dy="15">UKRAINE</tspan></text>'
-    svg += '<text class="quiet" x="296" y="354" text-anchor="end">a sketch</text>'
-    on_line = [each for each in violations if each.level != DEEP_STRIKES]
+    """Return the map with a circle for each current violation on the line. The model gives partners no location."""
+    on_line, marks = [each for each in violations if each.level != DEEP_STRIKES], ""
     for each in on_line:
-        (x, y), side, size = places[each.sector or ""], each.who.lower(), 2 + 1.6 * (each.level or 0)
-        svg += (
-            f'<circle class="{side}" cx="{x + (5 if side == "russia" else -3):.0f}" cy="{y:.0f}" r="{size}"/>'
-        )
-    for name, (x, y) in places.items():
-        hot = "hot" if any(each.sector == name for each in on_line) else ""
-        x, y = (x - 13, y + 4) if x > 70 else (60, y - 10)  # the westernmost name would leave the picture
-        svg += f'<text class="{hot}" x="{x:.0f}" y="{y:.0f}" text-anchor="end">{label(name)}</text>'
+        (x, y), radius = positions()[each.sector or ""], 8 + 4 * (each.level or 0)
+        x += 8 if each.who == "Russia" else -8
+        marks += f'<circle class="{each.who.lower()}" cx="{x}" cy="{y}" r="{radius}"/>'
     words = "; ".join(f"{LEVELS[each.level or 0]} by {each.who} {at(each.sector or '')}" for each in on_line)
-    said = f"Sketch of the front line: {words or 'no violation on it'}."
-    return f'<svg class="map" viewBox="0 0 300 360" role="img" aria-label="{said}">{svg}</svg>'
-
-
-def _path(points: Sequence[tuple[float, float]]) -> str:
-    return "M" + " L".join(f"{x:.1f},{y:.1f}" for x, y in points)
-
-
-# -- the clock of the tiers ------------------------------------------------------------------------------
+    return f"<figure>{map_figure(marks, f'Violations on the line: {words or "none"}.')}</figure>"
 
 
 def tiers(model: CeasefireModel) -> str:
-    """The gravest open breach: which tier is called, what it consists of, when it is due, who comes."""
+    """Return HTML with each tier's measures, deadline and status for the most severe open breach."""
     agreed, now = model.world.framework.tiers, _hour(model)
-    breaches = Playback(map(record, model.log)).as_json(agreed)["breaches"] if agreed else []
-    going = [each for each in breaches if each["to"] is None]
+    going = list(breaches_of(Playback(map(record, model.log)), agreed, since=math.inf)) if agreed else []
     breach = max(going, key=lambda each: (each["weight"], each["from"]), default=None)
     since = max(0.0, now - breach["from"]) if breach else 0.0
     head = "No breach is open." if agreed else "Nobody is bound to respond."
     if breach:
         head = f"Open: the breach {at(breach['sector'])}, {_hours(since)} ago."
-        head += f" It is the gravest of {len(going)}." if len(going) > 1 else ""
+        head += f" It is the most severe of {len(going)}." if len(going) > 1 else ""
     html = f'<h3>Tiers of the response</h3><p class="quiet">{head}</p>'
     end = max([1.0, since, *(tier.deadline_hours.value for tier in agreed)])
     for k, tier in enumerate(agreed):
@@ -193,23 +131,21 @@ def tiers(model: CeasefireModel) -> str:
     return html
 
 
-# -- the course so far -----------------------------------------------------------------------------------
-
 WIDE, HIGH, STRIP = 250, 66, 112
 """Width and height of a plot, and the distance from one to the next."""
 
 type Line = tuple[str, str, list[tuple[float, float]]]
-"""A line's class, its label, and the days at which it takes each value."""
+"""A step line in a plot: its CSS class, its label, and its (day, value) points."""
 
 
 def course(model: CeasefireModel) -> str:
-    """Three plots over the days so far, each line with its name and present value at its end."""
+    """Return an SVG with plots of the violations, the partners' choices and Russia's beliefs over time."""
     today = _hour(model) / 24
     last, calls = max(7.0, today), _calls(model)
     plots = [
-        ("Gravest violation, level 0 to 5", 5.0, _levels(model)),
+        ("Most severe violation, level 0 to 5", 5.0, _levels(model)),
         ("Partners’ choices so far", max(10.0, *(steps[-1][1] for *_, steps in calls)), calls),
-        ("Russia’s belief that a tier comes, once deployed", 1.0, _beliefs(model)),
+        ("Russia’s belief that a deployed tier responds", 1.0, _beliefs(model)),
     ]
     plots, svg = [plot for plot in plots if plot[2]], ""
     for k, (title, top, lines) in enumerate(plots):
@@ -228,13 +164,13 @@ def course(model: CeasefireModel) -> str:
     foot = STRIP * len(plots) - 4
     for day in range(0, int(last) + 1, next((each for each in (1, 5, 30, 90) if last / each <= 8), 365)):
         svg += f'<text class="quiet" x="{WIDE * day / last:.0f}" y="{foot}">{day}</text>'
-    svg += f'<text class="quiet" x="{WIDE + 28}" y="{foot}">days gone</text>'
+    svg += f'<text class="quiet" x="{WIDE + 28}" y="{foot}">days</text>'
     said = " ".join(f"{title}: {'; '.join(name for _, name, _ in lines)}." for title, _, lines in plots)
     return f'<svg class="chart" viewBox="0 0 430 {foot + 6}" role="img" aria-label="{said}">{svg}</svg>'
 
 
 def _apart(heights: Sequence[float], top: float) -> list[float]:
-    """Places for labels, from the lowest up: near their lines, a row apart, and below the title."""
+    """Return y positions for line labels, given from the lowest up, spaced apart and kept below `top`."""
     found: list[float] = []
     for height in heights:
         found.append(min(height, found[-1] - 14) if found else height)
@@ -261,13 +197,13 @@ def _calls(model: CeasefireModel) -> list[Line]:
             line = steps[int(row.x)]
             line.append((row.time / DAY, line[-1][1] + 1))
     return [
-        (SIGNS[DECLINES][0] if option == "decline" else "", f"{option}: {line[-1][1]}", line)
+        ("quiet" if option == "decline" else "done", f"{option}: {line[-1][1]}", line)
         for option, line in zip(OPTIONS, steps, strict=True)
     ]
 
 
 def _beliefs(model: CeasefireModel) -> list[Line]:
-    """From the model's own data collector; a subclass that has another gets no such plot."""
+    """Return a line for Russia's belief in each tier, or no lines if the model's data collector lacks these beliefs."""
     found: dict[str, Any] = model.datacollector.model_vars
     lines: list[Line] = []
     for k in range(1, model.world.tiers.size + 1):

@@ -1,4 +1,4 @@
-"""Panels that a user wrote, beside the components of `page.mesa`: an error in one stays in its place."""
+"""User-written panels for the Mesa dashboard. A panel that raises shows its error without stopping the dashboard."""
 
 from __future__ import annotations
 
@@ -21,22 +21,22 @@ from experiments.own_party import named_in_file
 type Draw = Callable[[CeasefireModel], Any]
 _panels: list[tuple[str, Draw]] = []
 _failures: WeakKeyDictionary[CeasefireModel, dict[str, tuple[float, str]]] = WeakKeyDictionary()
-"""By model the last failure of each panel, with its hour: Solara forgets the state of components that fail."""
+"""The hour and message of each panel's last error, by model. Solara discards the state of a component that fails."""
 
 
 def load_panels(references: Sequence[str]) -> None:
-    """Load the panels that every visitor sees, before the page is served.
+    """Import the user's panels, which every visitor of the dashboard will see. Call this before serving it.
 
     Parameters
     ----------
-    references
-        FILE.py:NAME each: a function that is given the model. It draws with Solara, or returns a text, a table of
-        pandas or a figure of matplotlib.
+    references : sequence of str
+        Each is ``FILE.py:NAME`` and names a function of the model. The function draws with Solara, or returns a
+        string, a pandas data frame or a Matplotlib figure.
 
     Raises
     ------
     BadInput
-        A file that cannot be loaded, or that has no such function.
+        If a file cannot be imported or lacks the function.
     """
     panels = [
         (reference.rpartition(":")[2], named_in_file("--panel", reference, "NAME"))
@@ -49,14 +49,14 @@ def load_panels(references: Sequence[str]) -> None:
 
 
 def panel(name: str, draw: Draw) -> Callable[[CeasefireModel], Any]:
-    """A function of the user's as a component; if it fails its error stands in its place, and the page goes on."""
+    """Wrap a user's function of the model as a Solara component that displays any error the function raises."""
 
     @solara.component
     def Panel(model: CeasefireModel) -> None:
         update_counter.get()
         last = _failures.setdefault(model, {}).get(name)
         with solara.Card(name.replace("_", " "), classes=[f"panel-{name}"]):
-            # An error stays with a component for good, so the step after a failure begins with a new one.
+            # A component never recovers from an error, so a new key replaces it at the next step.
             _Guarded(name, draw, model, model.time).key(f"after {last and last[0]}")
 
     component: Callable[[CeasefireModel], Any] = Panel
@@ -73,7 +73,7 @@ def _Guarded(name: str, draw: Draw, model: CeasefireModel, time: float) -> None:
     if name in failures and failures[name][0] == time:
         solara.Error(failures[name][1])
     else:
-        _Drawn(draw, copy.deepcopy(model))  # whatever it does to the model, the run goes on as it would
+        _Drawn(draw, copy.deepcopy(model))  # a copy, so that the panel cannot change the run
 
 
 @solara.component
@@ -88,5 +88,5 @@ def _Drawn(draw: Draw, model: CeasefireModel) -> None:
 
 
 def loaded_panels() -> list[Callable[[CeasefireModel], Any]]:
-    """The panels that were loaded, as components."""
+    """Return the panels imported by `load_panels` as Solara components."""
     return [panel(*each) for each in _panels]

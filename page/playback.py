@@ -1,4 +1,4 @@
-"""An event log as the page plays it: who fired where and when, the response, and the moments worth stopping at."""
+"""Convert an event log into a replay: violations, the response to each breach, and captions for notable events."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from analysis.one_run.history import (
     EXPANDED_ATTACK,
     FALSE_REPORT,
     INCURSION,
+    LEVEL_PHRASES,
     OPPONENT,
     WRONG_PARTY,
     CaseHistory,
@@ -25,12 +26,10 @@ from environment.frameworks import Tier
 from environment.sentences import DESCRIPTIONS
 from page.choices import UNITED_STATES, calls_of
 from page.map import at
+from page.replay_rows import breach_rows
 
-LEVELS = ("", "scattered fire", "shelling", "long-range strikes", "a local incursion", "a large attack")
-BEGINS = (
-    "", "opens scattered fire", "begins shelling", "begins long-range strikes", "makes a local incursion",
-    "begins a large attack",
-)  # fmt: skip
+LEVELS = LEVEL_PHRASES
+BEGINS = ("", *(f"begins {level}" for level in LEVELS[1:]))
 STANCES = {
     "committed": ("now backs Ukraine firmly", "US commits"),
     "conditional": ("now backs Ukraine on conditions", "US wavers"),
@@ -38,22 +37,22 @@ STANCES = {
 }
 US_LABELS = {"decline": "US declines", "support": "US supports", "force": "US uses force"}
 ENDINGS = {
-    "survived": ("The cease-fire has held for {days:.0f} days.", "it holds"),
-    "collapse": ("The cease-fire collapses: a large attack was not halted in time.", "collapse"),
+    "survived": ("The cease-fire has lasted {days:.0f} days.", "it lasts"),
+    "collapse": ("The cease-fire collapses: a major attack was not halted in time.", "collapse"),
     "abrogation": ("One side renounces the cease-fire.", "renounced"),
     "direct_war": ("The cease-fire ends in direct war.", "direct war"),
 }
 GRAVE, SHOWN, MOST = 7.0, 5.0, 12
-"""Weight of a grave moment and of one that a caption names; moments marked on the time line."""
+"""Minimum weights of a severe event and of one mentioned beside it, and the maximum number of timeline marks."""
 
 
 def where(violation: Violation) -> str:
-    """The place of a violation; long-range strikes have none on the line."""
+    """Return " at <sector>" for a violation, or an empty string for deep strikes, which land far from the line."""
     return "" if violation.level == DEEP_STRIKES else f" {at(violation.sector)}"
 
 
 def self_defence_sentence(event: Event) -> str:
-    """Return a sentence on a ``self_defence`` event."""
+    """Return a sentence that says whether Ukraine's forces counter a major attack, given its ``self_defence`` event."""
     forces = f"Ukraine's forces {at(event['sector'])}"
     if event["acts"] == "yes":
         return f"{forces} counter the attack at once, in self-defence."
@@ -62,7 +61,7 @@ def self_defence_sentence(event: Event) -> str:
 
 @dataclass
 class Moment:
-    """Something that happened, with its weight, a label for the time line and the side that did it."""
+    """A caption in the replay: its hour, importance (``weight``), text, timeline label and acting side."""
 
     t: float
     weight: float
@@ -72,7 +71,7 @@ class Moment:
 
 
 class Playback(History):
-    """The history of a cease-fire with its moments in words.
+    """The history of a cease-fire, with a caption for each notable event.
 
     Parameters
     ----------
@@ -83,20 +82,21 @@ class Playback(History):
     def __init__(self, events: Iterable[Event]) -> None:
         self.moments: list[Moment] = []
         self.strikes: list[dict[str, Any]] = []
+        self.numbered_cases: dict[int, CaseHistory] = {}
         self.note(0, 6, "The cease-fire takes effect.", "cease-fire")
         super().__init__(events)
         for case in self.cases:
             self._note_response(case)
 
     def add(self, event: Event) -> Violation | CaseHistory | None:
-        """Read the next event, and note the moment if it is worth a sentence."""
+        """Read the next event, add its caption if it has one, and return the violation or case that it concerns."""
         subject = super().add(event)
         if note := getattr(self, f"_{event['event']}", None):
             note(event, subject)
         return subject
 
     def as_json(self, tiers: Sequence[Tier]) -> dict[str, Any]:
-        """Spells of violence, breaches with their tiers, strikes, and moments in order of time."""
+        """Return the violations (``spells``), breaches, deep strikes and captions (``moments``) as data for JSON."""
         moments = merge_moments(self.moments)
         marked = select_moments(moments)
         return {
@@ -110,20 +110,18 @@ class Playback(History):
                 }
                 for violation in self.violations
             ],
-            "breaches": list(_breaches(self, tiers)),
+            "breaches": list(breaches_of(self, tiers)),
             "strikes": self.strikes,
             "moments": [{**vars(each), "t": round(each.t, 2), "key": each in marked} for each in moments],
         }
 
     def note(self, t: float, weight: float, text: str, label: str = "", side: str = "") -> None:
-        """Add a moment."""
+        """Add a caption at hour `t`."""
         self.moments.append(Moment(t, weight, text, label, side))
 
     def _attacks(self) -> list[Violation]:
-        """Incursions and large attacks that are under way."""
+        """Return the incursions and major attacks that are under way."""
         return [violation for violation in self.under_way.values() if violation.level >= INCURSION]
-
-    # -- violence ----------------------------------------------------------------------------------
 
     def _violation_begins(self, e: Event, violation: Violation) -> None:
         side, level, place = violation.side, violation.level, where(violation)
@@ -135,7 +133,7 @@ class Playback(History):
         first = len(self.violations) == 1
         weight = 5 + level if level >= INCURSION else 5.5 if level == DEEP_STRIKES else 5 if first else level
         label = {
-            EXPANDED_ATTACK: "large attack",
+            EXPANDED_ATTACK: "major attack",
             INCURSION: "incursion",
             DEEP_STRIKES: f"{side} strikes",
         }.get(level, "first shots" if first else "")
@@ -147,7 +145,7 @@ class Playback(History):
             text = f"{violation.side} escalates{where(violation)} to {LEVELS[level]}."
             weight = 5 + level if level >= INCURSION else level
             self.note(
-                e["t"], weight, text, "large attack" if level == EXPANDED_ATTACK else "", violation.side
+                e["t"], weight, text, "major attack" if level == EXPANDED_ATTACK else "", violation.side
             )
 
     def _violation_ends(self, e: Event, violation: Violation | None) -> None:
@@ -178,12 +176,10 @@ class Playback(History):
             text = "Responding forces and Russian forces fire at each other. It becomes a direct war."
             self.note(e["t"], 10, text, "direct war")
 
-    # -- findings ----------------------------------------------------------------------------------
-
     def _inconclusive(self, e: Event, _: None) -> None:
         if self._attacks():
             text = f"An inquiry cannot yet say who broke the cease-fire {at(e['sector'])}."
-            self.note(e["t"], 5, text, "no proof yet")
+            self.note(e["t"], 5, text, "not verified")
 
     def _verified(self, e: Event, _: CaseHistory | None) -> None:
         others = (v for v in self.under_way.values() if v.side != e["actor"] and v.sector == e["sector"])
@@ -195,6 +191,7 @@ class Playback(History):
             self.note(e["t"], 4, f"An inquiry finds that Ukraine broke the cease-fire {at(e['sector'])}.")
 
     def _case_opened(self, e: Event, case: CaseHistory) -> None:
+        self.numbered_cases[e["case"]] = case
         side, place = case.accused, at(case.sector)
         if case.basis == FALSE_REPORT:
             text = f"An inquiry blames {side} for a breach {place} that did not take place."
@@ -205,9 +202,7 @@ class Playback(History):
         else:
             place = where(case.cause) if case.cause else f" {place}"
             text = f"An inquiry finds that {side} broke the cease-fire{place}."
-            self.note(e["t"], 8.5 if _grave(case) else 2, text, "proved" if _grave(case) else "")
-
-    # -- the response ------------------------------------------------------------------------------
+            self.note(e["t"], 8.5 if _is_severe(case) else 2, text, "verified" if _is_severe(case) else "")
 
     def _stance_changes(self, e: Event, _: None) -> None:
         words, label = STANCES[e["stance"]]
@@ -226,7 +221,7 @@ class Playback(History):
         self.note(e["t"], 6, f"{text[0].upper()}{text[1:]}.", label)
 
     def _note_response(self, case: CaseHistory) -> None:
-        weight = 8 if _grave(case) else 2
+        weight = 8 if _is_severe(case) else 2
         for tier in case.tiers.values():
             if list(tier.answers) == ["Ukraine"]:
                 if not tier.honoured:
@@ -234,7 +229,7 @@ class Playback(History):
                 continue
             for call in calls_of(tier):
                 option = call.options.get(UNITED_STATES)
-                label = US_LABELS[option] if option else "partners called"
+                label = US_LABELS[option] if option else "partners asked"
                 self.note(call.t, weight + bool(option), call.summary(), label)
             if tier.delivered < math.inf:
                 self.note(
@@ -246,21 +241,18 @@ class Playback(History):
         self.note(e["t"], 11, text.format(days=e["t"] / 24), label)
 
 
-def _grave(case: CaseHistory) -> bool:
-    """Whether a case is about an incursion or a large attack."""
+def _is_severe(case: CaseHistory) -> bool:
+    """Return whether a case concerns an incursion or a major attack."""
     return case.cause is not None and case.cause.level >= INCURSION
 
 
 def _hour(t: float) -> float | None:
-    """An hour as JSON has it: null for never."""
+    """Round an hour for JSON, and return None if it is infinite."""
     return round(t, 2) if t < math.inf else None
 
 
-# -- the response beside the map -----------------------------------------------------------------------
-
-
-def _breaches(history: History, tiers: Sequence[Tier]) -> Iterable[dict[str, Any]]:
-    """Breaches with the course of every tier; the page shows the gravest of an hour."""
+def breaches_of(history: Playback, tiers: Sequence[Tier], since: float = 0.0) -> Iterable[dict[str, Any]]:
+    """Yield each breach that is open at hour `since` or later, with its tiers' statuses and each party's row."""
     cases = {id(case.cause): case for case in history.cases if case.cause}
     breaches: list[tuple[Violation | None, CaseHistory | None]] = [
         (violation, cases.get(id(violation)))
@@ -269,71 +261,60 @@ def _breaches(history: History, tiers: Sequence[Tier]) -> Iterable[dict[str, Any
     ]
     breaches += [(None, case) for case in history.cases if case.cause is None]
     for violation, case in breaches:
-        subject = case or violation
+        subject = violation or case
         assert subject is not None
         start = case.breach if case else violation.start if violation else 0.0
         ends = [violation.end if violation else 0.0, case.closed if case else 0.0]
+        if max(ends) < since:
+            continue
         yield {
             "sector": subject.sector,
             "from": round(start, 2),
             "to": _hour(max(ends)),
+            "ceased": _hour(ends[0] or start),
+            "rows": breach_rows(history, subject, history.numbered_cases, start, max(ends)),
             "weight": 10 * (violation.level if violation else 1) + 5 * (case is not None),
             "tiers": [
-                {"states": _states(start, violation, case, number, tier), **_calls(case, number)}
+                {"states": _states(start, violation, case, number, tier)}
                 for number, tier in enumerate(tiers, 1)
             ],
         }
 
 
 def idle(tier: Tier) -> str:
-    """What a tier is for, while there is nothing to respond to."""
+    """Return a sentence on when a tier is called, to be shown while no breach is open."""
     opens = f"{tier.opens_hours.value:g} hours"
     return {
-        "breach": "Called as soon as a breach is proved.",
+        "breach": "Called as soon as a breach is verified.",
         "persist": f"Called if the fighting goes on after {opens}.",
-        "expanded": f"Called if there is a large attack after {opens}.",
+        "expanded": f"Called if there is a major attack after {opens}.",
     }[tier.trigger.value]
 
 
-def _calls(case: CaseHistory | None, number: int) -> dict[str, Any]:
-    """Return each call of a tier with the states' choices, and the hours at which their responses arrived."""
-    tier = case.tiers.get(number) if case else None
-    if tier is None or not tier.choices:
-        return {}
-    calls = [
-        {
-            "at": round(call.t, 2),
-            "called": len(call.options),
-            "respond": call.responding,
-            "choices": call.groups(),
-        }
-        for call in calls_of(tier)
-    ]
-    return {"calls": calls, "arrived": [round(t, 1) for t in tier.arrivals]}
-
-
 type State = tuple[float, str, str, float | None]
-"""A state of a tier: the hour it begins, its name and text, and the hour to which it counts down."""
+"""A tier's status: its starting hour, its CSS class, its text, and the hour to which the text counts down."""
 
 
 def _states(
     start: float, violation: Violation | None, case: CaseHistory | None, number: int, tier: Tier
 ) -> list[list[Any]]:
-    """The states of a tier in the order of time."""
+    """Return the successive statuses of one tier during a breach, in order of time."""
     opens, due = start + tier.opens_hours.value, start + tier.deadline_hours.value
     response = case.tiers.get(number) if case else None
     steps = violation.steps if violation else []
     large = next((t for t, level in steps if level == EXPANDED_ATTACK), math.inf)
     states: list[State] = []
     if tier.trigger.value == "expanded" and large > opens:
-        states.append((start, "", "Only for a large attack.", None))
+        states.append((start, "", "Only for a major attack.", None))
         opens = large
     elif opens > start:
-        text = "Can be called in {hours} hours if the fighting goes on, with proof of who did it."
+        text = "Can be called in {hours} hours if the fighting goes on and the breach is verified."
         states.append((start, "", text, opens))
     if opens < math.inf:
-        states.append((opens, "waits", "Waits for proof of who did it. {hours} hours left.", due))
-        states.append((max(due, opens), "failed", "No proof yet, and the deadline has passed.", None))
+        states.append((opens, "waits", "Waits for verification. {hours} hours left.", due))
+        states.append(
+            (max(due, opens), "failed", "The breach is not verified yet, and the deadline has passed.", None)
+        )
     limit = response.opened if response else case.opened if case else math.inf
     states = [state for state in states if state[0] < limit]
     if response is not None:
@@ -344,8 +325,8 @@ def _states(
 
 
 def _states_once_called(tier: TierResponse, due: float) -> Iterable[State]:
-    """Yield the states from the hour at which the tier is called."""
-    late = " Called late, because proof took too long." if tier.late else ""
+    """Yield the statuses of a tier from the hour at which it is called."""
+    late = " Called late, because verification took too long." if tier.late else ""
     if list(tier.answers) == ["Ukraine"]:
         if not tier.honoured:
             yield tier.opened, "failed", f"Ukraine does not take the agreed local action.{late}", None
@@ -366,14 +347,11 @@ def _states_once_called(tier: TierResponse, due: float) -> Iterable[State]:
         yield tier.delivered, "waits" if tier.delivered > due else "done", delivered + late, None
 
 
-# -- moments -------------------------------------------------------------------------------------------
-
-
 def merge_moments(notes: Iterable[Moment]) -> list[Moment]:
-    """Notes of the same half hour as one moment: the label of the gravest, and the gravest sentences in order."""
+    """Return the captions in order of time, with simultaneous ones merged into their most important sentences."""
     groups: list[list[Moment]] = []
     for note in sorted(notes, key=lambda each: each.t):
-        if groups and note.t - groups[-1][0].t < 0.5:
+        if groups and round(note.t, 2) == round(groups[-1][0].t, 2):
             groups[-1].append(note)
         else:
             groups.append([note])
@@ -381,14 +359,14 @@ def merge_moments(notes: Iterable[Moment]) -> list[Moment]:
     for group in groups:
         first = max(group, key=lambda each: each.weight)
         least = 10 if first.weight > 10 else SHOWN if first.weight >= GRAVE else 0
-        gravest = sorted(group, key=lambda each: -each.weight)[: 2 if first.weight >= GRAVE else 1]
-        text = " ".join(note.text for note in group if note in gravest and note.weight >= least)
+        foremost = sorted(group, key=lambda each: -each.weight)[: 2 if first.weight >= GRAVE else 1]
+        text = " ".join(note.text for note in group if note in foremost and note.weight >= least)
         merged.append(Moment(group[0].t, first.weight, text, first.label, first.side))
     return merged
 
 
 def select_moments(moments: Sequence[Moment]) -> list[Moment]:
-    """The gravest moments, which the time line marks; lesser ones keep their distance."""
+    """Return the most important captions to mark on the timeline, spaced so that their marks do not overlap."""
     end = moments[-1].t
     selected = [moments[-1], moments[0]]
     for each in sorted(moments, key=lambda one: (-one.weight, one.t)):

@@ -1,6 +1,6 @@
-"""One cease-fire that a visitor asks for: the request checked, its playback, why it ended, and the next one.
+"""Validate a visitor's request for one cease-fire, and return its replay or the explanation of its ending.
 
-Nothing in a request names a file.
+A request never names a file on the server.
 """
 
 from __future__ import annotations
@@ -30,24 +30,24 @@ from page.playback import Playback, idle
 
 PLAN, BASELINE = "multi-tier", "baseline"
 MOST_DAYS = 3653.0
-"""The longest cease-fire that the page shows."""
+"""The longest horizon, in days, that the web app simulates."""
 LIMITS = {"seed": 2**64, "replication": 2**32, "version": len(ordered_draws())}
 TRIES, STEP = 2000, 50
-"""Cease-fires among which the next one is looked for, and how many are simulated at once."""
+"""Number of replications searched for a given ending, and the size of each batch."""
 
 
 @dataclass(frozen=True)
 class CeasefireRequest:
-    """A cease-fire as a visitor put it together.
+    """The framework, settings and random seed of a cease-fire that a visitor of the web app asks for.
 
     Parameters
     ----------
     framework
-        A shipped framework's name.
+        A built-in framework's name.
     text
-        TOML of a framework of the visitor's own, which takes the place of the shipped one; empty for none.
+        TOML of a framework of the visitor's own, which takes the place of the built-in one; empty for none.
     scenario
-        A shipped scenario's name.
+        A built-in scenario's name.
     settings
         Values by dotted key, as after ``--set``.
     seed, replication
@@ -69,7 +69,7 @@ class CeasefireRequest:
 
     @classmethod
     def parse(cls, data: Mapping[str, Any]) -> CeasefireRequest:
-        """Check a request; what it leaves out is the plan with its usual settings.
+        """Validate the JSON of a request and return it. Missing fields default to the plan with its default settings.
 
         Raises
         ------
@@ -85,7 +85,7 @@ class CeasefireRequest:
                 raise BadInput(field, value, ", ".join(names), nearest=nearest(str(value), names))
         settings, text = data.get("settings", {}), data.get("text", "")
         if not isinstance(settings, dict) or not isinstance(text, str):
-            raise BadInput("settings", settings, "values by key")
+            raise BadInput("settings", settings, "an object that maps setting names to values")
         for key, value in settings.items():
             choices = schema()[key].choices if key in schema() else ()
             if choices and value not in choices:  # a rule could also be the name of a file
@@ -101,13 +101,13 @@ class CeasefireRequest:
         return cls(framework, text, scenario, settings, numbers[0], numbers[1], version, fixed)
 
     def as_json(self) -> dict[str, Any]:
-        """The request as the browser sends it; its own numbers end at 2**53, so these are text."""
+        """Return the request for the browser. Seed and replication are strings, as JavaScript rounds large integers."""
         numbers = {"seed": str(self.seed), "replication": str(self.replication)}
         return {**vars(self), "settings": dict(self.settings), **numbers}
 
     @property
     def fitted(self) -> dict[str, float]:
-        """The values of the parameter set that `version` names, for the parameters that the request leaves open."""
+        """The calibrated values of parameter set number `version`, or an empty dict if the request names no set."""
         return {} if self.version is None else conditional_draws(self.undrawn)[self.version]
 
     @property
@@ -158,43 +158,50 @@ def _resolved(framework: str, text: str, scenario: str, settings: str) -> Scenar
     days = float(resolved.values["scenario.days"])
     if days > MOST_DAYS:
         raise BadInput(
-            "scenario.days", days, f"at most {MOST_DAYS:g} on the page (`ceasefire run` takes more)"
+            "scenario.days",
+            days,
+            f"at most {MOST_DAYS:g} in the web app (`ceasefire run` allows longer horizons)",
         )
     return resolved
 
 
 def own_framework(text: str) -> Framework:
-    """A framework that a visitor wrote, checked.
+    """Parse and validate the TOML text of a visitor's framework, and return the framework.
 
     Raises
     ------
     BadInput
-        For every fault of the text.
+        If the text is not a valid framework.
     """
-    law = frameworks.from_text(text, "your framework", known_states=[state.iso3 for state in tables.states()])
-    if law.name in frameworks.shipped():
-        raise BadInput("name", law.name, "a name that no shipped framework has", where="your framework")
-    return law
+    framework = frameworks.from_text(
+        text, "your framework", known_states=[state.iso3 for state in tables.states()]
+    )
+    if framework.name in frameworks.shipped():
+        raise BadInput(
+            "name", framework.name, "a name that no built-in framework has", where="your framework"
+        )
+    return framework
 
 
 def alone(request: CeasefireRequest) -> CeasefireRequest:
-    """Return the same cease-fire with monitoring only, by settings that the command line also takes."""
+    """Return the request for the same cease-fire with monitoring only."""
     if request.text:
-        raise BadInput("framework", "one of your own", "a built-in one; `ceasefire compare FILE` takes any")
+        raise BadInput(
+            "framework",
+            "one of your own",
+            "a built-in framework; compare your own with `ceasefire compare FILE`",
+        )
     return baseline_request(request, OBSERVE_ONLY)
 
 
 def baseline_request(request: CeasefireRequest, arm: str) -> CeasefireRequest:
-    """Return the same cease-fire in a baseline of its comparison, given the name that the design has for the arm."""
+    """Return the request for the same cease-fire under a baseline `arm`, such as monitoring only or Ukraine alone."""
     group = next(each for each in design_of(replace(request, version=None).study()).groups if each.arm == arm)
     return replace(request, framework=group.framework, text="", settings=group.settings)
 
 
-# -- one cease-fire ------------------------------------------------------------------------------------
-
-
 def playback(request: CeasefireRequest) -> dict[str, Any]:
-    """A cease-fire as the page plays it: the request, how it ended, and its course."""
+    """Simulate the requested cease-fire, and return its settings, its ending and its events for the replay."""
     scenario = request.resolved
     rows, outcomes = run(scenario, request.seed, request.replication)
     tiers = scenario.framework.tiers
@@ -206,7 +213,13 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
         "caveats": frameworks.caveats([scenario.framework.name]),
         "changed": _counterfactual(request),
         "tiers": [
-            {"name": tier.name, "due": tier.deadline_hours.value, "idle": idle(tier)} for tier in tiers
+            {
+                "name": tier.name,
+                "opens": tier.opens_hours.value,
+                "due": tier.deadline_hours.value,
+                "idle": idle(tier),
+            }
+            for tier in tiers
         ],
         "horizon": float(scenario.values["scenario.days"]),
         "ending": outcomes["ending"],
@@ -216,7 +229,7 @@ def playback(request: CeasefireRequest) -> dict[str, Any]:
 
 
 def _counterfactual(request: CeasefireRequest) -> str:
-    """The words of the one or two counterfactuals that the settings make; empty for any others."""
+    """Return a description of the request's settings if they equal one or two standard counterfactuals, else ""."""
     usual = replace(request, settings={}).undrawn
     singles = counterfactuals(usual)
     pairs = (first.together_with(second) for first, second in combinations(singles, 2))
@@ -224,14 +237,14 @@ def _counterfactual(request: CeasefireRequest) -> str:
 
 
 def explanation(request: CeasefireRequest) -> dict[str, Any]:
-    """Why a cease-fire ended early, and what would have saved it; empty if it held.
+    """Explain why a cease-fire ended early and which changes would have saved it; return {} if it lasted.
 
     Returns
     -------
     dict
         The ``reason``, the ``remedy`` and the ``chance`` as sentences; the ``reruns`` with one change, the ``pair`` of
         changes that saves it where none of them does, and the key of the change that the remedy names (``saved``).
-        The plan with its usual settings has no ``chance``: the page stores one from more cease-fires.
+        The plan with its usual settings has no ``chance``: the web app precomputes one from more cease-fires.
     """
     ceasefire = simulate_history(request.resolved, request.seed, request.replication)
     explained = explain_ending(ceasefire)
@@ -254,12 +267,14 @@ def _rerun_as_json(rerun: Rerun) -> dict[str, Any]:
 
 
 def next_replication(request: CeasefireRequest, ending: str) -> dict[str, str]:
-    """The next replication with an ending, ``lost`` for any but survival; the next one of all if it is empty.
+    """Find the next replication that has a given ending.
+
+    `ending` may also be ``"lost"`` for any early end, or empty to accept every replication.
 
     Returns
     -------
     dict
-        Its ``replication``; empty if none of `TRIES` ends so.
+        The ``replication``, or an empty dict if none of the next `TRIES` has that ending.
     """
     first = request.replication + 1
     simulate = (

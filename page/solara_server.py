@@ -1,4 +1,4 @@
-"""Solara, which serves Mesa's page, made quiet and put behind the gate (extra ``app``)."""
+"""Serve the Mesa dashboard through Solara, with access checks and without telemetry (extra ``app``)."""
 
 from __future__ import annotations
 
@@ -23,24 +23,24 @@ POLICY = (
     "default-src 'self' 'unsafe-inline' 'unsafe-eval'; img-src 'self' data: blob:; font-src 'self' data:; "
     "object-src 'none'; frame-src 'none'; frame-ancestors 'none'; base-uri 'self'; form-action 'none'"
 )
-"""Content-Security-Policy: Vue compiles templates in the browser, and Solara's page has scripts of its own in it."""
+"""The dashboard's Content-Security-Policy. Vue needs ``eval`` for its templates, and Solara uses inline scripts."""
 SERVING = {"ws": "websockets-sansio", "ws_max_size": 1 << 20, "lifespan": "on"}
-"""What uvicorn needs for it."""
+"""The uvicorn options that Solara needs."""
 
 
 class SolaraWithPage:
-    """Solara with so many visitors at once, with the files of its installation alone, and with our page beside it.
+    """ASGI application that serves the Mesa dashboard and the web app, and limits the number of visitors.
 
-    By itself it would download what it lacks, and serve folders beside ours.
+    It serves only Solara's installed assets. Solara itself would download missing ones and expose nearby folders.
 
     Parameters
     ----------
     app
-        Solara's application.
+        Solara's ASGI application.
     page
-        Ours, which is served under ``/page/``.
+        The web app, which is served under ``/page/``.
     places
-        How many visitors; those who are in stay.
+        Maximum number of dashboard sessions. Further visitors are refused.
     """
 
     def __init__(self, app: Any, page: Starlette, places: int) -> None:
@@ -55,35 +55,35 @@ class SolaraWithPage:
         self.others = Starlette(routes=[Mount("/page", page), *files])
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
-        """Answer, or pass on."""
+        """Route a request to the web app, the static files or Solara, or refuse it if the server is full."""
         path, app = scope.get("path", ""), self.app
         if path.startswith(("/page/", "/_solara/cdn/", "/static/assets/", "/static/public/")):
             app = self.others
         elif self._opens(path) and len(kernel_context.contexts) >= self.places:
-            words = f"All {self.places} places of this server are taken. Try again when one was left."
+            words = f"This server is at its limit of {self.places} visitors. Try again when someone has left."
             app = PlainTextResponse(words, 503)
         await app(scope, receive, send)
 
     def _opens(self, path: str) -> bool:
-        """Whether a path opens the page, or a session that is not there yet."""
+        """Return whether a request for this path would start a new dashboard session."""
         return path == "/" or (
             path.endswith("/channels") and path.split("/")[-2] not in kernel_context.contexts
         )
 
 
 def configure(keep: float) -> None:
-    """Set what Solara would take from the environment or from its defaults.
+    """Override Solara's settings so that it contacts no other host and does not reload code.
 
     Parameters
     ----------
     keep
-        Seconds that a session is kept after its socket broke.
+        Seconds for which a session is kept after its WebSocket disconnects.
     """
     import solara.settings
 
-    settings.telemetry.mixpanel_enable = False  # else it reports to its maker and asks a site for our address
-    settings.main.mode = "production"  # else the page embeds a frame of its maker's site
-    settings.main.root_path = ""  # else the first request decides
+    settings.telemetry.mixpanel_enable = False  # telemetry would also look up this machine's public address
+    settings.main.mode = "production"  # development mode embeds a frame from Solara's website
+    settings.main.root_path = ""  # otherwise the first request would set it
     settings.main.base_url = "/"
     settings.theme.title = "Ceasefire"
     settings.theme.loader = "plain"
@@ -93,25 +93,24 @@ def configure(keep: float) -> None:
     settings.ssg.enabled = settings.search.enabled = False
     settings.assets.extra_locations = []
     settings.assets.fontawesome_enabled = False
-    solara.settings.assets.proxy = True  # the page's addresses point here
+    solara.settings.assets.proxy = True  # browsers load assets from this server instead of a CDN
     warnings.filterwarnings("ignore", message="Cookies with samesite=none")
     reload.reloader.watcher.close()
     reload.reloader.watcher = reload.WatcherDummy([], reload.reloader._on_change)
 
 
 def install(rules: AccessRules | None = None, results: Path = Path("results")) -> Any:
-    """Put the gate in front of Solara's application; once, however often it is called; the application.
+    """Add the Host, Origin and token checks to Solara's application and return it. Repeated calls change nothing.
 
-    Solara builds its stack of middleware when its lifespan begins, and loads `app.py` during it: a middleware that is
-    added then comes too late. The stack is an attribute that every request looks up, so it is wrapped; requests are
-    accepted only after the lifespan has begun, so there is no moment without the gate.
+    Solara builds its middleware stack at startup, before it loads ``app.py``, so middleware cannot be added in the
+    usual way. The finished stack is wrapped instead. No request is accepted before startup completes.
 
     Parameters
     ----------
     rules
-        Who is let in; by default what ``solara run`` says of where it listens.
+        The access rules. By default they follow from the address on which ``solara run`` listens.
     results
-        Folder that holds the results folders.
+        The folder that contains the results folders.
     """
     application: Any = starlette.app
     if isinstance(application.middleware_stack, Gate):
@@ -126,7 +125,7 @@ def install(rules: AccessRules | None = None, results: Path = Path("results")) -
 
 
 def _rules_of_solara_run() -> AccessRules:
-    """AccessRules for a server that was not started by us: a token wherever it is open to other machines."""
+    """Return the access rules for ``solara run``, which require a token if other machines can connect."""
     host = os.environ.get("SERVER_NAME", "localhost")
     rules = access_rules(host)
     if not is_loopback(host):
@@ -135,6 +134,6 @@ def _rules_of_solara_run() -> AccessRules:
 
 
 def application(results: Path, rules: AccessRules) -> Any:
-    """Mesa's page, for `page.serving.serve`."""
+    """Return the ASGI application of the Mesa dashboard, for `page.serving.serve`."""
     solara_app.apps["__default__"] = solara_app.AppScript(f"{PREFIX}page.mesa")
     return install(rules, results)

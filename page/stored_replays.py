@@ -10,6 +10,9 @@ from experiments.compiled import simulate_many
 from experiments.parameter_sets import over_sets
 from page.request import CeasefireRequest, explanation, playback
 
+CANDIDATES = 10
+"""Number of short cease-fires from which the opening replay is chosen."""
+
 
 def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[str, Any]]:
     """Yield the file name and content of each precomputed replay, and then their index, ``runs``.
@@ -24,10 +27,12 @@ def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[s
         Number of replications to choose from.
     """
     usual = CeasefireRequest.parse({})
-    endings = over_sets(simulate_many, usual.undrawn, usual.seed, range(runs))["ending"]
+    outcomes = over_sets(simulate_many, usual.undrawn, usual.seed, range(runs))
+    endings = outcomes["ending"]
     lost = [k for k, ending in enumerate(endings) if ending != "survived"]
     held = [k for k, ending in enumerate(endings) if ending == "survived"]
-    opening = min(lost or held, key=lambda k: _dullness(playback(replace(usual, replication=k))))
+    shortest = sorted(lost or held, key=lambda k: float(outcomes["days_survived"][k]))[:CANDIDATES]
+    opening = min(shortest, key=lambda k: _dullness(playback(replace(usual, replication=k))))
     others = (k for k in lost if k != opening)
     chosen = [opening, *held[: count // 2], *others][:count]
     listed: list[dict[str, Any]] = []
@@ -45,7 +50,7 @@ def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[s
 
 
 def _dullness(story: Mapping[str, Any]) -> float:
-    """How little a cease-fire has to show: the first screen wants an attack, called partners and an end soon after."""
+    """Score a replay for the opening; lower is better: short, with one major attack, and with every party acting."""
     attacks = sum(any(level == 5 for _, level in spell["steps"]) for spell in story["spells"])
-    called = any("called" in tier for breach in story["breaches"] for tier in breach["tiers"])
-    return float(story["days"]) + 100 * (not attacks) + 40 * (not called) + 5 * attacks
+    complete = any(all(row["notes"] for row in breach["rows"]) for breach in story["breaches"])
+    return float(story["days"]) + 100 * (not attacks) + 40 * (not complete) + 5 * attacks

@@ -4,18 +4,21 @@ import { OPENING, isUsual, one } from "./address.js";
 import { $, api, files, json, link, make } from "./dom.js";
 import { stage } from "./stage.js";
 
-const [data, front, stories] = await Promise.all(["answers", "front", "runs"].map((name) => json(`data/${name}.json`)));
+const [data, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
+const ENDS = { collapse: ["collapses", "collapse"], direct_war: ["ends in direct war", "end in direct war"], abrogation: ["is renounced", "end"] };
 
-export function replay(view, { remember, follow }) {
+export function replay(view, { remember, assumptions, follow }) {
+  let assumed; // the assumptions that were last applied, as JSON
+  const isAssumed = () => JSON.stringify(one(view)) === JSON.stringify(one(assumptions()));
   const usual = () => isUsual(view);
   const asked = (more) => ({ ...one(view), seed: view.seed, replication: view.replication, ...more });
   let run = null;
-  const player = stage(front, {
+  const player = stage({
     moved(hour) { view.hour = hour; remember("replace", "stage"); },
     ended(over) { if (over && run && run.ending !== "survived" && !$("#why").dataset.open) why(); },
   });
 
-  /** The name of the file in which a cease-fire is stored, if it is. */
+  /** Return the file name of a precomputed cease-fire, or undefined if it must be simulated. */
   function stored(choice) {
     const story = isUsual({ ...choice, settings: {} }) && stories.find((each) => each.run === `${choice.seed}-${choice.replication}`);
     if (!story) return undefined;
@@ -23,14 +26,16 @@ export function replay(view, { remember, follow }) {
     return isUsual(choice) ? story.run : key && `${story.run}-${key}`;
   }
 
-  let opened = 0;
+  let [opened, pending] = [0, Promise.resolve()];
   async function open(way, hour = null) {
     const turn = ++opened;
     run = null;
     view.hour = hour;
     if (way) remember(way, "stage");
     try {
-      const found = await (stored(view) ? json(`data/run-${stored(view)}.json`) : api("run", asked()));
+      // One request at a time, skipping outdated ones: the server limits each visitor's pending requests.
+      if (!stored(view)) pending = pending.catch(() => {}).then(() => turn === opened && api("run", asked()));
+      const found = await (stored(view) ? json(`data/run-${stored(view)}.json`) : pending);
       if (turn !== opened) return;
       $("#why").dataset.open = "";
       $("#why").replaceChildren();
@@ -41,7 +46,7 @@ export function replay(view, { remember, follow }) {
       which();
       if (run.ending !== "survived") {
         if (hour != null && hour >= run.end) why();
-        else $("#why").replaceChildren(link(`Why does it ${ENDS[run.ending][1]}?`, why));
+        else $("#why").replaceChildren(make("button", { className: "main", onclick: why }, `Why does it ${ENDS[run.ending][1]}?`));
       }
       follow(run);
     } catch (error) {
@@ -62,46 +67,45 @@ export function replay(view, { remember, follow }) {
     return open("push");
   }
 
-  const ENDS = {
-    survived: ["lasts", "last"], collapse: ["collapses", "collapse"], direct_war: ["ends in direct war", "end in direct war"],
-    abrogation: ["is renounced", "end"],
-  };
-
-  /** The question whose settings these are, or the settings themselves. */
-  function setting() {
-    const changed = Object.entries(view.settings).filter(([name]) => name !== "scenario.days");
-    return changed.length ? `, with ${changed.map((pair) => pair.join(" = ")).join(", ")}` : "";
-  }
-
+  /** Describe the cease-fire that is shown. */
   function which() {
     const model = run.parameter_set === null ? "fixed parameters" : `parameter set ${run.parameter_set}`;
-    const words = run.changed ? `The same cease-fire if ${run.changed}` : `${usual() ? "With the plan" : run.title + setting()}`;
-    const picked = stored(view) === stories[0].run ? " It was picked for its events; most last a year." : "";
-    const back = link("Back to the plan with its usual settings", () => { Object.assign(view, one({})); open("push"); });
-    $("#which").replaceChildren(`${words} (seed ${run.seed}, replication ${run.replication}, ${model}). This one ${ENDS[run.ending][0]}.${picked} `, ...(run.caveats ?? []).map((caveat) => `${caveat} `), usual() ? "" : back);
+    const changed = Object.entries(view.settings).filter(([name]) => name !== "scenario.days").map((pair) => pair.join(" = "));
+    const custom = isAssumed() ? "With the plan, under your assumptions" : `${run.title}${changed.length ? `, with ${changed.join(", ")}` : ""}`;
+    const words = run.changed ? `The same cease-fire if ${run.changed}` : usual() ? "With the plan" : custom;
+    const picked = view.seed === OPENING.seed && view.replication === OPENING.replication ? "It was picked for its events and is not typical." : "";
+    const fate = run.ending === "survived" ? `lasts all ${run.horizon} days` : `${ENDS[run.ending][0]} on day ${Math.floor(run.end / 24)}`;
+    $("#stage-title").textContent = `One simulated cease-fire, hour by hour: this one ${fate}`;
+    $("#which").textContent = [`${words} (seed ${run.seed}, replication ${run.replication}, ${model}).`, picked, ...(run.caveats ?? [])].join(" ");
+    const back = (text, choice) => link(text, () => { Object.assign(view, one(choice)); open("push"); });
+    $("#stage-assumptions").replaceChildren(...(files
+      ? ["This replay is precomputed; your assumptions do not change it. ", usual() ? "" : back("Back to the plan", {})]
+      : isAssumed() ? ["This replay uses your assumptions."] : ["This replay has its own settings, not your assumptions. ", back("Use my assumptions", assumptions())]));
   }
 
+  /** Explain why the cease-fire ended, and list its reruns. */
   async function why() {
     const [shown, box] = [run, $("#why")];
+    if (!shown) return;
     box.dataset.open = "yes";
+    if (box.contains(document.activeElement)) box.focus({ preventScroll: true });
+    box.replaceChildren("Rerunning this cease-fire with one change at a time …");
     try {
       shown.why ??= await api("why", asked());
     } catch (error) {
-      box.replaceChildren(error.message);
+      if (shown === run) box.replaceChildren(`${error.message} `, link("Try again", why));
       return;
     }
     if (shown !== run) return;
     const { reason, remedy = "", chance, reruns, pair, saved: named } = run.why;
     const { lost, saved } = data.saves;
     const held = reruns.filter((each) => each.held);
-    const count = held.length ? `${held.length} of ${reruns.length} single changes would have saved it.` : "See what was tried.";
+    const count = held.length ? `${held.length} of ${reruns.length} single changes would have saved it` : "No single change would have saved it";
     const rule = `This is one run. Of ${data.runs.toLocaleString("en")} precomputed runs of the plan, ${lost} end within a year`
       + `${named in saved ? `, and that change saves ${saved[named]} of them` : ""}.`;
-    box.replaceChildren(
-      make("b", { textContent: `Why did it ${ENDS[run.ending][1]}? ` }), `${reason} ${remedy} ${chance || (usual() ? rule : "")} `,
-      link(count, () => $("#saves").scrollIntoView({ block: "center" })));
+    box.replaceChildren(make("h3", {}, `Why did it ${ENDS[run.ending][1]}?`), make("p", {}, reason), make("p", {}, `${remedy} ${chance || (usual() ? rule : "")}`));
     const rows = [...(pair ? [pair] : []), ...held, ...reruns.filter((each) => !each.held)].map((each) => {
-      const item = make("li", { className: each.held ? "held" : "lost" }, `${each.held ? "Yes" : "No"}, if ${each.words}. ${each.fate} `);
+      const item = make("li", { className: each.held ? "held" : "lost" }, `${each.held ? "It would have lasted" : "It would still have ended early"} if ${each.words}. ${each.fate} `);
       const kept = Object.entries(view.settings).filter(([key]) => !each.framework || !key.startsWith("framework."));
       const settings = { ...Object.fromEntries(kept), ...each.settings };
       const other = each.framework ? { framework: each.framework, text: "", settings } : { settings };
@@ -112,11 +116,11 @@ export function replay(view, { remember, follow }) {
       return item;
     });
     $("#saves").replaceChildren(
-      make("h3", { textContent: "Would this cease-fire have lasted?" }), make("ul", {}, ...rows),
-      make("small", { textContent: "The same cease-fire is run again with the same parameters and random numbers, with one thing changed at a time, and with two where one is not enough. "
+      make("h3", { textContent: count }), make("ul", {}, ...rows),
+      make("p", { className: "note", textContent: "The same cease-fire is run again with the same parameters and random numbers, with one thing changed at a time, and with two where one is not enough. "
         + (usual() ? `The counts are over the ${lost} of ${data.runs.toLocaleString("en")} precomputed runs of the plan that end within a year. `
-          + `Luck alone can save one, since all that follows a change differs: a change too small to matter saves ${saved.trifle} of ${lost}.`
-          : "Luck alone can save it, since all that follows a change differs.") }));
+          + `Chance alone can save one, since all that follows a change differs: a change too small to matter saves ${saved.trifle} of ${lost}.`
+          : "Chance alone can save it, since all that follows a change differs.") }));
   }
 
   async function another(ending) {
@@ -137,9 +141,19 @@ export function replay(view, { remember, follow }) {
   $("#another").onclick = () => another("");
   $("#collapses").onclick = () => another("lost");
   return {
-    show: () => open("", view.hour),
+    show() {
+      assumed = JSON.stringify(assumptions());
+      const namesNoRun = usual() && view.hour == null && view.seed === OPENING.seed && view.replication === OPENING.replication;
+      if (namesNoRun && !files) Object.assign(view, one(assumptions()));
+      return open("", view.hour);
+    },
     watch,
-    assume() {},
+    assume() {
+      if (files || assumed === JSON.stringify(assumptions())) return;
+      assumed = JSON.stringify(assumptions());
+      Object.assign(view, one(assumptions()));
+      open();
+    },
     async complete() { if (run && run.ending !== "survived") run.why ??= await api("why", asked()); },
   };
 }

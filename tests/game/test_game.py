@@ -56,9 +56,6 @@ def assert_is_the_ordinary_run(game: Game, **arguments: Any) -> None:
     assert game.rows == list(ordinary.rows) and game.outcomes == ordinary.outcomes
 
 
-# -- the built-in choices ------------------------------------------------------------------------------
-
-
 def replay_drawn(numbers: range) -> set[tuple[str, str]]:
     """Play the built-in choices in every seat of drawn scenarios, and return the kinds and options that occurred."""
     met = set()
@@ -137,9 +134,6 @@ def test_a_checkpoint_holds_everything_that_changes() -> None:
         assert set(changed) <= {"adds", "rows"}
 
 
-# -- choices take effect -------------------------------------------------------------------------------
-
-
 def test_a_side_does_what_its_player_chooses() -> None:
     orders_given = events(played(Game("russia", days=60), "comply"), "opportunity")
     assert {event["level"] for event in orders_given if event["actor"] == "Russia"} == {0}
@@ -174,9 +168,6 @@ def test_the_coalition_decides_once_per_call_and_each_state_keeps_to_its_pledge(
 def test_force_is_offered_only_within_a_pledge() -> None:
     options = {seat: Game(seat, **ATTACK).decision.options for seat in ("Germany", "fra")}
     assert options == {"Germany": ("decline", "support"), "fra": ("decline", "support", "force")}
-
-
-# -- what a seat sees ----------------------------------------------------------------------------------
 
 
 def disturb(run: SeatedRun, seat: str) -> None:
@@ -267,9 +258,6 @@ def test_decisions_are_plain_data_without_a_score_or_the_built_in_reasons() -> N
         game.delegate()
 
 
-# -- standing orders -----------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("seat", ["russia", "ukraine", "coalition"])
 def test_standing_orders_leave_five_to_fifteen_decisions_in_a_typical_year(seat: str) -> None:
     counts = [len(delegated(Game(seat, seed=seed, standing_orders=True)).choices) for seed in range(1, 6)]
@@ -282,9 +270,6 @@ def test_standing_orders_never_launch_a_major_attack_in_the_players_name() -> No
         game.choose(game.decision.options[0])
     assert len(game.choices) > orders.MOST and game.outcomes and game.outcomes["violations_4"] > 0
     assert game.outcomes["violations_5"] == 0 and game.outcomes["abrogated_by"] != "Russia"
-
-
-# -- bad input -----------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize("option", ["force", "suport", 0, None, True, ["support"], ""])
@@ -341,9 +326,6 @@ def test_the_search_for_a_crisis_ends(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("game.core.SEARCHED", 4)
     with pytest.raises(BadInput, match="faces a crisis; none does in 4"):
         Game("usa", crisis=True, days=1)
-
-
-# -- copying, saving and replaying ---------------------------------------------------------------------
 
 
 def under_way(**settings: Any) -> Game:
@@ -423,9 +405,6 @@ def test_a_file_that_is_no_record_is_refused(content: bytes | None, tmp_path: Pa
         (tmp_path / "game.json").write_bytes(content)
     with pytest.raises(BadInput, match="record: got"):
         Game.load(tmp_path / "game.json")
-
-
-# -- the example ---------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
