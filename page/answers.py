@@ -57,6 +57,7 @@ from page.estimates import (
 from page.first_section import DAYS
 from page.grid import picture_data, positions
 from page.request import CeasefireRequest
+from page.seat import stored_crisis
 from page.stored_replays import stored_replays
 from page.texts import VARIANTS, doubts, first_reply, own_reply, reply
 
@@ -277,6 +278,7 @@ def renew(folder: Path = DATA, runs: int = RUNS) -> None:
         aside = Path(made)
         write_json(aside / "answers.json", answers(runs, kept))
         write_stories(aside, STORED, with_reruns=False, runs=runs)
+        write_json(aside / "seat.json", stored_crisis(runs))
         files = {path.name: path.read_bytes() for path in aside.iterdir()}
         place_whole(folder, files, folder.absolute().parent, ".answers-")
 

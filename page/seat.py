@@ -10,11 +10,10 @@ import json
 import threading
 from collections.abc import Callable, Mapping, Sequence
 from functools import lru_cache
-from itertools import count
 from typing import Any, NamedTuple
 
 from environment import tables
-from environment.errors import BadInput
+from environment.errors import BadInput, RunFailed
 from game.core import Game
 from game.seats import SIDES, canonical_seat, members
 from page.request import PLAN, CeasefireRequest
@@ -24,6 +23,7 @@ RUNS = 200
 """Continuations simulated for each option while a visitor waits."""
 STORED_DECISIONS = 3
 """Maximum number of decisions on any branch of the precomputed crisis."""
+SEARCHED_CRISES = 200
 MOST_CHOICES = 200
 """Maximum number of choices in a request."""
 
@@ -125,8 +125,9 @@ def debrief(data: Mapping[str, Any]) -> dict[str, Any]:
 def stored_crisis(runs: int) -> dict[str, Any]:
     """Precompute every branch of one crisis in the United States' seat, for pages without a server.
 
-    The crisis is the first of seed 1 in which no branch has more than `STORED_DECISIONS` decisions, and some branch
-    has at least two. It is not selected by its outcome.
+    The crisis is the first of seed 1 in which no branch has more than `STORED_DECISIONS` decisions, some branch has
+    at least two, and the cease-fire lasts on some branches and collapses on the others. Direct war is too rare to
+    serve as the only example. The page says that the crisis was picked.
 
     Returns
     -------
@@ -134,8 +135,7 @@ def stored_crisis(runs: int) -> dict[str, Any]:
         ``screens`` and ``estimates``, each keyed by the choices so far, joined by full stops, and the code and
         name of the coalition ``states``.
     """
-    trees = ((Exercise("usa", replication=k), _branches(Exercise("usa", replication=k))) for k in count())
-    exercise, branches = next(tree for tree in trees if max(map(len, tree[1]), default=0) >= 2)
+    exercise, branches = _find_crisis()
     states = (tables.states()[index] for index in members("coalition"))
     return {
         "states": [(state.iso3, state.name) for state in sorted(states, key=lambda state: state.name)],
@@ -146,6 +146,20 @@ def stored_crisis(runs: int) -> dict[str, Any]:
             if "decision" in screen(exercise, choices)
         },
     }
+
+
+def _find_crisis() -> tuple[Exercise, list[tuple[str, ...]]]:
+    """Return the first exercise that meets the conditions of `stored_crisis`, with its branches."""
+    replication = -1
+    for _ in range(SEARCHED_CRISES):
+        replication = Exercise("usa", replication=replication + 1).start().replication
+        branches = _branches(exercise := Exercise("usa", replication=replication))
+        endings = filter(None, (screen(exercise, choices).get("ending") for choices in branches))
+        if {ending["kind"] for ending in endings} == {"survived", "collapse"} and max(map(len, branches)) >= 2:
+            return exercise, branches
+    raise RunFailed(
+        f"none of the first {SEARCHED_CRISES} crises is suitable for the web app's precomputed seat"
+    )
 
 
 def _branches(exercise: Exercise) -> list[tuple[str, ...]]:

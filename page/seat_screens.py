@@ -123,6 +123,7 @@ def ending_screen(game: Game, built_in: Game, decisions: Sequence[Decision]) -> 
     own, other = game.outcomes or {}, built_in.outcomes or {}
     return {
         "title": f"Your cease-fire {wording.ending(own)}.",
+        "kind": own["ending"],
         "comparison": "The model’s own agent would have made the same choices."
         if game.choices == built_in.choices
         else f"With the model’s own agent in your seat, on the same random numbers, it {wording.ending(other)}.",

@@ -7,6 +7,7 @@ import { map, sectorLabel } from "./map.js";
 
 const stored = await json("data/seat.json");
 const FIRST_GAME = stored.screens[""].game;
+const PICKED = "This cease-fire is not typical. It was picked because, with the default assumptions, it reaches a crisis in which the choices of the United States change the outcome.";
 const INVITATION = $("#seat-title").textContent;
 const paragraph = (text, className = "") => make("p", { className }, text);
 const folded = (title, lines) => (lines.length ? make("details", {}, make("summary", {}, title), ...lines.map((line) => paragraph(line))) : "");
@@ -116,7 +117,7 @@ export function seat(view, { remember, assumptions }) {
     const absent = !files && assumptions().framework !== "multi-tier";
     $("[data-seat=usa]").disabled = absent;
     $("#seat-assumptions").textContent = [
-      screen?.picked,
+      screen?.game === FIRST_GAME ? PICKED : screen?.picked,
       files ? "This exercise is precomputed with the default assumptions; yours do not change it." : "This exercise uses your assumptions. Changing them restarts it.",
       absent && "Under your assumptions the United States takes no part.",
     ].filter(Boolean).join(" ");

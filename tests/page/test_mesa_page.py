@@ -1,4 +1,4 @@
-"""Mesa's own page around the model, in a real browser: the shipped example, and panels that a user wrote."""
+"""The Mesa dashboard: what it draws, and its controls, example and user-written panels in a real browser."""
 
 from __future__ import annotations
 
@@ -12,11 +12,16 @@ import pytest
 import solara
 from mesa.visualization import make_plot_component
 
+from environment import tables
 from environment.errors import BadInput
-from environment.log import Event
+from environment.log import FIRST_STATE, Event
 from environment.model import CeasefireModel
+from environment.rules.draws import HOUR
 from page import mesa_pictures
 from page.mesa import CONTROLS, OPENING, load_panels
+from page.mesa_decisions import OPTION_NAMES, option_values, shown_decisions
+from page.mesa_model import NOTABLE, DashboardModel
+from page.mesa_tiles import treemap
 from tests.support.browsers import PATIENCE
 from tests.support.page_server import ROOT, Served, free_port, running
 
@@ -84,11 +89,11 @@ def test_the_opening_has_an_early_attack_that_calls_every_tier_and_is_halted() -
     assert any(row.event == Event.HALTED and row.level == 5 for row in model.log) and not model.over
 
 
-def test_the_picture_says_what_is_picked_whose_land_it_is_and_who_pledged_no_troops() -> None:
+def test_the_dashboard_marks_the_picked_run_and_states_that_rule_out_troops() -> None:
     picture = mesa_pictures.everybody(CeasefireModel(**OPENING))
-    assert "simulated cease-fire, picked for its events" in picture and "RUSSIAN-HELD" in picture
-    marked = set(re.findall(r"</svg>([\w ]+)\*", picture))
-    assert {"Germany", "Italy", "Poland", "Finland", "Iceland"} <= marked and "France" not in marked
+    assert "simulated cease-fire, picked for its events" in picture and "Natural Earth" in picture
+    marked = set(re.findall(r"<b>([\w ]+)\*", picture))
+    assert {"Germany", "Italy", "Poland", "FIN", "ISL"} <= marked and "France" not in marked
     assert "picked" not in mesa_pictures.everybody(CeasefireModel())
 
 
@@ -99,11 +104,49 @@ def test_the_picture_shows_each_states_option_and_ukraines_self_defence() -> Non
     while not any(row.event == Event.OPTION_CHOSEN and row.x and row.tier == 2 for row in model.log):
         assert model.running
         model.step()
-    picture, doing = mesa_pictures.everybody(model), [state.doing() for state in model.parties.responders]
-    for option, letter in mesa_pictures.MARKS.items():
-        count = sum(each.option == option for each in doing)
-        assert picture.count(f'"option">{letter}<') == count > 0
+    picture = mesa_pictures.everybody(model)
+    shown = dict(re.findall(r"<b>([^<*]+)\*?</b>\s*<span>(.*?)</span>", picture))
+    choices = [row for row in model.log if row.event == Event.OPTION_CHOSEN]
+    assert {row.x for row in choices} == {0, 1, 2}
+    for row in choices:
+        state = tables.states()[row.actor - FIRST_STATE]
+        assert (shown.get(state.name) or shown[state.iso3]) == f"{'×SF'[int(row.x)]} {row.y:.0%}"
     assert "It supports without combat: its pledge rules out troops." in picture
+
+
+def test_russias_bars_are_the_values_at_the_time_of_each_decision() -> None:
+    model, watched, expected = CeasefireModel(**OPENING), CeasefireModel(**OPENING), []
+    russia = watched.parties.leaderships[0]
+    for name, weigh in (("at_opportunity", russia.prospects), ("at_review", russia.review_values)):
+        decide = getattr(russia, name)
+        setattr(russia, name, lambda seen, w=weigh, d=decide: expected.append(w(seen)) or d(seen))
+    for each in (model, watched):
+        each.run_until(120)
+    decisions = [row for row in model.log if row.actor == 0 and row.event in OPTION_NAMES]
+    for row, values in zip(decisions, expected, strict=True):
+        assert option_values(model, row) == pytest.approx(
+            [v - values[0] for v in values if v > float("-inf")]
+        )
+    assert [row.event for row in shown_decisions(model)] == [Event.OPPORTUNITY, Event.REVIEW]
+    model.reset_rng(2)
+    assert option_values(model, decisions[-1]) is None
+
+
+def test_next_event_stops_at_every_notable_event_and_changes_no_outcome() -> None:
+    model, plain, stops = DashboardModel(**OPENING, days=8), CeasefireModel(**OPENING, days=8), []
+    plain.run()
+    expected = sorted({row.time / HOUR for row in plain.log if row.event in NOTABLE})
+    for _ in expected:
+        model.run_to_next_event()
+        stops.append(model.time)
+    assert stops == expected and model.log == plain.log
+
+
+def test_tile_areas_are_proportional_to_strength() -> None:
+    weights = sorted((state.weight for state in tables.states()), reverse=True)
+    for weight, (x, y, width, height) in zip(weights, treemap(weights), strict=True):
+        assert width * height == pytest.approx(weight / sum(weights))
+        assert max(x + width, y + height) < 1 + 1e-9
 
 
 @pytest.mark.parametrize("framework", CONTROLS["framework"]["values"])
@@ -121,7 +164,7 @@ def test_every_framework_is_drawn_to_its_ending_and_drawing_changes_nothing(fram
 
 
 @pytest.mark.parametrize("backend", ["matplotlib", "altair"])
-def test_mesa_s_plots_draw_the_model_s_collector(backend: str) -> None:
+def test_mesa_plot_components_read_the_data_collector(backend: str) -> None:
     model = CeasefireModel(**OPENING)
     model.step()
     plot, _ = make_plot_component(["belief_2", "commitments_kept"], backend=backend)
@@ -140,7 +183,7 @@ def test_the_example_shows_all_agents_and_each_visitor_has_a_model(browser: Brow
         assert page.locator(".party").count() == 39
     step(first, 3.0)
     assert second.get_by_text("Time: 0.0", exact=True).count() == 1
-    first.get_by_role("slider", name="Hours a step").press("End")
+    first.get_by_role("slider", name="Hours per step").press("End")
     first.get_by_role("button", name="Reset").click()
     first.get_by_text("Time: 0.0", exact=True).wait_for(timeout=PATIENCE)
     step(first, 24.0)
@@ -148,7 +191,7 @@ def test_the_example_shows_all_agents_and_each_visitor_has_a_model(browser: Brow
     second.close()
 
 
-def test_reasons_can_be_read_by_everyone_and_a_bad_number_gets_one_message(
+def test_reasons_are_accessible_and_a_bad_number_gets_one_message(
     context: BrowserContext, tmp_path: Path
 ) -> None:
     from axe_playwright_python.sync_playwright import Axe
@@ -158,24 +201,26 @@ def test_reasons_can_be_read_by_everyone_and_a_bad_number_gets_one_message(
         page = context.new_page()
         page.set_default_timeout(PATIENCE)
         page.goto(server.address)
-        page.get_by_role("slider", name="Hours a step").press("End")
+        page.get_by_role("slider", name="Hours per step").press("End")
         page.get_by_role("button", name="Reset").click()
         for day in range(1, 5):
             step(page, 24.0 * day)
-        page.get_by_role("heading", name="Day 5, hour 0").wait_for()
-        page.locator(".party.declines").first.focus()
+        page.get_by_role("heading", name="Day 4, 00:00").wait_for()
+        page.locator(".party.decline .tile").first.focus()
         page.locator(".tip:visible", has_text="Its probability of responding was").wait_for()
         for colours in ("light", "dark"):
             page.emulate_media(color_scheme=colours)
             page.locator(f".v-application.theme--{colours}").wait_for()
             page.wait_for_function("() => !document.getAnimations().length")
             assert not Axe().run(page, context={"include": [[".ceasefire"]]}).response["violations"]
-        page.get_by_label("Cease-fire number").fill("abc")
+        page.get_by_label("Replication").fill("abc")
         page.get_by_role("button", name="Reset").click()
         page.get_by_text("a whole number from 0 to 2**32 - 1").wait_for()
         assert not page.get_by_text("Traceback").count()
         page.get_by_role("button", name="Start again").click()
-        page.get_by_role("heading", name="Day 1, hour 0").wait_for()
+        page.get_by_role("heading", name="Day 0, 00:00").wait_for()
+        page.get_by_role("button", name="Next event").click()
+        page.get_by_text("Latest event, day").wait_for()
         page.close()
 
 
@@ -198,7 +243,7 @@ def test_panels_follow_the_run_and_one_that_raises_says_so(context: BrowserConte
         step(page, 3.0)
         page.locator(".panel-clock", has_text="hour 1003").wait_for(timeout=PATIENCE)
         page.locator(".panel-raises", has_text="at hour 3").wait_for(timeout=PATIENCE)
-        page.get_by_text("How often cease-fires hold").click()
+        page.get_by_text("Open the web app").click()
         page.click("#collapses", timeout=PATIENCE)
         page.wait_for_selector("#play:has-text('Pause')", timeout=PATIENCE)
         page.close()

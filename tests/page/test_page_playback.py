@@ -1,4 +1,4 @@
-"""What the page plays of an event log: captions, tiers and marked moments."""
+"""The replay of an event log has correct captions, rows, tier statuses and timeline marks."""
 
 from __future__ import annotations
 
@@ -28,28 +28,59 @@ def captions(story: dict[str, Any]) -> str:
 
 
 def state(story: dict[str, Any], number: int, t: float) -> tuple[str, str]:
-    """What the page shows of a tier at an hour."""
+    """Return a tier's status and text at an hour."""
     found = [each for each in story["breaches"][0]["tiers"][number - 1]["states"] if each[0] <= t][-1]
     return found[1], found[2]
 
 
-def test_an_attack_is_a_grave_moment_with_its_place() -> None:
+def rows(story: dict[str, Any]) -> dict[str, Any]:
+    return {row["name"]: row for row in story["breaches"][0]["rows"]}
+
+
+def test_rows_show_the_inquiry_and_ukraines_action_at_their_hours() -> None:
+    tier = {"case": 1, "tier": 1}
+    story = played(
+        ATTACK,
+        event(104, "verification_begins", level=5, evidence=1),
+        event(105, "verification_begins", sector="Orikhiv", level=2, evidence=2),
+        event(130, "verified", "Russia", level=5, evidence=1),
+        OPENED,
+        event(130, "response_decided", "Ukraine", honoured="yes", **tier),
+        event(136, "response_arrived", "Ukraine", **tier),
+        event(150, "halted", "Russia"),
+        event(198, "case_closed", case=1),
+    )
+    assert {name: row["bars"] for name, row in rows(story).items()} == {
+        "Russia": [(100, 150, True)],
+        "Verification": [(104, 130, False)],
+        "Ukraine": [(130, 136, False), (136, 198, True)],
+        "Coalition": [],
+        "United States": [],
+    }
+
+
+def test_events_minutes_apart_keep_their_own_times() -> None:
+    story = played(ATTACK, event(100.2, "halted", "Russia"), COLLAPSE)
+    assert [moment["t"] for moment in story["moments"] if "is halted" in moment["text"]] == [100.2]
+
+
+def test_a_major_attack_is_marked_and_its_caption_names_the_place() -> None:
     story = played(ATTACK, COLLAPSE)
     moment = next(each for each in story["moments"] if each["t"] == 100)
-    assert moment["text"] == "Russia begins a large attack at Lyman."
-    assert moment["weight"] >= GRAVE and moment["key"] and moment["label"] == "large attack"
+    assert moment["text"] == "Russia begins a major attack at Lyman."
+    assert moment["weight"] >= GRAVE and moment["key"] and moment["label"] == "major attack"
     assert story["spells"] == [{"side": "Russia", "sector": "Lyman", "steps": [[100, 5]], "to": None}]
 
 
-def test_tiers_wait_for_proof_until_their_deadline() -> None:
+def test_tiers_wait_for_verification_until_their_deadline() -> None:
     story = played(ATTACK, COLLAPSE)
     assert state(story, 1, 110)[0] == "waits"
-    assert state(story, 1, 125) == ("failed", "No proof yet, and the deadline has passed.")
+    assert state(story, 1, 125) == ("failed", "The breach is not verified yet, and the deadline has passed.")
     assert state(story, 2, 110)[0] == "" and state(story, 2, 130)[0] == "waits"
     assert state(story, 3, 180)[0] == "waits"
 
 
-def test_a_tier_says_who_came_and_whether_it_was_enough() -> None:
+def test_a_tier_says_who_responded_and_whether_it_was_enough() -> None:
     tier = {"case": 1, "tier": 2}
     called = event(130, "tier_opened", **tier)
     answers = [
@@ -57,7 +88,7 @@ def test_a_tier_says_who_came_and_whether_it_was_enough() -> None:
         for name, option in (("France", "force"), ("Spain", "decline"))
     ]
     story = played(ATTACK, OPENED, called, *answers, event(172, "deadline_missed", **tier), COLLAPSE)
-    assert state(story, 2, 140) == ("waits", "Of the states called, 1 uses force and 1 declines.")
+    assert state(story, 2, 140) == ("waits", "Of the states asked, 1 uses force and 1 declines.")
     assert state(story, 2, 180)[0] == "failed"
     story = played(ATTACK, OPENED, called, *answers, event(150, "tier_delivered", **tier), COLLAPSE)
     assert state(story, 2, 160)[0] == "done" and "promised strength has arrived." in captions(story)
@@ -77,17 +108,21 @@ def test_the_replay_has_each_states_choice_and_reasons_at_each_call() -> None:
         )
     ]
     story = played(ATTACK, OPENED, event(130, "tier_opened", **tier), *choices, COLLAPSE)
-    first, second = story["breaches"][0]["tiers"][1]["calls"]
-    assert first["choices"] == ["Spain, France: declines (it is fatigued).", "United States: declines."]
-    assert second["choices"][0] == "France: uses force (the breach is severe)."
-    assert "Germany: supports without combat (its pledge rules out troops)." in second["choices"]
-    assert [(call["at"], call["respond"], call["called"]) for call in (first, second)] == [
-        (130, 0, 3),
-        (150, 3, 4),
+    first, second = rows(story)["Coalition"]["notes"]
+    assert first[:2] == (130, "Asked at tier 2, 0 of 2 states respond.")
+    assert first[2] == ["Spain, France: declines (it is fatigued)."]
+    assert second[:2] == (150, "Asked again at tier 2, 2 of 3 states respond, France with force.")
+    assert second[2][0] == "France: uses force (the breach is severe)."
+    assert "Germany: supports without combat (its pledge rules out troops)." in second[2]
+    usa = rows(story)["United States"]
+    assert usa["notes"] == [
+        (130, "Declines.", []),
+        (150, "Supports without combat because it fears direct war.", []),
     ]
+    assert usa["bars"] == [(150, None, False)]
     assert state(story, 2, 140) == (
         "failed",
-        "The United States declines. Of the other states called, 2 decline.",
+        "The United States declines. Of the other states asked, 2 decline.",
     )
     again = "The tier is called again. The United States supports without combat (it fears direct war)."
     assert state(story, 2, 160)[0] == "waits" and state(story, 2, 160)[1].startswith(again)
@@ -96,12 +131,12 @@ def test_the_replay_has_each_states_choice_and_reasons_at_each_call() -> None:
 @pytest.mark.parametrize(("acts", "words"), [("yes", "in self-defence"), ("no", "are not ready")])
 def test_the_caption_of_an_attack_says_whether_ukraine_counters_it(acts: str, words: str) -> None:
     text = captions(played(ATTACK, event(100, "self_defence", "Ukraine", acts=acts), COLLAPSE))
-    assert "Russia begins a large attack at Lyman. Ukraine's forces at Lyman" in text and words in text
+    assert "Russia begins a major attack at Lyman. Ukraine's forces at Lyman" in text and words in text
 
 
 def test_small_violations_do_not_call_the_last_tier() -> None:
     story = played({**ATTACK, "level": 2}, COLLAPSE)
-    assert state(story, 3, 200) == ("", "Only for a large attack.")
+    assert state(story, 3, 200) == ("", "Only for a major attack.")
 
 
 @pytest.mark.parametrize(
@@ -125,7 +160,7 @@ def test_a_caption_says_what_an_inquiry_got_wrong(events: list[dict[str, Any]], 
 
 def test_a_retaliation_is_described_as_one() -> None:
     reply = event(110, "violation_begins", "Ukraine", level=3, source="retaliation")
-    assert "Ukraine strikes back with long-range strikes." in captions(played(ATTACK, reply, COLLAPSE))
+    assert "Ukraine strikes back with deep strikes." in captions(played(ATTACK, reply, COLLAPSE))
 
 
 @pytest.mark.parametrize("framework", frameworks.shipped())

@@ -15,13 +15,12 @@ if TYPE_CHECKING:
     from playwright.sync_api import BrowserContext, Page
 
 
-def test_why_a_cease_fire_ended_takes_two_clicks(opened: Page) -> None:
-    opened.click("#collapses")
-    opened.get_by_role("button", name="Why does it").click(timeout=PATIENCE)
-    opened.wait_for_selector("#saves li", timeout=PATIENCE)
-    opened.wait_for_selector("#why:has-text('Why did it')", timeout=PATIENCE)
+def test_one_click_explains_a_collapse_and_a_rerun_can_be_shared(opened: Page) -> None:
+    opened.get_by_role("button", name="Why does it").click()
+    opened.wait_for_selector("#why:has-text('Why did it')")
     opened.locator("#saves li button").first.click()
     opened.wait_for_selector("#which:has-text('The same cease-fire if')", timeout=PATIENCE)
+    opened.locator("#hour").press("ArrowRight")  # pauses, so that the browser stops drawing frames
     address, which = opened.url, opened.inner_text("#which")
     other = open_page(opened.context.new_page(), address)
     assert other.inner_text("#which") == which
@@ -50,13 +49,14 @@ def test_a_link_to_a_rerun_opens_from_an_export(context: BrowserContext, exporte
     page.get_by_role("button", name="Why does it").click()
     page.locator("#saves li button").first.click()
     page.wait_for_selector("#which:has-text('The same cease-fire if')")
+    page.locator("#hour").press("ArrowRight")
     other = open_page(context.new_page(), page.url)
     assert other.inner_text("#which") == page.inner_text("#which")
     unstored = open_page(context.new_page(), f"{exported}#run=9-9")
     assert "ceasefire app" in unstored.inner_text("#which") and unstored.inner_text("#what")
 
 
-def test_it_plays_and_goes_from_event_to_event_by_keys(opened: Page) -> None:
+def test_the_keyboard_plays_and_steps_through_events(opened: Page) -> None:
     opened.locator("#play").press("Enter")
     opened.wait_for_selector("#play:has-text('Pause')")
     opened.keyboard.press("Enter")
@@ -69,3 +69,25 @@ def test_it_plays_and_goes_from_event_to_event_by_keys(opened: Page) -> None:
     assert "collapses" in seen[-1]
     opened.fill("#day", "3")
     assert opened.inner_text("#when").startswith("Day 3")
+
+
+def test_a_caption_keeps_the_time_of_its_event(context: BrowserContext, served: Served) -> None:
+    page = open_page(context.new_page(), f"{served.address}#run=1-357&hour=252")
+    shown = page.evaluate("""() => Array.from({ length: 200 }, (_, k) => {
+        const slider = document.querySelector("#hour");
+        slider.value = 7 * k;
+        slider.dispatchEvent(new Event("input"));
+        return ["#when", "#what"].map((id) => document.querySelector(id).textContent);
+    })""")
+    events = {when[:-1] + what for when, what in shown if not what.endswith((" on.", "is quiet."))}
+    assert events and events <= set(page.locator("#log li").all_text_contents())
+
+
+def test_the_replay_follows_the_assumptions_and_finds_an_early_end(
+    context: BrowserContext, served: Served
+) -> None:
+    page = open_page(context.new_page(), f"{served.address}#tempted=strongly")
+    assert "under your assumptions" in page.inner_text("#which") and "violator" in page.url
+    page.click("#collapses")
+    page.get_by_role("button", name="Pause").last.click()
+    assert "picked" not in page.inner_text("#which") and "Why d" in page.inner_text("#why")

@@ -85,6 +85,7 @@ def test_stopped_answers_of_the_page_resume_and_are_the_same(tmp_path, monkeypat
     monkeypatch.setattr(answers, "questions", lambda: {key: questions[key] for key in ("plan", "minsk")})
     monkeypatch.setattr(grid, "positions", lambda: usual)
     monkeypatch.setattr(answers, "with_texts", dict)
+    monkeypatch.setattr(answers, "stored_crisis", lambda runs: {})
     calls_of(monkeypatch, answers, "write_stories", stop_at=1)
     written = []
     monkeypatch.setattr(answers, "write_json", lambda path, content: written.append(repr(content)))

@@ -1,0 +1,128 @@
+"""The web app's seats play the same game as `Game`, served and exported, and a link restores every choice."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any
+
+import pytest
+
+from environment.errors import BadInput
+from game.core import Game
+from page import seat
+from page.document import DATA
+from tests.support.browsers import open_page
+from tests.support.page_server import Served
+
+if TYPE_CHECKING:
+    from playwright.sync_api import BrowserContext, Page
+
+STORED = json.loads((DATA / "seat.json").read_text("utf-8"))
+REPLICATION = int(STORED["screens"][""]["game"].split("-")[1])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("party", ["russia", "ukraine", "coalition", "DEU"])
+def test_a_seat_shows_the_decisions_of_the_game_with_the_same_settings(party: str) -> None:
+    settings = {"reliability": 0.9, "scenario.days": 90}
+    game = Game(party, standing_orders=True, crisis=party in ("coalition", "DEU"), settings=settings)
+    request = {"seat": party, "settings": settings}
+    while game.decision:
+        shown = seat.play({**request, "choices": list(game.choices)})["decision"]
+        assert " ".join(text for _, text in shown["facts"]) == game.decision.text
+        assert tuple(option["key"] for option in shown["options"]) == game.decision.options
+        game.delegate()
+    finished = seat.play({**request, "finish": True})
+    assert finished["choices"] == list(game.choices) != []
+    assert "same choices" in finished["ending"]["comparison"]
+
+
+@pytest.mark.slow
+def test_the_estimates_are_those_of_the_games_debrief_whatever_was_chosen() -> None:
+    exercise = seat.Exercise("usa", replication=REPLICATION)
+    game = exercise.start()
+    while game.decision:
+        game.choose(game.decision.options[-1])
+    [expected], shown = game.debrief(8, [1]).decisions, seat.estimates(exercise, (), 8)
+    assert shown["built_in"] == expected["built_in"]
+    for key in ("survival", "survival_error", "war"):
+        assert [row[key] for row in shown["options"]] == [row[key] for row in expected["options"]]
+
+
+@pytest.mark.slow
+def test_the_precomputed_crisis_is_complete_and_is_that_of_the_model() -> None:
+    for key, screen in STORED["screens"].items():
+        live = seat.play({"seat": "usa", "replication": REPLICATION, "choices": screen["choices"]})
+        assert len(screen["choices"]) <= 3
+        if "ending" in screen:
+            assert live["ending"]["hours"] == pytest.approx(screen["ending"]["hours"])
+            assert live["ending"]["title"] == screen["ending"]["title"]
+            continue
+        assert key in STORED["estimates"] and live["decision"]["when"] == screen["decision"]["when"]
+        for option in live["decision"]["options"]:
+            assert ".".join([*screen["choices"], option["key"]]) in STORED["screens"]
+
+
+@pytest.mark.parametrize(
+    ("change", "message"),
+    [
+        ({"seat": "nobody"}, "coalition state"),
+        ({"choices": "comply"}, "a list"),
+        ({"choices": ["force"]}, "comply"),
+        ({"framework": "own.toml"}, "multi-tier"),
+        ({"settings": {"scenario.days": 4000}}, "at most 3653"),
+    ],
+)
+def test_a_bad_request_gets_one_message(change: dict[str, Any], message: str) -> None:
+    for handler in seat.ENDPOINTS.values():
+        with pytest.raises(BadInput, match=message):
+            handler({"seat": "russia", **change})
+
+
+def check_accessibility(page: Page) -> None:
+    from axe_playwright_python.sync_playwright import Axe
+
+    faults = Axe().run(page, context={"include": [["#seat"]]}).response["violations"]
+    assert not faults, [(fault["id"], fault["nodes"][0]["html"][:200]) for fault in faults]
+    assert page.evaluate("() => document.documentElement.scrollWidth <= innerWidth")
+
+
+def play_to_the_debrief(page: Page) -> None:
+    """Take the United States' seat and decline every request by keyboard, checking accessibility on the way."""
+    page.click("[data-seat=usa]")
+    page.wait_for_selector("#seat-step:has-text('Decision 1')")
+    check_accessibility(page)
+    while "Debrief" not in (step := page.inner_text("#seat-step")):
+        page.locator("#seat [value=decline]").press("Enter")
+        page.locator("#seat-step", has_not_text=step).wait_for()
+    chosen = page.locator(".seat-chosen").first
+    assert chosen.locator("h4").inner_text() == "Decline"
+    assert chosen.locator(".seat-lasts").count() == int(chosen.locator("strong").inner_text())
+    check_accessibility(page)
+
+
+def test_a_served_seat_uses_the_assumptions_and_its_link_restores_the_debrief(
+    context: BrowserContext, served: Served
+) -> None:
+    page = open_page(context.new_page(), f"{served.address}#tempted=strongly")
+    with page.expect_request("**/api/debrief") as asked:
+        play_to_the_debrief(page)
+    assert asked.value.post_data_json["settings"] == {"violator": "strongly"}
+    classmate = open_page(context.new_page(), page.url)
+    classmate.wait_for_selector(".seat-chosen")
+    assert classmate.inner_text("#seat") == page.inner_text("#seat")
+    page.go_back()
+    page.wait_for_selector("#seat-step:has-text('Decision')")
+
+
+def test_an_exported_seat_plays_on_a_phone_without_a_server(context: BrowserContext, exported: str) -> None:
+    page = context.new_page()
+    page.set_viewport_size({"width": 390, "height": 844})
+    page.emulate_media(color_scheme="dark")
+    open_page(page, f"{exported}#seat=usa&choices=surrender")
+    assert "not possible" in page.inner_text("#seat-status")
+    context.set_offline(True)
+    play_to_the_debrief(page)
+    assert "Precomputed from" in page.inner_text("#seat") and "choices=decline" in page.url
+    page.get_by_role("button", name="Take this decision again").first.click()
+    page.wait_for_selector("#seat-step:has-text('Decision 1')")
