@@ -53,6 +53,14 @@ class Call:
             sentences.append(f"Of the {'other ' * bool(option)}states asked, {listed(parts)}.")
         return " ".join(sentences)
 
+    def headline(self, tier: int) -> str:
+        """Return one short sentence on the call, for a caption of the replay."""
+        count = f"{self.responding} of {len(self.choices)} states respond"
+        if option := self.options.get(UNITED_STATES):
+            total = f"; in all, {count}" if len(self.choices) > 1 else ""
+            return f"At tier {tier}, the {UNITED_STATES} {CHOICES[option]}{total}."
+        return f"Asked {'again ' * self.repeated}at tier {tier}, {count}."
+
     def groups(self) -> list[str]:
         """Return a sentence for each group of states with the same option and reasons, the strongest option first."""
         found: dict[tuple[str, str], list[str]] = {}

@@ -86,7 +86,7 @@ def map_figure(marks: str = "", events: str = "") -> str:
 <use href="#map-ukraine" stroke="var(--ua)" stroke-width="3"/>
 <path d="{paths["line"]}" stroke="var(--ink)" stroke-width="5"/></g>
 <g text-anchor="middle" fill="currentColor"><g color="var(--q)" font-size=".85em">
-<text x="396" y="70">BELARUS</text><text x="238" y="707">ROMANIA</text><text x="69" y="150">POLAND</text>
+<text x="396" y="70">BELARUS</text><text x="238" y="707">ROMANIA</text><text x="72" y="95">POLAND</text>
 <text x="620" y="820" font-style="italic">Black Sea</text></g>
 <g font-size="1.3em" font-weight="700" letter-spacing="5"><text x="396" y="364" color="var(--ua)">UKRAINE</text>
 <text x="1109" y="129" color="var(--ru)">RUSSIA</text></g>

@@ -95,8 +95,8 @@ def russias_options(model: CeasefireModel) -> str:
     charts = "".join(_bars(row, option_values(model, row)) for row in shown_decisions(model))
     return f"""<div class="options russia"><h3>How Russia decides</h3>
         {charts or "<p>Russia has had no opportunity for a violation yet.</p>"}
-        <p><small>Bars show Russia’s expected utility, relative to complying or stopping. It is more likely to take a
-        better option, but does not always. A recent truce can hold back minor fire.</small></p></div>"""
+        <p><small>Bars show Russia’s expected utility, relative to complying or stopping, each chart on its own scale.
+        Better options are more likely to be taken (✓). A recent truce can hold back minor fire.</small></p></div>"""
 
 
 def _bars(decision: Row, values: list[float] | None) -> str:

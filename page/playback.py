@@ -222,7 +222,7 @@ class Playback(History):
 
     def _note_response(self, case: CaseHistory) -> None:
         weight = 8 if _is_severe(case) else 2
-        for tier in case.tiers.values():
+        for number, tier in case.tiers.items():
             if list(tier.answers) == ["Ukraine"]:
                 if not tier.honoured:
                     self.note(tier.opened, weight - 1, "Ukraine does not take the agreed local action.")
@@ -230,7 +230,7 @@ class Playback(History):
             for call in calls_of(tier):
                 option = call.options.get(UNITED_STATES)
                 label = US_LABELS[option] if option else "partners asked"
-                self.note(call.t, weight + bool(option), call.summary(), label)
+                self.note(call.t, weight + bool(option), call.headline(number), label)
             if tier.delivered < math.inf:
                 self.note(
                     tier.delivered, weight, "The partners' promised strength has arrived.", "response arrives"

@@ -101,7 +101,7 @@ def breach_rows(
     coalition, usa = Row("Coalition", "pa", "Not asked."), Row(UNITED_STATES, "pa", "Not asked.")
     for violation in history.violations:
         if violation.sector == subject.sector and violation.start < end and violation.end > start:
-            _add_violation(sides[violation.side], violation)
+            _add_violation(sides[violation.side], violation, is_accused=violation.side == side)
     for event in local:
         if event["event"] == "self_defence":
             _add_self_defence(sides["Ukraine"], event, local)
@@ -118,13 +118,15 @@ def breach_rows(
     ]
 
 
-def _add_violation(row: Row, violation: Violation) -> None:
+def _add_violation(row: Row, violation: Violation, is_accused: bool) -> None:
+    """Add a violation to a row. The other side's violations get no bar, because its bars show its response."""
     (began, level), *escalations = violation.steps
-    row.bar(began, violation.end)
     row.note(began, f"Begins {LEVEL_PHRASES[level]}{SOURCES[violation.source]}.")
     for hour, level in escalations:
         row.note(hour, f"Escalates to {LEVEL_PHRASES[level]}.")
-    row.note(violation.end, "Its violation is halted." if violation.halted else "Ends its violation.")
+    if is_accused:
+        row.bar(began, violation.end)
+        row.note(violation.end, "Its violation is halted." if violation.halted else "Ends its violation.")
 
 
 def _add_self_defence(row: Row, event: Event, local: Sequence[Event]) -> None:
@@ -174,7 +176,7 @@ def _add_build_up(row: Row, decided: float, arrived: float, closed: float, text:
 def _add_local_action(row: Row, tier: TierResponse, arrived: float, closed: float) -> None:
     if tier.answers.get("Ukraine"):
         row.note(tier.opened, "Prepares its agreed response.")
-        _add_build_up(row, tier.opened, arrived, closed, "Its response is in place.")
+        _add_build_up(row, tier.opened, arrived, closed, "Its agreed response is in place.")
     elif "Ukraine" in tier.answers:
         row.note(tier.opened, "Does not take the agreed action.")
 
@@ -194,12 +196,13 @@ def _add_coalition(row: Row, tier: TierResponse, number: int, closed: float) -> 
         for call in calls_of(tier)
         if (others := {state: event for state, event in call.choices.items() if state != UNITED_STATES})
     ]
+    if agreed := [call.t for call in calls if call.responding]:
+        row.note(tier.missed, f"Tier {number} lacks the required strength at its deadline.")
     for call in calls:
         row.note(
             call.t, f"Asked {'again ' * call.repeated}at tier {number}, {_roll_call(call)}.", call.groups()
         )
-    if agreed := [call.t for call in calls if call.responding]:
-        row.note(tier.missed, f"Tier {number} lacks the required strength at its deadline.")
+    if agreed:
         _add_build_up(row, agreed[0], tier.delivered, closed, f"Tier {number} reaches the required strength.")
 
 
@@ -209,5 +212,5 @@ def _roll_call(call: Call) -> str:
     names = [who(state.name) for state in ranked if options.get(state.name) == "force"]
     if len(names) > NAMED_STATES + 1:
         names[NAMED_STATES:] = [f"{len(names) - NAMED_STATES} others"]
-    force = f", {listed(names) if names else 'none'} with force" if call.responding else ""
+    force = f" ({listed(names) if names else 'none'} with force)" if call.responding else ""
     return f"{call.responding} of {len(options)} states respond{force}"

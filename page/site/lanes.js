@@ -28,7 +28,7 @@ export function lanes(holder, rows, { from, to, title, inDays = false, most = In
     const elapsed = make("i", { className: "lane-elapsed" });
     const bars = row.bars.map(([start, , inEffect]) => placed(make("i", { className: inEffect ? "lane-bar" : "lane-bar lane-pale" }), start));
     const dots = row.notes.map(([hour]) => placed(make("i", { className: "lane-event" }), hour));
-    const notes = row.notes.map(([hour, text]) => make("span", {}, make("b", {}, `${stamp(hour)}: `), `${text} `));
+    const notes = row.notes.map(([hour, text]) => make("span", { className: "lane-note" }, make("b", {}, `${stamp(hour)} `), `${text} `));
     const details = row.notes.map(([, , lines], k) => lines.length && make("div", {}, make("p", {}, notes[k].cloneNode(true)), make("ul", {}, ...lines.map((line) => make("li", {}, line)))));
     const more = make("details", {}, make("summary", {}, "Each state’s choice and reasons"), ...details.filter(Boolean));
     const idle = make("span", { className: "lane-idle" }, row.idle);

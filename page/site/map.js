@@ -1,18 +1,10 @@
 // The map of Ukraine (drawn by page/map.py), with marks for simulated events.
 
-import { $, json } from "./dom.js";
+import { $, json, shape } from "./dom.js";
 
 const { figure, positions, sectors } = await json("data/front.json");
 
 export const sectorLabel = (name) => sectors.find((sector) => sector.name === name).label;
-
-/** Create an SVG element. */
-export function draw(name, attributes = {}, text = "") {
-  const made = document.createElementNS("http://www.w3.org/2000/svg", name);
-  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
-  made.textContent = text;
-  return made;
-}
 
 /** Draw the map into a <figure> that has an id. Return a function that shows marks: `{place, colour, size, ring, text}`. */
 export function map(holder) {
@@ -26,7 +18,7 @@ export function map(holder) {
     $(".map-marks", svg).replaceChildren(...marks.flatMap(({ place, colour, size, ring }) => {
       const [x, cy] = positions[place];
       const at = { cx: colour === "ua" ? x - 14 : x, cy, color: `var(--${colour})` };
-      return [draw("circle", { ...at, r: size }), ...(ring ? [draw("circle", { ...at, r: size + 12, class: "map-ring" })] : [])];
+      return [shape("circle", { ...at, r: size }), ...(ring ? [shape("circle", { ...at, r: size + 12, class: "map-ring" })] : [])];
     }));
     for (const label of svg.querySelectorAll("[data-sector]")) label.classList.toggle("map-active", marks.some(({ place }) => place === label.dataset.sector));
     svg.ariaLabel = description + marks.map(({ text }) => `${text}.`).join(" ");

@@ -2,6 +2,7 @@
 
 import { OPENING, isUsual, one } from "./address.js";
 import { $, api, files, json, link, make } from "./dom.js";
+import { downloads } from "./download.js";
 import { stage } from "./stage.js";
 
 const [data, stories] = await Promise.all(["answers", "runs"].map((name) => json(`data/${name}.json`)));
@@ -75,7 +76,7 @@ export function replay(view, { remember, assumptions, follow }) {
     const words = run.changed ? `The same cease-fire if ${run.changed}` : usual() ? "With the plan" : custom;
     const picked = view.seed === OPENING.seed && view.replication === OPENING.replication ? "It was picked for its events and is not typical." : "";
     const fate = run.ending === "survived" ? `lasts all ${run.horizon} days` : `${ENDS[run.ending][0]} on day ${Math.floor(run.end / 24)}`;
-    $("#stage-title").textContent = `One simulated cease-fire, hour by hour: this one ${fate}`;
+    $("#stage-title").textContent = `Hour by hour: a simulated cease-fire that ${fate}`;
     $("#which").textContent = [`${words} (seed ${run.seed}, replication ${run.replication}, ${model}).`, picked, ...(run.caveats ?? [])].join(" ");
     const back = (text, choice) => link(text, () => { Object.assign(view, one(choice)); open("push"); });
     $("#stage-assumptions").replaceChildren(...(files
@@ -138,6 +139,13 @@ export function replay(view, { remember, assumptions, follow }) {
       $("#which").replaceChildren(make("span", { className: "error", textContent: error.message }));
     }
   }
+  $("#log").after(downloads("replay", () => ({
+    title: $("#stage-title").textContent,
+    note: `Each bar is a violation; taller bars are more severe. ${$("#which").textContent}`,
+    charts: [$("#chart")],
+    rows: [["side", "sector", "level", "from_hour", "to_hour"], ...(run?.spells ?? []).flatMap(({ side, sector, steps, to }) => (
+      steps.map(([from, level], k) => [side, sector, level, from, steps[k + 1]?.[0] ?? to ?? run.end])))],
+  })));
   $("#another").onclick = () => another("");
   $("#collapses").onclick = () => another("lost");
   return {

@@ -21,7 +21,7 @@ function decisionView({ decision, briefing }, choose) {
   const known = make("dl", {}, ...facts.flatMap(([heading, text]) => [make("dt", {}, heading), make("dd", {}, text)]));
   const buttons = options.map(({ key, name, text }) => make("button", { value: key, onclick: () => choose(key) }, make("b", {}, name), " ", make("span", {}, text)));
   return [
-    make("div", { className: "seat-scene" }, make("div", {}, rows, known), figure),
+    make("div", { className: "seat-scene" }, make("div", {}, rows, known), make("div", {}, figure, paragraph(briefing[2], "note"))),
     make("h3", {}, "What do you do?"), make("div", { className: "seat-cards" }, ...buttons),
     folded("News", news), folded("Your briefing", briefing),
   ];

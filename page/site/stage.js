@@ -1,8 +1,8 @@
 // The player of the replay: a timeline of all violations, a caption, the map, and a row for each party.
 
-import { $, make } from "./dom.js";
+import { $, make, shape } from "./dom.js";
 import { capital, dayAndTime, lanes } from "./lanes.js";
-import { draw, map, sectorLabel } from "./map.js";
+import { map, sectorLabel } from "./map.js";
 
 const LEVELS = ["", "harassing fire", "sustained shelling", "deep strikes", "a local incursion", "a major attack"];
 const STRIKES = 3;
@@ -28,8 +28,8 @@ function breachAt(run, t) {
 /** Draw the rows of a breach, and return a function that reveals them up to an hour. */
 function breachRows(run, breach) {
   $("#breach").textContent = breach ? `The response: ${sectorLabel(breach.sector)}, from day ${Math.floor(breach.from / 24)}` : "No breach has needed a response yet";
-  const tiers = run.tiers.map(({ name, opens, due }, k) => `Tier ${k + 1} (hours ${opens} to ${due}): ${name}.`).join(" ") || "With monitoring only, nobody is bound to respond.";
-  $("#rows-key").textContent = `${breach ? "Pale bars show checking or building up. " : ""}${tiers}`;
+  const tiers = run.tiers.map(({ name, opens, due }, k) => `Tier ${k + 1} (hours ${opens} to ${due}): ${name}.`).join("\n") || "With monitoring only, nobody is bound to respond.";
+  $("#rows-key").textContent = `${breach ? "In the rows, pale bars show an inquiry or a response that is still building up.\n" : ""}${tiers}`;
   $("#rows").replaceChildren();
   if (!breach) return () => {};
   const end = breach.to ?? run.end;
@@ -49,29 +49,29 @@ function chart(run, go) {
   svg.setAttribute("viewBox", `0 0 ${wide} ${high}`);
   svg.style.height = `${high}px`;
   Object.assign($("#hour").style, { width: `${wide - LEFT - RIGHT + 16}px`, marginLeft: `${LEFT - 8}px` });
-  const past = draw("rect", { x: 0, y: 0, width: 0, height: high });
-  const clip = draw("clipPath", { id: "past" });
+  const past = shape("rect", { x: 0, y: 0, width: 0, height: high });
+  const clip = shape("clipPath", { id: "past" });
   clip.append(past);
-  const ahead = draw("rect", { class: "ahead-area", y: TRACK + 12, height: high - TRACK - 32 });
-  const bars = draw("g", { "clip-path": "url(#past)" });
-  svg.replaceChildren(clip, ahead, draw("line", { class: "axis", x1: LEFT, x2: wide - RIGHT, y1: MIDDLE, y2: MIDDLE }), bars);
+  const ahead = shape("rect", { class: "ahead-area", y: TRACK + 12, height: high - TRACK - 32 });
+  const bars = shape("g", { "clip-path": "url(#past)" });
+  svg.replaceChildren(clip, ahead, shape("line", { class: "axis", x1: LEFT, x2: wide - RIGHT, y1: MIDDLE, y2: MIDDLE }), bars);
   for (const { side, steps, to } of run.spells) {
     steps.forEach(([from, level], k) => {
       const width = Math.max(1.2, x(steps[k + 1]?.[0] ?? to ?? run.end) - x(from));
       const height = level * STEP;
-      bars.append(draw("rect", { class: `bar ${fill(side)}`, x: x(from), width, y: side === "Russia" ? MIDDLE - height : MIDDLE, height }));
+      bars.append(shape("rect", { class: `bar ${fill(side)}`, x: x(from), width, y: side === "Russia" ? MIDDLE - height : MIDDLE, height }));
     });
   }
-  const name = (y, text) => draw("text", { class: fill(text), x: LEFT - 8, y, "text-anchor": "end" }, text);
+  const name = (y, text) => shape("text", { class: fill(text), x: LEFT - 8, y, "text-anchor": "end" }, text);
   svg.append(name(MIDDLE - 12, "Russia"), name(MIDDLE + 18, "Ukraine"));
   const days = run.end / 24;
   const every = [1, 2, 5, 10, 30, 60, 90, 180, 365].find((d) => days / d <= (small ? 5 : 14)) ?? 730;
   for (let day = every; day < days; day += every) {
-    svg.append(draw("text", { x: x(24 * day), y: high - 4, "text-anchor": "middle" }, day === every ? `day ${day}` : day));
+    svg.append(shape("text", { x: x(24 * day), y: high - 4, "text-anchor": "middle" }, day === every ? `day ${day}` : day));
   }
   const marks = run.moments.filter((moment) => moment.key).map((moment) => {
-    const mark = draw("circle", { cx: x(moment.t), cy: TRACK, r: moment.weight >= 7 ? 6 : 4.5 });
-    mark.append(draw("title", {}, moment.text));
+    const mark = shape("circle", { cx: x(moment.t), cy: TRACK, r: moment.weight >= 7 ? 6 : 4.5 });
+    mark.append(shape("title", {}, moment.text));
     return { moment, mark };
   });
   const taken = [[], []];
@@ -82,12 +82,12 @@ function chart(run, go) {
     if (row < 0) continue;
     taken[row].push([middle - width / 2, middle + width / 2]);
     const y = TRACK - 12 - 15 * row;
-    if (row) svg.append(draw("line", { class: "stem", x1: x(moment.t), x2: x(moment.t), y1: y + 3, y2: TRACK }));
-    svg.append(draw("text", { x: middle, y, "text-anchor": "middle" }, moment.label));
+    if (row) svg.append(shape("line", { class: "stem", x1: x(moment.t), x2: x(moment.t), y1: y + 3, y2: TRACK }));
+    svg.append(shape("text", { x: middle, y, "text-anchor": "middle" }, moment.label));
   }
-  const played = draw("line", { class: "played", x1: LEFT, y1: TRACK, y2: TRACK });
-  const head = draw("line", { class: "head", y1: TRACK - 8, y2: high - 20 });
-  svg.append(draw("line", { class: "track", x1: LEFT, x2: wide - RIGHT, y1: TRACK, y2: TRACK }), played, ...marks.map((m) => m.mark), head);
+  const played = shape("line", { class: "played", x1: LEFT, y1: TRACK, y2: TRACK });
+  const head = shape("line", { class: "head", y1: TRACK - 8, y2: high - 20 });
+  svg.append(shape("line", { class: "track", x1: LEFT, x2: wide - RIGHT, y1: TRACK, y2: TRACK }), played, ...marks.map((m) => m.mark), head);
   const counts = ["Russia", "Ukraine"].map((side) => `${run.spells.filter((s) => s.side === side).length} by ${side}`).join(", ");
   svg.setAttribute("aria-label", `Violations over ${Math.round(days)} days: ${counts}. Russia's above the line, Ukraine's below; taller is more severe.`);
   svg.onpointerdown = $("#hour").onpointerdown = (event) => { // a press near a moment goes to the moment
