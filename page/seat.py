@@ -125,9 +125,9 @@ def debrief(data: Mapping[str, Any]) -> dict[str, Any]:
 def stored_crisis(runs: int) -> dict[str, Any]:
     """Precompute every branch of one crisis in the United States' seat, for pages without a server.
 
-    The crisis is the first of seed 1 in which always declining and always responding end differently, and the longest
-    branch has two or three decisions. No branch may end in direct war, which is too rare to serve as the only example.
-    The page says that the crisis was picked.
+    The crisis is the first of seed 1 that has at most `STORED_DECISIONS` decisions, and in which the cease-fire lasts
+    on some branches and collapses on the others. Direct war is too rare to serve as the only example. The page says
+    that the crisis was picked.
 
     Returns
     -------
@@ -152,27 +152,15 @@ def _find_crisis() -> tuple[Exercise, list[tuple[str, ...]]]:
     """Return the first exercise that meets the conditions of `stored_crisis`, with its branches."""
     replication = -1
     for _ in range(SEARCHED_CRISES):
-        game = Exercise("usa", replication=replication + 1).start()
-        replication = game.replication
+        replication = Exercise("usa", replication=replication + 1).start().replication
         exercise = Exercise("usa", replication=replication)
-        if _ending_if_always(game, 0) == _ending_if_always(exercise.start(), -1):
-            continue
         branches = _branches(exercise)
         endings = filter(None, (screen(exercise, choices).get("ending") for choices in branches))
-        if {ending["kind"] for ending in endings} == {"survived", "collapse"} and max(
-            map(len, branches)
-        ) >= 2:
+        if {ending["kind"] for ending in endings} == {"survived", "collapse"}:
             return exercise, branches
     raise RunFailed(
         f"none of the first {SEARCHED_CRISES} crises is suitable for the web app's precomputed seat"
     )
-
-
-def _ending_if_always(game: Game, option: int) -> str:
-    """Return how a game ends if the player takes the option with this index at every decision."""
-    while game.decision:
-        game.choose(game.decision.options[option])
-    return str((game.outcomes or {})["ending"])
 
 
 def _branches(exercise: Exercise) -> list[tuple[str, ...]]:
