@@ -104,7 +104,9 @@ def design(
     for key, value in values.items():
         if key.startswith("framework."):
             raise BadInput(
-                "--set", f"{key}={value}", "parameters of the scenario: clauses are what is searched"
+                "--set",
+                f"{key}={value}",
+                "scenario parameters only, because the search chooses the framework",
             )
     runs = whole_number("runs", runs, least=2)
     question = Question(
@@ -151,5 +153,5 @@ def tier_counts(text: str | None) -> tuple[int, ...]:
             raise BadInput("--tiers", text, f"numbers from 1 to {len(TIER_KEYS)}, e.g. 3, 1-4 or 2,4")
         counts |= set(range(int(ends[0]), int(ends[1]) + 1))
     if not counts:
-        raise BadInput("--tiers", text, "a range that runs upwards, e.g. 1-4")
+        raise BadInput("--tiers", text, "an ascending range, e.g. 1-4")
     return tuple(sorted(counts))

@@ -88,9 +88,22 @@ def validate(
 
     Examples
     --------
-    >>> import ceasefire
-    >>> ceasefire.validate().summary()  # doctest: +SKIP
-    >>> ceasefire.validate("directions", "predictions.toml", runs=200).failures  # doctest: +SKIP
+    Test a prediction of your own, here that a stricter truce reduces recorded violations:
+
+    >>> import ceasefire, pathlib, tempfile
+    >>> prediction = '''[stricter-truce]
+    ... framework = "observe-only"
+    ... from = { truce.restraint = 0.2, scenario.days = 14 }
+    ... to = { truce.restraint = 0.9, scenario.days = 14 }
+    ... outcome = "recorded_per_day"
+    ... expected = "falls"
+    ... '''
+    >>> with tempfile.TemporaryDirectory() as folder:
+    ...     file = pathlib.Path(folder, "predictions.toml")
+    ...     _ = file.write_text(prediction, encoding="utf-8")
+    ...     result = ceasefire.validate("directions", file, runs=60, workers=1)
+    >>> list(result.summary()["verdict"])
+    ['as expected', 'as expected']
     """
     if check not in CHECKS:
         raise BadInput("check", check, " or ".join(CHECKS), nearest=nearest(check, CHECKS))

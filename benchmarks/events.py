@@ -62,7 +62,7 @@ LEVELS = (0.0, 0.25, 0.5, 0.75, 0.9, 1.01)
 """Bounds of the groups in which stated chances are compared with what happened."""
 WHOLE = "all"
 """Stands beside the names of the measures for the verdict on the whole cease-fire."""
-MADE = f"Model version {SEMANTICS}, written by `python -m benchmarks.events --export FILE --write`."
+MADE = f"These results are for model version {SEMANTICS}, from `python -m benchmarks.events --export FILE --write`."
 
 
 def acled(tally: Tally, start: date = START) -> pd.DataFrame:
@@ -176,7 +176,7 @@ def _read(path: str) -> None:
 
 def report(found: Mapping[str, Any]) -> str:
     """The checks as a section of the documentation."""
-    names = {WHOLE: "**the verdict: every measure**"} | {name: what for name, (what, _) in WHAT.items()}
+    names = {WHOLE: "**all measures together**"} | {name: what for name, (what, _) in WHAT.items()}
     inside = [(names[name], *each.values()) for name, each in found["inside"].items()]
     held = [
         (HORIZONS[each["days"]], *(each[key] for key in ("stated", "share", "low", "high", "cases")))
@@ -184,14 +184,20 @@ def report(found: Mapping[str, Any]) -> str:
     ]
     parts = [
         MADE,
-        f"**The model finds itself.** {found['cases']} simulated cease-fires at other draws of the posterior, written "
-        f"as an export of ACLED and read back after {found['after']} days. Share inside the model's range, with its "
-        "95% interval:",
+        f"**Coverage.** {found['cases']} cease-fires were simulated at separate posterior draws. Their first "
+        f"{found['after']} days were exported in ACLED's format and read back. The table gives the share that fell "
+        "inside the model's range, with its 95% interval.",
         tabulate(inside, ("measure", "inside", "low", "high", "cases"), "github", ".2f"),
-        "**The stated chance of holding is what happens.** The same cease-fires by the chance that was stated:",
-        tabulate(held, ("horizon", "stated", "held", "low", "high", "cases"), "github", ".2f"),
-        "**Size.** Processor time and memory to read an export:",
-        tabulate(found["sizes"], "keys", "github", ".0f"),
+        "**Accuracy of the survival estimates.** The same cease-fires are grouped by their estimated probability of "
+        "lasting. The table compares the mean estimate with the share that lasted, and gives its 95% interval.",
+        tabulate(held, ("horizon", "estimated", "lasted", "low", "high", "cases"), "github", ".2f"),
+        "**Large files.** Reading an export takes the following processor time and memory.",
+        tabulate(
+            [each.values() for each in found["sizes"]],
+            ("events", "file (MB)", "seconds", "memory (MB)"),
+            "github",
+            ".0f",
+        ),
     ]
     return "\n\n".join(
         [*parts, f"[Validation]({REAL[0]}#truces-in-donbas) compares the model with real truces."]
@@ -203,14 +209,14 @@ def compared(rows: Sequence[Mapping[str, str]]) -> str:
     findings = {row["truce"]: f"{row['finding']}." for row in rows}
     parts = [
         MADE,
-        "The two agreements of Minsk, and the three later truces for which a fall in the monitors' counts is "
-        "published, beside simulated cease-fires with monitors alone:",
+        "Five truces are compared with simulated cease-fires with monitoring only: the two Minsk agreements, and the "
+        "three later truces for which monitors published a fall in violations.",
         tabulate(findings.items(), ("truce", "verdict"), "github"),
-        "The data have only events with a death, so later truces have small counts and wide ranges, and the model is "
-        "fitted to what monitors counted in the same years: *inside* proves little. Both agreements of Minsk followed "
-        "major battles, while the model's former level is that of a line without a truce, not of open war: *outside* "
-        "is no surprise there.",
-        f"The verdicts rest on these measures, which [Event data]({CHECKS[0]}#measures) explains:",
+        "Neither verdict is strong evidence. The data include only events in which someone died, so the later truces "
+        "have small counts and wide ranges, and the model was calibrated to monitors' counts from the same years. "
+        "Both Minsk agreements followed major battles, whereas the model's pre-truce period has no open war, so a "
+        "larger fall than in the model is to be expected.",
+        f"The verdicts are based on the following [measures]({CHECKS[0]}#measures).",
         tabulate([[row[column] for column in COLUMNS] for row in rows], COLUMNS, "github"),
         "Data: Georeferenced Event Dataset, [Uppsala Conflict Data Program](https://ucdp.uu.se), Uppsala University, "
         "CC BY 4.0.",

@@ -1,4 +1,4 @@
-"""What ``ceasefire calibrate`` does: fit the uncertain parameters to part of the evidence, and check the fit."""
+"""``ceasefire calibrate``: fit the uncertain parameters to the evidence, and print and write the result."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def calibrate_command(
     if form == "json":
         print(json.dumps(report_json(fit), indent=2))
     elif everything:
-        print(f"{report_text(fit)}\n\n{sets} parameter sets and {unseen} unseen ones, seed {seed}.{files}")
+        print(f"{report_text(fit)}\n\n{sets} training and {unseen} test parameter sets, seed {seed}.{files}")
     else:
         print(
             f"{calibration_answer(fit).text()}\n\nAdd --all for the fitted patterns and the diagnostics.{files}"

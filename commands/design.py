@@ -40,7 +40,7 @@ def design_command(
         except SearchInterrupted as stopped:
             if folder is not None:
                 stopped.result.save(folder)
-            there = f", those so far in {out}" if out else ""
+            there = f", with the partial results in {out}" if out else ""
             raise KeyboardInterrupt(f"{stopped} and are kept{there}; the same command resumes") from None
         if folder is not None:
             result.save(folder)

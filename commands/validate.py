@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from analysis.evidence.comparison import DRAWS, FRAMEWORK, RUNS
-from analysis.evidence.direction_result import FILE, DirectionValidation
+from analysis.evidence.direction_result import FILE, INCENTIVES, DirectionValidation
 from analysis.evidence.pattern_result import PatternValidation
 from api.events import compare_events
 from api.validate import ARMS_AT_ONCE, validate
@@ -54,7 +54,7 @@ def signs_command(
         result, folder, form, everything, "every test with its outcome", f"Table: {Path(out or '') / FILE}"
     )
     wrong = result.failures.to_dict("records")
-    if names := [f"{row['name']} ({row['violator'] or 'any'})" for row in wrong]:
+    if names := [f"{row['name']} (incentive: {INCENTIVES[row['violator']]})" for row in wrong]:
         effects = "1 effect is" if len(names) == 1 else f"{len(names)} effects are"
         raise RunFailed(f"{effects} significant in the wrong direction: {', '.join(names)}")
 
@@ -95,9 +95,9 @@ def events_command(
     form: str,
     everything: bool = False,
 ) -> None:
-    """Compare a real cease-fire with simulated ones; parameters as the options of ``ceasefire validate``."""
+    """Compare a real cease-fire with simulated ones. The parameters are the options of ``ceasefire validate``."""
     if file is None:
-        allowed = "a file; --from, --to, --country, --framework, --scenario and --set need it"
+        allowed = "a file of events, which --from, --to, --country, --framework, --scenario and --set need"
         raise BadInput("--events", "nothing", allowed)
     if start is None:
         raise BadInput("--from", "nothing", "the first day of the cease-fire, e.g. --from 2025-06-12")

@@ -1,1 +1,1 @@
-"""The model and the evidence: patterns, signs that theory expects, calibration, and event data of real cease-fires."""
+"""Comparisons of the model with evidence: calibration, empirical patterns, directional tests and event data."""

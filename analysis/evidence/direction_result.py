@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 FILE = "signs.csv"
 SHOWN = 12
-"""Most tests in the printed table and the plot."""
+"""Maximum number of tests in the printed table and the plot."""
 ORDER = (WRONG, ABSENT, UNCLEAR, RIGHT, NOTHING, DIVIDED)
 """Verdicts, starting with those that need attention."""
 OTHERS = {
@@ -38,11 +38,15 @@ class DirectionValidation(Result):
     Attributes
     ----------
     table : DataFrame
-        One row for each prediction and type of violator, with its settings, source, result and verdict.
+        One row for each prediction and Russian incentive, with its settings, source, result and verdict.
     pairs, seed : int
-        The most paired runs of a first test, and the seed.
+        The maximum number of paired runs in the first stage of a test, and the seed.
     file : str or None
         The user's file of predictions, or None for the built-in ones.
+
+    See Also
+    --------
+    ceasefire.validate : Runs the tests, with an example.
     """
 
     table: pd.DataFrame
@@ -56,7 +60,13 @@ class DirectionValidation(Result):
         return self.table[self.table["verdict"] == WRONG]
 
     def summary(self) -> pd.DataFrame:
-        """Return each test's mean paired `difference` with its 95% interval and `verdict`, failures first."""
+        """Return each test's mean paired `difference` with its 95% interval and `verdict`, failures first.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per prediction and Russian incentive (``violator``).
+        """
         columns = ["name", "violator", "expected", "difference", "low", "high", "verdict"]
         ordered = self.table.sort_values(
             "verdict", key=lambda verdicts: verdicts.map(ORDER.index), kind="stable"
@@ -64,7 +74,13 @@ class DirectionValidation(Result):
         return ordered[columns].rename(columns={"name": "prediction"}).reset_index(drop=True)
 
     def answer(self) -> Answer:
-        """Return how many tests agree with theory, with a row for those that need attention most."""
+        """Return how many tests agree with theory, with a row for those that need attention most.
+
+        Returns
+        -------
+        Answer
+            The question, sentences, table and notes that ``print(result)`` shows.
+        """
         table, counts = self.summary(), self.table["verdict"].value_counts()
         others = [f"{words} ({counts[verdict]})" for verdict, words in OTHERS.items() if verdict in counts]
         rows = [
@@ -95,7 +111,18 @@ class DirectionValidation(Result):
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot the differences of the printed table, each on its own scale, and return the axes."""
+        """Plot the differences of the printed table, each on its own scale, and return the axes.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. By default a new figure is created.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
         from analysis.figures.frame import BLUE, GREY, RED
         from analysis.figures.result_axes import finish, label_row, row_axes
 
@@ -115,15 +142,38 @@ class DirectionValidation(Result):
         return finish(axes, self._finding(), f"Difference and 95% interval, each on its own scale ({shown})")
 
     def details(self) -> str:
-        """Return a table of all predictions, with their frameworks, outcomes and disputes."""
+        """Return a table of all predictions, with their frameworks, outcomes and disputes.
+
+        Returns
+        -------
+        str
+            The report that ``ceasefire validate --signs`` prints with ``--all``.
+        """
         return signs_text(self.table, self.pairs, self.seed, self.file)
 
     def as_json(self) -> dict[str, Any]:
-        """Return the size, the seed and all tests as plain values."""
+        """Return the size, the seed and all tests as plain values.
+
+        Returns
+        -------
+        dict
+            The data that ``ceasefire validate --signs`` prints with ``--format json``.
+        """
         return {"pairs": self.pairs, "seed": self.seed, "signs": json_rows(self.table)}
 
     def save(self, folder: str | Path) -> None:
-        """Write ``signs.csv`` and its Excel and Stata copies into `folder`."""
+        """Write ``signs.csv`` and its Excel and Stata copies into `folder`.
+
+        Parameters
+        ----------
+        folder : str or path
+            The folder, which is created if necessary. Files with the same names are overwritten.
+
+        Raises
+        ------
+        OSError
+            If the folder cannot be written.
+        """
         path = Path(folder) / FILE
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(csv_text(self.table), encoding="utf-8", newline="\n")

@@ -35,9 +35,9 @@ TIME = (
     r"(?:\s*(?:Z|UTC|GMT|MSK|[A-Z]{1,2}[ESD]T|[A-Z][a-z]+/\w+))?(?:\s*[+-]\d\d?(?::?\d\d)?)?(?:\s*[(\[].*)?"
     r"|[+-]\d\d:\d\d$|(?:\+|\s-)[01]\d[034][05]$"
 )
-"""A time of day with its zone. It is cut off, so that the day stays as it is written."""
+"""Pattern for a time of day and its zone, which are removed so that the date stays as written."""
 SERIALS = {r"[34]\d{4}(?:\.\d+)?": ("1899-12-30", 86400.0), r"1\d{12}": ("1970-01-01", 0.001)}
-"""Dates that are numbers, as in Excel and in the JSON of pandas: their origin, and the seconds of a unit."""
+"""Patterns for numeric dates (Excel, pandas JSON), each with its epoch and the seconds per unit."""
 GROUPED = re.compile(r"([1-9]\d{0,2}([ '.,])(?:\d{2,3}\2)*\d{3})(?:(?!\2)[.,](\d+))?")
 PLAIN = re.compile(r"[+-]?\d+(?:([.,])\d*)?(?:[eE][+-]?\d+)?")
 AMBIGUOUS = re.compile(r"[1-9]\d{0,2}([.,])\d{3}")
@@ -59,7 +59,8 @@ def parse_dates(texts: Sequence[str], start: date) -> NDArray[Any]:
     numbers = plain.str.extract(r"^(\d\d?)([-/.])(\d\d?)[-/.]\d\d").dropna()
     first, second = (numbers[place].astype(int) > 12 for place in (0, 2))
     if len(numbers) and first.any() == second.any() and not (numbers[1] == ".").all():
-        raise BadInput("date", plain[numbers.index[0]], "dates like 2021-07-05: these can be read both ways")
+        allowed = "dates like 2021-07-05, because the order of day and month is ambiguous in this file"
+        raise BadInput("date", plain[numbers.index[0]], allowed)
     year_first, days = plain.str.match(r"\d{4}"), pd.Series(pd.NaT, plain.index, dtype="datetime64[s]")
     for rows, day_first in ((year_first, False), (~year_first, not second.any())):
         dated = plain[rows & plain.str.contains(r"\d.*[^\d:].*\d|^\d{8}$")]  # not a lone number
@@ -71,7 +72,7 @@ def parse_dates(texts: Sequence[str], start: date) -> NDArray[Any]:
     for form, (origin, unit) in SERIALS.items():
         serial = plain.str.fullmatch(form)
         days[serial] = np.datetime64(origin) + (plain[serial].to_numpy(float) * unit).astype("timedelta64[s]")
-    for years in (-1, 1):  # of dates without a year, the nearest
+    for years in (-1, 1):  # a date without a year gets the year that puts it nearest to the start
         other = days.where(yearless) + pd.DateOffset(years=years)
         days = days.mask(
             yearless & ((other - pd.Timestamp(start)).abs() < (days - pd.Timestamp(start)).abs()), other

@@ -16,11 +16,11 @@ from environment.errors import BadInput
 type Decode = Callable[[list[str]], list[str]]
 
 CHUNK = 20_000
-"""Rows that are in memory with all their columns."""
+"""Number of rows read at a time, before unused columns are dropped."""
 TOP = 40
-"""Rows among which the column names are looked for: people put titles and notes above a table."""
+"""Number of rows searched for the header, since titles and notes may precede a table."""
 MOST_ROWS = 5_000_000
-"""Ten times what ACLED has of Ukraine since 2018."""
+"""Maximum number of rows in an event file; about ten times ACLED's data on Ukraine since 2018."""
 NAMES = {
     "date": ("eventdate", "datestart", "date", "day", "datetime", "datum", "дата"),
     "week": ("week",),
@@ -39,17 +39,17 @@ NAMES = {
     "remark": ("description",),
     "accused": ("accused", "attributedto"),
 }
-"""What a column is, and its names in the versions of ACLED and UCDP, in own tables, and as a shapefile cuts them."""
+"""Accepted headings for each standard column, from ACLED, UCDP, shapefiles and users' own tables."""
 OTHER = "other: "
-"""Stands before the heading of a column that `NAMES` lacks; it may hold the counts."""
+"""Prefix that marks an unrecognised column, which may turn out to contain the counts."""
 EXPORTS = {"eventidcnty", "dataid", *NAMES["violence"]}
-"""Columns that only lists of single events have."""
+"""Headings that identify a table as an ACLED or UCDP export with one row per event."""
 GED_WIDTH = 49
 GED = {
     "id": 0, "violence": 5, "region": 27, "latitude": 29, "longitude": 30, "country": 33, "precision": 37, "date": 38,
     "end": 39,
 }  # fmt: skip
-"""Places of the same columns in a row of UCDP's events, for its releases without a row of names."""
+"""Column positions in UCDP's event files, for releases that have no header row."""
 DATES = "dates named event_date (ACLED), date_start (UCDP) or date"
 DATED = re.compile(r"\d{4}-\d\d-\d\d")
 PAGE = 5000
@@ -92,7 +92,7 @@ def join_parts(parts: Iterable[pd.DataFrame], where: str, decode: Decode = list)
         rows += len(part)
         if rows > MOST_ROWS:
             raise BadInput(
-                "file", "more rows", f"at most {MOST_ROWS:,}; choose a shorter period", where=where
+                "file", "too many rows", f"at most {MOST_ROWS:,}; choose a shorter period", where=where
             )
         for name, column in pieces.items():
             column.append(part[name].astype("str").fillna("") if name == "id" else _texts(part[name]))
@@ -106,12 +106,12 @@ def join_parts(parts: Iterable[pd.DataFrame], where: str, decode: Decode = list)
 
 
 def _is_prose(column: pd.Series[Any]) -> bool:
-    """Whether most cells are longer than any count."""
+    """Return whether most of a column's first cells are too long to be counts."""
     return bool((column.head(TOP).astype("str").str.len() > 24).mean() > 0.5)
 
 
 def _texts(column: pd.Series[Any]) -> Any:
-    """Cells of any type as categories of text; a missing one is empty."""
+    """Convert a column of any type to categorical text, with missing cells as empty strings."""
     if column.dtype.kind == "M":
         column = column.dt.tz_localize(None).dt.normalize()
     try:

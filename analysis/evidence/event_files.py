@@ -37,12 +37,12 @@ from packaging_support.names import former_names
 
 SAMPLE = 1 << 16
 SPARE = 8
-"""Empty fields that a row may have beyond the last column."""
+"""Number of empty fields that a CSV row may have after the last column."""
 ENDINGS = (".csv", ".tsv", ".txt", ".json", ".jsonl", ".parquet", ".dta", ".xlsx")
 BYTES = "latin-1"
-"""Keeps every byte, so that the encoding can be chosen when the whole file has been seen."""
+"""An encoding that preserves every byte, used until the file's real encoding has been detected."""
 CYRILLIC = "[\xa5\xa8\xaa\xaf\xb2-\xb4\xb8\xba\xbf-\xff]+"
-"""Letters of Windows-1251, read as `BYTES`."""
+"""Pattern for Cyrillic Windows-1251 letters in text that was decoded as Latin-1."""
 STATA = re.compile(rb"<stata_dta>|[\x66-\x73][\x01\x02]\x01")
 JSON = re.compile(r'\s*(\{\s*["}]|\[\s*[{\[\]])')
 
@@ -83,7 +83,7 @@ def frame_columns(frame: pd.DataFrame | pd.Series[Any]) -> pd.DataFrame:
 
 
 def _read(file: IO[bytes], where: str) -> pd.DataFrame:
-    """A file by what it begins with, whatever it is called."""
+    """Detect a file's format from its first bytes, regardless of its name, and return its table."""
     head = file.read(SAMPLE)
     file.seek(0)
     if head.startswith(b"\x1f\x8b"):
@@ -106,7 +106,7 @@ def _read(file: IO[bytes], where: str) -> pd.DataFrame:
     sample = head[len(mark) :].decode(encoding, "replace")
     if sample[:200].count("\0") > 1 or sample.startswith("%PDF"):
         allowed = "CSV, Excel, JSON, Parquet or Stata; save it as CSV in UTF-8, or pass a data frame"
-        raise BadInput("file", "another format", allowed, where=where)
+        raise BadInput("file", "an unsupported format", allowed, where=where)
     file.seek(len(mark))
     decode = list if mark else _decoded
     with io.TextIOWrapper(file, encoding, errors="replace", newline="") as text:
@@ -156,7 +156,7 @@ def _read_csv(text: IO[str], sample: str, decode: Decode, where: str) -> pd.Data
         beyond = (part.iloc[:, width:].to_numpy("S1") != b"").sum(axis=1)
         if beyond.any():
             cells = decode(part.iloc[beyond.argmax(), sorted(columns.values())].tolist())
-            allowed = f"{width}, as above it; text with separators belongs between quotes"
+            allowed = f"{width} fields, as in the header; put quotes around text that contains the separator"
             raise BadInput(
                 "row", f"{width + beyond.max()} fields: {', '.join(cells)}, ...", allowed, where=where
             )
@@ -170,7 +170,7 @@ def _read_csv(text: IO[str], sample: str, decode: Decode, where: str) -> pd.Data
 
 
 def _decoded(texts: list[str]) -> list[str]:
-    """Texts read as `BYTES`: UTF-8 where valid, else Windows-1251 if whole words lie beyond ASCII, else 1252."""
+    """Re-decode Latin-1 strings as UTF-8 if valid, otherwise as Windows-1251 if they look Cyrillic, or as 1252."""
     decoded, legacy = list(texts), []
     for place, text in enumerate(texts):
         try:

@@ -107,7 +107,7 @@ def read_json(text: str, where: str) -> pd.DataFrame:
 
 
 def _no_records(received: str, where: str) -> BadInput:
-    allowed = f"records with {DATES}; else save the table as CSV, or pass a data frame"
+    allowed = f"records with {DATES}; otherwise save the table as CSV, or pass a data frame"
     return BadInput("file", f"JSON with {received}", allowed, where=where)
 
 

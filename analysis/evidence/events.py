@@ -1,4 +1,4 @@
-"""Event data understood: which events are violations, of which kind, when and where."""
+"""Clean event data and determine which events are violations, with their kind, day and place."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from environment.formatting import listed
 
 SMALL_ARMS, SHELLING, STRIKES, GROUND = range(len(KINDS))
 UNKNOWN, NONE = -1, -2
-"""Kind of a violation where the data do not say, and of an event that is none."""
+"""Codes for a violation of unknown kind, and for an event that is not a violation."""
 ACLED = {
     "armedclash": SMALL_ARMS,
     "grenade": SMALL_ARMS,
@@ -39,62 +39,64 @@ ACLED = {
     "battlenonstateactorovertakesterritory": GROUND,
     "remoteviolence": UNKNOWN,
 }
-"""Kind of ACLED's types and sub-types of events; all others are no violations."""
+"""The kind of violation for each ACLED event type and sub-type; unlisted types are not violations."""
 UCDP = {"1": UNKNOWN}
-"""Type of violence with a state on one side; the data have no weapons."""
+"""UCDP's code for state-based violence, which counts as a violation of unknown kind because no weapon is recorded."""
 UCDP_OTHERS = {"2": "between groups", "3": "against civilians"}
 ACCUSED = {"russia": 0, "russianfederation": 0, "ukraine": 1}
 EXERCISE = "live-fire exercise"
 SEVERAL = {"several", "multiple", "numerous", "uncountable"}
-"""What monitors write where they could not count the shots of one observation."""
+"""Words that monitors use in place of a number when they could not count the shots."""
 NO_COUNTS = re.compile(
     r"year|month|weekday|hour|time|рік|год|iso|index|unnamed0\d?|inter(\d|action)|.*prec(ision)?"
 )
+"""Pattern for the headings of numeric columns that are not counts, such as years and codes."""
 DEATHS = re.compile(r".*(fatalit|death|dead|killed|wounded|injured|casualt).*|best|high|low")
+"""Pattern for the headings of columns that count casualties."""
 ROW_NUMBERS = {"", "no", "nr", "n", "number", "x", "row", "1"}
-"""Headings: of numbers that count nothing, of numbers that count people, and of what may number the rows."""
+"""Headings of columns that may contain row numbers."""
 LIKELY_COUNTS = ("number", "no", "n")
-"""Headings of counts, as monitors and R write them, unless they number the rows."""
+"""Headings that monitors and R use for counts, although such a column may also contain row numbers."""
 ROUGH = re.compile(r"(?:[~≈<>≥]|[^\W\d]+\.? )? ?\d[\d\s,.]*(?:\+|[-\u2013]\d+)?(?: [^\W\d]+)?")
-"""A count with a sign or a word: ~120, about 120, 120+, 100-120, 120 shots."""
+"""Pattern for approximate or annotated counts, such as ~120, about 120, 120+, 100-120 or 120 shots."""
 YEARS = np.datetime64("1905"), np.datetime64("2100")
-"""Dates outside are errors; spreadsheets turn an empty date into 1899, 1900 or 1904."""
+"""The range of plausible dates. Spreadsheets turn an empty date into one in 1899, 1900 or 1904."""
 LONGEST = 7
-"""Days: an event that lasted longer, or is dated to the month or year, is no evidence for one day."""
+"""Longest duration, in days, of an event that is included in the daily counts."""
 HOME = "Ukraine"
-"""The country that counts where a file has several and none is named."""
+"""The country that is selected if a file covers several and the user names none."""
 MOST_NAMES = 8
 CELL = 0.5  # degrees, as in PRIO-GRID
 FEW_BEFORE = 20
 BEFORE = (14, 28, 56)
-"""Days before the cease-fire that make the former level: the shortest stretch with `FEW_BEFORE` violations."""
+"""Candidate lengths of the pre-truce period in days; the shortest with `FEW_BEFORE` violations is used."""
 MOST = 10_000_000
-"""Violations that one row may stand for."""
+"""Largest count of violations that is accepted in one row."""
 
 
 @dataclass
 class Events:
-    """Event data as they were understood.
+    """Cleaned event data: the violations, their source, and notes on how the file was read.
 
     Parameters
     ----------
     source
         ACLED, UCDP, or a table of counts or events.
     read
-        Events in the data, each once.
+        Number of events in the data, without duplicates.
     first, last
-        Days of the first and the last of them.
+        Dates of the first and the last event.
     table
-        A row for each violation, or for several alike: `day`, `length` in days, `kind`, `place`, `number`
+        One row per violation or group of violations: `day`, `length` in days, `kind`, `place`, `number`
         and the side that is `accused` (0 Russia, 1 Ukraine, -1 none).
     country
-        The countries that count; empty where the data name none.
+        The selected countries; empty if the data name none.
     regions, others
-        Violations by region, and events that are none by what they are, the most first.
+        Counts of violations by region, and of other events by type, largest first.
     weekly
-        Whether they are weekly counts, which say nothing of days.
+        Whether the counts are weekly rather than daily.
     notes
-        What a reader must know of how the data were read.
+        Assumptions made and rows left out while reading the data.
     """
 
     source: str = "events"
@@ -110,19 +112,19 @@ class Events:
 
     @property
     def violations(self) -> int:
-        """Number of violations."""
+        """The total number of violations in the data."""
         return int(self.table["number"].sum())
 
     @property
     def kinds(self) -> dict[str, int]:
-        """Violations by kind; empty where the data do not say."""
+        """The number of violations of each kind; empty if the data do not distinguish kinds."""
         counts = self.table.groupby("kind")["number"].sum()
         if counts.index.max() < 0:
             return {}
         return {name: int(counts.get(kind, 0)) for kind, name in enumerate(KINDS)}
 
     def tally(self, start: date, end: date) -> Tally:
-        """The violations of a cease-fire from its first day to a last one, and of the days before.
+        """Return the counts of violations from `start` to `end`, together with those of the pre-truce period.
 
         Raises
         ------
@@ -151,7 +153,7 @@ class Events:
 
 
 def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str] = ()) -> Events:
-    """Columns of `event_files` as events.
+    """Parse, de-duplicate and classify the rows of an event table, and return its violations.
 
     Parameters
     ----------
@@ -160,12 +162,12 @@ def interpret_events(columns: pd.DataFrame, start: date, countries: Sequence[str
     start
         The day on which the cease-fire began.
     countries
-        Names of those that count; where none is given, `HOME` or the only one.
+        The countries to count. By default Ukraine, or the only country in the data.
 
     Raises
     ------
     BadInput
-        For data without violations, what cannot be read, and several countries of which none is named.
+        If the data are unreadable, contain no violations, or need a choice between countries.
     """
     try:
         return _interpret(columns, start, countries)
@@ -187,7 +189,7 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
     columns = columns.rename(columns={"week": "date"}) if weekly else columns
     day = _dates(columns["date"], start)
     lost = columns["date"][np.isnat(day) & ~_missing(columns["date"])]
-    if len(lost) > _few(len(day)) or np.isnat(day).all():
+    if len(lost) > _tolerated_errors(len(day)) or np.isnat(day).all():
         raise BadInput("date", next(iter(lost), "no row with a date"), "dates like 2021-07-05 or 5 July 2021")
     if len(lost):
         events.notes.append(
@@ -198,8 +200,8 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
     usable = ~np.isnat(day)
     full_pages = usable.sum() % PAGE == 0 and not columns.attrs.get("pages_checked")
     columns, day = _with_counts(columns[usable], day[usable], events.notes), day[usable]
-    usable = _right_years(columns["date"], day, start, events.notes)
-    usable[usable] = weekly or _once(columns[usable], events.notes)
+    usable = _plausible_dates(columns["date"], day, start, events.notes)
+    usable[usable] = weekly or _without_duplicates(columns[usable], events.notes)
     columns, day = columns[usable], day[usable]
     number = _numbers(columns, events.notes)
     events.weekly = weekly or ("number" in columns and _is_weekly(day, events.notes))
@@ -210,7 +212,7 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
     length = np.where(_vague(columns, events.notes), LONGEST + 1, length)
     if (length > LONGEST).any():
         long = _some(int((length > LONGEST).sum()), "event")
-        events.notes.append(f"{long} that lasted over a week, or dated to the month, on no day")
+        events.notes.append(f"the daily counts omit {long} lasting over a week or dated only to the month")
     events.source, kind, label = _kinds(columns)
     if full_pages and events.source == "ACLED":
         events.notes.append(
@@ -220,7 +222,9 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
     events.others = _counted(label, number, inside & (kind == NONE))
     counts = inside & (kind != NONE) & (number > 0)
     if not counts.any():
-        raise BadInput("events", f"{events.read:,} events, none a violation", "battles, shelling, strikes")
+        raise BadInput(
+            "events", f"{events.read:,} events, none a violation", "data with battles, shelling or strikes"
+        )
     events.regions = _counted(_region(columns), number, counts)
     table = {"day": day, "length": length, "kind": kind, "place": _places(columns), "number": number}
     table["accused"] = _accused(columns, events.notes)
@@ -228,11 +232,8 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
     return events
 
 
-# -- columns ---------------------------------------------------------------------------------------
-
-
 def _each(column: pd.Series[Any], function: Callable[[list[str]], Any], dtype: Any) -> NDArray[Any]:
-    """A function of the texts of a column, called with every spelling once."""
+    """Apply a vectorised function to a column's distinct strings, and return the result for every row."""
     codes, texts = pd.factorize(column, use_na_sentinel=False)
     return np.asarray(function([str(text) for text in texts.tolist()]), dtype)[codes]
 
@@ -242,7 +243,7 @@ def _dates(column: pd.Series[Any], start: date) -> NDArray[Any]:
 
 
 def _mapped(column: pd.Series[Any], function: Callable[[str], Any], dtype: Any) -> NDArray[Any]:
-    """A function of each text of a column."""
+    """Apply a scalar function to a column's distinct strings, and return the result for every row."""
     return _each(column, lambda texts: [function(text) for text in texts], dtype)
 
 
@@ -257,7 +258,7 @@ def _undated_rows(columns: pd.DataFrame) -> int:
 
 
 def _floats(column: pd.Series[Any]) -> NDArray[np.float64]:
-    """Numbers with a decimal point or comma; nan for what is none."""
+    """Parse a column of numbers with decimal points or commas; other text gives NaN."""
 
     def parse(texts: list[str]) -> Any:
         return pd.to_numeric(
@@ -267,10 +268,12 @@ def _floats(column: pd.Series[Any]) -> NDArray[np.float64]:
     return _each(column, parse, float)
 
 
-def _once(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.bool_]:
-    """Each event once, as it was written last: files that overlap, and exports by actor, repeat it."""
+def _without_duplicates(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.bool_]:
+    """Return a mask that keeps the latest version of each event ID, since exports can repeat events."""
     if "id" not in columns:
-        notes.extend([] if "number" in columns else ["no numbers of events, so doubles cannot be found"])
+        notes.extend(
+            [] if "number" in columns else ["the events have no IDs, so duplicates cannot be detected"]
+        )
         return np.ones(len(columns), bool)
     stamp = _floats(columns["stamp"]) if "stamp" in columns else np.zeros(len(columns))
     order = np.argsort(np.nan_to_num(stamp), kind="stable")
@@ -278,24 +281,24 @@ def _once(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.bool_]:
     ids = columns["id"].rank(method="dense").to_numpy()  # sorting takes less memory than hashing the texts
     doubled[order] = pd.Index(ids[order]).duplicated(keep="last")
     doubled[doubled] = ~_missing(columns["id"][doubled])
-    notes.extend([f"counted {_some(int(doubled.sum()), 'double')} once"] if doubled.any() else [])
+    notes.extend([f"removed {_some(int(doubled.sum()), 'duplicate')}"] if doubled.any() else [])
     return ~doubled
 
 
-def _few(rows: int) -> int:
-    """How many rows may be slips."""
+def _tolerated_errors(rows: int) -> int:
+    """Return how many rows with bad dates may be dropped as typing errors: 2%, but at least two."""
     return max(2, rows // 50)
 
 
-def _right_years(
+def _plausible_dates(
     texts: pd.Series[Any], day: NDArray[Any], start: date, notes: list[str]
 ) -> NDArray[np.bool_]:
-    """All rows but those of an impossible year, and a few that lie over a year from the others and the cease-fire."""
+    """Return a mask that drops impossible dates and a few outliers more than a year away from the other rows."""
     right: NDArray[np.bool_] = (day >= YEARS[0]) & (day < YEARS[1])
     if right.mean() < 0.5:
         raise BadInput("date", texts[~right].iloc[0], f"dates from {YEARS[0]} to {YEARS[1]}")
     days, rows = np.unique(day[right], return_counts=True)
-    first, few = np.datetime64(start), min(_few(len(day)), len(day) // 10)
+    first, few = np.datetime64(start), min(_tolerated_errors(len(day)), len(day) // 10)
     gaps, earlier = np.diff(days).astype(np.int64), np.cumsum(rows)
     for place in np.flatnonzero(gaps > YEAR // 2):
         before, after = days[place : place + 2]
@@ -315,7 +318,7 @@ def _right_years(
 
 
 def _with_counts(columns: pd.DataFrame, day: NDArray[Any], notes: list[str]) -> pd.DataFrame:
-    """The known columns, with the only other column of numbers as the counts, unless the rows are single events."""
+    """Return the recognised columns, adding an unrecognised numeric column as the counts if it clearly is one."""
     others = {name.removeprefix(OTHER): columns[name] for name in columns.columns if name.startswith(OTHER)}
     if not others:
         return columns
@@ -338,7 +341,7 @@ def _with_counts(columns: pd.DataFrame, day: NDArray[Any], notes: list[str]) -> 
     names = _quoted(possible)
     if repeated and possible and (described or not numeric):
         notes.append(
-            f"each row counts as one event, whatever stands in {names} (name a column of counts 'count')"
+            f"each row counts as one event, ignoring {names} (to use a column as counts, name it 'count')"
         )
     elif len(numeric) == 1:
         notes.append(f"took the column {names} as the number of violations")
@@ -350,7 +353,7 @@ def _with_counts(columns: pd.DataFrame, day: NDArray[Any], notes: list[str]) -> 
 
 
 def _may_count(name: str, column: pd.Series[Any]) -> bool:
-    """Whether a column holds mostly numbers, other than years, codes and the numbers of its rows."""
+    """Return whether a column could contain counts: it is mostly numeric, and is not years, codes or row numbers."""
     if NO_COUNTS.fullmatch(name):
         return False
     numbers = _each(column[~_missing(column)].head(1000), parse_counts, float)
@@ -362,7 +365,7 @@ def _may_count(name: str, column: pd.Series[Any]) -> bool:
 
 
 def _is_rough(name: str, column: pd.Series[Any]) -> bool:
-    """Whether a column holds mostly counts with signs or words, which cannot be read."""
+    """Return whether a column consists mostly of approximate counts such as "~120", which cannot be parsed."""
     if NO_COUNTS.fullmatch(name) or DEATHS.fullmatch(name) or name in ROW_NUMBERS:
         return False
     rough = _mapped(
@@ -372,13 +375,13 @@ def _is_rough(name: str, column: pd.Series[Any]) -> bool:
 
 
 def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
-    """How many events each row stands for. An unreadable count is an error: left out, it would be a quiet day."""
+    """Return the number of events in each row. An unreadable count is an error, lest it pass for a quiet day."""
     if "number" not in columns:
         return np.ones(len(columns), np.int64)
     texts = columns["number"]
     number, missing = _each(texts, lambda cells: parse_counts(cells, notes), float), _missing(texts)
     several = _mapped(texts, lambda text: plain_name(text) in SEVERAL, bool)
-    if "remark" in columns and several.any():  # a monitors' log, with a row an observation
+    if "remark" in columns and several.any():  # a monitors' log, with one row per observation
         notes.append(f"took {texts[several].iloc[0]!r} as one violation")
         number[several] = 1.0
     if missing.any():
@@ -386,7 +389,7 @@ def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
         number[missing] = 0.0
     wrong = ~((number >= 0) & (number <= MOST))
     if wrong.any():
-        more = f" ({wrong.sum():,} rows have none)" if wrong.sum() > 1 else ""
+        more = f" ({wrong.sum():,} rows have an invalid count)" if wrong.sum() > 1 else ""
         allowed = f"a number of events from 0 to {MOST:,}{more}"
         raise BadInput(f"count of {columns['date'][wrong].iloc[0]}", texts[wrong].iloc[0], allowed)
     if (fractions := number[number % 1 > 0]).size:
@@ -395,7 +398,7 @@ def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
 
 
 def _is_weekly(day: NDArray[Any], notes: list[str]) -> bool:
-    """Whether counts are by the week. Counts by the month are an error, and days without a row get a note."""
+    """Return whether the counts are weekly; reject monthly counts and add a note about missing days."""
     days = np.unique(day)
     steps = np.diff(days).astype(np.int64)
     if len(steps) > 1 and steps.min() >= 4 * WEEK:
@@ -411,7 +414,7 @@ def _is_weekly(day: NDArray[Any], notes: list[str]) -> bool:
 
 
 def _lengths(columns: pd.DataFrame, day: NDArray[Any]) -> Ints:
-    """Days that each event lasted."""
+    """Return the duration of each event in days."""
     if "end" not in columns:
         return np.ones(len(columns), np.int64)
     end = _dates(columns["end"], day.min().item())
@@ -419,7 +422,7 @@ def _lengths(columns: pd.DataFrame, day: NDArray[Any]) -> Ints:
 
 
 def _vague(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.bool_]:
-    """Whether an event is dated to the month or year only."""
+    """Return a mask of the events that are dated only to the month or year."""
     if "precision" not in columns:
         return np.zeros(len(columns), bool)
     precision = _floats(columns["precision"])
@@ -435,7 +438,7 @@ def _vague(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.bool_]:
 
 
 def _kinds(columns: pd.DataFrame) -> tuple[str, Ints, NDArray[Any]]:
-    """Who made the data, the kind of each event, and what it is called."""
+    """Return the name of the data source, and each event's kind of violation and original label."""
     kind, label = np.full(len(columns), UNKNOWN), np.full(len(columns), "", object)
     if "violence" in columns:
         kind = _mapped(columns["violence"], lambda text: UCDP.get(text[:1], NONE), np.int64)
@@ -449,7 +452,7 @@ def _kinds(columns: pd.DataFrame) -> tuple[str, Ints, NDArray[Any]]:
         return "counts", np.where(exercise, NONE, kind), np.where(exercise, EXERCISE, label)
     names = [name for name in ("type", "subtype") if name in columns]
     types = {plain_name(text) for name in names for text in columns[name].unique()}
-    if not types & ACLED.keys() - {"grenade"}:  # an everyday word, which own tables have too
+    if not types & ACLED.keys() - {"grenade"}:  # users' own tables may contain this word too
         return "counts" if "number" in columns else "events", kind, label
     for name in names:  # the sub-type counts if an event has one
         known = ~_missing(columns[name])
@@ -463,10 +466,10 @@ def _kinds(columns: pd.DataFrame) -> tuple[str, Ints, NDArray[Any]]:
 def _country(
     columns: pd.DataFrame, violation: NDArray[np.bool_], chosen: Sequence[str], notes: list[str]
 ) -> tuple[str, NDArray[np.bool_]]:
-    """The countries that count, and which events are theirs."""
+    """Return the names of the selected countries and a mask of the events in them."""
     if "country" not in columns:
         if chosen:
-            raise BadInput("country", chosen[0], "nothing, since the data name no country")
+            raise BadInput("country", chosen[0], "no selection, because the data have no country column")
         return "", np.ones(len(columns), bool)
     names = pd.Series(unified_names(columns["country"]), dtype=object)
     counts = names[violation].value_counts()
@@ -486,14 +489,14 @@ def _country(
 
 
 def _region(columns: pd.DataFrame) -> NDArray[Any]:
-    """Name of the region, else of the place, of each event."""
+    """Return the name of each event's region or location, with spelling variants merged."""
     if "region" not in columns:
         return np.full(len(columns), "", object)
     return unified_names(columns["region"])
 
 
 def _places(columns: pd.DataFrame) -> Ints:
-    """A number for the cell of the map in which an event lies, else for its region; -1 where neither is known."""
+    """Return an index for each event's grid cell, or for its region if there are no coordinates; -1 if unknown."""
     if {"latitude", "longitude"} <= set(columns):
         north, east = (np.floor(_floats(columns[name]) / CELL) for name in ("latitude", "longitude"))
         return pd.factorize(north * 1000 + east)[0]
@@ -502,7 +505,7 @@ def _places(columns: pd.DataFrame) -> Ints:
 
 
 def _accused(columns: pd.DataFrame, notes: list[str]) -> Ints:
-    """The side to which monitors attribute each event; -1 for none."""
+    """Return the side to which each event is attributed: 0 for Russia, 1 for Ukraine and -1 for neither."""
     if "accused" not in columns:
         return np.full(len(columns), -1)
     side = _mapped(columns["accused"], lambda text: ACCUSED.get(plain_name(text), -1), np.int64)
@@ -512,7 +515,7 @@ def _accused(columns: pd.DataFrame, notes: list[str]) -> Ints:
 
 
 def _counted(names: NDArray[Any], number: Ints, rows: NDArray[np.bool_]) -> dict[str, int]:
-    """Events by name, the most first."""
+    """Return the total number of events for each name among the selected rows, largest first."""
     totals = (
         pd.Series(number[rows])
         .groupby(pd.Series(names[rows], dtype=object))

@@ -1,4 +1,4 @@
-"""What is measured of a cease-fire from counts of its violations, whether they were observed or simulated."""
+"""Summary measures of a cease-fire, computed from observed or simulated counts of violations."""
 
 from __future__ import annotations
 
@@ -26,24 +26,24 @@ type Floats = NDArray[np.float64]
 KINDS = ("small arms", "shelling", "drone and air strikes", "ground attacks")
 WEEK = 7
 FIRST_DAYS = 14
-"""Days since the beginning that are compared first."""
+"""Length in days of the initial period of a cease-fire, which is measured separately."""
 BACK = 0.8
-"""Share of the former level at which violence is back: where the OSCE saw a truce relapse."""
+"""Fraction of the pre-truce level at which violence counts as having returned, following OSCE accounts of relapse."""
 QUIET = 0.1
-"""A quiet day has at most this share of the former level."""
+"""A day counts as quiet if its violations are at most this fraction of the pre-truce level."""
 
 
 @dataclass(frozen=True)
 class Tally:
-    """What a counter wrote down of one cease-fire, a row for each violation or for several alike.
+    """Counts of violations before and during one cease-fire, by day, kind and place.
 
     Parameters
     ----------
     day, kind, place, number
-        (n,): day, 0 being that on which the cease-fire began; index into `KINDS` and number of the place, -1 where
-        unknown; how many violations the row stands for.
+        Arrays of equal length: the day (0 is the first day of the cease-fire), the index into `KINDS`, the index of
+        the place, and the number of violations. An unknown kind or place is -1.
     before, after
-        Days that were counted before the cease-fire began, and since.
+        Number of days covered before the cease-fire, and from its start.
     """
 
     day: Ints
@@ -54,30 +54,31 @@ class Tally:
     after: int
 
     def daily(self, kind: int | None = None) -> tuple[Floats, Floats]:
-        """Violations by day before the cease-fire began, and since."""
+        """Return the daily counts of violations before and during the cease-fire, optionally of one kind."""
         rows = slice(None) if kind is None else self.kind == kind
         counts = np.bincount(self.day[rows] + self.before, self.number[rows], self.before + self.after)
         return counts[: self.before], counts[self.before :]
 
     def former(self) -> Ints:
-        """Violations before the cease-fire by kind, the last for those of no known kind."""
+        """Return the pre-truce number of violations of each kind; the last entry counts those of unknown kind."""
         before = self.day < 0
         counts = np.bincount(self.kind[before] % (len(KINDS) + 1), self.number[before], len(KINDS) + 1)
         return counts.astype(np.int64)
 
     def thinned(self, share: float | Floats, rng: np.random.Generator) -> Tally:
-        """The same as a counter sees it who notes a share of the violations: a number, or one for each kind."""
+        """Return a random subsample that keeps each violation with probability `share` (one value, or one per kind)."""
         left = rng.binomial(self.number, share if isinstance(share, float) else share[self.kind])
         seen = left > 0
         return Tally(self.day[seen], self.kind[seen], self.place[seen], left[seen], self.before, self.after)
 
 
 def measures(tally: Tally) -> dict[str, float]:
-    """Every measure by name but those of kinds; nan where the tally does not say, infinite for what has not come about.
+    """Return a cease-fire's summary measures by name: NaN if unknown, infinite if the event has not occurred.
 
-    ``a_day``: violations a day; ``start``, ``later``: level in the first two weeks and since, relative to the former
-    one; ``back``: days until a week has 80% of it; ``quiet``: most days in a row with at most a tenth of it;
-    ``places``: over how many places violence spreads, relative to before.
+    ``a_day`` is the number of violations per day. ``start`` and ``later`` are the levels during and after the first
+    two weeks, relative to the pre-truce level. ``back`` is the number of days until a week reaches 80% of that level,
+    and ``quiet`` the longest spell at or below 10% of it. ``places`` is the effective number of places with
+    violations, relative to before the truce.
     """
     before, after = tally.daily()
     former = _mean(before) or math.nan
@@ -96,12 +97,12 @@ def measures(tally: Tally) -> dict[str, float]:
 
 
 def longest_quiet(daily: Floats, most: float) -> float:
-    """Most days in a row with at most so many violations."""
+    """Return the longest number of consecutive days with at most `most` violations each."""
     return float(np.diff([-1, *np.flatnonzero(daily > most), len(daily)]).max() - 1)
 
 
 def by_kind(tally: Tally) -> dict[str, float]:
-    """Level of each kind in the first two weeks, relative to its former level."""
+    """Return the rate of each kind of violation in the first two weeks, relative to its pre-truce rate."""
     every = {name: tally.daily(kind) for kind, name in enumerate(KINDS)}
     return {
         name: _mean(after[:FIRST_DAYS]) / (_mean(before) or math.nan)
@@ -110,7 +111,7 @@ def by_kind(tally: Tally) -> dict[str, float]:
 
 
 def levels(tally: Tally) -> Floats:
-    """Violations a day since the cease-fire began, each the mean of up to a week, relative to the former level."""
+    """Return the trailing seven-day mean of violations on each day, relative to the pre-truce level."""
     before, after = tally.daily()
     sums = np.concatenate([np.zeros(WEEK), np.cumsum(after)])
     days = np.minimum(np.arange(1, len(after) + 1), WEEK)
@@ -123,34 +124,32 @@ def _mean(days: Floats) -> float:
 
 
 def effective_places(tally: Tally, rows: NDArray[np.bool_]) -> float:
-    """The effective number of places (Laakso and Taagepera 1979), corrected for few violations."""
+    """Return the effective number of places with violations (Laakso and Taagepera 1979), corrected for small counts."""
     rows = rows & (tally.place >= 0)
     counts = np.bincount(tally.place[rows], tally.number[rows])
     alike = (counts * (counts - 1.0)).sum()
     return float(counts.sum() * (counts.sum() - 1.0) / alike) if alike else math.nan
 
 
-# -- Where a cease-fire stands: how long simulated ones held that had looked alike so far ----------
-
 HORIZONS = {90: "90 days", 365: "a year"}
 LEAST = 20
-"""Simulated cease-fires that must have looked alike before a chance is reported."""
+"""Minimum number of similar simulated cease-fires needed to report a survival probability."""
 NEAR = 0.1
-"""How far levels may be apart, as differences of their roots, which chance moves alike at every level."""
+"""Largest difference between square roots of violence levels that counts as similar; roots stabilise the variance."""
 
 
 @dataclass(frozen=True)
 class Held:
-    """The chance to hold for some days.
+    """The estimated probability that a cease-fire lasts at least `days` days.
 
     Parameters
     ----------
     chance
-        Among the cease-fires that looked alike.
+        The probability among the simulated cease-fires that resemble the observed one.
     low, high
-        5th and 95th percentile over what is not known of the parties.
+        Its 5th and 95th percentiles over posterior draws.
     anyhow
-        The chance among all that were in force on that day, whatever they looked like.
+        The probability among all simulated cease-fires still in force on the last observed day.
     """
 
     days: int
@@ -162,16 +161,16 @@ class Held:
 
 @dataclass(frozen=True)
 class Standing:
-    """What simulated cease-fires say of one after some days.
+    """The survival outlook of an observed cease-fire, estimated from similar simulated ones.
 
     Parameters
     ----------
     day
-        Days since it began.
+        Number of days observed.
     alike, of
-        Simulated cease-fires that looked alike, and all that were in force on that day.
+        Number of similar simulated cease-fires, and of all those still in force on that day.
     held
-        Chances for horizons that are still to come; empty where fewer than `LEAST` looked alike.
+        Survival probabilities for future horizons; empty if fewer than `LEAST` cease-fires are similar.
     """
 
     day: int
@@ -181,14 +180,14 @@ class Standing:
 
 
 def standing(observed: Floats, simulated: Floats, lasted: Floats, draws: Ints) -> Standing:
-    """Select the simulated cease-fires that look alike, and count how long they held.
+    """Estimate a cease-fire's survival from the simulated cease-fires with similar violence so far.
 
     Parameters
     ----------
     observed, simulated
         (days,) and (n, days): levels of violence by day (`measures.levels`).
     lasted, draws
-        (n,): days that each held, and the draw of the posterior that it belongs to.
+        (n,): the duration in days and the posterior draw of each simulated cease-fire.
     """
     day = len(observed)
     if day < WEEK or not len(simulated):
@@ -204,17 +203,16 @@ def standing(observed: Floats, simulated: Floats, lasted: Floats, draws: Ints) -
 
 
 def _halves(levels: Floats) -> Floats:
-    """What is compared: roots of the mean levels in the first and in the second half of the days so far."""
+    """Return the square roots of the mean violence level in the first and second halves of the period."""
     middle = levels.shape[-1] // 2
     halves = levels[..., :middle].mean(axis=-1), levels[..., middle:].mean(axis=-1)
     return np.sqrt(np.stack(halves, axis=-1))
 
 
 def _range(chance: float, lasting: NDArray[np.bool_], draws: Ints) -> tuple[float, float]:
-    """5th and 95th percentile of the chance over draws of the posterior.
+    """Return the 5th and 95th percentiles of a survival probability over posterior draws.
 
-    The few cease-fires of a draw do not give its chance, but those of all draws how much chances differ: they follow a
-    beta distribution.
+    Each draw has too few runs for an estimate of its own, so the spread comes from a beta-binomial fit to all draws.
     """
     _, draw = np.unique(draws, return_inverse=True)
     size, successes = np.bincount(draw), np.bincount(draw, lasting)
@@ -229,8 +227,6 @@ def _range(chance: float, lasting: NDArray[np.bool_], draws: Ints) -> tuple[floa
     return float(low), float(high)
 
 
-# -- Simulated cease-fires as a counter of events would have written them down ---------------------
-
 YEAR = 365
 KIND_OF_LEVEL = (0, 0, 1, 2, 3, 3)
 """Index into `KINDS` for each level of violation; 0 is unauthorised fire."""
@@ -241,18 +237,18 @@ NO_TRUCE = {
     "endings.collapse_hours": 8760.0,
     "endings.review_days": 3650.0,
 }
-"""The line before the cease-fire: nothing holds anybody back, and there is nothing that could end."""
+"""Settings that simulate the pre-truce period: no restraint, and no way for the run to end early."""
 SETTLED = 60
-"""Days after which violence without a truce is at its usual level."""
+"""Burn-in period in days, after which simulated pre-truce violence has reached its steady level."""
 BEGINNINGS = {int(Event.VIOLATION_BEGINS), int(Event.VIOLATION_ESCALATES)}
 CHANGES = BEGINNINGS | {int(Event.VIOLATION_ENDS), int(Event.HALTED)}
 
 type Written = tuple[Ints, Ints, Ints, Ints]
-"""Day, kind, place and number of violations."""
+"""Recorded violations as four arrays: day, kind, place and count."""
 
 
 class Batch(NamedTuple):
-    """Cease-fires to be simulated at one draw of the posterior, and the days that are counted before and since."""
+    """A batch of runs at one posterior draw, with the days to count before and after the start of the cease-fire."""
 
     number: int
     draw: Mapping[str, float]
@@ -266,7 +262,7 @@ class Batch(NamedTuple):
 
 
 class SimulatedCeasefire(NamedTuple):
-    """A cease-fire that was in force on the last day counted: the days that it held, infinite for a year or more."""
+    """A simulated cease-fire's counts of violations and its duration in days (infinite if it lasts the year)."""
 
     tally: Tally
     lasted: float
@@ -274,7 +270,7 @@ class SimulatedCeasefire(NamedTuple):
 
 
 def scenarios(batch: Batch) -> tuple[Scenario, Scenario]:
-    """The cease-fire, and the same line before it; the draw leaves alone what the user's scenario and settings set."""
+    """Return a batch's cease-fire and pre-truce scenarios; the user's settings override the posterior draw."""
     chosen = expanded(read_patch(batch.scenario)[1]) | expanded(batch.settings)
     settings = {**batch.settings, **{key: value for key, value in batch.draw.items() if key not in chosen}}
     under = resolve(batch.framework, batch.scenario, settings, YEAR)
@@ -283,17 +279,17 @@ def scenarios(batch: Batch) -> tuple[Scenario, Scenario]:
 
 
 def simulate(batch: Batch) -> list[SimulatedCeasefire]:
-    """Simulate a batch, and keep the cease-fires that outlast the days counted.
+    """Simulate a batch and return the cease-fires that are still in force at the end of the observed period.
 
     Raises
     ------
     BadInput
-        For a framework without monitors, under which nothing is recorded.
+        If the framework has no monitors, so that no violations are recorded.
     """
     under, without = scenarios(batch)
     rng = np.random.default_rng([batch.seed, batch.number])
     outcomes = simulate_many(under, batch.seed, batch.replications)
-    former, ceasefires = _former(without, batch, rng), []
+    former, ceasefires = _pre_truce_periods(without, batch, rng), []
     for ending, held, replication in zip(
         outcomes["ending"], outcomes["days_survived"], batch.replications, strict=True
     ):
@@ -308,15 +304,13 @@ def simulate(batch: Batch) -> list[SimulatedCeasefire]:
     return ceasefires
 
 
-def _former(without: Scenario, batch: Batch, rng: np.random.Generator) -> Iterator[Written]:
-    """Stretches of the line before the cease-fire, their days counted back from -1."""
+def _pre_truce_periods(without: Scenario, batch: Batch, rng: np.random.Generator) -> Iterator[Written]:
+    """Yield the recorded violations of simulated pre-truce periods, with the last day of each numbered -1."""
     for replication in batch.replications:
         days = without.world.horizon // DAY
         day, *others = written(run(without, batch.seed, replication)[0], without, days, rng)
         if not len(day):
-            allowed = (
-                "one with monitors, since the model counts what they record (observe-only: monitors alone)"
-            )
+            allowed = "one with monitors, such as observe-only, because only recorded violations are compared"
             raise BadInput("framework", without.framework.name, allowed)
         for end in range(SETTLED + batch.before, days + 1, batch.before):
             inside = (day >= end - batch.before) & (day < end)
@@ -325,10 +319,10 @@ def _former(without: Scenario, batch: Batch, rng: np.random.Generator) -> Iterat
 
 
 def written(rows: Sequence[Row], scenario: Scenario, days: int, rng: np.random.Generator) -> Written:
-    """What monitors recorded in the first days of a run.
+    """Return the violations that monitors recorded in the first `days` days of a run, by day, kind and sector.
 
-    The log has the number of a day and what went on in each sector. Each recorded violation is given to something that
-    went on, in proportion to what that adds to the count; what is left is unauthorised fire.
+    The event log has only daily totals. Each total is allocated at random to the violations under way on that day, in
+    proportion to their expected counts. The remainder counts as unauthorised fire.
     """
     values, line = scenario.values, sectors()
     each = float(values["background.records_per_event"]) * float(values["line.length_km"]) / COUNTED_KM

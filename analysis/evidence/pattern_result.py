@@ -1,4 +1,4 @@
-"""The result of `ceasefire.validate`: the model beside the patterns in the evidence."""
+"""The result of `ceasefire.validate`: the model's output compared with empirical patterns."""
 
 from __future__ import annotations
 
@@ -25,9 +25,9 @@ if TYPE_CHECKING:
 LEAST_RUNS, LEAST_SCENARIOS = 8, 20
 LABELS = {
     "recorded": "Recorded violations a day",
-    "relapse": "Days until a recommitment fails",
-    "strong": "Strong terms: early change in fire",
-    "strong_late": "Strong terms: change after a year",
+    "relapse": "Days until a renewed truce fades",
+    "strong": "Strict truce: early change in fire",
+    "strong_late": "Strict truce: change after a year",
     "attributable": "Early deep strikes (ratio)",
     "deniable": "Early unauthorised fire (ratio)",
     "observers": "Failure rate with monitors (ratio)",
@@ -66,6 +66,13 @@ class PatternValidation(Result):
         The plan's effect on violence when all tiers, or only the partners' tiers, have a given reliability.
     runs, draws, seed : int
         The size and the seed of the simulation.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> result = ceasefire.validate(runs=2, draws=0, workers=1)  # use the defaults for a real check
+    >>> list(result.summary().query("use == 'held out'")["pattern"])
+    ['observers', 'forces', 'shape', 'alive_1826']
     """
 
     patterns: pd.DataFrame
@@ -77,12 +84,24 @@ class PatternValidation(Result):
     seed: int
 
     def summary(self) -> pd.DataFrame:
-        """Return each pattern's target range, its `estimate` with a 95% interval, its `use` and its `verdict`."""
+        """Return each pattern's target range, its `estimate` with a 95% interval, its `use` and its `verdict`.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per pattern; ``low`` and ``high`` are the ends of the interval.
+        """
         columns = ["name", "target_low", "target_high", "ours", "low", "high", "use", "verdict"]
         return self.patterns[columns].rename(columns={"name": "pattern", "ours": "estimate"})
 
     def answer(self) -> Answer:
-        """Return how many patterns the model reproduces, with a row for each."""
+        """Return how many patterns the model reproduces, with a row for each.
+
+        Returns
+        -------
+        Answer
+            The question, sentences, table and notes that ``print(result)`` shows.
+        """
         table = self.summary()
         held_out = table["verdict"][table["use"] == "held out"]
         rows = [
@@ -113,7 +132,18 @@ class PatternValidation(Result):
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot each estimate and its 95% interval relative to its target range, and return the axes."""
+        """Plot each estimate and its 95% interval relative to its target range, and return the axes.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. By default a new figure is created.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
         from analysis.figures.frame import BLUE, GREY, RED
         from analysis.figures.result_axes import finish, label_row, row_axes
 
@@ -133,16 +163,22 @@ class PatternValidation(Result):
         return finish(axes, self._finding(), "Estimate and 95% interval, scaled to each target range")
 
     def details(self) -> str:
-        """Return all tables: the patterns over the posterior too, the other cease-fires, and the plan's effects."""
+        """Return all tables: the patterns over the posterior too, the other cease-fires, and the plan's effects.
+
+        Returns
+        -------
+        str
+            The report that ``ceasefire validate`` prints with ``--all``.
+        """
         runs, scenarios = sizes_per_draw(self.runs)
         return "\n".join(
             [
                 _patterns_text(self.patterns),
-                "\nOther cease-fires, held out: observed, and the posterior under the terms of each case",
+                "\nOther cease-fires, not used in the calibration: observations and posterior predictions",
                 _others_text(self.others),
-                "\nP5  effect of multi-tier on violence at the reliabilities in the literature",
+                "\nP5  Reduction in violence under the plan, at the reliabilities (r) reported in the literature",
                 _effects_text(self.effects, self.partner_effects),
-                f"\n{self.runs} runs a set at the default parameters (95% intervals); {self.draws} posterior draws "
+                f"\n{self.runs} runs per case at default parameters (95% intervals); {self.draws} posterior draws "
                 f"with {runs} runs and {scenarios} scenarios each (90% intervals, Monte Carlo error included); "
                 f"seed {self.seed}.",
                 "Targets, errors and sources: analysis/evidence/patterns.toml.",
@@ -150,14 +186,31 @@ class PatternValidation(Result):
         )
 
     def as_json(self) -> dict[str, Any]:
-        """Return the sizes and all tables as plain values."""
+        """Return the sizes and all tables as plain values.
+
+        Returns
+        -------
+        dict
+            The data that ``ceasefire validate`` prints with ``--format json``.
+        """
         tables = {
             "patterns": self.patterns, "others": self.others, "P5": self.effects, "P5_partners": self.partner_effects,
         }  # fmt: skip
         return self._sizes() | {name: json_rows(table) for name, table in tables.items()}
 
     def save(self, folder: str | Path) -> None:
-        """Write the tables (CSV, Excel and Stata) and ``provenance.json`` into `folder`."""
+        """Write the tables (CSV, Excel and Stata) and ``provenance.json`` into `folder`.
+
+        Parameters
+        ----------
+        folder : str or path
+            The folder, which is created if necessary. Files with the same names are overwritten.
+
+        Raises
+        ------
+        OSError
+            If the folder cannot be written.
+        """
         folder = Path(folder)
         folder.mkdir(parents=True, exist_ok=True)
         self.patterns.to_csv(folder / "patterns.csv", index=False, float_format="%.6g", lineterminator="\n")
@@ -236,8 +289,11 @@ def _others_text(table: pd.DataFrame) -> str:
         "posterior": posterior,
         "verdict": table["verdict"],
     }
-    wars = "fit" if wars_fit(table) else "do not fit"
-    return f"{Table.of(columns).text()}\nThe four wars {wars}: the rule allows one outside the central 95%."
+    wars = "are" if wars_fit(table) else "are not"
+    return (
+        f"{Table.of(columns).text()}\nThe durations of the four cease-fires that ended in war {wars} consistent with "
+        "the model (at most one may be outside its 95% range)."
+    )
 
 
 def _effects_text(every: pd.DataFrame, partners: pd.DataFrame) -> str:

@@ -1,7 +1,7 @@
-"""A test before the fact: how violations change within a cease-fire, stored once and compared with events later.
+"""Pre-registered predictions of how violations will change during a future cease-fire.
 
-Days 1 to 14 are the yardstick, since open war came before and the model has none. A comparison reads the stored ranges
-and simulates nothing, so no later change of the model can move the test.
+Measures are relative to days 1 to 14, because the model does not simulate the open war that precedes the cease-fire.
+A comparison with event data only reads the recorded ranges, so later changes to the model cannot affect the test.
 """
 
 from __future__ import annotations
@@ -30,37 +30,40 @@ from experiments.identity import SEMANTICS
 from experiments.scenario import resolve
 
 FILE = Path(__file__).with_name("prediction.json")
+REGISTERED = {7: FILE, 9: FILE.with_name("prediction-9.json")}
+"""The files of the pre-registered predictions by model version. They are never edited or replaced."""
+LATEST = REGISTERED[max(REGISTERED)]
 LOOKS = (21, 90)
-"""Days on which a cease-fire is looked at. One that was not meant seldom lasts to the second."""
-FRAMEWORKS = {"observe-only": "monitors alone", "multi-tier": "the plan"}
+"""Days on which the prediction is evaluated. A cease-fire signed in bad faith seldom lasts until the second."""
+FRAMEWORKS = {"observe-only": "monitoring only", "multi-tier": "the plan"}
 INTENTS = {"taken hold": 0.0, "not meant": 1.0}
-"""Values of ``truce.unmeant``."""
+"""The value of ``truce.unmeant`` for signing in good faith and in bad faith, keyed as in the prediction files."""
 SIZES = (30, 100, 300)
-"""Violations that a source may note in days 1 to 14: the fewer, the more chance moves every ratio."""
+"""Numbers of violations recorded in days 1 to 14 for which ranges are given; sparser data need wider ranges."""
 RETURNED, QUIET = 2.0, 0.5
-"""Times the level of days 1 to 14 at which violence has returned, and up to which a day is quiet."""
+"""Multiples of the level in days 1 to 14 that define the return of violence and a quiet day."""
 FINDINGS, LEAST = 5, 40
-"""Attributed breaches that make a share, and simulated cease-fires that make a range."""
+"""Minimum numbers of attributed breaches needed for a share, and of simulated cease-fires needed for a range."""
 MEASURES = {
-    "level": "level: violations a day, times those of days 1 to 14",
-    "return": "return: first day on which a week has twice that level",
-    "places": "spread: effective number of places, times that of days 1 to 14",
-    "quiet": "longest quiet: days in a row at half that level or less",
-    "accused": "who is accused: share of attributed breaches that name Russia",
+    "level": "level: violations per day, as a multiple of the baseline",
+    "return": "return of violence: the day on which the seven-day mean first reaches twice the baseline",
+    "places": "spread: the effective number of places with violations, as a multiple of that in days 1 to 14",
+    "quiet": "longest quiet spell: the most consecutive days at or below half the baseline",
+    "accused": "attributed to Russia: the share of attributed breaches for which monitors name Russia",
 }
 NEVER = 999.0
-"""Stands for a return that has not come by the day looked at."""
+"""Placeholder for the day on which violence returns, if it has not returned by the evaluation day."""
 
 type Prediction = dict[str, Any]
 
 
 def changes(tally: Tally, accused: Sequence[bool]) -> dict[str, float]:
-    """`MEASURES` of a tally that begins with the cease-fire; nan for what it does not say.
+    """Return the prediction's measures for one cease-fire's counts of violations; NaN where data are lacking.
 
     Parameters
     ----------
     accused
-        For each breach that was attributed from day 15 on: whether to Russia.
+        For each breach attributed from day 15 on, whether it was attributed to Russia.
     """
     daily = tally.daily()[1]
     first, later = daily[:FIRST_DAYS].mean(), daily[FIRST_DAYS:]
@@ -79,11 +82,8 @@ def changes(tally: Tally, accused: Sequence[bool]) -> dict[str, float]:
     return found
 
 
-# -- predicting ------------------------------------------------------------------------------------
-
-
 class Task(NamedTuple):
-    """Cease-fires of one arrangement at one draw of the posterior."""
+    """A batch of runs with one framework, one intent at signing and one posterior draw."""
 
     framework: str
     intent: str
@@ -93,7 +93,7 @@ class Task(NamedTuple):
 
 
 def tasks(draws: Sequence[Mapping[str, float]], each: int, seed: int) -> list[Task]:
-    """`each` cease-fires at every draw, with the same random numbers under every arrangement."""
+    """Return batches of `each` runs for every posterior draw, framework and intent, on common random numbers."""
     return [
         Task(framework, intent, draw, seed, range(number * each, (number + 1) * each))
         for number, draw in enumerate(draws)
@@ -103,7 +103,7 @@ def tasks(draws: Sequence[Mapping[str, float]], each: int, seed: int) -> list[Ta
 
 
 def measured(task: Task) -> list[dict[str, Any]]:
-    """A row for each cease-fire, each look that it lives to see, and each size of a source."""
+    """Simulate a batch and return the measures for each run, evaluation day reached and size of data source."""
     settings = {**task.draw, "truce.unmeant": INTENTS[task.intent]}
     scenario, rows = resolve(task.framework, settings=settings, days=max(LOOKS) + 1), []
     for replication in task.replications:
@@ -123,7 +123,7 @@ def measured(task: Task) -> list[dict[str, Any]]:
 
 
 def predict(rows: Iterable[Mapping[str, Any]], runs: int, draws: int, seed: int, day: date) -> Prediction:
-    """The ranges of `measured` rows, with when and by which model they were made."""
+    """Return a prediction record: the ranges of the simulated measures, with date, model version and checksum."""
     table = pd.DataFrame([*rows], columns=["framework", "intent", "look", "size", *MEASURES])
     cases = []
     for look, size in ((look, size) for look in LOOKS for size in SIZES):
@@ -141,7 +141,7 @@ def predict(rows: Iterable[Mapping[str, Any]], runs: int, draws: int, seed: int,
 
 
 def _range(values: pd.Series[float], lasted: int) -> list[float]:
-    """The central range, rounded outwards; none if most cease-fires do not show the measure."""
+    """Return the 2.5th, 50th and 97.5th percentiles, rounded outwards; empty if too few runs have a value."""
     known = np.asarray(values.dropna(), np.float64)
     if len(known) < max(LEAST, lasted / 4):
         return []
@@ -150,7 +150,7 @@ def _range(values: pd.Series[float], lasted: int) -> list[float]:
 
 
 def _outside(runs: pd.DataFrame, ranges: Mapping[str, Sequence[float]]) -> float | None:
-    """Share of cease-fires with a measure outside its range."""
+    """Return the share of cease-fires with at least one measure outside its range, or None if there are too few."""
     if len(runs) < LEAST or not ranges:
         return None
     misses = [(runs[name] < low) | (runs[name] > high) for name, (low, _, high) in ranges.items()]
@@ -158,18 +158,18 @@ def _outside(runs: pd.DataFrame, ranges: Mapping[str, Sequence[float]]) -> float
 
 
 def digest(prediction: Mapping[str, Any]) -> str:
-    """SHA-256 of all that a prediction says."""
+    """Return the SHA-256 checksum of a prediction's content, excluding its own ``digest`` field."""
     said = {key: value for key, value in prediction.items() if key != "digest"}
     return hashlib.sha256(json.dumps(said, sort_keys=True).encode()).hexdigest()
 
 
-def stored(path: Path = FILE) -> Prediction:
-    """A prediction as it was written.
+def stored(path: Path = LATEST) -> Prediction:
+    """Read a prediction file, by default the latest pre-registered one, and verify its checksum.
 
     Raises
     ------
     BadInput
-        If the file is none, or was changed since.
+        If the file is not a prediction or has been edited.
     """
     try:
         prediction: Prediction = json.loads(path.read_text("utf-8-sig"))
@@ -177,43 +177,42 @@ def stored(path: Path = FILE) -> Prediction:
             return prediction
     except (OSError, ValueError, KeyError, TypeError):
         pass
-    raise BadInput(
-        "prediction", str(path), "a file as `ceasefire predict --out` wrote it, with its own digest"
+    versions = " or ".join(map(str, REGISTERED))
+    allowed = (
+        f"a model version ({versions}), or a file from `ceasefire predict --out` whose digest still matches"
     )
+    raise BadInput("prediction", str(path), allowed)
 
 
 def case_of(prediction: Prediction, framework: str, intent: str, look: int, size: int) -> dict[str, Any]:
-    """What is predicted for one arrangement."""
+    """Return the predicted ranges for one framework, intent at signing, evaluation day and size of data source."""
     wanted = {"framework": framework, "intent": intent, "look": look, "size": size}
     return next(case for case in prediction["cases"] if wanted.items() <= case.items())
 
 
-# -- comparing -------------------------------------------------------------------------------------
-
-
 class Observed(NamedTuple):
-    """A real cease-fire on the last look that its data reach, and the size of source whose ranges hold for it."""
+    """The measures of a real cease-fire, with the evaluation day (`look`) and source size whose ranges apply."""
 
     start: date
     look: int
     size: int
     measures: dict[str, float]
-    days: int = 0  # that the data cover
+    days: int = 0  # number of days that the data cover
 
     def misses(self, case: Mapping[str, Any]) -> list[str] | None:
-        """The measures that lie outside what was predicted; None if none can be compared."""
+        """Return the names of the measures outside their predicted ranges, or None if none can be compared."""
         known = {name: ends for name, ends in case["ranges"].items() if not math.isnan(self.measures[name])}
         outside = [name for name, (low, _, high) in known.items() if not low <= self.measures[name] <= high]
         return outside if known else None
 
 
 def observe(events: Events, start: date, end: date | None = None) -> Observed:
-    """Measure a real cease-fire up to `end`, the last day on which it was in force; by default that of the data.
+    """Return the prediction's measures for a real cease-fire from `start` to `end` (by default the data's last day).
 
     Raises
     ------
     BadInput
-        For weekly counts, too few days, or too few violations in the first two weeks.
+        If the counts are weekly, cover too few days, or have too few violations in the first two weeks.
     """
     if events.weekly:
         raise BadInput("events", "weekly counts", "a row for each day or event")
@@ -226,7 +225,7 @@ def observe(events: Events, start: date, end: date | None = None) -> Observed:
     tally = events.tally(start, start + timedelta(look - 1))
     early = int(tally.daily()[1][:FIRST_DAYS].sum())
     if early < SIZES[0]:
-        allowed = with_notes(f"at least {SIZES[0]}, since every measure is relative to them", events.notes)
+        allowed = with_notes(f"at least {SIZES[0]}, because these days are the baseline", events.notes)
         raise BadInput("events", f"{early} violations in the first {FIRST_DAYS} days", allowed)
     day = (events.table["day"] - pd.Timestamp(start)).dt.days
     named = events.table[(day >= FIRST_DAYS) & (day < look) & (events.table["accused"] >= 0)]

@@ -1,14 +1,12 @@
-"""Does each setting move the model the way theory expects? Paired runs, a screening and a confirmation.
+"""Directional tests: check that each setting moves the model in the direction that theory expects.
 
-Every prediction of `signs.toml` is run for a marginally and for a strongly motivated violator. A difference in the
-wrong direction with p < .05 is run again on fresh random numbers, with up to four times as many pairs. It counts as
-wrong if it is significant there too, corrected by Holm (1979) for the number of differences that were run again. The
-two share no draws, so the chance of any false alarm is at most .05 however many predictions there are, and a true fault
-is found nearly as often as by a single test.
+Every prediction in ``signs.toml`` is screened on paired runs, with the calibrated and with a high Russian incentive to
+attack. A difference in the wrong direction with p < 0.05 is retested on new random numbers, with up to four times as
+many pairs. It fails if it is significant again after Holm's (1979) correction for the number of retests. The two
+samples are independent, so the family-wise error rate is at most 0.05, with nearly the power of a single test.
 
-Most directions are plain after a few pairs, so both steps run in rounds that double, and a test stops once it is
-decided. Every early look spends a small part of the test's level and the last look has the rest, so the looks together
-err no more often than one would (Bonferroni).
+Both stages are group-sequential: the sample doubles until the test is decided. Each interim analysis (a "look") spends
+a small part of the significance level, and the final analysis has the rest (Bonferroni).
 """
 
 from __future__ import annotations
@@ -41,18 +39,18 @@ from experiments.violators import LOSS
 
 FILE = Path(__file__).with_name("signs.toml")
 TESTED = ("marginally", "strongly")
-"""Types of violator of which there is something to deter."""
+"""Values of the setting ``violator`` that are tested: the calibrated and the high incentive to attack."""
 DIRECTIONS = {"rises": 1, "falls": -1, "none": 0}
 DIRECTION_WORDS = {1: "rises", -1: "falls", 0: "no sign"}
 PAIRS = 800
-"""Most pairs of a screening at full size."""
+"""Default maximum number of paired runs in the first stage of a directional test."""
 AGAIN = 4
-"""How many times as many pairs a confirmation may have."""
+"""Maximum sample size of a retest, as a multiple of the first stage's."""
 LEVEL = 0.05
 FIRST_LOOK, EARLY_LOOKS = 100, 3
-"""Fewest pairs after which a test may stop, and how often it may before its last round."""
+"""Smallest number of pairs at which a test may stop early, and the maximum number of interim analyses."""
 SPENT = 0.04
-"""The part of a test's level that each early look spends: p < .001 of 2.5%."""
+"""Fraction of the significance level spent at each interim analysis: 4% of 0.025 gives p < 0.001."""
 SIDES = ("from", "to")
 FIELDS = {"framework", *SIDES, "outcome", "expected", "reason", "source", "disputed"}
 FORM = "a table [NAME] for each prediction, with framework, from, to, outcome and expected"
@@ -60,17 +58,17 @@ FORM = "a table [NAME] for each prediction, with framework, from, to, outcome an
 RIGHT, WRONG, UNCLEAR, DIVIDED, NOTHING, ABSENT = (
     "as expected", "WRONG", "no clear effect", "no sign expected", "nothing to test", "unknown setting",
 )  # fmt: skip
-"""Verdicts."""
+"""Possible verdicts of a directional test, as stored in ``signs.csv``."""
 
 
 class Ratio(NamedTuple):
-    """An outcome that is a ratio of two sums over runs: what each run adds to them."""
+    """Each run's numerator (`amount`) and denominator (`over`) of an outcome that is a ratio of sums."""
 
     amount: Floats
     over: Floats
 
     def linearised(self) -> Floats:
-        """(n,): numbers whose mean is the ratio, and whose spread is that of the ratio; zero without a divisor."""
+        """Return one delta-method value per run, whose mean is the ratio; zeros if the denominator is zero."""
         if not self.over.any():
             return np.zeros(len(self.over))
         ratio = Paired.ratio(self.amount, self.over)
@@ -78,14 +76,14 @@ class Ratio(NamedTuple):
 
 
 def yearly(runs: Mapping[str, Any], *names: str) -> Floats:
-    """Counts a year in force, linearised: the mean is sum(count) / sum(days), the spread that of the ratio.
+    """Return the named counts per year of cease-fire, as one linearised (delta-method) value per run.
 
-    A plain count stops with the cease-fire, so whatever ends it sooner would seem to prevent violations.
+    Counting stops when a cease-fire ends, so with raw counts an earlier end would appear to prevent violations.
     """
-    return _a_year(runs, *names).linearised()
+    return _annual_rate(runs, *names).linearised()
 
 
-def _a_year(runs: Mapping[str, Any], *names: str) -> Ratio:
+def _annual_rate(runs: Mapping[str, Any], *names: str) -> Ratio:
     count = np.sum([runs[name] for name in names], axis=0, dtype=float)
     return Ratio(count, np.asarray(runs["days_survived"], float) / YEAR)
 
@@ -101,49 +99,49 @@ def _last_tier(runs: Mapping[str, Any]) -> Ratio:
 
 
 OUTCOMES: Mapping[str, tuple[str, Callable[[Mapping[str, Any]], Any]]] = {
-    "violence": ("violence, line-days a year", lambda runs: runs["violence"]),
+    "violence": ("violence, line-days per year", lambda runs: runs["violence"]),
     "ended": ("cease-fires ended within the year", lambda runs: np.array(runs["ending"]) != "survived"),
-    "violations_5": ("expanded attacks a year in force", lambda runs: _a_year(runs, "violations_5")),
-    "violations_4": ("incursions a year in force", lambda runs: _a_year(runs, "violations_4")),
+    "violations_5": ("major attacks per year of cease-fire", lambda runs: _annual_rate(runs, "violations_5")),
+    "violations_4": ("incursions per year of cease-fire", lambda runs: _annual_rate(runs, "violations_4")),
     "lesser": (
-        "violations by Russia below an expanded attack, a year in force",
-        lambda runs: _a_year(runs, *(f"violations_{level}" for level in range(1, 5))),
+        "violations by Russia short of a major attack, per year of cease-fire",
+        lambda runs: _annual_rate(runs, *(f"violations_{level}" for level in range(1, 5))),
     ),
     "war_risk": ("risk of direct war within the year", lambda runs: runs["war_risk"]),
-    "last_tier": ("share of calls of the last tier that are delivered", _last_tier),
+    "last_tier": ("share of requests for the last tier that lead to a response", _last_tier),
     "kept": (
         "share of commitments kept",
         lambda runs: _share(runs, "commitments_kept", "commitments_called"),
     ),
     "violations_ordered": (
-        "ordered violations a year in force",
-        lambda runs: _a_year(runs, "violations_ordered"),
+        "ordered violations per year of cease-fire",
+        lambda runs: _annual_rate(runs, "violations_ordered"),
     ),
-    "recorded_per_day": ("recorded violations a day", lambda runs: runs["recorded_per_day"]),
+    "recorded_per_day": ("recorded violations per day", lambda runs: runs["recorded_per_day"]),
     "ukraine_graver": (
-        "violations by Ukraine above harassing fire, a year in force",
-        lambda runs: _a_year(runs, *(f"violations_{level}_ukraine" for level in range(2, 6))),
+        "violations by Ukraine above harassing fire, per year of cease-fire",
+        lambda runs: _annual_rate(runs, *(f"violations_{level}_ukraine" for level in range(2, 6))),
     ),
 }
-"""Words for each outcome, and how it is read from columns of runs: a number a run, or a `Ratio`."""
+"""For each testable outcome, its label and a function that extracts one value per run, or a `Ratio`."""
 
 
 @dataclass(frozen=True)
 class Sign:
-    """One prediction.
+    """A theoretical prediction of the direction in which a change of settings moves an outcome.
 
     Parameters
     ----------
     name
         Its key in the file.
     before, after
-        Framework and settings of both sides.
+        The framework and settings of the two arms that are compared.
     outcome
         One of `OUTCOMES`.
     expected
-        1: it rises, -1: it falls, 0: theory is divided.
+        1 if the outcome should rise, -1 if it should fall, 0 if no direction is expected.
     reason, source
-        Why, and who says so.
+        The theoretical argument and its citation.
     disputed
         A source that expects otherwise. It changes neither `expected` nor the verdict.
     """
@@ -159,9 +157,9 @@ class Sign:
 
     @property
     def change(self) -> str:
-        """What is changed, in words: ``reliability 0.22 to 0.745``."""
-        (old_law, old), (new_law, new) = self.before, self.after
-        parts = [] if old_law == new_law else [f"framework {old_law} to {new_law}"]
+        """A description of the settings that differ between the arms, such as ``reliability 0.22 to 0.745``."""
+        (old_framework, old), (new_framework, new) = self.before, self.after
+        parts = [] if old_framework == new_framework else [f"framework {old_framework} to {new_framework}"]
         keys = [key for key in dict.fromkeys((*old, *new)) if old.get(key) != new.get(key)]
         changes = [f"{key} {_word(old.get(key))} to {_word(new.get(key))}" for key in keys]
         if len(changes) > 2:
@@ -169,35 +167,37 @@ class Sign:
         return ", ".join(parts + changes)
 
     def unknown(self) -> list[str]:
-        """Settings that this version of the model does not have."""
+        """Return the keys of the prediction's settings that this model version does not have."""
         keys = (key for _, side in (self.before, self.after) for key in side)
         known = (*schema(), *COMBINED)
         return [key for key in keys if not key.startswith("framework.") and key not in known]
 
     def violators(self) -> tuple[str, ...]:
-        """Types of violator for which it is run; one, unnamed, where the prediction sets the type itself."""
+        """Return the Russian incentives to test, or ``("",)`` if the prediction sets the incentive itself."""
         return ("",) if {LOSS, "violator"} & {*self.before[1], *self.after[1]} else TESTED
 
     def scenarios(self, violator: str) -> tuple[Scenario, Scenario]:
-        """Both sides with a type of violator."""
+        """Return the scenarios before and after the change, with Russia's incentive set to `violator`."""
         kind = {"violator": violator} if violator else {}
-        (old_law, old), (new_law, new) = self.before, self.after
-        return resolve(old_law, settings={**kind, **old}), resolve(new_law, settings={**kind, **new})
+        (old_framework, old), (new_framework, new) = self.before, self.after
+        return resolve(old_framework, settings={**kind, **old}), resolve(
+            new_framework, settings={**kind, **new}
+        )
 
 
 @cache
 def signs() -> tuple[Sign, ...]:
-    """The predictions that come with the project."""
+    """Return the built-in predictions for the directional tests."""
     return read_signs(read_toml(FILE), FILE.name)
 
 
 def load_signs(file: str) -> tuple[Sign, ...]:
-    """The predictions of a user's file, each checked before any is run; files of frameworks may lie beside it.
+    """Read and validate a user's file of predictions; framework files are looked up in the same folder.
 
     Raises
     ------
     BadInput
-        For a file that cannot be read, and for a framework, key or value that cannot be used.
+        If the file cannot be read, or has an invalid framework, key or value.
     """
     path = user_path(file)
 
@@ -224,12 +224,12 @@ def load_signs(file: str) -> tuple[Sign, ...]:
 
 
 def read_signs(table: Mapping[str, Any], where: str) -> tuple[Sign, ...]:
-    """Predictions from a table as in `signs.toml`.
+    """Return the predictions in a parsed TOML table in the format of ``signs.toml``.
 
     Raises
     ------
     BadInput
-        For no prediction, an unknown field, outcome or direction, and for a side without a framework.
+        If the table is empty, has an unknown field, outcome or direction, or gives an arm no framework.
     """
     if not table:
         raise BadInput("file", "no prediction", FORM, where=where)
@@ -260,7 +260,7 @@ def _sign(name: str, row: Any, where: str) -> Sign:
         settings = dict(_dotted(row.get(side, {})))
         framework = settings.pop("framework", row.get("framework"))
         if not isinstance(framework, str):
-            allowed = 'a framework here or for both sides, e.g. framework = "multi-tier"'
+            allowed = 'a framework here or for the whole prediction, e.g. framework = "multi-tier"'
             raise BadInput(f"{name}.{side}", framework or "no framework", allowed, where=where)
         sides.append((framework, settings))
     if sides[0] == sides[1]:
@@ -269,23 +269,21 @@ def _sign(name: str, row: Any, where: str) -> Sign:
 
 
 def _dotted(table: Mapping[str, Any], prefix: str = "") -> Iterator[tuple[str, Any]]:
-    """Settings by dotted key: TOML nests a key that has no quotes."""
+    """Flatten nested TOML tables, yielding each dotted key with its value."""
     for key, value in table.items():
         yield from (
             _dotted(value, f"{prefix}{key}.") if isinstance(value, Mapping) else [(prefix + key, value)]
         )
 
 
-# -- running ---------------------------------------------------------------------------------------
-
 type Task = tuple[Scenario, int, int, int]
-"""Scenario, seed, first replication, number of runs."""
+"""A batch of runs: the scenario, the seed, the first replication and the number of runs."""
 type Run = Callable[[Sequence[Task]], Iterable[Mapping[str, Floats]]]
-"""Runs tasks in order, on one core or many."""
+"""A function that simulates batches of runs and yields their outcomes in order."""
 
 
 def simulate_outcomes(task: Task) -> dict[str, Floats]:
-    """Every outcome of `OUTCOMES` of consecutive runs of one scenario; of a ratio also its parts, to join rounds."""
+    """Simulate a batch of runs and return each outcome per run, with the numerators and denominators of ratios."""
     scenario, seed, first, count = task
     runs = load_engine(ENGINES["compiled"]).run(scenario, seed, range(first, first + count))
     outcomes: dict[str, Floats] = {}
@@ -299,7 +297,7 @@ def simulate_outcomes(task: Task) -> dict[str, Floats]:
 
 
 def _joined(rounds: Sequence[Mapping[str, Floats]], outcome: str) -> Floats:
-    """An outcome over the rounds of one scenario, the same as if they had been one."""
+    """Return one outcome per run for several batches of a scenario, as if they had been a single batch."""
     parts = [f"{outcome}_{part}" for part in Ratio._fields]
     if parts[0] in rounds[0]:
         return Ratio(*(np.concatenate([each[part] for each in rounds]) for part in parts)).linearised()
@@ -307,42 +305,42 @@ def _joined(rounds: Sequence[Mapping[str, Floats]], outcome: str) -> Floats:
 
 
 def looks(most: int, least: int = FIRST_LOOK) -> list[int]:
-    """Pairs after which a test is looked at: each twice the one before, none of the early ones below `least`."""
+    """Return the sample sizes at which a sequential test is analysed, doubling from at least `least` to `most`."""
     early = (most >> halvings for halvings in range(EARLY_LOOKS, 0, -1))
     return [*(size for size in early if size >= max(least, FIRST_LOOK)), most]
 
 
 def corrected_p(gap: Floats, expected: int, sizes: Sequence[int]) -> float:
-    """`opposite_p` at one of the looks after `sizes` pairs, divided by the part of the level that this look has."""
+    """Return the p-value of `opposite_p`, adjusted for repeated analyses at the sample sizes `sizes`."""
     if len(gap) == sizes[-1]:
         return min(1.0, opposite_p(gap, expected) / (1 - SPENT * (len(sizes) - 1)))
-    return min(1.0, opposite_p(gap, expected) / SPENT) if _deciding(gap) >= FEW else 1.0
+    return min(1.0, opposite_p(gap, expected) / SPENT) if _informative_pairs(gap) >= FEW else 1.0
 
 
 def judge_signs(chosen: Sequence[Sign], pairs: int, seed: int, run: Run) -> pd.DataFrame:
-    """signs.csv: run predictions, confirm what looks wrong on fresh pairs, and judge.
+    """Run the directional tests, retest apparent failures on new runs, and return the table of verdicts.
 
     Parameters
     ----------
     pairs
-        Most pairs of the screening, for each type of violator.
+        Maximum number of paired runs in the first stage, for each Russian incentive.
     run
-        Runs the tasks.
+        Function that simulates batches of runs.
 
     Returns
     -------
     DataFrame
-        A row for each prediction and type of violator: `difference` is the mean of the paired differences, with its 95%
-        interval `low` and `high`; it rests on `deciding` of the `pairs` (`analysis.estimates`).
+        One row per prediction and incentive, as in ``signs.csv``. `difference` is the mean paired difference, `low` and
+        `high` its 95% interval, and `deciding` the effective number of informative pairs among the `pairs`.
     """
     able = [sign for sign in chosen if not sign.unknown()]
     cases = [(sign, violator) for sign in able for violator in sign.violators()]
     first, second = looks(pairs), looks(AGAIN * pairs, pairs)
 
-    def is_plain(sign: Sign, gap: Floats) -> bool:
+    def is_decided(sign: Sign, gap: Floats) -> bool:
         return min(corrected_p(gap, way, first) for way in (sign.expected, -sign.expected)) < LEVEL / 2
 
-    gaps = _gaps(cases, seed, 0, first, run, is_plain)
+    gaps = _paired_differences(cases, seed, 0, first, run, is_decided)
     rows = [_judge(*case, gap, first) for case, gap in zip(cases, gaps, strict=True)]
     suspects = {
         place: case
@@ -351,11 +349,11 @@ def judge_signs(chosen: Sequence[Sign], pairs: int, seed: int, run: Run) -> pd.D
     }
 
     def fails_anyway(sign: Sign, gap: Floats) -> bool:
-        """Below Holm's strictest step, whatever the others give."""
+        """Return whether the p-value is below Holm's strictest threshold, so that the retest can stop."""
         return corrected_p(gap, sign.expected, second) < LEVEL / len(suspects)
 
     if suspects:
-        again = _gaps([*suspects.values()], seed, pairs, second, run, fails_anyway)
+        again = _paired_differences([*suspects.values()], seed, pairs, second, run, fails_anyway)
         signed = zip(suspects.values(), again, strict=True)
         p = [corrected_p(gap, sign.expected, second) for (sign, _), gap in signed]
         for place, gap, fails in zip(suspects, again, multipletests(p, LEVEL, "holm")[0], strict=True):
@@ -367,18 +365,18 @@ def judge_signs(chosen: Sequence[Sign], pairs: int, seed: int, run: Run) -> pd.D
 def _judge(
     sign: Sign, violator: str, gap: Floats, sizes: Sequence[int], wrong: bool = False
 ) -> dict[str, Any]:
-    """The verdict on paired differences.
+    """Return the table row of one directional test, with its estimate and verdict.
 
     Parameters
     ----------
     gap
-        Outcome after less outcome before, a pair each.
+        For each pair of runs, the outcome after the change minus the outcome before it.
     sizes
-        The `looks` of the test.
+        The sample sizes at which the test is analysed.
     wrong
-        Whether a confirmation found them significant in the wrong direction.
+        Whether a retest found the difference significant in the wrong direction.
     """
-    difference, deciding = Paired.mean(gap), _deciding(gap)
+    difference, deciding = Paired.mean(gap), _informative_pairs(gap)
     if sign.expected == 0:
         verdict = DIVIDED
     elif deciding < FEW:
@@ -390,7 +388,7 @@ def _judge(
     return _row(sign, violator, difference.to_estimate(few=0), len(gap), deciding, verdict)
 
 
-def _deciding(gap: Floats) -> float:
+def _informative_pairs(gap: Floats) -> float:
     return float(Paired.mean(gap).deciding) if np.ptp(gap) > 0 else 0.0
 
 
@@ -406,14 +404,14 @@ def _row(
 
 
 def opposite_p(gap: Floats, expected: int) -> float:
-    """One-sided p-value of differences opposite to the expected direction; 1 if none is expected or nothing differs."""
+    """Return the one-sided p-value for an effect opposite to `expected`; 1 if there is nothing to test."""
     if expected == 0 or not np.ptp(gap) > 0:
         return 1.0
     p = float(stats.t.sf(-expected * Paired.mean(gap).statistic, len(gap) - 1))
     return 1.0 if math.isnan(p) else p
 
 
-def _gaps(
+def _paired_differences(
     cases: Sequence[tuple[Sign, str]],
     seed: int,
     first: int,
@@ -421,7 +419,7 @@ def _gaps(
     run: Run,
     decided: Callable[[Sign, Floats], bool],
 ) -> list[Floats]:
-    """Paired differences of every case, up to the look that decides it; a scenario that cases share is run once."""
+    """Simulate each test until it is decided and return its paired differences; shared scenarios run only once."""
     sides = [{each.digest(): each for each in sign.scenarios(violator)} for sign, violator in cases]
     rounds: dict[str, list[Mapping[str, Floats]]] = defaultdict(list)
     gaps: dict[int, Floats] = {}
@@ -447,13 +445,13 @@ def _word(value: Any) -> str:
 
 
 def signs_text(table: pd.DataFrame, pairs: int, seed: int, file: str | None = None) -> str:
-    """The table of `judge_signs` as text, a line for each prediction; `file` names a user's list."""
+    """Format the results of the directional tests, one row per prediction; `file` names the user's predictions."""
     body, disputes = [], []
     for name, rows in table.groupby("name", sort=False):
         first = rows.iloc[0]
         cells = dict(zip(rows["violator"], map(_sign_cell, rows.to_dict("records")), strict=True))
-        if "" in cells:  # one row for both types
-            same = "the same: it sets the type" if first["verdict"] != ABSENT else ABSENT
+        if "" in cells:  # one result covers both columns
+            same = "(the prediction sets the incentive)" if first["verdict"] != ABSENT else ABSENT
             cells = dict(zip(TESTED, (cells[""], same), strict=True))
         outcome = OUTCOMES[first["outcome"]][0]
         kinds = [cells.get(violator, "") for violator in TESTED]
@@ -462,32 +460,32 @@ def signs_text(table: pd.DataFrame, pairs: int, seed: int, file: str | None = No
             expected += " (disputed)"
             disputes.append(f"{name} is disputed: {first['disputed']}")
         body.append([name, first["framework"], outcome, expected, *kinds])
-    heads = ["prediction", "framework", "outcome", "expected", *(f"{each} motivated" for each in TESTED)]
+    heads = ["prediction", "framework", "outcome", "expected", "calibrated incentive", "high incentive"]
     counts = table["verdict"].value_counts()
     verdicts = (f"{counts.get(word, 0)} {word}" for word in (RIGHT, UNCLEAR, NOTHING, DIVIDED, ABSENT, WRONG))
     lines = [
-        "Does each setting move the model the way theory expects? Mean paired difference [95%].",
+        "Does each setting move the model in the direction that theory expects? Mean paired difference [95% interval].",
         "",
         text_table(heads, "l", body).text(widths=[None, None, 24, None, None, None]),
         "",
         f"{', '.join(verdicts)}.",
         *disputes,
-        f"Up to {pairs} pairs, seed {seed}. What looked wrong was run again with up to {AGAIN * pairs:,} fresh pairs "
-        f"and fails at p < {LEVEL:g}, corrected by Holm.",
+        f"Up to {pairs} paired runs, seed {seed}. An apparent failure is retested on up to {AGAIN * pairs:,} new pairs "
+        f"and is confirmed at p < {LEVEL:g} after Holm's correction.",
         *_stopped_early(table, pairs),
-        f"{NOTHING[0].upper()}{NOTHING[1:]}: fewer than ten pairs decide, because hardly anything is left to deter.",
+        f'"{NOTHING.capitalize()}" means that fewer than ten pairs are informative, because the outcome is rare.',
         f"Settings, reasons and sources: {file or 'analysis/evidence/signs.toml'}, or --format json.",
     ]
     return "\n".join(lines)
 
 
 def _stopped_early(table: pd.DataFrame, pairs: int) -> Iterator[str]:
-    """How many tests were decided before their last round, if any."""
+    """Yield a note on how many tests stopped at an interim analysis, if any did."""
     most = np.where(table["verdict"] == WRONG, AGAIN * pairs, pairs)
     if early := int(((table["pairs"] > 0) & (table["pairs"] < most)).sum()):
         yield (
-            f"{early} of {len(table)} tests stopped early, at p < {SPENT * LEVEL / 2:g} in the screening. "
-            "Verdicts allow for the repeated looks; differences and intervals do not, and may overstate an effect."
+            f"{early} of {len(table)} tests stopped early, at p < {SPENT * LEVEL / 2:g} in the first stage. "
+            "Verdicts are corrected for early stopping. Differences and intervals are not, and may overstate an effect."
         )
 
 

@@ -1,4 +1,14 @@
-"""The closed forms beside a simulation: the reliability from which an attack through the last tier stops paying."""
+"""Compute the reliability at which the last tier deters a rational violator from continuing a major attack.
+
+The decision is taken just before the last tier is due, with the breach confirmed and the earlier tiers delivered. The
+violator continues if that has a higher expected utility than stopping (R19), which defines a critical opportunity value
+in each sector. Opportunity values are log-normal, so the share of attacks that are abandoned has a closed form. The
+threshold r* is the reliability at which half of the attacks that would otherwise continue are abandoned.
+
+As in the simulation, the violator expects measures in proportion to the force that arrives and fights, and discounts
+them for delay. The attack keeps its value at launch (``opportunities.surprise`` is ignored). Short attacks that end
+before the last tier may still pay; only the simulation measures those.
+"""
 
 from __future__ import annotations
 
@@ -35,28 +45,16 @@ if TYPE_CHECKING:
     from experiments.study import Study
 
 
-# -- The closed form beside the simulation: at which reliability it stops paying to attack through the last tier --
-#
-# Just before the last tier is due, with the breach confirmed and the earlier tiers delivered, a rational
-# violator carries an expanded attack on iff the exact value of the rest of the perceived ladder (R19; the last
-# rung of the escalation ladder) exceeds that of stopping. In each sector that gives the value of an opportunity
-# above which it carries on; the log-normal distribution of values then gives, in closed form, the share of the
-# opportunities that would be carried through if nobody answered and that are now broken off. The threshold r*
-# is the reliability at which that share is one half. (That an attack of a day or two pays below the last tier
-# is another matter: it is the loophole of a ladder, and the simulation shows what it costs.) As in the simulation,
-# the violator expects measures in proportion to the force that arrives and fights, and discounts for delay. The value
-# of the attack is the one at its launch (`opportunities.surprise` is left out).
-
 EXPANDED = 5
 HALF = 0.5
 LOWEST, HIGHEST = math.exp(-6.0), math.exp(6.0)
-"""Range of an opportunity's value in which the critical value is looked for."""
+"""Bounds of the root search for the critical opportunity value."""
 NEAR = 0.01
-"""How far from a guess a threshold is looked for first."""
+"""Half-width of the initial bracket around a guessed reliability threshold."""
 
 
 class StandaloneRussia:
-    """Russia's leadership before anything has happened, without a Mesa model."""
+    """Russia's decision rules with its initial beliefs, usable without building a Mesa model."""
 
     table, place = Leadership.table, RUSSIA
     record, shown = Leadership.record, Leadership.shown
@@ -84,7 +82,7 @@ def _rational_russia(scenario: Scenario, reliability: float | None) -> Standalon
 
 
 def advantage_of_persisting(russia: Any, sector: int, value: float) -> float:
-    """What carrying an expanded attack into the last tier is worth to a rational Russia over stopping, in utility.
+    """Return Russia's expected utility from continuing a major attack into the last tier, minus that of stopping.
 
     Parameters
     ----------
@@ -98,14 +96,14 @@ def advantage_of_persisting(russia: Any, sector: int, value: float) -> float:
     Returns
     -------
     float
-        With the force fully deployed; above 0 it carries on.
+        The difference when the force is fully deployed. Russia continues if it is positive.
     """
     tiers = russia.world.tiers
     last = tiers.size - 1
     _, hours = due_on_clock(False, tiers.trigger[last], tiers.opens[last] / HOUR, float(tiers.expected[last]))
 
     def rest(came: int) -> float:
-        """V: going on over stopping once the last tier came (1) or will not come (2)."""
+        """Return the advantage of continuing once the last tier has responded (1) or has failed to (2)."""
         seen = tuple(1 if k < last else came if k == last else 0 for k in range(MAX_TIERS))
         situation = Situation(
             *(hours, sector, EXPANDED, value, hours, hours, True, seen, 1.0, True, 1.0, 1.0, 0.0),
@@ -127,32 +125,32 @@ def advantage_of_persisting(russia: Any, sector: int, value: float) -> float:
 
 
 def critical_values(scenario: Scenario, reliability: float | None = None) -> list[float]:
-    """Value of an opportunity above which an attack is carried on, by sector; infinite where it never is.
+    """Return each sector's opportunity value above which Russia continues an attack; infinite if it never does.
 
     Parameters
     ----------
     scenario
         The scenario.
     reliability
-        r at every tier; None keeps the scenario's own.
+        The partners' reliability; None keeps the scenario's own.
     """
     russia: Any = _rational_russia(scenario, reliability)
-    halting = russia.record["halting"].tolist()  # all that sectors differ in, once a breach is confirmed
+    halting = russia.record["halting"].tolist()  # after confirmation, sectors differ only in this
     known = {rate: _critical_value(russia, halting.index(rate)) for rate in set(halting)}
     return [known[rate] for rate in halting]
 
 
 def _critical_value(russia: Any, sector: int) -> float:
-    gain = cache(partial(advantage_of_persisting, russia, sector))  # the search asks for both ends again
+    gain = cache(partial(advantage_of_persisting, russia, sector))  # brentq evaluates both ends again
     if gain(HIGHEST) <= 0.0:
         return math.inf
     if gain(LOWEST) >= 0.0:
         return 0.0
-    return float(brentq(gain, LOWEST, HIGHEST, rtol=1e-10))  # straight lines joined: few steps
+    return float(brentq(gain, LOWEST, HIGHEST, rtol=1e-10))  # piecewise linear, so it converges quickly
 
 
 def tempting_rate(world: World, critical: list[float]) -> float:
-    """Opportunities a day, at full readiness, whose value exceeds the critical one of its sector."""
+    """Return the daily rate of opportunities above their sector's critical value, at full readiness."""
     p = world.p
     total = 0.0
     for sector, least in enumerate(critical):
@@ -174,31 +172,31 @@ def tempting_rate(world: World, critical: list[float]) -> float:
 
 
 def _tail(log_ratio: float, sigma: float) -> float:
-    """P(m > critical) for log m normal with mean -sigma^2/2 about the sector's scale."""
+    """Return the probability that a log-normal variable with mean 1 exceeds ``exp(log_ratio)``."""
     if sigma <= 0.0:
         return 1.0 if log_ratio < 0.0 else 0.0
     return float(ndtr(-(log_ratio + 0.5 * sigma * sigma) / sigma))
 
 
 def share_deterred(scenario: Scenario, reliability: float | None = None) -> float:
-    """Share of the attacks otherwise carried through that a rational violator breaks off before the last tier.
+    """Return the share of major attacks that a rational violator abandons because it expects the last tier.
 
     Parameters
     ----------
     reliability
-        r at every tier; None keeps the scenario's own.
+        The partners' reliability; None keeps the scenario's own.
 
     Returns
     -------
     float
-        0 to 1; 0 at r = 0 by construction; nan where none would be carried through.
+        The share among the attacks that would continue at zero reliability; NaN if there are none.
     """
     alone = _carried_through(scenario, 0.0)
     return 1.0 - _carried_through(scenario, reliability) / alone if alone > 0.0 else math.nan
 
 
 def _carried_through(scenario: Scenario, reliability: float | None) -> float:
-    """Attacks a day that are carried into the last tier; solved once for each reliability."""
+    """Return the daily rate of attacks that continue into the last tier, cached by reliability."""
     known: dict[float | None, float] = scenario.cached_results.setdefault("carried through", {})
     if reliability not in known:
         known[reliability] = tempting_rate(scenario.world, critical_values(scenario, reliability))
@@ -206,14 +204,14 @@ def _carried_through(scenario: Scenario, reliability: float | None) -> float:
 
 
 def reliability_threshold(scenario: Scenario, guess: float | None = None) -> float | None:
-    """r*, the reliability at which half of those attacks are broken off; None if there is none.
+    """Return the reliability r* at which half of all continuing major attacks are deterred, or None if none is.
 
     Parameters
     ----------
     scenario
-        The scenario; its own reliability is left out of account.
+        The scenario; its own reliability is ignored.
     guess
-        Where to look first: the threshold of a similar scenario.
+        A starting value for the search, such as the threshold of a similar scenario.
     """
     if not scenario.framework.tiers:
         return None
@@ -230,40 +228,41 @@ def reliability_threshold(scenario: Scenario, guess: float | None = None) -> flo
 
 
 def threshold_sentence(scenario: Scenario, threshold: float | None) -> str:
-    """The threshold in words."""
+    """Return a sentence that reports the reliability threshold, or explains why there is none."""
     if not scenario.framework.tiers:
-        return "Closed form: there is no tier to stop for."
+        return "Closed form: the framework has no tiers, so there is no reliability threshold."
     top = share_deterred(scenario, 1.0)
     if math.isnan(top):
-        return "Closed form: no attack would be carried through even if nobody answered."
+        return "Closed form: no major attack would continue even without a response."
     who = "rational violator, breach confirmed, earlier tiers delivered, force deployed"
     if threshold is None:
-        return f"Closed form: even at r = 1 only {top:.0%} of attacks are broken off before the last tier ({who})."
+        return (
+            f"Closed form: even at full reliability, only {top:.0%} of major attacks are abandoned before the last "
+            f"tier ({who})."
+        )
     return (
-        f"Closed form: from r* = {threshold:.3f} on, half of the attacks that would be carried through are "
-        f"broken off before the last tier; {top:.0%} at r = 1 ({who})."
+        f"Closed form: at reliability r* = {threshold:.3f}, half of the major attacks that would otherwise continue "
+        f"are abandoned before the last tier; at full reliability, {top:.0%} are ({who})."
     )
 
 
 def tier_probabilities(scenario: Scenario) -> tuple[float, ...]:
-    """R_k of every tier: probability that a substantial force arrives in time, at full deployment."""
+    """Return each tier's probability (R_k) that a substantial force arrives in time, at full deployment."""
     return delivery_probabilities(scenario)[RUSSIA].full
 
 
-# -- What stands beside the simulation of a study: its closed forms --
-
 THRESHOLDS = "thresholds.csv"
-MOST_MAPPED = 400  # design points of a map for which thresholds are solved
+MOST_MAPPED = 400  # largest two-parameter grid for which thresholds are computed
 
 
 @dataclass(frozen=True)
 class ClosedForms:
-    """The closed forms beside the simulation: threshold of r, and R_k per design point.
+    """Analytical results for a study: its reliability threshold and each tier's response probability.
 
     Parameters
     ----------
     thresholds
-        By design point its own threshold, where reliability is varied together with one other number.
+        The threshold at each design point, if the study varies reliability and one other parameter.
     """
 
     threshold: float | None
@@ -272,12 +271,12 @@ class ClosedForms:
     thresholds: Mapping[int, float | None] = field(default_factory=dict)
 
     def files(self) -> dict[str, bytes]:
-        """What a results folder keeps, by name: the thresholds of a map, which take long to solve."""
+        """Return the CSV file of thresholds by design point, which is saved because it is slow to compute."""
         rows = "".join(f"{point},{'' if r is None else repr(r)}\n" for point, r in self.thresholds.items())
         return {THRESHOLDS: f"point,threshold\n{rows}".encode()} if rows else {}
 
     def second_tier(self, study: Study) -> list[tuple[float, float]]:
-        """Reliability against R_2, where reliability is what is varied and there is a second tier."""
+        """Return pairs of reliability and the second tier's response probability, for a sweep over reliability."""
         if not varies_reliability(study):
             return []
         rows = [(row[RELIABILITY], self.strengths.get(index, ())) for index, row in enumerate(study.rows())]
@@ -293,7 +292,7 @@ def _stored_thresholds(folder: Path) -> dict[int, float | None]:
 
 
 class _Strengths(Mapping[int, tuple[float, ...]]):
-    """R_k by design point, each computed when it is asked for: most outputs show none."""
+    """A lazy mapping from each design point to the response probabilities of its tiers."""
 
     def __init__(self, scenarios: Sequence[Scenario]) -> None:
         self._points = range(len(scenarios))
@@ -312,7 +311,7 @@ class _Strengths(Mapping[int, tuple[float, ...]]):
 
 
 def closed_forms(study: Study, scenarios: Sequence[Scenario], folder: Path | None = None) -> ClosedForms:
-    """The closed forms for the scenarios of a study's design points; thresholds that its folder has are read."""
+    """Return the analytical results for a study's design points, reusing thresholds saved in `folder`."""
     strengths = _Strengths(scenarios)
     if RELIABILITY in study.varied() and len(study.varied()) <= 2 and _has_what_ifs(scenarios):
         sentence = "Closed form: there is none with settings for single states or scheduled changes."
@@ -331,7 +330,7 @@ def _has_what_ifs(scenarios: Sequence[Scenario]) -> bool:
 
 
 def map_thresholds(study: Study, scenarios: Sequence[Scenario]) -> dict[int, float | None]:
-    """The closed-form threshold at every design point of a map over reliability and another number.
+    """Return the reliability threshold at each point of a grid over reliability and one other parameter.
 
     It does not depend on the point's own reliability, so it is solved once for each value of the other.
     """

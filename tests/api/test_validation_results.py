@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import doctest
+import importlib
 import math
 import multiprocessing
 import time
@@ -80,7 +82,7 @@ def test_the_command_fails_after_printing_a_wrong_direction(monkeypatch):
     monkeypatch.setattr("commands.validate.validate", lambda *_, **__: directions([RIGHT, WRONG]))
     done = command_line.ceasefire("validate", "--signs", "--workers", "1")
     assert done.exit_code == 1 and WRONG in done.stdout
-    assert "1 effect is significant in the wrong direction: <$1$> (strongly)" in done.stderr
+    assert "1 effect is significant in the wrong direction: <$1$> (incentive: high)" in done.stderr
 
 
 def test_the_command_prints_what_the_library_returns(prediction, capsys):
@@ -131,3 +133,12 @@ def test_an_error_ends_the_pool_and_no_other_child_process():
     finally:
         other.kill()
         other.join()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "module", ["api.validate", "analysis.evidence.comparison", "analysis.evidence.pattern_result"]
+)
+def test_the_docstring_examples_run(module):
+    failed, attempted = doctest.testmod(importlib.import_module(module))
+    assert attempted and not failed

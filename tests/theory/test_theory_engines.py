@@ -1,14 +1,11 @@
-"""Closed forms about the model, each shown on degenerate runs of both engines.
+"""Check both engines against analytical results, in scenarios simplified until those results apply.
 
-The registry is in `theory_thresholds.py` and `theory_loopholes.py` (no chance in them), `theory_cohesion.py`,
-`theory_races.py`, `theory_rates.py` and `theory_reports.py`. Every entry is checked at the right value (it must
-hold) and with an error put in, both ways (it must not). A threshold sees 2% in the short form; what is a frequency
-holds within four standard errors, and `Oracle.sees` says which error of the quantity is twice that (so that it is
-missed with p < 1e-4): 2% of every quantity in the form marked `verification`.
+The ``theory_*.py`` modules define the checks. Each must pass with the correct value and fail when an error is planted in
+either direction. Deterministic thresholds detect a 2% error. Frequencies must agree within four standard errors, and
+`Oracle.sees` is the error that equals eight (missed with p < 1e-4); in the tests marked ``verification`` it is 2%.
 
-What theory has and these engines have not: T16's cascade (Ukraine's replies beget no violations, so there are no
-offspring to count; the reply by itself is here), and equal weights of 30 states (T13 is shown on the twelve that
-weigh the same, and on all 35 by convolution).
+Two results are only partly covered. T16's cascade cannot occur, because Ukraine's retaliation triggers no further
+violations. T13 assumes equal weights, so it is checked on the twelve equal states, and on all 35 by convolution.
 """
 
 from __future__ import annotations
@@ -46,7 +43,7 @@ def holds(found: Found, theory: float) -> bool:
 
 
 def check(oracle: Oracle, size: int, sees: float) -> None:
-    """It holds as it is, has the power to see an error, and does not hold with one in the theory."""
+    """Assert that the simulation agrees with theory, and has the power to reject a relative error of `sees`."""
     found = oracle.measure(size, 0.0)
     assert POWER * found.error <= sees * 1.0001, f"{oracle.name} sees {POWER * found.error:.3f} only"
     assert holds(found, oracle.theory), (oracle.name, found, oracle.theory)
@@ -55,14 +52,14 @@ def check(oracle: Oracle, size: int, sees: float) -> None:
 
 
 def check_planted(oracle: Oracle, size: int, sees: float) -> None:
-    """It does not hold where the engines' settings make the quantity larger or smaller than theory says."""
+    """Assert that the check fails when the settings shift the simulated quantity by `sees` in either direction."""
     for sign in BOTH_WAYS:
         found = oracle.measure(size, sign * sees)
         assert not holds(found, oracle.theory), f"an error of {sign * sees} in the engine is not seen"
         assert found.value / oracle.theory - 1 == pytest.approx(sign * sees, abs=BAND * found.error + 1e-3)
 
 
-def test_the_registry_names_each_closed_form_once_and_says_it():
+def test_every_check_has_a_unique_name_and_a_description():
     assert len({oracle.name for oracle in ORACLES}) == len(ORACLES) >= 30
     for oracle in ORACLES:
         assert oracle.says.endswith("."), oracle.name
@@ -72,32 +69,29 @@ def test_the_registry_names_each_closed_form_once_and_says_it():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("oracle", ORACLES, ids=names)
-def test_a_closed_form_holds_in_the_engine_and_an_error_in_it_is_seen(oracle):
+def test_the_engine_matches_the_closed_form_with_enough_power(oracle):
     check(oracle, oracle.quick, oracle.sees)
 
 
 @pytest.mark.parametrize("oracle", EXACT, ids=names)
-def test_two_percent_in_the_settings_move_a_threshold_out_of_its_place(oracle):
+def test_a_planted_two_percent_error_in_a_threshold_is_detected(oracle):
     check_planted(oracle, oracle.quick, ERROR)
 
 
 @pytest.mark.verification
 @pytest.mark.parametrize("oracle", COUNTED, ids=names)
-def test_a_closed_form_holds_at_full_size_and_two_percent_of_error_are_seen(oracle):
+def test_the_engine_matches_the_closed_form_within_two_percent_at_full_size(oracle):
     check(oracle, oracle.full, ERROR)
 
 
 @pytest.mark.verification
 @pytest.mark.parametrize("oracle", [o for o in COUNTED if o.planted], ids=names)
-def test_two_percent_in_the_settings_are_seen_at_full_size(oracle):
+def test_a_planted_two_percent_error_is_detected_at_full_size(oracle):
     check_planted(oracle, oracle.full, ERROR)
 
 
-# -- both engines ----------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("oracle", ORACLES, ids=names)
-def test_both_engines_tell_the_same_story_of_a_degenerate_world(oracle):
+def test_both_engines_give_identical_logs_in_the_simplified_scenarios(oracle):
     for world in oracle.worlds:
         days = float(world.settings.get("scenario.days", 365))
         for replication in (0, 1):
@@ -111,20 +105,17 @@ def test_both_engines_tell_the_same_story_of_a_degenerate_world(oracle):
 
 
 @pytest.mark.parametrize("oracle", [o for o in EXACT if len(o.worlds) == 2], ids=names)
-def test_the_mesa_engine_turns_within_two_percent_of_a_threshold(oracle):
+def test_the_mesa_engine_changes_its_choice_within_two_percent_of_a_threshold(oracle):
     choices = []
     for world in oracle.worlds:
         model = compose(world.scenario(), SEED, 0)
         model.run()
         choices.append(first_choice(model.log))
-    assert choices[0] != choices[1], "2% below and 2% above he chooses alike"
+    assert choices[0] != choices[1], "the choice is the same 2% below and 2% above the threshold"
 
 
-# -- signs -----------------------------------------------------------------------------------------
-
-
-def test_better_detection_of_what_passes_unanswered_raises_violence():
-    """Baliga, Bueno de Mesquita and Wolitzky 2020: he turns to what is graver, which was always answered."""
+def test_better_detection_of_minor_fire_raises_violence():
+    """Russia switches to more severe violations (Baliga, Bueno de Mesquita and Wolitzky 2020)."""
     world = two_deniable(0.5)
     blind, keen = (
         many(world.but({"ladder.harassing_fire.detectability": d}), 200)["violence"] for d in (0.3, 0.7)
@@ -133,8 +124,8 @@ def test_better_detection_of_what_passes_unanswered_raises_violence():
     assert keen.mean() > 1.5 * blind.mean()
 
 
-def test_better_detection_of_what_is_graver_lowers_violence():
-    """The other sign: where the graver level is the one better seen, he turns to the slighter one."""
+def test_better_detection_of_severe_violations_lowers_violence():
+    """Russia switches to the less severe level."""
     world = seen_unalike(0.5, 0.8).but({"ladder.harassing_fire.detectability": 0.2})
     blind, keen = (
         many(world.but({"ladder.sustained_shelling.detectability": d}), 200)["violence"] for d in (0.3, 0.7)
@@ -151,8 +142,8 @@ def test_fewer_false_alarms_bring_fewer_false_responses():
     assert few.sum() / many_alarms.sum() == pytest.approx(0.2, rel=0.1)
 
 
-def test_salami_stays_below_the_tier_for_good():
-    """T9: held back once, he holds back at every review, and a tier on expanded attacks is never called."""
+def test_a_deterred_violator_always_stays_below_the_tiers_trigger():
+    """T9 (salami tactics): a tier for major attacks is never triggered."""
     held, free = (
         many(two_levels(0.6).but({"reliability.tier_1": b, "scenario.days": 60}), 200) for b in (0.62, 0.1)
     )
@@ -162,8 +153,8 @@ def test_salami_stays_below_the_tier_for_good():
     assert free["tier_1_called"].sum() > 0
 
 
-def test_who_is_sure_of_the_answer_is_not_worse_off_for_having_violated():
-    """The ladder of R19 lets him stop just before a tier on hostilities that persist; the engine must let him too."""
+def test_a_violator_can_stop_just_before_a_certain_response():
+    """Russia plans to stop just before the tier is due (R19), so the engine must allow it."""
     gains = ladder("gain", 0, 0.01, 0, 0, 0)
     rung = tier(1, "persist", 24, SANCTIONS, deadline_hours=48)
     world = World("article-5", CALCULATING | rung | gains | {"reliability.tier_1": 1, "scenario.days": 30})
@@ -173,8 +164,8 @@ def test_who_is_sure_of_the_answer_is_not_worse_off_for_having_violated():
     assert columns["tier_1_called"].sum() == 0
 
 
-def test_the_log_of_a_race_has_what_the_closed_form_counts():
-    """T17 by the log: war breaks out at the very moment of delivery, later than 72 h, while the attack is on."""
+def test_war_in_a_race_starts_when_the_response_arrives():
+    """T17: the event log must show an arrival after 72 hours, during the attack."""
     world = next(o for o in RACES if o.name == "T17-72h").worlds[0]
     wars = 0
     for replication in range(60):

@@ -1,4 +1,4 @@
-"""Closed forms of promises kept: the chain of links, a quorum, will that moves together, fatigue."""
+"""Analytical results on whether partners respond: independent steps, quorums, correlated resolve and fatigue."""
 
 from __future__ import annotations
 
@@ -36,8 +36,6 @@ def delivered(columns: Mapping[str, Any]) -> Any:
     return columns["tier_1_delivered"] > 0
 
 
-# -- T1d, T13: links of a chain, and a coalition ---------------------------------------------------
-
 D, V = 0.9, 0.8
 SINGLES = tuple(s.iso3 for s in tables.states() if s.group == "coalition" and s.weight == 1)
 """States of equal weight, so that a quorum is a binomial tail."""
@@ -65,7 +63,7 @@ LEAST, MEAN, DUE, NEEDED, WILL, WARINESS = 2.0, 10.0, 18.0, 0.25, 2.5, 0.5
 
 
 def coalition(r: float) -> World:
-    """All 35 decide each for itself by will and exposure; what they send takes its time."""
+    """Return a scenario in which all 35 states decide independently and arrive after random delays."""
     how = {"called": ["coalition"], "required_strength": NEEDED, "deadline_hours": DUE}
     changes: dict[str, Any] = {
         "reliability.tier_1": r,
@@ -78,7 +76,7 @@ def coalition(r: float) -> World:
 
 
 def chances(r: float) -> Floats:
-    """Each state's chance of honouring at the reference case."""
+    """Return each state's probability of responding in the reference case."""
     will = np.array([s.will for s in COALITION])
     wary = np.array([s.exposure for s in COALITION])
     about = [x - WEIGHTS @ x / WEIGHTS.sum() for x in (will, wary)]
@@ -138,7 +136,6 @@ T13 = (
     ),
 )
 
-# -- T13: will that moves together, and fatigue ----------------------------------------------------
 
 COMMON, SPREAD, SWAY, RELIABLE = 0.4, 0.5, 2.5, 0.5
 NODES, NODE_WEIGHTS = np.polynomial.hermite_e.hermegauss(40)
@@ -146,7 +143,7 @@ NODE_WEIGHTS = NODE_WEIGHTS / NODE_WEIGHTS.sum()
 
 
 def swayed(spread: float) -> World:
-    """Twelve equal states decide in the second week, their will having moved, in part together."""
+    """Return a scenario in which twelve equal states decide after partly correlated shocks to their resolve."""
     how = {"called": list(SINGLES), "required_strength": 1 / len(SINGLES)}
     changes: dict[str, Any] = {
         "reliability.tier_1": RELIABLE,
@@ -161,7 +158,7 @@ def swayed(spread: float) -> World:
 
 
 def spread_of_commitments(spread: float) -> float:
-    """Variance of their number: that of independent states and their covariance through the common shock."""
+    """Return the variance of the number of responding states, including the covariance from the common shock."""
     table = {s.iso3: s.will for s in COALITION}
     centre = sum(s.weight * s.will for s in COALITION) / WEIGHTS.sum()
     base = math.log(RELIABLE / (1 - RELIABLE)) + SWAY * (np.array([table[i] for i in SINGLES]) - centre)
@@ -187,7 +184,7 @@ TIRING, CEILING, HEAVY, FRESH, CROSSED = 0.1, 10.0, 5.0, 0.9, 0.5
 
 
 def tired(per_month: float) -> World:
-    """One state is called at some hour of a year; fatigue grows with time alone."""
+    """Return a scenario in which one state is asked at a random hour of the year and fatigue grows with time."""
     changes: dict[str, Any] = {
         "reliability.tier_1": FRESH,
         "cohesion.fatigue": HEAVY,
@@ -200,14 +197,14 @@ def tired(per_month: float) -> World:
 
 
 def crossing_hour(p: Any) -> Any:
-    """When the chance of honouring has fallen to p: fatigue is c (1 - exp(-phi t / c)) on the log-odds scale."""
+    """Return the hour at which fatigue has reduced the probability of responding to `p`."""
     drop = math.log(FRESH / (1 - FRESH)) - np.log(p / (1 - p))
     months = -CEILING / TIRING * np.log1p(-drop / HEAVY / CEILING)
     return months * DAYS_IN_MONTH * 24
 
 
 def crosses(size: int, off: float) -> Found:
-    """Every answer lies on its side of the hour at which the chance has fallen to the state's own draw."""
+    """Measure when the probability of responding falls to one half, from each run's random number and decision."""
     columns = many(tired(TIRING / (1 + off)), size)
     ratios = np.zeros(size)
     for n in range(size):
@@ -225,7 +222,7 @@ SATURATED, WEARY = 0.8, 0.3
 
 
 def simultaneous(r: float) -> World:
-    """Breaches without end in ten sectors; each answer takes its part of the will to answer the next."""
+    """Return a scenario with repeated breaches in ten sectors, in which each response adds fatigue."""
     changes: dict[str, Any] = {
         "rules.russia": "rational",
         "opportunities.russia_per_day": 0.2,
@@ -240,7 +237,7 @@ def simultaneous(r: float) -> World:
 
 
 def answered_of(calls: int, r: float) -> Floats:
-    """Expected number of answers to 0, 1, ... calls, the log-odds falling by WEARY with each."""
+    """Return the expected number of responses to 0, 1, ... requests, if each lowers the log-odds by `WEARY`."""
     p = logistic(math.log(r / (1 - r)) - WEARY * np.arange(calls + 1))
     state = np.zeros(calls + 1)
     state[0] = 1
@@ -252,7 +249,7 @@ def answered_of(calls: int, r: float) -> Floats:
 
 
 def exhausts(size: int, off: float) -> Found:
-    """Answers given over answers expected of as many calls."""
+    """Measure the ratio of simulated to expected responses, given the number of requests."""
     plain = many(simultaneous(SATURATED), size)
     calls = plain["tier_1_called"]
     expected = float(answered_of(int(calls.max()), SATURATED)[calls].sum())

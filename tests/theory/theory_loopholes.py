@@ -1,4 +1,4 @@
-"""Closed forms of loopholes, of learning and of imperfect attribution, as thresholds: no chance in them."""
+"""Deterministic decision thresholds for salami tactics, learning and imperfect attribution."""
 
 from __future__ import annotations
 
@@ -22,13 +22,11 @@ from tests.theory.theory_thresholds import (
 )
 from tests.theory.theory_worlds import BUSY, Found, Oracle, World, ladder, tier
 
-# -- T9: salami ------------------------------------------------------------------------------------
-
 
 def two_levels(odds: float) -> World:
-    """An expanded attack pays more than an incursion by what this probability of an answer takes away.
+    """Return a scenario in which Russia is indifferent between incursion and major attack at reliability `odds`.
 
-    The tier is due after the first of the two days that he plans; who holds back below it does so for both.
+    Russia plans two days ahead, and the tier is due after the first.
     """
     more = (1 + odds * COST_1B / (2 * DAY_HOURS)) / M
     gains = ladder("gain", 0, 0, 0, 1 / M, more) | {"planning.tail_hours": 24}
@@ -36,7 +34,7 @@ def two_levels(odds: float) -> World:
 
 
 def below_materiality(severity: float) -> World:
-    """Shelling that a certain answer deters, if it is a breach at all."""
+    """Return a scenario in which shelling is deterred only if its severity makes it a breach."""
     more = {"reliability.tier_1": 1, "ladder.sustained_shelling.severity": severity}
     return kept(0.5 * COST_1B, **more)
 
@@ -44,7 +42,7 @@ def below_materiality(severity: float) -> World:
 T9 = (
     threshold(
         "T9-bunching",
-        "He holds back at an incursion, just below the tier, iff b C > m (g5-g4) T; else he attacks at once.",
+        "Russia stops at an incursion, below the tier's trigger, iff b C > m (g5-g4) T; otherwise it attacks at once.",
         0.6,
         "reliability.tier_1",
         two_levels,
@@ -52,7 +50,7 @@ T9 = (
     ),
     threshold(
         "T9-materiality",
-        "What a certain answer deters is ordered as soon as it lies below the materiality threshold.",
+        "A violation that a certain response deters is ordered once it is below the threshold of a breach.",
         0.2,
         "framework.breach.materiality",
         below_materiality,
@@ -60,13 +58,12 @@ T9 = (
     ),
 )
 
-# -- T12: beliefs ----------------------------------------------------------------------------------
 
 A, B = 3.0, 1.0
 
 
 def remembering(failures: float) -> World:
-    """A violator with a Beta(3,1) belief whom so many remembered failures just cease to deter."""
+    """Return a scenario in which a Beta(3,1) belief stops deterring after exactly `failures` failed responses."""
     critical = A / (A + B + failures)
     more = {"reliability.tier_1": A / (A + B), "beliefs.strength": A + B}
     return kept(COST_1B * critical, **more)
@@ -82,12 +79,12 @@ LEARNING = {
 
 
 def learner(off: float) -> World:
-    """A violator who learns from every delivery and failure, and forgets; gains are larger by a share."""
+    """Return a scenario in which Russia learns from responses and forgets, with gains scaled by ``1 + off``."""
     return kept(COST_1B * 0.6 * M * (1 + off), **LEARNING)
 
 
 def worth_against_belief(size: int, off: float) -> Found:
-    """m g T over b C at every opportunity, b being the faded Beta mean of the lessons in the log."""
+    """Measure the ratio of gain to expected punishment at which Russia violates, with beliefs from the log."""
     gain = COST_1B * 0.6
     ratios, ordered = [], []
     for rows in logs(learner(off), size):
@@ -110,7 +107,7 @@ def worth_against_belief(size: int, off: float) -> Found:
 
 
 def faded_mean(seen: list[tuple[float, bool]], hour: float) -> float:
-    """(A + k)/(A + B + n), every lesson faded by its age."""
+    """Return the Beta posterior mean (A + k)/(A + B + n), with each observation discounted by its age."""
     prior, strength = 0.6, LEARNING["beliefs.strength"]
     a, b = prior * strength, (1 - prior) * strength
     for when, was_kept in seen:
@@ -130,7 +127,7 @@ T12 = (
     ),
     Oracle(
         "T12-mean",
-        "After k of n deliveries he weighs the answer at (A+k)/(A+B+n), lessons fading: m g T/(b C) = 1.",
+        "After k of n responses Russia expects one with probability (A+k)/(A+B+n), with forgetting: m g T/(b C) = 1.",
         1.0,
         worth_against_belief,
         (learner(0.0),),
@@ -139,16 +136,15 @@ T12 = (
     ),
 )
 
-# -- imperfect attribution (Baliga, Bueno de Mesquita and Wolitzky 2020) ---------------------------
 
 BRIEF = 0.2
-"""Hazard of halting per hour: a violation is over in hours, so that what he orders is what goes on."""
+"""Hourly halting rate, high enough that a violation ends before it can escalate."""
 SPENT = -math.expm1(-BRIEF * DAY_HOURS) / BRIEF
-"""Hours that he expects of it in the day that he plans."""
+"""Expected duration of a violation, in hours, within Russia's one-day planning horizon."""
 
 
 def seen_unalike(first: float, second: float) -> World:
-    """A certain answer to what is confirmed; what harassing fire and shelling gain in a day, in costs of the answer."""
+    """Return a scenario with a certain response and given gains, relative to its cost, from fire and shelling."""
     rate = COST_1B / M / SPENT
     halting = BRIEF / tables.sectors()[BUSY].halting_capacity
     worth = ladder("gain", first * rate, second * rate, 0, 0, 0) | {"halting.by_ukraine": halting}
@@ -157,13 +153,13 @@ def seen_unalike(first: float, second: float) -> World:
 
 
 def two_deniable(detection: float) -> World:
-    """Harassing fire gains less than shelling by what it is spared at this chance a day of being seen."""
+    """Return a scenario in which Russia is indifferent between fire and shelling at this daily detection rate."""
     return seen_unalike(0.5 + detection, 1.5)
 
 
 BALIGA = threshold(
     "Baliga-detection",
-    "Better detection of fire that passes unanswered turns him to a graver level where V1 - d r C < V2 - r C.",
+    "Better detection of minor fire makes Russia choose a more severe level if V1 - d r C < V2 - r C.",
     0.5,
     "ladder.harassing_fire.detectability",
     two_deniable,

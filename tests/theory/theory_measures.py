@@ -1,4 +1,4 @@
-"""How a quantity is measured from what the compiled engine wrote: thresholds, brackets, frequencies, means."""
+"""Measure thresholds, frequencies and means in the compiled engine, for comparison with analytical results."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def first_choice(rows: list[Row], sector: int = BUSY) -> int:
 def indifference(
     world: World, key: str, low: float, high: float, chooses: Callable[[int], bool], steps: int = 14
 ) -> Found:
-    """Where a rational violator's first choice turns, by bisection over a setting."""
+    """Find by bisection the value of a setting at which a rational violator's first choice changes."""
 
     def turned(value: float) -> bool:
         return chooses(first_choice(logs(world.but({key: value}), 1)[0]))
@@ -69,7 +69,7 @@ def share(hits: float, trials: float, expected: float) -> Found:
 
 
 def bracket(ratios: NDArray[np.float64], yes: NDArray[np.bool_]) -> Found:
-    """Where yes turns into no as a ratio grows or falls; every single answer must lie on its side."""
+    """Return the ratio that separates yes from no decisions, asserting that the separation is perfect."""
     if ratios[yes].mean() > ratios[~yes].mean():
         low, high = ratios[~yes].max(), ratios[yes].min()
     else:
@@ -79,7 +79,7 @@ def bracket(ratios: NDArray[np.float64], yes: NDArray[np.bool_]) -> Found:
 
 
 def solved(closed_form: Callable[[float], float], value: float, low: float, high: float) -> float:
-    """The setting at which a closed form has a value."""
+    """Return the argument between `low` and `high` at which a formula equals `value`."""
     return float(optimize.brentq(lambda x: closed_form(x) - value, low, high, xtol=1e-13))
 
 
@@ -89,11 +89,8 @@ def logistic(x: Any) -> Any:
 
 
 def violates(level: int) -> bool:
-    """Whether he ordered anything."""
+    """Return whether the chosen level is a violation."""
     return level > 0
-
-
-# -- oracles of a kind -----------------------------------------------------------------------------
 
 
 def threshold(
@@ -106,7 +103,7 @@ def threshold(
     low: float = 0.0,
     high: float = 1.0,
 ) -> Oracle:
-    """A threshold over one setting; `world_at` is the world in which theory has it at a given value."""
+    """Return a check of a decision threshold; ``world_at(x)`` is a scenario whose theoretical threshold is x."""
 
     def measure(size: int, off: float) -> Found:
         return indifference(world_at(theory * (1 + off)), key, low, high, chooses)
@@ -127,7 +124,7 @@ def frequency(
     quick: int = 0,
     sees: float = ERROR,
 ) -> Oracle:
-    """How often something happens: one trial a run, its chance a closed form of one setting."""
+    """Return a check of an event's frequency over runs against a formula of one setting."""
     theory = closed_form(at)
 
     def measure(size: int, off: float) -> Found:
@@ -149,7 +146,7 @@ def moment(
     quick: int = 0,
     sees: float = ERROR,
 ) -> Oracle:
-    """A mean or a rate over many runs, in a world whose settings make it larger by a share; error by size."""
+    """Return a check of a mean or rate; ``error(runs)`` is its relative standard error."""
 
     def measure(size: int, off: float) -> Found:
         return Found(value(many(world_at(off), size)), error(size))

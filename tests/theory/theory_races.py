@@ -1,4 +1,4 @@
-"""Closed forms of races: the fait accompli against the answer to it, and an attack in slices."""
+"""Analytical results on races between an attack and the response, and on attacks divided into slices."""
 
 from __future__ import annotations
 
@@ -31,11 +31,9 @@ SECTORS = tables.sectors()
 
 
 def ended(ending: str) -> Callable[[Mapping[str, Any]], Any]:
-    """Whether a run ended so, by run."""
+    """Return a function that marks the runs with the given ending."""
     return lambda columns: np.array(columns["ending"]) == ending
 
-
-# -- T17, T9: the race between what is done and what is answered ------------------------------------
 
 COURSE, ANSWER = 48.0, 24.0
 
@@ -46,7 +44,7 @@ def denial(*measures: str) -> float:
 
 
 def race(tau: float) -> Callable[[float], World]:
-    """An attack that takes its course at 1/48 h; a kinetic answer at tau + Exp(24 h) is war if it finds it on."""
+    """Return scenarios, by mean attack duration, in which a response at tau + Exp(24 h) causes war if in time."""
 
     def at(mean: float) -> World:
         sharing = ("intelligence_sharing",)
@@ -72,7 +70,7 @@ def race(tau: float) -> Callable[[float], World]:
 
 
 def in_vain(tau: float) -> Callable[[float], float]:
-    """T17: the attack has taken its course before the answer comes."""
+    """Return the formula for the probability that the attack ends before the response arrives (T17)."""
 
     def p(mean: float) -> float:
         mu, lam = 1 / mean, 1 / ANSWER
@@ -85,7 +83,7 @@ HELD, FORCE = 72.0, 1.0
 
 
 def fixed(mean: float) -> World:
-    """Ground is held after 72 hours; forces called at 24 h come after Exp(mean) and halt at 1 an hour."""
+    """Return a scenario in which an attack succeeds after 72 hours and forces arrive at 24 h + Exp(mean)."""
     changes = {
         "reliability.tier_1": 1,
         "response.preagreed_mean_hours": mean,
@@ -97,7 +95,7 @@ def fixed(mean: float) -> World:
 
 
 def too_late(mean: float) -> float:
-    """No answer within the window, or one that did not halt the attack in what was left of it."""
+    """Return the probability that the response arrives too late or fails to halt the attack in time."""
     lam, window = 1 / mean, HELD - 24
     late = math.exp(-lam * window)
     return late + lam / (FORCE - lam) * (late - math.exp(-FORCE * window))
@@ -107,7 +105,7 @@ KAPPA, SPAN = 0.01, 72.0
 
 
 def slice_of(parts: int) -> Callable[[float], World]:
-    """An attack of one part of 72 hours, against a force that halts at a constant hazard from the first hour."""
+    """Return scenarios in which an attack must survive a constant halting rate for ``72 / parts`` hours."""
 
     def at(kappa: float) -> World:
         changes = {
@@ -136,7 +134,7 @@ def sliced(parts: int, size: int) -> Oracle:
 AGAINST_TIME = (
     frequency(
         "T17-24h",
-        "The fait accompli is complete before an answer at 24 h + Exp(24 h) with chance .5956.",
+        "The fait accompli is complete before a response at 24 h + Exp(24 h) with chance .5956.",
         in_vain(24),
         COURSE,
         (5, 500),
@@ -146,7 +144,7 @@ AGAINST_TIME = (
     ),
     frequency(
         "T17-72h",
-        "The fait accompli is complete before an answer at 72 h + Exp(24 h) with chance .8512.",
+        "The fait accompli is complete before a response at 72 h + Exp(24 h) with chance .8512.",
         in_vain(72),
         COURSE,
         (5, 500),
@@ -156,7 +154,7 @@ AGAINST_TIME = (
     ),
     frequency(
         "T17-fixed",
-        "Ground held at hour 72 is held against an answer at 24 h + Exp by the stated convolution of two hazards.",
+        "Ground held at hour 72 is held against a response at 24 h + Exp by the stated convolution of two hazards.",
         too_late,
         ANSWER,
         (5, 500),
@@ -169,13 +167,12 @@ AGAINST_TIME = (
     sliced(1, 170_000),
     sliced(3, 45_000),
 )
-# -- slices ----------------------------------------------------------------------------------------
 
 HAZARD, SLICES = 0.004, 3
 
 
 def slicing(hazard: float) -> World:
-    """He shells for a day wherever he can and stops; ordinary return fire halts what it can."""
+    """Return a scenario in which Russia shells for one day at every opportunity, unless return fire halts it."""
     changes: dict[str, Any] = {
         "rules.russia": "rational",
         "opportunities.russia_per_day": 0.2,
@@ -187,13 +184,13 @@ def slicing(hazard: float) -> World:
 
 
 def survive(hazard: float, counts: Floats) -> float:
-    """Expected number of threes, of so many by sector, that go unhalted from end to end."""
+    """Return the expected number of triples of one-day violations in which none is halted."""
     capacity = np.array([s.halting_capacity for s in SECTORS])
     return float(counts @ np.exp(-hazard * capacity * 24 * SLICES))
 
 
 def threes(size: int, hazard: float) -> tuple[Floats, int]:
-    """How many threes of successive slices there were by sector, and how many were never halted."""
+    """Count the triples of successive violations in each sector, and those in which none was halted."""
     counts, unhalted = np.zeros(len(SECTORS)), 0
     for rows in logs(slicing(hazard), size):
         for sector in range(len(SECTORS)):
@@ -207,7 +204,7 @@ def threes(size: int, hazard: float) -> tuple[Floats, int]:
 
 
 def salami(size: int, off: float) -> Found:
-    """Threes that survived over those that one attack as long as all three would."""
+    """Measure the survival of three one-day violations relative to that of one three-day violation."""
     hazard = HAZARD
     if off:
         equal = np.array([min(0.2, rate) for rate in opportunity_rates(0.2)])

@@ -1,4 +1,4 @@
-"""Closed forms of what comes at a rate, and of choices: opportunities, background fire, endings, replies."""
+"""Analytical results on the rates of opportunities, unauthorised fire and endings, and on logit choices."""
 
 from __future__ import annotations
 
@@ -23,7 +23,6 @@ from tests.theory.theory_worlds import (
 
 SECTORS = tables.sectors()
 
-# -- arrivals --------------------------------------------------------------------------------------
 
 BASE, FLOOR, RESTED, RECOVERY, YEARS = 0.06, 0.3, 0.2, 400.0, 1500
 
@@ -110,20 +109,19 @@ ARRIVALS = (
     ),
 )
 
-# -- endings ---------------------------------------------------------------------------------------
 
 WAR, COLLAPSE_HOURS, HALTING, DENIED, RESISTANCE, TRUCE_DAYS = 0.2, 1.0, 0.7, 0.1, 1.0, 14.0
 
 
 def hazards(scale: float = 1.0) -> tuple[float, float]:
-    """Collapse and direct war, per day: each attack meets the force on the line, or must be halted in an hour."""
+    """Return the daily hazards of collapse and direct war when attacks meet a tripwire force."""
     attacks = opportunity_rates(0.02 * scale)
     eta = (HALTING * np.array([s.halting_capacity for s in SECTORS]) + DENIED) / RESISTANCE
     return float((attacks * (1 - WAR) * np.exp(-eta * COLLAPSE_HOURS)).sum()), float(attacks.sum() * WAR)
 
 
 def attacked(base: float, war: float = WAR) -> World:
-    """Every opportunity is an expanded attack on a line that a force is stationed on."""
+    """Return a scenario in which every opportunity leads to a major attack on a tripwire force."""
     changes: dict[str, Any] = {
         "rules.russia": "rational",
         "opportunities.russia_per_day": base,
@@ -147,7 +145,7 @@ MEDIAN = TRUCE_DAYS * math.log(2)
 
 
 def begun(columns: Mapping[str, Any]) -> Any:
-    """Days until the attack that ended it (or the horizon)."""
+    """Return each run's days until the start of the attack that ended the cease-fire, or until the horizon."""
     return columns["days_survived"] - np.where(
         np.array(columns["ending"]) == "collapse", COLLAPSE_HOURS / 24, 0
     )
@@ -217,14 +215,13 @@ ENDINGS = (
     ),
 )
 
-# -- choice ----------------------------------------------------------------------------------------
 
 LOSSES = (0.05, 0.02, 0.04, 0.03, 0.06)
 PRECISION, RELIEF, STANDING, UKRAINE_PRECISION = 0.5, 3.0, 1.0, 0.8
 
 
 def tempted(precision: float) -> World:
-    """A quantal violator to whom every level is a known loss, whatever the opportunity."""
+    """Return a scenario in which Russia chooses by logit and every violation has a known loss."""
     changes = {
         "rules.russia": "quantal",
         "choice.precision_russia": precision,

@@ -1,4 +1,4 @@
-"""Closed forms of the ledger: the posterior after a signal, and what the findings are worth in the long run."""
+"""Analytical results on attribution: the posterior after one signal, and the long-run accuracy of findings."""
 
 from __future__ import annotations
 
@@ -14,14 +14,13 @@ from tests.theory.theory_worlds import IN_PLACE, STILL, Found, Oracle, World, la
 SECTORS = tables.sectors()
 SANCTIONS = ("sanctions",)
 
-# -- T14: the ledger -------------------------------------------------------------------------------
 
 PRIOR, HIT, MISS = 0.3, 0.8, 0.05
 PPV = PRIOR * HIT / (PRIOR * HIT + (1 - PRIOR) * MISS)
 
 
 def signalled(posterior: float) -> World:
-    """One attack, a signal 16 times as likely if Russia ordered it, and the prior for this posterior."""
+    """Return a scenario with one attack whose signal (likelihood ratio 16) leads to the given posterior."""
     accuracy = HIT / (HIT + 3 * MISS)
     odds = posterior / (1 - posterior) * MISS / HIT
     ordered = odds / (1 + odds)
@@ -40,7 +39,7 @@ def signalled(posterior: float) -> World:
 
 
 def first_finding(size: int, off: float) -> Found:
-    """The posterior that leadership ordered it, in the first finding that confirms it."""
+    """Measure the monitors' posterior probability that Russia's leadership ordered the attack."""
     scenario_logs = logs(signalled(PPV * (1 + off)), 30)
     found = [r.y for rows in scenario_logs for r in rows if r.event == Event.VERIFIED and r.y > r.x / 2]
     assert len(found) > 15
@@ -56,11 +55,10 @@ POSTERIOR = Oracle(
     (signalled(PPV),),
 )
 
-# -- the ledger in the long run --------------------------------------------------------------------
 
 ACCURACY = 1 - 3 * MISS / 2 / (HIT + MISS)
 SUCCESS = HIT + MISS
-"""Success s, error e of each wrong name: s (1-2e) = .8 and s 2e = .05, since either name of Russia accuses it."""
+"""Verification success rate s, chosen with the error rate e so that s (1 - 2e) = 0.8 and 2 s e = 0.05."""
 LEDGER: dict[str, Any] = STILL | {
     "base_rate.strength": 10_000,
     "base_rate.nothing": 0.333,
@@ -74,7 +72,7 @@ LEDGER: dict[str, Any] = STILL | {
 
 
 def reported(success: float, accuracy: float, alarms: float, base: float) -> World:
-    """Violations that are soon over, and false reports: alarms a year, opportunities a day, each by sector."""
+    """Return a scenario with brief violations (`base` per sector-day) and false alarms (`alarms` per sector-year)."""
     changes = {
         "verification.success": success,
         "verification.quality": (accuracy - 0.25) / 0.75,
@@ -83,11 +81,11 @@ def reported(success: float, accuracy: float, alarms: float, base: float) -> Wor
         "opportunities.russia_per_day": base,
         "halting.by_ukraine": 10,
     }
-    law = IN_PLACE | tier(1, "breach", 0, SANCTIONS) | {"framework.attribution.posterior_threshold": 0.7}
+    clauses = IN_PLACE | tier(1, "breach", 0, SANCTIONS) | {"framework.attribution.posterior_threshold": 0.7}
     return World(
         "article-5",
         LEDGER
-        | law
+        | clauses
         | ladder("gain", 0, 1000, 0, 0, 0)
         | {"reliability": 0, "reliability.ukraine": 0}
         | changes,
@@ -100,14 +98,14 @@ TRUE = ALARMS / 365 * PRIOR / (1 - PRIOR) * len(SECTORS) / float(opportunity_rat
 
 
 def mixture(off: float) -> World:
-    """Violations and false reports, 3 to 7, their ratio changed so that wrong findings are more by a share."""
+    """Return a scenario in which 30% of incidents are real, adjusted to scale false findings by ``1 + off``."""
     wrong = (1 - PPV) * (1 + off)
     pi = solved(lambda x: (1 - x) * MISS / (x * HIT + (1 - x) * MISS) - wrong, 0.0, 0.01, 0.9)
     return reported(SUCCESS, ACCURACY, ALARMS, TRUE * pi / (1 - pi) * (1 - PRIOR) / PRIOR)
 
 
 def wrong_findings(size: int, off: float) -> Found:
-    """Share of confirmed breaches that were none, over what it should be at the ratio of incidents that came."""
+    """Measure the share of confirmed breaches that are false, adjusted for the realised mix of incidents."""
     planned, columns = many(mixture(0.0), size), many(mixture(off), size)
     came = violations_among(planned)
     expected = (1 - came) * MISS / (came * HIT + (1 - came) * MISS)

@@ -1,4 +1,4 @@
-"""Closed forms of punishment and of the escalation ladder, as thresholds of a rational violator: no chance in them."""
+"""Deterministic thresholds at which punishment and the escalation ladder deter a rational violator."""
 
 from __future__ import annotations
 
@@ -22,26 +22,24 @@ def punishment(*measures: str) -> float:
     return float(sum(load_measures()[name].punishment.value for name in measures))
 
 
-# -- T1: one punishment ----------------------------------------------------------------------------
-
 STRIKES, SANCTIONS = ("coordinated_strikes",), ("sanctions",)
 PERSIST_24 = tier(1, "persist", 24, STRIKES)
 BREACH_24 = tier(1, "breach", 24, SANCTIONS)
 ONLY_THE_TOP = ladder("loss", 1, 1, 1, 1, 0) | ladder("resistance", 0.05, 0.05, 0.05, 0.05, 0.05)
-"""Only an expanded attack is worth going for, and an answer that denies halts it for certain."""
+"""Settings under which only a major attack pays, and a military response is certain to halt it."""
 ALONE = {"opportunities.first_sector": BUSY + 1, "opportunities.sectors": 1}
-"""No attack elsewhere ends the cease-fire before the decision that is looked at."""
+"""Settings that allow opportunities in only one sector, so that no other attack ends the run first."""
 
 
 def denied(gain: float, peace: float = 0.0) -> World:
-    """All is gained at the end (`gain`), unless the tier is delivered; peace is worth something."""
+    """Return a scenario in which Russia receives `gain` only if no response arrives, and forgoes `peace`."""
     more = {"planning.tail_hours": 24, "endings.collapse_hours": 48, "payoff.collapse": gain / M}
     worth = ladder("forgone", 0, 0, 0, 0, 1) | {"payoff.peace_russia": peace}
     return World("article-5", CALCULATING | ALONE | PERSIST_24 | ONLY_THE_TOP | worth | more)
 
 
 def kept(gain: float, **others: Any) -> World:
-    """A day of shelling gains `gain`, whatever is answered to it after a day."""
+    """Return a scenario in which a day of shelling yields `gain` whether or not a response follows."""
     return World(
         "article-5", CALCULATING | BREACH_24 | ladder("gain", 0, gain / M / DAY_HOURS, 0, 0, 0) | others
     )
@@ -50,34 +48,33 @@ def kept(gain: float, **others: Any) -> World:
 COST_1A, COST_1B = punishment(*STRIKES), punishment(*SANCTIONS)
 D, V = 0.9, 0.8
 CONFIRMED = 1 - (1 - D) ** V
-"""What he believes: verification that succeeds with chance V thins the hazard, so not the D x V of one attempt a
-day that the engines make (T1d-realised)."""
+"""Russia's believed probability of confirmation within a day; the simulated one is D x V (T1d-realised)."""
 
 T1 = (
     threshold(
         "T1a",
-        "Where an answer denies the gain, he violates iff p < g/(g+c): .4 at g:c = 2:3.",
+        "Where a response denies the gain, Russia violates iff p < g/(g+c): .4 at g:c = 2:3.",
         0.4,
         "reliability.tier_1",
         lambda p: denied(COST_1A * p / (1 - p)),
     ),
     threshold(
         "T1b",
-        "Where the gain is kept, he violates iff p < g/c: .667 at g:c = 2:3.",
+        "Where the gain is kept, Russia violates iff p < g/c: .667 at g:c = 2:3.",
         2 / 3,
         "reliability.tier_1",
         lambda p: kept(COST_1B * p),
     ),
     threshold(
         "T1c",
-        "Where compliance is worth s, he violates iff p < (g-s)/(g+c): .3 at g:c:s = 2:3:.5.",
+        "Where compliance is worth s, Russia violates iff p < (g-s)/(g+c): .3 at g:c:s = 2:3:.5.",
         0.3,
         "reliability.tier_1",
         lambda p: denied(COST_1A * 2 / 3, peace=COST_1A * 2 / 3 - p * COST_1A * 5 / 3),
     ),
     threshold(
         "T1d-believed",
-        "With detection d a day and verification v he violates iff m g T > (1-(1-d)^v) r C.",
+        "With detection d a day and verification v Russia violates iff m g T > (1-(1-d)^v) r C.",
         0.7,
         "reliability.tier_1",
         lambda r: kept(
@@ -87,7 +84,6 @@ T1 = (
     ),
 )
 
-# -- T2: the escalation ladder ---------------------------------------------------------------------
 
 Q, C, W = (0.1, 0.2, 0.3), (1.0, 2.0, 4.0), 5.0
 RUNGS = (
@@ -96,12 +92,12 @@ RUNGS = (
     ("reassurance_force_land", "military_support", "reassurance_force_air"),
 )
 UNIT = punishment(*RUNGS[0]) / C[0]
-"""Utility that stands for 1 in the numbers of the literature."""
+"""The model's utility that corresponds to one unit in the textbook example."""
 RUNG_HOURS = 48
 
 
 def climbing(worth: float, first: int = 1) -> World:
-    """Three rungs on hostilities that persist; those before the `first` are never answered."""
+    """Return a scenario with three successive tiers, of which those before `first` never respond."""
     assert [punishment(*rung) for rung in RUNGS] == [UNIT * c for c in C]
     rungs: dict[str, Any] = {}
     for k, q in enumerate(Q, 1):
@@ -115,7 +111,7 @@ def climbing(worth: float, first: int = 1) -> World:
 
 
 def value_at(rung: int, worth: float) -> float:
-    """V_k by the recursion of theory: what climbing from a rung (1 to 3) on is worth."""
+    """Return the theoretical value V_k of escalating from a rung (1 to 3) onwards."""
     value = worth
     for q, c in list(zip(Q, C, strict=True))[::-1][: 4 - rung]:
         value = max(0.0, -q * c + (1 - q) * value)
@@ -123,14 +119,14 @@ def value_at(rung: int, worth: float) -> float:
 
 
 def worth_for(rung: int, value: float) -> float:
-    """The worth of the top at which climbing from a rung on has a value."""
+    """Return the final prize at which escalating from a rung onwards has the given value."""
     for q, c in list(zip(Q, C, strict=True))[rung - 1 :]:
         value = (value + q * c) / (1 - q)
     return value
 
 
 def rung(k: int) -> Oracle:
-    """The value of climbing from a rung on, as the worth of a peace that just makes him comply."""
+    """Return a check of V_k, measured as the value of peace at which Russia just complies."""
     value = value_at(k, W)
     return threshold(
         f"T2-V{k}",

@@ -1,7 +1,6 @@
-"""Degenerate worlds in which theory has closed forms, and what an oracle is.
+"""Simplified scenarios in which the model has analytical results, and the `Oracle` class that checks one.
 
-An `Oracle` is a closed form about the model and its measurement from what the compiled engine wrote: a threshold
-found by bisection (no chance in it), or a frequency whose standard error is known beforehand.
+A result is either a deterministic threshold, found by bisection, or a frequency with a known standard error.
 """
 
 from __future__ import annotations
@@ -26,16 +25,16 @@ type Floats = NDArray[np.float64]
 
 SEED = 71
 ERROR = 0.02
-"""The error that a check of an oracle has to see, as a share of the quantity."""
+"""The relative error that every check must be able to detect."""
 BAND, POWER = 4.0, 8.0
-"""A measurement holds within BAND standard errors (p < 7e-5); an error of POWER of them is missed as seldom."""
+"""Standard errors allowed between simulation and theory (p < 7e-5), and those in an error that must be detected."""
 BUSY = 3
 """The sector (from 0) in which opportunities come most often."""
 NEVER = 1e6
 
 
 class Found(NamedTuple):
-    """A quantity as it was measured."""
+    """A value measured by simulation, with its relative error."""
 
     value: float
     error: float  # standard error as a share of the value, or half the bracket where chance has no part
@@ -49,18 +48,18 @@ class World:
     settings: Settings
 
     def scenario(self, **others: Any) -> Scenario:
-        """Resolved, with further settings (two underscores for a dot)."""
+        """Return the resolved scenario with extra settings, in whose names two underscores replace a dot."""
         more = {k.replace("__", "."): v for k, v in others.items()}
         return resolve(self.framework, settings={**self.settings, **more})
 
     def but(self, settings: Settings) -> World:
-        """The same with other settings."""
+        """Return a copy with some settings changed."""
         return World(self.framework, {**self.settings, **settings})
 
 
 @dataclass(frozen=True)
 class Oracle:
-    """A closed form about the model, and how it shows in the engines.
+    """An analytical result about the model, with the procedure that measures it by simulation.
 
     Parameters
     ----------
@@ -69,14 +68,13 @@ class Oracle:
     theory
         The quantity by the closed form.
     measure
-        Given a size (0 where chance has no part) and an error, measures the quantity in a world whose settings
-        make it larger by that share.
+        Measures the quantity, given a number of runs (0 if deterministic) and a relative error to plant.
     worlds
-        What both engines must tell the same story of.
+        Scenarios in which both engines must give identical logs.
     quick, full
         Sizes of the short form and of the one marked `verification`.
     sees
-        The error that the short form sees; the full one sees `ERROR`.
+        The relative error that the short form detects; the full form detects `ERROR`.
     planted
         Whether `measure` can put the error into the engines' settings; where not, it is put into the theory alone.
     """
@@ -98,11 +96,8 @@ def sizes(short: Any, full: Any) -> Any:
     return pytest.mark.parametrize("size", both)
 
 
-# -- settings --------------------------------------------------------------------------------------
-
-
 def ladder(field: str, *values: float) -> dict[str, float]:
-    """A field of all five levels."""
+    """Return settings that give one parameter a value for each of the five violation levels."""
     return {f"ladder.{level}.{field}": v for level, v in zip(level_names(), values, strict=True)}
 
 
@@ -182,13 +177,13 @@ STILL: dict[str, Any] = {
     **ladder("loss", 0, 0, 0, 0, 0),
     **ladder("gain", 0, 0, 0, 0, 0),
 }
-"""Nothing happens but what a world lets happen; what happens is seen and known at once."""
+"""Settings that switch off all spontaneous events and make detection and attribution immediate and certain."""
 
 IN_PLACE: dict[str, Any] = {"framework.deployment.half_life_days": 0}
 
 
 def tier(number: int, trigger: str, hour: float, measures: tuple[str, ...], **others: Any) -> dict[str, Any]:
-    """A tier that one state answers at an hour, unless said otherwise."""
+    """Return the settings of a tier in which, by default, one state responds at the given hour."""
     plain = {
         "trigger": trigger,
         "opens_hours": hour,
@@ -209,17 +204,17 @@ ONE_CHOICE: dict[str, Any] = {
     "framework.breach.materiality": 0.0,
     "reply.harm": 0,
 }
-"""For article-5: one level that pays, sanctions after a day on a breach that is sure to be confirmed, nothing else."""
+"""Settings for article-5 under which only one level pays and the only response is sanctions after a day."""
 
 
 def situation(value: float, u: float = 0.5, **changes: Any) -> Situation:
-    """What a leadership is shown of an opportunity in a quiet sector, unless said otherwise."""
+    """Return a leadership's view of an opportunity, by default in a quiet sector."""
     plain = Situation(0.0, BUSY, 0, value, 0.0, 0.0, False, (0, 0, 0, 0), 1.0, True, 1.0, 1.0, u)
     return plain._replace(**changes)
 
 
 def scripted(level: int, days: float) -> dict[str, Any]:
-    """One violation from hour 0 on, in a sector that is drawn."""
+    """Return settings that script one violation at the start, in a random sector."""
     return {"script.level": level, "script.window_hours": 1, "scenario.days": days}
 
 

@@ -1,5 +1,5 @@
-"""Calibration: uncertain parameters fitted to part of the evidence, with ranks that check the fit itself.
+"""Bayesian calibration of the uncertain parameters to empirical patterns.
 
-Sets of parameters fill their ranges (a Latin hypercube), the compiled engine reduces each to a few summaries,
-Gaussian processes stand in for it between the sets, and an ensemble sampler draws the posterior.
+The model is simulated on a Latin hypercube of parameter sets. Gaussian processes emulate its summary statistics, an
+ensemble sampler draws from the posterior, and simulation-based calibration checks the procedure.
 """

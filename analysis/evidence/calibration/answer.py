@@ -1,4 +1,4 @@
-"""The short answer of ``ceasefire calibrate``."""
+"""The summary that ``ceasefire calibrate`` prints by default."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def calibration_answer(fit: Fit) -> Answer:
     return Answer(
         "What does the evidence say about the uncertain parameters?",
         [
-            f"It identifies {len(table) - weak - unknown} of {len(table)} parameters well, {weak} weakly and "
+            f"The evidence identifies {len(table) - weak - unknown} of {len(table)} parameters well, {weak} weakly and "
             f"{unknown} not at all.",
             f"Simulation-based calibration FAILS for data simulated by {listed(failed)}."
             if failed

@@ -1,4 +1,4 @@
-"""What a calibration leaves behind: tables, and the sentences that say what was found."""
+"""Tables, text and JSON that report the result of a calibration."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ DIGITS = "%.6g"
 
 
 def posterior(fit: Fit) -> pd.DataFrame:
-    """The draws, one a row, a column for each dotted key."""
+    """Return the posterior draws as a table with one column per parameter."""
     columns = {p.key: p.value(fit.sampled.draws[:, j]) for j, p in enumerate(priors())}
     return pd.DataFrame(columns)
 
 
 def parameters(fit: Fit) -> pd.DataFrame:
-    """One row a parameter: range of the prior, mean and 90% interval, how far it is pinned, the calibrated point."""
+    """Return each parameter's prior range, posterior mean, 90% interval, identifiability and median."""
     rows = []
     for j, p in enumerate(priors()):
         u = fit.sampled.draws[:, j]
@@ -40,7 +40,7 @@ def parameters(fit: Fit) -> pd.DataFrame:
 
 
 def sbc(fit: Fit) -> pd.DataFrame:
-    """One row a replicate and parameter: the rank of the true value in its posterior, 0 to 1."""
+    """Return the simulation-based calibration ranks (0 to 1), one row per replicate and parameter."""
     tables = []
     for each in fit.ranks:
         replicate, key = np.indices(each.ranks.shape).reshape(2, -1)
@@ -50,13 +50,13 @@ def sbc(fit: Fit) -> pd.DataFrame:
 
 
 def simulations(fit: Fit) -> pd.DataFrame:
-    """One row a set that the surrogate rests on: its parameters and its summaries, on the scale of their errors."""
+    """Return the surrogate's training data: each parameter set with its transformed summary statistics."""
     table = pd.DataFrame({p.key: p.value(fit.cube[:, j]) for j, p in enumerate(priors())})
     return table.assign(**{t.name: fit.summaries[:, k] for k, t in enumerate(fitted_targets())})
 
 
 def predictive(fit: Fit) -> pd.DataFrame:
-    """One row a fitted pattern: target, the posterior predictive by the engine, how the surrogate did."""
+    """Return each fitted pattern's target, its posterior predictive interval and the surrogate's accuracy."""
     rows = []
     for k, t in enumerate(fitted_targets()):
         low, middle, high = unscaled(t.scale, np.nanquantile(fit.predictive[:, k], [0.05, 0.5, 0.95]))
@@ -70,7 +70,7 @@ def predictive(fit: Fit) -> pd.DataFrame:
 
 
 def correlations(fit: Fit) -> list[tuple[str, str, float]]:
-    """Pairs of parameters that the evidence ties together, the strongest first."""
+    """Return the pairs of parameters that are strongly correlated in the posterior, strongest first."""
     table = fit.sampled.correlation
     names, bound = keys(), settings()["identified"]["correlated"]
     places = zip(*np.triu_indices(len(names), 1), strict=True)
@@ -79,13 +79,13 @@ def correlations(fit: Fit) -> list[tuple[str, str, float]]:
 
 
 def report_text(fit: Fit) -> str:
-    """The calibration as text: tables, then what is and is not known."""
+    """Return the full text report of a calibration, with its tables and diagnostics."""
     table, patterns, bounds = parameters(fit), predictive(fit), settings()["identified"]
     lines = [
         _text(table),
         "",
-        "Fitted patterns: the evidence with its 90% error, draws of the posterior simulated again by the engine,",
-        "and the surrogate on sets it has not seen (share of variance explained, coverage of its 90% intervals):",
+        "Fitted patterns: each target and the model's posterior prediction, both with 90% intervals, and the",
+        "surrogate's accuracy on test sets (share of variance explained, coverage of its 90% intervals):",
         _text(patterns),
         "",
         *_sampler_lines(fit),
@@ -96,11 +96,13 @@ def report_text(fit: Fit) -> str:
         for word in ("no", "weakly")
     }
     lines += [
-        f"Unidentified, the evidence leaves them at their prior (contraction below {bounds['weakly']:g}, mean moved by "
+        f"Parameters that the evidence does not identify (contraction below {bounds['weakly']:g}, mean moved by "
         f"less than {bounds['moved']:g} standard deviations): {by_word['no'] or 'none'}.",
         f"Weakly identified: {by_word['weakly'] or 'none'}.",
     ]
-    lines += [f"Tied together: {a} and {b} (correlation {r:+.2f})." for a, b, r in correlations(fit)]
+    lines += [
+        f"Correlated in the posterior: {a} and {b} (correlation {r:+.2f})." for a, b, r in correlations(fit)
+    ]
     return "\n".join(lines)
 
 
@@ -114,7 +116,7 @@ def _sampler_lines(fit: Fit) -> list[str]:
     return [
         f"Sampler: autocorrelation time {s.time:.0f} steps, about {s.independent:.0f} independent draws, "
         f"R-hat over groups of walkers {s.between:.3f}, {s.accepted:.0%} accepted.",
-        f"Means by the sampler and by weighting the prior's cloud differ by at most {apart:.3f} of a range.",
+        f"Posterior means by MCMC and by importance sampling differ by at most {apart:.3f} of a parameter's range.",
     ]
 
 
@@ -126,14 +128,14 @@ def _ranks_lines(fit: Fit) -> list[str]:
         uniform = "uniform" if each.verdict(level) else f"NOT uniform for {keys()[int(p.argmin())]}"
         lines.append(
             f"Ranks of {len(each.ranks)} true values in data simulated by the {each.source}: {uniform} "
-            f"(smallest of {len(p)} p values {p.min():.3f}; posteriors rest on a median of {middle:.0f} points, "
-            f"95% of them on at least {least:.0f})."
+            f"(smallest of {len(p)} p-values: {p.min():.3f}; effective sample size: median {middle:.0f}, "
+            f"5th percentile {least:.0f})."
         )
     return lines
 
 
 def report_json(fit: Fit) -> dict[str, Any]:
-    """The calibration for a script."""
+    """Return the result of a calibration as JSON-compatible values."""
     s = fit.sampled
     return {
         "seed": fit.seed,
@@ -152,7 +154,7 @@ def report_json(fit: Fit) -> dict[str, Any]:
 
 
 def report_tables(fit: Fit) -> Mapping[str, bytes]:
-    """Files by name; the same fit gives the same bytes."""
+    """Return the contents of a calibration's CSV files, keyed by file name."""
     tables = {
         "posterior.csv": posterior(fit),
         "parameters.csv": parameters(fit),
@@ -166,15 +168,13 @@ def report_tables(fit: Fit) -> Mapping[str, bytes]:
     }
 
 
-# -- Figures of a calibration: each posterior over its prior, and the ranks of true values ---------
-
 ACROSS = 4
 BINS = 16
 PLACES = np.linspace(0.0, 1.0, 101)
 
 
 def report_figures(fit: Fit) -> dict[str, bytes]:
-    """Both figures, by name of the file."""
+    """Return the image files of the posterior and rank plots, keyed by file name."""
     return _posterior_figure(fit) | _ranks_figure(fit)
 
 
@@ -188,7 +188,7 @@ def _panels(height: float) -> tuple[Figure, Any]:
 
 
 def _title(key: str) -> str:
-    """The key in at most two lines."""
+    """Wrap a parameter's key onto at most two lines."""
     first, _, last = key.rpartition(".")
     return key if len(key) <= 22 else f"{first}.\n{last}"
 
@@ -205,12 +205,12 @@ def _posterior_figure(fit: Fit) -> dict[str, bytes]:
             axis.set(yticks=[], title=_title(p.key))
             axis.title.set_fontsize(7.5)
         figure.supxlabel(
-            "Posterior (bars) over the prior (dashed), each parameter over its range of the evidence",
+            "Posterior (bars) and prior (dashed) over each parameter's range",
             fontsize=9,
         )
         middle = np.median(fit.sampled.draws, axis=0)
         seen = ", ".join(f"{p.key} {p.value(middle[j]):.3g}" for j, p in enumerate(priors()))
-        return rendered(figure, "posterior", "What is known of each parameter", f"Medians: {seen}.")
+        return rendered(figure, "posterior", "Posterior distribution of each parameter", f"Medians: {seen}.")
 
 
 def _ranks_figure(fit: Fit) -> dict[str, bytes]:
@@ -234,7 +234,7 @@ def _ranks_figure(fit: Fit) -> dict[str, bytes]:
         figure.supxlabel(
             "Rank of the true value in its posterior (bands: 95%, one parameter at a time)", fontsize=9
         )
-        figure.supylabel("Cumulative share less uniform", fontsize=9)
+        figure.supylabel("Cumulative share minus uniform", fontsize=9)
         distances = ", ".join(f"{distance:.2f} by the {source}" for source, distance in furthest.items())
         seen = f"Greatest distance from uniform over all parameters: {distances}."
         return rendered(figure, "sbc", "Ranks of true values in their posteriors", seen)

@@ -1,4 +1,4 @@
-"""The space that is searched: which parameters are fitted, their priors, and the unit cube they stand for."""
+"""The inputs of a calibration: its settings, its targets and the summary statistics of a parameter set."""
 
 from __future__ import annotations
 
@@ -45,19 +45,17 @@ def settings() -> Mapping[str, Any]:
 
 
 def hypercube(size: int, seed: int) -> Floats:
-    """A Latin hypercube over the unit cube, (size, d)."""
+    """Return a Latin hypercube of `size` points in the unit cube, with one column per calibrated parameter."""
     rng = np.random.default_rng(seed % 2**32)
     return np.asarray(stats.qmc.LatinHypercube(len(priors()), rng=rng).random(size))
 
-
-# -- What the engine makes of one set of parameters: the summaries that are fitted -------------------
 
 type Setting = Mapping[str, float]
 
 
 @dataclass(frozen=True)
 class FittedTarget:
-    """One row of the evidence that is fitted."""
+    """An empirical value that the model is calibrated to, with its standard error and model discrepancy."""
 
     name: str
     scale: str
@@ -67,18 +65,18 @@ class FittedTarget:
 
     @property
     def goal(self) -> float:
-        """The value on the scale of its error."""
+        """The target value, transformed to the scale on which its error is normal."""
         return float(scaled(self.scale, np.array(self.value)))
 
     @property
     def spread(self) -> float:
-        """Standard deviation of evidence and model discrepancy together, on that scale."""
+        """The standard deviation that combines observation error and model discrepancy."""
         return math.hypot(self.error, self.discrepancy)
 
 
 @cache
 def fitted_targets() -> tuple[FittedTarget, ...]:
-    """The rows that are fitted, in the order of ``patterns.toml``."""
+    """Return the calibration targets, in the order of ``patterns.toml``."""
     return tuple(
         FittedTarget(name, row["scale"], row["value"], row["error"], row["discrepancy"])
         for name, row in targets().items()
@@ -91,16 +89,16 @@ SCALES: Mapping[str, tuple[Callable[[Any], Any], Callable[[Any], Any]]] = {
     "log": (np.log, np.exp),
     "log-change": (np.log1p, np.expm1),
 }
-"""The scales of errors, plain, log, or log of what a change leaves, and their inverses."""
+"""The transformation and its inverse for each scale on which a target's error may be normal."""
 
 
 def scaled(scale: str, value: Floats) -> Floats:
-    """A summary on the scale of its error."""
+    """Transform a summary statistic to the named scale: ``plain``, ``log`` or ``log-change``."""
     return np.asarray(SCALES[scale][0](value))
 
 
 def unscaled(scale: str, value: Floats) -> Floats:
-    """The inverse of `scaled`."""
+    """Transform a summary statistic from the named scale back to its original unit."""
     return np.asarray(SCALES[scale][1](value))
 
 
@@ -110,12 +108,12 @@ def _framework(framework: str) -> Framework:
 
 
 def scenario(framework: str, chosen: Mapping[str, Value]) -> Scenario:
-    """A scenario at once: a shipped framework read once, and settings that are known to be allowed."""
+    """Build a scenario quickly from a cached built-in framework and settings that are known to be valid."""
     return Scenario("baseline", _framework(framework), chosen, patched(defaults(), chosen))
 
 
 def summaries(task: tuple[Setting, int]) -> Floats:
-    """Every fitted summary of one set of parameters, on the scale of its error.
+    """Simulate one parameter set and return its summary statistics, transformed like their targets.
 
     Parameters
     ----------
@@ -125,7 +123,7 @@ def summaries(task: tuple[Setting, int]) -> Floats:
     Returns
     -------
     array
-        (k,) in the order of `fitted_targets`; nan where the runs say nothing of it.
+        (k,) in the order of `fitted_targets`; NaN if the runs give no estimate.
     """
     chosen, seed = task
     size = settings()["sizes"]
@@ -150,13 +148,13 @@ def summaries(task: tuple[Setting, int]) -> Floats:
 
 
 def recorded(chosen: Setting, seed: int, runs: int) -> list[Record]:
-    """Runs under observe-only with what was recorded in them."""
+    """Simulate runs with monitoring only and return their records, including daily counts of violations."""
     one = scenario("observe-only", {**COUNTED, **chosen})
     return [record_run((one, seed, i)) for i in range(runs)]
 
 
 def population(chosen: Setting, framework: str, seed: int, runs: int) -> list[Record]:
-    """One run of each of many scenarios that share the fitted parameters; the others come from their prior."""
+    """Return how and when `runs` cease-fires end, with the parameters not in `chosen` sampled from the prior."""
     records: list[Record] = []
     for i, drawn in enumerate(prior(runs, seed)):
         columns = simulate_many(scenario(framework, {**drawn, **chosen}), seed, range(i, i + 1))

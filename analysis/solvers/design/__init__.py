@@ -1,4 +1,4 @@
-"""Design of response frameworks: a multi-objective search over their clauses.
+"""Multi-objective search for response frameworks that improve on the plan.
 
-What a framework is worth is handed in (`objectives.Evaluate`): nothing here runs a model of its own.
+The search takes its evaluation function as an argument (`objectives.Evaluate`), so it can be exact or simulated.
 """

@@ -1,4 +1,4 @@
-"""The answer in sentences and tables for a reader."""
+"""The full text report of a search for better frameworks."""
 
 from __future__ import annotations
 
@@ -15,24 +15,26 @@ from environment.framework_text import describe
 
 WIDTH = 100
 NOTE = (
-    "What is found is what the assumptions reward: the search takes promises to be kept as reliably as the scenario "
-    "says, however harsh they are. It compares arrangements, and is no advice on forces or rules of engagement."
+    "The results reflect the model's assumptions: promises are taken to be equally reliable however harsh they are. "
+    "The search compares frameworks, and is not advice on forces or rules of engagement."
 )
 SHORT: Mapping[str, str] = {name: settings()["objectives"][name]["short"] for name in NAMES}
 
 
 def sentence(result: SearchResult) -> str:
-    """How to improve the plan, in a sentence."""
+    """Return a description of the smallest improvement to the plan that was found, or say that there is none."""
     own, improvement, names = result.own, result.improvement, result.question.names
     if improvement is None:
         if result.interrupted in ("search", "changes of the plan"):
-            return f"The work was stopped before the changes of {own.framework.name} were all looked at."
+            return (
+                f"The search was interrupted before all changes to {own.framework.name} had been evaluated."
+            )
         all_of = listed([SHORT[name] for name in names])
         least = settings()["limits"]["worthwhile"]
         return (
-            f"Of {len(result.everyone)} frameworks, those left out that the search could not propose, none is at least "
-            f"as good as {own.framework.name} in all of {all_of}, and better in one by at least {least:.0%} of what "
-            "lies between the best found and the worst shipped."
+            f"{len(result.everyone)} frameworks were evaluated. Among those that the search can propose, none is at "
+            f"least as good as {own.framework.name} in {all_of} and clearly better in one of them (by {least:.0%} of "
+            "the range from the best framework found to the worst built-in one)."
         )
     better = [n for n in names if getattr(improvement.entry.objectives, n) < getattr(own.objectives, n)]
     same = [SHORT[n] for n in names if n not in better]
@@ -41,13 +43,13 @@ def sentence(result: SearchResult) -> str:
     text = (
         f"{count} would make {own.framework.name} better in {listed([SHORT[n] for n in better])}{unchanged}: "
         f"{describe_changes(improvement.changes)}. "
-        f"That moves {gains(NAMES, own.objectives, improvement.entry.objectives, SHORT)}."
+        f"That changes {gains(NAMES, own.objectives, improvement.entry.objectives, SHORT)}."
     )
     return text + _robustness_sentence(result)
 
 
 def _robustness_sentence(result: SearchResult) -> str:
-    """In how many draws the improvement is one, in a sentence; empty where none were drawn."""
+    """Return a sentence on how many sampled parameter sets confirm the improvement; empty if none were sampled."""
     improvement = result.improvement
     who = (
         "best"
@@ -56,50 +58,42 @@ def _robustness_sentence(result: SearchResult) -> str:
     )
     every = result.robustness.get(who, [])
     parts = [f"{each.better} of {each.draws} {each.source}" for each in every if each.name == ALL]
-    return f" No worse in any, and better in one, it is under {listed(parts)}." if parts else ""
+    return f" It dominates the plan in {listed(parts)}." if parts else ""
 
 
 def beaten(result: SearchResult) -> str:
-    """Whether the search did better than chance, in a sentence."""
+    """Return a sentence that says whether the genetic search beat a random search with the same budget."""
     search, random = result.volumes["search"], result.volumes["random"]
     counts = [len(run.entries(result.book)) for run in (result.search, result.random)]
     budget = f"{counts[0]} and {counts[1]} frameworks, seed {result.question.seed}"
-    numbers = f"{search:.3f} and {random:.3f} of the box from the best found to the worst shipped ({budget})"
+    numbers = f"their normalised hypervolumes are {search:.3f} and {random:.3f} ({budget})"
     if counts[0] != counts[1]:
-        return f"The search and random search were not given the same: {numbers}. Nothing follows from that."
+        return f"The genetic and random searches cannot be compared, because their budgets differ: {numbers}."
     if search > random:
-        return f"The search dominates more than random search of the same budget: {numbers}."
+        return f"The genetic search beat a random search with the same budget: {numbers}."
     return (
-        f"The search does NOT dominate more than random search of the same budget: {numbers}. Take its front as "
-        "that of a random sample, or give it a larger budget."
+        f"The genetic search did NOT beat a random search with the same budget: {numbers}. Treat its results as "
+        "a random sample, or increase the budget."
     )
 
 
 def as_text(result: SearchResult, evaluated: str) -> str:
-    """The whole answer as text.
-
-    Parameters
-    ----------
-    result
-        The design.
-    evaluated
-        What the objectives are computed from, in a sentence.
-    """
-    parts = [evaluated, "", "The front", _front(result), "", "The shipped frameworks", _shipped(result), ""]
+    """Return the full report of a search, starting with the text `evaluated` on how frameworks were evaluated."""
+    parts = [evaluated, "", "Pareto front", _front(result), "", "Built-in frameworks", _shipped(result), ""]
     parts += [_filled(sentence(result))]
     if result.improvement is not None:
         for clause, ours, theirs in changed_clauses(result.own.framework, result.improvement.entry.framework):
             parts += [
                 _filled(f"[{clause}] {theirs or 'left out.'}", "  "),
-                _filled(f"now: {ours or 'nothing'}", "    "),
+                _filled(f"in the plan: {ours or 'nothing'}", "    "),
             ]
     if result.singles:
-        parts += ["", "What one change of the plan is worth (change of each objective)", _singles(result)]
+        parts += ["", "Effect of single changes to the plan on each objective", _singles(result)]
     parts += ["", f"Proposed ({result.best[1]})", describe(result.proposed).rstrip()]
     if result.robustness:
         parts += [
             "",
-            "Better than the plan in so many draws of the parameters (95% intervals)",
+            "Share of sampled parameter sets in which the framework is better than the plan (95% intervals)",
             _robustness(result),
         ]
     parts += ["", _filled(beaten(result)), _filled(NOTE)]
@@ -119,7 +113,7 @@ def _front(result: SearchResult) -> str:
     most, every = int(settings()["printed"]["front"]), result.front
     step = max(1, -(-len(every) // most))
     rows = [[*_row(each), len(each.framework.tiers), each.origin] for each in every[::step]]
-    more = f"\n{len(rows)} of {len(every)}, evenly along the first objective" if step > 1 else ""
+    more = f"\n{len(rows)} of {len(every)} shown, evenly spaced in the first objective" if step > 1 else ""
     return _table(rows, ["", *(SHORT[n] for n in NAMES), "tiers", "found by"]) + more
 
 
@@ -129,9 +123,9 @@ def _shipped(result: SearchResult) -> str:
         names = each.dominated_by
         by = "on the front" if each.on_front else f"{len(names)}, among them {names[0]}"
         rows.append([*_row(each.entry), by, f"{each.distance:.2f}"])
-    text = _table(rows, ["", *(SHORT[n] for n in NAMES), "beaten by", "distance"])
+    text = _table(rows, ["", *(SHORT[n] for n in NAMES), "dominated by", "distance"])
     left = "; ".join(f"{name}: {why}" for name, why in result.left_out.items())
-    return f"{text}\nNot among the first generation, since the search does not change what they need: {left}"
+    return f"{text}\nNot used as starting points, because the search cannot represent them: {left}"
 
 
 def _singles(result: SearchResult) -> str:
@@ -148,7 +142,7 @@ def _singles(result: SearchResult) -> str:
         ]
         for single in picked.values()
     ]
-    return _table(rows, ["the best for each objective", *(SHORT[n] for n in NAMES)]) + (
+    return _table(rows, ["best changes for each objective", *(SHORT[n] for n in NAMES)]) + (
         f"\n{len(rows)} of {len(result.singles)} changes"
     )
 
@@ -159,7 +153,7 @@ def _robustness(result: SearchResult) -> str:
         for each in every:
             share = f"{each.share:.2f} [{each.low:.2f}, {each.high:.2f}]"
             rows.append([who, each.source, SHORT.get(each.name, each.name), share, each.equal, each.draws])
-    return _table(rows, ["", "draws", "objective", "better", "the same in", "of"])
+    return _table(rows, ["", "sample", "objective", "better", "ties", "sets"])
 
 
 def _table(rows: Sequence[Sequence[object]], heads: Sequence[str]) -> str:

@@ -1,4 +1,4 @@
-"""How the search evaluates a framework: exactly, against the optimal violator, or by simulation."""
+"""Evaluate a framework for the search, either exactly against the optimal violator or by simulation."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ COARSE: Mapping[str, Any] = {
     "cohesion.fatigue_highest": 0.0,
     "us.changes_per_year": 0.0,
 }
-"""The reduced scenario made coarser, so that a framework takes a second: one value of m, and no slow state."""
+"""Settings that fix opportunity value, readiness, fatigue and US stance, so that solving takes about a second."""
 COLLAPSE, DELAY = "endings.collapse_hours", "verification.delay_hours"
 TICK_HOURS = 24.0
 
 
 def by_the_day(settings: Mapping[str, Any]) -> dict[str, Any]:
-    """Settings with the hours of collapse at the nearest whole day, and verification within a day."""
+    """Return settings that fit the solver's daily steps: collapse time rounded to days, verification within a day."""
     daily = dict(settings)
     if COLLAPSE in daily:
         daily[COLLAPSE] = max(1, round(float(daily[COLLAPSE]) / TICK_HOURS)) * TICK_HOURS
@@ -40,14 +40,14 @@ def by_the_day(settings: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def within_a_year(chance: float, rate: float) -> float:
-    """The chance of an event within a year, its hazard taken as constant.
+    """Convert the discounted probability of an event to a one-year probability, assuming a constant hazard.
 
     Parameters
     ----------
     chance
-        That it comes before a time drawn from the exponential of the rate of discount.
+        Probability that the event occurs before a random time that is exponential with the discount rate.
     rate
-        Of discount, per year.
+        Discount rate per year.
     """
     return 1.0 if chance >= 1.0 else -math.expm1(-rate * chance / (1.0 - chance))
 
@@ -65,7 +65,7 @@ class ExactEvaluation:
     fixed: Mapping[str, Any] = field(default_factory=dict)
 
     def __call__(self, framework: Framework, settings: Mapping[str, Any] = NONE) -> Objectives:
-        """The objectives of a framework, with parameters changed by `settings`."""
+        """Return a framework's objective values against the optimal violator, with the given parameter settings."""
         from analysis.solvers.exact.iteration import one_thread
         from analysis.solvers.exact.solution import policy_outcomes, solve
         from experiments.compose import compose
@@ -82,40 +82,41 @@ class ExactEvaluation:
         )
 
     def check(self, scenario: str) -> None:
-        """Check that the exact evaluation can use a scenario and parameters of the user's.
+        """Check that the exact solver supports the user's scenario and settings.
 
         Raises
         ------
         BadInput
-            Another scenario than the baseline, a parameter that the evaluation sets itself or that the reduced
-            scenario freezes, or one with which nothing can be solved.
+            If the scenario is not the baseline, or a setting conflicts with the reduced scenario or cannot be solved.
         """
         if scenario != "baseline":
             allowed = "baseline: the exact evaluation has its own reduced scenario (or add --simulated)"
             raise BadInput("--scenario", scenario, allowed)
         for key in self.fixed:
             if key in COARSE:
-                allowed = f"nothing: the exact evaluation sets it to {COARSE[key]:g} (or add --simulated)"
+                allowed = (
+                    f"no value, because the exact evaluation sets it to {COARSE[key]:g} (or add --simulated)"
+                )
                 raise BadInput(key, self.fixed[key], allowed, where="--set")
         self(frameworks.load("observe-only"))
 
     def options(self) -> tuple[str, ...]:
-        """The options of the command that choose this evaluation."""
+        """Return the command-line options that select exact evaluation: none, since it is the default."""
         return ()
 
     def describe(self) -> str:
-        """What the objectives are and how well they are known, in sentences."""
+        """Return a paragraph on the assumptions and numerical precision of the exact evaluation."""
         from analysis.solvers.exact.solution import OUTCOME_TOLERANCES
 
         widths = {name: 2.0 * half for name, half in OUTCOME_TOLERANCES.items()}
         return (
-            "Evaluated exactly: against the violator who does best, in the reduced scenario of two sectors at one "
-            "value of an opportunity, full readiness, no fatigue, the US as at the start, the case of a sector without "
-            "violation taken as closed; amounts discounted, a year. Every state that responds uses force, inquiries "
-            "can fail, and incursions gain no value. This violator knows when forces really arrive, so deadlines "
-            "have no effect here; use --simulated to compare them. The solution's bounds are "
-            f"{widths['violence']:g} line-days, {widths['war']:g} of a chance of direct war and {widths['cost']:g} "
-            "units of effort wide: smaller differences say nothing."
+            "Frameworks are evaluated exactly, against the optimal violator; values are discounted and annualised. "
+            "The reduced scenario has two sectors, one opportunity value, full readiness, no fatigue and a constant "
+            "US stance, and ignores an open case in a sector without a violation. Every state that responds uses "
+            "force, inquiries can fail, and incursions gain no value. The violator knows when forces really arrive, "
+            "so deadlines have no effect; use --simulated to compare them. Differences below the solver's precision "
+            f"are not meaningful: {widths['violence']:g} line-days of violence, {widths['war']:g} in the risk of "
+            f"direct war and {widths['cost']:g} units of effort."
         )
 
 
@@ -124,16 +125,16 @@ YEAR_DAYS = 365.0
 
 @dataclass(frozen=True)
 class SimulatedEvaluation:
-    """Evaluates frameworks by simulation; the same random numbers for each of them.
+    """Evaluates frameworks by simulating each of them on the same random numbers.
 
     Parameters
     ----------
     runs
         Cease-fires that are simulated for a framework.
     seed
-        0 to 2**64 - 1.
+        Seed of the simulations.
     scenario
-        A shipped scenario's name, or the path of a scenario file.
+        A built-in scenario's name, or the path of a scenario file.
     fixed
         Parameters that were set by the user.
     """
@@ -144,7 +145,7 @@ class SimulatedEvaluation:
     fixed: Mapping[str, Any] = field(default_factory=dict)
 
     def __call__(self, framework: Framework, settings: Mapping[str, Any] = NONE) -> Objectives:
-        """The objectives of a framework, with parameters changed by `settings`."""
+        """Return a framework's objective values as means over simulated runs, with the given parameter settings."""
         from experiments.compiled import simulate_many
         from experiments.scenario import resolve
 
@@ -160,12 +161,12 @@ class SimulatedEvaluation:
         return Objectives(mean["utility_russia"], mean["violence"], war, mean["responder_cost"])
 
     def check(self) -> None:
-        """Run one cease-fire, so that what cannot be run is refused before the search.
+        """Simulate one cease-fire, so that unsupported settings are rejected before the search starts.
 
         Raises
         ------
         BadInput
-            A parameter that the compiled engine cannot take.
+            If the compiled engine does not support a setting.
         """
         from experiments.compiled import simulate_many
         from experiments.scenario import resolve
@@ -173,12 +174,12 @@ class SimulatedEvaluation:
         simulate_many(resolve("multi-tier", self.scenario, self.fixed), self.seed, range(1))
 
     def options(self) -> tuple[str, ...]:
-        """The options of the command that choose this evaluation."""
+        """Return the command-line options that select this simulated evaluation."""
         return ("--simulated", "--runs", str(self.runs), "--scenario", self.scenario)
 
     def describe(self) -> str:
-        """What the objectives are, in a sentence."""
+        """Return a description of how the objectives were simulated."""
         return (
-            f"Evaluated by simulation: means of {self.runs} cease-fires (seed {self.seed}) against the scenario's own "
-            "violator, whose utility stands in for that of the best one."
+            f"Frameworks are evaluated by simulation, as means over {self.runs} cease-fires (seed {self.seed}). "
+            "Exploitability is the utility of the scenario's own Russia, not of the optimal violator."
         )

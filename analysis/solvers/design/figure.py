@@ -1,4 +1,4 @@
-"""The figure of a design: exploitability against the risk of direct war, cost as colour, the plan in its place."""
+"""Plot the frameworks of a search by exploitability, risk of direct war and cost."""
 
 from __future__ import annotations
 
@@ -23,23 +23,23 @@ if TYPE_CHECKING:
 
 WIDTH, HEIGHT, CAPTION_WIDTH = 7.4, 5.0, 138
 SHADES = "cividis_r"
-"""Made for colour-blind readers: equal steps of cost look equal to them, the dearest is the darkest."""
+"""A colour map that is perceptually uniform for colour-blind readers; the highest cost is darkest."""
 LEAST, MOST = 18.0, 90.0
-"""Areas of the marks of the cheapest and the dearest framework, in square points."""
+"""Marker areas for the lowest and the highest cost, in square points."""
 BLACK = "#000000"
 SPACE = 0.12
-"""Room around the marks, as a share of their range, for names."""
+"""Margin left around the markers for their labels, as a fraction of the data range."""
 
 
 def draw(result: SearchResult, evaluated: str) -> dict[str, bytes]:
-    """The front and the shipped frameworks.
+    """Render a scatter plot of the Pareto front and the built-in frameworks.
 
     Parameters
     ----------
     result
-        The design.
+        The result of the search.
     evaluated
-        What the objectives are computed from, for the caption.
+        Description of the evaluation method, for the caption.
 
     Returns
     -------
@@ -52,7 +52,7 @@ def draw(result: SearchResult, evaluated: str) -> dict[str, bytes]:
     with house_style():
         figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")
         axes = figure.subplots()
-        # frameworks far off would press the front into a corner: the window is that of what is named
+        # Distant outliers would squeeze the front into a corner, so they do not set the axis limits.
         _window(axes, drawn)
         beyond = sum(not _inside(axes, place) for place in _places(others))
         if others:
@@ -62,8 +62,8 @@ def draw(result: SearchResult, evaluated: str) -> dict[str, bytes]:
         costs = matrix([each.objectives for each in drawn], ["cost"])[:, 0]
         scale = mpl.colors.Normalize(float(costs.min()), float(max(costs.max(), costs.min() + 1e-9)))
         for mark, entries, edge, label in (
-            ("o", _without(best, [*named, result.best[0]]), BLUE, "found: on the front"),
-            ("s", _without(named, [result.own]), RED, "shipped"),
+            ("o", _without(best, [*named, result.best[0]]), BLUE, "Pareto front"),
+            ("s", _without(named, [result.own]), RED, "built-in"),
             ("*", [result.own], RED, "the plan"),
             ("D", [result.best[0]], BLACK, "proposed"),
         ):
@@ -81,14 +81,14 @@ def draw(result: SearchResult, evaluated: str) -> dict[str, bytes]:
                 ("the plan", "proposed"), _places([result.own, result.best[0]]), strict=True
             )
         )
-        return rendered(figure, "front", "Frameworks that no other beats", f"Within a year. {seen}.")
+        return rendered(figure, "front", "Pareto front of frameworks", f"Within a year. {seen}.")
 
 
 def _axes(figure: Figure, axes: Axes, scale: mpl.colors.Normalize) -> None:
     bar = figure.colorbar(mpl.cm.ScalarMappable(scale, SHADES), ax=axes, pad=0.02, aspect=30)
-    bar.set_label("cost to responders (effort a year), also by size")
-    axes.set_xlabel("chance of direct war within a year (better to the left)")
-    axes.set_ylabel("exploitability: value to the violator,\nutility a year (better downwards)")
+    bar.set_label("cost to responders (effort per year; colour and size)")
+    axes.set_xlabel("risk of direct war within a year (lower is better)")
+    axes.set_ylabel("exploitability: value to the violator,\nutility per year (lower is better)")
     axes.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=1))
 
 
@@ -113,7 +113,7 @@ def _without(entries: Sequence[Evaluation], others: Sequence[Evaluation]) -> lis
 
 
 def _steps(axes: Axes, entries: Sequence[Evaluation]) -> None:
-    """The front of the two objectives that are drawn, as a line of steps."""
+    """Plot the Pareto front of exploitability and risk of war as a step line."""
     across, up = _places(front(entries, ("exploitability", "war"))).T
     order = np.argsort(across)
     axes.step(across[order], up[order], where="post", color=BLUE, lw=1, zorder=1)
@@ -139,10 +139,10 @@ def _inside(axes: Axes, place: NDArray[np.float64]) -> bool:
 def _caption(result: SearchResult, evaluated: str, beyond: int) -> str:
     q = result.question
     text = (
-        f"Frameworks that no other beats in {', '.join(q.names)}; where one seems beaten here it is better in what "
-        f"is not drawn on an axis. Line: the front of the two that are. Budget {q.budget} and as many at random, "
-        f"{len(result.everyone)} frameworks in all, seed {q.seed}."
-        + (f" {beyond} beyond the window." if beyond else "")
+        f"Pareto front for {', '.join(q.names)}. The line is the front for the two axes only; points behind it can be "
+        f"better in another objective. The genetic and random searches each had a budget of {q.budget}; "
+        f"{len(result.everyone)} frameworks were evaluated in all, seed {q.seed}."
+        + (f" Outside the plot: {beyond}." if beyond else "")
         + f" {evaluated}"
         + (f" Interrupted during: {result.interrupted}." if result.interrupted else "")
     )

@@ -1,4 +1,4 @@
-"""What a design leaves behind: the front as CSV, everything as JSON, the proposed framework as a file."""
+"""Export the result of a framework search as CSV and JSON, and the proposed framework as TOML."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ DIGITS = ".10g"
 
 
 def framework_toml(framework: Framework, comment: str) -> str:
-    """A framework as the text of a file that reads back to it."""
+    """Return a framework as the text of a TOML file that starts with `comment`."""
     table = frameworks.to_mapping(framework)
     lines = [f"# {line}" for line in comment.splitlines()]
     lines += [f"{key} = {_inline(table.pop(key))}" for key in ("name", "title", "summary", "binds")]
@@ -51,7 +51,7 @@ def _inline(value: Any) -> str:
 
 
 def front_csv(result: SearchResult) -> str:
-    """One row a framework that was evaluated: its name, its origin, its objectives, whether it is on the front."""
+    """Return a CSV table of all evaluated frameworks, their objectives and whether they are on the Pareto front."""
     own = {each.digest for each in result.front}
     rows = []
     for each in result.everyone:
@@ -64,7 +64,7 @@ def front_csv(result: SearchResult) -> str:
 
 
 def changes_csv(result: SearchResult) -> str:
-    """One row a single change of the plan: its words, its clause, the change of each objective."""
+    """Return a CSV table of single changes to the plan and their effect on each objective."""
     own = result.own.objectives
     rows = [
         [
@@ -87,15 +87,7 @@ def _csv(heads: list[str], rows: list[list[Any]]) -> str:
 
 
 def summary(result: SearchResult, evaluated: str) -> dict[str, Any]:
-    """The design for a script.
-
-    Parameters
-    ----------
-    result
-        The design.
-    evaluated
-        What the objectives are computed from, in a sentence.
-    """
+    """Return the result of a search as JSON-compatible values; `evaluated` describes the evaluation method."""
     q = result.question
     units = settings()["objectives"]
     return {

@@ -1,8 +1,7 @@
-"""NSGA-II of pymoo over the points of a space; the only module that imports pymoo.
+"""Run pymoo's NSGA-II genetic algorithm over the space of frameworks.
 
-Of pymoo's mixed variables, numbers are whole numbers (their place on the grid), choices are one of a list, flags
-are bits. Its own rates of mutation are set by kind of variable and would change every choice in half of the
-children; here each variable is as likely to change.
+Numeric variables are encoded by their index on a grid. pymoo's default mutation rates would change each categorical
+variable in half of the offspring, so all variables are given the same, lower rate.
 """
 
 from __future__ import annotations
@@ -35,18 +34,18 @@ if TYPE_CHECKING:
 
 
 class Genetic:
-    """One search, a generation at a time.
+    """An NSGA-II search that is advanced one generation at a time with `ask` and `tell`.
 
     Parameters
     ----------
     space
-        What is searched.
+        The space of frameworks to search.
     first
         The first generation.
     objectives
-        How many there are.
+        Number of objectives.
     seed
-        0 to 2**64 - 1.
+        Seed of the algorithm.
     """
 
     def __init__(self, space: DesignSpace, first: Sequence[Point], objectives: int, seed: int) -> None:
@@ -67,7 +66,7 @@ class Genetic:
         )
         self._search = NSGA2(
             pop_size=len(first),
-            sampling=Population.new(X=[_placed(space.variables, point) for point in first]),
+            sampling=Population.new(X=[_encode(space.variables, point) for point in first]),
             mating=mating,
             eliminate_duplicates=MixedVariableDuplicateElimination(),
         )
@@ -75,12 +74,12 @@ class Genetic:
         self._asked: Any = None
 
     def ask(self) -> list[Point]:
-        """The points of the next generation."""
+        """Return the candidate points of the next generation."""
         self._asked = self._search.ask()
-        return [_point(self._space, each.X) for each in self._asked]
+        return [_decode(self._space, each.X) for each in self._asked]
 
     def tell(self, objectives: NDArray[np.float64]) -> None:
-        """Enter the objectives of the points from the last `ask`, shape (n, objectives)."""
+        """Report the objective values of the points from the last `ask`, with shape (points, objectives)."""
         Evaluator().eval(StaticProblem(self._problem, F=objectives), self._asked)
         self._search.tell(infills=self._asked)
 
@@ -94,7 +93,7 @@ class _Repaired(Repair):  # type: ignore[misc]
 
     def _do(self, problem: Any, X: Any, **kwargs: Any) -> Any:  # noqa: N803
         for k, each in enumerate(X):
-            X[k] = _placed(self._space.variables, _point(self._space, each))
+            X[k] = _encode(self._space.variables, _decode(self._space, each))
         return X
 
 
@@ -107,15 +106,15 @@ def _vars(variables: Sequence[Variable]) -> dict[str, Any]:
     return {v.name: kinds[v.kind](v) for v in variables}
 
 
-def _placed(variables: Sequence[Variable], point: Mapping[str, Any]) -> dict[str, Any]:
-    """A point as pymoo has it: numbers by their place on the grid."""
+def _encode(variables: Sequence[Variable], point: Mapping[str, Any]) -> dict[str, Any]:
+    """Encode a point for pymoo, replacing each numeric value with its index on the grid."""
     return {
         v.name: v.options.index(point[v.name]) if v.kind == "number" else point[v.name] for v in variables
     }
 
 
-def _point(space: DesignSpace, placed: Mapping[str, Any]) -> Point:
-    """The repaired point of what pymoo has."""
+def _decode(space: DesignSpace, placed: Mapping[str, Any]) -> Point:
+    """Decode pymoo's representation of a candidate into a valid point of the search space."""
     point: Point = {}
     for v in space.variables:
         value = placed[v.name]

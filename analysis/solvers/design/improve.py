@@ -1,4 +1,4 @@
-"""How the plan could be better: each clause alone, the nearest framework that beats it, and under which parameters."""
+"""Find small improvements to the plan: change one clause at a time, and simplify frameworks that dominate it."""
 
 from __future__ import annotations
 
@@ -31,15 +31,13 @@ if TYPE_CHECKING:
     type Floats = NDArray[np.float64]
 
 
-# -- Each clause of the plan changed alone, and the nearest framework that beats the plan ----------
-
 ALONE, STEP = "change", "step"
-"""Origins of evaluations: the table of single changes, and the steps from a better framework back to the plan."""
+"""Labels for evaluations made to test a single change, and to simplify an improvement."""
 
 
 @dataclass(frozen=True)
 class SingleChange:
-    """A single change of the plan and its evaluation."""
+    """A change to one clause of the plan, with the evaluation of the resulting framework."""
 
     change: str
     clause: str
@@ -48,7 +46,7 @@ class SingleChange:
 
 @dataclass(frozen=True)
 class Improvement:
-    """A framework that beats the plan, and the changes that lead there from the plan."""
+    """A framework that dominates the plan, with the changes that turn the plan into it."""
 
     entry: Evaluation
     changes: tuple[FrameworkChange, ...]
@@ -57,10 +55,10 @@ class Improvement:
 def alternatives(
     space: DesignSpace, plan: Mapping[str, Value], without: Sequence[str] = ()
 ) -> list[tuple[str, Point]]:
-    """Each variable of the plan set to other options, alone: neighbours on its grid, every other choice.
+    """Return the points that differ from the plan in one variable, each with that variable's name.
 
-    Points equivalent to the plan or to an earlier one are left out, and those that add one of the
-    measures `without`.
+    Numbers move to adjacent grid values, and choices take every other option. Duplicates are skipped, as are points
+    that add a response measure listed in `without`.
     """
     points: list[tuple[str, Point]] = []
     for variable in space.variables:
@@ -77,12 +75,12 @@ def alternatives(
 
 
 def _measure(name: str) -> str:
-    """The measure that a variable is about."""
+    """Return the response measure that a search variable switches on or off, or an empty string."""
     return name.partition(".measure.")[2]
 
 
 def _others(variable: Variable, now: Value) -> list[Value]:
-    """The options to try; a further tier is left out, since it would have no clauses of its own."""
+    """Return the values to try for one variable. No tier is added, since its clauses would be undefined."""
     place = variable.options.index(now)
     if variable.name == "tiers":
         return list(variable.options[max(0, place - 1) : place])
@@ -98,7 +96,7 @@ def single_changes(
     ear: Callable[[str, int], Callable[[int], Any]],
     without: Sequence[str] = (),
 ) -> list[SingleChange]:
-    """Evaluate each single change of the plan; none adds one of the measures `without`."""
+    """Evaluate and return every one-variable change to the plan that adds no measure listed in `without`."""
     tried = alternatives(space, plan, without)
     step = ear("changes of one clause", len(tried))
     result = []
@@ -117,7 +115,7 @@ def nearest_improvements(
     measured: ObjectiveRange,
     without: Sequence[str] = (),
 ) -> list[Improvement]:
-    """The frameworks that beat the plan, those with the fewest changes first; among these the largest gain.
+    """Return the frameworks that dominate the plan, sorted by fewest changes and then by largest gain.
 
     Those that add one of the measures `without` are left out.
     """
@@ -145,13 +143,7 @@ def shortened(
     measured: ObjectiveRange,
     most: int,
 ) -> Improvement:
-    """The improvement with every change taken back without which the plan is still beaten.
-
-    Parameters
-    ----------
-    most
-        Frameworks that may be tried.
-    """
+    """Return an improvement without the changes that it does not need to beat the plan, in at most `most` trials."""
     mine = matrix([own.objectives], measured.names)[0]
     point, _ = space.encode(improvement.entry.framework)
     tried, again = 0, True
@@ -161,7 +153,7 @@ def shortened(
             if len(improvement.changes) == 1 or tried >= most:
                 return improvement
             trial = reverted(space, point, plan, change)
-            if trial in (point, plan):  # gone with another one
+            if trial in (point, plan):  # already reverted together with another change
                 continue
             tried += 1
             entry = book.evaluate_all([space.decode(trial)], STEP)[0]
@@ -178,17 +170,17 @@ def _beats(objectives: Any, reference: Any, measured: ObjectiveRange) -> bool:
 def proposal(
     own: Evaluation, everyone: Sequence[Evaluation], measured: ObjectiveRange, space: DesignSpace
 ) -> tuple[Evaluation, str]:
-    """The framework to propose, and how it was chosen.
+    """Return the framework to propose and a description of how it was chosen.
 
-    The lowest first objective among those that beat the plan; where none does, the least sum of objectives, each
-    in widths of the box. It lies in `space`.
+    Among the frameworks in `space` that dominate the plan, this is the best in the first objective. If there are none,
+    it is the one with the lowest sum of normalised objectives.
     """
     mine = matrix([own.objectives], measured.names)[0]
     table = measured.scaled(everyone)
     raw = matrix([each.objectives for each in everyone], measured.names)
     others = [k for k, each in enumerate(everyone) if each.digest != own.digest and each.framework.tiers]
     inside = [k for k in others if not space.encode(everyone[k].framework)[1]]
-    # nothing of the space was evaluated where the work was stopped at once: what is shipped, then
+    # After an immediate interruption nothing in the space has been evaluated, so use a built-in framework.
     known = inside or [k for k in others if not DesignSpace(tick=space.tick).encode(everyone[k].framework)[1]]
     above = [k for k in known if _beats(raw[k], mine, measured)]
     if above:
@@ -197,34 +189,28 @@ def proposal(
         return everyone[chosen], f"the lowest {first} of those that beat the plan"
     chosen = min(known, key=lambda k: (float(table[k].sum()), everyone[k].digest))
     return everyone[chosen], (
-        "none of those requested beats the plan: the least sum of objectives, each in widths of the box"
+        "the lowest sum of normalised objectives, since no eligible framework beats the plan"
     )
 
 
-# -- Whether a framework is still better than the plan where the parameters are others -------------
-#
-# Twice: with every uncertain parameter drawn from its range of the evidence (a Latin hypercube), and with draws of
-# the calibrated posterior, which keep to what the fitted patterns allow. The framework and the plan see the same
-# draws.
-
 SCRIPTED = "script."
-"""Begins the keys of what is put into a scenario to show something, and is not uncertain."""
+"""Prefix of the settings for scripted events, which are not uncertain and so are not sampled."""
 RANGES, POSTERIOR = "draws from the ranges of the evidence", "draws of the posterior"
 ALL = "no worse in any"
 
 
 @dataclass(frozen=True)
 class ShareOfDraws:
-    """In how many draws a framework is better than the plan.
+    """The number of sampled parameter sets in which a framework is better than the plan.
 
     Parameters
     ----------
     source
-        What the draws are of.
+        Whether the sets come from the prior ranges or from the posterior.
     name
-        An objective, or `ALL`: no worse in any of those chosen and better in one.
+        An objective, or `ALL` for Pareto dominance in the chosen objectives.
     better, equal, draws
-        How many; equal to the last digit.
+        Numbers of sets in which the framework is better, in which it ties exactly, and in total.
     low, high
         Wilson's interval of better / draws.
     """
@@ -239,21 +225,21 @@ class ShareOfDraws:
 
     @property
     def share(self) -> float:
-        """Share of the draws, 0 to 1."""
+        """The fraction of the parameter sets in which the framework is better than the plan."""
         return self.better / self.draws
 
 
 def parameter_draws(count: int, seed: int, fixed: Mapping[str, Any]) -> dict[str, list[dict[str, Any]]]:
-    """Draws of the parameters for the comparison of frameworks, by source, without scripted events.
+    """Return parameter sets for the robustness check, from the prior ranges and from the posterior.
 
     Parameters
     ----------
     count
-        Draws from the ranges; as many of the posterior, evenly spaced, where it has as many.
+        Number of sets from each source, limited for the posterior by the number of its draws.
     seed
-        Of the draws from the ranges.
+        Seed of the sample from the prior ranges.
     fixed
-        Settings of the user, which stay.
+        The user's settings, whose parameters are not sampled.
     """
     draws_by_source = {
         RANGES: prior_draws(count, seed),
@@ -275,7 +261,7 @@ def shares_of_draws(
     names: Sequence[str],
     step: Callable[[int], Any] = lambda count: None,
 ) -> list[ShareOfDraws]:
-    """In how many draws a framework is better than the plan, by source and objective."""
+    """Count the parameter sets in which a framework is better than the plan, for each source and objective."""
     result = []
     for source, drawn_settings in draws.items():
         if not drawn_settings:

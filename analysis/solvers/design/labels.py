@@ -1,4 +1,4 @@
-"""Names beside the marks of a figure, put where they cover neither each other nor a mark."""
+"""Place labels beside the markers of a scatter plot so that they overlap neither each other nor a marker."""
 
 from __future__ import annotations
 
@@ -19,42 +19,42 @@ if TYPE_CHECKING:
     from numpy.typing import NDArray
 
 RINGS = (9.0, 18.0, 30.0, 44.0, 60.0, 80.0)
-"""Distances in points at which a name is tried, the nearest first."""
+"""Candidate distances between a marker and its label, in points, nearest first."""
 SIDES = 16
-"""Directions that are tried at each distance."""
+"""Number of directions around a marker in which a label is tried."""
 MARK = 5.0
-"""Points from the middle of a mark that are kept free."""
+"""Distance around the centre of a marker that labels should leave clear, in points."""
 FONT = 8
 ALONG, CROSSED = 24, 20.0
-"""Points along a line that are looked at, and what it costs for each of them to run through a name, in pixels."""
+"""Number of points sampled along a leader line, and the penalty for each that falls inside a label."""
 WORSE = 100.0
-"""How much worse it is to cover another name, or to stand outside, than to cover a mark."""
+"""Penalty for overlapping another label or leaving the axes, relative to overlapping a marker."""
 NAMED = "name-"
-"""Begins the id of the group of the SVG that is a name."""
+"""Prefix of a label's element ID in the SVG file."""
 BESIDE = 12.0
-"""Distance in points from which on a thin line leads from the name to its mark."""
+"""Distance in points beyond which a label is joined to its marker by a leader line."""
 
 
 def place_labels(
     figure: Figure, axes: Axes, places: NDArray[np.float64], names: Sequence[str], marks: NDArray[np.float64]
 ) -> list[BboxBase]:
-    """Write names beside their marks.
+    """Label markers greedily, choosing for each label the position with the least overlap.
 
     Parameters
     ----------
     figure, axes
-        With limits set.
+        The figure and its axes, whose limits must already be set.
     places
-        (n, 2): of the marks that are named, in the units of the axes.
+        (n, 2) data coordinates of the markers to label.
     names
-        (n,).
+        The n label texts.
     marks
-        (m, 2): of every mark that a name should not cover.
+        (m, 2) data coordinates of all markers that labels should not cover.
 
     Returns
     -------
     list
-        Where each name stands, in pixels, the lowest mark's first.
+        The labels' bounding boxes in pixels, starting with that of the lowest marker.
     """
     figure.draw_without_rendering()
     half, room = MARK * figure.dpi / 72.0, axes.get_window_extent()
@@ -82,13 +82,13 @@ def place_labels(
 
 
 def _tries() -> list[tuple[float, float]]:
-    """Offsets in points, to the right first."""
+    """Return the candidate offsets of a label from its marker, in points, in order of preference."""
     turns = np.linspace(0.0, 2.0 * np.pi, SIDES, endpoint=False)
     return [(float(r * np.cos(t)), float(r * np.sin(t))) for r in RINGS for t in turns]
 
 
 def _extent(axes: Axes, place: tuple[float, ...], name: str, right: float, up: float) -> BboxBase:
-    """Where a name would stand, in pixels; a line to its mark is not counted."""
+    """Return the bounding box, in pixels, that a label would have at the given offset."""
     label = _written(axes, place, name, right, up)
     box = label.get_window_extent().padded(1.0)
     label.remove()
@@ -114,7 +114,7 @@ def _written(
 
 
 def _line(mark: NDArray[np.float64], box: BboxBase, offset: tuple[float, float]) -> NDArray[np.float64]:
-    """(n, 2): points along the line from a mark to its name, in pixels; none where no line is drawn."""
+    """Return pixel positions along the leader line from a marker to its label; empty if no line is needed."""
     if np.hypot(*offset) <= BESIDE:
         return np.empty((0, 2))
     share = np.array(_end(offset))
@@ -124,7 +124,7 @@ def _line(mark: NDArray[np.float64], box: BboxBase, offset: tuple[float, float])
 
 
 def _end(offset: tuple[float, float]) -> tuple[float, float]:
-    """Where at the name a line ends, as shares of its width and height: the side that is near the mark."""
+    """Return where the leader line meets a label, as fractions of the label's width and height."""
     right, up = offset
     if abs(right) > 1:
         return (0.0 if right > 0 else 1.0, 0.5)
@@ -134,12 +134,12 @@ def _end(offset: tuple[float, float]) -> tuple[float, float]:
 def _others(
     squares: Sequence[BboxBase], marks: NDArray[np.float64], place: tuple[float, ...]
 ) -> list[BboxBase]:
-    """The squares of marks that are elsewhere."""
+    """Return the bounding boxes of all markers except those at `place`."""
     return [square for square, mark in zip(squares, marks, strict=True) if tuple(mark) != place]
 
 
 def _within(points: NDArray[np.float64], box: BboxBase) -> int:
-    """How many points lie in a box."""
+    """Count the points that lie inside a box."""
     x, y = points.T
     return int(np.sum((box.x0 <= x) & (x <= box.x1) & (box.y0 <= y) & (y <= box.y1)))
 
@@ -156,5 +156,5 @@ def _overlap(one: BboxBase, other: BboxBase) -> float:
 
 
 def _outside(box: BboxBase, room: BboxBase) -> float:
-    """Area of the box that is not in the room."""
+    """Return the area of `box` that lies outside `room`."""
     return float(box.width * box.height) - _overlap(box, room)

@@ -1,4 +1,4 @@
-"""The objectives of frameworks, their evaluations, and the Pareto front."""
+"""The objectives of the framework search, and a cache of evaluated frameworks."""
 
 from __future__ import annotations
 
@@ -23,10 +23,8 @@ if TYPE_CHECKING:
     type Floats = NDArray[np.float64]
 
 
-# -- Objectives, each to be minimised ---------------------------------------------------------------
-
 LEAST = 2
-"""Fewest objectives between which there is something to trade."""
+"""Minimum number of objectives in a search."""
 
 
 @dataclass(frozen=True)
@@ -38,9 +36,9 @@ class Objectives:
     exploitability
         Value to the optimal violator, units of utility a year.
     violence
-        Expected violence under it, line-days a year.
+        Expected violence, in line-days per year.
     war
-        Chance of direct war within a year under it, 0 to 1.
+        Probability of direct war within a year.
     cost
         Cost to responders, units of effort a year.
     """
@@ -63,23 +61,23 @@ class Evaluate(Protocol):
     """Evaluates a framework; deterministic, and picklable for use in several processes."""
 
     def __call__(self, framework: Framework, settings: Mapping[str, Any] = ..., /) -> Objectives:
-        """The objectives of a framework, with parameters changed by `settings` (dotted key to value)."""
+        """Return a framework's objective values, with the parameter values in `settings`."""
 
 
 @cache
 def settings() -> Mapping[str, Any]:
-    """How the search is done (``design.toml``)."""
+    """Return the settings of the framework search from ``design.toml``."""
     with (Path(__file__).parent / "design.toml").open("rb") as file:
         return tomllib.load(file)
 
 
 def parse_objectives(text: str | None) -> tuple[str, ...]:
-    """Names of objectives out of a list with commas; all of them where nothing is given.
+    """Parse a comma-separated list of objectives; None selects all of them.
 
     Raises
     ------
     BadInput
-        A name that no objective has, one that is given twice, or fewer than two.
+        If a name is unknown or repeated, or if there are fewer than two.
     """
     if text is None:
         return NAMES
@@ -94,7 +92,7 @@ def parse_objectives(text: str | None) -> tuple[str, ...]:
 
 
 def matrix(objectives: Sequence[Objectives], names: Sequence[str] = NAMES) -> Floats:
-    """(n, k): the named objectives of n frameworks."""
+    """Return objective values as an array with one row per framework and one column per name."""
     rows = [[float(getattr(each, name)) for name in names] for each in objectives]
     return np.array(rows, dtype=np.float64).reshape(len(objectives), len(names))
 
@@ -104,24 +102,22 @@ def format_objective(name: str, value: float) -> str:
     return f"{value:.{settings()['objectives'][name]['digits']}f}"
 
 
-# -- Evaluated frameworks, in order; an interruption loses none -------------------------------------
-
 type Task = tuple[Evaluate, Mapping[str, Any], Mapping[str, Any]]
 type Mapped = Callable[[Callable[[Task], Objectives], Sequence[Task]], Iterable[Objectives]]
-"""Maps a function over tasks in order, here or on several processes."""
+"""A map-like function that runs evaluations in order, in this process or in a pool."""
 NO_SETTINGS: Mapping[str, Any] = {}
 
 
 @dataclass(frozen=True)
 class Evaluation:
-    """An evaluated framework.
+    """A framework together with its objective values.
 
     Parameters
     ----------
     framework, objectives
         The framework and its outcomes.
     digest
-        Of its clauses, names left out.
+        Checksum of its clauses, ignoring names and titles.
     origin
         Stage that first requested it: ``shipped``, ``start``, ``search``, ``random``, ``change`` or ``step``.
     """
@@ -134,7 +130,7 @@ class Evaluation:
 
 @dataclass
 class Evaluations:
-    """Evaluations by digest; each framework is evaluated once.
+    """A cache that evaluates each distinct framework only once.
 
     Parameters
     ----------
@@ -156,9 +152,9 @@ class Evaluations:
     def evaluate_all(
         self, requested: Sequence[Framework], origin: str, step: Callable[[int], Any] = lambda count: None
     ) -> list[Evaluation]:
-        """Evaluate frameworks, unless they are known; returns the evaluations in their order.
+        """Return the evaluations of the given frameworks in order, computing those that are not cached.
 
-        An interruption (KeyboardInterrupt) passes through; what came before it is in `entries`.
+        After a KeyboardInterrupt, the completed evaluations remain in `entries`.
 
         Parameters
         ----------
@@ -185,7 +181,7 @@ class Evaluations:
         draws: Sequence[Mapping[str, Any]],
         step: Callable[[int], Any] = lambda count: None,
     ) -> list[Objectives]:
-        """Objectives of a framework under each of several settings."""
+        """Return a framework's objective values for each of several parameter sets."""
         table, name = frameworks.to_mapping(framework), digest(framework)
         keys = [(name, repr(sorted(settings.items()))) for settings in draws]
         fresh = {k: s for k, s in zip(keys, draws, strict=True) if k not in self.elsewhere}
@@ -198,27 +194,24 @@ class Evaluations:
 
 
 def evaluate_task(task: Task) -> Objectives:
-    """One evaluation; frameworks travel as tables, since their classes cannot be pickled by name."""
+    """Evaluate one framework in a worker, which receives it as a plain mapping."""
     evaluate, table, settings = task
     framework = frameworks.from_mapping(table, "a framework of the search")
     return evaluate(framework, settings) if settings else evaluate(framework)
 
 
-# -- The frameworks that no other beats in every objective, and where others stand to them ---------
-
-
 @dataclass(frozen=True)
 class ObjectiveRange:
-    """Ranges of the objectives, by which differences are scaled.
+    """The best and worst value of each objective, used to normalise the objectives.
 
     Parameters
     ----------
     names
         The objectives.
     ideal
-        (k,): the best value of each among all that was evaluated.
+        (k,): the best value of each objective among all evaluated frameworks.
     worst
-        (k,): the worst among the shipped frameworks, which does not depend on what a search found.
+        (k,): the worst value among the built-in frameworks, which does not depend on the search.
     """
 
     names: tuple[str, ...]
@@ -227,13 +220,13 @@ class ObjectiveRange:
 
     @property
     def width(self) -> Floats:
-        """(k,): from best to worst; 1 where nothing varies."""
+        """The difference between each objective's worst and best value, or 1 if they are equal."""
         wide = self.worst - self.ideal
         width: Floats = np.where(wide > 0, wide, 1.0)
         return width
 
     def scaled(self, entries: Sequence[Evaluation]) -> Floats:
-        """(n, k): objectives, 0 the best and 1 the worst of the shipped."""
+        """Return normalised objectives, for which 0 is the best value found and 1 the worst built-in one."""
         scaled: Floats = (matrix([each.objectives for each in entries], self.names) - self.ideal) / self.width
         return scaled
 
@@ -249,9 +242,9 @@ class Position:
     on_front
         Whether no framework that was evaluated dominates it.
     dominated_by
-        Those of the front that do, by name.
+        Names of the frameworks on the front that dominate it.
     distance
-        To the nearest of these, in widths of the box; 0 on the front.
+        Distance to the nearest of them in normalised objectives; 0 on the front.
     """
 
     entry: Evaluation
@@ -263,25 +256,25 @@ class Position:
 def objective_range(
     names: tuple[str, ...], everyone: Sequence[Evaluation], shipped: Sequence[Evaluation]
 ) -> ObjectiveRange:
-    """Ranges of the objectives over evaluations."""
+    """Return each objective's range, from the best evaluated framework to the worst built-in one."""
     every = matrix([each.objectives for each in everyone], names)
     known = matrix([each.objectives for each in shipped], names)
     return ObjectiveRange(names, every.min(axis=0), known.max(axis=0))
 
 
 def dominates(one: Floats, other: Floats) -> bool:
-    """Whether objectives (k,) are nowhere worse than others, and somewhere better."""
+    """Return whether `one` Pareto-dominates `other`: no worse in any objective, and better in at least one."""
     return bool(np.all(one <= other) and np.any(one < other))
 
 
 def beats(one: Floats, other: Floats, measured: ObjectiveRange, worthwhile: float) -> bool:
-    """Whether objectives (k,) are nowhere worse than others, and somewhere better by a share of the box."""
+    """Return whether `one` dominates `other` and improves a normalised objective by at least `worthwhile`."""
     gained = float(np.max((other - one) / measured.width))
     return dominates(one, other) and gained >= worthwhile
 
 
 def nondominated(table: Floats) -> NDArray[np.bool_]:
-    """(n,): which rows of (n, k) objectives no other row dominates; equal rows do not dominate each other."""
+    """Return a mask of the rows of objective values that no other row Pareto-dominates."""
     no_worse = np.all(table[:, None, :] <= table[None, :, :], axis=2)
     better = np.any(table[:, None, :] < table[None, :, :], axis=2)
     undominated: NDArray[np.bool_] = ~np.any(no_worse & better, axis=0)
@@ -289,14 +282,14 @@ def nondominated(table: Floats) -> NDArray[np.bool_]:
 
 
 def front(entries: Sequence[Evaluation], names: Sequence[str]) -> list[Evaluation]:
-    """The frameworks that no other dominates, the best in the first objective first."""
+    """Return the frameworks on the Pareto front, sorted by the first objective."""
     table = matrix([each.objectives for each in entries], names)
     places = np.flatnonzero(nondominated(table)).tolist()
     return [entries[k] for k in sorted(places, key=lambda k: (*table[k], entries[k].digest))]
 
 
 def position(entry: Evaluation, best: Sequence[Evaluation], measured: ObjectiveRange) -> Position:
-    """Where a framework stands to the front `best`."""
+    """Return which frameworks on the Pareto front `best` dominate a framework, and its distance from them."""
     own = matrix([entry.objectives], measured.names)[0]
     others = matrix([each.objectives for each in best], measured.names)
     above = [k for k in range(len(best)) if dominates(others[k], own)]
@@ -306,9 +299,9 @@ def position(entry: Evaluation, best: Sequence[Evaluation], measured: ObjectiveR
 
 
 def hypervolume(entries: Sequence[Evaluation], measured: ObjectiveRange) -> float:
-    """Share of the box, from ideal to worst, that some framework dominates; 0 to 1.
+    """Return the fraction of the normalised objective space that the frameworks dominate, from 0 to 1.
 
-    Objectives in which the box has no width are left out.
+    Objectives that do not vary are ignored.
     """
     from pymoo.indicators.hv import HV
 

@@ -39,24 +39,24 @@ SHIPPED = "shipped"
 
 @dataclass(frozen=True)
 class Question:
-    """The settings of a search.
+    """The options of a search for better frameworks.
 
     Parameters
     ----------
     names
-        Objectives between which frameworks are chosen.
+        The objectives to minimise.
     counts
-        Numbers of tiers; those of the file where empty.
+        Allowed numbers of tiers; if empty, those in ``space.toml``.
     budget
-        Frameworks for the search, and as many for the random search.
+        Number of frameworks that the genetic search and the random search each evaluate.
     draws
-        Of parameters, for the robustness; 0 for none.
+        Number of parameter sets for the robustness check; 0 skips it.
     seed
-        0 to 2**64 - 1.
+        Seed of the search.
     fixed
-        Settings of the user, which draws of parameters leave alone.
+        The user's settings, which the robustness check does not vary.
     without
-        Measures that no tier may name.
+        Response measures that no tier may use.
     """
 
     names: tuple[str, ...]
@@ -84,38 +84,38 @@ class SearchResult:
 
     @cached_property
     def own(self) -> Evaluation:
-        """The plan."""
+        """The evaluation of the plan, with which other frameworks are compared."""
         return self.book.entries[digest(plan())]
 
     @property
     def everyone(self) -> list[Evaluation]:
-        """All that was evaluated."""
+        """The evaluations of all frameworks tried so far."""
         return list(self.book.entries.values())
 
     @property
     def shipped(self) -> list[Evaluation]:
-        """The shipped frameworks."""
+        """The evaluations of the built-in frameworks."""
         return [each for each in self.everyone if each.origin == SHIPPED]
 
     @property
     def objective_range(self) -> ObjectiveRange:
-        """Ranges of the objectives, by which differences are scaled."""
+        """The best and worst value of each objective, used to normalise the objectives."""
         return objective_range(self.question.names, self.everyone, self.shipped)
 
     @property
     def front(self) -> list[Evaluation]:
-        """The frameworks that no other beats."""
+        """The evaluated frameworks on the Pareto front."""
         return front(self.everyone, self.question.names)
 
     @property
     def positions(self) -> list[Position]:
-        """Where the shipped frameworks stand."""
+        """The position of each built-in framework relative to the Pareto front."""
         best_of_all, measured = self.front, self.objective_range
         return [position(each, best_of_all, measured) for each in self.shipped]
 
     @property
     def volumes(self) -> dict[str, float]:
-        """Share of the box that each search dominates."""
+        """The normalised hypervolumes reached by the genetic search and by the random search."""
         runs = {"search": self.search, "random": self.random}
         return {name: hypervolume(run.entries(self.book), self.objective_range) for name, run in runs.items()}
 
@@ -126,19 +126,19 @@ class SearchResult:
 
     @property
     def proposed(self) -> Framework:
-        """The framework to propose, its values as assumptions with their source."""
+        """The proposed framework, with this search cited as the source of its clauses."""
         full, q = DesignSpace(tick=self.space.tick), self.question
         point, _ = full.encode(self.best[0].framework)
         return full.decode(point, f"{FOUND_BY}, seed {q.seed}, budget {q.budget}")
 
     @property
     def left_out(self) -> dict[str, str]:
-        """Shipped frameworks that the search cannot express, and why."""
+        """The built-in frameworks that the search space cannot represent, each with the reason."""
         return seeds(DesignSpace(tick=self.space.tick))[1]
 
 
 def search_frameworks(question: Question, book: Evaluations, ear: StartProgress) -> SearchResult:
-    """Evaluate the shipped frameworks, search for better ones, and improve the plan; may be interrupted.
+    """Search for frameworks that improve on the plan, and return the result, which is partial if interrupted.
 
     Parameters
     ----------
@@ -152,10 +152,10 @@ def search_frameworks(question: Question, book: Evaluations, ear: StartProgress)
     Raises
     ------
     KeyboardInterrupt
-        If interrupted before the shipped frameworks are evaluated: there are no results yet.
+        If interrupted before the built-in frameworks are evaluated: there are no results yet.
     """
     known = [frameworks.load(name) for name in frameworks.shipped()]
-    book.evaluate_all(known, SHIPPED, ear("shipped frameworks", len(known)))
+    book.evaluate_all(known, SHIPPED, ear("built-in frameworks", len(known)))
     result = SearchResult(question, book, DesignSpace(question.counts, without=question.without))
     stages = {"search": _search, "changes of the plan": _changes, "robustness": _robustness}
     for name, stage in stages.items():
@@ -184,7 +184,7 @@ def _changes(result: SearchResult, ear: StartProgress) -> None:
         : int(limits["candidates"])
     ]
     for each in near:
-        result.improvement = result.improvement or each  # what there is when the work is stopped
+        result.improvement = result.improvement or each  # kept in case of an interruption
         less = shortened(full, point, result.own, each, result.book, measured, int(limits["steps"]))
         if len(less.changes) < len(result.improvement.changes):
             result.improvement = less

@@ -40,6 +40,10 @@ class DesignResult(Result):
         Every evaluated framework, the Pareto front, and the changes to the plan that were tried.
     evaluation : ExactEvaluation or SimulatedEvaluation
         How the frameworks were evaluated.
+
+    See Also
+    --------
+    ceasefire.design : Runs the search, with an example.
     """
 
     search: SearchResult
@@ -53,8 +57,13 @@ class DesignResult(Result):
     def summary(self) -> pd.DataFrame:
         """Return one row for each objective of the search; lower values are better.
 
-        `plan` and `proposed` are the objective's values at fixed parameters. The proposed framework is `better_in` so
-        many of the calibrated parameter `sets` that were tried.
+        ``plan`` and ``proposed`` are the objective's values at fixed parameters. ``better_in`` counts the calibrated
+        parameter sets, out of ``sets``, in which the proposed framework is better.
+
+        Returns
+        -------
+        pandas.DataFrame
+            The columns ``objective``, ``plan``, ``proposed``, ``better_in`` and ``sets``.
         """
         search = self.search
         shares = {each.name: each for each in search.robustness.get("best", ()) if each.source == POSTERIOR}
@@ -69,7 +78,13 @@ class DesignResult(Result):
         return pd.DataFrame(rows, columns=["objective", "plan", "proposed", "better_in", "sets"])
 
     def answer(self) -> Answer:
-        """Return the proposed framework's objectives beside those of the plan."""
+        """Return the proposed framework's objectives beside those of the plan.
+
+        Returns
+        -------
+        Answer
+            The question, sentences, table and notes that ``print(result)`` shows.
+        """
         search, table = self.search, self.summary()
         checked = bool(table["sets"].any())
         heads = ["Objective\n(lower is better)", "The plan", "Proposed", "Change"]
@@ -107,7 +122,18 @@ class DesignResult(Result):
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot two objectives of every evaluated framework, marking the plan and the proposal; return the axes."""
+        """Plot two objectives of every evaluated framework, marking the plan and the proposal; return the axes.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. By default a new figure is created.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
         from analysis.figures.frame import BLUE, GREEN, GREY
         from analysis.figures.result_axes import finish
 
@@ -136,15 +162,38 @@ class DesignResult(Result):
         return finish(axes, self._finding(), f"{_label(across)}. {legend}")
 
     def details(self) -> str:
-        """Return the full report: the front, the built-in frameworks, single changes and the proposal's clauses."""
+        """Return the full report: the front, the built-in frameworks, single changes and the proposal's clauses.
+
+        Returns
+        -------
+        str
+            The report that ``ceasefire design`` prints with ``--all``.
+        """
         return as_text(self.search, self.evaluation.describe())
 
     def as_json(self) -> dict[str, Any]:
-        """Return the whole result as plain values."""
+        """Return the whole result as plain values.
+
+        Returns
+        -------
+        dict
+            The data that ``ceasefire design`` prints with ``--format json``.
+        """
         return files.summary(self.search, self.evaluation.describe())
 
     def save(self, folder: str | Path) -> None:
-        """Write ``front.csv``, ``changes.csv``, ``design.json``, ``best.toml`` and ``figures/`` into `folder`."""
+        """Write ``front.csv``, ``changes.csv``, ``design.json``, ``best.toml`` and ``figures/`` into `folder`.
+
+        Parameters
+        ----------
+        folder : str or path
+            The folder, which is created if necessary. Files with the same names are overwritten.
+
+        Raises
+        ------
+        OSError
+            If the folder cannot be written.
+        """
         from analysis.solvers.design import figure
 
         search, evaluated, folder = self.search, self.evaluation.describe(), Path(folder)

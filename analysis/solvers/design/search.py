@@ -1,8 +1,8 @@
-"""The search: NSGA-II over mixed variables, and a random search of the same budget that it has to beat.
+"""Search the space of frameworks with NSGA-II, and with a random search of the same budget as a benchmark.
 
-NSGA-II is Deb, Pratap, Agarwal and Meyarivan (2002), IEEE Transactions on Evolutionary Computation 6: 182-197, in
-the implementation of pymoo. Both searches begin with the same first generation, and a framework that either has
-seen before costs it nothing. The same seed gives the same frameworks, whatever the number of processes.
+NSGA-II is described by Deb, Pratap, Agarwal and Meyarivan (2002), IEEE Transactions on Evolutionary Computation 6:
+182-197. Both searches start from the same first generation, and revisiting a framework does not use up budget. The
+result depends on the seed but not on the number of processes.
 """
 
 from __future__ import annotations
@@ -19,36 +19,35 @@ from environment import frameworks
 from environment.errors import BadInput
 
 SEARCH, RANDOM = 0, 1
-"""Second word of the seed, which keeps the random numbers of the two searches apart."""
+"""Stream identifiers that give the genetic and the random search independent random numbers."""
 
 
 class StartProgress(Protocol):
     """Starts reporting the progress of a stage."""
 
     def __call__(self, what: str, total: int) -> Callable[[int], Any]:
-        """Begin a stage; returns a function to call with the number of steps done since its last call."""
+        """Start a stage of `total` steps and return a function that advances it by a number of steps."""
 
 
 @dataclass
 class SearchRun:
-    """Frameworks that a search requested, each once, in order; filled during the search."""
+    """The digests of the distinct frameworks that one search has tried, in order."""
 
     name: str
     digests: list[str] = field(default_factory=list)
 
     def entries(self, book: Evaluations) -> list[Evaluation]:
-        """The evaluations of this search that ended."""
+        """Return this search's completed evaluations."""
         return [book.entries[name] for name in self.digests if name in book.entries]
 
 
 def seeds(space: DesignSpace) -> tuple[list[Point], dict[str, str]]:
-    """The shipped frameworks as points, and why the others are none.
+    """Encode the built-in frameworks as starting points for the search.
 
     Returns
     -------
     tuple
-        Points to begin with; for each shipped framework that cannot be expressed, the clauses that the search
-        does not change, by name.
+        The points, and the reason why each remaining built-in framework cannot be represented.
     """
     points, left_out = [], {}
     for name in frameworks.shipped():
@@ -65,7 +64,7 @@ def seeds(space: DesignSpace) -> tuple[list[Point], dict[str, str]]:
 
 
 def first_generation(space: DesignSpace, budget: int, seed: int) -> list[Point]:
-    """The first generation: the shipped frameworks that can be expressed, then random ones, no two the same."""
+    """Return the initial population: the built-in frameworks, filled up with distinct random points."""
     size = min(int(settings()["search"]["population"]), budget)
     rng = np.random.default_rng([seed, SEARCH])
     points: list[Point] = []
@@ -89,7 +88,7 @@ def evaluate_points(
     book: Evaluations,
     step: Callable[[int], Any],
 ) -> list[Evaluation]:
-    """Evaluate points for a search until its budget is spent; the entries of those that were within it."""
+    """Evaluate points until the search's budget is spent, and return their evaluations."""
     affordable = []
     for framework in map(space.decode, points):
         name = digest(framework)
@@ -106,14 +105,14 @@ def evaluate_points(
 def random_search(
     run: SearchRun, space: DesignSpace, budget: int, seed: int, book: Evaluations, step: Callable[[int], Any]
 ) -> None:
-    """Points drawn at random until the budget is spent, after the same first generation.
+    """Evaluate the initial population and then random points until the budget is spent.
 
     Parameters
     ----------
     run
-        It is filled.
+        Receives the digests of the frameworks that are tried.
     space, budget, seed
-        What is searched, with how many frameworks, and from which random numbers.
+        The search space, the number of frameworks to evaluate, and the seed.
     book
         Stores the evaluations.
     step
@@ -136,14 +135,14 @@ def evolve(
     step: Callable[[int], Any],
     names: Sequence[str] = NAMES,
 ) -> None:
-    """NSGA-II until the budget is spent, or nothing new has come for long.
+    """Run NSGA-II until the budget is spent or it stops producing new frameworks.
 
     Parameters
     ----------
     run, space, budget, seed, book, step
         As `random_search`.
     names
-        Objectives between which it trades.
+        The objectives to minimise.
     """
     from analysis.solvers.design.genetic import Genetic
 

@@ -1,7 +1,6 @@
-"""The space of frameworks that is searched: variables, points that are put right, and the frameworks that they are.
+"""The search space of frameworks, and the conversion between its points and `Framework` objects.
 
-Every point is repaired before it becomes a framework (`repaired`), so that each is valid and no two points of one
-form say the same thing.
+Every point is repaired before it is converted, so that each framework is valid and equivalent points are equal.
 """
 
 from __future__ import annotations
@@ -24,33 +23,31 @@ if TYPE_CHECKING:
     import numpy as np
 
 
-# -- Variables as data (``space.toml``): the options of each clause, with their source --
-
 type Value = float | str | bool
 type Point = dict[str, Value]
-"""A framework as the search knows it: a value by name of variable."""
+"""A candidate framework, encoded as a value for each search variable."""
 
-DIGITS = 10  # places after which a grid's numbers are rounded: steps of .1 add up to .30000000000000004
+DIGITS = 10  # decimals kept in grid values, to remove floating-point error
 
 
 @dataclass(frozen=True)
 class Variable:
-    """One thing that the search may change.
+    """A clause of a framework that the search may change, with its allowed values.
 
     Parameters
     ----------
     name
-        In a point: ``scope``, ``tier_2.opens``, ``tier_2.measure.sanctions``.
+        Its key in a point, such as ``scope`` or ``tier_2.measure.sanctions``.
     kind
         ``number`` (its options are in order), ``choice`` or ``flag``.
     options
         Every value it can have.
     default
-        What it is where it has no effect.
+        The value that it takes when it has no effect.
     unit, status, source, meaning
-        Where it comes from, and what it is.
+        Its documentation.
     words
-        How a sentence about a change names it.
+        Its label in descriptions of changes.
     """
 
     name: str
@@ -66,7 +63,7 @@ class Variable:
 
 @dataclass(frozen=True)
 class CalledStates:
-    """Who is called by one option of `called`: states, who leads, its measures, what it is without the US."""
+    """A group of states that a tier can ask to respond, with its leader and the measures available to it."""
 
     states: tuple[str, ...]
     lead: str
@@ -79,14 +76,14 @@ class CalledStates:
 
 @cache
 def data() -> Mapping[str, Any]:
-    """The file ``space.toml``."""
+    """Return the definition of the search space from ``space.toml``."""
     with (Path(__file__).parent / "space.toml").open("rb") as file:
         return tomllib.load(file)
 
 
 @cache
 def called_options() -> Mapping[str, CalledStates]:
-    """Who can be called, by option."""
+    """Return the groups of states that a tier can ask to respond, keyed by name."""
     own = data()["measures"]
     spectrum = tuple(load_measures())
     options = {}
@@ -106,22 +103,22 @@ def called_options() -> Mapping[str, CalledStates]:
 
 @cache
 def measures() -> tuple[str, ...]:
-    """Every measure that some tier could name, in the order of the spectrum."""
+    """Return all response measures that the search can assign to a tier, from mildest to harshest."""
     taken = {measure for each in called_options().values() for measure in each.measures}
     return tuple(measure for measure in load_measures() if measure in taken)
 
 
 def variables(tick: float, counts: Sequence[int] = (), without: Sequence[str] = ()) -> tuple[Variable, ...]:
-    """The variables of a search, the general ones first.
+    """Return the search variables: those of the whole framework first, then those of each tier.
 
     Parameters
     ----------
     tick
-        Hours of which all hours are whole multiples.
+        Grid spacing of all durations, in hours.
     counts
-        Numbers of tiers that a framework may have; those of the file by default.
+        Allowed numbers of tiers; by default those in ``space.toml``.
     without
-        Measures that no tier may name.
+        Response measures that no tier may use.
     """
     general = [_variable(name, table, tick) for name, table in data()["general"].items()]
     if counts:
@@ -160,9 +157,6 @@ def _options(table: Mapping[str, Any], tick: float) -> tuple[Value, ...]:
     return tuple(round(start + k * step, DIGITS) for k in range(count + 1))
 
 
-# -- Points put right: what does not go together is changed, what has no effect is set to its default --
-
-
 def repaired(point: Mapping[str, Value], by_name: Mapping[str, Variable]) -> Point:
     """Repair a point so that its framework is valid; equivalent points become equal.
 
@@ -176,13 +170,13 @@ def repaired(point: Mapping[str, Value], by_name: Mapping[str, Variable]) -> Poi
     Returns
     -------
     dict
-        The point with its tiers in order of opening, deadlines that do not run backwards, measures that those
-        called can take, no call to the United States where it takes no part, and defaults where a value has no
-        effect. Repairing twice changes nothing.
+        A point whose tiers and deadlines are in chronological order, whose measures are available to the states
+        asked, and which asks the United States only if it takes part. Irrelevant variables have their defaults.
+        Repairing it again changes nothing.
     """
     fit: Point = dict(point)
     count = int(fit["tiers"])
-    tiers = [_alone(_part(fit, tier), bool(fit["us"]), by_name) for tier in TIER_KEYS[:count]]
+    tiers = [_repair_tier(_part(fit, tier), bool(fit["us"]), by_name) for tier in TIER_KEYS[:count]]
     tiers.sort(key=lambda part: (float(part["opens"]), float(part["opens"]) + float(part["length"])))
     due = 0.0
     for tier, part in zip(TIER_KEYS, tiers, strict=False):
@@ -197,12 +191,12 @@ def repaired(point: Mapping[str, Value], by_name: Mapping[str, Variable]) -> Poi
 
 
 def _part(point: Mapping[str, Value], tier: str) -> Point:
-    """The variables of one tier without its number."""
+    """Return one tier's variables from a point, without the tier's prefix in their names."""
     return {name.partition(".")[2]: value for name, value in point.items() if name.startswith(f"{tier}.")}
 
 
-def _alone(part: Point, us: bool, by_name: Mapping[str, Variable]) -> Point:
-    """One tier put right by itself."""
+def _repair_tier(part: Point, us: bool, by_name: Mapping[str, Variable]) -> Point:
+    """Return one tier's variables, made consistent with the states that the tier asks to respond."""
     fit = dict(part)
     if not us:
         fit["called"] = called_options()[str(fit["called"])].without_us
@@ -215,25 +209,23 @@ def _alone(part: Point, us: bool, by_name: Mapping[str, Variable]) -> Point:
     for name in known:
         fit[f"measure.{name}"] = bool(fit[f"measure.{name}"]) and name in who.measures
     if not any(fit[f"measure.{name}"] for name in known):
-        fit[f"measure.{who.measures[0]}"] = True  # a tier names a measure; the mildest
+        fit[f"measure.{who.measures[0]}"] = True  # every tier needs a measure, so use the mildest
     return fit
 
 
-# -- Points as frameworks, and the way back --------------------------------------------------------
-
 FOUND_BY = "found by ceasefire design"
 UNORDERED = (".called", ".measures.Russia", ".measures.Ukraine", "binds")
-"""Lists whose order has no meaning."""
+"""Suffixes of the framework keys whose values are unordered lists."""
 TITLE = "Found by the search"
 
 
 def plan() -> Framework:
-    """The agreed plan, with which all frameworks are compared."""
+    """Return the plan (``multi-tier``), the framework with which all candidates are compared."""
     return frameworks.load(data()["plan"]["framework"])
 
 
 def plain_values(framework: Framework) -> dict[str, Any]:
-    """Values of a framework by dotted key; lists whose order has no meaning are sorted."""
+    """Return a framework's values by dotted key, with unordered lists sorted."""
     values = {}
     for key, leaf in frameworks.leaves(framework).items():
         value = leaf.value
@@ -244,23 +236,23 @@ def plain_values(framework: Framework) -> dict[str, Any]:
 
 
 def digest(framework: Framework) -> str:
-    """SHA-256 of the values of a framework, its names left out."""
+    """Return the SHA-256 checksum of a framework's clauses, ignoring names and titles."""
     text = json.dumps(plain_values(framework), sort_keys=True, separators=(",", ":"))
     return hashlib.sha256(text.encode()).hexdigest()
 
 
 @dataclass(frozen=True)
 class DesignSpace:
-    """What may be searched.
+    """The set of frameworks that the search may propose.
 
     Parameters
     ----------
     counts
-        Numbers of tiers that a framework may have; those of the file where empty.
+        Allowed numbers of tiers; if empty, those in ``space.toml``.
     tick
-        Hours of which all hours are whole multiples; those of the file by default.
+        Grid spacing of all durations, in hours.
     without
-        Measures that no tier may name.
+        Response measures that no tier may use.
     """
 
     counts: tuple[int, ...] = ()
@@ -269,25 +261,25 @@ class DesignSpace:
 
     @cached_property
     def variables(self) -> tuple[Variable, ...]:
-        """What may be changed."""
+        """The clauses that the search may change, with their allowed values."""
         return variables(self.tick, self.counts, self.without)
 
     @cached_property
     def by_name(self) -> Mapping[str, Variable]:
-        """The variables by name."""
+        """The search variables, keyed by name."""
         return {variable.name: variable for variable in self.variables}
 
     @cached_property
     def base(self) -> Mapping[str, Any]:
-        """The plan's file, of which the clauses that are not searched are taken."""
+        """The plan as a mapping, which supplies the clauses that the search does not change."""
         return frameworks.to_mapping(plan())
 
     def repaired(self, point: Mapping[str, Value]) -> Point:
-        """The point with inconsistent values repaired."""
+        """Return a copy of a point with inconsistent values corrected."""
         return repaired(point, self.by_name)
 
     def sample(self, rng: np.random.Generator) -> Point:
-        """A point drawn at random, repaired: every option as likely, a measure with the chance of the file."""
+        """Return a random valid point; options are uniform, and each measure is included with a fixed probability."""
         chance = float(data()["measure"]["chance"])
         point: Point = {}
         for variable in self.variables:
@@ -299,14 +291,14 @@ class DesignSpace:
         return self.repaired(point)
 
     def decode(self, point: Mapping[str, Value], source: str = FOUND_BY) -> Framework:
-        """The framework that a point is.
+        """Convert a point of the search space to a framework.
 
         Parameters
         ----------
         point
             A value for every variable; it is repaired first.
         source
-            Where the values of searched clauses come from, as written into the file.
+            Text to record as the source of the searched clauses.
         """
         fit = self.repaired(point)
         table = {key: part for key, part in self.base.items() if key not in TIER_KEYS}
@@ -321,17 +313,15 @@ class DesignSpace:
         return framework.model_copy(update={"name": f"found-{digest(framework)[:8]}"})
 
     def encode(self, framework: Framework) -> tuple[Point, list[str]]:
-        """The point nearest to a framework, and the clauses (dotted keys) in which the two differ.
-
-        A framework can be expressed where there is no such clause. One without tiers has no point.
+        """Return the point nearest to a framework, and the keys of the clauses that the point cannot represent.
 
         Raises
         ------
         BadInput
-            No tiers.
+            If the framework has no tiers.
         """
         if not framework.tiers:
-            raise BadInput("framework", framework.name, "a framework with tiers: only such are searched")
+            raise BadInput("framework", framework.name, "a framework with at least one tier")
         values = {key: leaf.value for key, leaf in frameworks.leaves(framework).items()}
         point: Point = {variable.name: variable.default for variable in self.variables}
         point["tiers"] = _near(self.by_name["tiers"], len(framework.tiers))
@@ -345,12 +335,12 @@ class DesignSpace:
         return point, [key for key in frameworks.schema() if decoded.get(key) != original.get(key)]
 
     def differing(self, one: Mapping[str, Value], other: Mapping[str, Value]) -> list[str]:
-        """Names of the variables in which two repaired points differ."""
+        """Return the names of the variables in which two repaired points differ."""
         return [v.name for v in self.variables if one[v.name] != other[v.name]]
 
 
 def _near(variable: Variable, value: Any) -> Value:
-    """The option that is the value, or the nearest one; the default where nothing is near."""
+    """Return a variable's allowed value that is nearest to `value`, or its default if none is comparable."""
     if value in variable.options:
         return variable.options[variable.options.index(value)]
     if variable.kind == "number" and isinstance(value, int | float):
@@ -375,7 +365,7 @@ def _tier_point(by_name: Mapping[str, Variable], tier: str, values: Mapping[str,
 
 
 def _tier(tier: str, fit: Point, tick: float, source: str) -> dict[str, Any]:
-    """The table of one tier."""
+    """Return the framework table of one tier of a point."""
     who = called_options()[str(fit[f"{tier}.called"])]
     opens, length = float(fit[f"{tier}.opens"]), float(fit[f"{tier}.length"])
     due = opens + length
@@ -402,7 +392,7 @@ def _tier(tier: str, fit: Point, tick: float, source: str) -> dict[str, Any]:
 
 
 def _named(tier: dict[str, Any], own: Mapping[str, Any] | None) -> dict[str, Any]:
-    """The tier with the plan's order of measures where these are the same, and its name where everything is."""
+    """Give a generated tier the plan's order of measures and its name, as far as it matches the plan's tier."""
     if own is None:
         return tier
     planned, searched = (each["measures"]["Russia"]["value"] for each in (own, tier))
@@ -424,16 +414,16 @@ def _summary(fit: Mapping[str, Value]) -> str:
     for tier in TIER_KEYS[: int(fit["tiers"])]:
         due = float(fit[f"{tier}.opens"]) + float(fit[f"{tier}.length"])
         parts.append(f"{called_options()[str(fit[f'{tier}.called'])].words} by {due:g} h")
-    return f"A framework that was searched for, of {len(parts)} tier{'s' * (len(parts) > 1)}: {'; '.join(parts)}."
+    return f"A framework found by search, with {len(parts)} tier{'s' * (len(parts) > 1)}: {'; '.join(parts)}."
 
 
 def parse_excluded(text: str | None) -> tuple[str, ...]:
-    """Names of measures out of a list with commas.
+    """Parse a comma-separated list of response measures to exclude from the search.
 
     Raises
     ------
     BadInput
-        What is no measure, or the mildest, which a tier falls back on.
+        If a name is unknown or is the mildest measure, which every tier needs as a fallback.
     """
     names = [part.strip() for part in (text or "").split(",") if part.strip()]
     allowed = measures()[1:]

@@ -16,7 +16,7 @@ ADDS, LEAVES = " adds ", " leaves out "
 
 @dataclass(frozen=True)
 class FrameworkChange:
-    """A difference: its variables, its clause, and its description."""
+    """One difference between two frameworks: the variables involved, their clause and a description."""
 
     names: tuple[str, ...]
     clause: str
@@ -26,7 +26,7 @@ class FrameworkChange:
 def changes(
     space: DesignSpace, before: Mapping[str, Value], after: Mapping[str, Value]
 ) -> list[FrameworkChange]:
-    """Differences between two repaired points; tiers that only one of them has are one change."""
+    """Return the differences between two points; added or removed tiers count as a single change."""
     differing = space.differing(before, after)
     first, second = int(before["tiers"]), int(after["tiers"])
     common = TIER_KEYS[: min(first, second)]
@@ -45,7 +45,7 @@ def changes(
 
 
 def describe_changes(differences: Sequence[FrameworkChange]) -> str:
-    """Changes as one text; measures of a tier together."""
+    """Join the descriptions of changes into one text, grouping the measures of each tier."""
     parts: dict[str, list[str]] = {}
     for change in differences:
         verb = next((v for v in (ADDS, LEAVES) if v in change.description), "")
@@ -57,14 +57,14 @@ def describe_changes(differences: Sequence[FrameworkChange]) -> str:
 def reverted(
     space: DesignSpace, point: Mapping[str, Value], plan: Mapping[str, Value], change: FrameworkChange
 ) -> Point:
-    """The point with one change taken back."""
+    """Return a point with one change undone, by restoring the plan's values."""
     return space.repaired({**point, **{name: plan[name] for name in change.names}})
 
 
 def changed_clauses(plan: Framework, other: Framework) -> list[tuple[str, str, str]]:
-    """Changed clauses: id, sentence of the plan, sentence of the other framework (empty if it has no such clause).
+    """Return the ID of each clause that differs between two frameworks, with its text in both.
 
-    A tier that is only named otherwise is no change.
+    A missing clause has an empty text. Renaming a tier does not count as a change.
     """
     ours, others = dict(clauses(plan)), dict(clauses(other))
     one, two = plain_values(plan), plain_values(other)
@@ -74,12 +74,14 @@ def changed_clauses(plan: Framework, other: Framework) -> list[tuple[str, str, s
 
 
 def gains(names: Sequence[str], before: object, after: object, short: Mapping[str, str]) -> str:
-    """Describe the objectives before and after."""
+    """Return a text that gives each objective's value before and after a change."""
     parts = []
     for name in names:
         old, new = getattr(before, name), getattr(after, name)
         moved = f" ({100 * (new - old) / abs(old):+.0f}%)" if old else ""
-        parts.append(f"{short[name]} {format_objective(name, old)} to {format_objective(name, new)}{moved}")
+        parts.append(
+            f"{short[name]} from {format_objective(name, old)} to {format_objective(name, new)}{moved}"
+        )
     return ", ".join(parts)
 
 
@@ -95,7 +97,7 @@ def _general(
 def _tier(
     space: DesignSpace, tier: str, before: Mapping[str, Value], after: Mapping[str, Value]
 ) -> list[FrameworkChange]:
-    """The changes within a tier that both have; its hours are one change."""
+    """Return the changes within a tier that both points have; its opening time and deadline count as one."""
     where, result = tier.replace("_", " "), []
     hours = tuple(f"{tier}.{name}" for name in ("opens", "length"))
     moved = [name for name in hours if before[name] != after[name]]
@@ -138,7 +140,7 @@ def _ends(point: Mapping[str, Value], tier: str) -> tuple[float, float]:
 def _tier_count(
     names: Sequence[str], before: Mapping[str, Value], after: Mapping[str, Value]
 ) -> FrameworkChange:
-    """Tiers that only one of the two has."""
+    """Return the change that describes the tiers added or removed between two points."""
     first, second = int(before["tiers"]), int(after["tiers"])
     tiers = TIER_KEYS[min(first, second) : max(first, second)]
     named = listed([tier.replace("_", " ") for tier in tiers])

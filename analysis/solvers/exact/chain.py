@@ -1,7 +1,8 @@
-"""The decision problem of one case: its states, their transitions in a tick, and those of each decision.
+"""States and transitions of the violator's Markov decision process within one case.
 
-A unit is what one case covers: a sector, or the whole line of a reduced scenario. Chances that depend on the slow
-state (who answers a call) are filled in later: a branch lists its calls.
+A *unit* is the area that one case covers: a sector, or the whole line of a reduced scenario. A *tick* is one day.
+Whether states respond depends on US stance and fatigue, so a transition only lists its requests for a response
+(*calls*), and their probabilities are multiplied in later.
 """
 
 from __future__ import annotations
@@ -28,28 +29,28 @@ from environment.state import ATTACK, CONFIRMED, DROPPED, FREE, SEEN, VERIFYING,
 
 
 class SectorState(NamedTuple):
-    """State of a sector: the violation in it, and its incident in the evidence ledger."""
+    """The state of a sector: its current violation and what the monitors have recorded about it."""
 
     level: int = 0
-    attack: int = 0  # ticks since the expanded attack began
-    breach: int = 0  # ticks since a level was reached that is material
-    status: int = FREE  # of its incident in the ledger
-    active: bool = False  # according to the ledger
-    left: int = 0  # further attempts at verification
+    attack: int = 0  # ticks since the major attack began
+    breach: int = 0  # ticks since the violation became severe enough to be a breach
+    status: int = FREE  # status of the incident in the evidence record
+    active: bool = False  # whether the evidence record shows it as ongoing
+    left: int = 0  # remaining attempts at verification
     known: int = 0  # ticks since the breach under verification began
 
 
 class TierState(NamedTuple):
-    """State of a tier of an open case."""
+    """The progress of one tier's response to a confirmed breach."""
 
     stage: int = WAITING
-    left: int = 0  # ticks until what was called arrives
+    left: int = 0  # ticks until the response arrives
     outcome: int = 0
-    withheld: bool = False  # local action that is not needed
+    withheld: bool = False  # whether local action is withheld because the violation has stopped
 
 
 class CaseState(NamedTuple):
-    """State of an open case."""
+    """The state of the response to a confirmed breach: its clock, its tiers and the countdown to closing it."""
 
     clock: int
     tiers: tuple[TierState, ...]
@@ -57,34 +58,34 @@ class CaseState(NamedTuple):
 
 
 class UnitState(NamedTuple):
-    """State of a unit between two instants."""
+    """The state of the sectors that share a case, together with that case if it is open."""
 
     sectors: tuple[SectorState, ...]
     case: CaseState | None = None
 
     @property
     def active(self) -> int:
-        """Sector with a violation, -1 where there is none."""
+        """The index of the sector with an ongoing violation, or -1 if there is none."""
         return next((i for i, sector in enumerate(self.sectors) if sector.level), -1)
 
 
 class Review(NamedTuple):
-    """State in which the violator reviews its violation, with the tiers delivered at this instant."""
+    """A state in which the violator decides whether to continue, with the tiers that have just responded."""
 
     state: UnitState
     fresh: tuple[int, ...] = ()
 
 
 class Branch[T](NamedTuple):
-    """A transition with its chance."""
+    """One transition of the decision process, with its probability, rewards and next state."""
 
     chance: float
     before: tuple[
         tuple[int, int, int], ...
     ]  # calls (tier, level, outcome) before deliveries that raise fatigue
     wears: int  # number of these deliveries
-    after: tuple[tuple[int, int, int], ...]  # calls after it
-    utility: float  # to the violator, what a direct war pays included
+    after: tuple[tuple[int, int, int], ...]  # calls after these deliveries
+    utility: float  # the violator's reward, including the expected payoff of direct war
     survives: float  # chance that no direct war breaks out
     cost: float  # to responders, units of effort
     to: T
@@ -95,14 +96,14 @@ HIGHEST = 5
 
 
 class Unit:
-    """The transitions of a unit.
+    """The transition model for the sectors that share one case.
 
     Parameters
     ----------
     world
         A reduced scenario.
     places
-        Sectors of the line that it covers.
+        Indices of the sectors that it covers.
     """
 
     def __init__(self, world: World, places: tuple[int, ...]) -> None:
@@ -121,14 +122,12 @@ class Unit:
         least, _ = self.world.delay(tier, self.tiers.called[RUSSIA][tier][0])
         return int(lasting(least, self.world.tick)) // self.world.tick
 
-    # -- quantities of a state ---------------------------------------------------------------------
-
     def material(self, level: int) -> bool:
-        """Whether a level is a breach by itself (R10)."""
+        """Return whether a violation at this level is severe enough to count as a breach (R10)."""
         return bool(level > 0 and is_material(self.world.level["severity"][level], self.world.materiality))
 
     def denial(self, state: UnitState, level: int) -> float:
-        """Hazard of halting that measures in force add against a level, per hour at resistance 1."""
+        """Return the hourly rate at which active responses halt a violation, before dividing by its resistance."""
         world = self.world
         total = world.p.tripwire_denial if world.on_line else 0.0
         defended = level >= ATTACK and self.defends
@@ -148,7 +147,7 @@ class Unit:
         return float(total)
 
     def halts(self, state: UnitState, i: int) -> float:
-        """Chance that the violation in a sector is halted within a tick (R17)."""
+        """Return the probability that the violation in sector `i` is halted within a day (R17)."""
         world, level = self.world, state.sectors[i].level
         rate = halting_rate(
             world.p.halting_by_ukraine,
@@ -159,12 +158,12 @@ class Unit:
         return -math.expm1(-rate * TICK_HOURS)
 
     def detects(self, i: int, level: int) -> float:
-        """Chance that an unknown violation is seen within a tick (R07)."""
+        """Return the probability that monitors detect a violation in sector `i` within a day (R07)."""
         hazard = self.world.hazard[self.places[i]][level][0]
         return 1.0 if hazard == math.inf else -math.expm1(-hazard * TICK_HOURS)
 
     def values(self, i: int) -> list[float]:
-        """The values that an opportunity in a sector can have (R03)."""
+        """Return the equally likely discrete values of an opportunity in sector `i` (R03)."""
         world, place = self.world, self.places[i]
         points = world.p.opportunities_value_points
         middles = [(j + 0.5) / points for j in range(points)]
@@ -173,7 +172,7 @@ class Unit:
         return [float(opportunity_value(world.salience[place], force, sigma, normal(u))) for u in middles]
 
     def flow(self, state: UnitState, value: float) -> float:
-        """Utility per hour of the violation under way, at a value of the opportunity."""
+        """Return the violator's hourly utility from the ongoing violation, given the opportunity's value."""
         i = state.active
         if i < 0:
             return 0.0
@@ -181,7 +180,7 @@ class Unit:
         return float(value * ladder["gain"][level] - ladder["loss"][level])
 
     def opportunity(self, i: int, readiness: float) -> float:
-        """Chance of an opportunity in a tick (R02)."""
+        """Return the daily probability of an opportunity to violate in sector `i` (R02)."""
         world, place = self.world, self.places[i]
         rate = opportunity_rate(
             world.p.opportunities_russia_per_day, world.salience[place], world.force[RUSSIA][place], readiness,
@@ -190,18 +189,18 @@ class Unit:
         return float(-math.expm1(-RUSSIA_MAJORANT * TICK_HOURS / 24.0) * rate / RUSSIA_MAJORANT)
 
     def violence(self, state: UnitState) -> float:
-        """Share of the line times severity."""
+        """Return the intensity of violence: the violation's severity times its sector's share of the line."""
         i = state.active
         if i < 0:
             return 0.0
         return float(self.world.share[self.places[i]] * self.world.level["severity"][state.sectors[i].level])
 
     def exposed(self, i: int, level: int) -> float:
-        """What being known as the author of a level costs (R30)."""
+        """Return the reputational cost of being identified as the perpetrator of a violation at `level` (R30)."""
         return float(exposure(self.world.known[level], self.world.credence[self.places[i]], 1.0))
 
     def reaching(self, i: int, before: int, level: int) -> tuple[float, float]:
-        """Immediate utility of moving from a level (0 for none) to another, and the chance that no war follows."""
+        """Return the immediate utility of escalating from `before` to `level`, and the probability of no war."""
         world, p = self.world, self.world.p
         ladder = world.level
         cost = climb_cost(self.exposed(i, before), self.exposed(i, level), 0.0, 0.0)
@@ -213,7 +212,7 @@ class Unit:
         return -float(cost) + (1.0 - survives) * p.payoff_direct_war, survives
 
     def war(self, weight: float, strength: float, level: int) -> float:
-        """Chance that an exchange of fire becomes direct war (R18)."""
+        """Return the probability that an exchange of fire leads to direct war (R18)."""
         severity = self.world.level["severity"][level]
         return float(war_probability(self.world.p.war_per_exchange, weight, strength, severity))
 
@@ -221,10 +220,8 @@ class Unit:
         """Return the probability of direct war in one exchange of fire with a tier."""
         return self.war(self.tiers.war_weight[RUSSIA, k, level], strength, level)
 
-    # -- the ledger and the case -------------------------------------------------------------------
-
     def key(self, state: UnitState, fresh: tuple[int, ...] = ()) -> int:
-        """Key of the state in a policy (R33); the violator cannot distinguish states with the same key."""
+        """Return the integer under which a policy looks up this state (R33)."""
         world, case = self.world, state.case
         key = 0
         for s in state.sectors:
@@ -245,19 +242,19 @@ class Unit:
         return int(key)
 
     def assess(self, s: SectorState, ledger_level: int) -> SectorState:
-        """Begin verification if the level is material (R10)."""
+        """Return the sector's state with verification started, if its detected violation counts as a breach (R10)."""
         if s.status != SEEN or not self.material(ledger_level):
             return s
         return s._replace(status=VERIFYING, left=self.world.p.verification_attempts - 1, known=s.breach)
 
     def seen(self, s: SectorState) -> SectorState:
-        """Detect a violation, for the first time or after a lull."""
+        """Return the sector's state after monitors detect its violation, for the first time or after a lull."""
         if s.status in (FREE, CONFIRMED):
             s = s._replace(status=SEEN, left=0, known=0)
         return self.assess(s._replace(active=True), s.level)
 
     def over(self, s: SectorState) -> SectorState:
-        """End a violation; its incident in the ledger is no longer active."""
+        """Return the sector's state after its violation has ended."""
         s = s._replace(level=0, attack=0, breach=0)
         if s.status == FREE or not s.active:
             return s
@@ -267,7 +264,7 @@ class Unit:
     def look(
         self, state: UnitState, struck: bool = True
     ) -> Iterable[tuple[tuple[tuple[int, int, int], ...], UnitState]]:
-        """Check the triggers and the quiet period of the case: calls by their outcomes, each with the new state.
+        """Trigger the tiers that are due, and return each possible set of responses with the resulting state.
 
         A tier opens just after the review at the same instant; `struck` says whether that review is over.
         """
@@ -305,16 +302,14 @@ class Unit:
             return TierState(THERE, 0, outcome, withheld)
         return TierState(COMING, self.delay[k], outcome, withheld)
 
-    # -- a tick ------------------------------------------------------------------------------------
-
     def tick(self, state: UnitState) -> tuple[list[Branch[Review]], list[Branch[Review]]]:
-        """Transitions of a unit from one instant to the next, up to the violator's review.
+        """Return the transitions over one day, up to the violator's next decision.
 
         Returns
         -------
         tuple of list
-            Branches in which the violation is not halted (or there is none), and those in which it is;
-            chances are joint with halting.
+            The transitions in which no violation is halted, and those in which one is. Their probabilities sum to 1
+            over both lists.
         """
         i = state.active
         aged = self._aged(state)
@@ -344,7 +339,7 @@ class Unit:
         return state._replace(sectors=(*state.sectors[:i], sector, *state.sectors[i + 1 :]))
 
     def _after_halt(self, state: UnitState, chance: float, ended: int = -1) -> list[Branch[Review]]:
-        """Transitions after halting: detection, observation of an end, verification, arrivals, opening tiers."""
+        """Return the day's remaining transitions once halting is resolved: detection, verification and responses."""
         verifying = [i for i, s in enumerate(state.sectors) if s.status == VERIFYING]
         branches = []
         for p, detected, changed in self._detection(state):
@@ -368,7 +363,7 @@ class Unit:
     def _verification(
         self, state: UnitState, verifying: list[int], changed: bool
     ) -> list[tuple[float, tuple[tuple[int, int, int], ...], UnitState]]:
-        """End the attempts at verification, sector by sector; then check the triggers of the case."""
+        """Resolve the pending verification attempts, and return each outcome's probability, calls and state."""
         ways: list[tuple[float, tuple[tuple[int, int, int], ...], UnitState]]
         ways = [(1.0, calls, s) for calls, s in (self.look(state, False) if changed else [((), state)])]
         for i in verifying:
@@ -428,10 +423,8 @@ class Unit:
             for calls, s in self.look(arrived, struck=i < 0)
         ]
 
-    # -- decisions ---------------------------------------------------------------------------------
-
     def decide(self, node: Review, answer: int) -> list[Branch[UnitState]]:
-        """Transitions after a decision at a review (stop, persist or escalate), up to the next instant."""
+        """Return the transitions that follow the violator's decision to stop, continue or escalate."""
         i = node.state.active
         s, utility, survives = node.state.sectors[i], 0.0, 1.0
         if answer == STOP:
@@ -449,7 +442,7 @@ class Unit:
         return self._reviewed(state, utility, survives)
 
     def _engaged(self, node: Review, level: int) -> list[int]:
-        """Tiers delivered earlier that use force at this level: each day under them is an exchange of fire."""
+        """Return the tiers already deployed that use force at this level, and so exchange fire every day."""
         case = node.state.case
         if case is None:
             return []
@@ -463,7 +456,7 @@ class Unit:
         ]
 
     def _climbed(self, s: SectorState) -> SectorState:
-        """Escalate by one level; update the clocks of attack and breach, and the ledger."""
+        """Return the sector's state after its violation escalates by one level."""
         level = s.level + 1
         s = s._replace(level=level, attack=0)
         if s.status != FREE and s.active:
@@ -479,7 +472,7 @@ class Unit:
         ]
 
     def closed(self, state: UnitState) -> UnitState:
-        """Close the case if its quiet hours have passed (R34)."""
+        """Return the state with its case closed, if the required quiet period has passed (R34)."""
         case = state.case
         if case is not None and case.quiet == 0:
             freed = tuple(
@@ -489,7 +482,7 @@ class Unit:
         return state
 
     def begin(self, state: UnitState, i: int, level: int) -> tuple[float, float, UnitState]:
-        """Begin a violation: immediate utility, chance that no war follows, the new state."""
+        """Start a violation, and return its immediate utility, the probability of no war, and the new state."""
         utility, survives = self.reaching(i, 0, level)
         s = state.sectors[i]._replace(level=level, attack=0, breach=0)
         if level == HIGHEST:

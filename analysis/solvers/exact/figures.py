@@ -1,4 +1,4 @@
-"""Figures of solved frameworks: the optimal policy by clock and readiness, and exploitability by framework."""
+"""Plot the optimal violator's policy, and its gain under each framework."""
 
 from __future__ import annotations
 
@@ -21,30 +21,30 @@ from environment.frameworks import caveats
 from environment.parties import ESCALATE, PERSIST, STOP
 
 WIDTH, CAPTION_WIDTH = 7.4, 112
-LABELS = 0.03  # share of the width that the layout leaves too little for labels of rows
+LABELS = 0.03  # extra left margin for the row labels, as a fraction of the width
 DAYS = 7
-"""Days of a violation that the map shows."""
+"""Number of days of a violation shown in the policy plot."""
 NEVER, MIXED = -1, 3
 COLOURS = {NEVER: "#f2f2f2", STOP: "#3b6fb6", PERSIST: "#f0c05a", ESCALATE: "#b03a48", MIXED: "#8a8a8a"}
 ANSWER_LABELS = {
     NEVER: "does not occur",
     STOP: "stop",
-    PERSIST: "go on",
-    ESCALATE: "climb a level",
-    MIXED: "depends on more",
+    PERSIST: "continue",
+    ESCALATE: "escalate",
+    MIXED: "depends on responses",
 }
 
 
 def policy_map(solution: Solution, title: str) -> dict[str, bytes]:
-    """Map of the decisions at reviews, by hours since the violation began and readiness, for each state of evidence.
+    """Render a grid of the optimal decisions by the violation's age, Russia's readiness and the state of evidence.
 
-    Violations in the first sector, by value of the opportunity; the other sector is quiet, fatigue and US stance as at
-    the start. A cell in which the decision also depends on which tiers were delivered says so.
+    The plot covers violations in the first sector while the other is quiet, at the initial fatigue and US stance.
+    Cells in which the decision also depends on which tiers have responded have a separate colour.
 
     Parameters
     ----------
     solution
-        A framework solved.
+        The solved decision problem.
     title
         The framework's title.
 
@@ -77,7 +77,7 @@ def policy_map(solution: Solution, title: str) -> dict[str, bytes]:
         for axes, (evidence, table) in zip(panels, by_evidence.items(), strict=True):
             _panel(axes, evidence, table, labels)
         for axes in panels[2:]:
-            axes.set_xlabel("hours since it began")
+            axes.set_xlabel("hours since the violation began")
         handles = [
             Patch(facecolor=colour, edgecolor=GREY, label=ANSWER_LABELS[key])
             for key, colour in COLOURS.items()
@@ -88,18 +88,18 @@ def policy_map(solution: Solution, title: str) -> dict[str, bytes]:
         place = tables.sectors()[joint.world.p.opportunities_first_sector - 1].name
         low, high = solution.bound
         caption = (
-            f"{title}: what the best violator does at each review of a violation in {place}; a row is the value of "
-            "the opportunity, Russia's readiness, and the level that it orders (0: none, and no review). Value "
-            f"{solution.exploitability:.0f} [{low:.0f}, {high:.0f}] units of utility a year (bounds of the solution), "
-            "the other sector quiet, fatigue and US stance as at the start."
+            f"{title}: the optimal violator's daily decisions during a violation in {place}. Row labels give the "
+            "opportunity's value, Russia's readiness and the level ordered (0 for none). The other sector is quiet, "
+            "and fatigue and US stance have their initial values. The violator gains "
+            f"{solution.exploitability:.0f} units of utility per year (solver's bounds {low:.0f} to {high:.0f})."
         )
         caption = " ".join([caption, *caveats([solution.joint.world.framework.name])])
         figure.supxlabel(textwrap.fill(caption, CAPTION_WIDTH), fontsize=8, x=0.01, ha="left")
-        return rendered(figure, "policy", f"What the best violator does under {title}", caption)
+        return rendered(figure, "policy", f"What the optimal violator does under {title}", caption)
 
 
 def _answer_weights(reader: PolicyReader, value: int) -> dict[tuple[str, int], dict[int, float]]:
-    """Weight of each answer, by evidence and day, along the course of a violation."""
+    """Return the probability of each decision, by state of evidence and day of the violation."""
     weights: dict[tuple[str, int], dict[int, float]] = {}
     for day, answers in enumerate(reader.days(0, value, DAYS)):
         for (seen, answer), weight in answers.items():
@@ -126,7 +126,7 @@ def _panel(axes: Axes, evidence: str, table: NDArray[np.int64], labels: Sequence
 def by_framework(
     rows: Mapping[str, tuple[float, float, float]], regrets: Mapping[str, float]
 ) -> dict[str, bytes]:
-    """Exploitability of frameworks, and the value that the quantal rule obtains under each.
+    """Render a plot of what the optimal violator and the default (quantal) rule gain under each framework.
 
     Parameters
     ----------
@@ -148,7 +148,7 @@ def by_framework(
             value, low, high = rows[name]
             axes.hlines(y, 0, value, color=GREY, lw=0.8)
             axes.hlines(y, low, high, color=BLUE, lw=4)
-            axes.plot([value], [y], "o", color=BLUE, label="best violator" if y == 0 else None)
+            axes.plot([value], [y], "o", color=BLUE, label="optimal violator" if y == 0 else None)
             if name in regrets:
                 axes.plot(
                     [value - regrets[name]],
@@ -164,12 +164,15 @@ def by_framework(
         axes.set_xlabel("value to the violator, units of utility a year")
         axes.legend(loc="lower right", frameon=False)
         caption = (
-            "Value of each framework to the violator who does best against it, in the reduced scenario of two sectors, "
-            "with the bounds of the solution; squares: what the shipped quantal rule earns there by simulation."
+            "Circles show the optimal violator's gain in the reduced scenario of two sectors, with the solver's "
+            "bounds. Squares show the simulated gain of the built-in quantal decision rule."
         )
         caption = " ".join([caption, *caveats(names)])
         figure.supxlabel(textwrap.fill(caption, CAPTION_WIDTH), fontsize=8, x=0.01, ha="left")
         seen = "; ".join(f"{name}: {rows[name][0]:.0f}" for name in names)
         return rendered(
-            figure, "exploitability", "Value of each framework to the best violator", f"A year: {seen}."
+            figure,
+            "exploitability",
+            "Value of each framework to the optimal violator",
+            f"Utility per year: {seen}.",
         )

@@ -18,24 +18,24 @@ from environment.errors import CeasefireError
 type Floats = NDArray[np.float64]
 type Choices = NDArray[np.int8]
 
-CYCLE = 15  # ticks between extrapolations of the slow state
-PATIENCE = 2000  # ticks of value iteration at most
+CYCLE = 15  # iterations between extrapolation steps
+PATIENCE = 2000  # maximum number of iterations
 
 
 class NotSolved(CeasefireError):
-    """Value iteration did not reach its bound."""
+    """Raised when value iteration does not converge to the requested tolerance."""
 
 
 @dataclass
 class Policy:
-    """Decisions at the reviews of either unit, and at opportunities."""
+    """The violator's decision tables: whether to start a violation, and whether to stop, continue or escalate it."""
 
     answers: tuple[Choices, Choices]  # (review pairs, M, Z): stop, persist, escalate
     orders: Choices  # (quiet pairs, opportunity, M, Z): level
 
     @classmethod
     def blank(cls, joint: Joint) -> Policy:
-        """The policy that always complies."""
+        """Return the policy that never violates."""
         size, points = joint.slow.size, joint.points
         answers = tuple(np.zeros((len(rows), points, size), np.int8) for rows in joint.reviews)
         shape = (len(joint.rows[2]), len(joint.opportunity_sides), points, size)
@@ -44,7 +44,7 @@ class Policy:
 
 @dataclass
 class Values:
-    """Values of the pairs of states at an instant, after its opportunities, and of the reviews."""
+    """The value function, in separate tables for states with a violation, quiet states and decision points."""
 
     places: tuple[Floats, Floats]  # (pairs, M, Z): a unit in violation
     neither: Floats  # (pairs, Z)
@@ -54,7 +54,7 @@ class Values:
 
 @dataclass(frozen=True)
 class IterationResult:
-    """Value at the start with its bounds, the tables of values, and the policy."""
+    """The result of value iteration: the initial state's value with bounds, the value function and the policy."""
 
     value: float
     low: float
@@ -73,7 +73,7 @@ def _blank(joint: Joint) -> Values:
 
 
 def step(joint: Joint, old: Values, new: Values, policy: Policy, component: int, follow: bool) -> None:
-    """One backward step of value iteration: opportunities, reviews and the tick itself.
+    """Apply one Bellman update, covering one day, and write the result into `new`.
 
     Parameters
     ----------
@@ -84,7 +84,7 @@ def step(joint: Joint, old: Values, new: Values, policy: Policy, component: int,
     policy
         Followed if `follow`, else filled with the optimal decisions.
     component
-        What is valued, an index of ``COMPONENTS``.
+        Index into ``COMPONENTS`` of the reward to accumulate.
     """
     sides, slow = joint.sides, joint.slow
     flipped = joint.index.T
@@ -123,11 +123,11 @@ def iterate(
     component: int = 0,
     report: Callable[[int, float], None] | None = None,
 ) -> IterationResult:
-    """Iterate until the value at the start is known to a tolerance, for the optimal policy or a given one.
+    """Run value iteration until the initial state's value is within `tolerance`, and return the result.
 
-    The bound is MacQueen's (1966): after a tick that changes every value by between a and b, the solution is
-    within g/(1-g) min(a, 0) and g/(1-g) max(b, 0) of the current value, g the discount of a tick. Between ticks the
-    course of the slow state is extrapolated on a smaller problem; the bound comes from a plain tick.
+    The bounds are MacQueen's (1966): if an update changes every value by between a and b, the solution differs from
+    the current value by between g/(1-g) min(a, 0) and g/(1-g) max(b, 0), where g is the daily discount factor.
+    Extrapolation speeds up convergence, but the bounds always come from an ordinary update.
 
     Parameters
     ----------
@@ -143,12 +143,12 @@ def iterate(
     Raises
     ------
     NotSolved
-        The bound was not reached in `PATIENCE` ticks.
+        If the tolerance is not reached within `PATIENCE` iterations.
     """
     follow = policy is not None
     chosen = policy or Policy.blank(joint)
     old, new = _blank(joint), _blank(joint)
-    start, slow = joint.index[0, 0], _SlowCourse(joint)
+    start, slow = joint.index[0, 0], _Extrapolator(joint)
     factor = joint.gamma / (1.0 - joint.gamma)
     begun = old.neither[start].copy()
     for tick in range(1, PATIENCE + 1):
@@ -171,7 +171,7 @@ def iterate(
             begun = new.neither[start].copy()
         old, new = new, old
         new.reviews, new.before = old.reviews, old.before
-    raise NotSolved(f"value iteration has not settled in {PATIENCE} ticks: give a wider tolerance")
+    raise NotSolved(f"value iteration did not converge in {PATIENCE} iterations: use a larger tolerance")
 
 
 @contextmanager
@@ -185,16 +185,11 @@ def one_thread() -> Iterator[None]:
         numba.set_num_threads(before)
 
 
-class _SlowCourse:
-    """Extrapolates the values by slow state to the limit of repeated cycles of ticks.
+class _Extrapolator:
+    """Accelerates value iteration by extrapolating over the slow variables (US stance, fatigue, readiness).
 
-    The core of the problem shows how a cycle transforms a shift of all values by slow state; the limit is the fixed
-    point of this linear map.
-
-    Parameters
-    ----------
-    joint
-        The problem.
+    A cycle of updates acts linearly on an offset that depends only on these variables. That linear map is measured on
+    the smaller core problem, and the values are moved to its fixed point.
     """
 
     def __init__(self, joint: Joint) -> None:
@@ -203,7 +198,7 @@ class _SlowCourse:
         self.before, self.after = _blank(self.core), _blank(self.core)
 
     def shift(self, policy: Policy, moved: Floats) -> Floats:
-        """Change to add to all values by slow state, after a cycle that changed those of the quiet start by `moved`."""
+        """Return the offset to add to the values in each slow state, given their change over the last cycle."""
         beside = self._policy(policy)
         reached = np.array([self._passed(beside, shape) for shape in self.shapes.T]).T
         weights, *_ = np.linalg.lstsq(self.shapes - reached, moved, rcond=None)
@@ -211,7 +206,7 @@ class _SlowCourse:
         return change
 
     def _policy(self, policy: Policy) -> Policy:
-        """The policy on the core, where the other unit is quiet and its case closed."""
+        """Restrict a policy to the states in which the other sector is quiet and has no open case."""
         seen, index = self.joint.seen, self.joint.index
         answers = tuple(policy.answers[i][np.maximum(seen[i][:, 0], 0)] for i in (0, 1))
         quiet = self.core.rows[2]

@@ -1,4 +1,7 @@
-"""The joint decision problem of two units and the slow state, as tables for value iteration."""
+"""Build the violator's Markov decision process over both sectors as arrays for value iteration.
+
+In array shapes, M is the number of opportunity values and Z the number of slow states (US stance, fatigue, readiness).
+"""
 
 from __future__ import annotations
 
@@ -23,13 +26,13 @@ type Ints = NDArray[np.int32]
 type Calls = tuple[tuple[int, int, int], ...]
 
 COMPONENTS = ("utility", "violence", "war", "cost")
-"""What is valued: the violator's utility; line-days; outbreaks of direct war; units of responders' effort."""
+"""The rewards that can be accumulated: the violator's utility, violence, direct wars and the responders' effort."""
 NOTHING = len(COMPONENTS)
-"""The component without rewards, which leaves the transitions alone."""
+"""Index of an all-zero reward, used to apply the transitions without adding any reward."""
 
 
 class Ticks(NamedTuple):
-    """Branches of a unit's ticks as arrays, by state and whether the violation is halted."""
+    """Transitions in compressed sparse row form; `pointer` marks where each state's transitions begin."""
 
     pointer: Ints
     chance: Floats
@@ -41,7 +44,7 @@ class Ticks(NamedTuple):
     reward: Floats  # (component, branch)
 
     def of(self, component: int) -> tuple[Any, ...]:
-        """The arguments of the kernels for one component."""
+        """Return the transition arrays with one reward component, in the order that the kernels expect."""
         return (
             self.pointer, self.chance, self.before, self.wears, self.after, self.reward[component], self.survives,
             self.to,
@@ -50,7 +53,7 @@ class Ticks(NamedTuple):
 
 @dataclass(frozen=True)
 class Side:
-    """A unit in arrays."""
+    """The states, transitions and rewards of the sectors that share one case, as arrays."""
 
     unit: Unit
     space: StateSpace
@@ -66,7 +69,7 @@ class Side:
 
 @dataclass(frozen=True)
 class Joint:
-    """The decision problem of a reduced scenario, as arrays."""
+    """The violator's complete Markov decision process in a reduced scenario, as arrays."""
 
     world: World
     slow: SlowStates
@@ -100,9 +103,9 @@ def build(world: World, responders: tuple[Responder, ...], alone: bool = False) 
     world
         A reduced scenario, compiled.
     responders
-        Its states, with their probabilities of honouring a call.
+        The responding states, which supply their probabilities of taking part.
     alone
-        Whether the case of a unit without violation counts as closed: a far smaller problem, close to the complete one.
+        Whether to ignore open cases in a unit without a violation, which gives a much smaller, approximate problem.
     """
     first = world.p.opportunities_first_sector - 1
     places = tuple(range(first, first + world.p.opportunities_sectors))
@@ -135,7 +138,7 @@ def build(world: World, responders: tuple[Responder, ...], alone: bool = False) 
 
 
 def _after_ending(world: World, intensity: float) -> float:
-    """Present value of violence at a constant intensity after an ending, line-days."""
+    """Return the discounted violence, in line-days, of a war of constant intensity after the cease-fire ends."""
     return float(intensity * 365.0 / world.p.payoff_discount_per_year)
 
 
@@ -185,7 +188,7 @@ def _side(unit: Unit, calls: dict[Calls, int]) -> Side:
 
 
 def _empty_unit(unit: Unit) -> StateSpace:
-    """State space of a unit without sectors: one absorbing state."""
+    """Return a placeholder state space with one absorbing state, used when one case covers the whole line."""
     still: Branch[int] = Branch(1.0, (), 0, (), 0.0, 1.0, 0.0, -1)
     state = UnitState((SectorState(),))
     return StateSpace([state], [], {unit.key(state): 0}, {}, [([still], [])], [], [()])
@@ -218,7 +221,7 @@ def _branches(rows: list[list[Any]], calls: dict[Calls, int], war: float) -> Tic
 def _combos(
     world: World, responders: tuple[Responder, ...], slow: SlowStates, calls: dict[Calls, int]
 ) -> Floats:
-    """(combination, Z): probability of each combination of call outcomes, by slow state."""
+    """Return the probability of each combination of responses (rows) in each slow state (columns)."""
     single: dict[tuple[int, int, int], Floats] = {}
     answered = {(k, o) for combination in calls for k, _, o in combination}
     for k in {k for k, _ in answered}:
@@ -241,7 +244,7 @@ def _flat(lists: list[list[int]]) -> tuple[Ints, Ints]:
 
 
 def _following(side: Side) -> tuple[Ints, Ints]:
-    """By state, the states that the unit can reach by the next instant."""
+    """Return the states reachable from each state within a day, in compressed sparse row form."""
     after_review = [
         sorted({b.to for answer in answers for b in answer if b.to >= 0}) for answers in side.space.answers
     ]
@@ -280,7 +283,7 @@ def _rows(
 
 
 def _reviews(side: Side, rows: Ints, other: Side) -> tuple[NDArray[np.int32], Ints]:
-    """Pairs of a review and a state of the other unit that can be reached."""
+    """Return an index and a list of the reachable pairs of a decision point and the other sector's state."""
     seen = np.zeros((len(side.space.nodes), len(other.space.states)), np.bool_)
     nexts = [np.array([-1 - b.to for b in pair[0]], np.int64) for pair in other.space.ticks]
     mine = [
@@ -307,7 +310,7 @@ def _opportunities(sides: tuple[Side, ...], slow: SlowStates) -> tuple[Floats, I
 
 
 def core(joint: Joint) -> Joint:
-    """The smaller problem in which the case of a unit without violation is always closed."""
+    """Return a smaller, approximate decision process that tracks an open case in only one sector at a time."""
     first, second = joint.sides
     index = np.zeros_like(joint.index)
     quiet_a, quiet_b = np.nonzero(~first.violates)[0], np.nonzero(~second.violates)[0]

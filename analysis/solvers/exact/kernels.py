@@ -1,7 +1,8 @@
-"""Value iteration over two units at once, compiled: what reviews are worth, a tick, and the opportunities after it.
+"""Compiled inner loops of value iteration for the violator's decision process.
 
-At most one unit is in violation, so values are kept in three tables: one for each unit in violation, by value of
-the opportunity and slow state, and one for neither. `who` is 0 where the first unit is in violation, 1 the second.
+At most one of the two units (sectors) has a violation, so there are three value tables: one for a violation in each
+unit, and one for none. M is the number of opportunity values, and Z that of slow states (US stance, fatigue,
+readiness). A review is a point at which the violator decides to stop, continue or escalate.
 """
 
 from __future__ import annotations
@@ -23,7 +24,7 @@ serial: Callable[..., Any] = partial(numba.njit, error_model="numpy") if PLAIN e
 parallel: Callable[..., Any] = serial if PLAIN else partial(kept, store=STORE, parallel=True)
 
 TINY = 1e-12
-"""Advantage that an answer must have over one before it in the order: equal answers are not told apart by rounding."""
+"""Smallest advantage for which a later action replaces an earlier one, so that rounding error does not break ties."""
 
 
 @parallel
@@ -31,28 +32,28 @@ def review(
     rows: Any, pointer: Any, to: Any, calls: Any, survives: Any, reward: Any, combos: Any, collapse: Any,
     where: Any, active: Any, other: Any, place: Any, neither: Any, out: Any, answers: Any, follow: bool,
 ) -> None:  # fmt: skip
-    """What each review is worth: of the best answer, or of the answer that is given.
+    """Compute the value of each stop-continue-escalate decision, under the best action or a given policy.
 
     Parameters
     ----------
     rows : (n, 2)
-        Review and state of the unit without violation.
+        The decision point, and the state of the unit without a violation.
     pointer, to, calls, survives, reward
-        Branches of each review's three answers.
+        Transitions for each of the three actions.
     combos : (calls, Z)
-        Chance of each combination of answered calls.
+        Probability of each combination of responses.
     collapse : (sectors, M)
-        What the collapse pays; a branch leads there with minus one less its sector.
+        Payoff of a collapse. A transition to ``-1 - sector`` is a collapse through an attack in that sector.
     where : (states,)
         Whether a state of the unit is a violation.
     active, other : (states, states of the other)
-        Rows of the tables of the unit in violation, and of neither.
+        Row indices into `place` and `neither`.
     place : (rows, M, Z)
-        Worth of the unit in violation.
+        Values of the states with a violation.
     neither : (rows, Z)
-        Worth of neither, before opportunities.
+        Values of the states without a violation, before opportunities arise.
     out, answers : (n, M, Z)
-        Filled: worth and answer; answers are read where `follow`.
+        Output values and actions. If `follow` is true, the actions are read instead.
     """
     points, size = out.shape[1], out.shape[2]
     for r in numba.prange(len(rows)):
@@ -92,7 +93,7 @@ def review(
 
 @serial
 def _times(factor: Any, combos: Any, one: int, two: int) -> None:
-    """Multiply by the chances, by slow state, of how two sets of calls are answered (0: no calls)."""
+    """Multiply `factor` in place by the probabilities of two combinations of responses; index 0 means none."""
     if one > 0:
         for z in range(len(factor)):
             factor[z] *= combos[one, z]
@@ -106,26 +107,26 @@ def tick_active(
     rows: Any, mine: Any, theirs: Any, combos: Any, wears: Any, day_to: Any, day_chance: Any, levels: Any, flows: Any,
     gamma: float, seen: Any, reviews: Any, other: Any, neither: Any, out: Any,
 ) -> None:  # fmt: skip
-    """A tick of a unit in violation beside one without.
+    """Compute the one-day Bellman update for the states in which one sector has a violation.
 
     Parameters
     ----------
     rows : (n, 2)
-        State in violation, and state without.
+        The states of the units with and without the violation.
     mine, theirs : tuple
         Branches of both units: pointer (by state and halted), chance, before, wears, after, reward, survives, to.
     combos : (calls, Z)
-        Chance of each combination of answered calls.
+        Probability of each combination of responses.
     wears : (deliveries, Z, Z)
-        What deliveries do to the slow state.
+        Transitions of the slow state caused by fatigue from responses.
     day_to, day_chance : (level, Z, K)
         A day's transitions of the slow state.
     levels, flows
-        By state: its level; and (state, M) what the tick's flow is worth.
+        Each state's violation level, and its (state, M) reward for one day.
     seen : (reviews, states)
         Rows of the table of reviews.
     reviews, neither : (rows, M, Z), (rows, Z)
-        What reviews are worth, and two units without violation before the opportunities of an instant.
+        Values of the decision points, and of the states without a violation before opportunities arise.
     """
     points, size = out.shape[1], out.shape[2]
     pointer, chance, before, wearing, after, reward, survives, to = mine
@@ -182,7 +183,7 @@ def tick_quiet(
     rows: Any, mine: Any, theirs: Any, combos: Any, wears: Any, day_to: Any, day_chance: Any, gamma: float, other: Any,
     neither: Any, out: Any,
 ) -> None:  # fmt: skip
-    """A tick of two units without violation; parameters as `tick_active`."""
+    """Compute the one-day Bellman update for the states without a violation; see `tick_active` for the arguments."""
     size = out.shape[1]
     pointer, chance, before, wearing, after, reward, _, to = mine
     pointer2, chance2, before2, wearing2, after2, reward2, _, to2 = theirs
@@ -216,7 +217,7 @@ def opportunities(
     rows: Any, sides: Any, sectors: Any, odds: Any, begin_a: Any, begin_b: Any, active_a: Any, active_b: Any,
     place_a: Any, place_b: Any, after: Any, out: Any, orders: Any, follow: bool,
 ) -> None:  # fmt: skip
-    """What two quiet units are worth before the opportunities of an instant, taken in order of sector.
+    """Compute the value of each quiet state before the day's opportunities, and the level to order at each.
 
     Parameters
     ----------
@@ -225,15 +226,15 @@ def opportunities(
     sides, sectors : (k,)
         Unit, and sector of it, of each opportunity.
     odds : (k, Z)
-        Chance of each.
+        Probability of each opportunity.
     begin_a, begin_b : tuple
         By state and sector and level: reward, survival, state begun (-1 where it cannot).
     active_a, active_b
         Rows of the tables of the units in violation.
     after : (rows, Z)
-        Worth where no opportunity is taken.
+        Values if no opportunity is taken.
     out, orders
-        (rows, Z) and (rows, k, M, Z), filled: worth and level ordered.
+        Output values (rows, Z) and levels ordered (rows, k, M, Z).
     """
     size, points = out.shape[1], orders.shape[2]
     for r in numba.prange(len(rows)):
@@ -258,7 +259,7 @@ def opportunities(
                         start = begun[state, sectors[k], level - 1]
                         if start < 0:
                             continue
-                        if second:  # noqa: SIM108 - Numba wants one type a name
+                        if second:  # noqa: SIM108 - Numba needs one type per variable
                             value = place_b[active_b[start, a], m, z]
                         else:
                             value = place_a[active_a[start, b], m, z]
@@ -277,7 +278,7 @@ def opportunities(
 
 @serial
 def spread(new: Any, old: Any) -> tuple[float, float]:
-    """Least and greatest difference of two tables."""
+    """Return the minimum and maximum of ``new - old``."""
     low, high = np.inf, -np.inf
     a, b = new.ravel(), old.ravel()
     for i in range(a.size):
@@ -289,14 +290,14 @@ def spread(new: Any, old: Any) -> tuple[float, float]:
 
 @serial
 def reachable(next_a: Any, next_b: Any, starts_a: Any, starts_b: Any, is_a: Any, is_b: Any) -> Any:
-    """Pairs of states that can be reached from quiet: (states of the first, states of the second).
+    """Return a Boolean matrix of the pairs of sector states that are reachable from the initial quiet state.
 
     Parameters
     ----------
     next_a, next_b : tuple
-        By state, pointer and the states that may be there an instant later.
+        Each state's successors after one day, in compressed sparse row form.
     starts_a, starts_b : tuple
-        By state, pointer and the states that an opportunity may begin.
+        Each state's successors when a violation starts, in the same form.
     is_a, is_b
         Whether a state is a violation.
     """

@@ -32,7 +32,7 @@ LEVELS = (5,)
 def solve_framework(
     full: Scenario, small: Scenario, settings: Mapping[str, Any], tolerance: float | None
 ) -> SolvedFramework:
-    """Solve a framework, and the same scenario under monitoring only."""
+    """Return the optimal violator's solution under a framework and, for comparison, with monitoring only."""
     name = full.framework.name
     parameters = {key: value for key, value in settings.items() if not key.startswith("framework.")}
     bare = reduced(without_response(full).framework, parameters)
@@ -51,7 +51,7 @@ def solve_framework(
 def simulated_check(
     solution: exact.Solution, small: Scenario, runs: int, seed: int, elsewhere: bool
 ) -> SimulationCheck:
-    """Simulate the optimal policy, which the engines read from a file."""
+    """Simulate the optimal policy and return the estimates that check its computed value."""
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "policy.npz"
         save(exact.as_arrays(solution.joint, solution.result.policy), path)
@@ -86,6 +86,6 @@ def _progress(name: str) -> Callable[[int, float], None] | None:
         return None
 
     def show(tick: int, width: float) -> None:
-        print(f"\r{name}: {tick} ticks, bound +/- {width:,.2f}   ", end="", file=sys.stderr, flush=True)
+        print(f"\r{name}: {tick} iterations, bound +/- {width:,.2f}   ", end="", file=sys.stderr, flush=True)
 
     return show

@@ -1,4 +1,4 @@
-"""Follows a solved policy from quiet: the course of its violations and the responses to them, with probabilities."""
+"""Trace an optimal policy forward to compute how its violations develop and which responses they meet."""
 
 from __future__ import annotations
 
@@ -16,31 +16,29 @@ from environment.rules.tiers import PERSIST as GOES_ON
 from environment.state import CONFIRMED, DROPPED, SEEN, VERIFYING, WAITING
 
 QUIET = 0
-"""Number of the quiet state of a unit: no incident is known and no case is open."""
+"""Index of the initial state, in which no incident is recorded and no case is open."""
 LONGEST = 120  # ticks for which a violation is followed
-ENOUGH = 1e-6  # chance below which a path is dropped
+ENOUGH = 1e-6  # tracing stops when the remaining probability is below this
 
 UNSEEN, BELOW, VERIFIED = "not seen", "seen, below the threshold", "under verification"
 DISMISSED, OPEN = "dismissed", "confirmed"
 
 
 class ReviewSituation(NamedTuple):
-    """What a violator faces at a review: its level, the evidence, the tiers still to come and those delivered."""
+    """What the violator knows at a daily decision: its level, the evidence, and the pending and delivered tiers."""
 
     level: int
     evidence: str
-    coming: tuple[
-        tuple[int, int], ...
-    ]  # tiers that wait for their hour, or are on their way, and hours until then
+    coming: tuple[tuple[int, int], ...]  # pending tiers, each with the hours until it opens or arrives
     delivered: tuple[int, ...]  # tiers that were delivered
 
 
 @dataclass
 class ViolationCourse:
-    """Expected course of a violation that begins at an opportunity, under the policy."""
+    """The expected duration of a violation under the policy, and the probabilities of its decisions and endings."""
 
     place: int  # of the opportunity: 0 or 1
-    value: int  # index of m
+    value: int  # index of the opportunity's value
     level: int  # ordered, 0 for compliance
     hours: float = 0.0  # expected length
     answers: dict[tuple[ReviewSituation, int], float] = field(default_factory=lambda: defaultdict(float))
@@ -48,7 +46,7 @@ class ViolationCourse:
     peak: dict[int, float] = field(default_factory=lambda: defaultdict(float))  # by level reached last
     after: dict[int, float] = field(
         default_factory=lambda: defaultdict(float)
-    )  # by state in which its end leaves it
+    )  # by the state after the violation ends
     stopped: float = 0.0
     halted: float = 0.0
     collapsed: float = 0.0
@@ -56,14 +54,14 @@ class ViolationCourse:
 
 
 class PolicyReader:
-    """Follows a policy while the slow state stays as it is at the start and the other unit is quiet.
+    """Traces an optimal policy in one sector, with the other quiet and readiness, fatigue and US stance fixed.
 
     Parameters
     ----------
     solution
-        A framework solved.
+        The solved decision problem.
     slow
-        Number of the slow state; that of the start by default.
+        Index of the combination of readiness, fatigue and US stance; by default the initial one.
     """
 
     def __init__(self, solution: Solution, slow: int | None = None) -> None:
@@ -72,17 +70,17 @@ class PolicyReader:
         self.policy = solution.result.policy
 
     def order(self, place: int, value: int, first: int = QUIET, second: int = QUIET) -> int:
-        """Level ordered at an opportunity, by the states of both units."""
+        """Return the violation level that the policy orders at an opportunity, or 0 if it complies."""
         row = self.joint.index[first, second]
         return int(self.policy.orders[row, place, value, self.slow]) if row >= 0 else 0
 
     def answer(self, unit: int, node: int, value: int, other: int = QUIET) -> int:
-        """Decision at a review."""
+        """Return whether the policy stops, continues or escalates at a decision point."""
         row = self.joint.seen[unit][node, other]
         return int(self.policy.answers[unit][row, value, self.slow]) if row >= 0 else STOP
 
     def situation(self, unit: int, node: Review) -> ReviewSituation:
-        """Description of a review."""
+        """Return a summary of what the violator knows at a decision point."""
         state = node.state
         s = state.sectors[state.active]
         evidence_by_status = {SEEN: BELOW, VERIFYING: VERIFIED, DROPPED: DISMISSED, CONFIRMED: OPEN}
@@ -99,7 +97,7 @@ class PolicyReader:
         return ReviewSituation(s.level, evidence, tuple(coming), tuple(delivered))
 
     def courses(self) -> list[ViolationCourse]:
-        """Courses of the violations at all opportunities that can arise from quiet."""
+        """Return the expected development of a violation for each sector and opportunity value."""
         joint = self.joint
         places = zip(joint.opportunity_sides.tolist(), joint.opportunity_sectors.tolist(), strict=True)
         return [
@@ -109,7 +107,7 @@ class PolicyReader:
         ]
 
     def days(self, place: int, value: int, days: int) -> list[dict[tuple[ReviewSituation, int], float]]:
-        """Decisions at the reviews of each day of a violation that begins at an opportunity, with their chance."""
+        """Return the probability of each situation and decision on each day of a violation."""
         unit = int(self.joint.opportunity_sides[place])
         sector = int(self.joint.opportunity_sectors[place])
         level = self.order(place, value)
@@ -189,19 +187,19 @@ class PolicyReader:
                 following[c.to] += odds * c.survives
 
     def _called(self, calls: tuple[tuple[int, int, int], ...]) -> float:
-        """Probability of these call outcomes in the slow state that is followed."""
+        """Return the probability of a combination of responses, at the fixed fatigue and US stance."""
         if not calls:
             return 1.0
         return float(self.joint.combos[self.joint.calls[tuple(sorted(calls))], self.slow])
 
     def taken_after(self, course: ViolationCourse, place: int) -> tuple[float, float, float]:
-        """Share of opportunities at a place that are taken just after a violation that leaves a case open.
+        """Return how often the policy takes an opportunity while the case of its previous violation is still open.
 
         Returns
         -------
         tuple of float
-            That share, the share taken from quiet, and the chance that a case is left open; the slow state and the
-            other unit are as they were.
+            The share of opportunities taken with the case open, the share taken when the line is quiet, and the
+            probability that the violation leaves a case open.
         """
         units = self.joint.opportunity_sides
         total, taken = 0.0, 0.0
@@ -216,6 +214,6 @@ class PolicyReader:
         return (taken / total if total else quiet), quiet, sum(left.values())
 
     def odds(self, place: int) -> float:
-        """Daily chance of an opportunity that is taken from quiet."""
+        """Return the daily probability that the policy starts a violation in a quiet sector."""
         taken = np.mean([self.order(place, value) > 0 for value in range(self.joint.points)])
         return float(self.joint.odds[place, self.slow] * taken)

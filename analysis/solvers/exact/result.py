@@ -37,6 +37,10 @@ class SolveResult(Result):
     ----------
     solved : sequence of SolvedFramework
         For each framework, the exact solution, the solution under monitoring only, and the simulated checks.
+
+    See Also
+    --------
+    ceasefire.solve : Computes this result, with an example.
     """
 
     solved: Sequence[SolvedFramework]
@@ -46,6 +50,11 @@ class SolveResult(Result):
 
         The columns are the violator's `gain` with the solver's bounds `low` and `high`, the gain under
         `monitoring_only`, and the `simulated` gain with its Monte Carlo standard error `mc_error` (NaN without runs).
+
+        Returns
+        -------
+        pandas.DataFrame
+            The frameworks, in the order in which they were given.
         """
         rows = []
         for each in self.solved:
@@ -57,7 +66,13 @@ class SolveResult(Result):
         return pd.DataFrame(rows, columns=columns)
 
     def answer(self) -> Answer:
-        """Return the violator's gain under each framework, beside its gain under monitoring only."""
+        """Return the violator's gain under each framework, beside its gain under monitoring only.
+
+        Returns
+        -------
+        Answer
+            The question, sentences, table and notes that ``print(result)`` shows.
+        """
         first = self.solved[0]
         heads = ["Framework", "Gain\n(solver's bounds)", "Gain with\nmonitoring only", "Reduction"]
         notes = [
@@ -80,7 +95,18 @@ class SolveResult(Result):
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot each framework's gain beside the gain under monitoring only, and return the axes."""
+        """Plot each framework's gain beside the gain under monitoring only, and return the axes.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. By default a new figure is created.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
         from analysis.figures.frame import BLUE, GREY
         from analysis.figures.result_axes import finish, label_row, row_axes
 
@@ -105,16 +131,39 @@ class SolveResult(Result):
         return finish(axes, self._finding(), ". ".join([label, *caveats(table["framework"])]))
 
     def details(self) -> str:
-        """Return the full report: the policy in words, loopholes, simulated checks and assumptions."""
+        """Return the full report: the policy in words, loopholes, simulated checks and assumptions.
+
+        Returns
+        -------
+        str
+            The report that ``ceasefire solve`` prints with ``--details``.
+        """
         return "\n\n".join(map(as_text, self.solved))
 
     def as_json(self) -> dict[str, Any] | list[dict[str, Any]]:
-        """Return the solution as plain values, or a list of solutions if there are several."""
+        """Return the solution as plain values, or a list of solutions if there are several.
+
+        Returns
+        -------
+        dict or list of dict
+            The data that ``ceasefire solve`` prints with ``--format json``.
+        """
         bodies = [as_json(each) for each in self.solved]
         return bodies[0] if len(bodies) == 1 else bodies
 
     def save(self, folder: str | Path) -> None:
-        """Write each framework's policy, tables and figure into `folder`, with a figure that compares them."""
+        """Write each framework's policy, tables and figure into `folder`, with a figure that compares them.
+
+        Parameters
+        ----------
+        folder : str or path
+            The folder, which is created if necessary. Files with the same names are overwritten.
+
+        Raises
+        ------
+        OSError
+            If the folder cannot be written.
+        """
         for each in self.solved:
             write_framework(Path(folder), each)
         write_comparison(Path(folder), self.solved)

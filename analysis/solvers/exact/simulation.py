@@ -1,4 +1,4 @@
-"""The solved violator in simulation: what its policy is worth there, and what other rules would change."""
+"""Check an optimal policy by simulation, and compare it with the built-in decision rules."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ type Floats = NDArray[np.float64]
 
 YEAR = 365.0
 CHECKS = 4
-"""Cease-fires of the policy for each of another rule: its value is compared with the solution, and theirs with it."""
+"""Number of runs of the optimal policy for each run of a built-in rule; checking its value needs more precision."""
 ELSEWHERE: dict[str, tuple[str, ...]] = {
     "time goes by the millisecond": ("time.tick_hours",),
     "monitors watch by night as they do": ("monitoring.night",),
@@ -45,18 +45,18 @@ ELSEWHERE: dict[str, tuple[str, ...]] = {
 def simulate_policy(
     solution: Solution, scenario: Scenario, runs: int, seed: int, policy: Path, threads: int, elsewhere: bool
 ) -> SimulationCheck:
-    """Run the solved violator, and every shipped rule, in the reduced scenario.
+    """Simulate the optimal policy and every built-in decision rule in the reduced scenario, and return the estimates.
 
     Parameters
     ----------
     solution, scenario
-        The framework solved, and its reduced scenario.
+        The solved decision problem and its reduced scenario.
     runs, seed
-        Replications of each, paired on the same draws.
+        Number of runs per rule, and the seed that all rules share.
     policy
         File of the policy, for the engines to read.
     threads
-        Of the compiled engine.
+        Number of threads for the compiled engine.
     elsewhere
         Whether the policy is also run with each simplification of the reduced scenario removed.
     """
@@ -93,13 +93,13 @@ def simulate_policy(
 
 
 def _greatest(solution: Solution) -> float:
-    """The greatest value of any state."""
+    """Return the maximum of the value function over all states."""
     values = solution.result.values
     return max(float(table.max(initial=0.0)) for table in (*values.places, values.neither))
 
 
 def _removed() -> list[tuple[str, dict[str, Any]]]:
-    """Settings that remove each simplification."""
+    """Return the name of each simplification of the reduced scenario, with the settings that remove it."""
     usual = defaults()
     return [(name, {key: usual[key] for key in keys}) for name, keys in ELSEWHERE.items()]
 
@@ -109,7 +109,7 @@ def _changed(scenario: Scenario, changes: Mapping[str, Any]) -> Scenario:
 
 
 def _parameters(scenario: Scenario) -> dict[str, Any]:
-    """Parameters that the scenario was given (its framework is handed on as it is)."""
+    """Return a scenario's settings, except those that change its framework."""
     return {key: value for key, value in scenario.settings.items() if not key.startswith("framework.")}
 
 
@@ -122,7 +122,7 @@ def _estimate(sample: Floats) -> Estimate:
 def _responders(
     solution: Solution, scenario: Scenario, own: Mapping[str, Any], year: Mapping[str, Any], seed: int
 ) -> dict[str, Estimate]:
-    """What the responders would gain in a year by another rule, against the same policy of the violator."""
+    """Estimate the partners' yearly gain from always or never responding, with the violator's policy unchanged."""
     world = solution.joint.world
     first = world.p.opportunities_first_sector - 1
     sector = float(np.mean(world.share[first : first + world.p.opportunities_sectors]))
@@ -147,9 +147,9 @@ def _responders(
 
 
 def _worth(runs: Mapping[str, Any], sector: float) -> Floats:
-    """What a year is worth to the responders: less harm (after an ending too), effort and direct war; in effort.
+    """Return the responders' payoff in each run: minus the costs of violence, responses and direct war.
 
-    Harm is by the hour in one sector, whose share of the line is `sector`.
+    Harm is valued per hour of violence in one sector; `sector` is that sector's share of the line.
     """
     stakes = shipped_stakes()
     hours = np.asarray(runs["violence"]) / sector * 24.0

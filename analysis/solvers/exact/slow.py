@@ -1,4 +1,4 @@
-"""The slow state of a reduced scenario (US stance, common fatigue, readiness) and its daily transitions."""
+"""The slowly changing variables of a reduced scenario (US stance, fatigue, readiness) and their transitions."""
 
 from __future__ import annotations
 
@@ -18,45 +18,45 @@ STANCES = 3
 
 
 class SlowStates(NamedTuple):
-    """Every slow state, and its transitions.
+    """All reachable combinations of US stance, fatigue and readiness, with their transition probabilities.
 
-    The number of a state is (stance * fatigues + fatigue) * readinesses + readiness, each as whole grains.
+    A combination is numbered ``(stance * fatigues + fatigue) * readinesses + readiness``, using grid indices.
     """
 
     stances: list[int]
     fatigues: list[float]
     readinesses: list[float]
     numbers: list[int]  # of the states that can be reached from the start, in order
-    first: int  # place of the start among them
-    day_to: NDArray[np.int32]  # (level, Z, K): where a day under a violation of a level leads, 0 for none
-    day_chance: Floats  # (level, Z, K): and how likely
-    wear: Floats  # (deliveries, Z, Z): what deliveries add to fatigue
+    first: int  # index of the initial state in `numbers`
+    day_to: NDArray[np.int32]  # (level, Z, K): successors after a day at each violation level (0 for none)
+    day_chance: Floats  # (level, Z, K): their probabilities
+    wear: Floats  # (deliveries, Z, Z): transitions caused by fatigue from responses
 
     @property
     def size(self) -> int:
-        """Number of slow states."""
+        """The number of reachable combinations of US stance, fatigue and readiness."""
         return len(self.numbers)
 
     def states(self) -> list[tuple[int, float, float]]:
-        """Stance, fatigue and readiness of each."""
+        """Return the US stance, fatigue and readiness of each reachable state."""
         every = list(itertools.product(self.stances, self.fatigues, self.readinesses))
         return [every[number] for number in self.numbers]
 
     def place(self, stance: int, fatigue: int, readiness: int) -> int | None:
-        """Index of a state given in whole grains; None if it cannot be reached."""
+        """Return the index of the state with the given grid indices, or None if it is unreachable."""
         number = (stance * len(self.fatigues) + fatigue) * len(self.readinesses) + readiness
         return self.numbers.index(number) if number in self.numbers else None
 
 
 def slow_states(world: World, deliveries: int) -> SlowStates:
-    """The slow states of a reduced scenario.
+    """Enumerate the combinations of US stance, fatigue and readiness, and return them with their transitions.
 
     Parameters
     ----------
     world
         A reduced scenario.
     deliveries
-        Most deliveries at one instant.
+        Maximum number of responses that can arrive at the same time.
     """
     p = world.p
     fatigues = _grains(p.cohesion_fatigue_grain, p.cohesion_fatigue_highest)
@@ -99,7 +99,7 @@ def _reachable(steps: Floats, first: int) -> list[int]:
 
 
 def _sparse(day: Floats) -> tuple[NDArray[np.int32], Floats]:
-    """Transitions as lists of equal length, padded with chance 0."""
+    """Convert transition matrices to equally long lists of successors and probabilities, padded with zeros."""
     width = int((day > 0.0).sum(axis=2).max())
     to = np.argsort(-day, axis=2, kind="stable")[:, :, :width].astype(np.int32)
     return to, np.take_along_axis(day, to.astype(np.int64), axis=2)
@@ -114,7 +114,7 @@ def _nearest(values: list[float], value: float) -> int:
 
 
 def _transitions(values: list[float], after: object) -> Floats:
-    """Chances after a step with a given mean: split between the two nearest grains, which keeps the mean (R01)."""
+    """Return the transition matrix of a function on a grid, rounding at random so as to preserve the mean (R01)."""
     chances = np.zeros((len(values), len(values)))
     grain = values[1] - values[0] if len(values) > 1 else 1.0
     for i, value in enumerate(values):
@@ -128,7 +128,7 @@ def _transitions(values: list[float], after: object) -> Floats:
 
 
 def _stance_transitions(world: World) -> Floats:
-    """Transition matrix of the US stance in a tick (R27)."""
+    """Return the daily transition matrix of the US stance (R27)."""
     p = world.p
     chances = np.zeros((STANCES, STANCES))
     for stance in range(STANCES):

@@ -1,4 +1,4 @@
-"""The optimal violation policy under a framework: its value, its outcomes, and its tables."""
+"""Compute the optimal violation policy under a framework, with its value and its outcomes."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ from environment.parties import Responder
 from environment.state import CONFIRMED, DROPPED, SEEN, VERIFYING
 
 TOLERANCE = 0.0002
-"""Half the width of the bound on the value, as a share of the value of a year of unanswered shelling."""
+"""Default error tolerance of the solver, as a fraction of the value of shelling that meets no response."""
 LEAST = 0.2  # units of utility
 COARSER = 5.0
 OUTCOME_TOLERANCES = {"violence": 0.004, "war": 0.00004, "cost": 0.002}
-"""Half the widths of the bounds on the outcomes of the policy: line-days, probability, units of effort."""
+"""Error tolerances for the policy's violence (line-days), risk of war and cost (units of effort)."""
 
 
 @dataclass(frozen=True)
@@ -33,16 +33,16 @@ class Solution:
 
     joint: Joint
     result: IterationResult
-    rate: float  # of discount, per year
+    rate: float  # discount rate per year
 
     @property
     def exploitability(self) -> float:
-        """Value to the optimal violator, units of utility a year: the constant flow of the same present value."""
+        """The optimal violator's gain, expressed as a constant utility per year with the same present value."""
         return self.result.value * self.rate
 
     @property
     def bound(self) -> tuple[float, float]:
-        """Bounds on the exploitability."""
+        """The solver's lower and upper bounds on the optimal violator's yearly gain."""
         return self.result.low * self.rate, self.result.high * self.rate
 
 
@@ -54,18 +54,18 @@ def solve(
     coarse: bool = False,
     alone: bool = False,
 ) -> Solution:
-    """Solve the violator's decision problem of a reduced scenario.
+    """Solve the violator's decision problem by value iteration (Puterman 1994, chapters 6 and 11).
 
     Parameters
     ----------
     world
         A reduced scenario, compiled (`experiments.reduced`).
     responders
-        Its states.
+        The responding states.
     tolerance
         Half the width of the bound on the value, units of utility; by default a small share of the attainable value.
     coarse
-        Whether a bound five times as wide will do.
+        Whether to use five times the default tolerance.
     alone
         Whether the case of a sector without violation counts as closed (`joint.build`).
     report
@@ -74,22 +74,22 @@ def solve(
     Raises
     ------
     BadInput
-        A scenario without a rate of discount.
+        If the discount rate is not positive.
     NotSolved
-        Value iteration did not settle.
-
-    Source: model specification, section 8; Puterman (1994), chapters 6 and 11.
+        If value iteration does not converge.
     """
     rate = float(world.p.payoff_discount_per_year)
     if rate <= 0.0:
-        raise BadInput("payoff.discount_per_year", rate, "a rate above 0: without one the value has no bound")
+        raise BadInput(
+            "payoff.discount_per_year", rate, "a rate above 0, because the undiscounted value is infinite"
+        )
     joint = build(world, responders, alone)
     width = tolerance or _tolerance(joint) * (COARSER if coarse else 1.0)
     return Solution(joint, iterate(joint, width, report=report), rate)
 
 
 def _tolerance(joint: Joint) -> float:
-    """A share of the value of unanswered shelling at the best opportunity."""
+    """Return the default error tolerance, scaled to the value of shelling that meets no response."""
     level = joint.world.level
     best = max(float(side.values.max()) for side in joint.sides)
     flow = max(0.0, best * level["gain"][2] - level["loss"][2]) * 24.0 * 365.0
@@ -97,7 +97,7 @@ def _tolerance(joint: Joint) -> float:
 
 
 def policy_outcomes(solution: Solution) -> dict[str, tuple[float, float, float]]:
-    """Outcomes of the optimal policy: value and bounds of each component, discounted, a year.
+    """Return the discounted violence, risk of direct war and responders' cost under the optimal policy.
 
     Returns
     -------
@@ -113,13 +113,11 @@ def policy_outcomes(solution: Solution) -> dict[str, tuple[float, float, float]]
     return components
 
 
-# -- The policy as arrays, which Russia's leadership reads in both engines --------------------------
-
 type Ints = NDArray[np.int64]
 
 
 def as_arrays(joint: Joint, policy: Policy) -> SolvedPolicy:
-    """The policy, indexed by the keys that the engines compute for a state.
+    """Convert a policy to the look-up tables that Russia's agent reads during a simulation.
 
     Parameters
     ----------
@@ -150,7 +148,7 @@ def as_arrays(joint: Joint, policy: Policy) -> SolvedPolicy:
 
 
 def _by_slow_state(joint: Joint, choices: NDArray[np.int8]) -> NDArray[np.int8]:
-    """Choices by number of the slow state; unreachable states comply, or stop."""
+    """Expand a decision table to all slow states, filling the unreachable ones with "comply" or "stop"."""
     slow = joint.slow
     size = len(slow.stances) * len(slow.fatigues) * len(slow.readinesses)
     table = np.zeros((*choices.shape[:-1], size), np.int8)
@@ -166,8 +164,6 @@ def _sorted(known: dict[int, int]) -> tuple[Ints, Ints]:
     keys = np.array(sorted(known), np.int64)
     return keys, np.array([known[key] for key in keys.tolist()], np.int64)
 
-
-# -- The states and transitions of a case as tables -------------------------------------------------
 
 STATUS = {SEEN: "seen", VERIFYING: "under verification", CONFIRMED: "confirmed", DROPPED: "dismissed"}
 STATES = (
@@ -198,20 +194,17 @@ MOVES = (
 
 
 def states_csv(side: Side) -> str:
-    """The states of a case between two instants, and its reviews: one a row (ticks of a day; -1 for no quiet).
+    """Return a CSV table of the states and decision points of one case.
 
-    Parameters
-    ----------
-    side
-        A unit of a problem (`joint.Joint.sides`).
+    Times are in days. ``quiet`` is the time until the case closes, or -1 while it is not quiet.
     """
     return _table(STATES, _states(side))
 
 
 def moves_csv(side: Side) -> str:
-    """Transitions by chance and by the violator's decisions: calls as ``tier:level:outcome``.
+    """Return a CSV table of the transitions of one case, with responses written as ``tier:level:outcome``.
 
-    A negative target `-1 - n` is state `n` without violation after a tick, and the collapse after a review.
+    After a tick, a negative target ``-1 - n`` means state n, which has no violation. After a review it means collapse.
     """
     return _table(MOVES, _moves(side))
 

@@ -1,4 +1,4 @@
-"""The solution of a framework as sentences, text and JSON."""
+"""Report the optimal violator's solution as text and JSON."""
 
 from __future__ import annotations
 
@@ -28,48 +28,38 @@ from environment.parameters import level_names
 from environment.parties import ESCALATE, PERSIST, STOP
 from experiments.reduced import SELF_DEFENCE
 
-# -- Simulated checks of a solution -----------------------------------------------------------------
-
 
 @dataclass(frozen=True)
 class SimulationCheck:
     """Simulated checks of a solution, in units of utility a year (of effort, for responders)."""
 
-    runs: int  # of each rule
-    checked: int  # of the policy, compared with its solved value
+    runs: int  # runs of each built-in rule
+    checked: int  # runs of the optimal policy
     seed: int
     solved: Estimate
     cut: float  # largest value that can lie beyond the horizon
-    regret: dict[str, Estimate]  # by shipped rule: shortfall against the policy on the same draws
+    regret: dict[str, Estimate]  # each built-in rule's paired shortfall against the optimal policy
     responders: dict[str, Estimate]  # by alternative rule of the responders: their gain from it
     elsewhere: dict[str, Estimate]  # by simplification removed: value of the policy without it
-    violence: Estimate  # line-days in a year, after an ending too
+    violence: Estimate  # line-days in a year, including those after the cease-fire ends
     war: Estimate  # chance of direct war within a year
     cost: Estimate  # units of effort in the first year
 
 
-# -- The policy in sentences ------------------------------------------------------------------------
-
-RARE = 0.02  # share of a course's reviews below which a situation is left out
+RARE = 0.02  # situations that make up a smaller share of the decisions are not described
 MOST = 0.5
 FEW = 0.1
-VERBS = {STOP: "stop", PERSIST: "go on", ESCALATE: "climb one level"}
+VERBS = {STOP: "stop", PERSIST: "continue", ESCALATE: "escalate by one level"}
 
 
 def level_name(level: int) -> str:
-    """A level in words, with its article."""
-    name = level_names()[level - 1].replace("_", " ")
+    """Return the name of a violation level for use in a sentence, such as "a deep strike"."""
+    name = level_names()[level - 1].replace("expanded", "major").replace("_", " ")
     return name if name.endswith(("fire", "ing")) else f"{'an' if name[0] in 'aeiou' else 'a'} {name}"
 
 
 def policy_sentences(solution: Solution) -> list[str]:
-    """The optimal policy in sentences, the responses to it, and the loopholes that it uses.
-
-    Parameters
-    ----------
-    solution
-        A framework solved.
-    """
+    """Return sentences that describe the optimal policy, the responses that it meets and the loopholes that it uses."""
     reader = PolicyReader(solution)
     courses = reader.courses()
     begun = [course for course in courses if course.level]
@@ -90,13 +80,15 @@ def _places(solution: Solution) -> list[str]:
 
 
 def _other_slow_states(solution: Solution) -> list[str]:
-    """Number of slow states in which the policy orders other levels."""
+    """Return a sentence on how often the policy differs at other readiness, fatigue or US stance, if it does."""
     joint = solution.joint
     orders = solution.result.policy.orders[joint.index[0, 0]]
     same = (orders == orders[..., [joint.slow.first]]).all(axis=(0, 1))
     count = int((~same).sum())
     return (
-        [f"In {count} of {joint.slow.size} states of readiness, fatigue and US stance it orders otherwise."]
+        [
+            f"The orders differ in {count} of {joint.slow.size} combinations of readiness, fatigue and US stance."
+        ]
         if count
         else []
     )
@@ -109,7 +101,7 @@ def _value(solution: Solution, course: ViolationCourse) -> float:
 
 
 def _orders(solution: Solution, courses: Sequence[ViolationCourse]) -> list[str]:
-    """The opportunities that are taken, and the level ordered."""
+    """Return sentences on which opportunities the policy takes and which violation it orders."""
     by_level: dict[int, list[str]] = defaultdict(list)
     names = _places(solution)
     for course in courses:
@@ -118,23 +110,23 @@ def _orders(solution: Solution, courses: Sequence[ViolationCourse]) -> list[str]
     for level in sorted(by_level, reverse=True):
         where = by_level[level]
         if level == 0:
-            sentences.append(f"Let pass what {listed(where)} offers.")
+            sentences.append(f"Ignore opportunities in {listed(where)}.")
         elif len(where) == len(courses):
-            sentences.append(f"From quiet, take every opportunity: order {level_name(level)}.")
+            sentences.append(f"When the line is quiet, take every opportunity: order {level_name(level)}.")
         else:
             sentences.append(
-                f"From quiet, order {level_name(level)} where there is an opportunity in {listed(where)}."
+                f"When the line is quiet, order {level_name(level)} at an opportunity in {listed(where)}."
             )
     return sentences
 
 
 def _situation(seen: ReviewSituation) -> str:
-    """The situation of a review in words."""
+    """Return a phrase that describes the evidence and the responses that the violator faces at a decision."""
     if seen.evidence != OPEN:
         return {
-            UNSEEN: "while it is not seen",
-            BELOW: "while it is seen, but is no breach",
-            VERIFIED: "while it is being verified",
+            UNSEEN: "while the violation is undetected",
+            BELOW: "while the violation is detected but is too minor to be a breach",
+            VERIFIED: "while the violation is being verified",
             DISMISSED: "once verification has failed",
         }[seen.evidence]
     parts = [
@@ -148,7 +140,7 @@ def _situation(seen: ReviewSituation) -> str:
 
 
 def _reviews(solution: Solution, begun: Iterable[ViolationCourse]) -> list[str]:
-    """Decisions at reviews, grouped over levels with the same decision."""
+    """Return sentences on when the policy continues, escalates or stops a violation."""
     weights: dict[tuple[str, int], dict[int, float]] = defaultdict(lambda: defaultdict(float))
     for course in begun:
         total = sum(course.answers.values())
@@ -162,18 +154,18 @@ def _reviews(solution: Solution, begun: Iterable[ViolationCourse]) -> list[str]:
         for (when, a), levels in weights.items():
             if a == answer:
                 other = {n for (w, b), ns in weights.items() if w == when and b != answer for n in ns}
-                part = " (in part, by value and place)" if other & set(levels) else ""
+                part = " (depending on the sector and the opportunity)" if other & set(levels) else ""
                 cases[tuple(sorted(levels))].append((sum(levels.values()), when + part))
         for which, clauses in sorted(cases.items(), key=lambda case: -sum(weight for weight, _ in case[1])):
             situations = [when for _, when in sorted(clauses, reverse=True)]
-            at = "" if set(which) == every else f"At {listed([level_name(n) for n in which], 'or')}, "
+            at = "" if set(which) == every else f"During {listed([level_name(n) for n in which], 'or')}, "
             verb = VERBS[answer] if at else VERBS[answer].capitalize()
             sentences.append(f"{at}{verb} {'; '.join(situations)}.")
     return sentences
 
 
 def _durations(solution: Solution, reader: PolicyReader, begun: Sequence[ViolationCourse]) -> list[str]:
-    """Length and end of a violation, and the opportunities taken afterwards."""
+    """Return sentences on how long violations last, how they end, and when the next one starts."""
     hours = sum(s.hours for s in begun) / len(begun)
     stops = sum(s.stopped for s in begun) / len(begun)
     halts = sum(s.halted for s in begun) / len(begun)
@@ -196,7 +188,7 @@ def _durations(solution: Solution, reader: PolicyReader, begun: Sequence[Violati
 
 
 def _ratio(shares: Sequence[tuple[float, float, float]]) -> float:
-    """Share of opportunities taken while a case is open, of those taken from quiet."""
+    """Return how often opportunities are taken while a case is open, relative to when the line is quiet."""
     weight = sum(w for _, _, w in shares)
     from_quiet = sum(q * w for _, q, w in shares)
     return sum(t * w for t, _, w in shares) / from_quiet if weight and from_quiet else 1.0
@@ -205,8 +197,8 @@ def _ratio(shares: Sequence[tuple[float, float, float]]) -> float:
 def _taken(shares: Sequence[tuple[float, float, float]]) -> str:
     ratio = _ratio(shares)
     if ratio >= 1.0 - FEW:
-        return "opportunities are taken as from quiet"
-    return f"{ratio:.0%} of the opportunities are taken that are taken from quiet"
+        return "opportunities are taken as often as when the line is quiet"
+    return f"opportunities are taken {ratio:.0%} as often as when the line is quiet"
 
 
 def _share(shares: Sequence[tuple[float, float, float]], which: int) -> float:
@@ -214,11 +206,11 @@ def _share(shares: Sequence[tuple[float, float, float]], which: int) -> float:
 
 
 def _loopholes(solution: Solution, reader: PolicyReader, begun: Sequence[ViolationCourse]) -> list[str]:
-    """Loopholes of the framework that the policy uses."""
+    """Return sentences on the framework's loopholes that the optimal policy exploits."""
     world = solution.joint.world
     tiers = world.framework.tiers
     if not tiers:
-        return ["Nobody is bound to answer: there is nothing to go round."]
+        return ["Nobody is obliged to respond, so there are no loopholes to exploit."]
     sentences = []
     expanded = sum(s.peak[HIGHEST] for s in begun) / len(begun)
     reached = max((level for s in begun for level, share in s.peak.items() if share > 0.0), default=0)
@@ -227,8 +219,8 @@ def _loopholes(solution: Solution, reader: PolicyReader, begun: Sequence[Violati
     for k, tier in enumerate(tiers):
         if tier.trigger.value == "expanded" and expanded < RARE:
             sentences.append(
-                f"Loophole: stay below an expanded attack (at most {level_name(reached)}); "
-                f"tier {k + 1} is not called for it."
+                f"Loophole: stop short of a major attack (at most {level_name(reached)}); "
+                f"tier {k + 1} is then not triggered."
             )
         elif breaches and tier.trigger.value != "expanded":
             sentences.append(_answered(breaches, k, tier.opens_hours.value))
@@ -250,25 +242,21 @@ def _loopholes(solution: Solution, reader: PolicyReader, begun: Sequence[Violati
 
 
 def _answered(breaches: Sequence[ViolationCourse], k: int, hours: float) -> str:
-    """Share of the breaches that a tier answers while they go on, and how the others end."""
+    """Return a sentence on the share of breaches that a tier responds to before they end."""
     share = sum(s.delivered[k] for s in breaches) / len(breaches)
     stopped = sum(s.stopped for s in breaches) / len(breaches)
     halted = sum(s.halted for s in breaches) / len(breaches)
     prefix = "Loophole: " if share < MOST and stopped > halted else ""
-    text = f"tier {k + 1}, from {hours:g} h, answers {share:.0%} of the breaches while they go on"
-    return (
-        f"{prefix}{text if prefix else text.capitalize()} ({stopped:.0%} are stopped, {halted:.0%} halted)."
-    )
+    text = f"tier {k + 1}, which opens at {hours:g} h, responds to {share:.0%} of breaches before they end"
+    return f"{prefix}{text if prefix else text.capitalize()} ({stopped:.0%} are ended by Russia, {halted:.0%} are halted)."
 
-
-# -- Text and JSON ---------------------------------------------------------------------------------
 
 ROUNDED = 0.005
 
 
 @dataclass(frozen=True)
 class SolvedFramework:
-    """The solution of a framework, its comparison with observe-only, and its simulated checks."""
+    """The optimal violator under a framework and with monitoring only, with any simulated checks."""
 
     framework: str
     solution: Solution
@@ -282,7 +270,7 @@ class SolvedFramework:
 
 
 def as_json(solved: SolvedFramework) -> dict[str, Any]:
-    """The solution as plain values."""
+    """Return a solved framework as JSON-compatible values."""
     low, high = solved.solution.bound
     joint, result = solved.solution.joint, solved.solution.result
     body: dict[str, Any] = {
@@ -344,7 +332,7 @@ def _sectors(solution: Solution) -> list[str]:
 
 
 def as_text(solved: SolvedFramework) -> str:
-    """The solution as text."""
+    """Return the full text report on a solved framework: its value, policy, checks and assumptions."""
     solution = solved.solution
     joint, (low, high) = solution.joint, solution.bound
     p = joint.world.p
@@ -355,11 +343,11 @@ def as_text(solved: SolvedFramework) -> str:
     )
     lines = [
         f"{solved.framework}: {solution.exploitability:.1f} [{low:.1f}, {high:.1f}] units of utility a year "
-        f"to the best violator (bounds of the solution)",
-        f"  under observe-only {solved.observed.exploitability:.1f}: the framework takes {away:.0%} of it away",
+        f"for the optimal violator (solver's bounds in brackets)",
+        f"  This is {away:.0%} less than the {solved.observed.exploitability:.1f} with monitoring only.",
         *caveats([solved.framework]),
         "",
-        f"Policy of the optimal violator, from the start ({_start(solution)})",
+        f"Policy of the optimal violator in the initial state ({_start(solution)})",
         *(f"  {sentence}" for sentence in policy_sentences(solved.solution)),
     ]
     if solved.simulated is not None:
@@ -367,36 +355,37 @@ def as_text(solved: SolvedFramework) -> str:
     if solved.game_sentences:
         lines += [
             "",
-            "Responders who think too (one case, in extensive form)",
+            "Strategic responders (an extensive-form game of one breach)",
             *(f"  {s}" for s in solved.game_sentences),
         ]
     lines += [
         "",
-        "What it rests on: the reduced scenario (ceasefire run --scenario reduced)",
-        f"  {' and '.join(_sectors(solution))}, ticks of {p.time_tick_hours:g} h, {_values(joint.points)} of an "
+        "Assumptions of the reduced scenario (ceasefire run --scenario reduced)",
+        f"  {' and '.join(_sectors(solution))}, steps of {p.time_tick_hours:g} h, {_values(joint.points)} of an "
         f"opportunity, one violation at a time; {joint.size:,} states, "
-        f"{solution.result.ticks} ticks of value iteration",
-        f"  a substantial force arrives in time, as computed for all states: {odds}; they decide in step",
-        f"  utility discounted by {solution.rate:g} a year; collapse pays {p.payoff_collapse:g} x m, direct war "
-        f"{p.payoff_direct_war:g}; no abrogation, no unauthorised fire, no mistaken attribution",
+        f"{solution.result.ticks} rounds of value iteration",
+        f"  probability that a substantial force arrives in time: {odds}; the states decide together",
+        f"  discount rate {solution.rate:g} per year; a collapse pays {p.payoff_collapse:g} times the opportunity's "
+        f"value, and direct war {p.payoff_direct_war:g}",
+        "  no renunciation, no unauthorised fire and no false attribution",
         *(f"  {text} ({key}={value:g})" for key, (value, text) in _switches(solution).items()),
-        "  Without effect here: the threshold of attribution, who attributes (but for success), the record, the ramp,",
-        "  deadlines, required strengths and expected hours. This violator knows when forces really arrive.",
-        "  It sees the evidence and every commitment as it is made, so no violator can gain more in this scenario.",
+        "  These have no effect here: the attribution threshold, who attributes (except for the success rate), past",
+        "  breaches, gradual deployment, deadlines, required strengths and expected hours.",
+        "  This violator sees all evidence, commitments and arrival times, so no other can gain more in this scenario.",
     ]
     return "\n".join(lines)
 
 
 SWITCHES = {
     "response.fights": "every coalition state that responds uses force",
-    "response.fights_no_troops": "so do states whose pledges rule out troops",
-    "response.fights_usa": "so does the United States",
-    "response.asks_again": "each tier is called once in a case",
+    "response.fights_no_troops": "states whose pledges rule out troops also use force",
+    "response.fights_usa": "the United States uses force whenever it responds",
+    "response.asks_again": "each tier is asked only once per case",
     "verification.continues": "inquiries into incursions and major attacks can fail",
-    "opportunities.opening": "an unanswered incursion gains no value",
+    "opportunities.opening": "an incursion that meets no response gains no value",
     "opportunities.surprise": "a major attack is worth what Russia expected",
 }
-"""Mechanisms of the full model that the reduced scenario switches off, and what holds instead."""
+"""Settings that the reduced scenario fixes, each with a description of the resulting assumption."""
 
 
 def _switches(solution: Solution) -> dict[str, tuple[float, str]]:
@@ -433,29 +422,29 @@ def _simulated_lines(s: SimulationCheck, solution: Solution) -> list[str]:
     lines = [
         "",
         f"Simulated (seed {s.seed}; {s.runs:,} cease-fires unless stated otherwise; 95% intervals)",
-        _row(f"the policy earns, a year ({s.checked:,})", s.solved),
-        f"  {apart:.1f} standard errors outside the bounds of the solution (up to {s.cut:.1f} lie beyond the horizon)",
+        _row(f"yearly gain of the policy ({s.checked:,} runs)", s.solved),
+        f"  {apart:.1f} standard errors outside the solver's bounds, allowing {s.cut:.1f} for gains after the horizon",
         _row("violence, line-days in a year", s.violence, ".2f"),
         _row("direct war within a year", s.war, ".3f"),
         _row("cost to responders, effort in a year", s.cost),
         "",
-        "Regret: what each shipped rule falls short of the best violator, a year",
+        "Regret: how much less each built-in rule gains per year than the optimal violator",
         *(_row(name, e) for name, e in sorted(s.regret.items(), key=lambda item: item[1].value)),
     ]
     if s.responders:
         best = max(s.responders.items(), key=lambda item: item[1].value)
         lines += [
             "",
-            "Responders: what another rule would gain them in a year, the violator's policy as it is (effort)",
+            "Responders' yearly gain from another rule, with the violator's policy unchanged (units of effort)",
         ]
         lines += [_row(name, e) for name, e in s.responders.items()]
         if best[1].low > 0.0:
             lines.append(
-                f"  their regret among these is {best[1].value:.1f} [{best[1].low:.1f}, {best[1].high:.1f}] ({best[0]})"
+                f"  the largest gain is {best[1].value:.1f} [{best[1].low:.1f}, {best[1].high:.1f}] ({best[0]})"
             )
         else:
-            lines.append("  no regret among these can be distinguished from zero")
+            lines.append("  none of these rules gives a significant gain")
     if s.elsewhere:
-        lines += ["", "Outside the reduced scenario: what the policy earns with one device given up, a year"]
+        lines += ["", "Yearly gain of the policy when one simplification of the reduced scenario is removed"]
         lines += [_row(name, e) for name, e in s.elsewhere.items()]
     return lines

@@ -1,4 +1,4 @@
-"""The reachable states and reviews of a unit, explored from quiet."""
+"""Enumerate the reachable states and decision points of the violator's decision process within one case."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from environment.parties import ESCALATE, PERSIST, STOP
 
 
 class StateSpace(NamedTuple):
-    """States and reviews of a unit that can be reached from quiet, in the order of the exploration."""
+    """The reachable states and decision points of one case, with the transitions between them."""
 
     states: list[UnitState]
     nodes: list[Review]
@@ -25,13 +25,7 @@ class StateSpace(NamedTuple):
 
 
 def explore(unit: Unit) -> StateSpace:
-    """Explore the states and reviews of a unit, breadth first.
-
-    Parameters
-    ----------
-    unit
-        The unit.
-    """
+    """Return all states and decision points that are reachable from the quiet state, by breadth-first search."""
     space = StateSpace([], [], {}, {}, [], [], [])
 
     def state_id(state: UnitState) -> int:
@@ -40,7 +34,7 @@ def explore(unit: Unit) -> StateSpace:
             space.state_of[key] = len(space.states)
             space.states.append(state)
         elif _bare(space.states[space.state_of[key]]) != _bare(state):
-            raise CeasefireError(f"two states fall together in the key {key}")
+            raise CeasefireError(f"two different states have the same policy key {key}")
         return space.state_of[key]
 
     def node_id(node: Review) -> int:
@@ -49,7 +43,7 @@ def explore(unit: Unit) -> StateSpace:
             space.node_of[key] = len(space.nodes)
             space.nodes.append(node)
         elif _bare(space.nodes[space.node_of[key]].state) != _bare(node.state):
-            raise CeasefireError(f"two reviews fall together in the key {key}")
+            raise CeasefireError(f"two different decision points have the same policy key {key}")
         return space.node_of[key]
 
     state_id(UnitState(tuple(SectorState() for _ in unit.places)))
@@ -64,7 +58,7 @@ def explore(unit: Unit) -> StateSpace:
 
 
 def _bare(state: UnitState) -> tuple[Any, ...]:
-    """The fields in which two states with the same key must agree."""
+    """Return the fields that must agree between states with the same key, to detect key collisions."""
     tiers = state.case.tiers if state.case else ()
     return (
         tuple((s.level, s.status) for s in state.sectors),
@@ -76,7 +70,7 @@ def _bare(state: UnitState) -> tuple[Any, ...]:
 def _ticked(
     unit: Unit, state: UnitState, state_id: Callable[[UnitState], int], node_id: Callable[[Review], int]
 ) -> tuple[list[Branch[int]], list[Branch[int]]]:
-    """Branches of a tick: to the review `to`, or to the state `-1 - to` without violation."""
+    """Return a state's daily transitions; each leads to decision point `to`, or to quiet state ``-1 - to``."""
     result: list[list[Branch[int]]] = []
     for branches in unit.tick(state):
         numbered: list[Branch[int]] = []
@@ -91,7 +85,7 @@ def _ticked(
 def _answered(
     unit: Unit, node: Review, state_id: Callable[[UnitState], int]
 ) -> tuple[list[Branch[int]], ...]:
-    """Branches of each decision: to the state `to`, or to the collapse through the attack in sector `-1 - to`."""
+    """Return each action's transitions; each leads to state `to`, or to a collapse in sector ``-1 - to``."""
     result: list[list[Branch[int]]] = []
     s = node.state.sectors[node.state.active]
     for answer in (STOP, PERSIST, ESCALATE):

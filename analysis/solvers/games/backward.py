@@ -10,11 +10,11 @@ from analysis.solvers.games.tree import Chance, End, Game, Move, Node, post_orde
 from environment.errors import BadInput
 
 TIE = 1e-12
-"""Payoffs nearer than this, relative to the larger of them and 1, count as equal."""
+"""Relative tolerance within which two payoffs count as tied."""
 
 
 class SubgamePerfectEquilibrium(NamedTuple):
-    """One subgame-perfect equilibrium, and where another choice would have been as good."""
+    """A subgame-perfect equilibrium: its payoffs, its actions and the information sets with tied actions."""
 
     payoffs: tuple[float, ...]  # of each player
     choices: Mapping[str, str]  # information set -> action
@@ -22,7 +22,7 @@ class SubgamePerfectEquilibrium(NamedTuple):
 
 
 def subgame_perfect(game: Game | Node, favour: int | None = None) -> SubgamePerfectEquilibrium:
-    """A subgame-perfect equilibrium of a game with perfect information.
+    """Return a subgame-perfect equilibrium of a game with perfect information.
 
     Among equally good actions the one that player `favour` likes best is taken, then the first one listed.
 
@@ -31,12 +31,12 @@ def subgame_perfect(game: Game | Node, favour: int | None = None) -> SubgamePerf
     game
         A game, or a bare tree; parts of a bare tree may be shared, so that long games stay small.
     favour
-        Whom ties favour; None takes the first action listed.
+        The player in whose favour ties are broken; None takes the first action listed.
 
     Raises
     ------
     BadInput
-        An information set of more than one move.
+        If the game has imperfect information.
     """
     root = _perfect(game)
     worth: dict[int, tuple[float, ...]] = {}
@@ -60,19 +60,19 @@ def subgame_perfect(game: Game | Node, favour: int | None = None) -> SubgamePerf
 
 
 def all_payoffs(game: Game | Node, limit: int = 10_000) -> tuple[tuple[float, ...], ...]:
-    """Payoffs of every pure subgame-perfect equilibrium, without repetition, sorted.
+    """Return the distinct payoffs of all pure subgame-perfect equilibria, sorted.
 
     Parameters
     ----------
     game
         As for `subgame_perfect`.
     limit
-        Most combinations looked at in one place.
+        Maximum number of combinations of subgame equilibria to examine at one node.
 
     Raises
     ------
     BadInput
-        An information set of more than one move, or too many combinations.
+        If the game has imperfect information or exceeds the limit.
     """
     root = _perfect(game)
     payoffs: dict[int, tuple[tuple[float, ...], ...]] = {}
@@ -123,7 +123,7 @@ def _best(
     player: int,
     among: list[int] | None = None,
 ) -> list[int]:
-    """Numbers of the options that are best for a player, in order."""
+    """Return the indices of the options with the highest payoff for a player."""
     looked = range(len(options)) if among is None else among
     top = max(options[i][player] for i in looked)
     slack = TIE * max(1.0, abs(top))

@@ -1,8 +1,7 @@
-"""Two players, one choice each: all equilibria by vertex enumeration, and commitment by linear programmes.
+"""Nash and Stackelberg equilibria of two-player games in normal form.
 
-An equilibrium of a bimatrix game is a pair of vertices of the two polytopes of best answers that carry every
-label between them (Vorob'ev, Kuhn, Mangasarian). All pairs are looked at, so that degenerate games
-show their extreme equilibria too; of a continuum of equilibria these are the corners.
+A Nash equilibrium is a completely labelled pair of vertices of the two best-response polytopes (Vorob'ev, Kuhn,
+Mangasarian). All pairs are examined, so the extreme equilibria of degenerate games are found too.
 """
 
 from __future__ import annotations
@@ -20,11 +19,11 @@ from environment.errors import BadInput, RunFailed
 
 TOLERANCE = 1e-9
 MOST_BASES = 50_000
-"""Most bases looked at for one polytope: 9 by 9 actions have 48,620."""
+"""Maximum number of bases in the vertex enumeration of one polytope; a 9 by 9 game has 48,620."""
 
 
 class Equilibrium(NamedTuple):
-    """A pair of mixed strategies, and what they give each player."""
+    """A Nash equilibrium of a bimatrix game: both players' mixed strategies and payoffs."""
 
     row: Floats
     column: Floats
@@ -39,7 +38,7 @@ class Equilibria(NamedTuple):
 
 
 class Commitment(NamedTuple):
-    """An optimal announced strategy of the row player, and the answer of the column player."""
+    """A Stackelberg equilibrium: the leader's mixed strategy, the follower's best response and their payoffs."""
 
     row: Floats
     answer: int
@@ -47,7 +46,7 @@ class Commitment(NamedTuple):
 
 
 def equilibria(a: Floats, b: Floats) -> Equilibria:
-    """All extreme Nash equilibria of a bimatrix game.
+    """Return all extreme Nash equilibria of a bimatrix game, by vertex enumeration.
 
     Parameters
     ----------
@@ -57,13 +56,13 @@ def equilibria(a: Floats, b: Floats) -> Equilibria:
     Raises
     ------
     BadInput
-        Shapes that differ, or a game too large to enumerate.
+        If the shapes differ, or the game is too large to enumerate.
     """
     a, b = np.atleast_2d(np.asarray(a, float)), np.atleast_2d(np.asarray(b, float))
     m, n = a.shape
     if b.shape != a.shape or math.comb(m + n, m) > MOST_BASES:
         raise BadInput("bimatrix game", f"{a.shape} and {b.shape}", "equal shapes, 9 by 9 or smaller")
-    # Labels 0..m-1: that row is unused or a best answer; m..m+n-1: the same of columns.
+    # Label i < m means that row i is unplayed or a best response; labels from m on refer to columns.
     rows = _vertices(_positive(b).T)  # x >= 0, B'x <= 1: its labels stand in that order
     columns = _vertices(_positive(a))  # y >= 0, A y <= 1: own labels first
     turned = [(y, frozenset((k + m) % (m + n) for k in labels)) for y, labels in columns]
@@ -82,14 +81,14 @@ def equilibria(a: Floats, b: Floats) -> Equilibria:
 
 
 def _positive(matrix: Floats) -> Floats:
-    """Shifted and scaled so that every entry lies from 1 to 2: the same best answers, a bounded polytope."""
+    """Rescale payoffs to the range 1 to 2, which keeps the best responses and bounds the polytope."""
     spread = float(np.ptp(matrix)) or 1.0
     scaled: Floats = 1.0 + (matrix - matrix.min()) / spread
     return scaled
 
 
 def _vertices(matrix: Floats) -> list[tuple[Floats, frozenset[int]]]:
-    """Vertices of {z >= 0, matrix z <= 1} with the numbers of the constraints that bind there."""
+    """Return the vertices of ``{z >= 0, matrix z <= 1}``, each with the indices of its binding constraints."""
     d = matrix.shape[1]
     left = np.vstack([-np.eye(d), matrix])
     right = np.append(np.zeros(d), np.ones(matrix.shape[0]))
@@ -107,10 +106,9 @@ def _vertices(matrix: Floats) -> list[tuple[Floats, frozenset[int]]]:
 
 
 def stackelberg(a: Floats, b: Floats) -> Commitment:
-    """The strong Stackelberg equilibrium: one linear programme for each answer (Conitzer and Sandholm 2006).
+    """Return the strong Stackelberg equilibrium, by multiple linear programmes (Conitzer and Sandholm 2006).
 
-    The row player announces a mixed strategy and is bound by it; the column player answers, and where it is
-    indifferent does what the row player likes.
+    The row player commits to a mixed strategy. The column player best-responds, breaking ties in the leader's favour.
 
     Parameters
     ----------
@@ -137,19 +135,12 @@ def stackelberg(a: Floats, b: Floats) -> Commitment:
         if answer.success and (best is None or -answer.fun > best.payoffs[0] + TOLERANCE):
             best = Commitment(answer.x, j, (-float(answer.fun), float(answer.x @ b[:, j])))
     if best is None:
-        raise RunFailed("no announced strategy could be found: the linear programmes were not solved")
+        raise RunFailed("no Stackelberg equilibrium was found: all linear programmes failed")
     return best
 
 
-# -- What a commitment is worth when it is seen dimly: Bagwell 1995 --------------------------------
-#
-# A leader chooses a plan; the follower sees which one, but with some probability sees another; then it acts.
-# With the least noise a pure commitment loses its worth, since a signal that contradicts what is expected is
-# taken for noise; mixed equilibria near the commitment outcome remain (van Damme and Hurkens 1997).
-
-
 class ObservedCommitment(NamedTuple):
-    """A commitment observed with noise, in normal form: the leader's plans, the follower's answers to every signal."""
+    """The normal form of a game in which the follower sees the leader's commitment through a noisy signal."""
 
     leader: Floats  # (m, n^m) payoffs of the leader
     follower: Floats
@@ -157,15 +148,15 @@ class ObservedCommitment(NamedTuple):
 
 
 def confusion(size: int, noise: float) -> Floats:
-    """Probability of each signal (columns) given each plan (rows), shape (size, size).
+    """Return the probability of each signal (columns) given each of the leader's plans (rows).
 
     Parameters
     ----------
     size
         Number of plans, 2 or more.
     noise
-        Probability that another plan than the true one is seen, all others alike; 0 to (size - 1)/size,
-        where the signal is uninformative.
+        Probability of a wrong signal, spread evenly over the other plans. At its maximum, (size - 1)/size, the signal
+        is uninformative.
     """
     if size < 2 or not 0.0 <= noise <= (size - 1) / size:
         raise BadInput("noise", noise, f"from 0 to {(size - 1) / max(size, 1):g} for {size} plans")
@@ -175,7 +166,7 @@ def confusion(size: int, noise: float) -> Floats:
 
 
 def observed(a: Floats, b: Floats, noise: float) -> ObservedCommitment:
-    """The normal form of a leader's plan seen through noise.
+    """Return the normal form of the game in which the follower observes the leader's plan with noise.
 
     Parameters
     ----------
@@ -194,13 +185,13 @@ def observed(a: Floats, b: Floats, noise: float) -> ObservedCommitment:
 
 
 def equilibria_observed(a: Floats, b: Floats, noise: float) -> tuple[Equilibrium, ...]:
-    """All extreme equilibria of the leader's plan seen through noise above 0, and short of blindness."""
+    """Return all extreme equilibria when the follower's signal of the leader's plan is noisy but informative."""
     seen = observed(a, b, noise)
     return equilibria(seen.leader, seen.follower).equilibria
 
 
 def observed_tree(a: Floats, b: Floats, noise: float, title: str = "A plan seen through noise") -> Game:
-    """The same game as a tree: plan, signal, answer."""
+    """Return the extensive form of the noisy-commitment game: the leader's plan, the signal, then the response."""
     m, n = np.shape(a)
     signals = confusion(m, noise)
 

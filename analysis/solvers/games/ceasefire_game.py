@@ -1,17 +1,15 @@
-"""One case of the cease-fire as a game between the violator and the coalition, both of whom think.
+"""An extensive-form game of one breach, in which both Russia and the coalition choose strategically.
 
-Russia complies or violates at a level. In each stage up to the hour at which a tier falls due nature draws
-whether the violation is halted and whether the breach is confirmed (if later than a tier's hour, that tier
-falls due then). Russia may stop, persist or climb one level just before the tier falls due, and stop or persist
-just after it; the coalition, as one player that is resolute or irresolute, honours the tier or breaks its
-promise. What is honoured arrives in time or not, costs Russia its punishment, adds to the hazard of halting, and
-may, if force is exchanged, end in direct war. All of it is public but the coalition's type.
+Russia complies or chooses a violation level. In each stage before a tier is due, chance decides whether the violation
+is halted and whether the breach is confirmed; tiers that are overdue at confirmation become due at once. Russia may
+stop, continue or escalate just before a tier is due, and stop or continue just after. The coalition is one player,
+either resolute or irresolute, that honours or breaks its promise. A response that arrives in time punishes Russia, may
+halt the violation, and may lead to direct war. Everything is public except the coalition's type.
 
-The violator's side is that of the perceived ladder (R19), with the same rules and numbers: against a
-coalition that honours each tier with a given chance its best answer is worth what `ladder_values` says, if
-`beliefs.delay_discount` is 0. The game has true probabilities of arrival, so it has no such discount. Where a tier
-is honoured, every state responds, and the expected share of them uses force. Ukraine's self-defence is certain, not a
-move. Each tier is called once, and the value of a violation does not change while it lasts.
+Russia has the same payoffs as in the simulation (R19). If the coalition honours each tier with a fixed probability,
+Russia's best response has the value that its agent computes with ``beliefs.delay_discount = 0``; the game uses true
+arrival probabilities instead of that discount. When a tier is honoured, every state responds and the expected share of
+them uses force. Ukraine's self-defence is certain. Each tier is asked once, and a violation's value is constant.
 """
 
 from __future__ import annotations
@@ -42,20 +40,15 @@ from experiments.compiled import delivery_probabilities
 from experiments.scenario import Scenario
 from experiments.what_ifs import refuse_what_ifs
 
-# -- The numbers of a case, from a scenario, and what the responders have at stake -----------------
-#
-# Everything of the violator's side is read from the tables that the simulation reads (`agents.leadership`,
-# `environment.compiled_scenario`), so that the game and the simulation cannot part.
-
 EXPANDED_LEVEL = 5
 SURE = 0.999
-"""A response as likely as this to arrive in time is taken to arrive: a draw less in the tree."""
+"""Arrival probability from which a response is treated as certain, which saves a chance node."""
 LARGEST = 100_000.0
 STAKES = Path(__file__).parent / "ceasefire_game.toml"
 
 
 class Stakes(Table):
-    """What the game needs beyond the scenario; meanings stand in ceasefire_game.toml."""
+    """The coalition's costs and the game's other extra parameters, as documented in ``ceasefire_game.toml``."""
 
     harm: Annotated[Ranged, Leaf("effort/h", high=LARGEST)]
     collapse: Annotated[Ranged, Leaf("effort", high=LARGEST)]
@@ -68,7 +61,7 @@ class Stakes(Table):
 
 @cache
 def shipped_stakes() -> Stakes:
-    """The stakes that come with the project, read once; BadInput where the file is faulty."""
+    """Return the default costs and other extra parameters of the cease-fire game."""
     return _checked(read_toml(STAKES, STAKES.name), STAKES.name)
 
 
@@ -80,7 +73,7 @@ def _checked(table: dict[str, Any], where: str) -> Stakes:
 
 
 def stakes_with(**values: float) -> Stakes:
-    """The shipped stakes with other values, e.g. ``stakes_with(direct_war=0)``; ranges are widened to hold them."""
+    """Return the game's default parameters with some replaced, as in ``stakes_with(direct_war=0)``."""
     table: dict[str, Any] = shipped_stakes().model_dump(exclude_none=True)
     for name, value in values.items():
         if name not in table:
@@ -92,20 +85,20 @@ def stakes_with(**values: float) -> Stakes:
 
 @dataclass(frozen=True)
 class CaseParameters:
-    """Parameters of the game of one case, by level (0 to 5) or by tier (0 for the first)."""
+    """The parameters of the cease-fire game; most tuples are indexed by violation level or by zero-based tier."""
 
     levels: tuple[int, ...]  # that Russia can take, ascending
     times: tuple[float, ...]  # h since the breach at which each stage ends
     due: tuple[int, ...]  # tier that falls due then, -1 for a review alone
     trigger: tuple[int, ...]
-    arrives: tuple[float, ...]  # probability that what is honoured arrives in time
+    arrives: tuple[float, ...]  # probability that an honoured response arrives in time
     punishment: tuple[float, ...]  # utility
     effort: tuple[float, ...]
     risk: tuple[tuple[float, ...], ...]  # (tier, level): chance of direct war at an exchange of fire
     denial: tuple[float, ...]  # 1/h
-    local: tuple[float, ...]  # 1/h, the part of it that adds nothing against an expanded attack
-    flow: tuple[float, ...]  # utility/h of going on
-    known: tuple[float, ...]  # utility, once
+    local: tuple[float, ...]  # 1/h, the part of it that adds nothing against a major attack
+    flow: tuple[float, ...]  # utility per hour of continuing
+    known: tuple[float, ...]  # one-off cost of being identified as the perpetrator
     forgone: tuple[float, ...]  # utility
     final: tuple[float, ...]  # utility, if it goes on to the end
     severity: tuple[float, ...]
@@ -113,14 +106,14 @@ class CaseParameters:
     confirm_rate: tuple[float, ...]  # 1/h
     delay: float  # h until a confirmation is possible
     tail: float  # h of the last stage
-    ends: float  # h since the breach at which what Russia plans for ends
-    success: float  # h after which an expanded attack has ended the cease-fire
+    ends: float  # Russia's planning horizon, in hours since the breach
+    success: float  # h after which a major attack has ended the cease-fire
     base: float  # 1/h, hazard of halting without any tier at resistance 1
     war: float  # utility of direct war to Russia
-    defence: float = 0.0  # 1/h, what Ukraine's self-defence adds to `base` against an expanded attack
+    defence: float = 0.0  # 1/h, what Ukraine's self-defence adds to `base` against a major attack
 
     def due_hours(self, tier: int) -> float:
-        """Hours since the breach at which a tier falls due."""
+        """Return the hours after the breach at which a tier's response is due."""
         return self.times[self.due.index(tier)]
 
 
@@ -140,11 +133,11 @@ def case_parameters(
         The scenario; its framework's tiers, hours, triggers and measures are those of the game. A clock that
         starts at verification is taken to start one mean verification delay after the breach. The force is deployed.
     stakes
-        Of them: how good the opportunity is; None takes the shipped ones.
+        Supplies the value of the opportunity; by default the built-in values.
     sector
         Index of the sector; None takes the most salient one.
     levels
-        Levels that Russia can take, ascending and without a gap, 1 to 5.
+        Consecutive violation levels available to Russia, between 1 and 5.
     reviews
         Whether Russia also reviews daily between the tiers; the tree grows accordingly.
 
@@ -211,7 +204,7 @@ def _all_respond(scenario: Scenario) -> Scenario:
 
 
 def _stages(world: World, plan: Any, reviews: bool) -> tuple[tuple[float, ...], tuple[int, ...]]:
-    """Ends of the stages and the tier that falls due at each, by the rule of the perceived ladder (R19)."""
+    """Return the hour at which each stage of the game ends, and the tier that is due then (R19)."""
     plan = plan.copy()[0]
     if not world.clock_from_breach:
         plan["clock"] = -plan["confirm_delay"]
@@ -221,8 +214,6 @@ def _stages(world: World, plan: Any, reviews: bool) -> tuple[tuple[float, ...], 
     return tuple(t for t, _ in stages), tuple(k for _, k in stages)
 
 
-# -- The game tree ---------------------------------------------------------------------------------
-
 VIOLATOR, COALITION = 0, 1
 PLAYERS = ("Russia", "Coalition")
 HONOUR, BREAK = "honour", "break"
@@ -230,21 +221,21 @@ MOST_LEAVES = 200_000
 
 
 def ceasefire_game(case: CaseParameters, belief: float, stakes: Stakes | None = None) -> Game:
-    """The game of one case.
+    """Build the game tree of one breach between Russia and the coalition.
 
     Parameters
     ----------
     case
-        Its numbers.
+        The game's parameters, from `case_parameters`.
     belief
         Russia's prior that the coalition is resolute, 0 to 1; at 0 and 1 information is perfect.
     stakes
-        What the responders have at stake; None takes the shipped ones.
+        The coalition's costs; by default the built-in values.
 
     Raises
     ------
     BadInput
-        A belief that is none, or a case with too many courses.
+        If `belief` is not a probability, or the tree has too many leaves.
     """
     if not 0.0 <= belief <= 1.0:
         raise BadInput("belief", belief, "a probability from 0 to 1")
@@ -270,7 +261,7 @@ class _Position:
     began: float = 0.0  # h since the breach at which Russia climbed to its present level
 
     def after(self, event: str, **changes: Any) -> _Position:
-        """The position after a further event."""
+        """Return a copy of the position with an event added to its history and the given fields changed."""
         return _Position(
             **(self.__dict__ | changes | {"history": f"{self.history}, {event}" if self.history else event})
         )
@@ -280,13 +271,13 @@ type Then = Callable[[_Position], Node]
 
 
 class _TreeBuilder:
-    """Builds the tree of one type of the coalition, from the first choice down."""
+    """Builds the cease-fire game's subtree for a resolute or an irresolute coalition."""
 
     def __init__(self, case: CaseParameters, stakes: Stakes) -> None:
         self.case, self.stakes, self.leaves, self.kind = case, stakes, 0, ""
 
     def start(self, kind: str) -> Node:
-        """Russia complies or violates at some level."""
+        """Return the root node, at which Russia complies or chooses a violation level."""
         self.kind = kind
         options: dict[str, Node] = {"comply": self._end(_Position("", 0, False, frozenset(), 0.0, 0.0))}
         for level in self.case.levels:
@@ -298,11 +289,13 @@ class _TreeBuilder:
     def _end(self, state: _Position) -> Node:
         self.leaves += 1
         if self.leaves > MOST_LEAVES:
-            raise BadInput("game", f"more than {MOST_LEAVES} courses", "fewer levels, or no daily reviews")
+            raise BadInput(
+                "game", f"more than {MOST_LEAVES} terminal nodes", "fewer levels, or no daily reviews"
+            )
         return end(state.russia, state.coalition, label=state.history)
 
     def _passed(self, state: _Position, hours: float) -> tuple[float, float, float]:
-        """A stage: chance to go on to its end, and what each side has by then."""
+        """Return the probability that the violation survives `hours` more, and both players' payoffs by then."""
         case, level = self.case, state.level
         denial = sum(case.denial[k] for k in sorted(state.delivered))
         if level == EXPANDED_LEVEL:
@@ -310,13 +303,13 @@ class _TreeBuilder:
         goes, stays = stage_hours(halting_rate(case.base, 1.0, denial, case.resistance[level]), hours)
         risk = (
             sum(case.risk[k][level] for k in sorted(state.delivered)) / DAY_HOURS
-        )  # a day, an exchange of fire
+        )  # one exchange of fire per day
         flow = case.flow[level] + risk * case.war
         harm = self.stakes.harm.value * case.severity[level] + risk * self.stakes.direct_war.value
         return goes, state.russia + flow * stays, state.coalition - harm * stays
 
     def _stage(self, j: int, state: _Position) -> Node:
-        """From the end of one stage to the next: halted or not, confirmed or not."""
+        """Return the chance node that decides whether the violation is halted or confirmed during stage `j`."""
         case = self.case
         if j == len(case.times):
             return self._last(state)
@@ -340,7 +333,7 @@ class _TreeBuilder:
         return nature(f"{state.history}: to {hour}", branches)
 
     def _last(self, state: _Position) -> Node:
-        """The stage after the last boundary, at whose end an attack pays that began in time to end the cease-fire."""
+        """Return the leaf after the final stage, including the collapse payoffs if a major attack lasts long enough."""
         goes, russia, coalition = self._passed(state, self.case.tail)
         ending = {"russia": russia, "coalition": coalition}
         if state.level == EXPANDED_LEVEL and self.case.ends - state.began >= self.case.success:
@@ -349,7 +342,7 @@ class _TreeBuilder:
         return self._end(state.after("goes on", **ending))
 
     def _decide(self, j: int, state: _Position, when: str, stop: Node, on: Then) -> Node:
-        """Russia stops, persists or climbs one level at the end of a stage; `on` makes what follows from a state."""
+        """Return the node at which Russia stops, continues or escalates; `on` builds the subtree if it goes on."""
         case, level = self.case, state.level
         options = {"stop": stop, "persist": on(state.after("persists"))}
         if level < case.levels[-1]:
@@ -361,7 +354,7 @@ class _TreeBuilder:
         return move(VIOLATOR, f"{state.history} | {when}", options)
 
     def _late(self, late: list[int], j: int, state: _Position) -> Node:
-        """Tiers whose hour passed before the breach was confirmed are called now, one after the other."""
+        """Return the subtree that triggers, in order, the tiers already overdue when the breach is confirmed."""
         if not late:
             return self._before(j, state)
         tier, *others = late
@@ -370,14 +363,14 @@ class _TreeBuilder:
         return self._called(tier, state, lambda s: self._late(others, j, s))
 
     def _is_called(self, tier: int, state: _Position) -> bool:
-        """Whether a tier is called: one on an expanded attack is, unless that has ended the cease-fire by then."""
+        """Return whether a tier is triggered; a tier for major attacks needs one that has not yet succeeded."""
         if self.case.trigger[tier] != EXPANDED:
             return True
         ended = self.case.due_hours(tier) - state.began >= self.case.success
         return state.level == EXPANDED_LEVEL and not ended
 
     def _before(self, j: int, state: _Position) -> Node:
-        """Just before a tier falls due, if it can; else the one choice at this hour."""
+        """Return Russia's decision node at the end of stage `j`, before any tier that is due responds."""
         tier = self.case.due[j]
         stop = self._over(j, state.after("stops"))
         if tier < 0 or not state.confirmed:
@@ -396,7 +389,7 @@ class _TreeBuilder:
         return move(VIOLATOR, f"{state.history} | after", {"stop": stop, "persist": on})
 
     def _over(self, j: int, state: _Position, late: Sequence[int] = ()) -> Node:
-        """The violation has ended: tiers that answer a confirmed breach still fall due."""
+        """Return the subtree after a violation ends, in which tiers triggered by any confirmed breach remain due."""
         owed = [k for k in (*late, *self.case.due[j:]) if k >= 0 and self.case.trigger[k] == BREACH]
         ended = dataclasses.replace(state, level=0)  # without fighting there is no exchange of fire
         return self._owed(owed, ended) if state.confirmed else self._end(ended)
@@ -407,7 +400,7 @@ class _TreeBuilder:
         return self._called(owed[0], state, lambda s: self._owed(owed[1:], s))
 
     def _called(self, tier: int, state: _Position, then: Then) -> Node:
-        """The coalition honours its commitment at a tier, or breaks it."""
+        """Return the node at which the coalition honours or breaks its commitment at a tier."""
         honoured = f"tier {tier + 1} honoured"
         cost = (
             self.stakes.broken_promise_resolute
@@ -423,7 +416,7 @@ class _TreeBuilder:
         return move(COALITION, f"{self.kind} | {state.history} | tier {tier + 1}", options)
 
     def _arrived(self, tier: int, state: _Position, then: Then) -> Node:
-        """Delivered: it costs Russia, denies, and may be the exchange that becomes direct war."""
+        """Return the subtree after a response arrives, which punishes Russia and may lead to direct war."""
         case, stakes = self.case, self.stakes
         paid = state.after(
             "delivered", delivered=state.delivered | {tier}, russia=state.russia - case.punishment[tier]

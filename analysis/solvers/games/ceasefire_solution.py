@@ -1,12 +1,12 @@
-"""The cease-fire game solved: with and without commitment, with commitment seen through noise, and in doubt.
+"""Solve the cease-fire game under five assumptions about the coalition's ability to commit.
 
-*Without commitment*: the coalition honours a tier where, once it is called, that is better for it
-(subgame-perfect equilibrium of an irresolute coalition). *As promised*: every tier is carried out, and Russia
-knows. *Best announced*: the best strategy to be bound by, mixed ones included. *Seen through noise*: the
-coalition decides for good between carrying the framework out and acting as it then likes, and Russia sees
-which with some error; now and then what happens is not what Russia chose (`tremble`), so that keeping a promise
-costs something even where it deters. *In doubt*: Russia holds the coalition to be resolute with some probability; the
-equilibrium is the logit one at high precision, which approaches a sequential equilibrium.
+- Without commitment, an irresolute coalition responds only if that pays at the time (subgame-perfect equilibrium).
+- As promised, every tier is carried out, and Russia knows it.
+- With the best announcement, the coalition commits to its optimal, possibly mixed, strategy (Stackelberg equilibrium).
+- With noisy observation, the coalition commits to the framework or keeps its discretion, and Russia may misread which.
+  Russia's choice occasionally miscarries (a tremble), so even a promise that deters has a cost.
+- In doubt, Russia has only a prior that the coalition is resolute. A logit equilibrium at high precision approximates
+  the sequential equilibrium.
 """
 
 from __future__ import annotations
@@ -41,28 +41,27 @@ from environment.formatting import fixed
 from experiments.scenario import Scenario
 
 NOISES = (0.01, 0.05, 0.2)
-"""Chances that Russia sees the wrong plan at which the worth of commitment is reported."""
+"""Probabilities of Russia misreading the coalition's commitment, for which the game is solved."""
 LIMIT_PRECISION = 5.0
-"""Precision of the logit equilibrium that stands for the sequential one, per utility and per effort."""
+"""Precision (lambda) of the logit equilibrium that approximates the sequential equilibrium."""
 COST_PARTS = 100
-"""Parts of one unit of effort to which the audience cost is found that makes a tier credible."""
+"""Resolution of the search for the audience cost that makes a tier credible, in steps per unit of effort."""
 EXACT_SETS = 60
-"""Up to so many information sets the best announced strategy is exact; beyond, the best of those that honour each
-tier with one probability in fifths, and of what the coalition would do anyway."""
+"""Maximum number of information sets for which the optimal commitment is exact; larger games use a grid search."""
 MOST_SETS = 600
-"""Information sets of the largest game that is solved: about half a minute."""
+"""Maximum number of information sets in a game that is solved; this size takes about half a minute."""
 FIFTHS = tuple(k / 5 for k in range(6))
 
 
 class Plans(NamedTuple):
-    """The coalition's two plans and Russia's best reply to each: payoffs (plan, reply), plan 0 as promised."""
+    """Payoff matrices for commitment (row 0) and discretion (row 1), against Russia's best response to each."""
 
     russia: Floats
     coalition: Floats
 
 
 def honouring(flat: Flat, odds: tuple[float, ...]) -> Floats:
-    """The profile that honours each tier with a fixed probability in every history, shape (S,).
+    """Return the strategy profile in which the coalition honours each tier with a fixed probability.
 
     Parameters
     ----------
@@ -80,7 +79,7 @@ def honouring(flat: Flat, odds: tuple[float, ...]) -> Floats:
 
 
 def tier_of(name: str) -> int:
-    """The tier (0 for the first) that an information set of the coalition is about."""
+    """Return the zero-based tier named in one of the coalition's information sets."""
     return int(name.rpartition("tier ")[2]) - 1
 
 
@@ -93,16 +92,16 @@ def solve_ceasefire(
     sector: int | None = None,
     noises: tuple[float, ...] = NOISES,
 ) -> dict[str, Any]:
-    """Solve the game of one case of a scenario.
+    """Solve a scenario's game between Russia and the coalition, with and without commitment.
 
     Parameters
     ----------
     scenario, levels, stakes, sector
-        As for `case_of`.
+        As for `case_parameters`.
     belief
         Russia's prior that the coalition is resolute; None takes the reliability of the state that leads the last tier.
     noises
-        Chances that Russia sees the wrong plan, each above 0 and below one half.
+        Probabilities that Russia misreads the commitment, each between 0 and 0.5 exclusive.
 
     Returns
     -------
@@ -113,7 +112,7 @@ def solve_ceasefire(
     Raises
     ------
     BadInput
-        Levels that are none, or that make a game too large to solve.
+        If the levels are invalid or make the game too large to solve.
     """
     stakes = stakes or shipped_stakes()
     case = case_parameters(scenario, stakes=stakes, sector=sector, levels=levels)
@@ -121,7 +120,9 @@ def solve_ceasefire(
     flat = flatten(game)
     if len(flat.sets) > MOST_SETS:
         raise BadInput(
-            "levels", levels, f"fewer: {len(flat.sets)} information sets are more than {MOST_SETS}"
+            "levels",
+            levels,
+            f"fewer levels: the game has {len(flat.sets)} information sets, and the limit is {MOST_SETS}",
         )
     n = len(case.trigger)
     prior = belief if belief is not None else _promised_reliability(scenario) if n else 0.0
@@ -146,14 +147,14 @@ def solve_ceasefire(
 
 
 def _promised_reliability(scenario: Scenario) -> float:
-    """Reliability of the state that decides first at the last tier: its lead, if it has one."""
+    """Return the reliability of the last tier's leader, or of its first state if it has no leader."""
     world = scenario.world
     last = world.tiers.size - 1
     return world.reliability[last][world.tiers.called[RUSSIA][last][0]]
 
 
 def _without_commitment(game: Game, flat: Flat) -> tuple[Announced, dict[str, str]]:
-    """The subgame-perfect equilibrium, ties in the coalition's favour, and what it does at each call."""
+    """Return the subgame-perfect equilibrium and the coalition's actions in it, with ties in its favour."""
     equilibrium = subgame_perfect(game, favour=COALITION)
     behaviour = responding(flat, flat.uniform(), dict(equilibrium.choices))
     calls = {s.name: equilibrium.choices[s.name] for s in flat.sets if s.player == COALITION}
@@ -161,7 +162,7 @@ def _without_commitment(game: Game, flat: Flat) -> tuple[Announced, dict[str, st
 
 
 def _tier(k: int, name: str, case: CaseParameters, stakes: Stakes, calls: dict[str, str]) -> dict[str, Any]:
-    """Whether a tier is honoured without commitment, over all histories at which it can be called."""
+    """Return a summary of a tier's credibility: how often the coalition honours it without being committed."""
     honoured = [action == HONOUR for called, action in calls.items() if tier_of(called) == k]
     always = bool(honoured) and all(honoured)
     return {
@@ -176,18 +177,18 @@ def _tier(k: int, name: str, case: CaseParameters, stakes: Stakes, calls: dict[s
 
 
 def credible_from(case: CaseParameters, stakes: Stakes, tier: int) -> float | None:
-    """The audience cost of a broken promise from which on a tier is honoured whenever it is called.
+    """Return the smallest audience cost of a broken promise at which the coalition always honours a tier.
 
     Parameters
     ----------
     tier
-        0 for the first; the cost is that of every tier.
+        Zero-based index of the tier. The audience cost applies to all tiers.
 
     Returns
     -------
     float or None
-        In effort, to a hundredth, between the present one and the top of a resolute coalition's range; None if
-        not even that is enough, or the tier is never called.
+        The cost in units of effort, to two decimals. None if the tier is never triggered, or if even the highest cost
+        of a resolute coalition is not enough.
     """
 
     def always(cost: float) -> bool:
@@ -217,7 +218,7 @@ def _outcome(flat: Flat, announced: Announced) -> dict[str, Any]:
 
 
 def _best_announced(flat: Flat, tiers: int, spe: Announced) -> dict[str, Any]:
-    """The best strategy to announce, and how it was found."""
+    """Return the outcome of the coalition's optimal commitment, and the method that found it."""
     if len(flat.sets) <= EXACT_SETS:
         return _outcome(flat, best_announced(flat, COALITION)) | {"found": "exactly", "odds": None}
     best: Announced = answered(flat, spe.behaviour, COALITION)
@@ -232,20 +233,19 @@ def _best_announced(flat: Flat, tiers: int, spe: Announced) -> dict[str, Any]:
 def in_doubt(
     case: CaseParameters, belief: float, stakes: Stakes, precision: float = LIMIT_PRECISION
 ) -> dict[str, Any]:
-    """The game in which Russia does not know whether the coalition is resolute.
+    """Solve the game in which Russia does not know whether the coalition is resolute.
 
     Parameters
     ----------
     belief
-        Prior that it is, 0 to 1.
+        Russia's prior probability that the coalition is resolute.
     precision
-        Of the logit equilibrium; it is followed as near to it as numbers go.
+        Target precision of the logit equilibrium; numerical limits may stop the solver earlier.
 
     Returns
     -------
     dict
-        Payoffs, the probability that Russia violates, what a best answer would still gain in all, and the
-        precision that was reached.
+        The payoffs, the probability that Russia violates, the NashConv (``gap``) and the precision reached.
     """
     flat = flatten(ceasefire_game(case, belief, stakes))
     equilibrium = logit_limit(flat, precision)
@@ -262,7 +262,7 @@ def in_doubt(
 
 
 def _plans(flat: Flat, spe: Announced, tiers: int) -> Plans:
-    """Payoffs of the two plans, carried out and as it then likes, against the best replies to each."""
+    """Return the payoffs of commitment and of discretion, against Russia's best response to each."""
     plans = (honouring(flat, (1.0,) * tiers), spe.behaviour)
     replies = [_reply(flat, plan, other) for plan, other in (plans, plans[::-1])]
     worth = np.array([[expected(flat, responding(flat, plan, r)) for r in replies] for plan in plans])
@@ -270,21 +270,21 @@ def _plans(flat: Flat, spe: Announced, tiers: int) -> Plans:
 
 
 def _reply(flat: Flat, plan: Floats, other: Floats) -> dict[str, str]:
-    """Russia's best reply to a plan; what the plan excludes shows that it is the other, and Russia replies to that."""
+    """Return Russia's best response to `plan`, switching to that against `other` wherever `plan` is ruled out."""
     own, surprised = (best_response(flat, each, VIOLATOR, favour=COALITION).choices for each in (plan, other))
     excluded = np.isnan(action_values(flat, plan))
     return {s.name: (surprised if excluded[s.first] else own)[s.name] for s in flat.sets if s.name in own}
 
 
 def trembling(payoffs: Floats, chance: float) -> Floats:
-    """Payoffs by plan and reply where with some chance another reply is carried out than the one chosen.
+    """Return the expected payoffs when the follower plays an unintended action with probability `chance`.
 
     Parameters
     ----------
     payoffs
         Shape (plans, replies), two replies or more.
     chance
-        Of a miscarriage, all other replies alike.
+        Probability of a tremble, spread evenly over the other actions.
     """
     others = (payoffs.sum(axis=1, keepdims=True) - payoffs) / (payoffs.shape[1] - 1)
     trembled: Floats = (1.0 - chance) * payoffs + chance * others
@@ -292,7 +292,7 @@ def trembling(payoffs: Floats, chance: float) -> Floats:
 
 
 def _observed_commitment(plans: Plans, noises: tuple[float, ...], tremble: float) -> dict[str, Any]:
-    """Value of commitment if it is observed perfectly, with noise, and not at all."""
+    """Return the value of commitment when Russia observes it perfectly, with noise, or not at all."""
     a, b = trembling(plans.coalition, tremble), trembling(plans.russia, tremble)
     blind = [(float(e.row[0]), *e.payoffs) for e in equilibria(a, b).equilibria]
     rows = []
@@ -309,44 +309,31 @@ def _observed_commitment(plans: Plans, noises: tuple[float, ...], tremble: float
 
 
 def _ranged(outcomes: list[tuple[float, float, float]]) -> dict[str, Any]:
-    """Equilibria as rows, without repetition, and the best and worst of them to the coalition."""
+    """Return the distinct equilibrium outcomes, with the coalition's best and worst payoffs among them."""
     unique = sorted({tuple(round(x, 9) + 0.0 for x in each) for each in outcomes})
     rows = [{"carried_out": p, "coalition": c, "russia": r} for p, c, r in unique]
     worths = [row["coalition"] for row in rows]
     return {"equilibria": rows, "best": max(worths), "worst": min(worths)}
 
 
-# -- The solved cease-fire game in plain sentences -------------------------------------------------
-
 CREDIBLE = {
-    "always": "is credible: once called, honouring it is always the better course",
-    "sometimes": "is credible in part: it is the better course at {honoured} of the {calls} histories that call it",
-    "never": "is not credible: once called, breaking the promise is always the better course",
+    "always": "is credible: the coalition always prefers to respond when asked",
+    "sometimes": "is partly credible: the coalition prefers to respond in {honoured} of {calls} situations",
+    "never": "is not credible: the coalition always prefers to break its promise",
 }
 
 UNITS = (
-    "Values are the coalition's in effort (one delivery of military support) and Russia's in utility (one hour of "
-    "expanded attack at an opportunity of value 1); both are 0 if Russia complies."
+    "The coalition's payoff is in units of effort (one delivery of military support), and Russia's in units of utility "
+    "(one hour of a major attack at an opportunity of value 1). Both are 0 if Russia complies."
 )
 
 
 def as_sentences(solution: dict[str, Any]) -> list[str]:
-    """The result of `solve_ceasefire`, one sentence a line.
-
-    Parameters
-    ----------
-    solution
-        Its result.
-
-    Returns
-    -------
-    list of str
-        The second gives the units of the values.
-    """
+    """Return sentences that describe a result of `solve_ceasefire`."""
     levels = " or ".join(str(level) for level in solution["levels"])
     lines = [
-        f"The game of one case under {solution['framework']}: Russia meets an opportunity {solution['opportunity']:g} "
-        f"standard deviations above the middle and may violate at level {levels}.",
+        f"The game of one breach under {solution['framework']}: Russia has an opportunity {solution['opportunity']:g} "
+        f"standard deviations above the median and may violate at level {levels}.",
         UNITS,
     ]
     if not solution["tiers"]:
@@ -358,62 +345,66 @@ def as_sentences(solution: dict[str, Any]) -> list[str]:
         *lines,
         f"If no promise were kept: {_describe_outcome(solution['unanswered'])}.",
         f"Without commitment: {_describe_outcome(without)}.",
-        f"Carried out as promised, and known to be: {_describe_outcome(promised)}. "
-        f"Commitment to it is worth {worth:+.2f}.",
-        f"The best strategy to announce (found {best['found']}{_odds(best)}): {_describe_outcome(best)}.",
+        f"If Russia knows that every promise will be kept: {_describe_outcome(promised)}. "
+        f"This commitment changes the coalition's payoff by {worth:+.2f}.",
+        f"With the coalition's best commitment ({_method(best)}): {_describe_outcome(best)}.",
         _doubt(solution),
         _observed_text(solution["seen"]),
     ]
 
 
 def _tier_text(tier: dict[str, Any], now: float) -> str:
-    credibility = CREDIBLE[tier["credible"]].format(**tier) if tier["calls"] else "is never called here"
+    credibility = (
+        CREDIBLE[tier["credible"]].format(**tier) if tier["calls"] else "is never triggered in this game"
+    )
     text = f"Tier {tier['tier']} ({tier['name']}, hour {tier['hours']:g}) {credibility}."
     if tier["credible"] == "always" or not tier["calls"]:
         return text
     if tier["credible_from"] is None:
-        return f"{text} No audience cost looked at makes it so throughout."
-    return f"{text} It would be, throughout, from an audience cost of {tier['credible_from']:.2f} on (now {now:g})."
+        return f"{text} No audience cost in the range searched makes it fully credible."
+    return f"{text} An audience cost of {tier['credible_from']:.2f} instead of {now:g} would make it fully credible."
 
 
 def _describe_outcome(outcome: dict[str, Any]) -> str:
     if outcome["opening"] == "comply":
         return "Russia complies"
     return (
-        f"Russia begins with {outcome['opening']} (the coalition's value {fixed(outcome['coalition'], 2)}, "
+        f"Russia begins with {outcome['opening']} (the coalition's payoff {fixed(outcome['coalition'], 2)}, "
         f"Russia's {fixed(outcome['russia'], 2)})"
     )
 
 
-def _odds(best: dict[str, Any]) -> str:
+def _method(best: dict[str, Any]) -> str:
     if best["found"] == "exactly":
-        return ""
+        return "solved exactly"
     if best["odds"] is None:
-        return "; none better than what it would do anyway"
-    return "; honoured with probability " + ", ".join(f"{p:g}" for p in best["odds"])
+        return "a grid search found nothing better than acting without commitment"
+    return "by grid search; the tiers are honoured with probability " + ", ".join(
+        f"{p:g}" for p in best["odds"]
+    )
 
 
 def _doubt(solution: dict[str, Any]) -> str:
     doubt = solution["in_doubt"]
     return (
-        f"Where Russia holds the coalition to be resolute with probability {solution['belief']:.2f}, it violates with "
-        f"probability {doubt['violates']:.2f} (the coalition's value {fixed(doubt['coalition'], 2)})."
+        f"If Russia believes the coalition to be resolute with probability {solution['belief']:.2f}, it violates with "
+        f"probability {doubt['violates']:.2f} (the coalition's payoff {fixed(doubt['coalition'], 2)})."
     )
 
 
 def _observed_text(seen: dict[str, Any]) -> str:
-    """The values of the game in which the coalition can commit, by how well Russia sees it."""
-    parts = [f"{fixed(seen['perfectly']['coalition'], 2)} if that is seen perfectly"]
+    """Return a sentence on how the value of commitment depends on how accurately Russia observes it."""
+    parts = [f"{fixed(seen['perfectly']['coalition'], 2)} if Russia sees the commitment perfectly"]
     for row in seen["through_noise"]:
-        parts.append(f"{_span(row)} if Russia sees the wrong plan with probability {row['noise']:g}")
+        parts.append(f"{_span(row)} if Russia misreads it with probability {row['noise']:g}")
     parts.append(f"{_span(seen['not_at_all'])} if it is not seen at all")
     return (
-        "Where the coalition can commit, and what happens is not what Russia chose with probability "
-        f"{seen['tremble']:g}, its value is {'; '.join(parts)}."
+        "Suppose that the coalition can commit, and that Russia's choice miscarries with probability "
+        f"{seen['tremble']:g}. The coalition's payoff is then {'; '.join(parts)}."
     )
 
 
 def _span(row: dict[str, Any]) -> str:
     if abs(row["best"] - row["worst"]) < 5e-3:
         return fixed(row["best"], 2)
-    return f"{fixed(row['worst'], 2)} to {fixed(row['best'], 2)} by equilibrium"
+    return f"{fixed(row['worst'], 2)} to {fixed(row['best'], 2)} (depending on the equilibrium)"

@@ -1,9 +1,8 @@
-"""Commitment in a tree: the strong Stackelberg equilibrium by a mixed-integer programme (Bosansky and Cermak 2015).
+"""Strong Stackelberg equilibria of extensive-form games, by mixed-integer programming (Bosansky and Cermak 2015).
 
-The leader announces a strategy, mixed and depending on what it will know, and is bound by it; the follower
-plays a best answer, and among equally good ones that which the leader likes. The programme is over the
-leader's plan, a pure plan of the follower, and the probability of each leaf; the follower's plan is a best
-answer because the value of each of its information sets is that of the sequences it uses.
+The leader commits to a behavioural strategy, and the follower best-responds, breaking ties in the leader's favour.
+The variables are both realisation plans and the probability of each leaf. The follower's plan is pure, and
+complementary slackness makes it a best response.
 """
 
 from __future__ import annotations
@@ -19,18 +18,18 @@ from analysis.solvers.games.profiles import best_response, expected, responding
 from environment.errors import BadInput, RunFailed
 
 GAP = 1e-9
-"""Relative gap at which the search stops: the optimum, to rounding."""
+"""Relative optimality gap at which the mixed-integer solver stops."""
 
 
 class Announced(NamedTuple):
-    """What is best announced, and what it brings."""
+    """A leader's committed strategy and the follower's best response, with both players' payoffs."""
 
     payoffs: tuple[float, ...]  # of each player
     behaviour: Floats  # (S,) the leader's announced strategy and the follower's answer
 
 
 def answered(flat: Flat, behaviour: Floats, leader: int) -> Announced:
-    """What an announced strategy brings if the other player answers best, ties in the leader's favour.
+    """Return the outcome when the follower best-responds to a committed strategy, with ties in the leader's favour.
 
     Parameters
     ----------
@@ -39,7 +38,7 @@ def answered(flat: Flat, behaviour: Floats, leader: int) -> Announced:
     behaviour
         The leader's strategy, shape (S,); the other's part is not read.
     leader
-        Who announces, 0 or 1.
+        Index of the player who commits, 0 or 1.
     """
     reply = best_response(flat, behaviour, 1 - leader, favour=leader)
     both = responding(flat, behaviour, reply.choices)
@@ -47,19 +46,19 @@ def answered(flat: Flat, behaviour: Floats, leader: int) -> Announced:
 
 
 def best_announced(flat: Flat, leader: int) -> Announced:
-    """The best strategy to announce, mixed ones included.
+    """Return the strong Stackelberg equilibrium: the leader's optimal commitment and the follower's response.
 
     Parameters
     ----------
     flat
         A game of two players.
     leader
-        Who announces, 0 or 1.
+        Index of the player who commits, 0 or 1.
 
     Raises
     ------
     BadInput
-        Not two players.
+        If the game does not have two players, or `leader` is invalid.
     RunFailed
         The programme was not solved.
     """
@@ -77,7 +76,7 @@ def best_announced(flat: Flat, leader: int) -> Announced:
         options={"mip_rel_gap": GAP},
     )
     if optimum.x is None:
-        raise RunFailed(f"the programme of the best announced strategy was not solved: {optimum.message}")
+        raise RunFailed(f"the optimal commitment could not be computed: {optimum.message}")
     behaviour = flat.uniform()
     for each in flat.sets:
         plan = np.maximum(optimum.x[layout.plan + each.first :][: len(each.actions)], 0.0)
@@ -90,7 +89,7 @@ def best_announced(flat: Flat, leader: int) -> Announced:
 
 
 class _Layout:
-    """Where the variables stand: plans of both (S), slacks (S), values of the follower's sets, leaves (T)."""
+    """The positions of the programme's variables: realisation plans, slacks, information-set values and leaves."""
 
     def __init__(self, flat: Flat, leader: int) -> None:
         self.flat, self.leader, self.follower = flat, leader, 1 - leader
@@ -103,14 +102,14 @@ class _Layout:
         self.range = float(np.ptp(flat.payoffs[:, self.follower])) + 1.0
 
     def integrality(self) -> Any:
-        """1 for the follower's plan, which is pure."""
+        """Return flags that mark the follower's realisation plan as the integer variables."""
         flags = np.zeros(self.size)
         for i in self.mine:
             flags[self.flat.sets[i].span] = 1.0
         return flags
 
     def bounds(self) -> Bounds:
-        """Plans and leaves from 0 to 1, slacks from 0, values free."""
+        """Return the variables' bounds: probabilities from 0 to 1, non-negative slacks and unbounded values."""
         low, high = np.zeros(self.size), np.ones(self.size)
         high[self.slack : self.value] = np.inf
         low[self.value : self.leaf], high[self.value : self.leaf] = -np.inf, np.inf
@@ -119,13 +118,13 @@ class _Layout:
     def rows(
         self, entries: list[tuple[int, int, float]], low: Any, high: Any, count: int
     ) -> LinearConstraint:
-        """Constraints from (row, variable, coefficient)."""
+        """Return sparse linear constraints built from (row, variable, coefficient) entries."""
         i, j, x = zip(*entries, strict=True)
         return LinearConstraint(sparse.csr_array((x, (i, j)), shape=(count, self.size)), low, high)
 
 
 def _plans(layout: _Layout) -> list[LinearConstraint]:
-    """Every plan: 1 for the empty sequence, shared out at each information set."""
+    """Return the flow constraints that make both players' variables valid realisation plans."""
     flat, entries = layout.flat, [(i, i, 1.0) for i in range(2)]
     for row, each in enumerate(flat.sets, 2):
         entries.append((row, each.before, -1.0))
@@ -135,7 +134,7 @@ def _plans(layout: _Layout) -> list[LinearConstraint]:
 
 
 def _values(layout: _Layout) -> LinearConstraint:
-    """The value of a set is that of each of its sequences and the slack of that sequence."""
+    """Return constraints that equate the value of a follower's information set with each action's value plus slack."""
     flat, me = layout.flat, layout.follower
     sequences = [me, *(s for i in layout.mine for s in range(flat.size)[flat.sets[i].span])]
     row_of = {s: row for row, s in enumerate(sequences)}
@@ -152,7 +151,7 @@ def _values(layout: _Layout) -> LinearConstraint:
 
 
 def _slacks(layout: _Layout) -> LinearConstraint:
-    """No slack on a sequence that the follower's plan uses."""
+    """Return constraints that force zero slack on every sequence that the follower plays."""
     flat, me = layout.flat, layout.follower
     used = [me, *(s for i in layout.mine for s in range(flat.size)[flat.sets[i].span])]
     entries = []
@@ -162,7 +161,7 @@ def _slacks(layout: _Layout) -> LinearConstraint:
 
 
 def _leaves(layout: _Layout) -> list[LinearConstraint]:
-    """A leaf is no likelier than either player's plan makes it, and the leaves make up one course of play."""
+    """Return constraints that bound each leaf's probability by both players' plans and make the total 1."""
     flat, count = layout.flat, len(layout.flat.chance)
     constraints = []
     for player in (0, 1):

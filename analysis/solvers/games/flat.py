@@ -1,9 +1,8 @@
-"""A game laid out in arrays, in sequence form: what every numerical solver reads.
+"""The sequence form of an extensive-form game, as arrays for the numerical solvers (von Stengel 1996).
 
-A player's *sequence* is the list of its own choices so far. With perfect recall the probability of a leaf is
-the product of nature's and of one number a player, that of its last sequence; so a game is a table of leaves,
-and a strategy a vector over sequences (von Stengel 1996). Sequences of all players share one numbering: first
-the empty one of each player, then the actions of each information set, side by side.
+A *sequence* is the list of one player's own actions so far. With perfect recall, a leaf's probability is the product of
+its chance probability and the realisation probability of each player's last sequence. All sequences share one
+numbering: first each player's empty sequence, then the actions of each information set.
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ type Profile = Mapping[str, Mapping[str, float]]
 
 @dataclass(frozen=True)
 class InfoSet:
-    """An information set: whose, its name, its actions, and where its sequences stand."""
+    """An information set: its player, name and actions, and the indices of its sequences."""
 
     player: int
     name: str
@@ -37,7 +36,7 @@ class InfoSet:
 
     @property
     def span(self) -> slice:
-        """Its sequences."""
+        """The slice of a strategy vector that covers this information set's actions."""
         return slice(self.first, self.first + len(self.actions))
 
 
@@ -50,7 +49,7 @@ class Flat:
     size: int  # S
     before: Ints  # (S,) the sequence before each; itself for an empty one
     of_set: Ints  # (S,) information set of each sequence, -1 for an empty one
-    layers: tuple[Ints, ...]  # sequences by how many choices of its player they hold, 1 first
+    layers: tuple[Ints, ...]  # sequences grouped by length, starting at 1
     last: Ints  # (T, n) each player's last sequence at a leaf
     chance: Floats  # (T,) nature's probability
     payoffs: Floats  # (T, n)
@@ -62,22 +61,24 @@ class Flat:
 
     @property
     def players(self) -> int:
-        """n."""
+        """The number of players."""
         return len(self.game.players)
 
     def behaviour(self, profile: Profile) -> Floats:
-        """A profile by name as a vector over sequences, shape (S,); 1 for empty ones.
+        """Convert named action probabilities to a vector over sequences, with 1 for the empty sequences.
 
         Raises
         ------
         BadInput
-            A set or action that is missing or unknown, or probabilities that are none.
+            If an information set or action is missing or unknown, or the probabilities are invalid.
         """
         vector = np.ones(self.size)
         known = {s.name for s in self.sets}
         for name in profile:
             if name not in known:
-                raise BadInput("information set", name, "one of the game", nearest=nearest(name, known))
+                raise BadInput(
+                    "information set", name, "a name used in the game", nearest=nearest(name, known)
+                )
         for each in self.sets:
             odds = profile.get(each.name)
             if odds is None or set(odds) != set(each.actions):
@@ -89,11 +90,11 @@ class Flat:
         return vector
 
     def named(self, behaviour: Floats) -> dict[str, dict[str, float]]:
-        """A vector over sequences as a profile by name."""
+        """Convert a strategy vector to action probabilities keyed by information set and action."""
         return {s.name: dict(zip(s.actions, map(float, behaviour[s.span]), strict=True)) for s in self.sets}
 
     def uniform(self) -> Floats:
-        """The profile that takes every action alike, shape (S,)."""
+        """Return the strategy profile in which all actions at an information set are equally likely."""
         vector = np.ones(self.size)
         for each in self.sets:
             vector[each.span] = 1.0 / len(each.actions)
@@ -101,13 +102,7 @@ class Flat:
 
 
 def flatten(game: Game) -> Flat:
-    """Lay a game out in sequence form.
-
-    Parameters
-    ----------
-    game
-        A checked game.
-    """
+    """Convert a game tree to its sequence form."""
     n = len(game.players)
     sets: dict[str, InfoSet] = {}
     leaves: list[tuple[tuple[int, ...], float, tuple[float, ...]]] = []
@@ -133,7 +128,7 @@ def flatten(game: Game) -> Flat:
 def _enter(
     node: Move, last: tuple[int, ...], sets: dict[str, InfoSet], number: dict[str, int], size: int
 ) -> int:
-    """Enter an information set when it is first met; the number of sequences after it."""
+    """Register a node's information set if it is new, and return the updated number of sequences."""
     if node.known in sets:
         return size
     number[node.known] = len(sets)

@@ -1,10 +1,8 @@
 """Agent quantal response (logit) equilibrium of any tree: McKelvey and Palfrey 1998, traced as in Turocy 2005.
 
-At every information set the log-odds of two actions differ by lambda times the difference of their expected
-payoffs, given that the set is reached and that everybody goes on by the same rule. The branch that starts at
-blind chance (lambda 0) is followed by steps along its own length, so that it may turn back; the first
-point at which it reaches the lambda asked for is the equilibrium returned. With lambda to infinity it
-approaches a sequential equilibrium.
+At every information set, the log-odds of two actions equal lambda times the difference in their expected payoffs. The
+principal branch starts from uniform play at lambda = 0 and is traced by arc-length continuation, so it may turn back.
+The first point that reaches the requested lambda is returned. As lambda grows, it approaches a sequential equilibrium.
 """
 
 from __future__ import annotations
@@ -27,9 +25,9 @@ MOST_STEPS = 2000
 FIRST_STEP, LEAST_STEP, GROWTH = 0.05, 1e-7, 1.6
 NEWTON_STEPS = 8
 DENSE = 60
-"""Up to so many unknowns a linear system is solved as a dense one."""
+"""Largest number of unknowns for which the dense linear solver is used."""
 LEAST_COSINE = 0.8
-"""Least cosine between the directions of two steps; a sharper turn is taken in smaller steps."""
+"""Minimum cosine between successive continuation steps; a sharper turn halves the step size."""
 
 
 class Logit(NamedTuple):
@@ -37,12 +35,12 @@ class Logit(NamedTuple):
 
     precision: float  # lambda, per unit of payoff
     behaviour: Floats  # (S,)
-    residual: float  # largest gap between a probability and the logit answer to all of them
+    residual: float  # largest difference between a probability and its logit response
     steps: int  # along the branch
 
 
 class _System:
-    """The equations in log-odds relative to each information set's first action."""
+    """The logit equilibrium equations, in log-odds relative to each information set's first action."""
 
     def __init__(self, flat: Flat) -> None:
         self.flat = flat
@@ -53,7 +51,7 @@ class _System:
         self.cuts = self.starts - flat.players
 
     def behaviour(self, odds: Any) -> Any:
-        """Probabilities from log-odds (F, ...), shape (S, ...)."""
+        """Convert log-odds to action probabilities by a softmax within each information set."""
         full = np.zeros((self.flat.size, *odds.shape[1:]), odds.dtype)
         full[self.free] = odds
         mine = full[self.flat.players :]
@@ -66,26 +64,26 @@ class _System:
         return full
 
     def gains(self, odds: Any) -> Any:
-        """Payoff of each action beyond that of its set's first one, shape (F, ...)."""
-        with np.errstate(all="ignore"):  # what can no longer be reached in numbers is found by who asks
+        """Return each action's expected payoff minus that of the first action in its information set."""
+        with np.errstate(all="ignore"):  # callers check for the NaNs that underflow causes
             worth = action_values(self.flat, self.behaviour(odds))
             return worth[self.free] - worth[self.first[self.free]]
 
     def jacobian(self, odds: Floats, precision: float) -> Floats:
-        """Derivative of odds - lambda gains with respect to the odds, shape (F, F)."""
+        """Return the Jacobian of the equilibrium equations with respect to the log-odds."""
         size = len(odds)
         moved = odds[:, None] + 1j * TINY * np.eye(size)
         jacobian: Floats = np.eye(size) - precision * self.gains(moved).imag / TINY
         return jacobian
 
     def residual(self, odds: Floats, precision: float) -> float:
-        """Largest gap between a probability and the logit answer to all of them."""
+        """Return the largest difference between an action's probability and its logit response."""
         answer = self.behaviour(precision * self.gains(odds))
         return float(np.abs(answer - self.behaviour(odds)).max(initial=0.0))
 
 
 def logit_equilibrium(flat: Flat, precision: float) -> Logit:
-    """The logit equilibrium at a lambda, on the branch that begins at blind chance.
+    """Return the logit quantal response equilibrium at a given precision, on the principal branch.
 
     Parameters
     ----------
@@ -97,7 +95,7 @@ def logit_equilibrium(flat: Flat, precision: float) -> Logit:
     Raises
     ------
     BadInput
-        A lambda below 0, or one that the branch does not reach in numbers.
+        If the precision is negative or cannot be reached numerically.
     """
     equilibrium = logit_limit(flat, precision)
     if equilibrium.precision < precision:
@@ -107,24 +105,24 @@ def logit_equilibrium(flat: Flat, precision: float) -> Logit:
 
 
 def logit_limit(flat: Flat, most: float) -> Logit:
-    """The logit equilibrium at a lambda, or as near to it as the branch can be followed in numbers.
+    """Return the logit equilibrium at precision `most`, or at the highest precision that can be reached numerically.
 
     Parameters
     ----------
     flat
         The game.
     most
-        lambda to go to, 0 or more, per unit of payoff.
+        The target precision (lambda), per unit of payoff.
 
     Returns
     -------
     Logit
-        Its `precision` is `most`, or less where probabilities become too small for numbers.
+        Its `precision` is below `most` if probabilities underflow first.
 
     Raises
     ------
     BadInput
-        A lambda below 0.
+        If the precision is negative or infinite.
     """
     if not 0.0 <= most < math.inf:
         raise BadInput("lambda", most, "a number from 0 up")
@@ -137,7 +135,7 @@ def logit_limit(flat: Flat, most: float) -> Logit:
 
 
 def _follow(system: _System, target: float) -> tuple[Floats, int]:
-    """Follow the branch until it passes the target, or as far as it goes; the point, and the number of steps."""
+    """Trace the equilibrium branch towards the target precision; return the point reached and the number of steps."""
     point = np.zeros(len(system.free) + 1)
     upwards = np.append(np.zeros(len(system.free)), 1.0)
     ahead = _tangent(system, point, upwards)
@@ -167,7 +165,7 @@ def _follow(system: _System, target: float) -> tuple[Floats, int]:
 
 
 def _tangent(system: _System, point: Floats, before: Floats) -> Floats | None:
-    """Unit direction of the branch, the way it was going; None where there is none in numbers."""
+    """Return the unit tangent of the equilibrium branch, oriented like `before`, or None if it is singular."""
     odds, precision = point[:-1], float(point[-1])
     matrix = np.vstack([_rows(system, odds, precision), before])
     direction = _solved(matrix, np.append(np.zeros(len(odds)), 1.0))
@@ -175,10 +173,9 @@ def _tangent(system: _System, point: Floats, before: Floats) -> Floats | None:
 
 
 def _solved(matrix: Floats, right: Floats) -> Floats | None:
-    """Solution of a linear system; None where there is none in numbers.
+    """Solve a linear system, returning None if it is numerically singular.
 
-    Large ones are sparse, since what an action is worth depends on few other choices: and a sparse solver stays
-    on one processor, where a dense one among other work waits for its own threads.
+    Large systems use a sparse solver, which also avoids the thread contention of dense solvers on a busy machine.
     """
     try:
         solution: Floats = (
@@ -192,13 +189,13 @@ def _solved(matrix: Floats, right: Floats) -> Floats | None:
 
 
 def _rows(system: _System, odds: Floats, precision: float) -> Floats:
-    """Derivatives of the equations by log-odds and lambda, shape (F, F + 1)."""
+    """Return the Jacobian of the equilibrium equations with respect to the log-odds and the precision."""
     derivatives: Floats = np.hstack([system.jacobian(odds, precision), -system.gains(odds)[:, None]])
     return derivatives
 
 
 def _correct(system: _System, guess: Floats, ahead: Floats) -> Floats | None:
-    """Back to the branch, square to the direction of the step; None where that fails."""
+    """Project a predicted point onto the equilibrium branch by Newton's method; return None if that fails."""
     point = guess.copy()
     for _ in range(NEWTON_STEPS):
         odds, precision = point[:-1], float(point[-1])
@@ -216,7 +213,7 @@ def _correct(system: _System, guess: Floats, ahead: Floats) -> Floats | None:
 
 
 def _settle(system: _System, guess: Floats, target: float) -> Floats | None:
-    """Newton's method at a fixed lambda; None where it fails."""
+    """Solve for the equilibrium at a fixed precision by Newton's method; return None if that fails."""
     odds = guess[:-1].copy()
     for _ in range(4 * NEWTON_STEPS):
         off = odds - target * system.gains(odds)

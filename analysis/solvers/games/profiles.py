@@ -1,6 +1,6 @@
-"""What a profile of strategies is worth, the best answer to it, and how far it is from an equilibrium.
+"""Expected payoffs, best responses and exploitability of strategy profiles in sequence form.
 
-All arrays may carry a further last axis: as many profiles at once, complex ones included (for derivatives).
+An extra last axis evaluates several profiles at once. Complex values are allowed, for complex-step derivatives.
 """
 
 from __future__ import annotations
@@ -13,14 +13,14 @@ from analysis.solvers.games.flat import Flat, Floats
 
 
 class BestResponse(NamedTuple):
-    """A best answer of one player: what it is worth, and the action taken at each of its information sets."""
+    """A player's best response: its expected payoff and its action at each information set."""
 
     value: float
     choices: dict[str, str]
 
 
 def realised(flat: Flat, behaviour: Any) -> Any:
-    """Probability with which each player's own choices make up each sequence, shape (S, ...)."""
+    """Return the realisation plan: for each sequence, the product of its player's own action probabilities."""
     plan = np.ones_like(behaviour)
     for layer in flat.layers:
         plan[layer] = plan[flat.before[layer]] * behaviour[layer]
@@ -28,7 +28,7 @@ def realised(flat: Flat, behaviour: Any) -> Any:
 
 
 def expected(flat: Flat, behaviour: Floats) -> Floats:
-    """Expected payoff of each player, shape (n,)."""
+    """Return each player's expected payoff under a strategy profile."""
     plan = realised(flat, behaviour)
     reach = flat.chance * plan[flat.last].prod(axis=1)
     payoffs: Floats = reach @ flat.payoffs
@@ -36,7 +36,7 @@ def expected(flat: Flat, behaviour: Floats) -> Floats:
 
 
 def _others(last: Any, plan: Any, player: int) -> Any:
-    """Product of the other players' plans, by row."""
+    """Return the product of the other players' realisation probabilities at each node."""
     product = 1.0
     for j in range(last.shape[1]):
         if j != player:
@@ -49,16 +49,15 @@ def _column(values: Floats, like: Any) -> Any:
 
 
 def leaf_worth(flat: Flat, plan: Any, player: int) -> Any:
-    """Payoff of a player by its last sequence, weighted by what nature and the others do, shape (S, ...)."""
+    """Return a player's leaf payoffs summed by its last sequence, weighted by chance and the others' strategies."""
     weight = _column(flat.chance * flat.payoffs[:, player], plan) * _others(flat.last, plan, player)
     return flat.gather[player] @ np.broadcast_to(weight, (len(flat.chance), *plan.shape[1:]))
 
 
 def action_values(flat: Flat, behaviour: Any) -> Any:
-    """Expected payoff of each action to who takes it, given its information set is reached, shape (S, ...).
+    """Return the expected payoff of each action, given that its information set is reached.
 
-    Everybody, the player itself included, goes on by `behaviour` afterwards. Not a number at a set that the
-    others or nature exclude.
+    All later play follows `behaviour`. The value is NaN where chance or the other players make the set unreachable.
     """
     plan = realised(flat, behaviour)
     worth = sum(leaf_worth(flat, plan, i) for i in range(flat.players))
@@ -76,7 +75,7 @@ def action_values(flat: Flat, behaviour: Any) -> Any:
 
 
 def best_response(flat: Flat, behaviour: Floats, player: int, favour: int | None = None) -> BestResponse:
-    """The best answer of a player to what the others do.
+    """Return a player's pure best response to the other players' strategies.
 
     Parameters
     ----------
@@ -85,14 +84,14 @@ def best_response(flat: Flat, behaviour: Floats, player: int, favour: int | None
     behaviour
         Everybody's strategy, shape (S,); the player's own is not read.
     player
-        0 for the first.
+        Zero-based index of the player.
     favour
-        Another player, whom ties are broken for; None takes the first best action.
+        The player in whose favour ties are broken; None takes the first best action.
 
     Returns
     -------
     BestResponse
-        At sets that the others' choices exclude the first action is named.
+        Unreachable information sets get their first action.
     """
     others = behaviour.copy()
     for each in flat.sets:
@@ -118,7 +117,7 @@ def best_response(flat: Flat, behaviour: Floats, player: int, favour: int | None
 
 
 def responding(flat: Flat, behaviour: Floats, choices: dict[str, str]) -> Floats:
-    """The same profile with sure choices at some information sets, shape (S,)."""
+    """Return a copy of a strategy profile with the given pure actions at some information sets."""
     changed = behaviour.copy()
     for each in flat.sets:
         if each.name in choices:
@@ -128,7 +127,7 @@ def responding(flat: Flat, behaviour: Floats, choices: dict[str, str]) -> Floats
 
 
 def incentives(flat: Flat, behaviour: Floats) -> Floats:
-    """What each player would gain by its best answer, shape (n,); all 0 at an equilibrium."""
+    """Return each player's gain from switching to a best response; all gains are 0 at a Nash equilibrium."""
     now = expected(flat, behaviour)
     best = np.array([best_response(flat, behaviour, i).value for i in range(flat.players)])
     gains: Floats = best - now
@@ -136,10 +135,10 @@ def incentives(flat: Flat, behaviour: Floats) -> Floats:
 
 
 def nash_conv(flat: Flat, behaviour: Floats) -> float:
-    """The sum of `incentives`: 0 at an equilibrium and nowhere else."""
+    """Return NashConv, the sum of the players' gains from best responses, which is 0 only at an equilibrium."""
     return float(incentives(flat, behaviour).sum())
 
 
 def exploitability(flat: Flat, behaviour: Floats) -> float:
-    """The mean of `incentives`: in a zero-sum game, what a best answer wins beyond the value."""
+    """Return the players' mean gain from switching to a best response."""
     return nash_conv(flat, behaviour) / flat.players

@@ -1,12 +1,12 @@
-"""A finite game in extensive form: chance, information sets, any number of players; small and immutable.
+"""Immutable trees for finite extensive-form games with chance moves and imperfect information.
 
 A tree is built from the leaves up::
 
     inspected = nature("detected", {"yes": (0.8, end(-1, 3)), "no": (0.2, end(-2, 2))})
     look = lambda: move(0, "inspector", {"inspect": inspected, "wait": end(-2, 2)})
 
-Players are numbered from 0. Two moves with the same `known` belong to one information set: who moves there
-cannot distinguish them. `Game` checks the tree: probabilities, actions, perfect recall.
+Players are numbered from 0. Decision nodes with the same `known` label form one information set. `Game` validates the
+probabilities and actions, and checks for perfect recall.
 """
 
 from __future__ import annotations
@@ -23,12 +23,12 @@ type Number = int | float | Fraction
 type Node = End | Chance | Move
 
 SUM_TOLERANCE = 1e-9
-"""How far the probabilities of one chance node may be from 1: rounding, and no more."""
+"""Rounding error allowed in the sum of a chance node's probabilities."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class End:
-    """A leaf: what each player gets, in the order of the players."""
+    """A terminal node of a game tree, with one payoff per player."""
 
     payoffs: tuple[Number, ...]
     label: str = ""
@@ -36,7 +36,7 @@ class End:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Chance:
-    """Nature's draw: (name, probability, what follows) of each branch."""
+    """A chance node of a game tree, with the name, probability and child of each branch."""
 
     label: str
     branches: tuple[tuple[str, Number, Node], ...]
@@ -57,39 +57,39 @@ class Move:
 
 
 def end(*payoffs: Number, label: str = "") -> End:
-    """A leaf with the payoff of each player."""
+    """Return a terminal node with one payoff per player."""
     return End(payoffs, label)
 
 
 def move(player: int, known: str, branches: Mapping[str, Node]) -> Move:
-    """A choice of a player at an information set.
+    """Return a decision node for a player at an information set.
 
     Parameters
     ----------
     player
-        0 for the first.
+        Zero-based index of the player.
     known
         Name of the information set; the player cannot distinguish moves with the same name.
     branches
-        Action to what follows.
+        The child node for each action.
     """
     return Move(player, known, tuple(branches.items()))
 
 
 def nature(label: str, branches: Mapping[str, tuple[Number, Node]]) -> Node:
-    """A draw of nature; branches of probability 0 are left out, and a sure one needs no draw.
+    """Return a chance node without its impossible branches, or the child itself if only one is possible.
 
     Parameters
     ----------
     label
-        What is drawn.
+        Name of the random event.
     branches
-        Name to (probability, what follows); probabilities sum to 1.
+        The probability and child node of each named outcome.
 
     Raises
     ------
     BadInput
-        Probabilities that are none.
+        If the probabilities are negative or do not sum to 1.
     """
     _check_odds(label, [p for p, _ in branches.values()])
     possible = tuple((name, p, node) for name, (p, node) in branches.items() if p > 0)
@@ -97,14 +97,14 @@ def nature(label: str, branches: Mapping[str, tuple[Number, Node]]) -> Node:
 
 
 def children(node: Node) -> tuple[Node, ...]:
-    """What can follow a node, in order."""
+    """Return a node's children in order."""
     if isinstance(node, Chance):
         return tuple(branch[2] for branch in node.branches)
     return tuple(branch[1] for branch in node.branches) if isinstance(node, Move) else ()
 
 
 def post_order(root: Node) -> Iterator[Node]:
-    """Every distinct node once, after all that can follow it; parts that are shared come once."""
+    """Yield each distinct node once, children before parents, even if subtrees are shared."""
     done: set[int] = set()
     todo: list[tuple[Node, bool]] = [(root, False)]
     while todo:
@@ -121,13 +121,12 @@ def post_order(root: Node) -> Iterator[Node]:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Game:
-    """A whole game: its title, the players' names, and the tree; checked when it is made.
+    """An extensive-form game with its title and players' names, validated on construction.
 
     Raises
     ------
     BadInput
-        Payoffs that are missing or not finite, probabilities that do not sum to 1, an information set
-        of two players or with different actions, or a player that forgets what it knew or did.
+        If payoffs or probabilities are invalid, an information set mixes players or actions, or recall is imperfect.
     """
 
     title: str
@@ -185,7 +184,7 @@ def _check_set(
     mine: tuple[tuple[str, str], ...],
     seen: dict[str, tuple[int, tuple[str, ...], tuple[tuple[str, str], ...]]],
 ) -> None:
-    """One information set: one player, the same actions, and the same memory of what it knew and did."""
+    """Check that all nodes of an information set have the same player, actions and history of own moves."""
     player, actions, memory = seen.setdefault(node.known, (node.player, node.actions, mine))
     if player != node.player:
         raise BadInput(f"information set {node.known}", f"players {player} and {node.player}", "one player")
@@ -198,7 +197,7 @@ def _check_set(
         raise BadInput(
             f"information set {node.known}",
             memories,
-            "perfect recall: one and the same history of its own moves (name the sets apart)",
+            "perfect recall: the same earlier moves by its player at every node (or use separate names)",
         )
 
 
@@ -206,27 +205,18 @@ def _describe_memory(memory: tuple[tuple[str, str], ...]) -> str:
     return " > ".join(f"{known}: {action}" for known, action in memory) or "no move of its own"
 
 
-# -- A game as a text in the format of Gambit (``.efg``, version 2), every number an exact ratio ---
-
-
 def exact(number: Number) -> Fraction:
-    """A number as a ratio: of a binary fraction, that of its shortest decimal form (0.1 is 1/10).
-
-    Parameters
-    ----------
-    number
-        Finite.
-    """
+    """Convert a finite number to a fraction, using a float's shortest decimal form, so that 0.1 gives 1/10."""
     return Fraction(repr(float(number))) if isinstance(number, float) else Fraction(number)
 
 
 def efg(game: Game) -> str:
-    """Write a game in Gambit's format.
+    """Return a game as text in Gambit's extensive-form format.
 
     Parameters
     ----------
     game
-        A checked game; the probabilities of each draw are made to sum to 1 exactly, in the last of them.
+        The game. The last probability of each chance node is adjusted so that the sum is exactly 1.
 
     Returns
     -------
@@ -261,20 +251,20 @@ def efg(game: Game) -> str:
 
 
 class _Labels:
-    """Labels of one kind, each of them different: Gambit takes no label twice, and no stray blanks in one."""
+    """Generates unique labels without extra spaces, as Gambit requires."""
 
     def __init__(self) -> None:
         self.given: dict[str, str] = {}
         self.used: set[str] = set()
 
     def label_for(self, name: str) -> str:
-        """The label of what has a name, the same every time."""
+        """Return the label assigned to a name, creating it on first use."""
         if name not in self.given:
             self.given[name] = self.new(name)
         return self.given[name]
 
     def new(self, name: str) -> str:
-        """A label that was not given before; none where there is no name."""
+        """Return an unused quoted label, adding a number if the name is taken; an empty name stays empty."""
         plain = " ".join(name.split())
         label = plain
         for number in count(2):
@@ -286,6 +276,6 @@ class _Labels:
 
 
 def _quoted(text: str) -> str:
-    """A text in quotation marks, blanks made single."""
+    """Quote and escape a string for Gambit, collapsing runs of whitespace."""
     escaped = " ".join(text.split()).replace("\\", "\\\\").replace('"', '\\"')
     return f'"{escaped}"'

@@ -1,4 +1,4 @@
-"""What a Russia that learns maximises.
+"""The objective functions that a learning Russia maximises.
 
 ``utility_russia`` stops counting when the cease-fire ends. A Russia that maximises it therefore protects the
 cease-fire, because its gains from violations end with it. The second objective removes that motive: every day after

@@ -24,7 +24,7 @@ from experiments.scenario import Scenario, partner_tiers, without_partners, with
 
 type Map = Callable[[Callable[[Any], Any], Sequence[Any]], Iterable[Any]]
 type Case = tuple[str, str]
-"""A kind of Russia and an arm."""
+"""The key of one simulated case: Russia's policy (built-in or learned) and the arm that it faces."""
 
 FRAMEWORK = "framework"
 ARMS = (MONITORING_ONLY, UKRAINE_ALONE, FRAMEWORK)
@@ -35,7 +35,7 @@ OBJECTIVES = {LEARNED: UTILITY, WAR_PAYS: WITH_WAR}
 OUTCOMES = (HOLDS, QUIET, "attacks", "incursions", "strikes", "called-off", "intensity", "war")
 """Keys of `analysis.quantities.QUANTITIES` that are estimated beside the two utilities."""
 BOTH = f"{UKRAINE_ALONE} and {BUILT_IN}"
-"""Baseline of the partners' contribution against a learned Russia minus that against the built-in one."""
+"""Baseline label of the difference in the partners' contribution between a learned and the built-in Russia."""
 
 
 class Evaluation(NamedTuple):

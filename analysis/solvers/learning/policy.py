@@ -53,7 +53,7 @@ class Policy(NamedTuple):
 
 FACTORS = ("precision", "response_odds", "value")
 STEPS = Policy(4.0, 4.0, 1.15, 200.0, 2.0, 5.0, 10.0, 25.0, 2.0, 10.0)
-"""The change in each number that is one unit for the optimiser: a factor for `FACTORS`, otherwise utility."""
+"""The size of one optimiser step in each policy parameter: a multiplier for `FACTORS`, otherwise utility."""
 
 
 def policy_at(point: Sequence[float]) -> Policy:

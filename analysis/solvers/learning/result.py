@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 ESTIMATES, POLICIES = "learning.csv", "policies.csv"
 RUSSIAS = {BUILT_IN: "built-in", LEARNED: "learned", WAR_PAYS: "learned, war pays"}
-"""Each kind of Russia in words."""
+"""Display labels for the built-in Russia and the two learned policies."""
 SHOWN = {
     HOLDS: ("Lasts {period}", 100, 0, "%"),
     QUIET: ("Lasts and is quiet", 100, 0, "%"),
@@ -62,6 +62,10 @@ class LearningResult(Result):
     policies : pandas.DataFrame
         One row for each search: whether it `succeeded`, its `gain` over the built-in agent in its own objective with
         the 95% interval, the `war_value` of that objective, and the numbers of its `Policy`.
+
+    See Also
+    --------
+    ceasefire.learn : Runs the searches, with an example.
     """
 
     framework: str
@@ -71,32 +75,93 @@ class LearningResult(Result):
 
     @classmethod
     def load(cls, folder: str | Path) -> LearningResult:
-        """Read a result that `save` has written."""
+        """Read a result that `save` has written.
+
+        Parameters
+        ----------
+        folder : str or path
+            A folder with ``learning.csv`` and ``policies.csv``.
+
+        Returns
+        -------
+        LearningResult
+            The saved result.
+
+        Raises
+        ------
+        OSError
+            If a file cannot be read.
+        """
         estimates = pd.read_csv(Path(folder) / ESTIMATES, dtype={"framework": str, "baseline": str})
         framework, days = estimates.pop("framework").iloc[0], estimates.pop("days").iloc[0]
         policies = pd.read_csv(Path(folder) / POLICIES)
         return cls(framework, float(days), estimates.fillna({"baseline": ""}), policies)
 
     def save(self, folder: str | Path) -> None:
-        """Write ``learning.csv`` (the estimates) and ``policies.csv`` into a folder."""
+        """Write ``learning.csv`` (the estimates) and ``policies.csv`` into a folder.
+
+        Parameters
+        ----------
+        folder : str or path
+            The folder, which is created if necessary. Files with the same names are overwritten.
+
+        Raises
+        ------
+        OSError
+            If the folder cannot be written.
+        """
         Path(folder).mkdir(parents=True, exist_ok=True)
         estimates = self.estimates.assign(framework=self.framework, days=self.days)
         for name, table in ((POLICIES, self.policies), (ESTIMATES, estimates)):
             (Path(folder) / name).write_text(csv_text(table), encoding="utf-8", newline="\n")
 
     def as_json(self) -> dict[str, Any]:
-        """Return both tables as plain values."""
+        """Return both tables as plain values.
+
+        Returns
+        -------
+        dict
+            The data that ``ceasefire learn`` prints with ``--format json``.
+        """
         tables = {"estimates": json_rows(self.estimates), "policies": json_rows(self.policies)}
         return {"framework": self.framework, "days": self.days, **tables}
 
     def row(self, quantity: str, russia: str, arm: str = FRAMEWORK, baseline: str = "") -> Row:
-        """Return one row of `estimates`."""
+        """Return one row of `estimates`.
+
+        Parameters
+        ----------
+        quantity : str
+            The outcome, such as ``"holds"`` (survival) or ``"utility"``.
+        russia : {"built-in", "learned", "war-pays"}
+            Russia's policy.
+        arm : {"framework", "Ukraine alone", "monitoring only"}
+            What Russia plays against.
+        baseline : str
+            Empty for a level; otherwise the policy or arm that is subtracted.
+
+        Returns
+        -------
+        Row
+            The estimate with its intervals.
+        """
         keys = self.estimates[["quantity", "russia", "arm", "baseline"]]
         found = self.estimates[(keys == [quantity, russia, arm, baseline]).all(axis=1)]
         return Row(*found[list(Row._fields)].to_dict("records")[0].values())
 
     def failed(self, russia: str) -> list[str]:
-        """Return the arms in which the search for one kind of Russia did not beat the built-in agent."""
+        """Return the arms in which the search for one kind of Russia did not beat the built-in agent.
+
+        Parameters
+        ----------
+        russia : {"learned", "war-pays"}
+            The learned policy.
+
+        Returns
+        -------
+        list of str
+            The names of the arms.
+        """
         searches = self.policies[self.policies["russia"] == russia]
         return list(searches["arm"][~searches["succeeded"]])
 
@@ -105,16 +170,33 @@ class LearningResult(Result):
 
         Both are judged by the objective in which war pays. That objective then does not decide between them, although
         their survival may differ widely.
+
+        Returns
+        -------
+        list of str
+            The names of the arms.
         """
         return [arm for arm in ARMS if not has_succeeded(self.row(WITH_WAR, WAR_PAYS, arm, LEARNED))]
 
     def summary(self) -> pd.DataFrame:
-        """Return the levels of the printed table with their 95% Monte Carlo intervals."""
+        """Return the levels of the printed table with their 95% Monte Carlo intervals.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per quantity, Russian policy and arm.
+        """
         shown = self.estimates[(self.estimates["baseline"] == "") & self.estimates["quantity"].isin(SHOWN)]
         return shown[["quantity", "russia", "arm", "estimate", "low", "high"]].reset_index(drop=True)
 
     def answer(self) -> Answer:
-        """Return the partners' contribution against each Russia, whether the searches succeeded, and the table."""
+        """Return the partners' contribution against each Russia, whether the searches succeeded, and the table.
+
+        Returns
+        -------
+        Answer
+            The question, sentences, table and notes that ``print(result)`` shows.
+        """
         search = self.policies.iloc[-1]
         runs = self.row(HOLDS, BUILT_IN).runs
         notes = [
@@ -133,7 +215,15 @@ class LearningResult(Result):
         )
 
     def table(self) -> tuple[list[str], list[list[str]]]:
-        """Return the headings and cells of the printed table: outcomes and kinds of Russia down, arms across."""
+        """Return the headings and cells of the printed table: outcomes and kinds of Russia down, arms across.
+
+        Returns
+        -------
+        headings : list of str
+            The column headings.
+        rows : list of list of str
+            The formatted cells.
+        """
         rows = []
         for quantity, (label, scale, digits, unit) in SHOWN.items():
             for russia, words in RUSSIAS.items():
@@ -150,7 +240,18 @@ class LearningResult(Result):
         return ["", "Russia", *(self._label(arm) for arm in ARMS)], rows
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot survival in each arm against each Russia, and return the axes."""
+        """Plot survival in each arm against each Russia, and return the axes.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. By default a new figure is created.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+        """
         from analysis.figures.estimates import COLOURS
         from analysis.figures.frame import BLUE
         from analysis.figures.result_axes import finish, label_row, row_axes

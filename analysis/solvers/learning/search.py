@@ -22,7 +22,7 @@ BOUND = 4.0
 
 
 class Search(NamedTuple):
-    """One search.
+    """The inputs of one optimisation of Russia's policy.
 
     Attributes
     ----------

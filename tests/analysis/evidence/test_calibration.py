@@ -1,4 +1,4 @@
-"""The calibration: its parts against closed forms, ranks that must notice a wrong fit, what is shipped."""
+"""Calibration: its components against closed forms, its diagnostics, and the built-in posterior."""
 
 import importlib.util
 from collections.abc import Iterable, Sequence
@@ -44,7 +44,7 @@ GOAL, SPREAD = np.array([1.0, -0.5]), np.array([0.5, 1.0])
 
 
 class Exact:
-    """Stands in for a surrogate: the first summaries are the parameters themselves, standard normal by prior."""
+    """A fake surrogate whose two statistics are the first two parameters on the probit scale."""
 
     noise = np.zeros(2)
 
@@ -75,7 +75,7 @@ def test_weighting_the_prior_gives_the_same_posterior_as_the_sampler(sampled):
 
 
 def ranked(true_spread: Any, size: int) -> Ranks:
-    """Ranks where the data have one error and the fit believes another."""
+    """Return ranks for data with the error `true_spread`, fitted under the assumed error `SPREAD`."""
     points = prior_cloud(Exact(), 20_000, 2, 3)  # type: ignore[arg-type]
     rng = np.random.default_rng(5)
     truth = rng.random((size, 2))
@@ -84,18 +84,18 @@ def ranked(true_spread: Any, size: int) -> Ranks:
 
 
 def _errors(goals: Any) -> Any:
-    """The errors that `by_engine` will add, so that the test decides them."""
+    """Return the errors that `by_engine` will add, so that the test can cancel them."""
     return (1e-9 + SPREAD) * np.random.default_rng([7, 3]).standard_normal(goals.shape)
 
 
-def test_ranks_are_uniform_where_the_fit_is_right_and_not_where_it_is_too_sure():
+def test_ranks_are_uniform_only_if_the_error_is_correctly_specified():
     assert ranked(SPREAD, 400).verdict(0.01)
     assert not ranked(2.0 * SPREAD, 400).verdict(0.01)
     assert not ranked(0.4 * SPREAD, 400).verdict(0.01)
 
 
 @pytest.mark.verification
-def test_ranks_of_many_truths_notice_an_error_that_is_a_fifth_too_small():
+def test_many_replicates_detect_an_error_misspecified_by_a_fifth():
     assert ranked(SPREAD, 5000).verdict(0.01)
     assert not ranked(1.2 * SPREAD, 5000).verdict(0.01)
 
@@ -134,7 +134,7 @@ def test_the_unit_cube_and_settings_are_each_others_inverse():
         assert all(prior.low <= row[prior.key] <= prior.high for row in drawn)
 
 
-def test_summaries_are_the_engines_and_move_with_what_is_fitted():
+def test_summary_statistics_respond_to_the_calibrated_parameters():
     names = [t.name for t in fitted_targets()]
     loud = dict(zip(names, summaries(({"background.records_per_event": 60.0}, 3)), strict=True))
     soft = dict(zip(names, summaries(({"background.records_per_event": 15.0}, 3)), strict=True))
@@ -142,11 +142,8 @@ def test_summaries_are_the_engines_and_move_with_what_is_fitted():
     assert loud["alive"] == soft["alive"]  # nobody counts records where nobody monitors
 
 
-# -- a whole calibration on made-up summaries, and what is shipped ------------------------------------
-
-
 def made_up(tasks: Sequence[Any]) -> Iterable[Any]:
-    """A linear engine: each summary is its goal where every parameter is in the middle of its range."""
+    """Simulate a fake linear model that meets every target at the middle of the parameters' ranges."""
     names = fitted_targets()
     for given, seed in tasks:
         place = places([given])[0]
@@ -185,7 +182,7 @@ def test_identified_parameters_are_found_and_the_others_listed(fit):
     )
     text = report_text(fit)
     unpinned = [key for key, found in zip(keys(), fit.identified, strict=True) if found == "no"]
-    assert unpinned and "Unidentified, the evidence leaves them at their prior" in text
+    assert unpinned and "Parameters that the evidence does not identify" in text
     assert all(key in text for key in unpinned)
     assert [source.ranks.shape[1] for source in fit.ranks] == [len(keys())] * 2
 
@@ -197,7 +194,7 @@ def test_the_same_seed_gives_the_same_files():
     assert report_figures(fit) == report_figures(again)
 
 
-def test_the_shipped_posterior_is_in_its_ranges_and_the_defaults_in_its_bulk():
+def test_the_built_in_posterior_is_in_range_and_the_defaults_are_central():
     drawn = draws()
     assert len(drawn) == 500 and tuple(drawn[0]) == keys()
     cube = places(drawn)
@@ -205,7 +202,7 @@ def test_the_shipped_posterior_is_in_its_ranges_and_the_defaults_in_its_bulk():
     default = places([{key: float(schema()[key].value) for key in keys()}])[0]
     low, high = np.quantile(cube, [0.05, 0.95], axis=0)
     assert ((low <= default) & (default <= high)).all(), np.array(keys())[(default < low) | (default > high)]
-    # in the bulk together, too: nearer to the middle than nine draws in ten
+    # The defaults are also jointly central: nearer to the mean than the outermost tenth of the draws.
     inverse = np.linalg.inv(np.cov(cube.T))
     away = np.einsum("ij,jk,ik->i", cube - cube.mean(axis=0), inverse, cube - cube.mean(axis=0))
     mine = (default - cube.mean(axis=0)) @ inverse @ (default - cube.mean(axis=0))
@@ -236,7 +233,7 @@ def test_calibrate_without_its_libraries_says_how_to_install_them(monkeypatch):
 
 @pytest.mark.verification
 def test_ranks_are_uniform_in_data_simulated_by_the_engine():
-    """A calibration of moderate size, simulated throughout: the surrogate and the fit hold (about ten minutes)."""
+    """Run a medium-sized calibration on the real model, which takes about ten minutes."""
     found = calibrate(
         Sizes(250, 60, 200), 5, lambda tasks: map(summaries, tasks), lambda what, total: lambda count: None
     )
@@ -244,7 +241,7 @@ def test_ranks_are_uniform_in_data_simulated_by_the_engine():
     assert found.check.coverage.min() > 0.75
 
 
-def test_a_fitted_row_lies_where_its_error_says():
+def test_target_ranges_match_the_errors_used_in_the_fit():
     """The target's printed interval is about the 90% interval of the error that the fit uses."""
     for t in fitted_targets():
         row = targets()[t.name]

@@ -1,4 +1,4 @@
-"""The directions that theory expects: every prediction can be run, and a wrong one is found and not invented."""
+"""Directional tests: every prediction can be run, wrong directions are detected, and false alarms are rare."""
 
 from __future__ import annotations
 
@@ -40,8 +40,8 @@ ROW = {
 }  # fmt: skip
 
 
-def stand_in(effect: float, often: float = 1.0, noise: float = 1.0) -> Any:
-    """An engine that adds an effect to the outcome of the second side, in a share of the runs."""
+def fake_engine(effect: float, often: float = 1.0, noise: float = 1.0) -> Any:
+    """Return a fake engine that adds `effect` to the second arm's outcome in a share `often` of the runs."""
 
     def run(tasks: Sequence[Task]) -> Iterator[Mapping[str, Any]]:
         for scenario, _, first, count in tasks:
@@ -54,7 +54,7 @@ def stand_in(effect: float, often: float = 1.0, noise: float = 1.0) -> Any:
     return run
 
 
-def test_every_prediction_can_be_run_and_says_why():
+def test_every_prediction_is_runnable_and_has_a_reason_and_source():
     assert len(signs()) >= 66
     for sign in signs():
         assert sign.reason and sign.source, sign.name
@@ -68,21 +68,21 @@ def test_every_prediction_can_be_run_and_says_why():
 @pytest.mark.parametrize(
     ("engine", "expected", "verdict"),
     [
-        (stand_in(-1.0), "falls", RIGHT),
-        (stand_in(0.0), "falls", UNCLEAR),
-        (stand_in(1.0), "falls", WRONG),
-        (stand_in(-1.0), "rises", WRONG),
-        (stand_in(5.0), "none", DIVIDED),
-        (stand_in(50.0, often=0.004, noise=0.0), "falls", NOTHING),  # too few pairs decide
-        (stand_in(0.0, noise=0.0), "falls", NOTHING),
+        (fake_engine(-1.0), "falls", RIGHT),
+        (fake_engine(0.0), "falls", UNCLEAR),
+        (fake_engine(1.0), "falls", WRONG),
+        (fake_engine(-1.0), "rises", WRONG),
+        (fake_engine(5.0), "none", DIVIDED),
+        (fake_engine(50.0, often=0.004, noise=0.0), "falls", NOTHING),  # too few pairs decide
+        (fake_engine(0.0, noise=0.0), "falls", NOTHING),
     ],
 )
-def test_a_verdict_follows_the_direction_of_an_effect_that_can_be_told(engine, expected, verdict):
+def test_the_verdict_matches_the_planted_effect(engine, expected, verdict):
     table = judge_signs(read_signs({"one": ROW | {"expected": expected}}, "test"), 250, 1, engine)
     assert table["verdict"].tolist() == [verdict] * 2
 
 
-def test_chance_alone_hardly_ever_fails_a_prediction():
+def test_false_alarms_are_rare_without_any_effect():
     many = read_signs({f"row-{k}": ROW for k in range(30)}, "test")
     wrong = 0
     for trial in range(20):
@@ -96,7 +96,7 @@ def test_chance_alone_hardly_ever_fails_a_prediction():
     assert wrong <= 4  # at most one suite in twenty by its design
 
 
-def test_a_prediction_about_the_type_is_run_once():
+def test_a_prediction_that_sets_the_incentive_is_run_once():
     (sign,) = read_signs({"one": ROW | {"from": {LOSS: 2.0}, "to": {LOSS: 4.0}}}, "test")
     assert sign.violators() == ("",)
     assert read_signs({"one": ROW}, "test")[0].violators() == TESTED
@@ -113,7 +113,7 @@ def test_a_faulty_prediction_names_what_is_allowed(changes, words):
 
 
 def test_a_wrong_direction_is_run_again_on_fresh_pairs_and_a_dispute_changes_no_verdict():
-    engine, asked = stand_in(1.0), []
+    engine, asked = fake_engine(1.0), []
     disputed = read_signs({"one": ROW | {"disputed": "Doe 2001"}}, "test")
     table = judge_signs(disputed, 100, 1, lambda tasks: asked.append(tasks[0][2:]) or engine(tasks))
     assert asked == [(0, 100), (100, 100)]
@@ -122,23 +122,23 @@ def test_a_wrong_direction_is_run_again_on_fresh_pairs_and_a_dispute_changes_no_
     assert "one is disputed: Doe 2001" in signs_text(table, 100, 1).splitlines()
 
 
-def test_a_plain_effect_stops_early_and_an_unclear_one_or_one_without_a_sign_gets_all_pairs():
+def test_only_a_clear_effect_stops_a_test_early():
     rows = {"plain": ROW, "divided": ROW | {"expected": "none"}, "same": ROW | {"to": {"reliability": 0.3}}}
-    table = judge_signs(read_signs(rows, "test"), 800, 1, stand_in(-1.0))
+    table = judge_signs(read_signs(rows, "test"), 800, 1, fake_engine(-1.0))
     found = table.groupby("name", sort=False)[["pairs", "verdict"]].first().to_numpy().tolist()
     assert found == [[100, RIGHT], [800, DIVIDED], [800, NOTHING]]
     assert "2 of 6 tests stopped early, at p < 0.001" in signs_text(table, 800, 1)
     assert (looks(800), looks(AGAIN * 800, 800), looks(60)) == ([100, 200, 400, 800], [800, 1600, 3200], [60])
 
 
-def test_all_looks_together_keep_the_level_of_one():
+def test_interim_analyses_keep_the_overall_significance_level():
     sizes, random = looks(800), np.random.default_rng(1)
     ends = [[gap[:size] for size in sizes] for gap in random.standard_normal((1000, 800))]
-    # At a level of 20%, so that few trials tell: 200 expected, with an error of 13. Uncorrected looks give 400.
+    # A 20% level needs few trials: 200 rejections are expected (standard error 13), or 400 without correction.
     assert 150 < sum(any(corrected_p(gap, 1, sizes) < 0.2 for gap in each) for each in ends) < 230
 
 
-def test_rounds_give_the_differences_of_one_run_of_all_pairs(monkeypatch):
+def test_sequential_batches_give_the_same_differences_as_one_batch(monkeypatch):
     rows = {name: ROW | {"outcome": name, "expected": "none"} for name in OUTCOMES}
     chosen = [
         replace(sign, before=(sign.before[0], {"violator": "strongly"})) for sign in read_signs(rows, "test")
@@ -167,7 +167,7 @@ def test_a_file_saved_on_windows_is_judged_with_the_framework_beside_it(tmp_path
     assert (row["name"], row["change"], row["pairs"]) == ("mine", "verification.delay_hours 24 to 6", 4)
 
 
-def test_without_a_file_the_shipped_list_is_judged(monkeypatch):
+def test_the_built_in_predictions_are_the_default(monkeypatch):
     assert load_signs(str(FILE)) == signs()
     monkeypatch.setattr("api.validate.signs", lambda: signs()[:1])
     done = ceasefire("validate", "--signs", "--runs", "2", "--workers", "1", "--format", "json")

@@ -33,9 +33,6 @@ def read(tmp_path):
     return read
 
 
-# -- Counts ----------------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize(
     ("cells", "counts", "note"),
     [
@@ -90,9 +87,6 @@ def test_other_files_in_a_zip_file_are_named(read):
     ]
 
 
-# -- Workbooks -------------------------------------------------------------------------------------
-
-
 def counts(days, count=5):
     return [("date", "count"), *((day, count) for day in days)]
 
@@ -144,9 +138,6 @@ def test_sheets_of_events_are_joined_unless_they_repeat_ids(read):
     north, south = ([("id", "date"), (f"{name}1", DAYS[0]), (f"{name}2", DAYS[1])] for name in "NS")
     found = read(workbook(North=north, South=south, Copy=north))
     assert found.violations == 4 and "'Copy' (repeats IDs" in found.notes[1]
-
-
-# -- API replies -----------------------------------------------------------------------------------
 
 
 def events(first, last):
@@ -265,9 +256,6 @@ def test_the_command_prints_what_was_left_out(tmp_path):
     assert "3,000 violations" in done.output and "left out 'Draft' (hidden)" in done.output
 
 
-# -- Stata -----------------------------------------------------------------------------------------
-
-
 def stata(labels, **columns):
     file = io.BytesIO()
     frame = pd.DataFrame({"date": DAYS[:3], **columns})
@@ -320,7 +308,7 @@ def test_precision_is_read_by_code_and_names_by_label(read):
     }
     found = read(stata(labels, id=[1, 2, 3], **columns))
     assert (found.regions, found.others) == ({"Orlun": 2}, {"Peaceful protest": 1})
-    assert "1 event that lasted over a week, or dated to the month" in found.notes[0]
+    assert "omit 1 event lasting over a week" in found.notes[0]
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Event data as people have them, read, measured and compared; every event, place and actor is invented."""
+"""Reading, measuring and comparing event data. Every event, place and actor is invented."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ BEFORE, AFTER = 20, 30
 
 
 def invented(rate: float = 3.0) -> Tally:
-    """A cease-fire of 30 days that cuts violence to a third, and the 20 days before."""
+    """Return counts for 20 days before and 30 days during a cease-fire that cuts violence to a third."""
     rng = np.random.default_rng(1)
     days = np.arange(-BEFORE, AFTER)
     counts = np.maximum(rng.poisson(np.where(days < 0, 3 * rate, rate)), 1)
@@ -79,7 +79,7 @@ def zipped(text: str) -> bytes:
 
 
 def workbook() -> bytes:
-    """As the files of a region come: names in capitals, cells with dates, a title above, another sheet first."""
+    """Return a workbook like ACLED's regional files: upper-case headings, date cells, a title and a cover sheet."""
     file = io.BytesIO()
     frame = DATED.rename(columns=str.upper)
     with pd.ExcelWriter(file, engine="xlsxwriter") as writer:
@@ -146,7 +146,7 @@ def test_an_export_is_read_the_same_however_it_was_saved(how, tmp_path):
     assert len(set(tally.place)) == 5
 
 
-def test_other_events_are_shown_apart_and_doubles_counted_once(tmp_path):
+def test_other_events_are_listed_separately_and_duplicates_are_removed(tmp_path):
     other = EXPORT.iloc[:3].assign(
         event_type="Protests", sub_event_type="Peaceful protest", event_id_cnty=["a", "b", "c"]
     )
@@ -155,7 +155,7 @@ def test_other_events_are_shown_apart_and_doubles_counted_once(tmp_path):
     found = read(pd.concat([changed, EXPORT, other, mine]).to_csv(index=False), tmp_path)
     assert (found.read, found.violations) == (len(EXPORT) + 4, len(EXPORT))
     assert found.others == {"Peaceful protest": 3, "Remote explosive/landmine/IED": 1}
-    assert found.notes == ["counted 2 doubles once"]
+    assert found.notes == ["removed 2 duplicates"]
 
 
 def ged(first: date, last: date, violence: int = 1, precision: int = 1) -> list[str]:
@@ -171,7 +171,7 @@ def ged(first: date, last: date, violence: int = 1, precision: int = 1) -> list[
 
 
 @pytest.mark.parametrize("header", [True, False])
-def test_events_of_ucdp_count_on_days_that_are_known(header, tmp_path):
+def test_ucdp_events_count_only_if_their_day_is_known(header, tmp_path):
     names = {
         "id": "id", "violence": "type_of_violence", "region": "adm_1", "latitude": "latitude", "longitude": "longitude",
         "country": "country", "precision": "date_prec", "date": "date_start", "end": "date_end",
@@ -259,7 +259,7 @@ def test_rough_counts_in_a_column_of_any_name_are_never_taken_as_one(text):
 
 
 @pytest.mark.parametrize("more", [{"fatalities": 3}, {"type": "mortar", "calibre": 82}, {"weapon": "82 mm"}])
-def test_numbers_about_single_events_are_no_counts(more):
+def test_numeric_attributes_of_single_events_are_not_counts(more):
     assert given(pd.DataFrame({"date": DAYS.repeat(2), **more})).violations == 80
 
 
@@ -276,7 +276,7 @@ def test_a_wrong_year_is_left_out_with_a_note(day, tmp_path):
 @pytest.mark.parametrize(
     ("name", "encoding"), [("Нові Млини", "cp1251"), ("Нові Млини", "utf-8"), ("São Brção", "cp1252")]
 )
-def test_a_place_keeps_its_letters_and_is_one_in_any_capitals(name, encoding, tmp_path):
+def test_place_names_are_decoded_and_merged_across_capitalisation(name, encoding, tmp_path):
     places = ["Orlun"] * CHUNK + [name.upper(), name, name, f"{name} ".replace(" ", "  ")]
     found = read(pd.DataFrame({"date": "2025-06-01", "place": places}).to_csv().encode(encoding), tmp_path)
     assert found.regions == {"Orlun": CHUNK, name: 4} and found.table["place"].nunique() == 2
@@ -290,7 +290,7 @@ def test_months_without_a_row_just_before_the_cease_fire_are_noted():
     assert any("so these days count as quiet" in note for note in found.notes)
 
 
-def test_counts_that_skip_days_are_not_taken_for_quiet_without_a_note():
+def test_missing_days_get_a_note_and_weekly_or_monthly_counts_are_detected():
     assert given(pd.Series(3, DAYS[::7])).weekly
     assert given(pd.Series(3, DAYS.delete([5, 12]))).notes == ["no row for 2 days, taken as no violation"]
     with pytest.raises(BadInput, match="counts by the month"):
@@ -305,18 +305,18 @@ def test_stata_files_keep_cyrillic_letters(version, encoding, tmp_path):
     assert read(file.getvalue(), tmp_path).regions == {name: 40}
 
 
-def test_one_page_of_a_longer_answer_is_noted(tmp_path):
+def test_an_incomplete_api_reply_gets_a_note(tmp_path):
     found = read(json.dumps({"TotalCount": 900, "Result": RECORDS[:100]}), tmp_path)
     assert found.notes == ["the file has only 100 of 900 events: fetch the other pages"]
 
 
-def test_zero_and_one_are_written_as_people_say_them():
+def test_counts_of_zero_and_one_are_worded_grammatically():
     frame = pd.DataFrame({"date": DAYS, "subtype": "Armed clash", "count": [9] * 25 + [0] + [9] * 14})
     text = compare_events(frame, START, runs=2, draws=0).details()
     assert "none in the 14 days before" in text and " 1 day " in text
 
 
-def test_dates_without_a_year_are_near_the_beginning(tmp_path):
+def test_dates_without_a_year_get_the_year_nearest_the_start(tmp_path):
     text = "date;count\n" + "".join(f'"{day}, 21:14";5\n' for day in ("20.12", "31.12", "02.01"))
     found = read(text, tmp_path, start=date(2022, 1, 1))
     assert (found.first, found.last) == (date(2021, 12, 20), date(2022, 1, 2))
@@ -338,7 +338,10 @@ FAULTY = {
     "nothing": ("", "column of dates"),
     "no dates": ("place,count\na,1\n", "event_date"),
     "words for dates": ("date,count\n" + "soon,1\n" * 9, "soon"),
-    "dates that can be read both ways": ("date,count\n05/06/2025,1\n06/06/2025,3\n", "both ways"),
+    "dates that can be read both ways": (
+        "date,count\n05/06/2025,1\n06/06/2025,3\n",
+        "day and month is ambiguous",
+    ),
     "less than nothing": ("date,count\n2025-06-01,-3\n2025-06-13,3\n", "-3"),
     "no violation": (
         EXPORT.assign(event_type="Protests", sub_event_type="").to_csv(index=False),
@@ -367,8 +370,8 @@ def test_unreadable_data_are_rejected_with_one_message(fault, tmp_path):
         read(content, tmp_path)
 
 
-def test_measures_of_a_known_course():
-    """Ten a day before, nothing for ten days, two a day for ten, then ten again."""
+def test_measures_match_a_worked_example():
+    """There are ten violations a day before the truce, none for ten days, two for ten days, then ten again."""
     counts = np.array([10] * 14 + [0] * 10 + [2] * 10 + [10] * 20)
     day = np.flatnonzero(counts) - 14
     place = np.where(day < 0, np.arange(len(day)) % 2, 0)
@@ -391,7 +394,7 @@ def course(after: float, lasted: float, batch: int, rng: np.random.Generator) ->
     return SimulatedCeasefire(Tally(days, same, same, counts, 14, 28), lasted, batch)
 
 
-def test_a_quiet_cease_fire_stands_as_the_quiet_ones_did():
+def test_survival_is_estimated_from_similar_simulated_cease_fires():
     rng = np.random.default_rng(3)
     quiet = [course(0.1, 400.0 if i % 5 else 200.0, i % 10, rng) for i in range(100)]
     loud = [course(0.9, 40.0, i % 10, rng) for i in range(100)]
@@ -454,6 +457,7 @@ def test_errors_of_the_library_name_the_argument(name, value):
         compare_events(EXPORT, **{"start": START, name: value})
 
 
+@pytest.mark.usefixtures("svg_only")
 def test_text_and_figure_name_the_one_measure_that_lies_outside():
     rng = np.random.default_rng(3)
     tally = course(0.5, 0.0, 0, rng).tally
@@ -477,7 +481,7 @@ def test_weekly_counts_late_beginnings_and_too_few_runs_give_no_verdict():
     weeks = pd.DataFrame({"WEEK": pd.date_range("2025-05-03", periods=9, freq="7D"), "EVENTS": 10})
     late = pd.Series([0] * 20 + [5] * 30, pd.date_range("2025-05-13", periods=50))
     for frame, start, why in (
-        (weeks, START, "weekly counts have no days"),
+        (weeks, START, "weekly, not daily"),
         (late, "2025-06-02", "no violation in the 20 days"),
         (EXPORT[EXPORT["event_date"].str.contains("June")], "2025-06-02", "7 days"),
         (EXPORT, START, ": only"),
@@ -508,7 +512,7 @@ def test_invalid_options_of_event_data_are_rejected(words, named, tmp_path):
     assert done.exit_code == 2 and named in done.stderr
 
 
-def test_a_published_section_replaces_the_one_of_its_name_alone():
+def test_publishing_replaces_only_the_named_section():
     page = "# Page\n\n## Truces\n\nold\n\n## More\n\nkept\n"
     assert published(page, "Truces", "new") == page.replace("old", "new")
     assert published(page, "More", "new") == page.replace("kept", "new")

@@ -1,4 +1,4 @@
-"""Cease-fires held out of the fit: their terms can be run, and the verdict follows the rule of each."""
+"""Historical cease-fires held out of the calibration: their scenarios and the criteria for their verdicts."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def tasks():
 
 
 def results_of(tasks: dict[str, Any], level: Any, lasted: float = 500.0) -> dict[str, list[dict[str, Any]]]:
-    """A hundred runs of every set: 100 records a day without a truce, `level` times as many under its terms."""
+    """Return 100 fake runs per group, with 100 daily violations without a truce and `level` times that with one."""
     found = {}
     for name, group in tasks.items():
         days = int(group[0][0].values["scenario.days"])
@@ -51,12 +51,12 @@ def test_a_model_that_relapses_as_observed_fits(tasks):
     assert found["kashmir-2021"] == "outside"
 
 
-def test_a_model_that_relapses_too_soon_does_not(tasks):
+def test_a_model_that_relapses_too_soon_does_not_fit(tasks):
     found = verdicts(results_of(tasks, lambda day: np.where(day < 60, 0.5, 1.0)))
     assert found["kashmir-2018"] == found["nagorno-karabakh-2016-early"] == "outside"
 
 
-def test_a_truce_that_stays_quiet_is_within_reach(tasks):
+def test_a_truce_that_stays_quiet_fits_kashmir_2021_but_not_2018(tasks):
     found = verdicts(results_of(tasks, lambda day: np.full(len(day), 0.004)))
     assert found["kashmir-2021"] == "inside"
     assert found["kashmir-2018"] == "outside"  # it never came back

@@ -1,4 +1,4 @@
-"""The patterns of the evidence: estimators on data whose truth is known, and one small real look."""
+"""Pattern estimators, tested on synthetic data with known answers and on a small simulation."""
 
 import csv
 import json
@@ -62,7 +62,7 @@ def test_the_weibull_shape_is_found_under_censoring():
     assert median_lifetime(rows) == pytest.approx(np.median([d for d in days if d <= 365]))
 
 
-def test_a_change_is_of_days_that_both_lived_and_endings_are_per_day_at_risk():
+def test_rates_are_computed_per_day_at_risk():
     terms = [{"recorded": np.full(10, 20.0)}, {"recorded": np.full(4, 20.0)}]
     none = [{"recorded": np.full(10, 100.0)}]
     assert relative_change(terms, none, 0, 10) == pytest.approx(-0.8)
@@ -100,14 +100,14 @@ def test_every_target_has_a_use_and_a_fitted_one_an_error():
             assert row["low"] <= row["value"] <= row["high"], name
 
 
-def test_no_row_that_is_fitted_has_a_response_in_it():
+def test_no_fitted_pattern_involves_an_agreed_response():
     for name, row in targets().items():
         if row["use"] == "fitted":
             assert not {"prior multi-tier", "prior observe-only", "ground"} & set(MEASURES[name][1]), name
 
 
 @pytest.mark.slow
-def test_a_set_gives_what_its_runs_give_one_by_one_with_odds_and_logs_of_their_own():
+def test_batched_runs_match_individual_runs():
     first, second = (at_draw(draw, 3, 2, 1) for draw in draws(2))
     record_set(("prior multi-tier", first["prior multi-tier"]))  # leaves its odds to the second draw
     second["ground"] = tasks(1, 1)["ground"][2:9:3] + tasks(1, 1)["ground"][10:13]
@@ -138,14 +138,14 @@ def test_every_target_is_measured_and_given_an_interval():
     assert at.iloc[1].tolist() == [0.41, right.value, right.low, right.high]
 
 
-def test_a_verdict_is_that_of_the_point_and_its_interval():
+def test_the_verdict_depends_on_the_estimate_and_its_interval():
     assert verdict(1.5, 0.0, 3.0, 1.0, 2.0) == "inside"
     assert verdict(2.5, 1.9, 3.0, 1.0, 2.0) == "touches"
     assert verdict(2.5, 2.1, 3.0, 1.0, 2.0) == "outside"
     assert verdict(math.nan, math.nan, math.nan, 1.0, 2.0) == "unknown"
 
 
-def test_a_draw_changes_what_is_run_and_the_prior_gives_the_rest():
+def test_calibrated_parameters_come_from_the_draw_and_others_from_the_prior():
     draw = draws(1)[0]
     sets = at_draw(draw, 1, 2, 1)
     for key, value in draw.items():

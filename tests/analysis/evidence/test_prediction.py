@@ -1,5 +1,6 @@
-"""The test before the fact: what is measured, that the record stays as it was made, and the comparison with events."""
+"""Pre-registered predictions: their measures, the integrity of their records, and the comparison with event data."""
 
+import hashlib
 import json
 import math
 import re
@@ -12,6 +13,7 @@ from analysis.evidence.measures import Tally
 from analysis.evidence.prediction import (
     FILE,
     NEVER,
+    REGISTERED,
     Observed,
     Task,
     case_of,
@@ -33,7 +35,7 @@ def tally(daily, places=None):
     return Tally(days, np.full(len(daily), -1), place, np.array(daily), 0, len(daily))
 
 
-def test_the_measures_of_a_course_that_is_counted_by_hand():
+def test_measures_match_a_worked_example():
     daily = [10] * 14 + [5, 4, 0, 6] + [20] * 10  # days 19 to 25 are the first week at twice the level
     places = [0] * 14 + [0] * 4 + [1, 2] * 5
     found = changes(tally(daily, places), [True, True, True, False, True])
@@ -42,13 +44,50 @@ def test_the_measures_of_a_course_that_is_counted_by_hand():
     assert found["places"] == pytest.approx(215 * 214 / (15 * 14 + 2 * 100 * 99))
 
 
-def test_what_has_not_come_or_is_not_known_is_not_made_up():
+def test_missing_data_and_a_return_that_has_not_occurred_are_marked():
     found = changes(tally([10] * 21), [True] * 4)
     assert found["return"] == NEVER and math.isnan(found["places"]) and math.isnan(found["accused"])
 
 
 def test_the_published_page_is_the_stored_prediction():
     assert ceasefire("predict").stdout == (ROOT / "docs" / "prediction.md").read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    ("path", "checksum"),
+    [
+        (REGISTERED[7], "4801e67eec319ce5"),
+        (ROOT / "docs" / "prediction-7.md", "27ac40aa7d9c96a5"),
+        (REGISTERED[9], "239590d42dd8d05a"),
+    ],
+)
+def test_registered_predictions_are_unchanged(path, checksum):
+    assert hashlib.sha256(path.read_text("utf-8").encode()).hexdigest().startswith(checksum)
+
+
+def test_each_registered_prediction_judges_events_by_its_own_ranges(tmp_path):
+    highs = {
+        version: case_of(stored(path), "observe-only", "taken hold", 90, 300)["ranges"]["level"][2]
+        for version, path in REGISTERED.items()
+    }
+    between = (highs[7] + highs[9]) / 2
+    daily, verdicts = [1000] * 14 + [round(1000 * between)] * 76, {}
+    daily[14:44], daily[44:74] = (
+        [1000] * 30,
+        [2 * daily[-1] - 1000] * 30,
+    )  # the same mean, with a later return
+    for version, high in highs.items():
+        printed = compared(tmp_path, daily, "--prediction", str(version)).stdout
+        assert ("MISS" in row(printed, "level")[1]) == (between > high)
+        assert f"model version {version}," in printed and "Earlier" not in printed
+        verdicts[version] = printed.splitlines()[0]
+    both = compared(tmp_path, daily).stdout.splitlines()
+    assert both[0] == verdicts[9] != verdicts[7] == both[-1]
+
+
+def test_a_model_version_without_a_prediction_is_refused():
+    done = ceasefire("predict", "--prediction", "8")
+    assert done.exit_code == 2 and "7 or 9" in done.stderr
 
 
 def test_a_prediction_that_was_edited_is_refused(tmp_path):
@@ -66,39 +105,39 @@ def compared(tmp_path, daily, *words, start=START, accused=""):
 
 
 def row(printed, measure):
-    """The cells of a measure: observed, then a range for each arrangement."""
+    """Return the printed cells of a measure: the observed value, then the range of each case."""
     line = next(line for line in printed.splitlines() if line.startswith(measure))
     return re.split(r"\s{2,}", line)[1:]
 
 
-def test_a_usual_course_fits_and_a_tenfold_rise_fits_nothing(tmp_path):
+def test_a_typical_rise_matches_and_a_tenfold_rise_does_not(tmp_path):
     usual = compared(tmp_path, [30] * 14 + [39] * 100, accused="russia").stdout
-    assert usual.startswith('Up to day 90 this cease-fire lies within the ranges predicted for "taken hold')
-    assert "not meant" not in usual.splitlines()[0] and "no test" not in usual
-    assert (row(usual, "level")[0], row(usual, "who is accused")[0]) == ("1.30", "100%")
+    assert usual.startswith('Up to day 90 this cease-fire lies within the ranges predicted for "good faith')
+    assert "bad faith" not in usual.splitlines()[0] and "not a pre-registered" not in usual
+    assert (row(usual, "level")[0], row(usual, "attributed to Russia")[0]) == ("1.30", "100%")
     risen = compared(tmp_path, [30] * 14 + [300] * 100).stdout
-    assert "of no arrangement" in risen and all("MISS" in cell for cell in row(risen, "level")[1:3])
+    assert "matches none" in risen and all("MISS" in cell for cell in row(risen, "level")[1:3])
 
 
-def test_a_short_or_sparse_record_gets_the_ranges_that_are_its_own(tmp_path):
+def test_short_and_sparse_data_use_the_matching_ranges(tmp_path):
     printed = compared(tmp_path, [3] * 100, "--to", str(START + timedelta(40))).stdout
     low, _, high = case_of(stored(), "observe-only", "taken hold", 21, 30)["ranges"]["level"]
     assert printed.startswith("Up to day 21") and row(printed, "level")[1] == f"{low:.2f} to {high:.2f}"
 
 
-def test_days_between_the_looks_are_said_to_be_left_out(tmp_path):
+def test_days_after_the_last_evaluation_day_are_reported_as_unused(tmp_path):
     assert "Days 22 to 85 were not compared" in compared(tmp_path, [30] * 22 + [900] * 63).stdout
 
 
-def test_who_is_accused_counts_incidents_not_rows(tmp_path):
+def test_the_share_attributed_to_russia_counts_incidents_not_rows(tmp_path):
     rows = (f"{START + timedelta(day)},{each}" for day in range(90) for each in ("27,Russia", "3,Ukraine"))
     (tmp_path / "events.csv").write_text("\n".join(["date,count,accused", *rows]))
     printed = ceasefire("predict", "--events", str(tmp_path / "events.csv"), "--from", str(START)).stdout
-    assert row(printed, "who is accused")[0] == "90%"
+    assert row(printed, "attributed to Russia")[0] == "90%"
 
 
-def test_a_cease_fire_of_the_past_is_said_to_be_no_test(tmp_path):
-    assert "no test of it" in compared(tmp_path, [30] * 30, start=date(2020, 7, 27)).stdout
+def test_a_past_cease_fire_is_flagged_as_not_pre_registered(tmp_path):
+    assert "not a pre-registered test" in compared(tmp_path, [30] * 30, start=date(2020, 7, 27)).stdout
 
 
 @pytest.mark.parametrize(("daily", "said"), [([30] * 20, "at least 21 days"), ([2] * 30, "at least 30")])
@@ -117,8 +156,8 @@ def test_a_new_prediction_can_be_used_and_is_never_written_over(tmp_path):
 
 
 @pytest.mark.slow
-def test_new_cease_fires_of_the_model_that_made_it_miss_as_often_as_it_says():
-    """Of 200, so that twice the stated share would be seen. The stored prediction belongs to an earlier model."""
+def test_new_runs_miss_the_ranges_at_the_stated_rate():
+    """With 200 runs, twice the stated rate would be detected."""
 
     def simulated(seed, each):
         tasks = (

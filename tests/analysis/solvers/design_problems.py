@@ -1,4 +1,4 @@
-"""Stand-ins for what a framework leads to, of which the answer is known; light, for processes import them anew."""
+"""Toy objective functions with known optima, in a small module that worker processes can import quickly."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ NOTHING: Mapping[str, Any] = {}
 
 
 def plain(framework: Framework, settings: Mapping[str, Any] = NOTHING) -> Objectives:
-    """A smooth trade: measures deter and cost, the harsh ones risk war."""
+    """Return a smooth trade-off in which every measure deters and costs, and harsh measures risk war."""
     tiers = framework.tiers
     taken = [name for tier in tiers for name in tier.measures.Russia.value]
     harsh = sum(name in ("coordinated_strikes", "direct_intervention") for name in taken)
@@ -30,7 +30,7 @@ WANTED = 72.0
 
 
 def planted(framework: Framework, settings: Mapping[str, Any] = NOTHING) -> Objectives:
-    """The plan with other quiet hours is better; whatever else is changed makes it worse in everything."""
+    """Return objectives for which the only improvement on the plan is a quiet period of 72 hours."""
     ours, theirs = plain_values(plan()), plain_values(framework)
     keys = {*ours, *theirs} - {"case.quiet_hours"}
     other = sum(ours.get(key) != theirs.get(key) for key in keys)
@@ -39,11 +39,11 @@ def planted(framework: Framework, settings: Mapping[str, Any] = NOTHING) -> Obje
 
 
 FRONT = [k / 6 for k in range(7)]
-"""Where on the known front the seven values of the quiet hours lie."""
+"""The positions on the known Pareto front of the seven possible quiet periods."""
 
 
 def known(framework: Framework, settings: Mapping[str, Any] = NOTHING) -> Objectives:
-    """The front is exploitability + violence = 1, at one tier that warns within 24 h; all else lies behind it."""
+    """Return objectives whose Pareto front is exploitability + violence = 1, reached with one minimal tier."""
     x = (framework.case.quiet_hours.value - 24) / 144
     tiers = framework.tiers
     behind = 0.2 * (len(tiers) - 1) + 0.1 * sum(tier.deadline_hours.value / 24 - 1 for tier in tiers)

@@ -1,4 +1,4 @@
-"""A small two-player tree as a bimatrix game: one row and column for every plan of a player."""
+"""Convert a small two-player game tree to a bimatrix game."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ MOST_PLANS = 5_000
 
 
 class NormalForm(NamedTuple):
-    """Payoffs of the first (a) and second (b) player by their plans, and the plans: an action for each set."""
+    """Both players' payoff matrices (`a`, `b`) and the pure strategies that index them."""
 
     a: Floats
     b: Floats
@@ -24,7 +24,7 @@ class NormalForm(NamedTuple):
 
 
 def normal_form(flat: Flat) -> NormalForm:
-    """The normal form of a two-player game, plans that differ only where they do not matter included once.
+    """Return the reduced normal form of a two-player game.
 
     Parameters
     ----------
@@ -46,7 +46,7 @@ def normal_form(flat: Flat) -> NormalForm:
 
 
 def _plans(flat: Flat, player: int) -> list[tuple[dict[str, str], Floats]]:
-    """A player's plans with their sequences, those of the same sequences once."""
+    """Return a player's distinct pure strategies, each with its realisation plan."""
     mine = [s for s in flat.sets if s.player == player]
     count = math.prod(len(s.actions) for s in mine)
     if count > MOST_PLANS:

@@ -1,4 +1,4 @@
-"""Games of the literature as trees, for the closed forms and for the comparison with another solver."""
+"""Textbook games as trees, for testing the solvers against closed forms and Gambit."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def inspection(
 
 
 def dresher(n: int, m: int, gain: float, caught: float) -> Game:
-    """n periods, m inspections; in each both choose at once, and learn what the other did. Zero-sum."""
+    """Return Dresher's zero-sum inspection game with `n` periods and `m` inspections."""
 
     def period(left: int, checks: int, told: str) -> Node:
         if left == 0:
@@ -59,7 +59,7 @@ def dresher(n: int, m: int, gain: float, caught: float) -> Game:
 
 
 def signorino(sq: float, cap: float, war: float, b_cap: float, b_war: float) -> Game:
-    """A attacks or not; B capitulates or fights."""
+    """Return Signorino's crisis game, in which A may attack and B then capitulates or fights."""
     fight = move(1, "B", {"capitulate": end(cap, b_cap), "war": end(war, b_war)})
     return Game("Crisis", ("A", "B"), move(0, "A", {"status quo": end(sq, 0.0), "attack": fight}))
 
@@ -93,7 +93,7 @@ def leduc(small: float = 2.0, large: float = 4.0) -> Game:
     def bets(
         cards: tuple[int, int], board: int | None, paid: tuple[float, float], who: int, told: str
     ) -> Node:
-        """One round: `told` is what was done, r a raise, c a check or call; a slash opens the second round."""
+        """Return a betting round. In the history `told`, r is a raise, c a check or call, and / a new round."""
         here = told.rpartition("/")[2]
         size = small if board is None else large
         raises, facing = here.count("r"), paid[0] != paid[1]
@@ -165,7 +165,7 @@ def chain_store(stages: int, prior: float, b: float, peace: float = 2.0) -> Game
 
 
 def volunteers(n: int, benefit: float, cost: float) -> Game:
-    """Each of n players volunteers or not, at once; one volunteer is enough."""
+    """Return the volunteer's dilemma for `n` players who choose simultaneously."""
 
     def choose(i: int, done: tuple[bool, ...]) -> Node:
         if i == n:
@@ -183,12 +183,12 @@ def attribution(
     chances: tuple[float, ...],
     odds: Mapping[str, Mapping[str, float]],
 ) -> Game:
-    """Baliga, Bueno de Mesquita and Wolitzky 2020: who did it, and is it worth hitting back?
+    """Return the game of deterrence with imperfect attribution (Baliga, Bueno de Mesquita and Wolitzky 2020).
 
-    At most one attacker has an opportunity (`chances`); it gets a gain drawn from `gains` (alike) if it
+    At most one attacker has an opportunity (`chances`); it gets a gain drawn from `gains` (uniformly) if it
     attacks, and loses 1 if it is hit. The defender sees a signal: nothing (0), or an attacker's number; `odds`
     gives the odds of each by what happened ("0": no attack). It gets w for hitting who attacked and w - 1
-    for hitting who did not, w drawn from `wishes` (alike) and known to itself alone.
+    for hitting who did not, w drawn from `wishes` (uniformly) and known to itself alone.
     """
     count = len(chances)
 

@@ -53,13 +53,13 @@ def zero_sum(flat: Flat) -> ZeroSum:
 
 
 def _own(flat: Flat, player: int) -> Any:
-    """A player's sequences, the empty one first."""
+    """Return the indices of a player's sequences, starting with the empty one."""
     mine = [s for s in range(flat.size) if flat.of_set[s] >= 0 and flat.sets[flat.of_set[s]].player == player]
     return np.array([player, *mine], np.int64)
 
 
 def _flow(flat: Flat, player: int, own: Any) -> Any:
-    """Rows that make a plan: the empty sequence has 1, an information set's actions share what leads to it."""
+    """Return the matrix of flow constraints that a player's realisation plan must satisfy."""
     where = {int(s): i for i, s in enumerate(own)}
     entries = [(0, 0, 1.0)]
     row = 0
@@ -73,7 +73,7 @@ def _flow(flat: Flat, player: int, own: Any) -> Any:
 
 
 def _secured(worth: Any, mine: Any, theirs: Any) -> tuple[float, Floats]:
-    """max_x min_y x'Ay over plans: the inner minimum by its dual, q_0 with theirs' q <= A'x."""
+    """Return the maximin value and realisation plan, by dualising the opponent's minimisation."""
     sequences, rows = mine.shape[1], theirs.shape[0]
     cost = np.zeros(sequences + rows)
     cost[sequences] = -1.0
@@ -92,7 +92,7 @@ def _secured(worth: Any, mine: Any, theirs: Any) -> tuple[float, Floats]:
 
 
 def _behaviour(flat: Flat, plan: Floats) -> Floats:
-    """Choices from a plan; alike where the player's own earlier choices exclude the set."""
+    """Convert a realisation plan to action probabilities, uniform at unreachable information sets."""
     found = flat.uniform()
     for each in flat.sets:
         total = plan[each.span].sum()

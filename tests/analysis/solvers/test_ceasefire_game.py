@@ -1,4 +1,4 @@
-"""The cease-fire as a game: its violator is that of the perceived ladder (R19); commitment, noise, doubt, words."""
+"""The cease-fire game: agreement with the simulated Russia (R19), its solutions and their descriptions."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ SURE = {"reliability": 1.0, "reliability.ukraine": 1.0}
 
 @cache
 def scenario(framework: str = "multi-tier", **settings: object) -> Scenario:
-    """A violator whom an attack tempts strongly, and who has enough to lose to be deterred."""
+    """Return a scenario in which Russia has a high incentive to attack but can still be deterred."""
     given = {key.replace("__", "."): value for key, value in settings.items()}
     return resolve(
         framework,
@@ -79,7 +79,7 @@ def flat_game(belief: float = 0.0, levels: tuple[int, ...] = (5,)) -> Flat:
 
 @cache
 def clear() -> Stakes:
-    """An audience cost at which no promise of partners is honoured once it is called, and not by a hair."""
+    """Return stakes with an audience cost so low that the partners clearly prefer to break their promises."""
     return stakes_with(broken_promise_irresolute=3.0)
 
 
@@ -88,11 +88,8 @@ def solved(framework: str = "multi-tier", levels: tuple[int, ...] = (5,)) -> dic
     return solve_ceasefire(scenario(framework), levels=levels, stakes=clear())
 
 
-# -- the violator is that of the ladder ----------------------------------------------------------------
-
-
 def ladder(found, value, odds, case):
-    """What a rational Russia of the simulation expects in sector 3 of complying and of each level (R19, R30)."""
+    """Return the simulated rational Russia's expected utility of each level in sector 3 (R19, R30)."""
     russia = compose(found, keep_log=False).parties.leaderships[RUSSIA]
     for tier, arrives in enumerate(case.arrives):
         russia.kept[0, tier] = odds[tier] * arrives
@@ -102,7 +99,7 @@ def ladder(found, value, odds, case):
 
 
 def openings(case, odds, stakes):
-    """What each opening is worth to Russia in the game, where it answers announced odds at its best."""
+    """Return the game's value of each first move when Russia best-responds to given response probabilities."""
     flat = flatten(ceasefire_game(case, 0.0, stakes))
     announced = honouring(flat, odds)
     reply = responding(flat, announced, best_response(flat, announced, VIOLATOR).choices)
@@ -114,7 +111,7 @@ def openings(case, odds, stakes):
     ("odds", "better"),
     [((0.9, 0.6, 0.3), 0.5), ((0.5,) * 3, 1.64), ((1.0,) * 3, 1.64), ((0.2, 0.9, 0.7), 1.64)],
 )
-def test_against_given_promises_russia_s_best_answer_is_worth_what_the_ladder_says(framework, odds, better):
+def test_russias_best_response_has_the_value_that_its_agent_computes(framework, odds, better):
     """Every rule of the violator's side at once, the fear of direct war included."""
     found = scenario(
         framework, rules__russia="rational", planning__last_review_hours=72, payoff__peace_at_start=1, **SURE
@@ -145,16 +142,13 @@ def test_the_game_agrees_with_the_ladder_where_some_partners_do_not_fight(framew
     assert case.punishment[-1] < case_parameters(scenario(framework)).punishment[-1]
 
 
-def test_an_error_of_two_in_a_hundred_in_a_number_of_the_case_would_be_seen():
+def test_a_two_percent_error_in_any_game_parameter_is_detected():
     found = scenario(war__per_exchange=0.0, rules__russia="rational", planning__last_review_hours=72.0)
     case = case_parameters(found, sector=3, reviews=True)
     right = openings(case, (0.5,) * 3, shipped_stakes())
     for field in ("punishment", "denial", "flow", "known", "forgone", "resistance", "confirm_rate"):
         off = dataclasses.replace(case, **{field: tuple(1.02 * x for x in getattr(case, field))})
         assert np.abs(openings(off, (0.5,) * 3, shipped_stakes()) - right).max() > 1e-3, field
-
-
-# -- the coalition's side --------------------------------------------------------------------------------
 
 
 def test_a_tier_s_cost_time_and_risk_are_those_of_the_scenario():
@@ -175,8 +169,8 @@ def test_a_tier_whose_lead_never_fights_has_no_combat_cost_and_no_risk():
 
 @pytest.mark.parametrize("level", [4, 5])
 @pytest.mark.parametrize("kept", [0.0, 0.3, 1.0])
-def test_one_tier_is_worth_to_both_what_a_page_of_arithmetic_says(level, kept):
-    """article-5, Russia goes on whatever happens: harm, effort, audience, war and the ending, written out."""
+def test_payoffs_with_one_tier_match_a_direct_calculation(level, kept):
+    """The framework is article-5, and Russia never stops."""
     case, at = case_parameters(scenario("article-5"), levels=(level,)), shipped_stakes()
     (hours,), severity = case.times, case.severity[level]
     slow, fast = case.base / case.resistance[level], (case.base + case.denial[0]) / case.resistance[level]
@@ -225,13 +219,13 @@ def test_a_resolute_coalition_honours_every_tier_and_the_irresolute_breaks_the_l
     assert HONOUR in {a for name, a in irresolute.items() if name.endswith("tier 1")}
 
 
-def test_a_tier_on_a_confirmed_breach_falls_due_even_after_a_halt_and_the_others_do_not():
+def test_only_the_first_tier_is_triggered_after_a_halt():
     """The 24-hour tier answers a breach; coalition forces and the last tier come only if hostilities go on (R12)."""
     halted = [s.name for s in flat_game().sets if s.player == COALITION and "halted" in s.name]
     assert halted and {tier_of(name) for name in halted} == {0}
 
 
-def test_the_expanded_tier_is_not_called_for_an_incursion_and_is_once_it_has_climbed():
+def test_the_last_tier_is_triggered_only_by_a_major_attack():
     called = [
         s.name for s in flat_game(0.0, (4, 5)).sets if s.player == COALITION and s.name.endswith("tier 3")
     ]
@@ -239,20 +233,17 @@ def test_the_expanded_tier_is_not_called_for_an_incursion_and_is_once_it_has_cli
 
 
 def test_a_clock_from_verification_and_a_later_deadline_move_the_stages():
-    law = {"framework.clock.starts": "verification"}
-    case, moved = case_parameters(scenario()), case_parameters(resolve("multi-tier", settings=law))
+    settings = {"framework.clock.starts": "verification"}
+    case, moved = case_parameters(scenario()), case_parameters(resolve("multi-tier", settings=settings))
     assert moved.times == pytest.approx([t + case.delay for t in case.times])
     later = case_parameters(resolve("multi-tier", settings={"framework.tier_2.opens_hours": 36.0}))
     assert later.times == pytest.approx((24.0, 36.0, 72.0))
 
 
-def test_what_cannot_arrive_in_time_may_be_honoured_and_still_not_come():
+def test_an_honoured_ad_hoc_response_can_arrive_too_late():
     late = case_parameters(scenario("ad-hoc", beliefs__force_that_counts=0.4)).arrives
     assert 0.5 < late[2] < 0.95, "argued after each breach, a few of the decided responses come too late"
     assert case_parameters(scenario()).arrives == (1.0, 1.0, 1.0)
-
-
-# -- solutions ----------------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5", "forward-tripwire"])
@@ -273,7 +264,7 @@ def test_commitment_deters_the_attack_that_discretion_does_not():
 
 
 def test_a_promise_becomes_credible_at_the_audience_cost_that_pays_for_it():
-    """The last tier's by hand: what is honoured costs effort and the risk of war, and halts what is left (T6's a*)."""
+    """The threshold (a* in T6) must cover the effort and the risk of war of the last tier."""
     case, stakes = case_parameters(scenario(), levels=(5,)), clear()
     found = credible_from(case, stakes, 2)
     assert found is not None and solved()["tiers"][2]["credible_from"] == found
@@ -288,7 +279,7 @@ def test_a_promise_becomes_credible_at_the_audience_cost_that_pays_for_it():
     assert credible_from(case, stakes_with(direct_war=1e5), 2) is None
 
 
-def test_the_odds_that_are_best_announced_are_found_among_all_too_where_the_exact_way_is_open():
+def test_the_exact_commitment_is_at_least_as_good_as_a_grid_search():
     """At an opportunity that even the whole plan does not deter, a finer announcement is worth more."""
     stakes = stakes_with(opportunity=1.9)
     flat = flatten(ceasefire_game(case_parameters(scenario(), stakes=stakes, levels=(5,)), 0.0, stakes))
@@ -302,8 +293,8 @@ def test_the_odds_that_are_best_announced_are_found_among_all_too_where_the_exac
     assert exact > answered(flat, honouring(flat, (1.0, 1.0, 1.0)), COALITION).payoffs[COALITION] + 1.0
 
 
-def test_through_noise_the_cease_fire_has_bagwell_s_three_equilibria():
-    """One without commitment, one near it, one near commitment; blind, only the first; seen, only the last."""
+def test_noisy_observation_gives_bagwells_three_equilibria():
+    """One equilibrium has no commitment, one has almost none, and one has almost full commitment."""
     seen = solved()["seen"]
     t, kept = seen["tremble"], seen["perfectly"]["coalition"]
     left, other = (x * solved()["without_commitment"]["coalition"] for x in (t, 1.0 - t))
@@ -321,7 +312,7 @@ def test_through_noise_the_cease_fire_has_bagwell_s_three_equilibria():
 
 
 def test_a_promise_kept_against_expectation_tells_russia_which_plan_it_faces():
-    """Attacked all the same, a plan that is carried out is worth what it is where nothing deters the attack."""
+    """After a tremble, the committed coalition gets the same payoff as against an undeterred attack."""
     found = solved()["seen"]
     stakes = stakes_with(broken_promise_irresolute=3.0, opportunity=1.9)
     flat = flatten(ceasefire_game(case_parameters(scenario(), stakes=stakes, levels=(5,)), 0.0, stakes))
@@ -330,7 +321,7 @@ def test_a_promise_kept_against_expectation_tells_russia_which_plan_it_faces():
     assert found["perfectly"]["coalition"] == pytest.approx(found["tremble"] * attacked)
 
 
-def test_a_sure_belief_makes_the_game_in_doubt_the_one_of_perfect_information():
+def test_a_certain_prior_gives_the_perfect_information_equilibrium():
     case, stakes = case_parameters(scenario(), levels=(5,)), clear()
     for belief in (0.0, 1.0):
         sure = subgame_perfect(ceasefire_game(case, belief, stakes)).payoffs
@@ -338,51 +329,48 @@ def test_a_sure_belief_makes_the_game_in_doubt_the_one_of_perfect_information():
         assert (doubt["russia"], doubt["coalition"]) == pytest.approx(sure, abs=0.15)
 
 
-def test_the_belief_that_it_is_resolute_deters_from_a_threshold_on():
+def test_violations_fall_with_the_belief_that_the_coalition_is_resolute():
     case, stakes = case_parameters(scenario(), levels=(5,)), shipped_stakes()
     violates = [in_doubt(case, belief, stakes)["violates"] for belief in (0.0, 0.02, 0.9, 1.0)]
     assert violates[0] > 0.99 and violates[-1] < 0.01 and violates[-2] < 0.01
     assert all(b <= a + 1e-6 for a, b in itertools.pairwise(violates))
 
 
-def test_the_precision_that_is_told_is_the_one_that_was_reached():
+def test_the_reported_precision_is_the_one_reached():
     case = case_parameters(scenario("article-5"), levels=(5,))
     assert in_doubt(case, 0.5, shipped_stakes(), 1.0)["precision"] == 1.0
     assert 5.0 < in_doubt(case, 0.5, shipped_stakes(), 1e6)["precision"] < 1e6
 
 
-# -- words, errors -----------------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("framework", FRAMEWORKS)
-def test_the_result_is_plain_data_and_is_told_in_sentences(framework):
+def test_the_solution_is_json_compatible_and_described_in_sentences(framework):
     found = solved(framework)
     assert json.loads(json.dumps(found)) == found
     lines = as_sentences(found)
     assert all(line.rstrip(")").endswith(".") for line in lines) and framework in lines[0]
     if framework == "multi-tier":
         text = " ".join(lines)
-        assert "is not credible: once called, breaking the promise is always the better course" in text
+        assert "is not credible: the coalition always prefers to break its promise" in text
         worth = found["as_promised"]["coalition"] - found["without_commitment"]["coalition"]
-        assert f"Commitment to it is worth +{worth:.2f}." in text
-        assert "by equilibrium if Russia sees the wrong plan" in text
+        assert f"changes the coalition's payoff by +{worth:.2f}." in text
+        assert "(depending on the equilibrium) if Russia misreads it" in text
         seen = found["seen"]["perfectly"]["coalition"]
-        assert "Where the coalition can commit" in text
-        assert f"its value is {seen:.2f} if that is seen perfectly" in text
-    assert "in effort" in lines[1] and "in utility" in lines[1]
+        assert "Suppose that the coalition can commit" in text
+        assert f"is then {seen:.2f} if Russia sees the commitment perfectly" in text
+    assert "units of effort" in lines[1] and "units of utility" in lines[1]
 
 
 @pytest.mark.parametrize("belief", [0.0, pytest.param(0.45, marks=pytest.mark.long)])
-def test_two_levels_are_solved_in_the_reduced_way_and_say_so(belief):
+def test_a_game_with_two_levels_uses_grid_search_and_says_so(belief):
     found = solve_ceasefire(scenario(), levels=(4, 5), belief=belief, stakes=clear())
     assert found["in_doubt"]["violates"] > 0.99 and found["in_doubt"]["gap"] < 0.1
     assert found["without_commitment"]["opening"] == "local incursion"
     assert found["best_announced"]["found"] == "among odds by tier"
     assert found["best_announced"]["coalition"] >= found["without_commitment"]["coalition"] - 1e-9
-    assert any("The best strategy to announce" in line for line in as_sentences(found))
+    assert any("grid search" in line for line in as_sentences(found))
 
 
-def test_what_cannot_be_is_refused_with_a_word():
+def test_invalid_game_parameters_are_refused():
     with pytest.raises(BadInput, match="levels"):
         case_parameters(scenario(), levels=(3, 5))
     with pytest.raises(BadInput, match="as one player"):

@@ -1,4 +1,4 @@
-"""The search for frameworks: every point is a valid one, the search finds what was planted, the files say so."""
+"""The framework search: valid candidates, recovery of planted optima, reports, files and both evaluations."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ STATES = [state.iso3 for state in tables.states()]
 
 
 def quiet(*_: Any) -> Any:
-    """An ear that hears nothing."""
+    """Return a progress callback that does nothing."""
     return lambda count: None
 
 
@@ -82,15 +82,12 @@ def book(evaluate: Any) -> Evaluations:
     return Evaluations(evaluate, map)
 
 
-# -- the space --------------------------------------------------------------------------------------
-
-
 POINTS = st.fixed_dictionaries({v.name: st.sampled_from(v.options) for v in SPACE.variables})
 
 
 @hypothesis_settings(max_examples=60, deadline=None)
 @given(POINTS)
-def test_every_point_is_a_valid_framework_and_comes_back(point):
+def test_every_point_decodes_to_a_valid_framework_and_round_trips(point):
     framework = SPACE.decode(point)
     again = frameworks.from_mapping(frameworks.to_mapping(framework), known_states=STATES)
     assert plain_values(again) == plain_values(framework)
@@ -114,7 +111,7 @@ def test_every_point_is_a_valid_framework_and_comes_back(point):
     resolve(framework)
 
 
-def test_shipped_frameworks_are_points_where_they_can_be():
+def test_representable_built_in_frameworks_are_starting_points():
     points, left_out = seeds(SPACE)
     assert set(left_out) == {"none", "observe-only", "two-sided"}
     assert "measures.Ukraine" in left_out["two-sided"] and "no tiers" in left_out["none"]
@@ -135,7 +132,7 @@ def test_numbers_of_tiers_can_be_limited():
 
 
 @pytest.mark.parametrize("counts", [(1,), (2,), (2, 4), (4,)])
-def test_shipped_frameworks_of_another_number_of_tiers_are_left_out_of_a_limited_space(counts):
+def test_starting_points_respect_the_allowed_numbers_of_tiers(counts):
     narrow = DesignSpace(counts)
     points, left_out = seeds(narrow)
     assert all(len(narrow.decode(point).tiers) in counts for point in points)
@@ -160,10 +157,7 @@ def test_measures_can_be_left_out_of_everything_that_is_proposed():
             parse_excluded(text)
 
 
-# -- the front --------------------------------------------------------------------------------------
-
-
-def test_the_front_is_that_of_every_pair_looked_at():
+def test_the_pareto_front_matches_pairwise_comparison():
     rng = np.random.default_rng(4)
     for size in (1, 2, 30):
         table = rng.integers(0, 4, (size, 3)).astype(float)  # few values, so that rows tie
@@ -180,9 +174,6 @@ def test_the_hypervolume_of_steps_is_their_area():
     assert hypervolume(entries, measured) == pytest.approx(0.8 * 0.5 + 0.5 * 0.3)
     assert hypervolume(entries[2:], measured) == pytest.approx(0.4 * 0.4)
     assert hypervolume([], measured) == 0.0
-
-
-# -- the search -------------------------------------------------------------------------------------
 
 
 def both(evaluate, budget, seed, names=NAMES):
@@ -207,14 +198,14 @@ def test_the_budget_is_kept_and_nothing_is_evaluated_twice(budget):
     assert found.digests[:first] == chance.digests[:first]  # both begin with the same frameworks
 
 
-def test_the_same_seed_finds_the_same_and_another_seed_others():
+def test_the_search_is_reproducible_and_depends_on_the_seed():
     for seed in (0, 2**64 - 1):
         assert both(plain, 60, seed)[1].digests == both(plain, 60, seed)[1].digests
     assert both(plain, 60, 5)[1].digests != both(plain, 60, 6)[1].digests
 
 
-def test_the_front_of_a_known_problem_is_approached_better_than_by_chance():
-    """At least 90% of the volume that the true front of seven points has; random search has less, at every seed."""
+def test_the_genetic_search_beats_random_search_on_a_known_front():
+    """It must reach 90% of the true front's hypervolume."""
     names = ("exploitability", "violence")
     measured = ObjectiveRange(names, np.zeros(2), np.array([2.0, 2.0]))
     true = sum(1 / 6 / 2 * (1 + x) / 2 for x in FRONT[:-1]) + 1 / 2  # steps of width 1/6, then the last one's
@@ -223,9 +214,6 @@ def test_the_front_of_a_known_problem_is_approached_better_than_by_chance():
         got, luck = (hypervolume(run.entries(held), measured) for run in (found, chance))
         assert luck < got <= true + 1e-9
         assert got > 0.9 * true, (seed, got / true)
-
-
-# -- how the plan could be better -------------------------------------------------------------------
 
 
 def question(**changed: Any) -> Question:
@@ -240,7 +228,7 @@ def found():
 def test_the_sentence_names_the_clause_that_was_planted(found):
     said = sentence(found)
     assert said.startswith("1 change would make multi-tier better in exploitability, and leave violence,")
-    assert "72 h rather than 48 h. That moves exploitability 20.0 to 10.0 (-50%)" in said
+    assert "72 h rather than 48 h. That changes exploitability from 20.0 to 10.0 (-50%)" in said
     assert found.improvement is not None and [c.clause for c in found.improvement.changes] == ["case"]
     (clause,) = changed_clauses(found.own.framework, found.improvement.entry.framework)
     assert clause[0] == "case" and "48 quiet hours" in clause[1] and "72 quiet hours" in clause[2]
@@ -256,19 +244,19 @@ def best_is_plan(framework, settings=None):
 def test_where_nothing_beats_the_plan_the_sentence_says_so():
     alone = search_frameworks(question(), book(best_is_plan), quiet)
     assert alone.improvement is None and "none is at least as good as multi-tier" in sentence(alone)
-    assert "none of those requested beats" in alone.best[1] and alone.best[0].digest != alone.own.digest
+    assert "no eligible framework beats" in alone.best[1] and alone.best[0].digest != alone.own.digest
     assert [each.entry.framework.name for each in alone.positions if each.on_front] == ["multi-tier"]
 
 
 def test_the_sentence_does_not_speak_for_frameworks_that_cannot_be_proposed():
-    """observe-only beats the plan here, but it has no tiers; and the plan is beaten in its own table."""
+    """Monitoring only dominates the plan here, but has no tiers and so cannot be proposed."""
     watching = book(lambda each, *_: best_is_plan(each) if each.tiers else Objectives(0.0, 0.0, 0.0, 0.0))
     alone = search_frameworks(question(names=("war", "cost")), watching, quiet)
     assert not next(p for p in alone.positions if p.entry.framework.name == "multi-tier").on_front
-    assert "those left out that the search could not propose, none is at least as good" in sentence(alone)
+    assert "Among those that the search can propose, none is at least as good" in sentence(alone)
 
 
-def test_single_changes_are_single_and_cover_what_matters(found):
+def test_single_changes_cover_every_kind_of_clause(found):
     point, _ = SPACE.encode(plan())
     tried = alternatives(SPACE, point)
     moved = {name.rpartition(".")[2] if name[:4] == "tier" else name for name, _ in tried}
@@ -279,7 +267,7 @@ def test_single_changes_are_single_and_cover_what_matters(found):
     assert better == ["quiet time that closes a case: 72 h rather than 48 h"]
 
 
-def test_changes_that_are_not_needed_are_taken_back():
+def test_unnecessary_changes_are_removed_from_an_improvement():
     def only_quiet(framework: Framework) -> Objectives:
         return Objectives(abs(framework.case.quiet_hours.value - WANTED), 1.0, 0.1, 1.0)
 
@@ -296,7 +284,7 @@ def test_changes_that_are_not_needed_are_taken_back():
     assert shortened(SPACE, point, own, first, held, measured, most=0) == first
 
 
-def test_the_proposed_framework_is_named_by_the_words_of_its_objective():
+def test_the_reason_for_a_proposal_names_its_first_objective():
     def harmless(framework, settings=None):
         return replace(planted(framework), war=0.1 + 0.1 * (framework.case.quiet_hours.value != WANTED))
 
@@ -308,7 +296,7 @@ MEASURES = {"sanctions": True, "military_support": False, "direct_intervention":
 WORDS = {
     "tier 3 opens at 96 h rather than 72 and falls due at 144 h rather than 120": {"tier_3.opens": 96.0},
     "tier 3 is left out": {"tiers": 2},
-    "the United States takes part: no rather than yes; tier 3, calls: the coalition rather than the United States": (
+    "the United States takes part: no rather than yes; tier 3, responders: the coalition rather than the United States": (
         {"us": False, "tier_3.called": "coalition", "tier_3.decision": "each"}
     ),
     "tier 2 leaves out military support; tier 2 adds sanctions and direct intervention": (
@@ -320,30 +308,28 @@ WORDS = {
 }
 
 
-def test_changes_are_said_in_words():
+def test_changes_are_described_in_english():
     point, _ = SPACE.encode(plan())
     for words, changed in WORDS.items():
         assert describe_changes(changes(SPACE, point, SPACE.repaired(point | changed))).startswith(words)
 
 
-def test_a_search_that_chance_beats_says_so(found):
+def test_the_report_says_whether_random_search_was_beaten(found):
     better, worse = (SearchRun("search", [each.digest]) for each in (found.best[0], found.own))
 
     def said(search: SearchRun, random: SearchRun) -> str:
         return beaten(SearchResult(found.question, found.book, found.space, search, random))
 
-    assert "dominates more than random search of the same budget" in said(better, worse)
-    assert "does NOT dominate more than random search" in said(worse, better)
-    assert "does NOT dominate more than random search" in said(better, better)
+    assert "search beat a random search with the same budget" in said(better, worse)
+    assert "did NOT beat a random search" in said(worse, better)
+    assert "did NOT beat a random search" in said(better, better)
 
-
-# -- robustness -------------------------------------------------------------------------------------
 
 KEY = "choice.precision_russia"
 
 
 def by_draw(framework, settings=None):
-    """Better than the plan where the drawn number is below its middle, never in violence, always in cost."""
+    """Return objectives that always beat the plan in cost, and in exploitability if `KEY` is below its median."""
     ours = plain_values(framework) == plain_values(plan())
     return Objectives(1.0 if ours else settings[KEY] / MIDDLE, 1.0, 0.1, 2.0 - (not ours))
 
@@ -351,7 +337,7 @@ def by_draw(framework, settings=None):
 MIDDLE = float(np.median([draw[KEY] for draw in parameter_draws(25, 1, {})[RANGES]]))
 
 
-def test_the_sentence_says_in_how_many_draws_it_holds():
+def test_the_sentence_reports_robustness_across_parameter_sets():
     held = search_frameworks(question(draws=3), book(planted), quiet)
     assert "3 of 3 draws from the ranges of the evidence and 3 of 3 draws of the posterior" in sentence(held)
     assert "3.00" not in as_text(held, "") and "1.00 [0.44, 1.00]" in as_text(held, "By a stand-in.")
@@ -370,7 +356,7 @@ def test_shares_over_draws_are_counted_with_their_intervals():
     assert (cost.share, cost.low, cost.high) == pytest.approx((1.0, 25 / (25 + 1.959964**2), 1.0))
 
 
-def test_what_the_user_set_is_not_drawn():
+def test_parameters_set_by_the_user_are_not_sampled():
     draws = parameter_draws(3, 1, {KEY: "2", "reliability": "0.5"})
     for every in draws.values():
         assert all(not {KEY, *PARTNERS} & draw.keys() for draw in every)
@@ -378,10 +364,7 @@ def test_what_the_user_set_is_not_drawn():
     assert len(parameter_draws(600, 1, {})[POSTERIOR]) == 500
 
 
-# -- files, figure ----------------------------------------------------------------------------------
-
-
-def test_the_proposed_framework_is_a_file_that_says_where_it_comes_from(found, tmp_path):
+def test_the_proposed_framework_file_loads_and_cites_the_search(found, tmp_path):
     path = tmp_path / "best.toml"
     path.write_text(files.framework_toml(found.proposed, "A comment.\nOf two lines."), encoding="utf-8")
     read = frameworks.load(path, known_states=STATES)
@@ -414,7 +397,7 @@ def test_csv_and_json_say_the_same(found):
     assert min(changed, key=lambda row: float(row["exploitability"]))["clause"] == "case"
 
 
-def test_the_figure_is_the_same_every_time_in_three_forms(found):
+def test_the_figure_is_reproducible_in_all_three_formats(found):
     drawings = figure.draw(found, "Evaluated by a stand-in.")
     assert set(drawings) == {"front.svg", "front.png", "front.pdf"}
     assert drawings == figure.draw(found, "Evaluated by a stand-in.")
@@ -422,7 +405,7 @@ def test_the_figure_is_the_same_every_time_in_three_forms(found):
     assert all(f'id="name-{name}"' in drawn_as for name in (*frameworks.shipped(), "proposed"))
 
 
-def test_names_beside_marks_do_not_cover_each_other():
+def test_marker_labels_do_not_overlap():
     drawing = Figure(figsize=(7, 5))
     axes = drawing.subplots()
     axes.set_xlim(0, 1)
@@ -434,9 +417,6 @@ def test_names_beside_marks_do_not_cover_each_other():
     assert not any(one.fully_overlaps(other) for one, other in itertools.combinations(boxes, 2))
 
 
-# -- the command ------------------------------------------------------------------------------------
-
-
 def invoke(*words: str) -> Result:
     return ceasefire("design", *words)
 
@@ -446,20 +426,20 @@ SMALL = ("--simulated", "--budget", "8", "--runs", "2", "--workers", "1", "--set
 
 @pytest.fixture
 def unlabelled(monkeypatch):
-    """To place the names in the figure takes seconds; the two tests above do."""
+    """Skip the slow placement of labels, which has its own tests."""
     monkeypatch.setattr(figure, "place_labels", lambda *_: [])
 
 
 @pytest.mark.usefixtures("svg_only", "unlabelled")
-def test_the_command_tells_and_leaves_files_the_same_every_time(tmp_path):
+def test_the_command_prints_a_report_and_writes_reproducible_files(tmp_path):
     told_of = [
         invoke(*SMALL, "--all", "--draws", "2", "--out", str(tmp_path / name)) for name in ("one", "two")
     ]
     assert told_of[0].exit_code == 0, told_of[0].output
     for words in (
-        "The front",
+        "Pareto front",
         "multi-tier",
-        "What one change of the plan is worth",
+        "Effect of single changes to the plan",
         "Proposed",
         "random search",
     ):
@@ -487,7 +467,7 @@ def test_the_proposed_framework_names_the_whole_command_that_finds_it():
     )
 
 
-def test_the_command_speaks_json():
+def test_the_command_prints_json():
     said = invoke(
         *SMALL, "--draws", "0", "--format", "json", "--tiers", "1-2", "--objectives", "war,exploitability"
     )
@@ -506,7 +486,7 @@ REFUSED = {
     "--objectives violense,war": "did you mean 'violence'",
     "--objectives war": "at least 2",
     "--tiers 7": "numbers from 1 to 4",
-    "--set framework.us.participates=false": "clauses are what is searched",
+    "--set framework.us.participates=false": "the search chooses the framework",
     "--set no.such.key=1": "no.such.key",
     "--scenario minsk": "--simulated",
     "--set readiness.initial=0.5": r"readiness.initial.*sets it to 1 \(or add --simulated\)",
@@ -517,7 +497,7 @@ REFUSED = {
 
 
 @pytest.mark.parametrize("words", REFUSED)
-def test_what_cannot_be_used_is_refused_before_the_search_with_what_can(words):
+def test_invalid_options_are_refused_before_the_search(words):
     done = invoke("--budget", "2", "--draws", "0", "--workers", "2", *words.split())
     assert done.exit_code == 2 and re.search(REFUSED[words], done.output), done.output
 
@@ -530,7 +510,7 @@ def test_without_its_library_design_says_how_to_get_it(monkeypatch):
 
 
 class Interrupted:
-    """Evaluates so many frameworks, then Ctrl-C is pressed."""
+    """An evaluation function that raises KeyboardInterrupt after `most` calls."""
 
     def __init__(self, most: int) -> None:
         self.left = most
@@ -548,13 +528,13 @@ def test_an_interruption_keeps_what_was_found():
     early = search_frameworks(question(budget=60), book(Interrupted(shipped + 30)), quiet)
     assert early.interrupted == "search" and len(early.everyone) == shipped + 30
     assert "Interrupted during: search" in as_text(early, "By a stand-in.")
-    assert "was stopped before the changes" in sentence(early) and early.front and early.proposed
+    assert "was interrupted before all changes" in sentence(early) and early.front and early.proposed
     assert files.summary(early, "")["interrupted"] == "search" and figure.draw(early, "")
     half = search_frameworks(question(budget=60), book(Interrupted(shipped + 70)), quiet)
     assert len(half.search.digests) == len(half.random.digests) == 60 and half.interrupted == "search"
     # The random search has the shared first generation, and the evaluations that the search left over.
     random = len(first_generation(SPACE, 60, 1)) + 70 - (60 - len(seeds(SPACE)[0]))
-    assert f"(60 and {random} frameworks, seed 1). Nothing follows" in beaten(half)
+    assert f"(60 and {random} frameworks, seed 1)" in beaten(half) and "cannot be compared" in beaten(half)
     late = search_frameworks(question(budget=60), book(Interrupted(shipped + 125)), quiet)
     assert late.interrupted == "changes of the plan" and len(late.search.entries(late.book)) == 60
     with pytest.raises(KeyboardInterrupt):
@@ -579,15 +559,12 @@ def over(pool: ProcessPoolExecutor) -> Any:
     return mapped
 
 
-def test_two_processes_find_what_one_finds():
+def test_the_result_does_not_depend_on_the_number_of_processes():
     with ProcessPoolExecutor(2, mp_context=get_context("spawn")) as pool:
         many = search_frameworks(question(draws=2), Evaluations(plain, over(pool)), quiet)
     one = search_frameworks(question(draws=2), book(plain), quiet)
     assert files.summary(many, "") == files.summary(one, "")
     assert files.front_csv(many) == files.front_csv(one)
-
-
-# -- the exact evaluation ---------------------------------------------------------------------------
 
 
 def test_the_exact_objectives_are_those_of_the_solution():
@@ -602,7 +579,7 @@ def test_the_exact_objectives_are_those_of_the_solution():
     assert found.violence > 0.0 and 0.0 <= found.war <= 1.0
 
 
-def test_the_exact_evaluation_takes_draws_of_parameters_by_the_day():
+def test_the_exact_evaluation_rounds_sampled_durations_to_days():
     drawn = {
         "endings.collapse_hours": 131.0,
         "verification.delay_hours": 30.0,
@@ -612,17 +589,17 @@ def test_the_exact_evaluation_takes_draws_of_parameters_by_the_day():
     assert ExactEvaluation()(frameworks.load("article-5"), drawn).exploitability > 0.0
 
 
-def test_the_exact_evaluation_says_how_well_its_objectives_are_known():
+def test_the_exact_evaluation_meets_its_stated_precision():
     one = frameworks.load("ad-hoc")
     small = reduced(one, COARSE)
     solution = solve(small.world, compose(small, keep_log=False).parties.responders, coarse=True, alone=True)
     found, finer = ExactEvaluation()(one), iterate(solution.joint, 1e-5, solution.result.policy, 2)
     width = 2.0 * OUTCOME_TOLERANCES["war"]
-    assert f"{width:g} of a chance of direct war" in ExactEvaluation().describe()
+    assert f"{width:g} in the risk of direct war" in ExactEvaluation().describe()
     assert abs(found.war - within_a_year(finer.value, solution.rate)) < 1.05 * width
 
 
-def test_the_risk_of_war_is_that_of_a_year_whatever_the_discount():
+def test_the_risk_of_war_is_annual_at_any_discount_rate():
     """At a constant hazard h the chance before a time drawn at rate d is h / (h + d); within a year 1 - exp(-h)."""
     for hazard, rate in itertools.product((0.0, 0.03, 2.0), (0.25, 1.0, 4.0)):
         said = within_a_year(hazard / (hazard + rate), rate)
@@ -631,7 +608,7 @@ def test_the_risk_of_war_is_that_of_a_year_whatever_the_discount():
     assert low == pytest.approx(high, rel=0.2), "the discount changes the policy, not the unit"
 
 
-def test_every_draw_is_one_that_the_exact_evaluation_can_hold():
+def test_the_exact_evaluation_accepts_every_sampled_parameter_set():
     for draws in parameter_draws(4, 1, {}).values():
         for draw in draws:
             assert ExactEvaluation()(frameworks.load("article-5"), draw).exploitability > 0.0
@@ -652,10 +629,7 @@ def test_simulated_objectives_do_not_reward_token_forces_or_lax_deadlines():
     assert all(late.belief(k, 0.0) < promised.belief(k, 0.0) for k in (1, 2))
 
 
-# -- the simulated evaluation -----------------------------------------------------------------------
-
-
-def test_the_simulated_objectives_are_means_of_cease_fires_a_year():
+def test_simulated_objectives_are_annualised_means():
     nobody = SimulatedEvaluation(8, 1)(frameworks.load("observe-only"))
     assert nobody.war == 0.0 and nobody.cost == 0.0 and nobody.violence > 0.0
     own = SimulatedEvaluation(8, 1)

@@ -15,7 +15,7 @@ from environment.toml_files import parse_toml
 SPACE = DesignSpace()
 
 
-def test_another_tick_makes_other_hours():
+def test_durations_are_multiples_of_the_tick():
     rng = np.random.default_rng(3)
     coarse = DesignSpace(tick=48.0)
     for _ in range(20):
@@ -23,7 +23,7 @@ def test_another_tick_makes_other_hours():
         assert all(v % 48 == 0 for k, v in said.items() if k.endswith("_hours"))
 
 
-def test_what_may_be_searched_has_a_source_and_covers_the_plan():
+def test_search_variables_are_documented_and_can_represent_the_plan():
     for variable in SPACE.variables:
         assert variable.unit and variable.source and variable.meaning and variable.words
         assert variable.status in ("stated", "inferred", "assumed")

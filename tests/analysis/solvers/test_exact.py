@@ -1,4 +1,4 @@
-"""The exact side: the reduced scenario solved, held against brute force, closed forms and both engines."""
+"""The exact solver, compared with brute force, closed forms and simulation in both engines."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ SMALL: dict[str, Any] = {
     "cohesion.fatigue_highest": 0.0,
     "us.changes_per_year": 0.0,
 }
-"""One value of an opportunity and one slow state: a framework is solved in a second."""
+"""Settings that shrink the decision problem so that it is solved in about a second."""
 NORMAL_999 = 3.29
 
 
@@ -78,12 +78,9 @@ def policies(tmp_path_factory, observed, plan):
     return found
 
 
-# -- the chain -------------------------------------------------------------------------------------
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", shipped())
-def test_chances_of_every_tick_and_review_add_up(framework):
+def test_transition_probabilities_sum_to_one(framework):
     scenario = reduced(framework, SMALL)
     joint = build(scenario.world, compose(scenario, keep_log=False).parties.responders, alone=True)
     for side in joint.sides:
@@ -101,8 +98,7 @@ def test_chances_of_every_tick_and_review_add_up(framework):
 
 
 @pytest.mark.slow
-def test_every_state_is_met_by_a_run_of_the_engine_or_is_rare(plan, policies):
-    """The solved violator never meets a state that the solver does not know."""
+def test_simulated_runs_reach_only_states_known_to_the_solver(plan, policies):
     scenario, _ = plan
     for replication in range(6):
         model = compose(in_engines(scenario, policies["multi-tier"]), 3, replication, keep_log=False)
@@ -130,7 +126,7 @@ def test_states_and_transitions_can_be_read():
     assert {"stop", "go on", "climb"} <= set(moves["answer"].dropna())
 
 
-def test_slow_states_move_as_probabilities_and_keep_their_means():
+def test_slow_transitions_are_stochastic_matrices_that_preserve_means():
     world = reduced("multi-tier", {"readiness.grain": 0.25, "cohesion.fatigue_grain": 0.25}).world
     slow = slow_states(world, 4)
     assert slow.day_chance.sum(axis=2) == pytest.approx(1.0)
@@ -141,11 +137,8 @@ def test_slow_states_move_as_probabilities_and_keep_their_means():
     assert after == pytest.approx(1.0 - (1.0 - ready) * rest)
 
 
-# -- the solution ----------------------------------------------------------------------------------
-
-
 def brute_force(joint: Joint, ticks: int) -> float:
-    """Plain value iteration in Python over dictionaries: slow, and written apart from the kernels."""
+    """Return the initial state's value by plain Python value iteration, independently of the compiled kernels."""
     first, second = joint.sides
     odds, gamma = joint.odds[:, 0].tolist(), joint.gamma
     places: dict[tuple[int, int], float] = {}
@@ -222,7 +215,7 @@ def brute_force(joint: Joint, ticks: int) -> float:
 
 
 @pytest.mark.slow
-def test_the_kernels_are_value_iteration_as_it_is_written_down():
+def test_the_compiled_kernels_match_plain_value_iteration():
     scenario = reduced("article-5", SMALL | {"payoff.discount_per_year": 10.0})
     joint = build(scenario.world, compose(scenario, keep_log=False).parties.responders, alone=True)
     found = iterate(joint, 0.01)
@@ -232,7 +225,7 @@ def test_the_kernels_are_value_iteration_as_it_is_written_down():
 
 
 @pytest.mark.slow
-def test_the_bound_holds_and_narrows(observed):
+def test_error_bounds_contain_the_value_and_shrink_with_the_tolerance(observed):
     _, solution = observed
     tight = iterate(solution.joint, 0.01)
     for tolerance in (20.0, 2.0):
@@ -243,7 +236,7 @@ def test_the_bound_holds_and_narrows(observed):
 
 
 @pytest.mark.slow
-def test_the_best_policy_followed_is_worth_what_it_was_solved_for(plan):
+def test_evaluating_the_optimal_policy_gives_the_optimal_value(plan):
     _, solution = plan
     again = iterate(solution.joint, 0.5, solution.result.policy)
     assert again.low <= solution.result.high and again.high >= solution.result.low
@@ -277,7 +270,7 @@ def test_with_nothing_to_gain_the_best_is_to_comply():
 
 
 @pytest.mark.slow
-def test_a_violation_that_nothing_stops_is_worth_its_flow_for_ever():
+def test_an_unopposed_violation_has_the_value_of_a_perpetuity():
     """A level without exposure is held for ever, or for a day at a time until a better opportunity comes."""
     levels = ("sustained_shelling", "deep_strike", "local_incursion", "expanded_attack")
     settings = SMALL | {"halting.by_ukraine": 0.0, "ladder.harassing_fire.exposure": 0.0}
@@ -296,7 +289,7 @@ def test_a_violation_that_nothing_stops_is_worth_its_flow_for_ever():
 
 
 @pytest.mark.slow
-def test_promises_that_nobody_keeps_are_observe_only_and_kept_ones_leave_less():
+def test_zero_reliability_equals_monitoring_only_and_full_reliability_deters():
     _, bare = solved("observe-only", SMALL, alone=True)
     broken, kept = (
         solved("multi-tier", SMALL | {"reliability": each, "reliability.ukraine": each}, alone=True)[1]
@@ -307,8 +300,8 @@ def test_promises_that_nobody_keeps_are_observe_only_and_kept_ones_leave_less():
 
 
 @pytest.mark.slow
-def test_a_planted_loophole_is_named_and_closing_it_leaves_less():
-    """Quiet hours shorter than the violator's rest: the clock starts anew each time."""
+def test_a_planted_loophole_is_reported_and_closing_it_lowers_the_gain():
+    """If the quiet period is shorter than the gap between violations, the response clock restarts each time."""
     base = SMALL | {
         "opportunities.russia_per_day": 0.12,
         "reliability.tier_2": 1.0,
@@ -322,9 +315,6 @@ def test_a_planted_loophole_is_named_and_closing_it_leaves_less():
     assert len(words[0]) == 1 and "after 24 quiet hours" in words[0][0]
     assert words[1] == []
     assert values[1].bound[1] < values[0].bound[0]
-
-
-# -- equality with the engines ---------------------------------------------------------------------
 
 
 @pytest.mark.slow
@@ -342,7 +332,7 @@ def test_both_engines_run_the_policy_alike(plan, policies):
 @pytest.mark.slow
 @pytest.mark.parametrize(("runs", "compared"), [(300, 100), pytest.param(700, 350, marks=pytest.mark.long)])
 @pytest.mark.parametrize("framework", ["observe-only", "multi-tier"])
-def test_simulated_the_policy_earns_its_value_and_no_shipped_rule_beats_it(
+def test_the_simulated_policy_earns_its_value_and_beats_every_built_in_rule(
     framework, runs, compared, observed, plan, policies
 ):
     scenario, solution = observed if framework == "observe-only" else plan
@@ -379,7 +369,7 @@ def test_simulated_the_policy_of_every_framework_earns_its_value(framework, tmp_
     assert NORMAL_999 * error < 0.02 * max(solution.result.value, 1.0)
 
 
-def test_a_policy_that_is_no_file_or_no_policy_is_refused(tmp_path):
+def test_a_missing_or_invalid_policy_file_is_refused(tmp_path):
     nothing = tmp_path / "nothing.npz"
     nothing.write_bytes(b"not a policy")
     for path in (nothing, tmp_path / "missing.npz"):
@@ -387,12 +377,9 @@ def test_a_policy_that_is_no_file_or_no_policy_is_refused(tmp_path):
             compose(resolve("multi-tier", "reduced", {"rules.russia": str(path)}), keep_log=False)
 
 
-# -- the reduced scenario --------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("stance", ["disengaged", "conditional", "committed"])
-def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery_under_every_stance(stance):
-    """Reliability is that of the reference state; those who act as one need their own where the US departs from it."""
+def test_the_reduced_scenario_keeps_the_response_probabilities_under_every_us_stance(stance):
+    """States that decide together need a reliability that is adjusted to the US stance."""
     settings = {"us.initial_stance": stance, "reliability.tier_2": 0.22}
     full, small = (f("multi-tier", settings=settings | ALL_FIGHT).world for f in (resolve, reduced))
     assert tier_probabilities(small).full[1:] == pytest.approx(tier_probabilities(full).full[1:])
@@ -431,7 +418,7 @@ def test_the_reduced_scenario_has_the_full_ones_odds_of_delivery_under_every_sta
         ({"framework.entry.condition": "peace-deal", "framework.entry.days": 5.0}, "in force"),
     ],
 )
-def test_what_the_reduced_scenario_cannot_hold_is_refused(settings, words):
+def test_settings_that_the_reduced_scenario_cannot_represent_are_refused(settings, words):
     with pytest.raises(BadInput, match=words):
         reduced("multi-tier", settings)
 
@@ -459,7 +446,7 @@ def test_followers_exchange_fire_only_once_the_lead_has_arrived():
 
 
 @pytest.mark.slow
-def test_the_core_is_close_to_the_whole():
+def test_the_core_approximation_is_within_one_percent_of_the_full_problem():
     _, whole = solved("multi-tier", SMALL)
     _, core = solved("multi-tier", SMALL, alone=True)
     assert core.exploitability == pytest.approx(whole.exploitability, rel=0.01)
@@ -477,8 +464,8 @@ def test_many_tiers_delivered_at_once_are_all_counted():
 
 
 @pytest.mark.slow
-def test_components_are_counted_apart():
-    """Where forces fire on shelling already, the best violator runs some risk of war; else he keeps below it."""
+def test_violence_war_and_cost_are_evaluated_separately():
+    """Forces engage shelling here, because otherwise the optimal violator avoids any risk of war."""
     _, solution = solved("multi-tier", SMALL | {"measures.reassurance_force_land.engages": 2}, alone=True)
     worth = [
         iterate(solution.joint, w, solution.result.policy, k) for k, w in ((1, 0.5), (2, 0.005), (3, 0.5))
@@ -489,7 +476,7 @@ def test_components_are_counted_apart():
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
-def test_the_command_says_value_policy_regret_and_what_it_rests_on(tmp_path):
+def test_the_command_reports_value_policy_regret_and_assumptions(tmp_path):
     words = (
         "solve --framework article-5 --runs 40 --seed 2 --tolerance 20 --set opportunities.value_points=1 "
         "--set readiness.wear=0.0 --set readiness.initial=1.0 --set cohesion.fatigue_highest=0.0"

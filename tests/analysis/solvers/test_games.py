@@ -1,4 +1,4 @@
-"""Trees and solvers: what is refused, what holds of every solution, limits, and the exported text."""
+"""Game trees and their solvers: input checks, properties of solutions, limiting cases and Gambit export."""
 
 from __future__ import annotations
 
@@ -57,8 +57,6 @@ def random_game(seed: int, n: int = 2) -> Flat:
     return flatten(Game("Random", tuple(f"P{i}" for i in range(n)), nature("draw", drawn)))
 
 
-# -- trees that are refused ------------------------------------------------------------------------
-
 LEAF = end(0, 0)
 
 
@@ -78,12 +76,12 @@ LEAF = end(0, 0)
         (lambda: move(0, "m", {"a": move(1, "m", {"a": LEAF}), "b": LEAF}), "information set m"),
     ],
 )
-def test_a_tree_that_means_nothing_is_refused_with_a_word(build, words):
+def test_an_invalid_tree_is_refused(build, words):
     with pytest.raises(BadInput, match=words):
         Game("Wrong", ("A", "B"), build())
 
 
-def test_a_strategy_that_is_none_is_refused_with_a_word():
+def test_an_invalid_strategy_is_refused():
     flat = flatten(trees.signorino(0, 1, -1, -1, 0))
     good = {"A": {"status quo": 0.5, "attack": 0.5}, "B": {"capitulate": 1.0, "war": 0.0}}
     assert flat.named(flat.behaviour(good)) == good
@@ -111,9 +109,6 @@ def test_solvers_refuse_what_they_cannot_solve():
         best_announced(random_game(0, 3), 0)
 
 
-# -- values, best answers ---------------------------------------------------------------------------
-
-
 def random_behaviour(flat, rng):
     behaviour = flat.uniform()
     for each in flat.sets:
@@ -123,7 +118,7 @@ def random_behaviour(flat, rng):
 
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize("n", [2, 3])
-def test_a_best_answer_is_the_best_of_all_plans_and_a_first_action_is_worth_what_it_brings(seed, n):
+def test_best_responses_and_action_values_match_enumeration(seed, n):
     flat = random_game(seed, n)
     behaviour, first = random_behaviour(flat, np.random.default_rng(seed)), flat.sets[0]
 
@@ -140,19 +135,16 @@ def test_a_best_answer_is_the_best_of_all_plans_and_a_first_action_is_worth_what
     assert action_values(flat, behaviour)[first.span] == pytest.approx(sure, abs=1e-12)
 
 
-def test_exploitability_is_nothing_at_an_equilibrium_and_what_a_best_answer_wins_elsewhere():
+def test_exploitability_is_zero_at_equilibrium_and_known_for_uniform_play():
     flat = flatten(trees.kuhn())
     solved = zero_sum(flat).behaviour
     assert abs(nash_conv(flat, solved)) < 1e-12
     uniform = flat.uniform()
-    assert exploitability(flat, uniform) == pytest.approx(11 / 24), "known for blind chance in Kuhn's poker"
+    assert exploitability(flat, uniform) == pytest.approx(11 / 24), "known for uniform play in Kuhn's poker"
     assert (incentives(flat, uniform) > 0.0).all()
 
 
-# -- backward induction ------------------------------------------------------------------------------
-
-
-def test_ties_go_to_the_first_action_or_to_whom_they_are_said_to_favour_and_are_named():
+def test_ties_are_reported_and_broken_as_requested():
     tree = move(0, "root", {"x": end(1, 0), "y": end(1, 5), "z": end(0, 9)})
     assert subgame_perfect(tree) == ((1.0, 0.0), {"root": "x"}, ("root",))
     assert subgame_perfect(tree, favour=1).choices == {"root": "y"}
@@ -160,7 +152,7 @@ def test_ties_go_to_the_first_action_or_to_whom_they_are_said_to_favour_and_are_
     assert subgame_perfect(move(0, "root", {"x": end(1, 0), "y": end(0, 5)})).tied == ()
 
 
-def test_all_equilibria_include_those_that_a_tie_further_down_makes():
+def test_ties_in_subgames_give_additional_equilibria():
     """The ultimatum with whole shares: the responder may or may not take nothing."""
     offers = {f"{k}": move(1, f"offer {k}", {"accept": end(2 - k, k), "refuse": end(0, 0)}) for k in range(3)}
     assert all_payoffs(move(0, "offer", offers)) == ((1.0, 1.0), (2.0, 0.0))
@@ -174,18 +166,15 @@ def test_nature_is_averaged_and_certain_draws_leave_no_node():
     assert nature("sure", {"yes": (1.0, LEAF), "no": (0.0, end(9, 9))}) is LEAF
 
 
-def test_parts_that_are_shared_keep_a_long_game_small():
+def test_shared_subtrees_are_solved_only_once():
     node: Node = end(0.0)
     for t in range(5000):
         node = move(0, f"{t}", {"on": node, "on as well": node, "stop": end(-1.0)})
     assert subgame_perfect(node).payoffs == (0.0,)
 
 
-# -- bimatrix games and commitment ----------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("seed", range(8))
-def test_every_equilibrium_found_is_one_and_their_number_is_odd(seed):
+def test_enumerated_equilibria_are_mutual_best_responses_and_odd_in_number(seed):
     rng = np.random.default_rng(seed)
     a, b = rng.normal(size=(2, 4, 3 + seed % 3))
     found = equilibria(a, b)
@@ -205,7 +194,7 @@ def test_known_numbers_of_equilibria():
 
 
 @pytest.mark.parametrize("seed", range(6))
-def test_commitment_by_linear_programmes_is_commitment_in_the_tree_and_beats_every_equilibrium(seed):
+def test_both_stackelberg_solvers_agree_and_beat_every_nash_equilibrium(seed):
     rng = np.random.default_rng(seed)
     a, b = rng.normal(size=(2, 3, 4))
     lines = stackelberg(a, b)
@@ -224,7 +213,7 @@ def test_bagwell_s_leader_commits_to_s_and_gains_more_by_mixing():
 
 
 @pytest.mark.parametrize("seed", range(4))
-def test_the_best_announced_strategy_of_a_tree_is_at_least_any_other(seed):
+def test_no_other_commitment_beats_the_optimal_one(seed):
     """In trees with chance and several information sets, against random announced strategies and its equilibria."""
     flat = random_game(seed)
     best = best_announced(flat, 0).payoffs[0]
@@ -234,17 +223,14 @@ def test_the_best_announced_strategy_of_a_tree_is_at_least_any_other(seed):
     assert all(answered(flat, random_behaviour(flat, rng), 0).payoffs[0] <= best + 1e-7 for _ in range(30))
 
 
-def test_a_plan_seen_through_noise_is_the_same_game_as_a_tree_and_as_a_table():
+def test_noisy_commitment_has_the_same_payoffs_in_extensive_and_normal_form():
     seen = observed(LEADER, FOLLOWER, 0.07)
     form = normal_form(flatten(observed_tree(LEADER, FOLLOWER, 0.07)))
     assert form.a == pytest.approx(seen.leader) and form.b == pytest.approx(seen.follower)
 
 
-# -- logit ---------------------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("seed", range(3))
-def test_logit_is_blind_chance_at_0_satisfies_its_equations_and_approaches_an_equilibrium(seed):
+def test_logit_play_starts_uniform_and_approaches_a_nash_equilibrium(seed):
     flat = random_game(seed)
     assert logit_equilibrium(flat, 0.0).behaviour == pytest.approx(flat.uniform())
     assert logit_equilibrium(flat, 1e-6).behaviour == pytest.approx(flat.uniform(), abs=1e-5)
@@ -267,21 +253,18 @@ def test_logit_equations_hold_action_by_action():
 
 
 def test_logit_leads_to_the_risk_dominant_equilibrium():
-    """Coordination with two strict equilibria: the branch from blind chance selects one (McKelvey and Palfrey)."""
+    """Coordination with two strict equilibria: the branch from uniform play selects one (McKelvey and Palfrey)."""
     a = np.array([[3.0, 0.0], [0.0, 1.0]])
     flat = flatten(bimatrix_tree(a, a))
     found = logit_equilibrium(flat, 60.0)
     assert found.behaviour[flat.sets[0].span] == pytest.approx([1.0, 0.0], abs=1e-6)
 
 
-def test_a_lambda_beyond_what_numbers_hold_is_refused_with_the_largest_that_was_reached():
+def test_an_unreachable_precision_is_refused():
     with pytest.raises(BadInput, match="could not be followed further"):
         logit_equilibrium(flatten(trees.chain_store(3, 0.1, 0.5)), 1e5)
     nearest = logit_limit(flatten(trees.chain_store(3, 0.1, 0.5)), 1e5)
     assert 100.0 < nearest.precision < 1e5 and nearest.residual < 1e-8
-
-
-# -- the exported text ------------------------------------------------------------------------------------
 
 
 def test_numbers_are_written_as_exact_ratios_and_probabilities_sum_to_one():

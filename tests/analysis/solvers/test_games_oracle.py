@@ -1,7 +1,6 @@
-"""The solvers against Gambit (GPL), through the exported file: the same text, solved by others.
+"""Compare the game solvers with Gambit (GPL), which reads the exported ``.efg`` files.
 
-The library is imported inside the tests alone, so that who has not asked for the group "oracle" needs nothing of it;
-without it these tests fail, they do not skip. It reads what `efg` writes, so that the file is tested as well.
+Gambit is imported only inside the tests, so it is needed only for the group "oracle". Without it they fail.
 """
 
 from __future__ import annotations
@@ -32,7 +31,7 @@ LEADER, FOLLOWER = np.array([[5.0, 3.0], [6.0, 4.0]]), np.array([[2.0, 1.0], [3.
 
 @cache
 def ceasefire(belief: float, levels: tuple[int, ...] = (5,)) -> Game:
-    """The cease-fire game of the shipped plan."""
+    """Return the cease-fire game under the plan."""
     return ceasefire_game(case_parameters(resolve("multi-tier"), levels=levels), belief)
 
 
@@ -53,7 +52,7 @@ GAMES = {
 
 
 def theirs(game: Game, folder: Path) -> Any:
-    """The game as the library reads it from the file."""
+    """Export a game and return it as Gambit reads it."""
     import pygambit
 
     path = folder / "game.efg"
@@ -62,7 +61,7 @@ def theirs(game: Game, folder: Path) -> Any:
 
 
 def vector(flat: Flat, profile: Any) -> Floats:
-    """Their profile as ours: by player, information sets in prefix order."""
+    """Convert a Gambit strategy profile to a vector over sequences."""
     found = flat.uniform()
     for number, player in enumerate(flat.game.players):
         mine = [s for s in flat.sets if s.player == number]
@@ -72,12 +71,12 @@ def vector(flat: Flat, profile: Any) -> Floats:
 
 
 def paid(flat: Flat, profile: Any) -> list[float]:
-    """What their profile is worth to each player."""
+    """Return each player's payoff under a Gambit strategy profile."""
     return [float(profile.payoffs[player]) for player in flat.game.players]
 
 
 def nested(flat: Flat, behaviour: Floats) -> list[list[list[float]]]:
-    """Our profile as they take it."""
+    """Convert a strategy vector to the nested lists that Gambit expects."""
     return [
         [behaviour[s.span].tolist() for s in flat.sets if s.player == number]
         for number in range(flat.players)
@@ -85,7 +84,7 @@ def nested(flat: Flat, behaviour: Floats) -> list[list[list[float]]]:
 
 
 @pytest.mark.parametrize("name", GAMES)
-def test_any_profile_is_worth_the_same_and_has_the_same_largest_regret(name, tmp_path):
+def test_payoffs_and_regrets_of_random_profiles_match_gambit(name, tmp_path):
     flat = flatten(GAMES[name]())
     game = theirs(flat.game, tmp_path)
     rng = np.random.default_rng(1)
@@ -139,7 +138,7 @@ def test_kuhn_s_poker_is_worth_minus_one_eighteenth_to_both_solvers(tmp_path):
     assert zero_sum(flatten(trees.kuhn())).value == pytest.approx(-1 / 18, abs=1e-12)
 
 
-def test_leduc_hold_em_is_solved_in_the_eyes_of_both(tmp_path):
+def test_gambit_confirms_the_solution_of_leduc_poker(tmp_path):
     """No regret and the published value. (Gambit's own linear programme in floating point does not solve this one.)"""
     flat = flatten(trees.leduc())
     ours = zero_sum(flat)
@@ -164,7 +163,7 @@ def test_all_equilibria_give_the_same_payoffs(name, tmp_path):
 
 
 @pytest.mark.parametrize("levels", [(5,), (4, 5)])
-def test_nobody_regrets_anything_anywhere_in_the_solved_cease_fire_game(levels, tmp_path):
+def test_gambit_finds_no_regret_in_the_solved_cease_fire_game(levels, tmp_path):
     """Gambit's agent regret looks at every information set, so 0 at all of them is subgame perfection."""
     flat = flatten(ceasefire(0.0, levels))
     solved = subgame_perfect(flat.game)
@@ -176,7 +175,7 @@ def test_nobody_regrets_anything_anywhere_in_the_solved_cease_fire_game(levels, 
     assert paid(flat, profile) == pytest.approx(list(solved.payoffs), rel=1e-10)
 
     def regret(wrong: Any) -> float:
-        """That of one choice which is not the best; none where play does not come."""
+        """Return the regret after one suboptimal choice, which is zero off the path of play."""
         worse = next(a for a in wrong.actions if a != solved.choices[wrong.name])
         other = responding(flat, behaviour, {**solved.choices, wrong.name: worse})
         return float(game.mixed_behavior_profile(nested(flat, other), rational=False).agent_max_regret())

@@ -1,4 +1,4 @@
-"""What `ceasefire solve` leaves behind: a policy that can be run, whole files when stopped, one file a framework."""
+"""The files that ``ceasefire solve`` writes, its behaviour when interrupted, and its input checks."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def test_solve_rejects_settings_in_which_no_violation_pays():
     assert "none does, even under observe-only" in done.output
 
 
-def test_what_cannot_be_solved_is_refused_before_anything_is(tmp_path):
+def test_all_frameworks_are_validated_before_any_is_solved(tmp_path):
     text = (DATA / "frameworks" / "article-5.toml").read_text("utf-8").replace('"article-5"', '"mine"', 1)
     files = [tmp_path / "one.toml", tmp_path / "two.toml"]
     for file in files:

@@ -1,7 +1,6 @@
-"""Closed forms about other games, found again by the solvers in `analysis/solvers/games/`.
+"""Check that the game solvers reproduce the textbook results in ``theory_cases.py``.
 
-Every case of `tests/analysis/solvers/theory_cases.py` is solved at each of its points, and solved once more with each tested
-input 2% too large: then it must no longer agree.
+Each case is also solved with one input 2% too large, and must then disagree with its formula.
 """
 
 from __future__ import annotations
@@ -20,7 +19,7 @@ from tests.analysis.solvers import game_trees as trees
 from tests.analysis.solvers.theory_cases import CASES, FOLLOWER, LEADER, ClosedForm, Point, attack_rate
 
 ERROR = 0.02
-"""What a test must see: an input that is off by so much."""
+"""The relative error in an input that each check must detect."""
 
 POINTS = [pytest.param(case, at, id=f"{case.id}-{i}") for case in CASES for i, at in enumerate(case.points)]
 MOVED = [pytest.param(case, name, id=f"{case.id}-{name}") for case in CASES for name in case.tested]
@@ -41,23 +40,18 @@ def test_a_solver_finds_the_closed_form(case, point):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("case", "name"), MOVED)
-def test_an_input_off_by_two_in_a_hundred_is_seen(case, name):
-    point = next(at for at in case.points if at[name] != 0.0)  # two in a hundred of nothing is nothing
+def test_a_two_percent_error_in_an_input_is_detected(case, name):
+    point = next(at for at in case.points if at[name] != 0.0)  # a relative error needs a non-zero input
     assert gap(case, point, **{name: point[name] * (1.0 + ERROR)}) > case.tolerance, case.sentence
 
 
-# -- what the closed forms say in words -----------------------------------------------------------------
-
-
-def test_a_commitment_seen_dimly_may_keep_nearly_all_of_its_worth_and_one_not_seen_keeps_none():
+def test_commitment_can_keep_its_value_with_little_noise_but_not_if_unobserved():
     dim, blind = (
         [e.payoffs[0] for e in equilibria_observed(LEADER, FOLLOWER, noise)] for noise in (0.01, 0.5)
     )
     assert (min(dim), max(dim)) == pytest.approx((4.0, 4.98979591836))
     assert {round(worth, 9) for worth in blind} == {4.0}, "the outcome without commitment"
 
-
-# -- imperfect attribution -------------------------------------------------------------------------------
 
 CHANCES, SHARP = (0.45, 0.45), 12.0
 QUIET = {"0": 0.8, "1": 0.1, "2": 0.1}
@@ -76,7 +70,7 @@ def test_fewer_false_alarms_strengthen_deterrence():
 
 
 def test_detecting_more_attacks_strengthens_deterrence_only_if_they_are_attributed_rightly():
-    """What is taken for the other's dilutes the belief in what points at the first."""
+    """Misattributed attacks make the signal that points to the first attacker less informative."""
     seen = (HARD, {"0": 0.3, "1": 0.55, "2": 0.15}, {"0": 0.3, "1": 0.15, "2": 0.55})
     before, wrongly, rightly = (
         attack_rate(CHANCES, {"0": QUIET, "1": CLEAR, "2": odds}, SHARP) for odds in seen

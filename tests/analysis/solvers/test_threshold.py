@@ -1,4 +1,4 @@
-"""The closed form beside the simulation: r*, held against the ladder's last rung by hand."""
+"""The analytical reliability threshold r*, checked against a direct calculation for the last tier."""
 
 import math
 
@@ -33,7 +33,7 @@ PLAIN = {
 
 
 @pytest.mark.parametrize("per_exchange", [0.0, 0.036])
-def test_the_last_rung_is_mgt_less_p_c_where_nothing_halts(per_exchange):
+def test_the_advantage_of_persisting_matches_a_direct_calculation(per_exchange):
     """After the last tier is called (72 h) come reviews at 96 and 120 h and the tail: 24 + 24 + 48 h of m - 2 each."""
     scenario = resolve("multi-tier", settings=PLAIN | {"reliability": 0.5, "war.per_exchange": per_exchange})
     russia = compose(scenario, keep_log=False).parties.leaderships[RUSSIA]
@@ -59,7 +59,7 @@ def test_the_last_rung_is_mgt_less_p_c_where_nothing_halts(per_exchange):
 
 
 @pytest.mark.slow
-def test_the_share_rises_from_nought_and_is_one_half_at_the_threshold():
+def test_the_share_deterred_rises_from_zero_and_is_half_at_the_threshold():
     scenario = resolve("multi-tier")
     assert share_deterred(scenario, 0.0) == 0.0
     shares = [share_deterred(scenario, r / 10) for r in range(11)]

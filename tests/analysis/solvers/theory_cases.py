@@ -1,8 +1,6 @@
-"""Closed forms about other games, each with the way to the same number through a solver: a registry.
+"""Textbook game-theory results, each as a formula (`closed`) and as a computation with our solvers (`solved`).
 
-A case says what it holds, at which points, and which of its inputs are tested. `solved` goes through a solver
-of `analysis/solvers/games/`, `closed` is the textbook's formula; they must agree at every point, and must part when a
-tested input is moved by 2% on the solver's side alone.
+The two must agree at every listed point, and must disagree if only the solver's input is changed by 2%.
 """
 
 from __future__ import annotations
@@ -31,7 +29,7 @@ type Numbers = Sequence[float]
 
 @dataclass(frozen=True)
 class ClosedForm:
-    """One closed form: its id and sentence, the points, both ways to its numbers, and the inputs that are tested."""
+    """A textbook result with its test points, its solver and formula, and the inputs that are perturbed."""
 
     id: str
     sentence: str
@@ -43,7 +41,7 @@ class ClosedForm:
 
 
 def switch(holds: Callable[[float], bool], low: float, high: float, steps: int = 40) -> float:
-    """Where a decision changes, by bisection: `holds` is true at `low` and false at `high`."""
+    """Find by bisection the point between `low` and `high` at which `holds` turns from true to false."""
     assert holds(low) and not holds(high), "the decision does not change in this range"
     for _ in range(steps):
         middle = 0.5 * (low + high)
@@ -52,16 +50,13 @@ def switch(holds: Callable[[float], bool], low: float, high: float, steps: int =
 
 
 def replies(flat: Flat, order: Sequence[int]) -> dict[str, str]:
-    """Best replies in turn, the last mover first, each to the others' choices so far (blind chance before)."""
+    """Return the players' best responses, computed in the given order starting from uniform play."""
     behaviour, found = flat.uniform(), dict[str, str]()
     for player in order:
         choices = best_response(flat, behaviour, player).choices
         behaviour = responding(flat, behaviour, choices)
         found |= choices
     return found
-
-
-# -- T3: inspection --------------------------------------------------------------------------------
 
 
 def inspection_equilibrium(**point: float) -> Numbers:
@@ -87,7 +82,7 @@ def least_detection(g: float, c: float, a: float, f: float) -> Numbers:
 
 
 def announced_inspection(**point: float) -> Numbers:
-    """Rate of inspection best announced, the answer's rate of violation, and the same from the tree."""
+    """Return the Stackelberg rates of inspection and violation, from the normal form and from the tree."""
     flat = flatten(trees.inspection(**point))
     form = normal_form(flat)
     found = stackelberg(form.a, form.b)
@@ -101,7 +96,7 @@ def announced_closed(**point: float) -> Numbers:
 
 
 def tsebelis(g: float, c: float, **rest: float) -> Numbers:
-    """Rate of violation at a penalty and at its double; the same under announced inspection, and its rate."""
+    """Return the violation rates at a penalty and its double, without and with commitment, and the inspection ratio."""
     found = [inspection_equilibrium(g=g, c=each, **rest)[1] for each in (c, 2 * c)]
     announced = [announced_inspection(g=g, c=each, **rest) for each in (c, 2 * c)]
     return [*found, announced[0][1], announced[1][1], announced[0][0] / announced[1][0]]
@@ -122,18 +117,12 @@ INSPECTIONS = (
 )
 
 
-# -- T4: recursive inspection ----------------------------------------------------------------------
-
-
 def dresher_value(n: float, m: float, gain: float, caught: float) -> Numbers:
     return [zero_sum(flatten(trees.dresher(int(n), int(m), gain, caught))).value]
 
 
 def dresher_closed(n: float, m: float, **_: float) -> Numbers:
     return [math.comb(int(n) - 1, int(m)) / sum(math.comb(int(n), i) for i in range(int(m) + 1))]
-
-
-# -- T5, T6: deterrence, audience costs ------------------------------------------------------------
 
 
 def asymmetric(p: float, sq: float, dc: float, dd: float) -> Game:
@@ -170,7 +159,7 @@ def critical_risk(v: float, loss: float) -> Numbers:
 
 
 KINDS = 500
-"""Kinds of defender that stand for a uniform distribution of costs."""
+"""Number of defender types that approximate a uniform distribution of costs."""
 
 
 def audience(v: float, a: float, g: float, c: float, top: float) -> Game:
@@ -195,9 +184,6 @@ def least_audience_cost(v: float, g: float, c: float, top: float) -> Numbers:
     return [switch(challenges, 0.0, top, steps=14)]
 
 
-# -- T7: logit ------------------------------------------------------------------------------------
-
-
 def crisis_logit(lam: float, **payoffs: float) -> Numbers:
     flat = flatten(trees.signorino(**payoffs))
     found = flat.named(logit_equilibrium(flat, lam).behaviour)
@@ -209,10 +195,8 @@ def crisis_closed(lam: float, sq: float, cap: float, war: float, b_cap: float, b
     return [p_r, 1 / (1 + math.exp(-lam * (p_r * war + (1 - p_r) * cap - sq)))]
 
 
-# -- T8: bargaining ---------------------------------------------------------------------------------
-
 COSTS = 500
-"""Kinds of opponent that stand for a uniform distribution of the costs of war."""
+"""Number of opponent types that approximate a uniform distribution of the costs of war."""
 
 
 def accepted_range(p: float, c_a: float, c_b: float) -> Numbers:
@@ -228,7 +212,7 @@ def accepted_range(p: float, c_a: float, c_b: float) -> Numbers:
 
 
 def demand(p: float, c_a: float, top: float, shares: Sequence[float]) -> tuple[int, float]:
-    """Number of the best demand among some, and its risk of war; the opponent's cost is uniform to `top`."""
+    """Return the index of the best demand and its risk of war, if the opponent's cost is uniform up to `top`."""
 
     def faced(share: float, kind: int) -> Node:
         cost = top * (kind + 0.5) / COSTS
@@ -246,7 +230,7 @@ def demand(p: float, c_a: float, top: float, shares: Sequence[float]) -> tuple[i
 
 
 def risk_return(p: float, c_a: float, top: float) -> Numbers:
-    """The best demand and its risk of war, among those that one kind more refuses; finer round after round."""
+    """Return the best demand and its risk of war, found by successively finer grids."""
     low, high, step = 0, COSTS, COSTS // 10
     while True:
         kinds = list(range(low, high + 1, step))
@@ -258,7 +242,7 @@ def risk_return(p: float, c_a: float, top: float) -> Numbers:
 
 
 def tempting_shift(p: float, d: float, dl: float) -> Numbers:
-    """The smallest fall of a declining side's chances at which it fights now whatever it is offered now."""
+    """Return the smallest shift in power at which the declining side fights whatever it is offered."""
 
     def waits(shift: float) -> bool:
         later = (p - shift) * (1 - d) / (1 - dl)
@@ -276,7 +260,7 @@ def tempting_shift(p: float, d: float, dl: float) -> Numbers:
 
 
 def first_mover_share(delta: float, periods: float = 40) -> Numbers:
-    """Share of the first proposer in a long finite course of alternating offers, shares in thousandths."""
+    """Return the first proposer's share in a long alternating-offers game, to three decimals."""
     after: Node = end(0.0, 0.0)
     count = int(periods)
     for t in reversed(range(count)):
@@ -290,11 +274,8 @@ def first_mover_share(delta: float, periods: float = 40) -> Numbers:
     return [subgame_perfect(after).payoffs[0]]
 
 
-# -- T9, T12, T17 ------------------------------------------------------------------------------------
-
-
 def best_probe(c: float) -> Numbers:
-    """Best size and worth of a violation where nobody knows the size that is answered (uniform on 0 to 1)."""
+    """Return the optimal size and value of a violation when the response threshold is uniform on 0 to 1."""
     sizes = [k / 4000 for k in range(4001)]
     tried = {f"{x!r}": nature("answered", {"yes": (x, end(-c)), "no": (1.0 - x, end(x))}) for x in sizes}
     found = subgame_perfect(move(0, "size", tried))
@@ -302,7 +283,7 @@ def best_probe(c: float) -> Numbers:
 
 
 def smallest_run(a: float, b: float, g: float, c: float) -> Numbers:
-    """Number of unanswered violations after which violating pays, the belief in an answer a Beta mean."""
+    """Return how many violations must go unpunished before violating pays, given a Beta prior."""
     for n in range(1000):
         answered = a / (a + b + n)
         tried = nature("answered", {"yes": (answered, end(-c)), "no": (1.0 - answered, end(g))})
@@ -313,7 +294,7 @@ def smallest_run(a: float, b: float, g: float, c: float) -> Numbers:
 
 
 def race(tau: float, mu: float, lam: float) -> Numbers:
-    """Worth of a race for an objective (1 if taken before the answer comes), hour by hour after tau; DAG of a tree."""
+    """Return the probability that an attacker takes its objective before the response arrives."""
     node: Node = end(0.0)
     both = -math.expm1(-(mu + lam))
     for _ in range(4000):
@@ -327,10 +308,8 @@ def race(tau: float, mu: float, lam: float) -> Numbers:
     return [subgame_perfect(move(0, "attacker", {"wait": end(0.0), "race": start})).payoffs[0]]
 
 
-# -- T10: reputation ---------------------------------------------------------------------------------
-
 SHARP = 400.0
-"""lambda at which the logit equilibrium of the chain-store game stands for the sequential one."""
+"""Precision at which the logit equilibrium of the chain-store game approximates the sequential one."""
 
 
 def deterring_reputation(n: float, b: float) -> Numbers:
@@ -358,13 +337,10 @@ def bluff_closed(n: float, p: float, b: float) -> Numbers:
     return [(1 - left) * p / ((1 - p) * left), left]
 
 
-# -- T11, T13, limited enforcement, observed commitment -----------------------------------------------
-
-
 def patience(temptation: float, reward: float, punishment: float, d: float, a: float) -> Numbers:
     """The least discount factor at which one cooperates against grim trigger; d and a are the odds of a bad signal.
 
-    To discount is to be paid for the last period alone, where the game goes on with that probability.
+    Discounting is modelled as a probability of continuing, with a payoff only in the last period.
     """
 
     def defects(discount: float) -> bool:
@@ -404,7 +380,7 @@ LEADER, FOLLOWER = np.array([[5.0, 3.0], [6.0, 4.0]]), np.array([[2.0, 1.0], [3.
 
 
 def bagwell(noise: float) -> Numbers:
-    """Equilibria, by the leader's rate of S: rate, and rate at which the follower contradicts a signal by mixing."""
+    """Return the number of equilibria of Bagwell's game and both players' mixing probabilities in each."""
     found = equilibria_observed(LEADER, FOLLOWER, noise)
     rows = sorted((float(e.row[0]), *map(float, e.column)) for e in found)
     # answers to (signal S, signal C): SS, SC, CS, CC
@@ -415,8 +391,6 @@ def bagwell_closed(noise: float) -> Numbers:
     mixed = (1 - 4 * noise) / (2 * (1 - 2 * noise))
     return [3, 0.0, 1.0, noise, mixed, 1 - noise, mixed]
 
-
-# -- attribution -----------------------------------------------------------------------------------
 
 GAINS, WISHES = (0.1, 0.3, 0.5, 0.7, 0.9), (0.1, 0.3, 0.5, 0.7, 0.9)
 
@@ -437,7 +411,7 @@ def attributed(chance: float, d: float, a: float, lam: float) -> Numbers:
 
 
 def attributed_closed(chance: float, d: float, a: float, lam: float) -> Numbers:
-    """The same by the model's own equations: the belief after each signal, and the rates it makes (damped)."""
+    """Return the attack rate by damped fixed-point iteration of the attribution game's equations."""
     gains, wishes = np.array(GAINS), np.array(WISHES)
     rate = np.full(len(gains), 0.5)
     for _ in range(4000):
@@ -449,8 +423,6 @@ def attributed_closed(chance: float, d: float, a: float, lam: float) -> Numbers:
         rate = 0.5 * rate + 0.5 / (1 + np.exp(-lam * (gains - risk)))
     return [chance * float(rate.mean())]
 
-
-# -- the registry -------------------------------------------------------------------------------------
 
 CASES: tuple[ClosedForm, ...] = (
     ClosedForm(
