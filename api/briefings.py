@@ -188,8 +188,8 @@ def known_loopholes(scenario: Scenario) -> list[str] | None:
 def loopholes(scenario: Scenario) -> list[str] | None:
     """Return how an optimal violator evades a framework at fixed parameters; None if it cannot be solved exactly."""
     from analysis.solvers.exact.iteration import NotSolved
+    from analysis.solvers.exact.policy_text import policy_sentences
     from analysis.solvers.exact.solution import solve
-    from analysis.solvers.exact.solution_text import policy_sentences
     from experiments.compose import compose
     from experiments.reduced import reduced
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import batched
 from typing import Any, Literal, overload
 
-from analysis.evidence import patterns
+from analysis.evidence import other_ceasefires, pattern_runs, patterns
 from analysis.evidence.direction_result import DirectionValidation
 from analysis.evidence.pattern_result import PatternValidation, sizes_per_draw
 from analysis.evidence.signs import PAIRS, Task, judge_signs, load_signs, signs, simulate_outcomes
@@ -125,9 +125,9 @@ def validate(
 
 def _patterns(runs: int, draws: int, seed: int, mapped: Map) -> PatternValidation:
     chosen = spaced_draws(draws)
-    needed = patterns.tasks(runs, seed) | patterns.case_tasks(posterior_draws(), runs, seed)
+    needed = pattern_runs.tasks(runs, seed) | other_ceasefires.case_tasks(posterior_draws(), runs, seed)
     parts = [(name, part) for name, group in needed.items() for part in batched(group, BATCH)]
-    results: dict[str, list[patterns.Record]] = {name: [] for name in needed}
+    results: dict[str, list[pattern_runs.Record]] = {name: [] for name in needed}
     warm()
     with bar(sum(map(len, needed.values())), "runs") as progress:
         for (name, _), records in zip(parts, mapped(patterns.record_set, parts), strict=True):
@@ -137,7 +137,7 @@ def _patterns(runs: int, draws: int, seed: int, mapped: Map) -> PatternValidatio
     drawn = list(counted(each, len(chosen), "posterior", "draw"))
     return PatternValidation(
         patterns.patterns_table(results, drawn, seed),
-        patterns.cases_table(results),
+        other_ceasefires.cases_table(results),
         patterns.effects_at(results),
         patterns.effects_at(results, "partners"),
         runs,

@@ -25,7 +25,9 @@ from tabulate import tabulate
 from analysis.evidence.comparison import INSIDE, NO, WHAT, compare_events, compare_tally, overall_verdict
 from analysis.evidence.event_files import read_events_file
 from analysis.evidence.events import interpret_events
-from analysis.evidence.measures import HORIZONS, Batch, SimulatedCeasefire, Tally, simulate
+from analysis.evidence.measures import Tally
+from analysis.evidence.outlook import HORIZONS
+from analysis.evidence.simulated_events import Batch, SimulatedCeasefire, simulate
 from benchmarks.common import Figures, finish, say_machine, timed
 from environment.compiler.kernel import ROOT
 from experiments.identity import SEMANTICS

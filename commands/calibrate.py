@@ -23,7 +23,8 @@ def calibrate_command(
     folder = check_out(out)
     check_installed("calibration needs emcee and scikit-learn", "calibration", "emcee", "sklearn")
     from analysis.evidence.calibration.answer import calibration_answer
-    from analysis.evidence.calibration.report import report_figures, report_json, report_tables, report_text
+    from analysis.evidence.calibration.figures import report_figures
+    from analysis.evidence.calibration.report import report_json, report_tables, report_text
     from analysis.tables import write_copies
     from api.calibration import SETS_AT_ONCE, fit_parameters
 

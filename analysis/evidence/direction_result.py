@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answer import Answer, Result
-from analysis.evidence.signs import ABSENT, AGAIN, DIVIDED, NOTHING, RIGHT, UNCLEAR, WRONG, signs_text
+from analysis.evidence.direction_text import signs_text
+from analysis.evidence.signs import ABSENT, AGAIN, DIVIDED, NOTHING, RIGHT, UNCLEAR, WRONG
 from analysis.tables import csv_text, json_rows, write_copies
 from environment.formatting import fixed, listed
 

@@ -14,7 +14,8 @@ from numpy.typing import NDArray
 
 from analysis.evidence.event_cells import MISSING, parse_counts, parse_dates, unified_names
 from analysis.evidence.event_columns import OTHER, PAGE, plain_name
-from analysis.evidence.measures import KINDS, WEEK, YEAR, Ints, Tally
+from analysis.evidence.measures import KINDS, WEEK, Ints, Tally
+from analysis.evidence.simulated_events import YEAR
 from environment.errors import BadInput, nearest
 from environment.formatting import listed
 

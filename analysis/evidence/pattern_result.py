@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answer import Answer, Result
-from analysis.evidence.patterns import wars_fit
+from analysis.evidence.other_ceasefires import wars_fit
 from analysis.tables import Table, csv_text, json_rows, write_copies
 from environment.formatting import estimated, listed
 from experiments.identity import SEMANTICS

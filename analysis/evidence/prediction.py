@@ -19,7 +19,8 @@ import pandas as pd
 
 from analysis.evidence.comparison import central_range
 from analysis.evidence.events import Events, with_notes
-from analysis.evidence.measures import FIRST_DAYS, WEEK, Tally, effective_places, longest_quiet, written
+from analysis.evidence.measures import FIRST_DAYS, WEEK, Tally, effective_places, longest_quiet
+from analysis.evidence.simulated_events import written
 from environment.compiled_scenario import RUSSIA
 from environment.errors import BadInput
 from environment.log import Event

@@ -1,6 +1,6 @@
 """Check both engines against analytical results, in scenarios simplified until those results apply.
 
-The ``theory_*.py`` modules define the checks. Each must pass with the correct value and fail when an error is planted in
+The ``theory_*.py`` modules define the checks. Each must pass with the correct value and fail if an error is planted in
 either direction. Deterministic thresholds detect a 2% error. Frequencies must agree within four standard errors, and
 `Oracle.sees` is the error that equals eight (missed with p < 1e-4); in the tests marked ``verification`` it is 2%.
 

@@ -2,23 +2,24 @@
 
 from __future__ import annotations
 
-import warnings
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol
 
-import emcee
 import numpy as np
-from numpy.typing import NDArray
-from scipy import stats
-from sklearn.exceptions import ConvergenceWarning
-from sklearn.gaussian_process import GaussianProcessRegressor
-from sklearn.gaussian_process.kernels import ConstantKernel, Matern, WhiteKernel
 
+from analysis.evidence.calibration.ranks import Ranks, by_engine, by_surrogate, prior_cloud
+from analysis.evidence.calibration.sampler import Sampled, sample_posterior
 from analysis.evidence.calibration.space import fitted_targets, hypercube, settings
+from analysis.evidence.calibration.surrogate import (
+    Floats,
+    Surrogate,
+    SurrogateCheck,
+    check_surrogate,
+    fit_surrogate,
+)
 from experiments.priors import priors, values
-
-type Floats = NDArray[np.float64]
+from packaging_support.names import former_names
 
 SPACING = 1 << 20
 """Gap between the seeds of parameter sets, so that no two sets share random numbers."""
@@ -127,295 +128,6 @@ def calibrate(
     )  # fmt: skip
 
 
-LENGTHS = (0.3, 30.0)
-"""Bounds on the kernel's length scales, as multiples of a parameter's range."""
-CHUNK = 2000
-"""Number of points predicted at once, to limit memory use."""
-
-
-@dataclass(frozen=True)
-class SummarySurrogate:
-    """An emulator of one summary statistic: a linear trend, a Gaussian process for the residuals, and noise."""
-
-    trend: Floats
-    process: Any
-    unit: float
-    noise: float
-
-    def at(self, cube: Floats) -> tuple[Floats, Floats]:
-        """Return the predicted mean and variance, without simulation noise, at each point of the unit cube."""
-        left, deviation = self.process.predict(cube, return_std=True)
-        latent = np.maximum(deviation**2 - self.process.kernel_.k2.noise_level, 0.0) * self.unit**2
-        return _columns(cube) @ self.trend + self.unit * left, latent
-
-
-@dataclass(frozen=True)
-class Surrogate:
-    """An emulator of the model, with an independent Gaussian process for each summary statistic."""
-
-    ones: tuple[SummarySurrogate, ...]
-
-    @property
-    def noise(self) -> Floats:
-        """The Monte Carlo variance of each summary statistic, with shape (k,)."""
-        return np.array([one.noise for one in self.ones])
-
-    def at(self, cube: Floats) -> tuple[Floats, Floats]:
-        """Return the predicted means and variances of k statistics at n points of the unit cube, each (n, k)."""
-        parts = [cube[i : i + CHUNK] for i in range(0, len(cube), CHUNK)]
-        predicted = [np.stack([one.at(part) for one in self.ones], axis=-1) for part in parts]
-        means, variances = np.concatenate(predicted, axis=1)
-        return means, variances
-
-
-def fit_surrogate(cube: Floats, summaries: Floats, learn: int) -> Surrogate:
-    """Fit a Gaussian process to each summary statistic and return the surrogate.
-
-    Parameters
-    ----------
-    cube
-        (n, d) sets of parameters in the unit cube.
-    summaries
-        (n, k) simulated statistics. NaN values are left out.
-    learn
-        Number of parameter sets used to learn the length scales. Predictions use all sets.
-    """
-    known = np.isfinite(summaries.T)
-    columns = zip(summaries.T, known, strict=True)
-    return Surrogate(tuple(_fit_one(cube[has], column[has], learn) for column, has in columns))
-
-
-def _fit_one(cube: Floats, column: Floats, learn: int) -> SummarySurrogate:
-    trend, *_ = np.linalg.lstsq(_columns(cube), column, rcond=None)
-    left = column - _columns(cube) @ trend
-    unit = float(left.std())
-    kernel = ConstantKernel(0.5, (1e-3, 1e2)) * Matern(np.full(cube.shape[1], 2.0), LENGTHS, nu=2.5)
-    kernel = kernel + WhiteKernel(0.5, (1e-3, 1.5))
-    with warnings.catch_warnings():  # a length scale at its bound only means that the parameter has no effect
-        warnings.simplefilter("ignore", ConvergenceWarning)
-        first = GaussianProcessRegressor(kernel).fit(cube[:learn], left[:learn] / unit)
-    process = GaussianProcessRegressor(first.kernel_, optimizer=None).fit(cube, left / unit)
-    return SummarySurrogate(trend, process, unit, float(process.kernel_.k2.noise_level) * unit**2)
-
-
-def _columns(cube: Floats) -> Floats:
-    return np.column_stack([np.ones(len(cube)), cube - 0.5])
-
-
-@dataclass(frozen=True)
-class SurrogateCheck:
-    """A surrogate's accuracy on test data: the variance explained and the coverage of its 90% intervals."""
-
-    explained: Floats
-    coverage: Floats
-
-
-def check_surrogate(surrogate: Surrogate, cube: Floats, summaries: Floats) -> SurrogateCheck:
-    """Compare a surrogate with simulations that it was not fitted to.
-
-    Parameters
-    ----------
-    cube, summaries
-        (n, d) test parameter sets and their (n, k) simulated statistics.
-
-    Returns
-    -------
-    SurrogateCheck
-        For each statistic, R-squared and the share of simulations within the 90% prediction interval. Both include
-        simulation noise.
-    """
-    means, variances = surrogate.at(cube)
-    misses = summaries - means
-    inside = np.abs(misses) <= 1.645 * np.sqrt(variances + surrogate.noise)
-    known = np.isfinite(summaries)
-    explained = 1.0 - np.nanmean(misses**2, axis=0) / np.nanvar(summaries, axis=0)
-    return SurrogateCheck(explained, (inside & known).sum(axis=0) / known.sum(axis=0))
-
-
-CHAINS = 4
-"""Number of groups into which the walkers are divided to compute R-hat."""
-
-
-@dataclass(frozen=True)
-class Sampled:
-    """A posterior sample with its moments and convergence diagnostics."""
-
-    draws: Floats  # (n, d) subsample of the chain, in the unit cube
-    mean: Floats  # (d,) of the whole chain
-    variance: Floats  # (d,) of the whole chain
-    correlation: Floats  # (d, d) of the whole chain
-    time: float  # longest autocorrelation time, steps
-    independent: float  # effective sample size
-    between: float  # largest R-hat over the parameters; 1 is ideal
-    accepted: float  # acceptance rate
-
-
-def log_likelihood(means: Floats, variances: Floats, goal: Floats, spread: Floats) -> Floats:
-    """Return the Gaussian log likelihood of the targets at each point, allowing for the surrogate's uncertainty.
-
-    Parameters
-    ----------
-    means, variances
-        (n, k) predicted summary statistics and their variances.
-    goal, spread
-        (k,) target values and their standard deviations. NaN targets are ignored.
-
-    Returns
-    -------
-    array
-        (n,) log likelihoods, up to a constant.
-    """
-    known = np.isfinite(goal)
-    total = variances[:, known] + spread[known] ** 2
-    terms = (means[:, known] - goal[known]) ** 2 / total + np.log(total)
-    return np.asarray(-0.5 * terms.sum(axis=1))
-
-
-def sample_posterior(
-    surrogate: Surrogate, goal: Floats, spread: Floats, start: Floats, sizes: dict[str, int], seed: int,
-    progress: Callable[[int], Any],
-) -> Sampled:  # fmt: skip
-    """Sample the posterior with an affine-invariant ensemble sampler (Goodman and Weare 2010).
-
-    The walkers move on the probit scale, where the prior is standard normal and has no boundaries.
-
-    Parameters
-    ----------
-    start
-        (walkers, d) starting points in the unit cube.
-    sizes
-        The numbers of burn-in steps (`burn`), sampling steps (`steps`) and draws to return (`draws`).
-    progress
-        Called with the number of steps taken since the last call.
-    """
-    walkers, dimensions = start.shape
-
-    def density(normal: Floats) -> Floats:
-        prior = -0.5 * (normal**2).sum(axis=1)
-        return np.asarray(prior + log_likelihood(*surrogate.at(stats.norm.cdf(normal)), goal, spread))
-
-    moves = [
-        (emcee.moves.DEMove(), 0.6),
-        (emcee.moves.StretchMove(), 0.3),
-        (emcee.moves.DESnookerMove(), 0.1),
-    ]
-    sampler = emcee.EnsembleSampler(walkers, dimensions, density, moves=moves, vectorize=True)
-    state = emcee.State(stats.norm.ppf(start), random_state=np.random.RandomState(seed % 2**32).get_state())
-    for _ in sampler.sample(state, iterations=sizes["burn"] + sizes["steps"]):
-        progress(1)
-    chain = stats.norm.cdf(sampler.get_chain(discard=sizes["burn"]))
-    time = float(np.max(emcee.autocorr.integrated_time(chain, tol=0)))
-    flat = chain.reshape(-1, dimensions)
-    chosen = np.random.default_rng(seed % 2**32).choice(len(flat), sizes["draws"], replace=False)
-    return Sampled(
-        draws=flat[np.sort(chosen)],
-        mean=flat.mean(axis=0),
-        variance=flat.var(axis=0),
-        correlation=np.atleast_2d(np.corrcoef(flat.T)),
-        time=time,
-        independent=len(flat) / time,
-        between=_largest_r_hat(chain),
-        accepted=float(sampler.acceptance_fraction.mean()),
-    )
-
-
-def _largest_r_hat(chain: Floats) -> float:
-    """Return the largest split R-hat over the parameters, treating groups of walkers as chains."""
-    steps, walkers, dimensions = chain.shape
-    half, group = steps // 2, walkers // CHAINS
-    parts = chain[: 2 * half, : CHAINS * group].reshape(2, half, CHAINS, group, dimensions)
-    within = parts.var(axis=(1, 3)).mean(axis=(0, 1))
-    between = parts.mean(axis=(1, 3)).var(axis=(0, 1))
-    return float(np.max(np.sqrt((within + between) / within)))
-
-
-RANK_BINS = 10
-
-
-@dataclass(frozen=True)
-class Cloud:
-    """A large prior sample with the surrogate's predictions at each point, for importance sampling."""
-
-    cube: Floats
-    means: Floats
-    variances: Floats
-
-    def weights(self, goal: Floats, spread: Floats, noise: Floats | float = 0.0) -> Floats:
-        """Return the points' normalised importance weights, given the targets and their standard deviations."""
-        logs = log_likelihood(self.means, self.variances + noise, goal, spread)
-        weights = np.exp(logs - logs.max())
-        return np.asarray(weights / weights.sum())
-
-
-def prior_cloud(surrogate: Surrogate, size: int, dimensions: int, seed: int) -> Cloud:
-    """Return a uniform sample from the unit cube with the surrogate's predictions at each point."""
-    cube = np.random.default_rng([seed % 2**32, 1]).random((size, dimensions))
-    return Cloud(cube, *surrogate.at(cube))
-
-
-@dataclass(frozen=True)
-class Ranks:
-    """The rank of each true parameter value within its posterior, from simulation-based calibration."""
-
-    source: str
-    ranks: Floats  # (replicates, d), 0 to 1
-    effective: Floats  # (replicates,) effective sample size of each posterior
-
-    def uniform(self) -> Floats:
-        """Return each parameter's p-value from a chi-square test that its ranks are uniform."""
-        counts = np.array([np.histogram(column, RANK_BINS, (0.0, 1.0))[0] for column in self.ranks.T])
-        return np.asarray(stats.chisquare(counts, axis=1).pvalue)
-
-    def verdict(self, level: float) -> bool:
-        """Return whether all parameters pass the uniformity test at `level`, with a Bonferroni correction."""
-        p = self.uniform()
-        return bool(p.min() * len(p) >= level)
-
-
-def by_surrogate(points: Cloud, surrogate: Surrogate, spread: Floats, size: int, seed: int) -> Ranks:
-    """Return simulation-based calibration ranks for data generated by the surrogate, which test the inference.
-
-    Parameters
-    ----------
-    points
-        The prior sample that is reweighted to obtain each posterior.
-    spread
-        (k,) standard deviations of the targets.
-    size
-        Number of replicates.
-    """
-    rng = np.random.default_rng([seed % 2**32, 2])
-    truth = rng.random((size, points.cube.shape[1]))
-    means, variances = surrogate.at(truth)
-    goals = means + np.sqrt(variances + spread**2) * rng.standard_normal(means.shape)
-    return _ranks("surrogate", points, truth, goals, spread, 0.0)
-
-
-def by_engine(
-    points: Cloud, surrogate: Surrogate, spread: Floats, truth: Floats, summaries: Floats, seed: int
-) -> Ranks:
-    """Return simulation-based calibration ranks for data generated by the model, which also test the surrogate.
-
-    Parameters
-    ----------
-    truth, summaries
-        (n, d) test parameter sets sampled from the prior, and their (n, k) simulated statistics.
-    """
-    errors = spread * np.random.default_rng([seed % 2**32, 3]).standard_normal(summaries.shape)
-    return _ranks("engine", points, truth, summaries + errors, spread, surrogate.noise)
-
-
-def _ranks(
-    source: str, points: Cloud, truth: Floats, goals: Floats, spread: Floats, noise: Floats | float
-) -> Ranks:
-    ranks, effective = [], []
-    for true, goal in zip(truth, goals, strict=True):
-        weights = points.weights(goal, spread, noise)
-        ranks.append(weights @ (points.cube < true))
-        effective.append(1.0 / float(weights @ weights))
-    return Ranks(source, np.clip(np.array(ranks), 0.0, 1.0), np.array(effective))
-
-
 def posterior_median(draws: Floats) -> Floats:
     """Return the median of each parameter over posterior draws, for use as its default.
 
@@ -423,3 +135,7 @@ def posterior_median(draws: Floats) -> Floats:
     are convex in the parameters, so cease-fires last longer at the medians than on average over the posterior.
     """
     return np.asarray(np.median(draws, axis=0))
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

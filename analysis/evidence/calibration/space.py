@@ -12,19 +12,9 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from scipy import stats
 
-from analysis.evidence.patterns import (
-    COUNTED,
-    EARLY_DAYS,
-    LOOSE,
-    MEASURES,
-    STRONG,
-    STRONG_DAYS,
-    Floats,
-    Record,
-    prior,
-    record_run,
-    targets,
-)
+from analysis.evidence.pattern_estimators import EARLY_DAYS, MEASURES, STRONG_DAYS
+from analysis.evidence.pattern_runs import COUNTED, LOOSE, STRONG, Floats, Record, prior
+from analysis.evidence.patterns import record_run, targets
 from environment.frameworks import Framework
 from environment.parameters import Value, defaults, patched
 from environment.toml_files import read_toml

@@ -5,9 +5,10 @@ from __future__ import annotations
 import textwrap
 from collections.abc import Mapping, Sequence
 
-from analysis.solvers.design.improve import ALL, SingleChange
+from analysis.solvers.design.improve import SingleChange
 from analysis.solvers.design.objectives import NAMES, Evaluation, format_objective, settings
 from analysis.solvers.design.pipeline import SearchResult
+from analysis.solvers.design.robustness import ALL
 from analysis.solvers.design.wording import changed_clauses, describe_changes, gains
 from analysis.tables import text_table
 from environment.formatting import listed

@@ -13,7 +13,8 @@ from matplotlib.ticker import PercentFormatter
 
 from analysis.figures.frame import BLUE, GREY, RED, house_style, plain, rendered
 from analysis.solvers.design.labels import place_labels
-from analysis.solvers.design.objectives import Evaluation, front, matrix
+from analysis.solvers.design.objectives import Evaluation, matrix
+from analysis.solvers.design.pareto import front
 from analysis.solvers.design.pipeline import SearchResult
 from environment.frameworks import caveats
 

@@ -27,7 +27,8 @@ from pymoo.operators.selection.tournament import TournamentSelection
 from pymoo.problems.static import StaticProblem
 
 from analysis.solvers.design.objectives import settings
-from analysis.solvers.design.space import DesignSpace, Point, Variable
+from analysis.solvers.design.space import DesignSpace
+from analysis.solvers.design.variables import Point, Variable
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray

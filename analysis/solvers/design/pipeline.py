@@ -9,26 +9,22 @@ from typing import Any
 
 from analysis.solvers.design.improve import (
     Improvement,
-    ShareOfDraws,
     SingleChange,
     nearest_improvements,
-    parameter_draws,
     proposal,
-    shares_of_draws,
     shortened,
     single_changes,
 )
-from analysis.solvers.design.objectives import (
-    Evaluation,
-    Evaluations,
+from analysis.solvers.design.objectives import Evaluation, Evaluations, settings
+from analysis.solvers.design.pareto import (
     ObjectiveRange,
     Position,
     front,
     hypervolume,
     objective_range,
     position,
-    settings,
 )
+from analysis.solvers.design.robustness import ShareOfDraws, parameter_draws, shares_of_draws
 from analysis.solvers.design.search import SearchRun, StartProgress, evolve, random_search, seeds
 from analysis.solvers.design.space import FOUND_BY, DesignSpace, digest, plan
 from environment import frameworks

@@ -14,9 +14,9 @@ from analysis.answer import Answer, Result, axes_or_new
 from analysis.solvers.design import files
 from analysis.solvers.design.design_text import SHORT, as_text
 from analysis.solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
-from analysis.solvers.design.improve import POSTERIOR
 from analysis.solvers.design.objectives import NAMES, Evaluation, format_objective, matrix, settings
 from analysis.solvers.design.pipeline import Question, SearchResult
+from analysis.solvers.design.robustness import POSTERIOR
 from analysis.solvers.design.wording import describe_changes
 from analysis.tables import write_copies
 from environment.formatting import listed

@@ -14,7 +14,8 @@ from typing import Any, Protocol
 import numpy as np
 
 from analysis.solvers.design.objectives import NAMES, Evaluation, Evaluations, matrix, settings
-from analysis.solvers.design.space import DesignSpace, Point, digest
+from analysis.solvers.design.space import DesignSpace, digest
+from analysis.solvers.design.variables import Point
 from environment import frameworks
 from environment.errors import BadInput
 

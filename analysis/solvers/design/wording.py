@@ -6,7 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from analysis.solvers.design.objectives import format_objective
-from analysis.solvers.design.space import DesignSpace, Point, Value, called_options, data, plain_values
+from analysis.solvers.design.space import DesignSpace, plain_values
+from analysis.solvers.design.variables import Point, Value, called_options, data
 from environment.formatting import listed
 from environment.framework_text import clauses
 from environment.frameworks import TIER_KEYS, Framework, load_measures

@@ -15,9 +15,11 @@ from agents.policy import save
 from analysis.solvers.exact import solution as exact
 from analysis.solvers.exact.simulation import simulate_policy
 from analysis.solvers.exact.solution_text import SimulationCheck, SolvedFramework
-from analysis.solvers.games.ceasefire_game import case_parameters, ceasefire_game, shipped_stakes
-from analysis.solvers.games.ceasefire_solution import as_sentences, solve_ceasefire
-from analysis.solvers.games.tree import efg
+from analysis.solvers.games.ceasefire_game import ceasefire_game
+from analysis.solvers.games.ceasefire_parameters import case_parameters, shipped_stakes
+from analysis.solvers.games.ceasefire_solution import solve_ceasefire
+from analysis.solvers.games.ceasefire_text import as_sentences
+from analysis.solvers.games.gambit import efg
 from environment.errors import BadInput
 from environment.platforms import processors
 from experiments.compiled import delivery_probabilities

@@ -12,15 +12,11 @@ import pandas as pd
 
 from agents.policy import save
 from analysis.answer import Answer, Result
+from analysis.solvers.exact.policy_text import level_name, policy_sentences
 from analysis.solvers.exact.policy_trace import PolicyReader
-from analysis.solvers.exact.solution import as_arrays, moves_csv, states_csv
-from analysis.solvers.exact.solution_text import (
-    SolvedFramework,
-    as_json,
-    as_text,
-    level_name,
-    policy_sentences,
-)
+from analysis.solvers.exact.solution import as_arrays
+from analysis.solvers.exact.solution_text import SolvedFramework, as_json, as_text
+from analysis.solvers.exact.state_tables import moves_csv, states_csv
 from analysis.tables import write_copies
 from environment.formatting import fixed, listed
 from environment.frameworks import caveats

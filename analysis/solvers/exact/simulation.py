@@ -16,7 +16,7 @@ from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimates import Estimate
 from analysis.solvers.exact.solution import Solution
 from analysis.solvers.exact.solution_text import SimulationCheck
-from analysis.solvers.games.ceasefire_game import shipped_stakes
+from analysis.solvers.games.ceasefire_parameters import shipped_stakes
 from environment.parameters import defaults
 from experiments.compiled import results, simulate_many
 from experiments.reduced import ALL_FIGHT

@@ -9,21 +9,11 @@ import pytest
 from scipy import special, stats
 
 from analysis.evidence.calibration.answer import calibration_answer
-from analysis.evidence.calibration.fit import (
-    Fit,
-    Ranks,
-    Sampled,
-    Sizes,
-    by_engine,
-    by_surrogate,
-    calibrate,
-    check_surrogate,
-    fit_surrogate,
-    posterior_median,
-    prior_cloud,
-    sample_posterior,
-)
-from analysis.evidence.calibration.report import parameters, report_figures, report_tables, report_text
+from analysis.evidence.calibration.figures import report_figures
+from analysis.evidence.calibration.fit import Fit, Sizes, calibrate, posterior_median
+from analysis.evidence.calibration.ranks import Ranks, by_engine, by_surrogate, prior_cloud
+from analysis.evidence.calibration.report import parameters, report_tables, report_text
+from analysis.evidence.calibration.sampler import Sampled, sample_posterior
 from analysis.evidence.calibration.space import (
     fitted_targets,
     hypercube,
@@ -35,6 +25,7 @@ from analysis.evidence.calibration.space import (
     unscaled,
     values,
 )
+from analysis.evidence.calibration.surrogate import check_surrogate, fit_surrogate
 from analysis.evidence.patterns import targets
 from environment.parameters import schema
 from experiments.posterior import draws

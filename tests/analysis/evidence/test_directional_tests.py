@@ -10,6 +10,7 @@ from typing import Any
 import numpy as np
 import pytest
 
+from analysis.evidence.direction_text import signs_text
 from analysis.evidence.signs import (
     AGAIN,
     DIVIDED,
@@ -27,7 +28,6 @@ from analysis.evidence.signs import (
     looks,
     read_signs,
     signs,
-    signs_text,
     simulate_outcomes,
 )
 from environment.errors import BadInput

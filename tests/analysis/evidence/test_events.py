@@ -21,16 +21,9 @@ from analysis.evidence.comparison import INSIDE, NO, OUTSIDE, Comparison, compar
 from analysis.evidence.event_columns import CHUNK, GED, GED_WIDTH
 from analysis.evidence.event_files import frame_columns, read_events_file
 from analysis.evidence.events import Events, interpret_events
-from analysis.evidence.measures import (
-    KINDS,
-    LEAST,
-    SimulatedCeasefire,
-    Tally,
-    by_kind,
-    levels,
-    measures,
-    standing,
-)
+from analysis.evidence.measures import KINDS, Tally, by_kind, levels, measures
+from analysis.evidence.outlook import LEAST, standing
+from analysis.evidence.simulated_events import SimulatedCeasefire
 from api import events as api_events
 from benchmarks.events import ACLED, START, acled, compared, published
 from ceasefire import compare_events

@@ -8,7 +8,8 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from analysis.evidence.patterns import LOOSE, case_tasks, cases, cases_table, wars_fit
+from analysis.evidence.other_ceasefires import case_tasks, cases, cases_table, wars_fit
+from analysis.evidence.pattern_runs import LOOSE
 from experiments.posterior import draws
 
 

@@ -10,27 +10,26 @@ import pandas as pd
 import pytest
 
 from analysis.effects.deterrence import relative_fall
-from analysis.evidence.patterns import (
-    LOOSE,
+from analysis.evidence.pattern_estimators import (
     MEASURES,
-    OUTCOMES,
-    at_draw,
     early_strikes,
-    effects_at,
     ending_rate,
     estimate_patterns,
     median_lifetime,
     median_truce,
-    patterns_table,
-    prior,
-    reads_log,
-    record_set,
     relative_change,
     share_alive,
-    targets,
-    tasks,
-    verdict,
     weibull_shape,
+)
+from analysis.evidence.pattern_runs import LOOSE, at_draw, prior, tasks
+from analysis.evidence.patterns import (
+    OUTCOMES,
+    effects_at,
+    patterns_table,
+    reads_log,
+    record_set,
+    targets,
+    verdict,
 )
 from environment.log import Event
 from environment.parameters import level_names, schema

@@ -13,25 +13,16 @@ import pytest
 
 from agents.reliability import tier_probabilities
 from analysis.solvers.games.backward import subgame_perfect
-from analysis.solvers.games.ceasefire_game import (
-    BREAK,
-    COALITION,
-    HONOUR,
-    VIOLATOR,
-    Stakes,
-    case_parameters,
-    ceasefire_game,
-    shipped_stakes,
-    stakes_with,
-)
+from analysis.solvers.games.ceasefire_game import BREAK, COALITION, HONOUR, VIOLATOR, ceasefire_game
+from analysis.solvers.games.ceasefire_parameters import Stakes, case_parameters, shipped_stakes, stakes_with
 from analysis.solvers.games.ceasefire_solution import (
-    as_sentences,
     credible_from,
     honouring,
     in_doubt,
     solve_ceasefire,
     tier_of,
 )
+from analysis.solvers.games.ceasefire_text import as_sentences
 from analysis.solvers.games.commitment import answered, best_announced
 from analysis.solvers.games.flat import Flat, flatten
 from analysis.solvers.games.profiles import action_values, best_response, expected, responding

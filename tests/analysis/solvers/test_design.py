@@ -32,27 +32,11 @@ from analysis.solvers.design.evaluation import (
     by_the_day,
     within_a_year,
 )
-from analysis.solvers.design.improve import (
-    ALL,
-    POSTERIOR,
-    RANGES,
-    Improvement,
-    alternatives,
-    parameter_draws,
-    shares_of_draws,
-    shortened,
-)
-from analysis.solvers.design.objectives import (
-    NAMES,
-    Evaluations,
-    ObjectiveRange,
-    Objectives,
-    dominates,
-    hypervolume,
-    matrix,
-    nondominated,
-)
+from analysis.solvers.design.improve import Improvement, alternatives, shortened
+from analysis.solvers.design.objectives import NAMES, Evaluations, Objectives, matrix
+from analysis.solvers.design.pareto import ObjectiveRange, dominates, hypervolume, nondominated
 from analysis.solvers.design.pipeline import Question, SearchResult, search_frameworks
+from analysis.solvers.design.robustness import ALL, POSTERIOR, RANGES, parameter_draws, shares_of_draws
 from analysis.solvers.design.search import SearchRun, evolve, first_generation, random_search, seeds
 from analysis.solvers.design.space import DesignSpace, digest, parse_excluded, plain_values, plan
 from analysis.solvers.design.wording import changed_clauses, changes, describe_changes
@@ -296,9 +280,8 @@ MEASURES = {"sanctions": True, "military_support": False, "direct_intervention":
 WORDS = {
     "tier 3 opens at 96 h rather than 72 and falls due at 144 h rather than 120": {"tier_3.opens": 96.0},
     "tier 3 is left out": {"tiers": 2},
-    "the United States takes part: no rather than yes; tier 3, responders: the coalition rather than the United States": (
-        {"us": False, "tier_3.called": "coalition", "tier_3.decision": "each"}
-    ),
+    "the United States takes part: no rather than yes; tier 3, responders: the coalition "
+    "rather than the United States": ({"us": False, "tier_3.called": "coalition", "tier_3.decision": "each"}),
     "tier 2 leaves out military support; tier 2 adds sanctions and direct intervention": (
         {f"tier_2.measure.{name}": taken for name, taken in MEASURES.items()}
     ),

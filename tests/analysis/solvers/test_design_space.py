@@ -8,7 +8,8 @@ import numpy as np
 import pytest
 
 from analysis.solvers.design import files
-from analysis.solvers.design.space import DesignSpace, data, digest, plain_values, plan
+from analysis.solvers.design.space import DesignSpace, digest, plain_values, plan
+from analysis.solvers.design.variables import data
 from environment import frameworks
 from environment.toml_files import parse_toml
 

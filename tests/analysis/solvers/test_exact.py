@@ -19,10 +19,11 @@ from agents.reliability import tier_probabilities
 from analysis.solvers.exact.chain import HIGHEST, SectorState, Unit, UnitState
 from analysis.solvers.exact.iteration import Policy, iterate
 from analysis.solvers.exact.joint import COMPONENTS, Joint, build
+from analysis.solvers.exact.policy_text import policy_sentences
 from analysis.solvers.exact.responses import outcomes, shared_reliability
 from analysis.solvers.exact.slow import slow_states
-from analysis.solvers.exact.solution import Solution, as_arrays, moves_csv, solve, states_csv
-from analysis.solvers.exact.solution_text import policy_sentences
+from analysis.solvers.exact.solution import Solution, as_arrays, solve
+from analysis.solvers.exact.state_tables import moves_csv, states_csv
 from environment.errors import BadInput
 from environment.frameworks import shipped
 from environment.parties import STOP

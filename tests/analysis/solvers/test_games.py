@@ -9,10 +9,12 @@ import numpy as np
 import pytest
 
 from analysis.solvers.games.backward import all_payoffs, subgame_perfect
-from analysis.solvers.games.bimatrix import confusion, equilibria, observed, observed_tree, stackelberg
+from analysis.solvers.games.bimatrix import equilibria, stackelberg
 from analysis.solvers.games.commitment import answered, best_announced
 from analysis.solvers.games.flat import Flat, Floats, flatten
+from analysis.solvers.games.gambit import efg, exact
 from analysis.solvers.games.logit import logit_equilibrium, logit_limit
+from analysis.solvers.games.noisy_commitment import confusion, observed, observed_tree
 from analysis.solvers.games.profiles import (
     action_values,
     best_response,
@@ -22,7 +24,7 @@ from analysis.solvers.games.profiles import (
     nash_conv,
     responding,
 )
-from analysis.solvers.games.tree import Chance, Game, Node, efg, end, exact, move, nature
+from analysis.solvers.games.tree import Chance, Game, Node, end, move, nature
 from environment.errors import BadInput
 from tests.analysis.solvers import game_trees as trees
 from tests.analysis.solvers.game_normal_form import normal_form

@@ -13,12 +13,15 @@ import numpy as np
 import pytest
 
 from analysis.solvers.games.backward import subgame_perfect
-from analysis.solvers.games.bimatrix import equilibria, observed_tree
-from analysis.solvers.games.ceasefire_game import case_parameters, ceasefire_game
+from analysis.solvers.games.bimatrix import equilibria
+from analysis.solvers.games.ceasefire_game import ceasefire_game
+from analysis.solvers.games.ceasefire_parameters import case_parameters
 from analysis.solvers.games.flat import Flat, Floats, flatten
+from analysis.solvers.games.gambit import efg
 from analysis.solvers.games.logit import logit_equilibrium
+from analysis.solvers.games.noisy_commitment import observed_tree
 from analysis.solvers.games.profiles import action_values, expected, incentives, responding
-from analysis.solvers.games.tree import Game, efg
+from analysis.solvers.games.tree import Game
 from experiments.scenario import resolve
 from tests.analysis.solvers import game_trees as trees
 from tests.analysis.solvers.game_normal_form import normal_form

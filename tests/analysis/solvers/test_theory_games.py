@@ -11,9 +11,9 @@ import math
 import numpy as np
 import pytest
 
-from analysis.solvers.games.bimatrix import equilibria_observed
 from analysis.solvers.games.flat import flatten
 from analysis.solvers.games.logit import logit_equilibrium
+from analysis.solvers.games.noisy_commitment import equilibria_observed
 from analysis.solvers.games.profiles import nash_conv
 from tests.analysis.solvers import game_trees as trees
 from tests.analysis.solvers.theory_cases import CASES, FOLLOWER, LEADER, ClosedForm, Point, attack_rate

@@ -13,10 +13,11 @@ import numpy as np
 from scipy.optimize import brentq
 
 from analysis.solvers.games.backward import subgame_perfect
-from analysis.solvers.games.bimatrix import equilibria, equilibria_observed, stackelberg
+from analysis.solvers.games.bimatrix import equilibria, stackelberg
 from analysis.solvers.games.commitment import best_announced
 from analysis.solvers.games.flat import Flat, flatten
 from analysis.solvers.games.logit import logit_equilibrium
+from analysis.solvers.games.noisy_commitment import equilibria_observed
 from analysis.solvers.games.profiles import action_values, best_response, responding
 from analysis.solvers.games.tree import Game, Node, Number, end, move, nature
 from tests.analysis.solvers import game_trees as trees
