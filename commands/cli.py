@@ -699,8 +699,8 @@ def validate(**options: Any) -> None:
 @option(
     "--prediction",
     "made",
-    help="Use this prediction.json instead of the built-in prediction.",
-    metavar="FILE",
+    help="Model version of a built-in prediction, such as 7, or a prediction.json. [default: the latest]",
+    metavar="VERSION|FILE",
 )
 @option("--out", help="Simulate a new prediction with today's date into this folder.", metavar="DIR")
 @option(

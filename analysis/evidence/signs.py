@@ -32,8 +32,8 @@ from environment.errors import BadInput, nearest
 from environment.parameters import COMBINED, schema
 from environment.toml_files import is_toml, read_toml, user_path
 from experiments.engines import ENGINES, load_engine
-from experiments.violators import LOSS
 from experiments.scenario import Scenario, resolve
+from experiments.violators import LOSS
 from packaging_support.names import former_names
 
 FILE = Path(__file__).with_name("signs.toml")

@@ -11,7 +11,9 @@ import ceasefire
 
 RETURNED = {
     "ChangeResults": "analysis.changes",
+    "Comparison": "analysis.evidence.comparison",
     "Negotiation": "analysis.talks.results",
+    "PatternValidation": "analysis.evidence.pattern_result",
     "SampledResults": "analysis.sensitivity.sampled_results",
     "Uncertainty": "analysis.sensitivity.uncertainty",
 }

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import doctest
-import importlib
 import math
 import multiprocessing
 import time
@@ -133,12 +131,3 @@ def test_an_error_ends_the_pool_and_no_other_child_process():
     finally:
         other.kill()
         other.join()
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    "module", ["api.validate", "analysis.evidence.comparison", "analysis.evidence.pattern_result"]
-)
-def test_the_docstring_examples_run(module):
-    failed, attempted = doctest.testmod(importlib.import_module(module))
-    assert attempted and not failed

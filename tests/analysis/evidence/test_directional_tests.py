@@ -21,6 +21,7 @@ from analysis.evidence.signs import (
     TESTED,
     UNCLEAR,
     WRONG,
+    Sign,
     Task,
     corrected_p,
     judge_signs,
@@ -82,8 +83,10 @@ def test_the_verdict_matches_the_planted_effect(engine, expected, verdict):
     assert table["verdict"].tolist() == [verdict] * 2
 
 
-def test_false_alarms_are_rare_without_any_effect():
+def test_false_alarms_are_rare_without_any_effect(monkeypatch):
     many = read_signs({f"row-{k}": ROW for k in range(30)}, "test")
+    arms = {violator: many[0].scenarios(violator) for violator in TESTED}  # the same for every prediction
+    monkeypatch.setattr(Sign, "scenarios", lambda _, violator: arms[violator])
     wrong = 0
     for trial in range(20):
         random = np.random.default_rng(trial)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import doctest
 import gzip
 import html
 import io
@@ -24,7 +23,6 @@ from analysis.evidence.events import Events, interpret_events
 from analysis.evidence.measures import KINDS, Tally, by_kind, levels, measures
 from analysis.evidence.outlook import LEAST, standing
 from analysis.evidence.simulated_events import SimulatedCeasefire
-from api import events as api_events
 from benchmarks.events import ACLED, START, acled, compared, published
 from ceasefire import compare_events
 from environment import frameworks
@@ -439,7 +437,6 @@ def test_the_library_takes_a_framework_object_and_keywords_and_plots_its_result(
     axes = Figure().subplots()
     assert found.plot(axes) is axes and " ".join(axes.get_title("left").split()) == found.finding
     assert list(axes.lines[1].get_ydata()) == list(found.course["observed"])
-    assert doctest.testmod(api_events) == (0, 4)
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import doctest
 import json
 from dataclasses import replace
 
@@ -14,7 +13,6 @@ import ceasefire
 from analysis.solvers.learning import search
 from analysis.solvers.learning.pipeline import ARMS, BOTH
 from analysis.solvers.learning.result import LearningResult
-from api import learn
 from experiments.scenario import resolve
 from tests.support.command_line import printed
 
@@ -116,8 +114,3 @@ def test_a_generation_shares_its_random_numbers_and_none_with_the_evaluation(mon
 def test_bad_input_is_refused_before_the_search(arguments, message):
     with pytest.raises(ceasefire.BadInput, match=message):
         ceasefire.learn(**arguments)
-
-
-def test_the_example_runs():
-    outcome = doctest.testmod(learn)
-    assert outcome.attempted and not outcome.failed

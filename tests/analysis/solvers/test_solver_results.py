@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import doctest
 import json
 
 import numpy as np
@@ -12,7 +11,6 @@ from matplotlib.figure import Figure
 import ceasefire
 from analysis.solvers.design import improve
 from analysis.solvers.design.evaluation import SimulatedEvaluation
-from api import design, solve
 from environment import frameworks
 from environment.frameworks import DATA
 from tests.project.test_structure import imports, parsed
@@ -105,14 +103,6 @@ def test_errors_name_the_argument(function, arguments, message):
     with pytest.raises(ceasefire.BadInput, match=message) as raised:
         getattr(ceasefire, function)(**arguments)
     assert "--" not in str(raised.value)
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("few_changes")
-@pytest.mark.parametrize("module", [solve, design])
-def test_the_docstring_examples_run(module):
-    failed, attempted = doctest.testmod(module)
-    assert attempted and not failed
 
 
 @pytest.mark.parametrize("command", ["solve", "design", "validate", "predict", "calibrate", "workers"])
