@@ -1,1 +1,1 @@
-"""Benchmarks: one command each, the last line of standard output one JSON object of ratios and rates."""
+"""Benchmarks. Each module is a command whose last line of output is a JSON object of ratios and rates."""

@@ -1,4 +1,4 @@
-"""This checkout against another one, measured in turn: each figure is this one's over the other's.
+"""Compare the speed of this checkout with another. Each ratio is this checkout's figure divided by the other's.
 
 Both run in this Python environment. Caches are filled before anything is timed.
 """
@@ -30,9 +30,9 @@ from environment.sources import ROOT
 
 ROUNDS, RUNS = 3, 100
 TURNS = 10
-"""Times in each round that both simulate `RUNS` runs: short turns see the same speed of a shared machine."""
+"""Turns per round in which each checkout simulates `RUNS` runs. Short turns even out the load of a shared machine."""
 SAMPLED = 0.25
-"""Seconds between two looks at the memory."""
+"""Seconds between two samples of memory use."""
 SIMULATE = """
 import sys, time
 from experiments.compiled import results
@@ -51,12 +51,12 @@ PARTS = {
     "cold": ("cold_first_line_seconds",),
     "talks": ("talks_seconds",),
 }
-"""What can be measured, with the figures that it gives."""
+"""The available measurements and the figures that each produces."""
 
 
 @dataclass(frozen=True)
 class Watched:
-    """What a process printed first and when, how long it took, and the peak memory of it and its children."""
+    """A process's first line of output, the seconds until that line and until it ended, and its peak memory."""
 
     line: str
     first: float
@@ -65,7 +65,7 @@ class Watched:
 
 
 def python(words: Sequence[str], folder: Path, cache: Path, **options: Any) -> subprocess.Popen[str]:
-    """Start Python in a checkout, with a folder for compiled code; its output is to be read."""
+    """Start Python in a checkout, with its output piped and compiled code cached in `cache`."""
     variables = {**os.environ, "CEASEFIRE_CACHE": str(cache), "CEASEFIRE_PLAIN": "0", "PYTHONUNBUFFERED": "1"}
     variables |= {"PYTHONPATH": str(folder), "PYTHONDONTWRITEBYTECODE": ""}
     return subprocess.Popen(
@@ -74,12 +74,12 @@ def python(words: Sequence[str], folder: Path, cache: Path, **options: Any) -> s
 
 
 def usual_cache() -> Path:
-    """Where compiled code is kept on this machine."""
+    """Return this machine's cache folder for compiled code."""
     return Path(os.environ.get("CEASEFIRE_CACHE") or platformdirs.user_cache_dir("ceasefire"))
 
 
 def watch(words: Sequence[str], folder: Path, cache: Path) -> Watched:
-    """Run `python` to its end."""
+    """Run Python in a checkout until it ends, and return its timings and peak memory."""
     start, peak = time.perf_counter(), 0.0
 
     def listen(output: IO[str] | None) -> tuple[str, float]:
@@ -106,7 +106,7 @@ def watch(words: Sequence[str], folder: Path, cache: Path) -> Watched:
 
 
 def _megabytes(pid: int) -> float:
-    """Memory of a process and its children; shared pages count once where the system reports them."""
+    """Return the memory of a process and its children in MB, counting shared pages once where possible."""
     total = 0.0
     with suppress(psutil.Error):
         parent = psutil.Process(pid)
@@ -117,7 +117,7 @@ def _megabytes(pid: int) -> float:
 
 @dataclass(frozen=True)
 class Checkout:
-    """A checkout, its cache, the number of runs where a trial wants fewer than usual, and what ends its process."""
+    """A checkout to benchmark. `runs` reduces the size of a trial, and `ending` closes its process."""
 
     folder: Path
     cache: Path
@@ -131,23 +131,23 @@ class Checkout:
         )
 
     def run(self) -> Figures:
-        """Processor time of a year under the plan."""
+        """Measure the processor time of one simulated year under the plan."""
         assert self._engine.stdin and self._engine.stdout
         print(self.runs or RUNS, file=self._engine.stdin, flush=True)
         return {"run_ms": float(self._engine.stdout.readline())}
 
     def sweep(self) -> Figures:
-        """The README's first command, compiled."""
+        """Time ``sweep reliability`` with the model already compiled."""
         took = self.reliability(self.cache, self.runs)
         return {"first_line_seconds": took.first, "command_seconds": took.whole, "peak_mb": took.peak_mb}
 
     def cold(self) -> Figures:
-        """The same with nothing compiled."""
+        """Time ``sweep reliability`` until its first line, starting with an empty cache."""
         with tempfile.TemporaryDirectory() as empty:
             return {"cold_first_line_seconds": self.reliability(Path(empty), self.runs).first}
 
     def talks(self) -> Figures:
-        """A negotiation."""
+        """Time ``ceasefire talks``."""
         return {"talks_seconds": watch(["ceasefire.py", "talks"], self.folder, self.cache).whole}
 
     def reliability(self, cache: Path, runs: int | None) -> Watched:
@@ -167,7 +167,7 @@ MEASURES: dict[str, Callable[[Checkout], Figures]] = {
 
 
 def checked_out(other: str, scratch: Path) -> Path:
-    """The folder of a checkout; a commit is unpacked into `scratch`."""
+    """Return the folder of the other checkout, unpacking it into `scratch` if it is a commit."""
     if (Path(other) / "ceasefire.py").is_file():
         return Path(other).resolve()
     done = subprocess.run(["git", "archive", other], cwd=ROOT, capture_output=True, check=False)
@@ -179,7 +179,7 @@ def checked_out(other: str, scratch: Path) -> Path:
 
 
 def in_turn(measure: Callable[[Checkout], Figures], both: Sequence[Checkout], rounds: int) -> Figures:
-    """Each figure's median here and there, and the median and range of its ratios; the order alternates."""
+    """Measure both checkouts in alternating order; return each figure's medians and the range of its ratio."""
     pairs = []
     for number in range(rounds):
         order = -1 if number % 2 else 1
@@ -202,7 +202,7 @@ def in_turn(measure: Callable[[Checkout], Figures], both: Sequence[Checkout], ro
 def benchmark(
     other: str, parts: Sequence[str] = (), rounds: int = ROUNDS, runs: int | None = None
 ) -> Figures:
-    """Measure some of `PARTS`, or all; print and return."""
+    """Run the chosen measurements (all by default), then print and return the figures."""
     say_machine()
     parts, found = parts or list(PARTS), {}
     wanted = [name for part in parts for name in PARTS[part]]
@@ -225,7 +225,6 @@ def benchmark(
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """The command."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.against", description=__doc__)
     parser.add_argument("other", help="the folder of another checkout, or a commit")
     parser.add_argument("--only", nargs="+", choices=PARTS, default=())

@@ -1,4 +1,4 @@
-"""What every benchmark needs: clocks, alternating repetitions, the load of the machine, the last line."""
+"""Timing and reporting helpers shared by all benchmarks."""
 
 from __future__ import annotations
 
@@ -20,33 +20,23 @@ DIGITS = 5
 
 @dataclass(frozen=True)
 class Took:
-    """Seconds on the wall and of this process's processor time."""
+    """A duration in seconds of wall-clock time and of processor time."""
 
     wall: float
     cpu: float
 
 
 def timed(part: Part) -> Took:
-    """How long a part takes in this process."""
+    """Call a function and return how long it took."""
     wall, cpu = time.perf_counter(), time.process_time()
     part()
     return Took(time.perf_counter() - wall, time.process_time() - cpu)
 
 
 def alternate(parts: Sequence[Part], repetitions: int) -> list[list[Took]]:
-    """Time parts in turn, back and forth, so that what else the machine does falls on all alike.
+    """Time several functions in alternating order, so that background load affects them equally.
 
-    Parameters
-    ----------
-    parts
-        What is timed; each does the same every time.
-    repetitions
-        How often each is timed; every second round goes backwards.
-
-    Returns
-    -------
-    list
-        By part, its times in the order of the rounds.
+    Returns one list of `repetitions` durations for each function.
     """
     found: list[list[Took]] = [[] for _ in parts]
     for number in range(repetitions):
@@ -57,12 +47,12 @@ def alternate(parts: Sequence[Part], repetitions: int) -> list[list[Took]]:
 
 
 def middle(times: Sequence[Took], clock: str = "wall") -> float:
-    """Median of what was taken, by one of the clocks."""
+    """Return the median duration by the clock ``"wall"`` or ``"cpu"``."""
     return float(statistics.median(getattr(took, clock) for took in times))
 
 
 def ratio(above: Sequence[Took], below: Sequence[Took], clock: str = "wall") -> float:
-    """Median over the rounds of how many times as long one part took as another."""
+    """Return the median ratio of two functions' durations over the rounds."""
     return float(
         statistics.median(
             getattr(a, clock) / max(getattr(b, clock), 1e-9) for a, b in zip(above, below, strict=True)
@@ -71,12 +61,12 @@ def ratio(above: Sequence[Took], below: Sequence[Took], clock: str = "wall") -> 
 
 
 def load() -> list[float]:
-    """Processes that wanted to run over the last 1, 5 and 15 minutes; nothing where that is not known."""
+    """Return the load averages over 1, 5 and 15 minutes, or an empty list if the system has none."""
     return [round(value, 2) for value in os.getloadavg()] if hasattr(os, "getloadavg") else []
 
 
 def say_machine() -> None:
-    """Say what else the machine does, since every figure below hangs on it."""
+    """Print the number of cores and the load, which affect every timing."""
     text = ", ".join(f"{value:g}" for value in load()) or "not known"
     print(f"machine: {os.cpu_count()} cores; load over 1, 5 and 15 minutes {text}")
 
@@ -90,7 +80,7 @@ def finish(figures: Mapping[str, Any]) -> Figures:
 
 
 def _plain(value: Any) -> Any:
-    """A value as JSON has it: few digits, null where a number is not finite."""
+    """Round a value for JSON, replacing numbers that are not finite with None."""
     if isinstance(value, Mapping):
         return {str(name): _plain(inner) for name, inner in value.items()}
     if isinstance(value, list | tuple):

@@ -1,4 +1,4 @@
-"""The page in a real browser: how soon it can be used, how soon it answers, and what its server takes."""
+"""Measure the web app's loading time, response time and server memory with a real browser."""
 
 from __future__ import annotations
 
@@ -23,16 +23,9 @@ ROUNDS = 5
 
 
 def opened(browser: Browser, address: str, *, warm: bool) -> tuple[float, float]:
-    """Seconds until all of the page can be used, and seconds until another cease-fire was simulated and is shown.
+    """Return the seconds until the web app is usable, and the seconds to simulate and show another cease-fire.
 
-    Parameters
-    ----------
-    browser
-        The browser.
-    address
-        The page's.
-    warm
-        Whether the browser has seen the page before, and kept its files.
+    If `warm` is true, the browser has already cached the app's files.
     """
     context = browser.new_context()
     page = context.new_page()
@@ -51,13 +44,7 @@ def opened(browser: Browser, address: str, *, warm: bool) -> tuple[float, float]
 
 
 def benchmark(rounds: int = ROUNDS) -> Figures:
-    """Time the page cold and warm; print, and give the figures of the last line.
-
-    Parameters
-    ----------
-    rounds
-        How often the page is opened, cold and warm in turn.
-    """
+    """Open the web app `rounds` times with and without a browser cache, then print and return the figures."""
     say_machine()
     found: dict[str, Any] = {}
     began = time.perf_counter()
@@ -80,7 +67,6 @@ def benchmark(rounds: int = ROUNDS) -> Figures:
 
 
 def main(words: Sequence[str] | None = None) -> None:
-    """Read the command line."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=ROUNDS)
     benchmark(parser.parse_args(words).rounds)

@@ -32,6 +32,7 @@ from benchmarks.common import Figures, finish, say_machine, timed
 from environment.compiler.kernel import ROOT
 from experiments.identity import SEMANTICS
 from experiments.posterior import draws
+from experiments.running.warmup import warm
 
 DOCS = ROOT / "docs"
 CHECKS, REAL = ("events.md", "Checks"), ("validation.md", "Truces in Donbas")

@@ -54,7 +54,7 @@ OPPOSITES: dict[type, type] = {
 
 @dataclass
 class Fault:
-    """An expression or statement of a function, and what stands in its place. The file only settles ties."""
+    """A mutation of one expression or statement. `file` distinguishes functions that have the same name."""
 
     file: str
     function: str
@@ -64,12 +64,9 @@ class Fault:
     noticed_by: str = ""
 
 
-# -- Drawing faults and finding them again --
-
-
 @cache
 def functions(root: Path) -> list[tuple[str, ast.FunctionDef]]:
-    """Every function of the product, with its file."""
+    """Return every function in the source, with its file."""
     return [
         (path.relative_to(root).as_posix(), node)
         for folder in SEARCHED
@@ -80,12 +77,12 @@ def functions(root: Path) -> list[tuple[str, ast.FunctionDef]]:
 
 
 def parts(function: ast.FunctionDef) -> list[ast.expr | ast.stmt]:
-    """The statements and expressions of a function's body."""
+    """Return all statements and expressions in a function's body."""
     return [n for line in function.body for n in ast.walk(line) if isinstance(n, ast.expr | ast.stmt)]
 
 
 def mutated(node: ast.AST) -> ast.AST | None:
-    """The node with its operator turned into the opposite, `not` dropped, or `min` and `max` exchanged."""
+    """Return a node with its operator reversed, `not` dropped or `min` and `max` swapped; None if none applies."""
     match node:
         case ast.BinOp(op=op) | ast.BoolOp(op=op) if type(op) in OPPOSITES:
             node = copy.copy(node)
@@ -101,7 +98,7 @@ def mutated(node: ast.AST) -> ast.AST | None:
 
 
 def draw(seed: int) -> list[Fault]:
-    """Faults drawn with equal chances from all that `mutated` makes in each folder, tested or not."""
+    """Sample faults uniformly from all possible mutations in each folder, whether or not tests cover them."""
     possible: dict[str, list[Fault]] = {folder: [] for folder in SHARES}
     for file, function in functions(ROOT):
         if folder := next((folder for folder in SHARES if file.startswith(folder)), None):
@@ -112,7 +109,7 @@ def draw(seed: int) -> list[Fault]:
 
 
 def locate(fault: Fault, root: Path) -> tuple[str, ast.expr | ast.stmt] | None:
-    """Where the fault's text is today: in a function of its name, else in any function of its file."""
+    """Find a fault's code in a function of the recorded name, or else anywhere in the recorded file."""
     named = [(file, f) for file, f in functions(root) if f.name.lstrip("_") == fault.function.lstrip("_")]
     named.sort(key=lambda found: found[0] != fault.file)
     for file, function in named or [(file, f) for file, f in functions(root) if file == fault.file]:
@@ -124,7 +121,7 @@ def locate(fault: Fault, root: Path) -> tuple[str, ast.expr | ast.stmt] | None:
 
 @contextmanager
 def planted(path: Path, node: ast.expr | ast.stmt, text: str) -> Iterator[None]:
-    """The file with a text in the place of a node."""
+    """Temporarily replace a node's source code with `text`."""
     assert node.end_lineno is not None and node.end_col_offset is not None
     before = path.read_bytes()
     lines = before.splitlines(keepends=True)
@@ -140,9 +137,6 @@ def planted(path: Path, node: ast.expr | ast.stmt, text: str) -> Iterator[None]:
 def _rewrite(path: Path, source: bytes) -> None:
     path.write_bytes(source)
     Path(importlib.util.cache_from_source(str(path))).unlink(missing_ok=True)  # its stamp has whole seconds
-
-
-# -- Running tests --
 
 
 @dataclass(eq=False)  # pytest hashes its plugins
@@ -175,7 +169,7 @@ class Trial:
 
 
 def first_failure(tree: Path, trial: Trial, plain: bool) -> tuple[str, bool]:
-    """Run a trial in a forked process: the test that failed, if any, and whether the time was enough."""
+    """Run tests in a forked process; return the first failure, if any, and whether they finished in time."""
     trial.verdict.write_text("", encoding="utf-8")
     with tempfile.TemporaryDirectory(dir=tree.parent) as scratch:
         if not (child := os.fork()):
@@ -201,7 +195,7 @@ def first_failure(tree: Path, trial: Trial, plain: bool) -> tuple[str, bool]:
 
 
 def _enter(tree: Path, scratch: Path, plain: bool) -> None:
-    """Make this process one of the scratch copy. Only compiled code is shared: a fault must not fill the caches."""
+    """Switch this process to the scratch copy. It shares only compiled code, so a fault cannot pollute caches."""
     os.chdir(tree)
     sys.path[:] = [str(tree), *(place for place in sys.path if Path(place).resolve() != ROOT)]
     for name in [name for name in sys.modules if name.partition(".")[0] == "benchmarks"]:
@@ -219,12 +213,12 @@ def _enter(tree: Path, scratch: Path, plain: bool) -> None:
 
 
 def is_compiled(file: str) -> bool:
-    """Whether a change of the file would have the model compiled again. Its faults run as plain Python."""
+    """Return whether editing a file would recompile the model. Faults in such files run as plain Python."""
     return file.startswith(("agents/", "environment/")) and "/talks/" not in file
 
 
 def suspects(fault: Fault, node: ast.expr | ast.stmt, tree: Path, reach: list[dict[str, Any]]) -> list[str]:
-    """The tests that may notice a fault, likeliest and cheapest first."""
+    """Return the tests that may notice a fault, likeliest and cheapest first."""
     sources = _test_sources(tree)
     module = fault.file.removesuffix(".py").replace("/", ".")
     naming = [name for name, text in sources.items() if re.search(rf"\b{fault.function}\(", text)]
@@ -256,7 +250,7 @@ def _test_sources(tree: Path) -> dict[str, str]:
 
 
 def try_fault(fault: Fault, tree: Path, reach: list[dict[str, Any]], seconds: float) -> tuple[str, str]:
-    """The verdict on a fault, and the test function that noticed it."""
+    """Plant a fault; return the verdict and the name of the test that noticed it."""
     if (place := locate(fault, tree)) is None:
         return "gone", ""
     file, node = place
@@ -287,7 +281,7 @@ def try_fault(fault: Fault, tree: Path, reach: list[dict[str, Any]], seconds: fl
 
 
 def _harmless(node: ast.expr | ast.stmt) -> str:
-    """Other source that does the same. A test that fails on it too has noticed a digest, or is broken."""
+    """Return different source code with the same behaviour, to rule out tests that only notice a changed digest."""
     text = ast.unparse(node)
     return f"({text}) if True else None" if isinstance(node, ast.expr) else f"{text}; pass"
 

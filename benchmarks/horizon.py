@@ -20,7 +20,7 @@ RUNS, LEAST, ROUNDS = 400, 40, 3
 def benchmark(
     years: Sequence[float] = YEARS, runs: int = RUNS, rounds: int = ROUNDS, blocks: int = BLOCKS
 ) -> Figures:
-    """Measure, print and return; longer horizons have fewer runs, down to a tenth."""
+    """Time each horizon, then print and return the figures. Longer horizons use fewer runs."""
     say_machine()
     rows: list[Figures] = []
     for year in years:
@@ -46,7 +46,6 @@ def benchmark(
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """The command."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.horizon", description=__doc__)
     parser.add_argument("--years", type=float, nargs="+", default=YEARS)
     parser.add_argument("--runs", type=int, default=RUNS, help="runs at one year")

@@ -1,10 +1,8 @@
-"""What common random numbers are worth between stock comparisons, and what limits them.
+"""Measure the variance reduction from common random numbers in standard comparisons.
 
-For every comparison: the ratio of the unpaired variance to the paired one with its interval, the
-correlation, the most that any coupling of the two arms could reach (`ceiling`), the same for what
-precedes the ending, for pairs that both survive and for whether a run ends early at all, and how far the
-paired variance comes from pairs that end differently. With ``--logs`` the event logs of pairs are
-compared: what differs first. benchmarks/README.md says what was found and why.
+Each comparison reports the ratio of unpaired to paired variance, the correlation, and the upper bound for any coupling
+of the two arms. It also reports how much of the paired variance comes from pairs that end differently. With
+``--logs``, it finds the first event at which paired logs differ. benchmarks/README.md has the results.
 """
 
 from __future__ import annotations
@@ -55,7 +53,7 @@ class Comparison:
 def comparisons(
     kinds: Sequence[str] = KINDS, every: bool = False, days: float | None = None
 ) -> list[Comparison]:
-    """The stock comparisons; with `every`, all twenty steps of the reliability rather than some."""
+    """Return the standard comparisons; `every` includes all twenty steps of reliability."""
     found: list[Comparison] = []
     if "steps" in kinds:
         values = [round(0.05 * n, 2) for n in range(21)] if every else list(STEPS)
@@ -87,7 +85,7 @@ class Runs:
         self._known: dict[str, Columns] = {}
 
     def of(self, scenario: Scenario) -> Columns:
-        """Columns of outcomes of a scenario."""
+        """Return the outcomes of a scenario as columns."""
         key = scenario.digest()
         if key not in self._known:
             self._known[key] = dict(engine.simulate_many(scenario, self._seed, range(self._runs)))
@@ -95,7 +93,7 @@ class Runs:
 
 
 def measure(comparison: Comparison, runs: Runs) -> Figures:
-    """What pairing is worth in one comparison, and what limits it."""
+    """Return the variance ratios of one comparison and their upper bounds."""
     a, b = runs.of(comparison.first), runs.of(comparison.second)
     found: Figures = {"kind": comparison.kind, "name": comparison.name}
     for outcome in OUTCOMES:
@@ -113,7 +111,7 @@ def measure(comparison: Comparison, runs: Runs) -> Figures:
 
 
 def endings(a: Columns, b: Columns) -> Figures:
-    """How far the variance of the paired difference of violence comes from pairs that end differently."""
+    """Return the share of the paired variance of violence that comes from pairs with different endings."""
     first, second = np.asarray(a["violence"], float), np.asarray(b["violence"], float)
     before, after = np.array(a["ending"]), np.array(b["ending"])
     both = (before == "survived") & (after == "survived")
@@ -137,13 +135,13 @@ def endings(a: Columns, b: Columns) -> Figures:
 
 
 def crossing(before: NDArray[Any], after: NDArray[Any]) -> dict[str, int]:
-    """How many pairs went from one ending to another."""
+    """Count the pairs for each combination of two different endings."""
     found = Counter(f"{a} > {b}" for a, b in zip(before.tolist(), after.tolist(), strict=True) if a != b)
     return dict(found.most_common())
 
 
 def divergence(comparison: Comparison, pairs: int, seed: int) -> Figures:
-    """Where the event logs of pairs part: the event, the day, what violation differs first and when."""
+    """Summarise when and at which event the logs of paired runs first differ."""
     events: Counter[str] = Counter()
     days, orders, alike = [], [], []
     for replication in range(pairs):
@@ -170,25 +168,25 @@ def divergence(comparison: Comparison, pairs: int, seed: int) -> Figures:
 
 
 def _begun(log: Sequence[Any]) -> list[tuple[int, ...]]:
-    """Violations begun: instant, side, sector, level."""
+    """Return the time, side, sector and level of each violation in a log."""
     begins = Event.VIOLATION_BEGINS
     return [(row.time, row.actor, row.sector, row.level) for row in log if row.event == begins]
 
 
 def _first_order(a: Sequence[Any], b: Sequence[Any]) -> float:
-    """Day of the first violation that begins in one log alone; the whole run where there is none."""
+    """Return the day of the first violation that only one log has, or the last day if there is none."""
     only = set(_begun(a)) ^ set(_begun(b))
     return float(min((key[0] for key in only), default=max(a[-1].time, b[-1].time)) / DAY)
 
 
 def _same_orders(a: Sequence[Any], b: Sequence[Any]) -> float:
-    """Share of violations that begin in both logs, of those that begin in either."""
+    """Return the share of all violations that occur in both logs."""
     first, second = set(_begun(a)), set(_begun(b))
     return len(first & second) / max(1, len(first | second))
 
 
 def table(rows: Sequence[Figures]) -> str:
-    """The comparisons as lines to read."""
+    """Format the comparisons as a text table."""
     head = (
         f"{'comparison':36} {'ratio':>6} {'interval':>15} {'corr':>6} {'ceiling':>8} "
         f"{'before':>7} {'days':>7} {'both live':>9} {'early':>6} {'at most':>7} {'apart':>6} {'of var':>6}"
@@ -257,7 +255,6 @@ def benchmark(
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """The command."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.pairing", description=__doc__)
     parser.add_argument("--runs", type=int, default=RUNS, help="pairs of every comparison")
     parser.add_argument("--logs", type=int, default=LOGS, help="pairs whose event logs are compared")

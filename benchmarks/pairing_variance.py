@@ -1,4 +1,4 @@
-"""What common random numbers are worth: the variance of a paired difference against an unpaired one.
+"""Estimate the variance reduction from common random numbers.
 
 Two arms that share their random numbers are compared run by run. The variance of the difference is then
 var A + var B - 2 cov(A, B); without shared numbers it is var A + var B. Their ratio says how many times
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     type Floats = NDArray[np.float64]
 
 LEAST = 4
-"""Fewest pairs from which an interval can be had."""
+"""The fewest pairs needed for an interval."""
 
 
 @dataclass(frozen=True)
@@ -53,7 +53,7 @@ class Pairing:
 
 
 def pairing(first: Floats, second: Floats, confidence: float = CONFIDENCE) -> Pairing:
-    """What pairing is worth for an outcome of two arms.
+    """Compare the paired and unpaired variance of a difference between two arms.
 
     Parameters
     ----------
@@ -115,7 +115,7 @@ def ceiling(first: Floats, second: Floats) -> float:
 
 
 def correlated(first: Floats, second: Floats, confidence: float = CONFIDENCE) -> Estimate:
-    """Pearson's correlation of two arms with Fisher's interval (z = artanh r, error 1 / sqrt(n - 3))."""
+    """Return Pearson's correlation between two arms, with Fisher's interval."""
     size = len(first)
     if size < 2 or not (float(np.std(first)) > 0 and float(np.std(second)) > 0):
         return NOTHING
@@ -131,7 +131,7 @@ def correlated(first: Floats, second: Floats, confidence: float = CONFIDENCE) ->
 def shares_of_variance(
     first: Floats, second: Floats, groups: Mapping[str, NDArray[np.bool_]]
 ) -> dict[str, tuple[float, float]]:
-    """Where the variance of the paired difference comes from.
+    """Split the variance of a paired difference among groups of pairs.
 
     Parameters
     ----------
@@ -153,7 +153,7 @@ def shares_of_variance(
 
 
 def _left_out(values: Floats) -> Floats:
-    """Variance of all values but one, for each one."""
+    """Return the leave-one-out variances of a sample."""
     size = len(values)
     gap = values - np.mean(values)
     rest: Floats = (np.sum(gap**2) - size / (size - 1) * gap**2) / (size - 2)

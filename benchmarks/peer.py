@@ -1,4 +1,4 @@
-"""The peer: the same model in Mesa's own `batch_run`, from a thin Mesa model, against the compiled engine."""
+"""Compare the compiled engine with the same model run by Mesa's `batch_run`."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def _scenario(days: float | None) -> Scenario:
 
 
 class Peer(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
-    """One cease-fire as `batch_run` wants it: a model with a step and a data collector.
+    """A thin Mesa model around one cease-fire, with the step method and data collector that `batch_run` needs.
 
     Parameters
     ----------
@@ -54,7 +54,7 @@ class Peer(mesa.Model):  # type: ignore[misc]  # Mesa ships no types
         self.datacollector = mesa.DataCollector(model_reporters=reporters)
 
     def step(self) -> None:
-        """An hour, or all of it; what came of it is collected at the end."""
+        """Advance by one hour or by the whole run, and collect the outcomes when it ends."""
         if self.hourly:
             self.hour += 1
             self.inner.run_until(self.hour)
@@ -71,7 +71,7 @@ def _report(name: str, model: Peer) -> Outcome:
 
 
 def peers(runs: int, days: float | None, hourly: bool) -> list[dict[str, Any]]:
-    """The outcomes of some runs by `batch_run`, in one process."""
+    """Simulate runs with `batch_run` in one process and return their outcomes."""
     scenario = _scenario(days)
     parameters = {"replication": range(runs), "days": days, "hourly": hourly}
     steps = scenario.world.horizon // DAY * HOURS + HOURS
@@ -82,7 +82,7 @@ def peers(runs: int, days: float | None, hourly: bool) -> list[dict[str, Any]]:
 
 
 def benchmark(runs: int = RUNS, rounds: int = ROUNDS, days: float | None = None, times: int = 50) -> Figures:
-    """Measure, print and return.
+    """Time `batch_run` and the compiled engine, then print and return the figures.
 
     Parameters
     ----------
@@ -123,7 +123,6 @@ def benchmark(runs: int = RUNS, rounds: int = ROUNDS, days: float | None = None,
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """The command."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.peer", description=__doc__)
     parser.add_argument("--runs", type=int, default=RUNS)
     parser.add_argument("--rounds", type=int, default=ROUNDS)

@@ -12,13 +12,13 @@ from benchmarks.common import Figures, finish, say_machine
 from environment.sources import ROOT
 
 DELAYS, RELIABILITIES = (10, 100), 100
-"""Values of the delay of verification in the smaller and the larger study, and of reliability in both."""
+"""The number of verification delays in the small and the large study, and of reliabilities in both."""
 MAPPED = 20
-"""Delays of a map with two reliabilities, each of which has a threshold."""
+"""The number of delays in the two-parameter study, which computes a reliability threshold for each."""
 
 
 def study(folder: Path, key: str, values: int, delays: int, runs: int) -> Path:
-    """The file of a study of twenty days: values of a key from 0 to 1, by delays of verification."""
+    """Write a 20-day study that crosses values of `key` with verification delays, and return its path."""
     file = folder / f"{key}-{values * delays}.toml"
     file.write_text(
         f'name = "points"\ntitle = "Many points"\nquestion = "How long?"\ndays = 20\nruns = {runs}\n[parameters]\n'
@@ -41,7 +41,7 @@ def swept(file: Path) -> Watched:
 def benchmark(
     delays: Sequence[int] = DELAYS, reliabilities: int = RELIABILITIES, mapped: int = MAPPED
 ) -> Figures:
-    """Measure, print and return."""
+    """Time a small and a large study, then print and return the figures."""
     say_machine()
     rows: list[Figures] = []
     with tempfile.TemporaryDirectory() as scratch:
@@ -63,7 +63,6 @@ def benchmark(
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """The command."""
     argparse.ArgumentParser(prog="python -m benchmarks.points", description=__doc__).parse_args(arguments)
     benchmark()
 

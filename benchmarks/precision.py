@@ -1,7 +1,7 @@
-"""Processor time until intervals are narrow: this release against plain paired simulation of the same model.
+"""Measure the processor time needed for an interval of a given width, with and without control variates.
 
-Both use the same pairs, the framework against observe-only. Plain simulation takes endings as drawn; this release takes
-the luck out of them (`analysis.quantities`), so it needs fewer pairs for an interval of the same width.
+Both estimators use the same paired runs of the plan and of monitoring only. The control variates are described in
+`analysis.quantities`.
 """
 
 from __future__ import annotations
@@ -25,12 +25,12 @@ from experiments.study import NESTED
 PAIRS, TIMED, COUNT, ROUNDS = 4000, 500, 200_000, 5
 SEED, RELIABILITY = 1, 0.41
 WIDTHS = {"effect": 0.1, "war": 0.005}
-"""Of the intervals of the effect on violence and of the added risk of direct war."""
+"""Target widths of the intervals for the effect on violence and for the added risk of direct war."""
 HEAP = 64
 
 
 def influences(plan: pd.DataFrame, before: pd.DataFrame) -> dict[str, dict[str, np.ndarray]]:
-    """By outcome, what every pair adds to the error of each estimator, `ours` and `plain`."""
+    """Return each pair's influence values by outcome, with control variates (`ours`) and without (`plain`)."""
     drawn = [runs.drop(columns="violence_residual") for runs in (plan, before)]
     found: dict[str, dict[str, np.ndarray]] = {name: {} for name in WIDTHS}
     for name, (treated, control) in {"ours": (plan, before), "plain": drawn}.items():
@@ -42,15 +42,15 @@ def influences(plan: pd.DataFrame, before: pd.DataFrame) -> dict[str, dict[str, 
 
 
 def processor_time(scenarios: Sequence[Scenario], runs: int, rounds: int) -> list[float]:
-    """Seconds of processor time of a run of each scenario."""
+    """Return the processor seconds per run of each scenario."""
     parts = [partial(engine.results, scenario, SEED, range(runs)) for scenario in scenarios]
     for part in parts:
-        part()  # what is compiled is not timed
+        part()  # compile before timing
     return [middle(times, "cpu") / runs for times in alternate(parts, rounds)]
 
 
 def bound(scenario: Scenario, runs: int, count: int, rounds: int) -> float:
-    """Seconds that a run takes at least: a turn of the agenda and two uniforms an event, nothing else."""
+    """Return a lower bound on the seconds per run: one queue operation and two uniform draws per event."""
     events = float(engine.results(scenario, SEED, range(runs))["events"].mean())
     heap = units.agenda(HEAP)
     parts = [partial(units.pairs_of_uniforms, count), partial(units.turns_of_agenda, heap, HEAP, count)]
@@ -66,7 +66,7 @@ def benchmark(
     rounds: int = ROUNDS,
     days: float | None = None,
 ) -> Figures:
-    """Measure, print and return.
+    """Estimate the time that each estimator needs, then print and return the figures.
 
     Parameters
     ----------
@@ -108,7 +108,6 @@ def benchmark(
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """The command."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.precision", description=__doc__)
     parser.add_argument("--pairs", type=int, default=PAIRS)
     parser.add_argument("--rounds", type=int, default=ROUNDS)

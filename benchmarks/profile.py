@@ -1,8 +1,7 @@
-"""Where the time of the compiled loop goes.
+"""Profile the compiled event loop.
 
-With Linux perf: samples of a process that simulates, told apart by the functions of the compiled
-library, whose addresses it writes where perf looks for them. What the compiler inlined counts for the
-function it is in. Without perf: what single parts cost, in compiled loops of their own.
+With Linux perf, this samples a simulating process by compiled function; inlined code counts towards its caller.
+It also times single operations in compiled loops, which needs no perf.
 """
 
 from __future__ import annotations
@@ -34,11 +33,11 @@ RUNS, COUNT, ROUNDS = 1500, 200_000, 5
 SEED = 1
 SHOWN = 30
 HEAP = 6
-"""Events of a usual day."""
+"""The number of events on a typical day."""
 
 
 def functions() -> list[tuple[int, str]]:
-    """Addresses and names of the functions of the compiled loop, in order."""
+    """Return the addresses and names of the compiled loop's functions, sorted by address."""
     found: list[tuple[int, str]] = []
     work: Any = loop.work
     for compiled in work.overloads.values():
@@ -52,7 +51,7 @@ def functions() -> list[tuple[int, str]]:
 
 
 def plain_name(mangled: str) -> str:
-    """Module and function of a name as Numba mangles it."""
+    """Extract ``module.function`` from a name that Numba has mangled."""
     rest, parts = mangled.removeprefix("_ZN"), []
     while match := re.match(r"\d+", rest):
         size, rest = int(match.group()), rest[match.end() :]
@@ -81,7 +80,7 @@ def child(runs: int) -> None:
 
 
 def by_perf(runs: int) -> dict[str, float]:
-    """Share of the samples by function; empty where perf cannot be used."""
+    """Return the share of perf's samples by function, or nothing if perf is unavailable."""
     perf = shutil.which("perf")
     if perf is None:
         return {}
@@ -102,7 +101,7 @@ def by_perf(runs: int) -> dict[str, float]:
 
 
 def shares(report: str) -> dict[str, float]:
-    """Shares by function from perf's report: of the compiled loop and the mathematics it calls."""
+    """Parse perf's report into shares by function, for the compiled loop and the maths library."""
     found: Counter[str] = Counter()
     for line in report.splitlines():
         fields = [field.strip() for field in line.split("|")]
@@ -115,7 +114,7 @@ def shares(report: str) -> dict[str, float]:
 
 
 def by_parts(count: int, rounds: int) -> dict[str, float]:
-    """Nanoseconds of single parts, in compiled loops of their own."""
+    """Return the nanoseconds that each basic operation takes in a compiled loop."""
     leaders = engine.packed(resolve()).leaders
     plans = np.zeros(1, PLAN)
     plans[0] = leaders["kinds"]["plan"][0, 0]
@@ -129,7 +128,7 @@ def by_parts(count: int, rounds: int) -> dict[str, float]:
         "ladder": lambda: units.ladders(plan, stages[0], stages[1], max(1, count // 100)),
     }
     for part in loops.values():
-        part()  # what is compiled is not timed
+        part()  # compile before timing
     took = alternate(list(loops.values()), rounds)
     sizes = [max(1, count // 100) if name == "ladder" else count for name in loops]
     return {
@@ -138,7 +137,7 @@ def by_parts(count: int, rounds: int) -> dict[str, float]:
 
 
 def benchmark(runs: int = RUNS, count: int = COUNT, rounds: int = ROUNDS, perf: bool = True) -> Figures:
-    """Measure, print and return.
+    """Profile the event loop, then print and return the figures.
 
     Parameters
     ----------
@@ -173,7 +172,6 @@ def benchmark(runs: int = RUNS, count: int = COUNT, rounds: int = ROUNDS, perf: 
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """The command."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.profile", description=__doc__)
     parser.add_argument("--runs", type=int, default=RUNS)
     parser.add_argument("--count", type=int, default=COUNT)

@@ -1,6 +1,6 @@
-"""Processor time of ``ceasefire findings --all`` here and in another checkout, estimated step by step, in turn.
+"""Estimate the processor time of ``ceasefire findings --all`` in this checkout and in another.
 
-A whole renewal takes too long to be repeated, so `benchmarks/renewal_steps.py` counts its runs and times samples.
+The command is too slow to repeat, so `benchmarks/renewal_steps.py` counts each step's runs and times a sample.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ SIDES = ("this", "other")
 
 
 def ask(process: subprocess.Popen[str], step: str) -> list[float]:
-    """Seconds and simulated years of a step."""
+    """Request the seconds and simulated years of one step from a checkout's process."""
     assert process.stdin and process.stdout
     print(step, file=process.stdin, flush=True)
     if not (line := process.stdout.readline()):
@@ -35,7 +35,7 @@ def ask(process: subprocess.Popen[str], step: str) -> list[float]:
 
 
 def benchmark(other: str, steps: Sequence[str] = (*RESULTS, *PACKAGE), signs: Path | None = None) -> Figures:
-    """Measure some steps, or all; print and return."""
+    """Estimate the cost of the chosen steps, then print and return the figures."""
     say_machine()
     found: Figures = {}
     cache, script = usual_cache(), ["-P", str(Path(__file__).with_name("renewal_steps.py"))]
@@ -64,7 +64,6 @@ def benchmark(other: str, steps: Sequence[str] = (*RESULTS, *PACKAGE), signs: Pa
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """The command."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.renewal", description=__doc__)
     parser.add_argument("other", help="the folder of another checkout, or a commit")
     parser.add_argument("--only", nargs="+", choices=(*RESULTS, *PACKAGE), default=(*RESULTS, *PACKAGE))

@@ -46,7 +46,7 @@ SAMPLE, YEARS = 40, 16
 SET_UP = 5
 """Years that take about as long as preparing a scenario; it only weighs the sample."""
 COURSES, WORTH_RUNS = 6, 4
-"""Courses of talks that are timed at each design point, and runs behind the worth of a package."""
+"""Negotiations timed at each design point, and runs per package value."""
 PLAN = load_plan()
 CALIBRATED = find_spec("experiments.parameter_sets") is not None
 """Whether ordinary runs draw parameter sets. Before they did, the posterior had simulations of its own."""
@@ -54,11 +54,11 @@ likely: Any = None if CALIBRATED else import_module("analysis.likely")
 THREE_ARMS = hasattr(likely, "three_arms")
 
 type Cost = tuple[float, float]
-"""Seconds, and years of cease-fire that are asked for."""
+"""Processor seconds and simulated years."""
 
 
 class Work(NamedTuple):
-    """Runs of a scenario, and how often it is prepared for them: once a round, or once a draw of the posterior."""
+    """A scenario, its number of runs, and the number of times that it must be set up."""
 
     scenario: Scenario
     runs: float
@@ -67,7 +67,7 @@ class Work(NamedTuple):
 
     @property
     def years(self) -> float:
-        """If none of the cease-fires ends early."""
+        """The simulated years if no cease-fire ends early."""
         return self.runs * float(self.scenario.values["scenario.days"]) / 365
 
 
@@ -79,7 +79,7 @@ def seconds(do: Callable[..., object], *arguments: Any) -> float:
 
 
 def sampled(todo: Iterable[Work]) -> Cost:
-    """The cost of some work, from a systematic sample in proportion to its size."""
+    """Estimate the cost of a list of jobs from a systematic sample weighted by their size."""
     begun, every = time.process_time(), [*todo]
     designing = time.process_time() - begun
     sizes = np.array([each.years + SET_UP * each.prepared for each in every])
@@ -115,7 +115,7 @@ def _seconds_per_run(scenario: Scenario, number: int, count: int) -> float:
 
 
 def commands() -> Cost:
-    """Starting a command and writing its tables and figures: one tiny sweep, times the number of commands."""
+    """Estimate the cost of starting commands and writing their outputs, from one tiny sweep."""
     before = os.times()
     with tempfile.TemporaryDirectory() as out:
         words = ["sweep", "paper/deadlines.toml", "--runs", "4", "--workers", "1", "--out", f"{out}/results"]
@@ -125,7 +125,7 @@ def commands() -> Cost:
 
 
 def studies() -> Cost:
-    """The studies of the paper."""
+    """Estimate the cost of the paper's studies."""
 
     def every() -> Iterator[Work]:
         for name, sweep in PLAN.studies.items():
@@ -140,7 +140,7 @@ def studies() -> Cost:
 
 
 def _without_partners(scenarios: Sequence[Scenario], runs: int) -> list[Work]:
-    """What a sweep simulates beside its design."""
+    """Return the Ukraine-alone runs that earlier versions simulated outside a sweep's design."""
     from experiments.scenario import without_partners
 
     most = import_module("analysis.effects.study_tables").MOST_RUNS
@@ -149,7 +149,7 @@ def _without_partners(scenarios: Sequence[Scenario], runs: int) -> list[Work]:
 
 
 def drivers() -> Cost:
-    """A thirty-second of the Sobol design."""
+    """Estimate the cost of the Sobol' study from 1/32 of its design."""
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder, "drivers.toml")
         file.write_text((SHIPPED / file.name).read_text("utf-8").replace("size = 128", "size = 4"), "utf-8")
@@ -162,7 +162,7 @@ def drivers() -> Cost:
 
 
 def sign_tests() -> Cost:
-    """With the pairs of a ``signs.csv``, whose rows stand in turn for those that it lacks; without one, all pairs."""
+    """Estimate the cost of the directional tests, with the sample sizes in ``signs.csv`` if it was given."""
     most = PLAN.other_results["signs"].runs
     table = pd.read_csv(sys.argv[1], keep_default_na=False).to_dict("records") if sys.argv[1:] else []
     rows, others = {(row["name"], row["violator"]): row for row in table}, cycle(table)
@@ -186,7 +186,7 @@ def sign_tests() -> Cost:
 
 
 def validation() -> Cost:
-    """A thirtieth of the runs at the default point, and two draws at a fifth of their size."""
+    """Estimate the cost of validation from 1/30 of its default runs and two reduced posterior draws."""
     runs, draws = PLAN.other_results["validation"].runs, sampling.draws()
 
     def default_point() -> None:
@@ -210,14 +210,14 @@ def validation() -> Cost:
 
 
 def commitment() -> Cost:
-    """Some courses of talks at every design point, and the worth of packages at the first trust, with no cache."""
+    """Estimate the cost of the negotiation study, including uncached package values at the initial trust."""
     source = PLAN.other_results["commitment"].command.split()[2]
     study, full = load_study(source), int(resolve_talks().values["worth.runs"])
     small = study.model_copy(update={"settings": {**study.settings, "worth.runs": WORTH_RUNS}})
     took, worth, table = [], list[Work](), PackageValues._at
 
     def not_counted(*arguments: Any) -> Any:
-        """A table of worth is made once a point, and not once in so many courses."""
+        """Exclude the table of package values from the timing, since a design point builds it only once."""
         took.append(-seconds(table, *arguments))
         return table(*arguments)
 
@@ -236,7 +236,7 @@ def commitment() -> Cost:
 
 
 def _drawn(scenarios: Iterable[Scenario], size: int) -> dict[str, Work]:
-    """The arms of some scenarios over draws of the posterior, each once."""
+    """Return the distinct arms that are simulated over posterior draws for some scenarios."""
     if THREE_ARMS:
         arms = {likely.arm_name(arm): arm for each in scenarios for arm in likely.three_arms(each)}
     else:
@@ -247,14 +247,14 @@ def _drawn(scenarios: Iterable[Scenario], size: int) -> dict[str, Work]:
 
 
 def draws() -> Cost:
-    """The precomputed draws of the posterior, where a checkout has them."""
+    """Estimate the cost of the precomputed posterior draws, if the checkout has them."""
     if CALIBRATED:
         return 0, 0
     return sampled(_drawn(likely.cases().values(), likely.DRAWS).values())
 
 
 def briefings() -> Cost:
-    """Their runs, without the search for loopholes."""
+    """Estimate the cost of the precomputed briefings, without the search for loopholes."""
 
     def every() -> Iterator[Work]:
         found = {}
@@ -275,7 +275,7 @@ def briefings() -> Cost:
 
 
 def page() -> Cost:
-    """The answers and pictures of the page, without the few cease-fires that it shows one by one."""
+    """Estimate the cost of the web app's precomputed answers, without its example runs."""
     if CALIBRATED:  # a tenth of the runs, whose years are not counted
         return 10 * seconds(answers.answers, answers.RUNS // 10), 0
     asked = [CeasefireRequest.parse(each).resolved for each in answers.questions().values()]
@@ -303,7 +303,7 @@ def page() -> Cost:
 
 
 def packages() -> Cost:
-    """The stored worth of packages, where a checkout has it."""
+    """Estimate the cost of the precomputed package values, if the checkout has them."""
     if not find_spec("experiments.talks.shipped"):
         return 0, 0
     from experiments.talks.shipped import TRUSTS

@@ -1,8 +1,7 @@
-"""How the compiled engine's time grows with the number of states and of sectors.
+"""Measure how the compiled engine's time grows with the number of states and sectors.
 
-The tables are made larger or smaller in a process of their own for each size: states are left out or
-copied, sectors are merged or split. The records have another shape then, so the loop is compiled anew
-(and kept: the second time it comes from the cache, which is said).
+Each size runs in a separate process with resized tables. This changes the record types, so the loop is recompiled
+unless it is cached; the output says which.
 """
 
 from __future__ import annotations
@@ -29,7 +28,7 @@ RUNS, ROUNDS = 200, 3
 
 
 def resized_states(count: int) -> tuple[State, ...]:
-    """The first of the coalition, copied where there are not so many, then the United States and Ukraine."""
+    """Return a table of `count` states, made by dropping or copying coalition members."""
     table = tables.states()
     coalition = [s for s in table if s.group == "coalition"]
     others = [s for s in table if s.group != "coalition"]
@@ -44,7 +43,7 @@ def resized_states(count: int) -> tuple[State, ...]:
 
 
 def resized_sectors(count: int) -> tuple[Sector, ...]:
-    """The line in that many sectors: neighbours merged, or each split into equal parts."""
+    """Return a table of `count` sectors, made by merging or splitting sectors."""
     table = tables.sectors()
     found: list[Sector] = []
     for number in range(count):
@@ -63,7 +62,7 @@ def resized_sectors(count: int) -> tuple[Sector, ...]:
 
 
 def one(what: str, count: int, runs: int, rounds: int, blocks: int) -> Figures:
-    """One size, in this process: the tables are replaced for good."""
+    """Time one size in this process. This replaces the tables permanently."""
     if what == "states":
         states = resized_states(count)
         tables.states = lambda: states  # type: ignore[assignment]
@@ -90,7 +89,7 @@ def one(what: str, count: int, runs: int, rounds: int, blocks: int) -> Figures:
 
 
 def apart(what: str, count: int, runs: int, rounds: int, blocks: int) -> Figures:
-    """One size in a process of its own."""
+    """Time one size in a separate process."""
     command = [sys.executable, "-m", "benchmarks.size", "--one", what, str(count)]
     command += ["--runs", str(runs), "--rounds", str(rounds), "--blocks", str(blocks)]
     done = subprocess.run(command, cwd=ROOT, check=True, capture_output=True, text=True)
@@ -123,7 +122,6 @@ def benchmark(
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """The command."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.size", description=__doc__)
     parser.add_argument("--states", type=int, nargs="*", default=STATES)
     parser.add_argument("--sectors", type=int, nargs="*", default=SECTORS)

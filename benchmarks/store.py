@@ -1,8 +1,7 @@
-"""What storing costs: a sweep with storage against the bare kernel, and the memory a sweep takes.
+"""Measure the overhead of storing runs, and the peak memory of a sweep.
 
-A sweep is timed at two sizes, so that starting (processes, libraries, what is loaded once) falls out of
-the difference; the kernel does as many of the same runs in as many warm processes. Memory is the most
-that was resident, of the process that leads a sweep and of the largest of those it started.
+A sweep is timed at two sizes, so that start-up time cancels in the difference. It is compared with the bare engine on
+the same runs and the same number of processes.
 """
 
 from __future__ import annotations
@@ -22,7 +21,7 @@ from pathlib import Path
 
 from analysis.conclusion import conclude
 from benchmarks.common import Figures, Took, finish, say_machine
-from benchmarks.workers import Crew, Piece, crew, halves
+from benchmarks.workers import Piece, WarmPool, halves, warm_pool
 from environment.compiler.kernel import ROOT
 from experiments.scenario import Scenario
 from experiments.study import Study, parse_study
@@ -37,7 +36,7 @@ LOOK_SECONDS = 0.1
 
 
 def study(runs: int, days: float | None = None) -> Study:
-    """A small study whose scenarios all cost about as much; `runs` of each."""
+    """Return a small study whose scenarios take about equally long, with `runs` runs each."""
     raw = {
         "name": "storage",
         "title": "What storing costs",
@@ -52,7 +51,7 @@ def study(runs: int, days: float | None = None) -> Study:
 
 
 def spent() -> float:
-    """Processor seconds of this process and of all that descend from it, the ended ones too (Linux)."""
+    """Return the processor seconds of this process and its descendants, including finished ones (Linux)."""
     ticks = 0
     for pid in family(os.getpid()):
         with suppress(OSError):
@@ -62,14 +61,14 @@ def spent() -> float:
 
 
 def taken(part: Callable[[], object]) -> Took:
-    """How long a part takes, by the wall clock and by the processor time of all processes."""
+    """Call a function and return its wall-clock time and the processor time of all processes."""
     wall, cpu = time.perf_counter(), spent()
     part()
     return Took(time.perf_counter() - wall, spent() - cpu)
 
 
 def sweep(runs: int, folder: Path, workers: int, days: float | None, whole: bool = False) -> None:
-    """A sweep through the public entrance; `whole` with its effects and figures."""
+    """Run a sweep; if `whole` is true, also write its tables and figures."""
     last = _conclude if whole else None
     run_sweep(study(runs, days), folder, workers=workers, progress=False, simulate="compiled", finish=last)
 
@@ -78,18 +77,18 @@ def _conclude(folder: Path) -> None:
     conclude(folder)
 
 
-def kernel(workers: Crew, groups: int, runs: int, count: int) -> None:
-    """The bare kernel does the same runs on as many processes."""
+def kernel(workers: WarmPool, groups: int, runs: int, count: int) -> None:
+    """Simulate a sweep's runs on `count` processes without storing them."""
     work: list[Piece] = [(place, 0, runs) for place in range(groups)]
     workers.run([work] if count == 1 else halves(work))
 
 
 def share(small: int, large: int, rounds: int, workers: int = WORKERS, days: float | None = None) -> Figures:
-    """Runs a second of a sweep as a share of the kernel's, and the seconds that starting takes."""
+    """Return a sweep's throughput relative to the bare engine, and its start-up time."""
     scenarios: list[Scenario] = [group.scenario for group in design_of(study(large, days)).groups]
     groups = len(scenarios)
     found: list[Figures] = []
-    with crew(workers, scenarios, SEED) as warm, tempfile.TemporaryDirectory() as rooms:
+    with warm_pool(workers, scenarios, SEED) as warm, tempfile.TemporaryDirectory() as rooms:
         sweep(2, Path(rooms) / "first", workers, days)
         for number in range(rounds):
             parts = {
@@ -117,7 +116,7 @@ def share(small: int, large: int, rounds: int, workers: int = WORKERS, days: flo
 
 
 def _round(took: dict[str, Took], small: int, large: int, groups: int) -> Figures:
-    """What one round says: the cost of a run is what the larger sweep takes beyond the smaller."""
+    """Derive the cost per run and the start-up time from the timings of a small and a large sweep."""
     first, whole, bare = took["small"], took["large"], took["kernel"]
     each = max((whole.wall - first.wall) / (large - small), 1e-9)
     each_cpu = max((whole.cpu - first.cpu) / (large - small), 1e-9)
@@ -132,7 +131,7 @@ def _round(took: dict[str, Took], small: int, large: int, groups: int) -> Figure
 
 
 def peaks(runs: int, workers: int = WORKERS, days: float | None = None) -> Figures:
-    """Most resident memory of a sweep of so many runs in all, in MB, seen from outside (Linux)."""
+    """Return the peak resident memory in MB of a sweep with `runs` runs in total (Linux)."""
     with tempfile.TemporaryDirectory() as room:
         command = [sys.executable, "-m", "benchmarks.store", "--sweep", str(max(1, runs // GROUPS))]
         command += [str(Path(room) / "folder"), "--workers", str(workers)]
@@ -158,7 +157,7 @@ def peaks(runs: int, workers: int = WORKERS, days: float | None = None) -> Figur
 
 
 def family(first: int) -> list[int]:
-    """A process and all that descend from it; itself alone where that cannot be seen."""
+    """Return the ids of a process and its descendants, as far as the system reports them."""
     parents: dict[int, int] = {}
     for status in Path("/proc").glob("[0-9]*/stat"):
         try:
@@ -173,7 +172,7 @@ def family(first: int) -> list[int]:
 
 
 def peak_of(pid: int) -> int:
-    """Most that has been resident of a process, in kB; 0 where that cannot be seen."""
+    """Return the peak resident memory of a process in kB, or 0 if it is unknown."""
     try:
         found = re.search(r"^VmHWM:\s+(\d+) kB", Path(f"/proc/{pid}/status").read_text(), re.MULTILINE)
     except OSError:
@@ -189,7 +188,7 @@ def benchmark(
     workers: int = WORKERS,
     days: float | None = None,
 ) -> Figures:
-    """Measure, print and return.
+    """Measure storage overhead and memory, then print and return the figures.
 
     Parameters
     ----------
@@ -225,7 +224,6 @@ def benchmark(
 
 
 def main(arguments: Sequence[str] | None = None) -> None:
-    """The command."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.store", description=__doc__)
     parser.add_argument("--small", type=int, default=SMALL)
     parser.add_argument("--large", type=int, default=LARGE)

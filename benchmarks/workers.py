@@ -1,4 +1,4 @@
-"""Warm worker processes that simulate when told: what two cores are measured with."""
+"""A pool of processes with the engine loaded, for measuring parallel speed without start-up time."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from experiments.scenario import Scenario
 WARM = 3
 
 type Piece = tuple[int, int, int]
-"""Which scenario, first replication, number of runs."""
+"""The index of a scenario, the first replication and the number of runs."""
 
 
-class Crew:
+class WarmPool:
     """Worker processes, each with the compiled engine loaded and run."""
 
     def __init__(self, pipes: Sequence[Connection]) -> None:
@@ -33,7 +33,7 @@ class Crew:
 
 
 @contextmanager
-def crew(size: int, scenarios: Sequence[Scenario], seed: int) -> Iterator[Crew]:
+def warm_pool(size: int, scenarios: Sequence[Scenario], seed: int) -> Iterator[WarmPool]:
     """Start workers and wait until each has simulated something of every scenario."""
     context = multiprocessing.get_context("spawn")
     pipes: list[Connection] = []
@@ -50,7 +50,7 @@ def crew(size: int, scenarios: Sequence[Scenario], seed: int) -> Iterator[Crew]:
             processes.append(process)
         for pipe in pipes:
             pipe.recv()
-        yield Crew(pipes)
+        yield WarmPool(pipes)
     finally:
         for pipe in pipes:
             pipe.close()
@@ -59,7 +59,7 @@ def crew(size: int, scenarios: Sequence[Scenario], seed: int) -> Iterator[Crew]:
 
 
 def serve(pipe: Connection, scenarios: Sequence[Scenario], seed: int) -> None:
-    """What a worker does: warm up, then simulate what comes until the pipe closes."""
+    """Load the engine in a worker, then simulate each request until the pipe closes."""
     for scenario in scenarios:
         engine.results(scenario, seed, range(WARM))
     with suppress(EOFError, OSError):  # nobody listens any more
@@ -73,7 +73,7 @@ def serve(pipe: Connection, scenarios: Sequence[Scenario], seed: int) -> None:
 
 
 def halves(pieces: Sequence[Piece]) -> list[list[Piece]]:
-    """Work in two equal parts: the first half of every piece, and the second."""
+    """Split every piece of work in half, and return the two lists of halves."""
     return [
         [(place, first, count // 2) for place, first, count in pieces],
         [(place, first + count // 2, count - count // 2) for place, first, count in pieces],

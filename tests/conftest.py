@@ -1,4 +1,4 @@
-"""What holds for all tests, and a browser for those of the page."""
+"""Settings and fixtures shared by all tests."""
 
 from __future__ import annotations
 
@@ -108,13 +108,13 @@ def pytest_runtest_call() -> Generator[None]:
 
 
 def pytest_collection_finish() -> None:
-    """Spare the garbage collector the libraries and the collected tests, which stay to the end."""
+    """Exempt libraries and collected tests from garbage collection, since they live until the end."""
     gc.freeze()
     gc.set_threshold(20_000, 20, 20)
 
 
 def pytest_sessionfinish() -> None:
-    """DuckDB would report frozen objects as leaks."""
+    """Unfreeze all objects, which DuckDB would otherwise report as leaks."""
     gc.unfreeze()
 
 
@@ -139,7 +139,7 @@ def _workers_start_ready() -> None:
 
 @pytest.fixture(scope="session", autouse=True)
 def _no_waiting_for_the_disk() -> Iterator[None]:
-    """Only a power cut shows what was not flushed; `test_faults.py` checks the order of the calls instead."""
+    """Disable fsync, which matters only in a power cut; `test_storage_faults.py` checks the order of its calls."""
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(os, "fsync", lambda handle: None)
         yield
@@ -156,7 +156,7 @@ def env(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
 
 @pytest.fixture
 def unrendered() -> Iterator[None]:
-    """Figures are composed and their files left empty, for a test that reads none: rendering takes seconds."""
+    """Build figures but leave their files empty, which saves seconds in a test that reads none."""
     from tests.support.stored_sweeps import rendering_nothing
 
     with rendering_nothing():
@@ -165,7 +165,7 @@ def unrendered() -> Iterator[None]:
 
 @pytest.fixture
 def svg_only(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Figures are rendered as SVG and their other files left empty, for a test that reads one format."""
+    """Render figures only as SVG and leave the other formats empty."""
     from matplotlib.figure import Figure
 
     save = Figure.savefig
@@ -179,15 +179,7 @@ def svg_only(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @dataclass
 class Watched:
-    """What a browser did that it should not do.
-
-    Parameters
-    ----------
-    errors
-        Errors of its console and of the page's scripts.
-    requests
-        Addresses it asked for.
-    """
+    """The console errors, script errors and requested URLs of a browser."""
 
     errors: list[str] = field(default_factory=list)
     requests: list[str] = field(default_factory=list)
@@ -200,7 +192,7 @@ class Watched:
         context.on("page", lambda page: page.on("websocket", lambda link: self.requests.append(link.url)))
 
     def elsewhere(self) -> list[str]:
-        """The addresses that were not of this machine; what a page makes itself (data, blob) asks nobody."""
+        """Return the requested URLs that point to another machine."""
         parts = [(url, urlsplit(url)) for url in self.requests]
         asked = [(url, part) for url, part in parts if part.scheme not in ("data", "blob", "about")]
         return [url for url, part in asked if part.hostname != THIS_MACHINE]
@@ -213,7 +205,7 @@ class Watched:
 
 @pytest.fixture(scope="session")
 def stored_sweep(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The results folder of a small study of reliability; beside it lie the study's file and `printed.txt`."""
+    """The results folder of a small reliability study. Its parent has the study file and `printed.txt`."""
     from tests.support.stored_sweeps import build_once, sweep_little
 
     return build_once(tmp_path_factory, "little", sweep_little) / "results"
@@ -221,7 +213,7 @@ def stored_sweep(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="session")
 def reported(stored_sweep: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The same results folder with its report."""
+    """A copy of `stored_sweep` that contains a report."""
     from analysis.documents.report.report_files import write_report
     from tests.support.stored_sweeps import build_once
 
@@ -241,7 +233,7 @@ def stored_grid(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture(scope="session")
 def served(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
-    """The page's server in a process of its own, with a results folder of its own."""
+    """The web app's server, in a separate process with its own results folder."""
     from experiments.running.warmup import warm
     from tests.support.page_server import running
 
@@ -252,7 +244,7 @@ def served(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Served]:
 
 @pytest.fixture(scope="session")
 def browser() -> Iterator[Browser]:
-    """A real browser without a window; without one, tests skip, and fail in CI."""
+    """A headless browser. If none is installed, tests are skipped locally and fail in CI."""
     from tests.support.browsers import NoBrowser, launched
 
     try:
@@ -264,13 +256,13 @@ def browser() -> Iterator[Browser]:
 
 @pytest.fixture
 def watched() -> Watched:
-    """What the browser of a test did; a test that provokes errors takes them out of it."""
+    """The errors and requests of a test's browser. A test that provokes errors must remove them."""
     return Watched()
 
 
 @pytest.fixture
 def context(browser: Browser, watched: Watched) -> Iterator[BrowserContext]:
-    """A browser's profile of its own; the test fails at any console error or request off this machine."""
+    """A fresh browser profile. The test fails on any console error or request to another machine."""
     found: Any = browser.new_context()
     watched.watch(found)
     yield found

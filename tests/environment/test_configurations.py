@@ -36,10 +36,16 @@ def test_every_bound_default_and_choice_of_every_key_occurs(drawn):
 
 
 def test_every_shipped_framework_scenario_and_kind_of_setting_occurs(drawn):
-    assert {c.framework for c in drawn if c.law is None} == set(frameworks.shipped()) - {"ukraine-acts"}
+    assert {c.framework for c in drawn if c.clauses is None} == set(frameworks.shipped()) - {"ukraine-acts"}
     assert {c.scenario for c in drawn} == set(shipped())
     assert {name for c in drawn for name in c.profiles} == set(PROFILES)
-    assert {sum(f"tier_{k}.trigger" in (c.law or {}) for k in range(1, 5)) for c in drawn} == {0, 1, 2, 3, 4}
+    assert {sum(f"tier_{k}.trigger" in (c.clauses or {}) for k in range(1, 5)) for c in drawn} == {
+        0,
+        1,
+        2,
+        3,
+        4,
+    }
     changed = [len(c.settings) for c in drawn]
     assert min(changed) < 12 and max(changed) > 160
 

@@ -1,7 +1,7 @@
-"""Proof of agreement: the same configurations, the same bytes, whoever answers the loop's questions.
+"""Check that the Mesa engine and the compiled engine write identical event logs for random configurations.
 
-``python -m tests.support.agreement --first 0 --count 100000 --workers 2`` compares runs in which Mesa's agents decide with runs
-in which the compiled rules do, and exits with 1 at a difference; ``--show N`` shows where configuration N diverges.
+``python -m tests.support.agreement --first 0 --count 100000 --workers 2`` exits with 1 if any log differs, and
+``--show N`` shows where configuration N diverges.
 """
 
 from __future__ import annotations
@@ -31,13 +31,13 @@ type Told = tuple[Sequence[Row], Mapping[str, Any]]
 LIMIT = 120
 """Seconds after which a run counts as endless."""
 ENOUGH = 2000
-"""Configurations in which everything must happen."""
+"""The number of configurations within which every event type and ending must occur."""
 CHUNK = 200
 """Configurations that a worker takes at a time."""
 
 
 class Difference(NamedTuple):
-    """Where the logs of one configuration part."""
+    """The first line at which the two engines' logs of a configuration differ."""
 
     number: int
     line: int  # from 1
@@ -52,7 +52,7 @@ class Difference(NamedTuple):
 
 
 class Report(NamedTuple):
-    """What came of a batch of configurations."""
+    """The result of comparing a batch of configurations."""
 
     differences: list[Difference]
     rejected: list[int]
@@ -60,44 +60,41 @@ class Report(NamedTuple):
     seen: frozenset[str]  # events and endings
 
 
-# -- the engines -----------------------------------------------------------------------------------
-
-
 def mesa_told(given: Configuration) -> Told:
-    """Rows and outcomes of the Mesa engine."""
+    """Run a configuration with the Mesa engine and return its log rows and outcomes."""
     model = compose(scenario_of(given), given.seed, given.replication)
     outcomes = model.run()
     return model.log, outcomes
 
 
 def compiled_told(given: Configuration) -> Told:
-    """Rows and outcomes of the compiled engine."""
+    """Run a configuration with the compiled engine and return its log rows and outcomes."""
     from experiments import compiled as engine
 
     return engine.run(scenario_of(given), given.seed, given.replication)
 
 
 def as_bytes(told: Told) -> bytes:
-    """The event log, then the outcomes in full precision, then a digest of the numbers that the log rounds."""
+    """Serialise a run: its event log, its exact outcomes and a digest of the numbers that the log rounds."""
     rows = [row if isinstance(row, Row) else Row._make(row) for row in told[0]]
-    numbers = np.array([row[10:] for row in rows], dtype=np.float64) + 0.0  # no minus nought
+    numbers = np.array([row[10:] for row in rows], dtype=np.float64) + 0.0  # turns -0.0 into 0.0
     rest = [json.dumps(dict(told[1])), hashlib.sha256(numbers.tobytes()).hexdigest()]
     return "\n".join([*lines(rows), *rest]).encode()
 
 
 def run_mesa(given: Configuration) -> bytes:
-    """The Mesa engine's account of a configuration."""
+    """Run a configuration with the Mesa engine and serialise it as text."""
     return as_bytes(mesa_told(given))
 
 
 def run_compiled(given: Configuration) -> bytes:
-    """The compiled engine's account of a configuration."""
+    """Run a configuration with the compiled engine and serialise it as text."""
     return as_bytes(compiled_told(given))
 
 
 def as_numbers(told: Told) -> bytes:
-    """The same account before the writer of the log: equal numbers make equal text, and take half the time."""
-    numbers = np.array([tuple(row) for row in told[0]], dtype=np.float64) + 0.0  # no minus nought
+    """Serialise a run as a digest of its numeric rows, which is twice as fast as formatting its log."""
+    numbers = np.array([tuple(row) for row in told[0]], dtype=np.float64) + 0.0  # turns -0.0 into 0.0
     happened = " ".join(sorted({f'"event": "{Event(int(code)).name.lower()}"' for code in numbers[:, 1]}))
     ending = f'"ending": "{ENDINGS[int(numbers[-1, 10])]}"'
     return "\n".join(
@@ -106,20 +103,17 @@ def as_numbers(told: Told) -> bytes:
 
 
 def numbers_of_mesa(given: Configuration) -> bytes:
-    """The Mesa engine's account of a configuration in numbers."""
+    """Run a configuration with the Mesa engine and serialise it with `as_numbers`."""
     return as_numbers(mesa_told(given))
 
 
 def numbers_of_compiled(given: Configuration) -> bytes:
-    """The compiled engine's account of a configuration in numbers."""
+    """Run a configuration with the compiled engine and serialise it with `as_numbers`."""
     return as_numbers(compiled_told(given))
 
 
-# -- the comparison --------------------------------------------------------------------------------
-
-
 def difference(number: int, mesa: bytes, compiled: bytes) -> Difference | None:
-    """The first line in which two accounts differ, or None."""
+    """Return the first difference between two serialised runs, or None."""
     if mesa == compiled:
         return None
     ours, theirs = mesa.decode().split("\n"), compiled.decode().split("\n")
@@ -135,7 +129,7 @@ def compare(
     compiled: Engine = run_compiled,
     seen: set[str] | None = None,
 ) -> list[Difference]:
-    """Every configuration in which two engines differ; what happened is added to `seen`."""
+    """Return the differences between two engines, and add the events that occurred to `seen`."""
     return checked(numbers, mesa, compiled, set() if seen is None else seen).differences
 
 
@@ -165,7 +159,7 @@ _WARM: set[Engine] = set()
 
 
 def warm(engine: Engine) -> None:
-    """Let an engine compile what it compiles before anything is timed; what it raises, it will raise again."""
+    """Run an engine once, ignoring errors, so that compiling does not count towards the time limit."""
     if engine not in _WARM:
         with suppress(Exception):
             engine(configuration(0))
@@ -173,7 +167,7 @@ def warm(engine: Engine) -> None:
 
 
 def guarded(engine: Engine, given: Configuration) -> bytes:
-    """What an engine gives; where it raises, what it raises (an endless run raises TimeoutError)."""
+    """Return an engine's serialised run, or the text of the error that it raised."""
     try:
         with limited():
             return engine(given)
@@ -185,7 +179,7 @@ def guarded(engine: Engine, given: Configuration) -> bytes:
 
 @contextmanager
 def limited() -> Iterator[None]:
-    """Stop what takes too long, where the system can (not inside compiled code)."""
+    """Raise TimeoutError after `LIMIT` seconds, if the system supports alarms. Compiled code is not interrupted."""
     if not hasattr(signal, "SIGALRM"):
         yield
         return
@@ -202,21 +196,16 @@ def limited() -> Iterator[None]:
         signal.signal(signal.SIGALRM, before)
 
 
-# -- coverage --------------------------------------------------------------------------------------
-
 OF_A_CEASEFIRE = [e for e in Event if e.name.lower() not in TALKS_DESCRIPTIONS]
 WORDS = {f"event {e.name.lower()}": f'"event": "{e.name.lower()}"'.encode() for e in OF_A_CEASEFIRE} | {
     f"ending {name}": f'"ending": "{name}"'.encode() for name in ENDINGS
 }
 WANTED = frozenset(WORDS)
-"""What must happen at least once in the configurations of the test; each class of events leaves one of these."""
+"""The event types and endings that must each occur in at least one configuration."""
 
 
 def _mark(account: bytes, seen: set[str]) -> None:
     seen.update([what for what, word in WORDS.items() if what not in seen and word in account])
-
-
-# -- the command line ------------------------------------------------------------------------------
 
 
 PAIRS: dict[str, tuple[Engine, Engine]] = {
@@ -224,7 +213,7 @@ PAIRS: dict[str, tuple[Engine, Engine]] = {
     "numbers": (numbers_of_mesa, numbers_of_compiled),
     "alone": (run_mesa, run_mesa),
 }
-"""What is compared: logs as text, logs as the numbers that the one writer makes text of, or Mesa with itself."""
+"""The available comparisons: logs as text, logs as numbers, or the Mesa engine with itself."""
 
 
 def _chunk(task: tuple[range, str]) -> tuple[int, Report]:
@@ -247,7 +236,7 @@ def _show(number: int) -> None:
 
 
 def drive(first: int, count: int, workers: int, what: str) -> bool:
-    """Compare many configurations with progress; whether all agree."""
+    """Compare many configurations, print the progress, and return whether all agree."""
     start, done, seen, totals = time.monotonic(), 0, set[str](), Report([], [], [], frozenset())
     tasks = [(range(n, min(n + CHUNK, first + count)), what) for n in range(first, first + count, CHUNK)]
     with multiprocessing.get_context("spawn").Pool(workers) as pool:
@@ -271,7 +260,6 @@ def drive(first: int, count: int, workers: int, what: str) -> bool:
 
 
 def main() -> None:
-    """The command line."""
     parser = argparse.ArgumentParser(description="Compare the Mesa engine with the compiled one.")
     parser.add_argument("--first", type=int, default=0)
     parser.add_argument("--count", type=int, default=2000)

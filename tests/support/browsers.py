@@ -1,4 +1,4 @@
-"""The real browser of the page's tests: which one, and how it is started."""
+"""Find and start the browser for the web app's tests."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ class NoBrowser(Exception):
 
 @contextmanager
 def launched() -> Iterator[Browser]:
-    """A browser without a window.
+    """Start a headless browser.
 
     Raises
     ------
@@ -59,7 +59,7 @@ def launched() -> Iterator[Browser]:
 
 @contextmanager
 def hosted(folder: Path) -> Iterator[str]:
-    """A plain web host for a folder, on a port of its own; its address."""
+    """Serve a folder as static files on a free port, and yield its URL."""
     with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=folder)) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         try:

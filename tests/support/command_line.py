@@ -1,4 +1,4 @@
-"""The command line as tests use it: in this process, or in one of its own where that is the point."""
+"""Run Ceasefire's commands from tests, in this process or in a separate one."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def in_a_process(*words: str, cwd: Path = ROOT) -> subprocess.CompletedProcess[s
 
 
 def printed(*words: str, cwd: Path | None = None) -> str:
-    """The standard output of a command that must succeed."""
+    """Run a command that must succeed and return its standard output."""
     done = ceasefire(*words, cwd=cwd)
     assert done.exit_code == 0, done.output
     return done.stdout
@@ -52,7 +52,7 @@ def python(
 
 
 def table_in(text: str, first_heading: str) -> dict[str, dict[str, str]]:
-    """A printed table with headings of two lines: by the first cell of each row, its cells by their headings."""
+    """Parse a printed table with two header lines into ``{first cell: {heading: cell}}``."""
     block = next(block for block in text.split("\n\n") if re.match(rf"{first_heading}  ", block))
     lines = block.splitlines()
     starts = [found.start() for found in re.finditer(r"(?:^|(?<=  ))\S", lines[0])]

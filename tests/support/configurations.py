@@ -1,4 +1,4 @@
-"""Drawn configurations over the whole schema of a scenario: number N is the same everywhere, for ever.
+"""Random configurations that cover the whole scenario schema. Configuration N is the same on every machine.
 
 Four configurations in a row share one scenario (resolving one and computing R_k costs as much as a short run)
 and differ in seed and replication. ``python -m tests.support.configurations N`` writes out how to run number N.
@@ -22,7 +22,7 @@ from experiments import scenario as scenarios
 from experiments.scenario import Scenario, resolve
 from experiments.toml_text import _key, toml_value
 from tests.support.dice import Dice
-from tests.support.drawn_frameworks import Law, bounds, changed, generated, patches, text
+from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, patches, text
 
 MEMBERS = 4
 """Configurations that share a scenario."""
@@ -102,23 +102,23 @@ PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
         for side in ("", "against_ukraine.") for kind in ("kept", "failed") for k in range(1, 5)
     }),
 }  # fmt: skip
-"""Settings that make something happen: a chance, and by key the values to pick from."""
+"""Groups of settings that provoke rare events: each has a probability and candidate values by key."""
 FLEETING: dict[str, Any] = {
     "script.level": 5, "script.window_hours": 1.0, "halting.by_ukraine": 0.0, "endings.collapse_hours": 1.0,
     "halting.protected_hours": 0.0, "rules.russia": "persist",
 }  # fmt: skip
-"""With these a horizon of fifty years costs nothing: the cease-fire collapses in its second hour."""
+"""Settings that end the cease-fire in its second hour, which makes a 50-year horizon cheap to test."""
 
 FRAMEWORKS = tuple(name for name in frameworks.shipped() if name != "ukraine-acts")
-"""Those that are changed at random; `ukraine-acts` is the first tier of the plan, which generated ones cover."""
+"""The built-in frameworks that are varied at random. Generated frameworks already cover `ukraine-acts`."""
 
 
 class Configuration(NamedTuple):
-    """One run in full: a scenario and its address."""
+    """Everything that identifies one run: a scenario, a seed and a replication."""
 
     number: int
     framework: str  # a shipped name, or the name of a drawn one
-    law: Law | None  # the values of a drawn framework
+    clauses: Clauses | None  # the values of a drawn framework
     scenario: str
     settings: Mapping[str, Any]
     days: float
@@ -129,7 +129,7 @@ class Configuration(NamedTuple):
 
 class _Group(NamedTuple):
     framework: str
-    law: Law | None
+    clauses: Clauses | None
     scenario: str
     settings: Mapping[str, Any]
     days: float
@@ -137,7 +137,7 @@ class _Group(NamedTuple):
 
 
 def configuration(number: int) -> Configuration:
-    """Configuration `number`, 0 and up."""
+    """Return the random configuration with a given number, counted from 0."""
     group = _group(number // MEMBERS)
     dice = Dice(SINGLES, number)
     seed = dice.pick([0, 1, dice.whole(0, 2**32), dice.whole(0, 2**64 - 1), 2**64 - 1])
@@ -161,8 +161,8 @@ def _group(index: int) -> _Group:
     if days == schema()["scenario.days"].max and not dice.chance(0.0005):
         settings |= FLEETING
     scenario = dice.pick(["baseline", "baseline", "baseline", "certain", "minsk", "reduced"])
-    framework, law = _framework(dice, index, settings, share)
-    return _Group(framework, law, scenario, settings | _what_ifs(index, days), days, profiles)
+    framework, clauses = _framework(dice, index, settings, share)
+    return _Group(framework, clauses, scenario, settings | _what_ifs(index, days), days, profiles)
 
 
 def _what_ifs(index: int, days: float) -> dict[str, Any]:
@@ -194,7 +194,7 @@ def _setting(dice: Dice, spec: Spec) -> Any:
 
 
 def _days(dice: Dice, index: int) -> float:
-    """A horizon: mostly days and weeks, whole or not, some of a year, a few of several years or of fifty."""
+    """Draw a horizon in days: usually days or weeks, and occasionally one or more years."""
     u = dice.share()
     if u < 0.015:
         return dice.pick([1.0, schema()["scenario.days"].max])
@@ -206,19 +206,19 @@ def _days(dice: Dice, index: int) -> float:
     return dice.pick([days, float(max(1, round(days))), round(days * 24.0) / 24.0])
 
 
-def _framework(dice: Dice, index: int, settings: dict[str, Any], share: float) -> tuple[str, Law | None]:
-    """A shipped framework, patched by entries of the settings, or a drawn one; both hold to the settings."""
-    wanted = {k.removeprefix("framework."): settings.pop(k) for k in list(settings) if k in _LAW_KEYS}
+def _framework(dice: Dice, index: int, settings: dict[str, Any], share: float) -> tuple[str, Clauses | None]:
+    """Draw a built-in framework with changed values, or a new one, consistent with `settings`."""
+    wanted = {k.removeprefix("framework."): settings.pop(k) for k in list(settings) if k in _CLAUSE_KEYS}
     if dice.chance(0.5):
-        law = generated(dice, max(share, 0.15))
-        return f"drawn-{index}", law | wanted
+        clauses = generated(dice, max(share, 0.15))
+        return f"drawn-{index}", clauses | wanted
     name = dice.pick(FRAMEWORKS)
-    law = changed(dice, name, share)
-    settings |= patches(law | wanted, name)
+    clauses = changed(dice, name, share)
+    settings |= patches(clauses | wanted, name)
     return name, None
 
 
-_LAW_KEYS = {f"framework.{key}" for key in frameworks.schema()}
+_CLAUSE_KEYS = {f"framework.{key}" for key in frameworks.schema()}
 
 
 @cache
@@ -227,7 +227,7 @@ def _folder() -> tempfile.TemporaryDirectory[str]:
 
 
 def scenario_of(given: Configuration) -> Scenario:
-    """The scenario of a configuration, resolved as ``ceasefire run`` does; the last few are remembered.
+    """Resolve the scenario of a configuration as ``ceasefire run`` does.
 
     Raises
     ------
@@ -240,21 +240,21 @@ def scenario_of(given: Configuration) -> Scenario:
 @lru_cache(maxsize=2)
 def _resolved(index: int) -> Scenario:
     group = _group(index)
-    if group.law is None:
+    if group.clauses is None:
         return resolve(group.framework, group.scenario, group.settings, group.days)
     path = Path(_folder().name) / "framework.toml"
-    path.write_text(text(group.law, group.framework), encoding="utf-8")
+    path.write_text(text(group.clauses, group.framework), encoding="utf-8")
     return resolve(str(path), group.scenario, group.settings, group.days)
 
 
 def chosen_values(given: Configuration) -> dict[str, Any]:
-    """Every value that a configuration sets by dotted key, those of its framework with ``framework.`` before."""
-    law = {f"framework.{k}": v for k, v in (given.law or {}).items()}
-    return dict(given.settings) | law | {"scenario.days": given.days}
+    """Return every value that a configuration sets, by dotted key."""
+    clauses = {f"framework.{k}": v for k, v in (given.clauses or {}).items()}
+    return dict(given.settings) | clauses | {"scenario.days": given.days}
 
 
 def wanted_values() -> Iterable[tuple[str, Any]]:
-    """Every key with each value that must occur: both bounds and the default, or every choice."""
+    """Yield the key-value pairs that the configurations must cover: bounds, defaults and all choices."""
     for key, spec in schema().items():
         for value in spec.choices or (spec.min, spec.max, spec.value):
             yield key, value
@@ -266,12 +266,12 @@ def wanted_values() -> Iterable[tuple[str, Any]]:
 
 
 def replay(number: int, folder: Path) -> str:
-    """Write the files of a configuration into a folder; the ``ceasefire run`` that is the same run."""
+    """Write a configuration's files into a folder, and return the command that runs it."""
     given = configuration(number)
     framework = given.framework
-    if given.law is not None:
+    if given.clauses is not None:
         path = folder / f"{framework}.toml"
-        path.write_text(text(given.law, framework), encoding="utf-8")
+        path.write_text(text(given.clauses, framework), encoding="utf-8")
         framework = str(path)
     base = scenarios.read_patch(given.scenario)[1]
     lines = [f'name = "drawn-{number}"', "[set]"]
@@ -286,7 +286,7 @@ def replay(number: int, folder: Path) -> str:
 
 
 def main() -> None:
-    """Write out how to run the configurations whose numbers are given."""
+    """Print the commands that run the configurations named on the command line."""
     folder = Path(tempfile.mkdtemp(prefix="ceasefire-replay-"))
     for number in sys.argv[1:]:
         print(replay(int(number), folder))

@@ -22,7 +22,7 @@ QUIET = {
 
 
 def spawn(words: Sequence[str], env: dict[str, str], log: Path, **options: Any) -> subprocess.Popen[bytes]:
-    """Start a program in a session of its own, its words to a file."""
+    """Start a program in a new session and append its output to a log file."""
     with log.open("ab") as file:
         return subprocess.Popen(
             list(words), env=env | QUIET, stdout=file, stderr=file, start_new_session=True, **options
@@ -37,7 +37,7 @@ def kill(process: subprocess.Popen[bytes]) -> None:
 
 
 class Cluster:
-    """A scheduler without workers, and those that are started.
+    """A local Dask scheduler to which tests can add workers.
 
     Parameters
     ----------
@@ -66,7 +66,7 @@ class Cluster:
     def hire(
         self, *words: str, before: Sequence[str] = (), path: str | None = None, nanny: bool = False
     ) -> subprocess.Popen[bytes]:
-        """Start a worker; `before` are words before the program's, `path` is another one for its code."""
+        """Start a worker. `before` is a command prefix, and `path` replaces its PYTHONPATH."""
         env = self.env if path is None else self.env | {"PYTHONPATH": path}
         command = [
             *before,
@@ -96,7 +96,7 @@ class Cluster:
 
 @contextmanager
 def cluster(room: Path, env: dict[str, str], workers: int = 0) -> Iterator[Cluster]:
-    """A cluster with some workers, killed at the end."""
+    """Start a cluster with some workers, and kill it on exit."""
     found = Cluster(room, env)
     try:
         for _ in range(workers):

@@ -1,4 +1,4 @@
-"""Dice for drawn configurations: a stream of draws that depends on its address alone."""
+"""Seeded random numbers for generating test configurations."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ import numpy as np
 
 SALT = 20_261_122
 TINY = 1e-6
-"""What stands for a lower bound that is itself excluded."""
+"""The value used in place of an exclusive lower bound of zero."""
 LOWER, UPPER, DEFAULT, EVIDENCE, ROUND = 0.15, 0.15, 0.08, 0.24, 0.16
-"""Chances of a number's bounds, its default, a value of its evidence range and a round one; else interior."""
+"""Probabilities of drawing each bound, the default, a value in the evidence range, and a round number."""
 ROUNDS = (0.25, 0.5, 1.0, 2.0, 3.0, 6.0, 12.0, 24.0, 48.0, 72.0, 120.0, 240.0)
 
 
@@ -55,7 +55,7 @@ class Dice:
         return min(high, max(low, value))
 
     def number(self, low: float, high: float, usual: Any, kind: type, evidence: Any = None) -> Any:
-        """A number of a field: a bound, its default, a value of its evidence, a round one or an interior one."""
+        """Draw a parameter value: a bound, the default, a value in its evidence range, a round one or any other."""
         u = self.share()
         if u < LOWER:
             value = low

@@ -1,7 +1,6 @@
-"""Drawn frameworks: shipped ones with values changed, and whole ones of 0 to 4 tiers, always consistent.
+"""Generate random valid frameworks, by changing built-in ones or from scratch with 0 to 4 tiers.
 
-A framework is handled as its flat values by dotted key; `repaired` puts right what the checks across values
-would refuse, so that nothing drawn is thrown away.
+A framework is a dictionary of dotted keys. `repaired` removes inconsistencies, so that no draw is rejected.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ from environment.frameworks import PARTIES, TIER_KEYS, Leaf, load_measures
 from experiments.toml_text import toml_value
 from tests.support.dice import TINY, Dice
 
-type Law = dict[str, Any]
+type Clauses = dict[str, Any]
 
 LATEST = 720.0
 """The latest opening and expected hour that a scenario admits (violators plan day by day up to 30 days)."""
@@ -33,7 +32,7 @@ GROUPED = (
 
 @cache
 def shipped_values(name: str) -> Mapping[str, Any]:
-    """The flat values of a shipped framework."""
+    """Return the values of a built-in framework by dotted key."""
     found = frameworks.leaves(frameworks.load(name))
     return {k: list(v.value) if isinstance(v.value, tuple) else v.value for k, v in found.items()}
 
@@ -44,37 +43,37 @@ def bounds(key: str, leaf: Leaf) -> tuple[float, float]:
     return (TINY if leaf.above else leaf.low), high
 
 
-def changed(dice: Dice, name: str, share: float) -> Law:
-    """The values of a shipped framework, each changed with a chance of `share`."""
-    law = dict(shipped_values(name))
-    for key in list(law):
+def changed(dice: Dice, name: str, share: float) -> Clauses:
+    """Return the values of a built-in framework, each changed with probability `share`."""
+    clauses = dict(shipped_values(name))
+    for key in list(clauses):
         if dice.chance(share):
-            law[key] = _value(dice, key, law)
-    if "tier_1.trigger" in law:
-        law["binds"] = dice.pick([["Russia"], ["Russia", "Ukraine"], law["binds"], law["binds"]])
-    return repaired(dice, law)
+            clauses[key] = _value(dice, key, clauses)
+    if "tier_1.trigger" in clauses:
+        clauses["binds"] = dice.pick([["Russia"], ["Russia", "Ukraine"], clauses["binds"], clauses["binds"]])
+    return repaired(dice, clauses)
 
 
-def generated(dice: Dice, share: float) -> Law:
-    """A framework of its own with 0 to 4 tiers; general values are changed with a chance of `share`."""
-    law = {k: v for k, v in shipped_values("multi-tier").items() if not k.startswith("tier_")}
-    for key in list(law):
+def generated(dice: Dice, share: float) -> Clauses:
+    """Return a new framework with 0 to 4 tiers; its other values differ from the plan with probability `share`."""
+    clauses = {k: v for k, v in shipped_values("multi-tier").items() if not k.startswith("tier_")}
+    for key in list(clauses):
         if dice.chance(share):
-            law[key] = _value(dice, key, law)
+            clauses[key] = _value(dice, key, clauses)
     size = dice.pick([0, 1, 1, 2, 2, 3, 3, 4, 4, 4])
-    law["binds"] = dice.pick([["Russia"], ["Russia", "Ukraine"], ["Ukraine", "Russia"]])
+    clauses["binds"] = dice.pick([["Russia"], ["Russia", "Ukraine"], ["Ukraine", "Russia"]])
     for tier in TIER_KEYS[:size]:
         for key in frameworks.schema():
             if key.startswith(tier + "."):
-                law[key] = _value(dice, key, law)
-    _spread_hours(dice, law, TIER_KEYS[:size])
-    return repaired(dice, law)
+                clauses[key] = _value(dice, key, clauses)
+    _spread_hours(dice, clauses, TIER_KEYS[:size])
+    return repaired(dice, clauses)
 
 
-def _value(dice: Dice, key: str, law: Law) -> Any:
+def _value(dice: Dice, key: str, clauses: Clauses) -> Any:
     leaf, field = frameworks.schema()[key], key.rpartition(".")[2]
     if key == "binds":
-        return law[key]
+        return clauses[key]
     if field == "called":
         return _called(dice)
     if field == "lead":
@@ -90,7 +89,7 @@ def _value(dice: Dice, key: str, law: Law) -> Any:
     if key == "entry.days" and dice.chance(0.5):
         return dice.pick(SOON)
     low, high = bounds(key, leaf)
-    usual = law.get(key, shipped_values("multi-tier").get(key, 0.5))
+    usual = clauses.get(key, shipped_values("multi-tier").get(key, 0.5))
     return dice.number(low, high, usual, leaf.kind)
 
 
@@ -109,8 +108,8 @@ def _measures(dice: Dice) -> list[str]:
     return named
 
 
-def _spread_hours(dice: Dice, law: Law, tiers: tuple[str, ...]) -> None:
-    """The hours of all tiers at once: whole hours that often coincide, any hours, or all at one bound."""
+def _spread_hours(dice: Dice, clauses: Clauses, tiers: tuple[str, ...]) -> None:
+    """Draw the hours of all tiers: on a grid where they often coincide, anywhere, or all at one bound."""
     manner, at = dice.pick(["grid", "grid", "grid", "grid", "any", "any", "lower", "upper"]), 0.0
     pace = dice.pick([0.25, 0.5, 1.0])
     for tier in tiers:
@@ -123,63 +122,63 @@ def _spread_hours(dice: Dice, law: Law, tiers: tuple[str, ...]) -> None:
         else:
             hours = (0.0, TINY, 0.0) if manner == "lower" else (LATEST, 8760.0, LATEST)
         for field, value in zip(HOURS, hours, strict=True):
-            law[f"{tier}.{field}"] = value
+            clauses[f"{tier}.{field}"] = value
 
 
-def repaired(dice: Dice, law: Law) -> Law:
-    """The law with what does not go together put right."""
-    tiers = [tier for tier in TIER_KEYS if f"{tier}.trigger" in law]
+def repaired(dice: Dice, clauses: Clauses) -> Clauses:
+    """Correct the values of a framework that contradict each other."""
+    tiers = [tier for tier in TIER_KEYS if f"{tier}.trigger" in clauses]
     if not tiers:
-        law["binds"] = []
-    if law["entry.condition"] == "cease-fire":
-        law["entry.days"] = 0.0
-    elif law["entry.condition"] == "quiet-days" and law["entry.days"] == 0.0:
-        law["entry.days"] = dice.pick([0.01, 0.5, 1.0, 2.0, 7.0])
-    _order_hours(law, tiers)
+        clauses["binds"] = []
+    if clauses["entry.condition"] == "cease-fire":
+        clauses["entry.days"] = 0.0
+    elif clauses["entry.condition"] == "quiet-days" and clauses["entry.days"] == 0.0:
+        clauses["entry.days"] = dice.pick([0.01, 0.5, 1.0, 2.0, 7.0])
+    _order_hours(clauses, tiers)
     for tier in tiers:
-        _repair_decision(dice, law, tier)
+        _repair_decision(dice, clauses, tier)
         for party in PARTIES:
             key = f"{tier}.measures.{party}"
-            if party not in law["binds"]:
-                law[key] = []
-            elif not law.get(key):
-                law[key] = _measures(dice)
-    return law
+            if party not in clauses["binds"]:
+                clauses[key] = []
+            elif not clauses.get(key):
+                clauses[key] = _measures(dice)
+    return clauses
 
 
-def _order_hours(law: Law, tiers: list[str]) -> None:
+def _order_hours(clauses: Clauses, tiers: list[str]) -> None:
     opens = due = expected = 0.0
     for tier in tiers:
-        opens = min(LATEST, max(opens, float(law[f"{tier}.opens_hours"])))
-        due = min(8760.0, max(due, opens, TINY, float(law[f"{tier}.deadline_hours"])))
-        expected = min(LATEST, due, max(expected, opens, float(law[f"{tier}.expected_hours"])))
+        opens = min(LATEST, max(opens, float(clauses[f"{tier}.opens_hours"])))
+        due = min(8760.0, max(due, opens, TINY, float(clauses[f"{tier}.deadline_hours"])))
+        expected = min(LATEST, due, max(expected, opens, float(clauses[f"{tier}.expected_hours"])))
         for field, value in zip(HOURS, (opens, due, expected), strict=True):
-            law[f"{tier}.{field}"] = value
+            clauses[f"{tier}.{field}"] = value
 
 
-def _repair_decision(dice: Dice, law: Law, tier: str) -> None:
-    decision, called = law[f"{tier}.decision"], tuple(law[f"{tier}.called"])
+def _repair_decision(dice: Dice, clauses: Clauses, tier: str) -> None:
+    decision, called = clauses[f"{tier}.decision"], tuple(clauses[f"{tier}.called"])
     if decision != "quorum":
-        law.pop(f"{tier}.quorum", None)
-    elif f"{tier}.quorum" not in law:
-        law[f"{tier}.quorum"] = dice.number(0.0, 1.0, 0.5, float)
+        clauses.pop(f"{tier}.quorum", None)
+    elif f"{tier}.quorum" not in clauses:
+        clauses[f"{tier}.quorum"] = dice.number(0.0, 1.0, 0.5, float)
     members = [STATES[i] for i in tables.members(called)]
     if decision != "lead":
-        law.pop(f"{tier}.lead", None)
-    elif law.get(f"{tier}.lead") not in members or dice.chance(0.5):
-        law[f"{tier}.lead"] = dice.pick(members)
+        clauses.pop(f"{tier}.lead", None)
+    elif clauses.get(f"{tier}.lead") not in members or dice.chance(0.5):
+        clauses[f"{tier}.lead"] = dice.pick(members)
 
 
-def patches(law: Law, name: str) -> dict[str, Any]:
-    """What to set so that a shipped framework has these values."""
+def patches(clauses: Clauses, name: str) -> dict[str, Any]:
+    """Return the settings that give a built-in framework these values."""
     base = shipped_values(name)
-    return {f"framework.{k}": v for k, v in law.items() if k not in base or base[k] != v}
+    return {f"framework.{k}": v for k, v in clauses.items() if k not in base or base[k] != v}
 
 
-def text(law: Law, name: str) -> str:
-    """A framework file with these values."""
+def text(clauses: Clauses, name: str) -> str:
+    """Return the TOML text of a framework with these values."""
     head = {"name": name, "title": "Drawn", "summary": "A drawn framework."}
-    tiers = [key for key in TIER_KEYS if f"{key}.trigger" in law]
-    named = head | {f"{tier}.name": f"Rung {tier[-1]}" for tier in tiers} | law
+    tiers = [key for key in TIER_KEYS if f"{key}.trigger" in clauses]
+    named = head | {f"{tier}.name": f"Rung {tier[-1]}" for tier in tiers} | clauses
     assert all(re.fullmatch(r"[A-Za-z0-9_.]+", key) for key in named)
     return "".join(f"{key} = {toml_value(value)}\n" for key, value in named.items())

@@ -1,4 +1,4 @@
-"""Event logs written by hand, for tests of what reads them."""
+"""Build small event logs for testing the code that reads them."""
 
 from __future__ import annotations
 

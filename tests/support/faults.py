@@ -1,4 +1,4 @@
-"""Plant faults and see that the comparison notices: ``python -m tests.support.faults`` tries every one.
+"""Check that planted faults change the event logs; ``python -m tests.support.faults`` tries all of them.
 
 The fault is made in memory, as the module is imported by a process of its own; no file changes, so that what
 is compiled for the rules serves every fault. Only the standard library may be imported at the top of this file.
@@ -26,15 +26,15 @@ from tests.support.planted import FAULTS, Fault
 
 ROOT = Path(__file__).resolve().parents[2]
 CONFIGURATIONS = 2000
-"""The first so many must show every fault."""
+"""The number of configurations within which every fault must be detected."""
 MISTAKES = ("NameError", "UnboundLocalError", "SyntaxError", "ImportError", "TypingError", "LoweringError")
-"""What an edit raises that is no fault of a model but a slip in the table."""
+"""Errors which show that a fault was written incorrectly, rather than detected."""
 HUNG = -1
-"""In place of a number: the process did not come back, or died."""
+"""The result reported instead of a configuration number if the process hung or crashed."""
 
 
 class Caught(NamedTuple):
-    """How a fault came to light."""
+    """A fault, the first configuration that revealed it, and the time taken."""
 
     fault: Fault
     number: int | None  # of the first configuration that shows it
@@ -42,7 +42,7 @@ class Caught(NamedTuple):
 
 
 def with_fault(fault: Fault) -> ast.Module:
-    """The module of a fault with the fault in it.
+    """Return the syntax tree of a module with a fault applied.
 
     Raises
     ------
@@ -63,12 +63,11 @@ def with_fault(fault: Fault) -> ast.Module:
 
 
 def file_of(module: str) -> Path:
-    """The file of a module."""
     return ROOT / f"{module.replace('.', '/')}.py"
 
 
 class _Edit(ast.NodeTransformer):
-    """Puts the new code of a fault in the place of the old, and counts how often it stood there."""
+    """Replace a fault's old code with its new code, and count the replacements."""
 
     def __init__(self, fault: Fault) -> None:
         self.count = 0
@@ -123,12 +122,12 @@ class _Finder(importlib.abc.MetaPathFinder):
 
 
 def plant(fault: Fault) -> None:
-    """From now on the fault's module is imported with the fault."""
+    """Make later imports of the fault's module include the fault."""
     sys.meta_path.insert(0, _Finder(fault))
 
 
 def digests(count: int, first: int = 0) -> list[str]:
-    """Digests of the accounts of the configurations from `first` to below `count`, as the model is in this process."""
+    """Run the configurations in ``range(first, count)`` and return a digest of each run."""
     return [_digest(_account(number)) for number in range(first, count)]
 
 
@@ -146,7 +145,7 @@ def _account(number: int) -> bytes:
 def first_to_differ(
     fault: Fault, expected: Sequence[str], limit: float = 900.0, cache: Path | None = None, first: int = 0
 ) -> int | None:
-    """Number of the first configuration whose account differs under a fault, in a process of its own.
+    """Plant a fault in a separate process and return the first configuration whose run changes.
 
     Parameters
     ----------
@@ -203,7 +202,7 @@ def _planted(name: str, first: int) -> int | None:
 
 
 def try_all(faults: Sequence[Fault], count: int, first: Mapping[str, int] | None = None) -> list[Caught]:
-    """Try faults one by one, with a line on each; `first` has by name the configuration to begin with."""
+    """Try each fault and print its result. `first` maps fault names to the configuration to try first."""
     expected, found = digests(count), []
     for fault in faults:
         start = time.monotonic()
@@ -216,7 +215,6 @@ def try_all(faults: Sequence[Fault], count: int, first: Mapping[str, int] | None
 
 
 def main() -> None:
-    """The command line."""
     parser = argparse.ArgumentParser(description="Plant faults and see that the comparison notices them.")
     parser.add_argument("--plant", metavar="NAME", help="(inner) try one, digests on standard input")
     parser.add_argument("--first", type=int, default=0, help="(inner) the configuration to begin with")

@@ -1,6 +1,6 @@
-"""What is written down of the first drawn configurations: a fingerprint of each event log, without what machines round.
+"""Stored fingerprints of the event logs of random configurations. They omit floating-point fields.
 
-Rewrite it where a change of the model is meant: ``python -m tests.support.regolden``.
+After an intended change of the model, regenerate them with ``python -m tests.support.regolden``.
 """
 
 from __future__ import annotations
@@ -23,18 +23,18 @@ WHOLE = 10
 
 
 def fingerprint(rows: Sequence[Any]) -> str:
-    """Which events happened when, to whom, on which evidence and clause."""
+    """Return a digest of the integer fields of an event log."""
     table = np.array([tuple(row)[:WHOLE] for row in rows], dtype=np.int64)
     return hashlib.sha256(table.tobytes()).hexdigest()[:12]
 
 
 def written() -> dict[int, str]:
-    """Fingerprints as they are written down, by the number of the configuration."""
+    """Load the stored fingerprints by configuration number."""
     return {int(number): text for number, text in json.loads(FILE.read_text(encoding="utf-8")).items()}
 
 
 def found(numbers: Iterable[int]) -> dict[int, str]:
-    """Fingerprints as they are now; configurations that are no valid input have none."""
+    """Simulate configurations and return their fingerprints, skipping invalid ones."""
     from experiments import compiled
 
     prints = {}
@@ -49,6 +49,6 @@ def found(numbers: Iterable[int]) -> dict[int, str]:
 
 
 def write(prints: dict[int, str]) -> None:
-    """Write fingerprints down, one a line."""
+    """Store fingerprints, one per line."""
     text = ",\n".join(f'"{number}": "{text}"' for number, text in prints.items())
     FILE.write_text(f"{{\n{text}\n}}\n", encoding="utf-8")

@@ -1,6 +1,6 @@
-"""Which functions of the compiled source have run; seen with CEASEFIRE_PLAIN=1, where they are ordinary Python.
+"""Record which of the model's compiled functions are called. This needs CEASEFIRE_PLAIN=1.
 
-``python -m tests.support.functions_reached TESTS`` runs tests and ends with a line of JSON: the functions that did not run.
+``python -m tests.support.functions_reached TESTS`` runs tests, then prints the uncalled functions as a line of JSON.
 """
 
 from __future__ import annotations
@@ -18,12 +18,12 @@ from typing import Any
 from environment.sources import ROOT, loop_sources
 
 MARKS = {"compiled", "decision", "rule", "whole"}
-"""What a function is marked with that is compiled."""
+"""The decorators that mark a function as compiled."""
 TOOL = 4
 
 
 def marked(tree: ast.Module) -> Iterator[str]:
-    """The functions of a module that are compiled, methods by their class."""
+    """Yield the qualified names of a module's compiled functions and methods."""
     for part in tree.body:
         inside = [(f"{part.name}.", node) for node in part.body] if isinstance(part, ast.ClassDef) else []
         for prefix, node in [("", part), *inside]:
@@ -34,7 +34,7 @@ def marked(tree: ast.Module) -> Iterator[str]:
 
 
 def functions() -> dict[CodeType, str]:
-    """Every compiled function by its code, with its qualified name."""
+    """Map the code object of every compiled function to its qualified name."""
     found = {}
     for path in loop_sources():
         name = path.relative_to(ROOT).with_suffix("").as_posix().replace("/", ".")
@@ -47,7 +47,7 @@ def functions() -> dict[CodeType, str]:
 
 @contextmanager
 def listening(reached: set[str]) -> Iterator[None]:
-    """Enter the names of functions that run; each is reported once, so that listening costs next to nothing."""
+    """Add the name of each compiled function to `reached` when it is first called."""
     monitoring, known = sys.monitoring, functions()
 
     def heard(code: CodeType, offset: int) -> Any:
@@ -69,7 +69,6 @@ def listening(reached: set[str]) -> Iterator[None]:
 
 
 def main() -> None:
-    """The command line."""
     import pytest
 
     reached: set[str] = set()

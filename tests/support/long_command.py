@@ -1,4 +1,4 @@
-"""A command that takes long, for tests that press Ctrl-C: run as a program with the folder for what it keeps."""
+"""A slow command for tests that press Ctrl-C. Its first argument is the folder for its finished work."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from commands.stopping import guarded, resumable, stoppable  # noqa: E402
 
 
 def slow(task: int) -> int:
-    """Quick up to 5, then very slow."""
+    """Return the square of a number, after a long sleep if it is 5 or more."""
     if task >= 5:
         time.sleep(100)
     return task * task
@@ -36,8 +36,8 @@ def command(folder: str, kind: str) -> None:
             print("ready", flush=True)
             hashlib.pbkdf2_hmac("sha256", b"x", b"y", 2_000_000_000)
     vars(workers)["unfinished"] = lambda: Path(folder)
-    with workers.shared("long", 2) as crew:
-        for found in crew.map(slow, range(9)):
+    with workers.shared("long", 2) as pool:
+        for found in pool.map(slow, range(9)):
             print(found, flush=True)
             if found == 16:
                 print("ready", flush=True)

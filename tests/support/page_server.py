@@ -1,4 +1,4 @@
-"""The real server of the page in a process of its own, and raw requests to it."""
+"""Start the web app's server in a separate process and send it raw HTTP requests."""
 
 from __future__ import annotations
 
@@ -50,11 +50,11 @@ class Served:
 
     @property
     def errors(self) -> str:
-        """What it has said on standard error."""
+        """The server's standard error output so far."""
         return (self.folder / "err").read_text(encoding="utf-8")
 
     def ask(self, *args: Any, **options: Any) -> Answer:
-        """`ask` on its port."""
+        """Send a raw request to this server."""
         return ask(self.port, *args, **options)
 
 
@@ -66,7 +66,7 @@ def running(
     port: int | None = 0,
     env: dict[str, str] | None = None,
 ) -> Iterator[Served]:
-    """A server that has begun to listen; it is stopped by its process id at the end.
+    """Start a server, wait until it listens, and stop it on exit.
 
     Parameters
     ----------
@@ -113,7 +113,7 @@ def _answers(port: int) -> bool:
 
 
 def stop(process: subprocess.Popen[bytes], by: int = signal.SIGTERM) -> int:
-    """Stop a server that we started; its exit code."""
+    """Stop a server and return its exit code."""
     if process.poll() is None:
         process.send_signal(by)
         try:
@@ -132,7 +132,7 @@ def free_port() -> int:
 
 @dataclass(frozen=True)
 class Answer:
-    """What a server answered, byte for byte."""
+    """A raw HTTP response."""
 
     status: int
     headers: list[tuple[str, str]]
@@ -157,7 +157,7 @@ def ask(
     body: bytes = b"",
     to: str = "127.0.0.1",
 ) -> Answer:
-    """A request with exactly these headers, which no client library would send.
+    """Send an HTTP request with exactly the given headers, including ones that client libraries refuse.
 
     Parameters
     ----------

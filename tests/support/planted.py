@@ -1,6 +1,6 @@
-"""Planted faults: small wrong edits of the model, each of which must show in what is written down of drawn runs.
+"""Small deliberate bugs in the model, each of which must change the event log of some random configuration.
 
-Rules have tests of their own and are no place for one.
+The functions in `environment/rules/` are left out because they have their own tests.
 """
 
 from __future__ import annotations

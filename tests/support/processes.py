@@ -1,4 +1,4 @@
-"""Real processes for the tests of what survives: started, killed as a group, and mounted upon."""
+"""Start and kill real processes, and mount small file systems, for tests of fault tolerance."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ PATIENCE = 120.0  # seconds that anything may take
 
 
 def environment(cache: Path) -> dict[str, str]:
-    """The environment of a child that keeps its bytecode, so that starting it again is quick.
+    """Return environment variables with which a child process caches bytecode, so that it restarts quickly.
 
-    It keeps it where everybody does, so that what is there serves; in `cache` if we are told to write none there.
+    If PYTHONDONTWRITEBYTECODE is set, the bytecode goes into `cache` instead of the usual folders.
     """
     if "PYTHONDONTWRITEBYTECODE" not in os.environ:
         return dict(os.environ)
@@ -29,7 +29,7 @@ def environment(cache: Path) -> dict[str, str]:
 
 
 def small_sweep(folder: Path, *words: str, workers: int = 2) -> list[str]:
-    """The words that run the small sweep."""
+    """Return the command line that runs the small toy sweep."""
     return [sys.executable, str(TESTS / "support" / "small_sweep.py"), str(folder), str(workers), *words]
 
 
@@ -54,7 +54,7 @@ def kill_group(process: subprocess.Popen[str]) -> None:
 
 
 def await_that(condition: Callable[[], object], what: str) -> None:
-    """Wait until something is so."""
+    """Wait until a condition is true; fail with the message `what` after `PATIENCE` seconds."""
     limit = time.monotonic() + PATIENCE
     while not condition():
         assert time.monotonic() < limit, what
@@ -76,7 +76,7 @@ def group_members(group: int) -> list[int]:
 
 @contextmanager
 def mounted(folder: Path, size: str) -> Iterator[Callable[[str], None] | None]:
-    """A small file system of its own; gives what remounts it with other options, None if we may not mount."""
+    """Mount a small tmpfs and yield a function that remounts it, or None if mounting is not permitted."""
     folder.mkdir(exist_ok=True)
 
     def mount(options: str) -> bool:

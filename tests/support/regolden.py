@@ -1,4 +1,4 @@
-"""Rewrite what is written down of runs: ``python -m tests.support.regolden``. Look at the difference before you commit it."""
+"""Regenerate the golden logs with ``python -m tests.support.regolden``. Review the diff before you commit it."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from tests.support import fingerprints
 
 
 def main() -> None:
-    """Write one transcript per shipped framework, remove those that have none, and write the fingerprints."""
+    """Write one transcript per built-in framework, remove obsolete ones, and write the fingerprints."""
     FOLDER.mkdir(exist_ok=True)
     for old in FOLDER.glob("*.txt"):
         if old.stem not in shipped():

@@ -1,5 +1,4 @@
-"""Cease-fires for tests: scenarios in which everything is certain, plays that script who does what when, interventions
-in a run, and a log whose rows can be found."""
+"""Run deterministic cease-fires in which a test scripts who violates when, and search their event logs."""
 
 from __future__ import annotations
 
@@ -36,13 +35,13 @@ CERTAIN: dict[str, Any] = {
     **{f"ladder.{level}.detectability": 1.0 for level in LEVELS},
     **{f"ladder.{level}.attributability": 1.0 for level in LEVELS},
 }
-"""On top of the scenario `certain`: every level is seen and known for sure, nothing is halted or collapses
-but by the play, and nothing is scripted but by the play. Levels 1 to 4 are seen after 1 ms, 5 at once."""
+"""Settings added to the scenario `certain`, so that only the script starts or halts violations.
+
+Every violation is detected and attributed correctly: levels 1 to 4 after 1 ms, and level 5 at once.
+"""
 
 NO_BACKGROUND: dict[str, Any] = {"background.russia_per_day": 0.0, "background.ukraine_per_day": 0.0}
 
-
-# -- interventions ----------------------------------------------------------------------------------
 
 START, ESCALATES, CEASES, FALSE_REPORT, SETTLES, DENIAL, RECORD = range(7)
 HALTED = int(Event.HALTED)
@@ -79,7 +78,7 @@ def intervene(
     source: int = 0,
     number: int = 0,
 ) -> float:
-    """Do one of the things above to a run at this instant, or read off the denial or the record."""
+    """Apply an action such as `START` to a running model, or read its denial rate or record of breaches."""
     return float(_act(run.live.world, run.live.states, what, side, sector, level, source, number))
 
 
@@ -88,11 +87,8 @@ def state_of(run: CeasefireModel) -> Any:
     return run.live.state
 
 
-# -- plays -----------------------------------------------------------------------------------------
-
-
 class Act(NamedTuple):
-    """One line of a play: at this hour, do this to the model."""
+    """One scripted action and the time at which it is applied."""
 
     ms: int
     kind: Class  # its place among events of the same instant
@@ -105,7 +101,7 @@ def _at(hour: float) -> int:
 
 
 def begins(hour: float, level: int = 5, sector: int = 0, side: int = RUSSIA, source: int = ORDERED) -> Act:
-    """A violation begins (where an opportunity would be met)."""
+    """Script the start of a violation."""
 
     def do(run: CeasefireModel, number: int) -> None:
         intervene(run, START, side, sector, level, source, number * 4 + BY_SCRIPT)
@@ -114,17 +110,17 @@ def begins(hour: float, level: int = 5, sector: int = 0, side: int = RUSSIA, sou
 
 
 def escalates(hour: float, sector: int = 0, side: int = RUSSIA) -> Act:
-    """It goes up one level."""
+    """Script the escalation of a violation by one level."""
     return Act(_at(hour), Class.OPPORTUNITY, lambda run, _: intervene(run, ESCALATES, side, sector), sector)
 
 
 def ceases(hour: float, sector: int = 0, side: int = RUSSIA) -> Act:
-    """It ceases (where it would be halted)."""
+    """Script the end of a violation, as if it had been halted."""
     return Act(_at(hour), Class.HALT, lambda run, _: intervene(run, CEASES, side, sector), sector)
 
 
 def falsely_reported(hour: float, sector: int = 0) -> Act:
-    """Something is reported that did not happen."""
+    """Script a report of a violation that did not happen."""
 
     def do(run: CeasefireModel, number: int) -> None:
         intervene(run, FALSE_REPORT, sector=sector, number=number)
@@ -133,11 +129,8 @@ def falsely_reported(hour: float, sector: int = 0) -> Act:
 
 
 def sees(hour: float, look: Callable[[CeasefireModel], None], kind: Class = Class.COLLAPSE) -> Act:
-    """The test looks at the model (last of all at that instant, unless said otherwise), or meddles."""
+    """Script a call of `look` with the model, by default after all other events at that time."""
     return Act(_at(hour), kind, lambda run, _: look(run))
-
-
-# -- runs ------------------------------------------------------------------------------------------
 
 
 @dataclass
@@ -149,17 +142,17 @@ class FinishedRun:
     rows: list[Row] = field(default_factory=list)
 
     def find(self, event: Event, **fields: int) -> list[Row]:
-        """Rows of an event with these values of its fields."""
+        """Return the log rows of an event type whose fields have the given values."""
         return [
             r for r in self.rows if r.event == event and all(getattr(r, k) == v for k, v in fields.items())
         ]
 
     def clocks(self, event: Event, **fields: int) -> list[int]:
-        """Clocks of those rows in ms."""
+        """Return the case clock, in ms, of each matching log row."""
         return [r.clock for r in self.find(event, **fields)]
 
     def times(self, event: Event, **fields: int) -> list[int]:
-        """Their times in ms since the cease-fire took effect."""
+        """Return the time of each matching log row, in ms since the cease-fire began."""
         return [r.time for r in self.find(event, **fields)]
 
     @property
@@ -180,14 +173,12 @@ def build_model(
     seed: int = 1,
     replication: int = 0,
 ) -> CeasefireModel:
-    """A model ready to run."""
     return compose(scenario_of(framework, settings, scenario), seed, replication)
 
 
 def scenario_of(
     framework: str = "multi-tier", settings: Mapping[str, Any] | None = None, scenario: str = "baseline"
 ) -> Scenario:
-    """A scenario, resolved."""
     return resolve(framework, scenario, settings)
 
 
@@ -209,7 +200,7 @@ def simulate(
 
 
 def play(*acts: Act, framework: str = "multi-tier", seed: int = 1, **settings: Any) -> FinishedRun:
-    """Run a play where everything else is certain.
+    """Run a script of actions in an otherwise deterministic cease-fire.
 
     Settings are keywords with two underscores for a dot: ``framework__case__quiet_hours=24``.
     """
@@ -224,11 +215,9 @@ def play(*acts: Act, framework: str = "multi-tier", seed: int = 1, **settings: A
 
 
 def hours(*numbers: float) -> list[int]:
-    """Hours as the ms of the log."""
+    """Convert hours to milliseconds, the unit of the event log."""
     return [_at(h) for h in numbers]
 
-
-# -- parties that do as they are told --------------------------------------------------------------
 
 OWN = '''
 from agents.russia import Russia

@@ -49,7 +49,7 @@ def sweep(folder: Path, **options: Any) -> Path:
 
 
 def run_here(engine: str, rounds: Any, deliver: Any, **_: Any) -> int:
-    """Stands for `run_rounds` and does the same in this process: workers take seconds to begin."""
+    """Replace `run_rounds` with a version that runs in this process, since workers take seconds to start."""
     for tasks in rounds:
         for task in tasks:
             receipt, data = run_shard(task)
@@ -70,7 +70,7 @@ def _conclude(folder: Path) -> None:
 
 
 def main() -> None:
-    """What the program does; errors become exit codes as in the command."""
+    """Run the sweep from the command line, with the exit codes of the real command."""
     folder, workers, *words = sys.argv[1:]
     engine = (
         "tests.support.toy_engines:simulate_many" if "many" in words else "tests.support.toy_engines:simulate"

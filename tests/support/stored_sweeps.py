@@ -61,7 +61,7 @@ GRID: dict[str, Any] = {
 
 
 def build_once(factory: pytest.TempPathFactory, name: str, build: Callable[[Path], None]) -> Path:
-    """A folder that the first worker of pytest to need it builds, and all others use."""
+    """Return a folder that is built by the first pytest worker to need it and shared by all others."""
     place = factory.getbasetemp()
     place = place.parent if "PYTEST_XDIST_WORKER" in os.environ else place
     folder = place / name
@@ -74,7 +74,7 @@ def build_once(factory: pytest.TempPathFactory, name: str, build: Callable[[Path
 
 @contextmanager
 def rendering_nothing() -> Iterator[None]:
-    """What the fixture `unrendered` does, for fixtures that outlive a test."""
+    """Disable the rendering of figures, like `unrendered`, for fixtures with a wider scope."""
     with pytest.MonkeyPatch.context() as patch:
         for method in ("savefig", "draw_without_rendering"):
             patch.setattr(f"matplotlib.figure.Figure.{method}", lambda *_, **__: None)
@@ -142,7 +142,7 @@ def assert_same_calibrated_results(folder: Path, other: Path) -> None:
 
 
 def shards_in(folder: Path) -> set[str]:
-    """The shards that the ledger of a running sweep names."""
+    """Return the names of the shards that a running sweep has stored so far."""
     from experiments.storage.checksums import scan_ledger
     from experiments.storage.layout import is_shard
 

@@ -1,4 +1,4 @@
-"""Helpers of the tests of talks: hand-made gains, and those who sit at a table that nobody simulated."""
+"""Build negotiations over fixed tables of gains, so that tests need not simulate cease-fires."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ from environment.talks.parameters import values
 from environment.talks.parties import Table
 
 QUIET = {"talks.breakdown_per_year": 0.0, "talks.uncertainty": "none"}
-"""Talks that nothing from outside ends."""
+"""Settings without random breakdown or uncertainty."""
 GIVES_WAY = {"talks.red_lines": "cost", "weight.russia.aims": 0.0, "talks.pressure_on_russia": 1.0}
-"""A Russia whose terms can be bought, so that talks agree."""
+"""Settings for a Russia that trades its red lines, so that the talks reach agreement."""
 
 
 def talks_keys(**settings):
@@ -26,7 +26,7 @@ def talks_keys(**settings):
 
 
 class Fixed:
-    """Gains of the two sides that stay as they are, in the place of a `Reckoning` or of `Preferences`."""
+    """Constant gains for both sides, used in place of simulated preferences."""
 
     def __init__(self, gains, rates=(0.08, 0.08), war_years=math.inf, known=None):
         self.made = np.column_stack([gains, np.ones_like(gains)])
@@ -42,7 +42,7 @@ class Fixed:
 
 
 class Asked:
-    """Somebody who is consulted, or mediates: what it vetoes, the texts it has, and what it heard when."""
+    """A scripted mediator or consulted party that records the calls that it receives."""
 
     def __init__(self, model, texts=(), vetoed=()):
         self.model, self.texts, self.vetoed = model, texts, vetoed
@@ -65,7 +65,7 @@ class Asked:
 
 
 def line_space(size):
-    """So many distinct packages: what they are called does not matter."""
+    """Return a space of `size` arbitrary, distinct packages."""
     sizes = [len(issue.options) for issue in issues()]
     return Space(np.column_stack(np.unravel_index(np.arange(size), sizes)).astype(np.int8))
 

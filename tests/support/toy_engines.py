@@ -1,4 +1,4 @@
-"""Engines with toy runs, for tests of sweeps; light, since every worker process loads this module."""
+"""Toy engines for testing sweeps. This module imports little, because every worker process loads it."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ BAD = 7
 
 @dataclass(frozen=True)
 class Framework:
-    """Has a name, as frameworks do."""
+    """A stand-in for a framework that has only a name."""
 
     name: str
 
 
 @dataclass(frozen=True)
 class Scenario:
-    """Stands for a resolved scenario: its settings are all that it has."""
+    """A stand-in for a resolved scenario that has only a framework and settings."""
 
     framework: Framework
     settings: tuple[tuple[str, Any], ...]
@@ -56,9 +56,6 @@ def resolve(framework: str, scenario: str, settings: dict[str, Any], days: float
     return Scenario(Framework(framework), tuple(settings.items()))
 
 
-# -- runs with an effect that is known ----------------------------------------------------------------
-
-
 def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
     """Violence falls with reliability; one run in forty fails. Each run takes `PAUSE` seconds."""
     time.sleep(PAUSE)
@@ -66,7 +63,7 @@ def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
 
 
 def simulate_at_once(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
-    """The same run without its pause."""
+    """Return the result of `simulate` without sleeping."""
     draw = random.Random(f"{seed}/{replication}")
     level, luck = draw.gammavariate(2, 1), draw.random()
     settings = dict(scenario.settings)
@@ -81,7 +78,7 @@ def simulate_at_once(scenario: Scenario, seed: int, replication: int) -> dict[st
 
 
 def simulate_many(scenario: Scenario, seed: int, replications: range) -> dict[str, Any]:
-    """The same runs, many at once; a run that raises takes its chunk along."""
+    """Call `simulate` for several replications. An error in one fails the whole batch."""
     rows = [simulate(scenario, seed, replication) for replication in replications]
     return {name: [row[name] for row in rows] for name in rows[0]}
 
@@ -100,7 +97,7 @@ def noisy_share(scenario: Any, seed: int, replications: range) -> dict[str, Any]
 
 
 def interacting(scenario: Scenario, seed: int, replications: range) -> dict[str, Any]:
-    """Under observe-only violence is 10 + noise; the framework takes away a share that a parameter and a pair make.
+    """Simulate violence of about 10 with monitoring only, reduced by reliability and by an interaction.
 
     More of `verification.success` brings violence where `war.intensity` is above 2, and takes some away elsewhere.
     """
@@ -122,18 +119,15 @@ def _survived(violence: Any) -> dict[str, Any]:
     return {"violence": violence, "days_survived": [365.0] * size, "ending": ["survived"] * size}
 
 
-# -- runs that end their process ----------------------------------------------------------------------
-
-
 def poison(scenario: Any, seed: int, replications: range) -> dict[str, Any]:
-    """One run ends its process."""
+    """Kill the worker process at replication `BAD`."""
     if _bad(scenario, replications):
         os.kill(os.getpid(), signal.SIGKILL)
     return _survived([seed + replication / 8 for replication in replications])
 
 
 def poison_for_all(scenario: Any, seed: int, replications: range) -> dict[str, Any]:
-    """One run ends the Dask worker that watches over it as well; elsewhere it does nothing."""
+    """Kill the supervising Dask worker at replication `BAD`. Outside Dask, the run succeeds."""
     parent = multiprocessing.parent_process()
     watched = parent is not None and "dask_worker" in Path(f"/proc/{parent.pid}/cmdline").read_text()
     if _bad(scenario, replications) and watched:

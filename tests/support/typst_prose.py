@@ -1,4 +1,4 @@
-"""What a Typst file says in its own words: the prose, without code, names, mathematics, comments and citations."""
+"""Extract the prose of a Typst file, without code, labels, mathematics, comments or citations."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ CLOSING = {"(": ")", "[": "]", "{": "}"}
 
 
 class Prose:
-    """Reads a text once; `said` is its prose and `mathematics` what stands between dollars."""
+    """A parsed Typst text: `said` is its prose, and `mathematics` lists its formulas."""
 
     def __init__(self, text: str) -> None:
         self._text, self._at = text, 0
@@ -20,7 +20,6 @@ class Prose:
 
     @property
     def said(self) -> str:
-        """The prose."""
         return "".join(self._said)
 
     def _peek(self, pattern: str) -> str:
@@ -78,7 +77,7 @@ class Prose:
         assert end == "\n", f"{end} is missing"
 
     def _one(self) -> None:
-        """One piece of code: a string, a comment, a group, or a letter of anything else."""
+        """Consume one token of code: a string, a comment, a bracketed group or a single character."""
         if self._take(r'"(\\.|[^"\\])*"|//[^\n]*'):
             return
         here = self._text[self._at]
@@ -90,5 +89,4 @@ class Prose:
 
 
 def prose(text: str) -> str:
-    """The prose of a text."""
     return Prose(text).said

@@ -50,7 +50,7 @@ def watched_index(index: Any) -> Any:
 
 
 def other_indices() -> dict[str, list[str]]:
-    """Who has counted from the end once a party has decided in Python too, and once a wrong index was planted."""
+    """Return the functions that used a negative index, before and after one is planted on purpose."""
     from agents import ladder
     from agents.russia import Russia
     from environment import questions
