@@ -18,7 +18,6 @@ from typing import Any
 import click
 import numpy as np
 import pandas as pd
-from experiments.warmup import warm
 from scipy import stats
 from tabulate import tabulate
 
