@@ -66,7 +66,7 @@ class SampledResults(Result):
     def sensitivity(self) -> pd.DataFrame:
         """The sensitivity measures of every parameter; empty unless the design is Sobol' or Morris."""
         file = self.folder / "sensitivity.csv"
-        return pd.read_csv(file, converters={"at": str}) if file.is_file() else pd.DataFrame()
+        return pd.read_csv(file, dtype={"at": str}).fillna({"at": ""}) if file.is_file() else pd.DataFrame()
 
     @cached_property
     def pooled(self) -> Results | None:
