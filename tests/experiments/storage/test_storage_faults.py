@@ -562,8 +562,8 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_the_command_stops_by_precision_and_says_so(tmp_path):
-    # Chosen so that enough pairs decide in one row and not in the other.
-    chances = ("--seed", "5", "--set", "opportunities.russia_per_day=0.06")
+    # With this seed, one design point first has an interval at 800 pairs, and the other has none at 1,000.
+    chances = ("--seed", "14", "--set", "opportunities.russia_per_day=0.06")
     limits = ("--precision", "9", "--runs", "1000", "--fixed-parameters")
     text = printed(*command(tmp_path / "study.toml", tmp_path / "out", *limits, *chances)[2:])
     assert "Each row stopped once its interval was at most 9 wide, checked after 200 pairs" in text
@@ -572,4 +572,4 @@ def test_the_command_stops_by_precision_and_says_so(tmp_path):
     assert sizes.min() == 800 and sizes.max() == 1000, (
         "a row without an interval goes on, the other one stops"
     )
-    assert "(800 to 1,000 runs, seed 5)" in " ".join(text.split())
+    assert "(800 to 1,000 runs, seed 14)" in " ".join(text.split())
