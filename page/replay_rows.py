@@ -21,8 +21,7 @@ from analysis.one_run.history import (
 )
 from environment import tables
 from environment.choice_words import CHOICES, reason_phrases
-from environment.formatting import listed
-from environment.sentences import who
+from environment.formatting import listed, who
 from page.choices import UNITED_STATES, Call, calls_of
 
 SOURCES = {"ordered": "", "unauthorised": " without orders", "retaliation": " in retaliation"}

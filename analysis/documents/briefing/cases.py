@@ -12,7 +12,8 @@ from environment import frameworks
 from environment.errors import BadInput
 from environment.frameworks import Framework
 from experiments.scenario import partner_tiers
-from experiments.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study, with_files
+from experiments.study import FRAMEWORK_SETTINGS, Study, name_of, parse_study
+from experiments.study_files import with_files
 from packaging_support.names import former_names
 
 CASE = "case"

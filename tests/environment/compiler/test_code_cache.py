@@ -208,13 +208,15 @@ def test_compiling_ahead_leaves_nothing_to_compile_when_python_asks_a_party():
 READ_ONLY = """
 import os, pathlib, stat, sys
 from environment import sources
-shared, check = pathlib.Path(os.environ[sources.VARIABLE]), sources.check_writable
+from environment.compiler import code_cache
+shared, check = pathlib.Path(os.environ[code_cache.VARIABLE]), code_cache.check_writable
 def check_even_for_root(folder):
     if not folder.stat().st_mode & stat.S_IWUSR:
         raise PermissionError(13, "Permission denied")
     check(folder)
-sources.check_writable = check_even_for_root
-rules, loop = sources.CodeStore("rules", sources.rule_sources()), sources.CodeStore("loop", sources.loop_sources())
+code_cache.check_writable = check_even_for_root
+rules = code_cache.CodeStore("rules", sources.rule_sources())
+loop = code_cache.CodeStore("loop", sources.loop_sources())
 for path in (rules.place / "agents" / "code", loop.place / sys.argv[1]):
     path.parent.mkdir(parents=True)
     path.touch()
