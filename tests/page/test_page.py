@@ -265,6 +265,7 @@ def test_the_documented_iframe_embeds_an_export(
     (tmp_path / "index.html").write_text(f'<link rel="icon" href="data:,">{frame}')
     with hosted(tmp_path) as address:
         page = context.new_page()
+        page.set_default_timeout(PATIENCE)
         page.goto(address)
     inner = page.frames[1]
     inner.wait_for_selector("html[data-ready]", timeout=PATIENCE)

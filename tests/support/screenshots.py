@@ -6,8 +6,9 @@ import sys
 import tempfile
 from pathlib import Path
 
-from tests.support.browsers import launched, open_page
-from tests.support.page_server import ROOT, running
+from page.document import single_file, stored
+from tests.support.browsers import hosted, launched, open_page
+from tests.support.page_server import ROOT
 
 FOLDER = ROOT / "docs" / "page"
 PICTURES = {
@@ -35,12 +36,13 @@ def smaller(path: Path) -> None:
 def main(folder: Path = FOLDER) -> None:
     """Save screenshots at both widths in light and dark mode, in forced colours, and as printed."""
     folder.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory() as own, running(Path(own)) as served, launched() as browser:
+    with tempfile.TemporaryDirectory() as own, hosted(Path(own)) as address, launched() as browser:
+        Path(own, "index.html").write_text(single_file(stored(), documents=True), "utf-8", newline="\n")
         for name, (width, media) in PICTURES.items():
             context = browser.new_context(viewport={"width": width, "height": 900})
             page = context.new_page()
             page.emulate_media(**media)
-            open_page(page, served.address)
+            open_page(page, address)
             path = folder / f"{name}.png"
             height = page.evaluate("() => document.querySelector('#limits').offsetTop")
             clip = {"x": 0, "y": 0, "width": width, "height": height}
