@@ -17,6 +17,15 @@ def public_objects(text: str) -> dict[str, list[str]]:
     return {name: re.findall(r"`(\w+)`", members) for name, _, members in ROW.findall(text)}
 
 
+def signature(method: object) -> str:
+    """Return the arguments of a compiled decision, or an empty string if autodoc can find them itself."""
+    compiled = getattr(method, "compiled", None)
+    if compiled is None:
+        return ""
+    full = inspect.signature(getattr(compiled, "py_func", compiled))
+    return str(full.replace(parameters=list(full.parameters.values())[1:])).replace("'", "")
+
+
 def directive(name: str, members: list[str]) -> str:
     """Return the autodoc directive for a class or function, or an empty string for any other object."""
     target = pkgutil.resolve_name(name)
@@ -28,7 +37,9 @@ def directive(name: str, members: list[str]) -> str:
         methods = [member for member in members if callable(getattr(target, member))]
         attributes = ", ".join(member for member in members if member not in methods)
         head = f".. autoclass:: {name}" + (f"\n   :members: {attributes}" if attributes else "")
-        return "\n\n".join([head, *(f"   .. automethod:: {method}" for method in methods)])
+        return "\n\n".join(
+            [head, *(f"   .. automethod:: {x}{signature(getattr(target, x))}" for x in methods)]
+        )
     return f".. autofunction:: {name}" if callable(target) and not isinstance(target, click.Command) else ""
 
 

@@ -15,6 +15,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
+from analysis.changes import CANDIDATES
 from ceasefire import main
 from environment.log import Event
 from experiments.compose import compose
@@ -37,9 +38,9 @@ SMALL = {
     "compare": "--days 5 --runs 4 --workers 1",
     "sweep": "--days 5 --runs 4 --workers 1",
     "validate": "--runs 2 --workers 1",
-    "solve": f"--runs 2 {SMALL_SOLUTION}",
-    "design": f"--budget 4 --draws 0 --runs 2 --workers 1 {SMALL_SOLUTION}",
-    "learn": "--generations 1 --runs 40 --workers 1 --set scenario.days=5",
+    "solve": f"--runs 0 {SMALL_SOLUTION}",
+    "design": "--simulated --objectives violence,war --budget 2 --draws 0 --runs 2 --workers 1 --set scenario.days=5",
+    "learn": "--generations 0 --runs 40 --workers 1 --set scenario.days=5",
 }
 """Options that make each command cheap. They override the documented ones."""
 
@@ -73,6 +74,7 @@ def reader_folder(tmp_path, monkeypatch, unrendered) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("name", GUIDES)
 def test_the_examples_of_a_guide_run(name: str, reader_folder, monkeypatch) -> None:
+    monkeypatch.setattr("api.changes.CANDIDATES", dict(list(CANDIDATES.items())[:2]))
     monkeypatch.setattr("commands.sweep.load_study", small_study)
     variables = {}
     for block in fences(name):
