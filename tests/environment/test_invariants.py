@@ -425,7 +425,7 @@ def violence_of(run: FinishedRun) -> float:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_no_tier_acts_without_its_trigger_and_violence_is_what_the_log_adds_up_to(seed):
+def test_r28_no_tier_acts_without_its_trigger_and_violence_is_what_the_log_adds_up_to(seed):
     run = random_run(seed, background=False)
     audit(run, background=False)
     p = run.model.world.p

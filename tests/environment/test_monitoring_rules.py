@@ -139,7 +139,7 @@ def test_opportunities_come_at_exponential_gaps_with_log_normal_values(size):
 
 
 @pytest.mark.slow
-def test_readiness_thins_opportunities_and_leaves_their_stream():
+def test_r02_readiness_thins_opportunities_and_leaves_their_stream():
     base = {"opportunities.russia_per_day": 0.08, "readiness.recovery_days": 1e6, "opportunities.floor": 0.2}
     met = (rows_of(Event.OPPORTUNITY, base | {"readiness.initial": ready}, 1, 3000) for ready in (0.25, 1.0))
     few, many = ({(row.sector, row.time) for row in rows} for rows in met)

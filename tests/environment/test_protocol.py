@@ -235,7 +235,7 @@ def test_p26_fire_below_materiality_is_recorded_and_opens_no_case():
     assert not run.find(Event.CASE_OPENED) and not run.find(OPENED)
 
 
-def test_p27_severity_at_the_materiality_threshold_is_a_breach_and_just_below_it_is_not():
+def test_p27_r10_severity_at_the_materiality_threshold_is_a_breach_and_just_below_it_is_not():
     reached = play(begins(0, level=2), framework__breach__materiality=0.2, scenario__days=3)
     below = play(begins(0, level=2), framework__breach__materiality=0.2001, scenario__days=3)
     assert reached.find(Event.CASE_OPENED) and not below.find(Event.CASE_OPENED)
@@ -351,7 +351,7 @@ def test_p42_a_breach_verified_after_it_ceased_is_warned_about_and_calls_no_forc
     assert run.find(Event.CASE_OPENED) and set(tiers_opened(run)) == {1}
 
 
-def test_p43_where_the_clock_starts_at_verification_tiers_open_0_24_and_72_h_after_it():
+def test_p43_r11_where_the_clock_starts_at_verification_tiers_open_0_24_and_72_h_after_it():
     run = play(begins(0), framework__clock__starts="verification", verification__delay_hours=20)
     verified = run.times(Event.VERIFIED)[0]
     assert 8 * HOUR <= verified <= 32 * HOUR

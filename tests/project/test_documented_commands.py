@@ -16,6 +16,7 @@ import pandas as pd
 import pytest
 
 from analysis.changes import CANDIDATES
+from analysis.evidence.signs import signs
 from ceasefire import main
 from environment.log import Event
 from experiments.compose import compose
@@ -28,6 +29,8 @@ from tests.support.command_line import ROOT, ceasefire, printed
 from tests.support.markdown import DOCUMENTS, commands, fences, text
 
 GUIDES = [name for name in DOCUMENTS if name.startswith("docs/how-to/") and fences(name)]
+EXPENSIVE = "docs/how-to/stress-test.md"
+"""Even a small exact solution is expensive. The solvers' own tests run these commands in CI."""
 SMALL_SOLUTION = (
     "--set opportunities.value_points=1 --set readiness.wear=0 --set readiness.initial=1 "
     "--set cohesion.fatigue_highest=0"
@@ -72,9 +75,12 @@ def reader_folder(tmp_path, monkeypatch, unrendered) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", GUIDES)
+@pytest.mark.parametrize(
+    "name", [pytest.param(x, marks=pytest.mark.long) if x == EXPENSIVE else x for x in GUIDES]
+)
 def test_the_examples_of_a_guide_run(name: str, reader_folder, monkeypatch) -> None:
     monkeypatch.setattr("api.changes.CANDIDATES", dict(list(CANDIDATES.items())[:2]))
+    monkeypatch.setattr("api.validate.signs", lambda: signs()[:2])
     monkeypatch.setattr("commands.sweep.load_study", small_study)
     variables = {}
     for block in fences(name):
