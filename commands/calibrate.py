@@ -25,7 +25,7 @@ def calibrate_command(
     from analysis.evidence.calibration.answer import calibration_answer
     from analysis.evidence.calibration.figures import report_figures
     from analysis.evidence.calibration.report import report_json, report_tables, report_text
-    from analysis.tables import write_copies
+    from analysis.table_files import write_copies
     from api.calibration import SETS_AT_ONCE, fit_parameters
 
     with shared("calibrate", workers) as pool:

@@ -10,7 +10,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from analysis.estimates import Floats, Paired
-from analysis.likely import ACTS, ADDED, ALONE, GAINED, Gain, Guess
+from analysis.likely import ACTS, ADDED, ALONE, GAINED, Gain, PosteriorEstimate
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change, partner_tiers
 from analysis.study_answer import format_points
 from compat.likely import RUNS, Simulator, three_arms
@@ -102,7 +102,7 @@ def follow(scenario: Scenario, size: int, runs: int) -> dict[str, NDArray[Any]]:
     }
 
 
-def lasting(year: Guess, days: Floats, day: float) -> tuple[float, Floats]:
+def lasting(year: PosteriorEstimate, days: Floats, day: float) -> tuple[float, Floats]:
     """Extend one-year survival to another day by durations of shape (sets, runs); return it with its influences."""
     later = day >= YEAR
     share, part, whole = min(max(year.best, 0.0), 1.0), days >= day, days >= YEAR

@@ -12,7 +12,8 @@ import pandas as pd
 from analysis.answer import Answer, Result
 from analysis.evidence.direction_text import signs_text
 from analysis.evidence.signs import ABSENT, AGAIN, DIVIDED, NOTHING, RIGHT, UNCLEAR, WRONG
-from analysis.tables import csv_text, json_rows, write_copies
+from analysis.table_files import csv_text, write_copies
+from analysis.tables import json_rows
 from environment.formatting import fixed, listed
 
 if TYPE_CHECKING:

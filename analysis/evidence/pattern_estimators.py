@@ -8,7 +8,7 @@ import numpy as np
 from scipy import stats
 
 from analysis.evidence.pattern_runs import Results, Runs
-from analysis.survival.curves import fit_weibull
+from analysis.survival.weibull import fit_weibull
 
 EARLY_DAYS = 3
 """Length in days of the opening period of a truce, in which ordered violations are still rare."""

@@ -13,7 +13,8 @@ import pandas as pd
 
 from analysis.answer import Answer, Result
 from analysis.evidence.other_ceasefires import wars_fit
-from analysis.tables import Table, csv_text, json_rows, write_copies
+from analysis.table_files import csv_text, write_copies
+from analysis.tables import Table, json_rows
 from environment.formatting import estimated, listed
 from experiments.identity import SEMANTICS
 from experiments.posterior import POSTERIOR

@@ -73,9 +73,7 @@ def draw_over_sample(
         if len(rows) > 1:
             title += f" at {at_words(rows[-1])}, {rows[0]['effect']:.0%} at {at_words(rows[0])}"
         elif not np.isnan(rows[0]["band_low"]):
-            title += (
-                f"; single draws range from {rows[0]['band_low']:.0%} to {min(1.0, rows[0]['band_high']):.0%}"
-            )
+            title += f"; 95% of draws: {rows[0]['band_low']:.0%} to {min(1.0, rows[0]['band_high']):.0%}"
         return captioned(figure, "over-sample", title, f"Effect: {seen}.", note)
 
 

@@ -29,7 +29,7 @@ from agents.ladder import due_on_clock
 from agents.leadership import Leadership
 from agents.reliability import full_probabilities
 from agents.weighing import OWN, Beliefs
-from analysis.quantities import RELIABILITY, varies_reliability
+from analysis.labels import RELIABILITY, varies_reliability
 from environment.compiled_scenario import MAX_TIERS, RUSSIA, World
 from environment.parameters import patched
 from environment.parties import Situation

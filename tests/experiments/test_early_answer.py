@@ -10,7 +10,7 @@ from functools import partial
 
 import pytest
 
-from analysis.conclusion import Draft, conclude
+from analysis.conclusion import Draft, write_outputs
 from api.running import USUAL_OUTCOMES
 from experiments.design import build_design
 from experiments.running.shards import run_shard
@@ -63,9 +63,9 @@ def test_early_outputs_equal_those_written_at_the_end(pool, tmp_path):
         pool.released.set()
 
     early = read_ledger(
-        sweep(tmp_path / "early", first=first, finish=lambda folder: conclude(folder, early=own[0]))
+        sweep(tmp_path / "early", first=first, finish=lambda folder: write_outputs(folder, early=own[0]))
     )
-    late = read_ledger(sweep(tmp_path / "late", finish=conclude))
+    late = read_ledger(sweep(tmp_path / "late", finish=write_outputs))
     assert set(own[0].results.runs["arm"]) == {"observe-only", "full"}
     assert {name for name in late if late[name] != early[name]} <= {"provenance.json"}
 
@@ -76,7 +76,7 @@ def test_an_answer_that_cannot_be_printed_is_reported_and_loses_nothing(pool, tm
         raise OSError("no space left")
 
     with pytest.raises(OSError, match="no space left"):
-        sweep(tmp_path, first=full, finish=partial(conclude, report=full))
+        sweep(tmp_path, first=full, finish=partial(write_outputs, report=full))
     assert "the early answer failed (OSError: no space left)" in capsys.readouterr().err
     assert inspect_folder(tmp_path).complete and "figures/effect.svg" in read_ledger(tmp_path)
 

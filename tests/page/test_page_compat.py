@@ -5,7 +5,7 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from analysis.likely import Guess
+from analysis.likely import PosteriorEstimate
 from compat.likely import Simulator
 from experiments.compiled import simulate_many
 from experiments.scenario import resolve
@@ -32,7 +32,7 @@ def test_kinds_of_squares_add_up_to_the_headline():
 
 
 def test_lasting_extends_one_year_survival():
-    year = Guess.mean(np.full((2, 4), 0.6))
+    year = PosteriorEstimate.mean(np.full((2, 4), 0.6))
     days = np.array([[10.0], [200.0], [400.0], [1825.0]])
     assert [grid.lasting(year, days, day)[0] for day in (5, 30, 365, 730)] == pytest.approx(
         [1, 0.8, 0.6, 0.3]

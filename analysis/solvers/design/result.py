@@ -18,7 +18,7 @@ from analysis.solvers.design.objectives import NAMES, Evaluation, format_objecti
 from analysis.solvers.design.pipeline import Question, SearchResult
 from analysis.solvers.design.robustness import POSTERIOR
 from analysis.solvers.design.wording import describe_changes
-from analysis.tables import write_copies
+from analysis.table_files import write_copies
 from environment.formatting import listed
 from environment.frameworks import Framework
 from environment.platforms import shell_join

@@ -17,7 +17,7 @@ from analysis.solvers.exact.policy_trace import PolicyReader
 from analysis.solvers.exact.solution import as_arrays
 from analysis.solvers.exact.solution_text import SolvedFramework, as_json, as_text
 from analysis.solvers.exact.state_tables import moves_csv, states_csv
-from analysis.tables import write_copies
+from analysis.table_files import write_copies
 from environment.formatting import fixed, listed
 from environment.frameworks import caveats
 

@@ -23,7 +23,8 @@ from analysis.solvers.learning.pipeline import (
     WITH_WAR,
     has_succeeded,
 )
-from analysis.tables import csv_text, json_rows
+from analysis.table_files import csv_text
+from analysis.tables import json_rows
 from environment.formatting import between, fixed, listed
 from environment.frameworks import caveats
 

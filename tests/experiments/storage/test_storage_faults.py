@@ -14,7 +14,7 @@ from typing import Any
 
 import pytest
 
-from analysis.stopping_rule import NarrowEnough
+from analysis.stopping_rule import PrecisionRule
 from commands.verify import DamagedResults, verify_command
 from environment.errors import BadInput, CeasefireError
 from experiments.identity import SEMANTICS
@@ -528,7 +528,7 @@ def precise(width: float, runs: int = 3000) -> Any:
 @pytest.mark.slow
 def test_a_sweep_by_precision_stops_when_the_intervals_are_narrow(tmp_path):
     study = precise(0.02)  # toys differ in the share that is left, so intervals are narrow at once
-    folder = sweep(tmp_path / "out", study=study, stop=NarrowEnough(study), simulate=constant_share)
+    folder = sweep(tmp_path / "out", study=study, stop=PrecisionRule(study), simulate=constant_share)
     rows = load(folder, ["arm", "point", "baseline", "replication"])
     counts = rows.groupby(["arm", "baseline", "point"], dropna=False).size()
     assert set(counts) == {200}
@@ -538,7 +538,7 @@ def test_a_sweep_by_precision_stops_when_the_intervals_are_narrow(tmp_path):
 @pytest.mark.slow
 def test_a_sweep_by_precision_ends_at_its_limit(tmp_path):
     study = precise(1e-9, runs=700)
-    folder = sweep(tmp_path / "out", study=study, stop=NarrowEnough(study), simulate=noisy_share)
+    folder = sweep(tmp_path / "out", study=study, stop=PrecisionRule(study), simulate=noisy_share)
     rows = load(folder, ["replication"])
     assert rows["replication"].max() == 699 and len(rows) == 700 * 10
 
@@ -546,7 +546,7 @@ def test_a_sweep_by_precision_ends_at_its_limit(tmp_path):
 @pytest.mark.slow
 def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
     study = precise(0.04)
-    whole = sweep(tmp_path / "whole", study=study, stop=NarrowEnough(study), simulate=noisy_share)
+    whole = sweep(tmp_path / "whole", study=study, stop=PrecisionRule(study), simulate=noisy_share)
     most = load(whole, ["replication"])["replication"].max() + 1
     assert 200 < most < 3000, "the test wants a sweep of several rounds that stops before its limit"
     for keep in (0, 3, 14, 32):
@@ -555,7 +555,7 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
         (copy / "ledger").write_text("".join(lines[: 2 + keep]))
         (copy / "effect.csv").unlink()
         assert not inspect_folder(copy).complete
-        sweep(copy, study=study, stop=NarrowEnough(study), simulate=noisy_share, resume=True)
+        sweep(copy, study=study, stop=PrecisionRule(study), simulate=noisy_share, resume=True)
         assert stored(copy) == stored(whole)
 
 

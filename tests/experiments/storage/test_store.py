@@ -15,11 +15,11 @@ import pandas as pd
 import pyarrow.parquet as pq
 import pytest
 
-from analysis.conclusion import conclude
+from analysis.conclusion import write_outputs
 from analysis.documents.printed_sweep import effect_table
 from analysis.named_numbers import Selector
-from analysis.stopping_rule import NarrowEnough
-from analysis.tables import varied
+from analysis.point_columns import varied
+from analysis.stopping_rule import PrecisionRule
 from environment.errors import BadInput, CeasefireError, FolderInUse, RunFailed
 from experiments.identity import SEMANTICS
 from experiments.storage.checksums import read_ledger
@@ -69,8 +69,8 @@ def test_a_results_folder_has_the_documented_files(folder):
 @pytest.mark.usefixtures("unrendered")
 def test_runs_and_effects_are_the_same_bytes_for_any_number_of_workers(folder, tmp_path):
     one, three = (sweep(tmp_path / str(workers), workers=workers) for workers in (1, 3))
-    conclude(one)
-    conclude(three)
+    write_outputs(one)
+    write_outputs(three)
     assert stored(one) == stored(three) and digests(one / "runs") == digests(folder / "runs")
 
 
@@ -248,7 +248,7 @@ def clash(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
 
 @pytest.mark.usefixtures("unrendered")
 def test_effect_csv_has_a_row_for_each_point_and_outcome(copy):
-    study, table, failed = conclude(copy)
+    study, table, failed = write_outputs(copy)
     assert failed == (load(copy)["status"] == "failed").sum() > 0 and len(table) == 4 * len(study.outcomes)
     rows = pd.read_csv(copy / "effect.csv")
     assert set(rows["parameter"]) == {"reliability;stance"}
@@ -262,7 +262,7 @@ def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_pa
     stances = ["firm;late", "loose"]
     study = parse_study({"parameters": {"reliability": [0.5], "stance": stances}}, "test")
     folder = sweep(tmp_path / "out", study, runs=20)
-    _, table, _ = conclude(folder)
+    _, table, _ = write_outputs(folder)
     stored = pd.read_csv(folder / "effect.csv", dtype=str).head(2)
     assert list(stored["value"]) == ["0.5;firm;late", "0.5;loose"]
     for rows in (table.head(2), stored):
@@ -277,7 +277,7 @@ def test_a_value_with_a_semicolon_stays_whole_in_tables_figures_and_files(tmp_pa
 def test_frameworks_are_compared_side_by_side(tmp_path):
     study = compare_study(["multi-tier", "article-5"], {"reliability": 0.5})
     folder = sweep(tmp_path / "out", study, runs=20)
-    _, table, _ = conclude(folder)
+    _, table, _ = write_outputs(folder)
     assert list(table["framework"][:2]) == list(table["value"][:2]) == ["multi-tier", "article-5"]
     assert set(table["parameter"]) == {"framework"}
 
@@ -292,9 +292,9 @@ def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
     with pytest.raises(
         RunFailed, match=r"all 56 runs failed.*\n?.*ArithmeticError: luck never came\n  ceasefire"
     ):
-        conclude(folder)
+        write_outputs(folder)
     study = STUDY.model_copy(update={"precision": 0.1})
-    assert NarrowEnough(study)(load(folder)) == set(), "more runs would not help"
+    assert PrecisionRule(study)(load(folder)) == set(), "more runs would not help"
 
 
 def test_the_seed_of_a_study_file_counts_unless_another_is_given(tmp_path, monkeypatch):
