@@ -11,12 +11,12 @@ from numpy.typing import NDArray
 
 from analysis.estimates import Floats, Paired
 from analysis.likely import ACTS, ADDED, ALONE, GAINED, Gain, PosteriorEstimate
-from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change, partner_tiers
+from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change
 from analysis.study_answer import format_points
 from compat.likely import RUNS, Simulator, three_arms
 from experiments.compiled import simulate_many
 from experiments.parameter_sets import BLOCK
-from experiments.scenario import Scenario
+from experiments.scenario import Scenario, partner_tiers
 from experiments.study import DEFAULT_SEED
 from page.estimates import Known, as_json, yearly_violations
 from page.first_section import DAYS, Stored, headline

@@ -9,7 +9,7 @@ from agents.talks.preferences import REFUSED
 from analysis.talks.answer import (
     answer_sentences,
     assumption_notes,
-    settled,
+    first_agreement,
     terms_rows,
     without_given_guarantee,
 )
@@ -43,7 +43,7 @@ def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict
     setting = resolve_talks(PLAN, request.scenario, {}, None)
     worth = prepare(setting, progress)
     negotiation = course(setting, request.seed, request.replication, "compiled")
-    agreement = settled(negotiation)
+    agreement = first_agreement(negotiation)
     shown = agreement or negotiation.meetings[0]
     return {
         "title": f"This negotiation ends {'in an' if agreement else 'without an'} agreement",
