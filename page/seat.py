@@ -7,6 +7,7 @@ replayed from them. Answers are cached, so a class that shares a link shares the
 from __future__ import annotations
 
 import json
+import os
 import threading
 from collections.abc import Callable, Mapping, Sequence
 from functools import lru_cache
@@ -26,6 +27,8 @@ STORED_DECISIONS = 3
 SEARCHED_CRISES = 200
 MOST_CHOICES = 200
 """Maximum number of choices in a request."""
+_DEBRIEFS = threading.Semaphore(os.cpu_count() or 1)
+"""Limit on simultaneous debriefs, so that they do not crowd out the visitors who are still deciding."""
 
 
 class Exercise(NamedTuple):
@@ -103,7 +106,8 @@ def estimates(exercise: Exercise, earlier: tuple[str, ...], runs: int) -> dict[s
         game.choose(choice)
     if game.decision is None:
         raise BadInput("choices", list(earlier), "choices after which a decision is still pending")
-    return option_estimates(_finish(game, game.decision.options[:1]).debrief(runs, [len(earlier) + 1]))
+    with _DEBRIEFS:
+        return option_estimates(_finish(game, game.decision.options[:1]).debrief(runs, [len(earlier) + 1]))
 
 
 def play(data: Mapping[str, Any]) -> dict[str, Any]:

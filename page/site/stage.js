@@ -30,8 +30,10 @@ function breachRows(run, breach) {
   $("#breach").textContent = breach ? `The response: ${sectorLabel(breach.sector)}, from day ${Math.floor(breach.from / 24)}` : "No breach has needed a response yet";
   const tiers = run.tiers.map(({ name, opens, due }, k) => `Tier ${k + 1} (hours ${opens} to ${due}): ${name}.`).join("\n") || "With monitoring only, nobody is bound to respond.";
   $("#rows-key").textContent = `${breach ? "In the rows, pale bars show an inquiry or a response that is still building up.\n" : ""}${tiers}`;
-  $("#rows").replaceChildren();
-  if (!breach) return () => {};
+  if (!breach) {
+    const empty = (run.breaches[0]?.rows ?? []).map((row) => ({ ...row, bars: [], notes: [], until: 0 }));
+    return lanes($("#rows"), empty, { from: 0, to: 125, title: "Hours since a breach" });
+  }
   const end = breach.to ?? run.end;
   const reveal = lanes($("#rows"), breach.rows, { from: breach.from, to: Math.max(end, breach.from + 125), title: "Hours since the breach", most: 3 });
   return (t) => reveal(Math.min(t, end));
