@@ -24,8 +24,8 @@ from analysis.figures.frame import (
 from analysis.figures.talks import set_title
 from analysis.talks.negotiation import POINTS, solutions
 from environment.log import Event, Row, actor_name
+from environment.talks.model import AGREED
 from environment.talks.packages import PRINCIPALS
-from environment.talks.protocols import AGREED
 from experiments.talks.course import Course
 from experiments.talks.setting import Setting
 

@@ -15,6 +15,7 @@ from agents.talks.preferences import Preferences
 from environment.frameworks import caveats
 from environment.log import TALKS_ENDINGS
 from environment.rules.draws import DAY
+from environment.talks.model import AGREED
 from environment.talks.packages import (
     PARTIES,
     PRINCIPALS,
@@ -28,7 +29,6 @@ from environment.talks.packages import (
     package_words,
     red_lines,
 )
-from environment.talks.protocols import AGREED
 from experiments.talks.course import Course, Meeting
 from experiments.talks.outcomes import admitted, share
 from experiments.talks.setting import RESPONDING, WITHOUT_GUARANTEE, Setting

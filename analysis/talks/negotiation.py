@@ -31,6 +31,7 @@ from environment.log import TALKS_ENDINGS, Event, Row
 from environment.parameters import Value
 from environment.rules.draws import DAY
 from environment.sentences import story
+from environment.talks.model import AGREED
 from environment.talks.packages import (
     ALL,
     GIVEN_ISSUES,
@@ -43,7 +44,6 @@ from environment.talks.packages import (
     issues,
     package_words,
 )
-from environment.talks.protocols import AGREED
 from environment.talks.sentences import TALKS_DESCRIPTIONS, package_sentence
 from experiments.talks.course import Course, Meeting
 from experiments.talks.outcomes import admitted, course_outcomes, in_zone, room, zone_outcomes

@@ -20,10 +20,9 @@ from environment.rules import draws
 from environment.rules.draws import DAY, HOUR, exponential, milliseconds, uniforms
 from environment.rules.talks import regrouped
 from environment.talks.front import WEEK, Front
-from environment.talks.model import YEAR, TalksModel
+from environment.talks.model import AGREED, YEAR, TalksModel
 from environment.talks.packages import RUSSIA, UKRAINE, options_of
 from environment.talks.parties import Table
-from environment.talks.protocols import AGREED
 from experiments.scenario import Scenario
 from experiments.talks.memory import Memory
 from experiments.talks.setting import Setting

@@ -12,8 +12,8 @@ from agents.talks.preferences import REFUSED, admitted_by_europe, admitted_by_us
 from environment.log import TALKS_ENDINGS
 from environment.outcomes import Outcome
 from environment.rules.draws import DAY
+from environment.talks.model import AGREED
 from environment.talks.packages import EUROPE, PRINCIPALS, RUSSIA, UKRAINE, US, is_given, issues, options_of
-from environment.talks.protocols import AGREED
 from experiments.talks.course import Course, Meeting
 from experiments.talks.setting import Setting
 from experiments.talks.worth import PackageValues

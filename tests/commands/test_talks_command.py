@@ -13,8 +13,8 @@ from click.testing import Result
 
 from analysis.talks.negotiation import agreement_reason, open_issues
 from environment.log import TALKS_ENDINGS
+from environment.talks.model import AGREED
 from environment.talks.packages import package_words
-from environment.talks.protocols import AGREED
 from experiments.design import build_design, replay
 from experiments.storage.store import load
 from experiments.study import load_study

@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 
 from agents.talks.negotiators import BestResponse, View
-from environment.talks.protocols import AGREED
+from environment.talks.model import AGREED
 from tests.support.talks_tables import table_of, talks_keys
 
 GRID = 1_000

@@ -14,8 +14,8 @@ from analysis.talks.answer import answer_json, answer_sentences, concessions, te
 from analysis.talks.negotiation import _solution_lines, _table_share, talks_story
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.rules.draws import DAY
+from environment.talks.model import AGREED
 from environment.talks.packages import RUSSIA, UKRAINE, code_of, package_words, space
-from environment.talks.protocols import AGREED
 from experiments.talks.course import Course, Meeting, Truce
 from tests.commands.test_talks_command import talks
 

@@ -12,8 +12,8 @@ from agents.talks.preferences import REFUSED
 from analysis.figures.talks_space import Offer, TalksSpace, draw_talks_space, talks_space
 from analysis.talks.negotiation import zone_error
 from environment.log import Event
+from environment.talks.model import AGREED, DEADLINE
 from environment.talks.packages import PRINCIPALS
-from environment.talks.protocols import AGREED, DEADLINE
 from experiments.talks.course import Course, Meeting
 from experiments.talks.engine import course, prepare
 from experiments.talks.outcomes import zone_outcomes

@@ -15,9 +15,9 @@ from environment.rules import draws
 from environment.rules.draws import DAY, HOUR, exponential
 from environment.sentences import story
 from environment.talks.front import WEEK, Front
+from environment.talks.model import AGREED, BREAKDOWN, DEADLINE, EXHAUSTION, HORIZON, WALKOUT
 from environment.talks.packages import issues, package_words
 from environment.talks.packages import space as space_of
-from environment.talks.protocols import AGREED, BREAKDOWN, DEADLINE, EXHAUSTION, HORIZON, WALKOUT
 from tests.support.talks_tables import Asked, Fixed, table_of, talks_keys
 
 SIZE = 40

@@ -15,8 +15,8 @@ from environment.outcomes import Outcome
 from environment.rules import draws
 from environment.rules.draws import DAY, exponential, uniforms
 from environment.rules.talks import believed_delivery
+from environment.talks.model import AGREED, EXHAUSTION
 from environment.talks.packages import code_of
-from environment.talks.protocols import AGREED, EXHAUSTION
 from experiments import compiled as engine
 from experiments.talks.course import Course, unfold
 from experiments.talks.engine import TRUCES, course, simulate, simulate_mesa, worth_of
