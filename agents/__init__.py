@@ -1,4 +1,4 @@
-"""Who decides, and how."""
+"""The decision-making agents: Russia, Ukraine, the responding states and the negotiators."""
 
 from packaging_support.names import FormerNames, install
 

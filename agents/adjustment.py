@@ -13,6 +13,7 @@ import numpy as np
 from agents.choice import by_gravity
 from agents.ladder import ATTACK, LANES
 from environment.compiler.kernel import compiled
+from environment.record_types import LeaderRecord, PlanRecord
 
 
 def no_adjustment() -> dict[str, Any]:
@@ -28,7 +29,7 @@ def no_adjustment() -> dict[str, Any]:
 
 
 @compiled
-def adjust_plan(leader: Any, plan: Any) -> None:
+def adjust_plan(leader: LeaderRecord, plan: PlanRecord) -> None:
     """Adjust the beliefs and payoffs in a plan before its backward induction."""
     for k in range(leader.tiers):
         for lane in range(LANES):
@@ -38,7 +39,7 @@ def adjust_plan(leader: Any, plan: Any) -> None:
 
 
 @compiled
-def adjust_options(leader: Any, level: int) -> None:
+def adjust_options(leader: LeaderRecord, level: int) -> None:
     """Add the biases to the values of the options at a review of a violation, or at an opportunity (level 0)."""
     for option in range(ATTACK + 1):
         leader.options[option] += leader.option_bias[level, option]

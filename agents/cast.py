@@ -1,8 +1,8 @@
-"""Who takes part in every cease-fire. A new party is its own file and a line here."""
+"""Register the agent classes that take part in every run. To add a party, list its class in `PARTIES`."""
 
 from __future__ import annotations
 
-from environment.questions import CAST, enter
+from environment.registry import CAST, register_parties
 from packaging_support.names import load_module
 
 __all__ = ["CAST", "PARTIES"]
@@ -13,4 +13,6 @@ PARTIES = (
     "agents.coalition:State",
 )
 
-enter([getattr(load_module(module), name) for module, name in (each.split(":") for each in PARTIES)])
+register_parties(
+    [getattr(load_module(module), name) for module, name in (each.split(":") for each in PARTIES)]
+)

@@ -9,12 +9,13 @@ from bisect import bisect_left
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from environment import tables
-from environment.basics import Class
+from environment.agenda import EventKind
 from environment.choice_words import CHOICES, reason_phrases
 from environment.compiled_scenario import MAX_TIERS, SIDES
 from environment.errors import BadInput
 from environment.log import FIRST_STATE, OPTIONS, Event, Row, record
-from environment.questions import CAST, in_python
+from environment.questions import overrides_decisions
+from environment.registry import CAST
 from environment.rules.draws import DAY, HOUR
 from environment.state import ORDERED, RETALIATION
 
@@ -71,7 +72,7 @@ class Snapshot:
                 self._choices[row.case, row.tier, row.actor - FIRST_STATE] = row
             elif row.event in (Event.RESPONSE_DECIDED, Event.RESPONSE_ARRIVED):
                 self._answers[row.case, row.tier, row.actor - FIRST_STATE] = row
-        coming = model.agenda.waiting(Class.ARRIVE) if self._calls and not model.over else []
+        coming = model.agenda.waiting(EventKind.ARRIVE) if self._calls and not model.over else []
         self._due = {
             (entry.mark, entry.detail % MAX_TIERS + 1, entry.actor): entry.time / HOUR for entry in coming
         }
@@ -202,7 +203,7 @@ class Snapshot:
             needed = self.world.p.response_posterior_to_act
             return f"The evidence is too weak: {call.y:.0%} certainty, where states require {needed:.0%}."
         choice = f"It {CHOICES[event['option']]}"
-        if in_python(self.model.parties.responders[index], CAST["states"]):
+        if overrides_decisions(self.model.parties.responders[index], CAST["states"]):
             return f"{choice}. It follows a user-defined decision rule."
         reasons = f": {'; '.join(reason_phrases(event))}" if event["reasons"] else ""
         return f"{choice}{reasons}. Its probability of responding was {row.y:.0%}."

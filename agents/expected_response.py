@@ -50,11 +50,11 @@ def expected_measures(world: World, side: int, promised: TierProbabilities) -> N
     array (3, MAX_TIERS)
         Denial (1/h), the part of it that adds nothing against a major attack, and punishment (utility).
     """
-    tiers, aside = world.tiers, 1.0 - fighting_shares(world, side)
+    tiers, not_fighting = world.tiers, 1.0 - fighting_shares(world, side)
     arrives = np.zeros(MAX_TIERS)
     arrives[: tiers.size] = promised.strength
-    denial = tiers.denial[side] - tiers.force_denial[side] * aside
-    punishment = tiers.punishment[side] - tiers.force_punishment[side] * aside
+    denial = tiers.denial[side] - tiers.force_denial[side] * not_fighting
+    punishment = tiers.punishment[side] - tiers.force_punishment[side] * not_fighting
     local = np.array(tiers.not_in_attack[side])
     if tiers.defence >= 0:  # what Ukraine does in self-defence is there before the tier is called
         local[tiers.defence] += expected_defence(world, side)

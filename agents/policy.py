@@ -1,10 +1,9 @@
-"""Russia as a solved violator: it does what a policy says that was computed elsewhere and is read as data (R33).
+"""Store Russia's optimal policy, as computed by the exact solver, and look up its decisions during a run (R33).
 
-The policy names what its party sees by whole numbers, the same wherever the state comes from. Times are whole ticks
-since what they count from. What no longer matters to what follows counts as zero, so that states that are equal for
-the decision have one key; the solver tells states apart by these keys alone.
+A state is identified by an integer hash, which the solver and the simulation compute in the same way. Times are
+counted in time steps (ticks). Details that cannot affect the future are set to zero, so equivalent states share a key.
 
-Its arrays are as large as its scenario, so the record of a scenario holds where they lie in memory.
+The size of a policy's arrays varies, so the scenario's record stores their memory addresses.
 """
 
 from __future__ import annotations
@@ -18,15 +17,18 @@ import numpy as np
 from numpy.typing import NDArray
 
 from environment.compiled_scenario import RUSSIA, World
-from environment.compiler.kernel import carray, compiled, pointer, rule, whole
+from environment.compiler.kernel import carray, compiled, entry_point, pointer, rule
 from environment.errors import BadInput
 from environment.parties import STOP
 from environment.rules.draws import lasting
 from environment.rules.monitoring import is_material
-from environment.state import CONFIRMED, FREE, VERIFYING, WAITING, slot_of
+from environment.state import CONFIRMED, FREE, VERIFYING, WAITING, case_slot
 from packaging_support.names import former_names
 
-if not TYPE_CHECKING:
+if TYPE_CHECKING:
+    from environment.array_types import Array1
+    from environment.record_types import StateRecord, WorldRecord
+else:
     __getattr__ = former_names(__name__)
 
 type Ints = NDArray[np.int64]
@@ -39,15 +41,15 @@ NUMBERS = ("first", "fatigues", "readinesses")
 
 MIX = 1_000_003
 UNKNOWN = -1
-"""Answer of a policy that does not know the state."""
+"""Result of looking up a state that the solved policy does not cover."""
 COMING, THERE = 1, 2
-"""Stages of a tier that was called: on its way, and arrived with whatever comes (`WAITING` comes before)."""
+"""Stages of a response tier after it has been called: on its way, and arrived."""
 
 ARRAYS = (
     "state_keys_0", "state_keys_1", "state_ids_0", "state_ids_1", "node_keys_0", "node_keys_1", "node_ids_0",
     "node_ids_1", "seen_0", "seen_1", "answers_0", "answers_1", "index", "orders", "values",
 )  # fmt: skip
-"""The policy's arrays in the order of their places; then come the numbers of `SIZES`."""
+"""Names of the policy arrays whose addresses are stored in ``world.solved``, followed there by the `SIZES`."""
 SIZES = (
     "states_0", "states_1", "nodes_0", "nodes_1", "all_0", "all_1", "points", "slow", "opportunities", "first",
     "fatigues", "readinesses", "latest", "unit_0", "unit_1", "arrives_1", "arrives_2", "arrives_3", "arrives_4",
@@ -61,7 +63,7 @@ PLACES = len(ARRAYS) + len(SIZES)
 
 
 class SolvedPolicy(NamedTuple):
-    """A policy over two units, each a sector or the line, as arrays."""
+    """Russia's optimal policy as lookup tables. It covers two units, each a sector or the whole line."""
 
     units: Ints  # (line,): 0 where one case covers both sectors, else the unit of each of the two sectors
     state_keys: tuple[Ints, Ints]  # sorted, of states without violation
@@ -79,7 +81,7 @@ class SolvedPolicy(NamedTuple):
 
 
 def save(policy: SolvedPolicy, path: Path) -> None:
-    """Write a policy to a file that `rules.russia` can name."""
+    """Write a solved policy to an ``.npz`` file, which can be given as the setting ``rules.russia``."""
     arrays = {name: getattr(policy, name) for name in FIELDS}
     arrays |= {f"{name}_{i}": getattr(policy, name)[i] for name in PAIRS for i in (0, 1)}
     arrays["numbers"] = np.array([getattr(policy, name) for name in NUMBERS], np.int64)
@@ -88,18 +90,18 @@ def save(policy: SolvedPolicy, path: Path) -> None:
 
 @lru_cache(maxsize=4)
 def load(path: str) -> SolvedPolicy:
-    """Read a policy.
+    """Read a solved policy from an ``.npz`` file.
 
     Raises
     ------
     BadInput
-        No such file, or one that holds no policy.
+        If the file is missing or does not contain a policy.
     """
     try:
-        with np.load(path, allow_pickle=False) as found:
-            doubles: dict[str, Any] = {name: (found[f"{name}_0"], found[f"{name}_1"]) for name in PAIRS}
-            fields: dict[str, Any] = {name: found[name] for name in FIELDS}
-            numbers: dict[str, Any] = dict(zip(NUMBERS, found["numbers"].tolist(), strict=True))
+        with np.load(path, allow_pickle=False) as archive:
+            doubles: dict[str, Any] = {name: (archive[f"{name}_0"], archive[f"{name}_1"]) for name in PAIRS}
+            fields: dict[str, Any] = {name: archive[name] for name in FIELDS}
+            numbers: dict[str, Any] = dict(zip(NUMBERS, archive["numbers"].tolist(), strict=True))
     except (OSError, KeyError, ValueError, zipfile.BadZipFile) as error:
         raise BadInput(
             "rules.russia", path, f"a policy written by ceasefire solve --out DIR ({type(error).__name__})"
@@ -108,18 +110,15 @@ def load(path: str) -> SolvedPolicy:
 
 
 def latest_hour(world: World) -> int:
-    """Ticks after which no tier's hour is still to come."""
+    """Return the latest opening time of any response tier, in time steps since the breach."""
     return max([0, *(hours // world.tick for hours in world.tiers.opens[: world.tiers.size])])
-
-
-# -- how it names what its party sees (R33) -------------------------------------------------------------
 
 
 @rule("R33")
 def mixed(key: int, part: int) -> int:
-    """A key with one more whole number in it (a hash; a table of keys is checked for any two that fall together)."""
-    found = np.int64(key) * np.int64(MIX) + np.int64(part) + np.int64(1)
-    return found ^ (found >> np.int64(29))  # type: ignore[return-value]
+    """Mix an integer into a hash key and return the new key. The solver checks its keys for collisions."""
+    hashed = np.int64(key) * np.int64(MIX) + np.int64(part) + np.int64(1)
+    return hashed ^ (hashed >> np.int64(29))  # type: ignore[return-value]
 
 
 @rule("R33")
@@ -127,20 +126,21 @@ def sector_key(
     key: int, level: int, attack: int, breach: int, status: int, active: bool, left: int, known: int,
     material: bool, from_breach: bool, in_case: bool, cap: int,
 ) -> int:  # fmt: skip
-    """A key with a sector in it.
+    """Mix the state of one sector into a policy's hash key, and return the new key.
 
     Parameters
     ----------
     key : int
-        So far.
+        The key so far.
     level, attack, breach : int
-        Of the violation, 0 for none; ticks since the attack began, and since a level was reached that is a breach.
+        The violation's level (0 for none), and the ticks since it became a major attack and since it became a breach.
     status, active, left, known : int
-        Of its incident in the ledger; attempts at verification left; ticks since the breach under verification.
+        The incident's status in the evidence record, whether it continues, the verification attempts left, and the
+        ticks since the breach under verification began.
     material, from_breach, in_case : bool
-        Whether the level is a breach by itself; whether cases count from the breach; whether a case is open.
+        Whether the level is a breach by itself, whether deadlines count from the breach, and whether a case is open.
     cap : int
-        Ticks after which no tier's hour is still to come.
+        Latest opening time of any tier, in ticks. Longer durations are equivalent.
     """
     if status == CONFIRMED and not active and not in_case:
         status = FREE
@@ -159,7 +159,7 @@ def sector_key(
 
 @rule("R33")
 def tier_key(key: int, stage: int, left: int, committed: int, withheld: bool) -> int:
-    """A key with a tier in it: stage, ticks until what was called arrives, points of weight that come, withheld."""
+    """Mix a tier's stage, time to arrival, committed weight and withheld action into a policy's hash key."""
     key = mixed(key, stage)
     key = mixed(key, left if stage == COMING else 0)
     key = mixed(key, committed if stage != WAITING else 0)
@@ -168,13 +168,13 @@ def tier_key(key: int, stage: int, left: int, committed: int, withheld: bool) ->
 
 @rule("R33")
 def case_key(key: int, clock: int, awaited: int, quiet: int) -> int:
-    """A key with a case in it: its clock, up to the last hour that a tier waits for; ticks until it closes, or -1."""
+    """Mix a case's clock, capped at `awaited`, and the time until it closes (or -1) into a policy's hash key."""
     return mixed(mixed(key, min(clock, awaited)), quiet + 1)
 
 
 @rule("R33")
-def place_of(keys: Ints, key: int) -> int:
-    """Where a key stands in a sorted table, or -1."""
+def place_of(keys: Array1[int], key: int) -> int:
+    """Return the index of a key in a sorted array by binary search, or -1 if it is missing."""
     low, high = 0, len(keys)
     while low < high:
         middle = (low + high) // 2
@@ -189,7 +189,7 @@ def place_of(keys: Ints, key: int) -> int:
 
 @rule("R33")
 def nearest(values: NDArray[np.float64], value: float) -> int:
-    """Index of the value that is nearest."""
+    """Return the index of the array element that is closest to `value`."""
     best = 0
     for i in range(1, len(values)):
         if abs(values[i] - value) < abs(values[best] - value):
@@ -197,11 +197,8 @@ def nearest(values: NDArray[np.float64], value: float) -> int:
     return best
 
 
-# -- how it is looked up in the loop ---------------------------------------------------------------------
-
-
 def places(policy: SolvedPolicy, world: World) -> list[int]:
-    """Where a policy's arrays lie, and their sizes; they must be kept alive while the record is used."""
+    """Return the memory addresses and sizes of a policy's arrays. The caller must keep the arrays alive."""
     arrays: list[Any] = [
         *policy.state_keys, *policy.state_ids, *policy.node_keys, *policy.node_ids, *policy.seen, *policy.answers,
         policy.pairs, policy.orders, policy.values,
@@ -220,19 +217,21 @@ def places(policy: SolvedPolicy, world: World) -> list[int]:
 
 
 @compiled
-def _whole(world: Any, place: int, size: int) -> Any:
-    return carray(pointer(world.solved[place]), (size,), dtype=np.int64)
+def _integers(world: WorldRecord, place: int, size: int) -> Array1[int]:
+    """Return a view of one of the solved policy's integer arrays."""
+    array: Array1[int] = carray(pointer(world.solved[place]), (size,), dtype=np.int64)
+    return array
 
 
 @compiled
-def _choice(world: Any, place: int, offset: int) -> int:
-    """One of the policy's choices."""
+def _choice(world: WorldRecord, place: int, offset: int) -> int:
+    """Return the decision at a flat index in one of the solved policy's decision tables."""
     return np.int64(carray(pointer(world.solved[place]), (offset + 1,), dtype=np.int8)[offset])  # type: ignore[return-value]
 
 
 @compiled
-def _slow(world: Any, state: Any) -> int:
-    """Number of the slow state."""
+def _slow_state(world: WorldRecord, state: StateRecord) -> int:
+    """Return the solved policy's index for the current US stance, coalition fatigue and Russian readiness."""
     fatigues, readinesses = world.solved[FATIGUES], world.solved[READINESSES]
     fatigue, ready = 0, 0
     if world.cohesion_fatigue_grain > 0.0:
@@ -243,7 +242,7 @@ def _slow(world: Any, state: Any) -> int:
 
 
 @compiled
-def _with_sector(world: Any, state: Any, key: int, sector: int, is_open: bool) -> int:
+def _with_sector(world: WorldRecord, state: StateRecord, key: int, sector: int, is_open: bool) -> int:
     level, began, material = state.v_level[sector], -1, False
     for k in range(1, level + 1):
         material = is_material(world.level_severity[k], world.materiality)
@@ -259,7 +258,7 @@ def _with_sector(world: Any, state: Any, key: int, sector: int, is_open: bool) -
 
 
 @compiled
-def _with_case(world: Any, state: Any, key: int, case: int, review: bool) -> int:
+def _with_case(world: WorldRecord, state: StateRecord, key: int, case: int, review: bool) -> int:
     awaited = 0
     for k in range(world.tiers):
         waits = state.c_status[case, k] == WAITING
@@ -281,85 +280,87 @@ def _with_case(world: Any, state: Any, key: int, case: int, review: bool) -> int
 
 
 @compiled
-def _key(world: Any, state: Any, unit: int, review: bool) -> int:
-    """The number by which the policy knows a unit as it stands (R33)."""
+def _key(world: WorldRecord, state: StateRecord, unit: int, review: bool) -> int:
+    """Return the hash key of the current state of a unit, which is a sector or the whole line (R33)."""
     first = world.solved[FIRST]
-    key, found, is_open, case = 0, False, False, 0
+    key, has_sector, is_open, case = 0, False, False, 0
     for place in range(2):
         if world.solved[UNIT + place] == unit:
-            case = slot_of(world, RUSSIA, first + place)
-            found = True
+            case = case_slot(world, RUSSIA, first + place)
+            has_sector = True
             closes = state.c_quiet[case] != 0 and state.c_quiet_at[case] + world.quiet <= state.now
             is_open = state.c_serial[case] > 0 and (review or not closes)
             key = _with_sector(world, state, key, first + place, is_open)
-    if not found:  # where one case covers the line, one unit is without sectors
+    if not has_sector:  # where one case covers the line, one unit is without sectors
         return sector_key(0, 0, 0, 0, 0, False, 0, 0, False, False, False, 0)
     return _with_case(world, state, key, case, review) if is_open else key
 
 
 @compiled
-def _state(world: Any, state: Any, unit: int) -> int:
-    """Number of the state of a unit without violation, or -1."""
-    keys = _whole(world, STATE_KEYS + unit, world.solved[STATES + unit])
+def _state(world: WorldRecord, state: StateRecord, unit: int) -> int:
+    """Return the solved policy's index for the state of a unit with no violation, or -1 if it is not covered."""
+    keys = _integers(world, STATE_KEYS + unit, world.solved[STATES + unit])
     place = place_of(keys, _key(world, state, unit, False))
-    return place if place == UNKNOWN else _whole(world, STATE_IDS + unit, world.solved[STATES + unit])[place]
+    return (
+        place if place == UNKNOWN else _integers(world, STATE_IDS + unit, world.solved[STATES + unit])[place]
+    )
 
 
 @compiled
-def _value(world: Any, place: int, value: float) -> int:
+def _value(world: WorldRecord, place: int, value: float) -> int:
     points = world.solved[POINTS]
     table = carray(pointer(world.solved[VALUES]), (world.solved[OPPORTUNITIES] * points,), dtype=np.float64)
     return nearest(table[place * points : (place + 1) * points], value)
 
 
 @compiled
-def _unknown(state: Any, answer: int) -> int:
-    """The answer in a state that the policy does not know."""
+def _unknown(state: StateRecord, answer: int) -> int:
+    """Count a state that the solved policy does not cover, and return the fallback decision `answer`."""
     state.unknown += 1
     return answer
 
 
 @compiled
-def solved_order(world: Any, state: Any, sector: int, value: float) -> int:
-    """Level to order at an opportunity (R33)."""
+def solved_order(world: WorldRecord, state: StateRecord, sector: int, value: float) -> int:
+    """Return the violation level that the solved policy orders at an opportunity, or 0 to comply (R33)."""
     place = sector - world.solved[FIRST]
     a, b = _state(world, state, 0), _state(world, state, 1)
     if a == UNKNOWN or b == UNKNOWN or place < 0 or place >= world.solved[OPPORTUNITIES]:
         return _unknown(state, 0)
-    row = _whole(world, INDEX, world.solved[ALL] * world.solved[ALL + 1])[a * world.solved[ALL + 1] + b]
+    row = _integers(world, INDEX, world.solved[ALL] * world.solved[ALL + 1])[a * world.solved[ALL + 1] + b]
     if row < 0:
         return _unknown(state, 0)
     points, slow = world.solved[POINTS], world.solved[SLOW]
     where = (row * world.solved[OPPORTUNITIES] + place) * points + _value(world, place, value)
-    return _choice(world, ORDERS, where * slow + _slow(world, state))
+    return _choice(world, ORDERS, where * slow + _slow_state(world, state))
 
 
 @compiled
-def solved_answer(world: Any, state: Any, sector: int, value: float) -> int:
-    """Answer at a review (R33)."""
+def solved_answer(world: WorldRecord, state: StateRecord, sector: int, value: float) -> int:
+    """Return whether the solved policy stops, continues or escalates an ongoing violation (R33)."""
     place = sector - world.solved[FIRST]
     if place < 0 or place >= world.solved[OPPORTUNITIES]:
         return _unknown(state, STOP)
     unit = world.solved[UNIT + place]
     still = _state(world, state, 1 - unit)
-    keys = _whole(world, NODE_KEYS + unit, world.solved[NODES + unit])
+    keys = _integers(world, NODE_KEYS + unit, world.solved[NODES + unit])
     node = place_of(keys, _key(world, state, unit, True))
     if node == UNKNOWN or still == UNKNOWN:
         return _unknown(state, STOP)
-    review = _whole(world, NODE_IDS + unit, world.solved[NODES + unit])[node]
+    review = _integers(world, NODE_IDS + unit, world.solved[NODES + unit])[node]
     width = world.solved[ALL + 1 - unit]
-    row = _whole(world, SEEN + unit, (world.solved[NODES + unit]) * width)[review * width + still]
+    row = _integers(world, SEEN + unit, (world.solved[NODES + unit]) * width)[review * width + still]
     if row < 0:
         return _unknown(state, STOP)
     points, slow = world.solved[POINTS], world.solved[SLOW]
     return _choice(
-        world, ANSWERS + unit, (row * points + _value(world, place, value)) * slow + _slow(world, state)
+        world, ANSWERS + unit, (row * points + _value(world, place, value)) * slow + _slow_state(world, state)
     )
 
 
-@whole
-def looks_up(worlds: Any, states: Any, review: bool) -> int:
-    """What the policy says where things stand as they do, of the opportunity or review that is shown."""
+@entry_point
+def look_up_decision(worlds: Array1[WorldRecord], states: Array1[StateRecord], review: bool) -> int:
+    """Return the solved policy's decision for the opportunity or review in ``state.situation``."""
     world, state = worlds[0], states[0]
     seen = state.situation[0]
     if review:

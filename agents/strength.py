@@ -1,4 +1,4 @@
-"""R16: R_k, the exact distribution of the strength that a tier delivers in time."""
+"""Exact probability distributions of the strength that a response tier delivers in time (R16)."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ type Ints = NDArray[np.int64]
 def strength_distribution(
     r: Floats, weights: Ints, shifts: Floats, in_time: Floats, solidarity: float, lead: bool, quorum: float
 ) -> Floats:
-    """Distribution of the weight that has arrived by the deadline, states deciding in order.
+    """Return the distribution of the total strength that arrives in time, when states decide one after another.
 
     Exact dynamic programme over (weight committed, weight arrived); with `solidarity` 0 it is the
     convolution of independent states (Poisson-binomial by weight).
@@ -50,16 +50,21 @@ def strength_distribution(
         total += weights[i]
     now = np.zeros((total + 1, total + 1), np.float64)
     now[0, 0] = 1.0
-    sent, joined = np.zeros(total + 1), np.zeros(total + 1)  # room for a row
-    least, reached, most, hoped = 0, 0, 0, 0.0  # weight committed at least and at most, arrived at most
+    sent, joined = np.zeros(total + 1), np.zeros(total + 1)  # working rows
+    least, reached, most, expected_weight = (
+        0,
+        0,
+        0,
+        0.0,
+    )  # weight committed at least and at most, arrived at most
     for i in range(n):
         w = weights[i]
         if w == 0:
             continue
-        expected = hoped
+        expected = expected_weight
         if lead and i > 0:
-            expected = weights[0] * (1.0 - r[0]) + hoped
-        hoped += r[i] * w
+            expected = weights[0] * (1.0 - r[0]) + expected_weight
+        expected_weight += r[i] * w
         goes, some, all_go = np.zeros(reached + 1), False, True
         for c in range(least, reached + 1):
             if not (lead and i > 0 and c == 0):
@@ -70,7 +75,7 @@ def strength_distribution(
         there, late = in_time[i], 1.0 - in_time[i]
         if there > 0.0:
             most += w
-        # Downwards: what is added to stands as it was before this state.
+        # Iterate downwards, so that each row reads lower rows that this state has not yet changed.
         for c in range(reached + w, least - 1, -1):
             stays = 1.0 - goes[c] if c <= reached else 0.0
             end = min(c, most) + 1
@@ -104,36 +109,37 @@ def strength_in_step(
     quorum: float,
     apart: int,
 ) -> Floats:
-    """The same where one draw decides for all: who goes is known by where it falls.
+    """Return the distribution of the strength that arrives in time, when all states share one random number.
 
     Parameters
     ----------
     r, weights, shifts, in_time, solidarity, lead, quorum
         As for `strength_distribution`.
     apart : int
-        Place of a state whose weight is left out; -1 for none.
+        Index of a state whose strength is tracked separately, or -1.
 
     Returns
     -------
     array of at most n + 1 rows
-        A row for each range of the draw: its width, whether the state apart goes, and the distribution of the rest.
+        One row for each interval of the random number: its width, whether the state `apart` responds, and the
+        distribution of the other states' strength.
     """
     n = len(weights)
     total = 0
     for i in range(n):
         total += weights[i]
     low, high, committed = np.zeros(n + 1), np.zeros(n + 1), np.zeros(n + 1)
-    high[0], before_it = 1.0, np.zeros(total + 1)
+    high[0], previous = 1.0, np.zeros(total + 1)
     willing = np.zeros((n + 1, n), np.float64)
-    pieces, hoped, leading = 1, 0.0, 0.0
+    pieces, expected_weight, leading = 1, 0.0, 0.0
     for i in range(n):
         before = pieces
         for j in range(before):
             odds = commitment_probability(
-                r[i], shifts[i] + solidarity * ((committed[j] - hoped - leading) / total)
+                r[i], shifts[i] + solidarity * ((committed[j] - expected_weight - leading) / total)
             )
             edge = min(max(odds, low[j]), high[j])
-            if low[j] < edge < high[j]:  # whoever is willing up to the edge is told apart from the rest
+            if low[j] < edge < high[j]:  # split the interval: the state responds only below `edge`
                 low[pieces], high[pieces], committed[pieces] = edge, high[j], committed[j]
                 scale(willing[pieces], willing[j], 1.0)
                 pieces += 1
@@ -141,15 +147,15 @@ def strength_in_step(
                 high[j] = edge
                 committed[j] += weights[i]
                 willing[j, i] = 1.0
-        hoped += r[i] * weights[i]
+        expected_weight += r[i] * weights[i]
         if lead and i == 0:
             leading = (1.0 - r[0]) * weights[0]
-    found = np.zeros((pieces, total + 3), np.float64)
+    result = np.zeros((pieces, total + 3), np.float64)
     for j in range(pieces):
         place = 0  # ranges in their order
         for other in range(pieces):
             place += low[other] < low[j]
-        row = found[place]
+        row = result[place]
         row[0], row[2] = high[j] - low[j], 1.0
         if (lead and willing[j, 0] == 0.0) or committed[j] < quorum * total - 1e-9:
             continue
@@ -163,15 +169,15 @@ def strength_in_step(
             w = weights[i]
             top += w
             arrived = row[2 : 3 + top]
-            scale(before_it[: top + 1], arrived, 1.0)
+            scale(previous[: top + 1], arrived, 1.0)
             scale(arrived, arrived, 1.0 - in_time[i])
-            add_scaled(arrived[w:], before_it, in_time[i])
-    return found
+            add_scaled(arrived[w:], previous, in_time[i])
+    return result
 
 
 @rule("R16")
 def reaches(distribution: Floats, factor: float, required: float) -> float:
-    """Probability that arrived weight times `factor` reaches the required strength (same slack as R15)."""
+    """Return the probability that the arriving strength, multiplied by `factor`, reaches the required strength."""
     total = 0.0
     for a in range(len(distribution)):
         if a * factor >= required - 1e-9:
@@ -181,11 +187,14 @@ def reaches(distribution: Floats, factor: float, required: float) -> float:
 
 @rule("R16")
 def each_reaches(distributions: Floats, us: Floats, factor: float, required: float, ramp: float) -> Floats:
-    """`reaches` for each row of the others' distributions, beside a weight of the US, at a share of the force."""
-    found = np.zeros(len(us))
+    """Return the probability of reaching the required strength for each component of a mixture distribution.
+
+    A component consists of the US strength and the distribution of the others' strength. `ramp` scales both.
+    """
+    result = np.zeros(len(us))
     for part in range(len(us)):
-        found[part] = reaches(distributions[part], factor * ramp, required - us[part] * ramp)
-    return found
+        result[part] = reaches(distributions[part], factor * ramp, required - us[part] * ramp)
+    return result
 
 
 @rule("R16")
@@ -199,7 +208,7 @@ def strength_that_comes(
     mass: float,
     total: float,
 ) -> tuple[float, float]:
-    """Add a part of what may come to the chance that the required strength does, and to its expected share.
+    """Add a mixture component to two running sums: the probability of a sufficient force, and its expected share.
 
     Parameters
     ----------

@@ -99,7 +99,7 @@ def learn(
 
 
 def _check(scenario: Scenario) -> None:
-    from agents.choice import known_rule
+    from agents.decision_rules import known_rule
 
     if not partner_tiers(scenario.framework):
         allowed = "a framework that calls on partners; monitoring only and Ukraine alone are always included"

@@ -36,14 +36,14 @@ except ImportError:  # model version 7 and earlier
         compiled.packed(drawn, compiled.promised(scenario))
         return drawn
 
-def timed_work(*args, work=loop.work):
+def timed_work(*args, work=loop.run_task):
     start = time.process_time()
     work(*args)
     in_loop.append(time.process_time() - start)
 
 scenario, engine, runs, in_loop = resolve(), load_engine(ENGINES["compiled"]), 4 * int(sys.argv[1]), []
 engine.run(replication_scenario(scenario, 1, runs), 1, range(1))
-loop.work, start = timed_work, time.process_time()
+loop.run_task, start = timed_work, time.process_time()
 for first in range(0, runs, 4):
     engine.run(replication_scenario(scenario, 1, first), 1, range(first, first + 4))
 print(4 * ((time.process_time() - start) / sum(in_loop) - 1))

@@ -39,7 +39,7 @@ HEAP = 6
 def functions() -> list[tuple[int, str]]:
     """Return the addresses and names of the compiled loop's functions, sorted by address."""
     found: list[tuple[int, str]] = []
-    work: Any = loop.work
+    work: Any = loop.run_task
     for compiled in work.overloads.values():
         machine = compiled.library._codegen._engine._ee
         for function in compiled.library._final_module.functions:
@@ -66,8 +66,8 @@ def child(runs: int) -> None:
     The loop is compiled here: what comes from the cache has no names.
     """
     scenario = resolve()
-    work: Any = loop.work
-    loop.work = numba.njit(nogil=True, error_model="numpy")(work.py_func)
+    work: Any = loop.run_task
+    loop.run_task = numba.njit(nogil=True, error_model="numpy")(work.py_func)
     engine.results(scenario, SEED, range(3))
     table = functions()
     ends = [address for address, _ in table[1:]] + [table[-1][0] + 20_000]

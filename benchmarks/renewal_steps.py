@@ -95,7 +95,7 @@ def sampled(todo: Iterable[Work]) -> Cost:
             rates.append(_seconds_per_run(scenario, number, count) * work.runs / sizes[place])
             continue
         first, again = (seconds(compiled.packed, each) for each in (replace(scenario), scenario))
-        call = seconds(loop.room, compiled.packed(scenario), compiled.AGENDA)
+        call = seconds(loop.allocate_workspace, compiled.packed(scenario), compiled.AGENDA)
         own = seconds(compiled.results, scenario, 1, range(number * count, (number + 1) * count)) - call
         cost = first + call + (work.prepared - 1) * (again + call) + work.runs * own / count
         rates.append(cost / sizes[place])

@@ -76,7 +76,7 @@ def one(what: str, count: int, runs: int, rounds: int, blocks: int) -> Figures:
     start = time.perf_counter()
     engine.results(scenario, SEED, range(1))
     compiling = time.perf_counter() - start
-    work: Any = loop.work
+    work: Any = loop.run_task
     cached = bool(work.stats.cache_hits)
     return {
         "what": what,

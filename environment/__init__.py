@@ -1,4 +1,4 @@
-"""The war and the cease-fire: state, events, rules, and what parties are shown."""
+"""The simulated world: its state, events and rules, and the observations that it gives to the parties."""
 
 from packaging_support.names import FormerNames, install
 

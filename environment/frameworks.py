@@ -1,31 +1,41 @@
-"""Response frameworks as data: what ships, and how one is loaded, patched, checked and written back.
+"""Load, modify, validate and save response frameworks.
 
-A framework is a TOML file in which every value is a table with value, unit, status and source. This
-module is the door. Behind it: `sourced` (one value), `framework_parts` and `framework_schema` (what a
-framework has), `framework_checks` (what must hold across values), `measures` (what tiers can name),
-`toml_files`, `framework_patches` and `framework_faults` (from a file to tables, or to one message).
+A framework is a TOML file in which each value can carry its unit, status and source. `framework_parts` defines the
+clauses and tiers, `framework_checks` the constraints between values, and `measures` the measures that tiers can take.
 """
 
 import functools
-import itertools
 import json
 import os
-import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from types import MappingProxyType
-from typing import Annotated, Any, Literal, Self, get_args
+from typing import TYPE_CHECKING, Annotated, Any, Self
 
 from pydantic import BaseModel, Field, StringConstraints, ValidationError, ValidationInfo, model_validator
-from pydantic_core import PydanticCustomError
 
 from environment.errors import BadInput
-from environment.parameters import DATA, Measure, load_measures
+from environment.framework_checks import cross_checks
+from environment.framework_parts import (
+    GROUPS,
+    PARTIES,
+    TIER_KEYS,
+    Attribution,
+    Breach,
+    Case,
+    Clock,
+    Deployment,
+    EntryIntoForce,
+    Monitoring,
+    Tier,
+    UkraineClause,
+    UsClause,
+)
+from environment.measures import Measure, load_measures
+from environment.parameters import DATA
 from environment.plain_values import plain
 from environment.platforms import move
 from environment.sourced import (
-    NOTHING,
-    YES_NO,
     Leaf,
     Line,
     Ranged,
@@ -34,269 +44,16 @@ from environment.sourced import (
     bad_input,
     closest,
     leaf_of,
-    refusal,
     table_of,
     with_others,
 )
 from environment.spellings import as_name
-from environment.tables import state_called, states
+from environment.tables import states
 from environment.toml_files import is_toml, parse_toml, read_text, user_path
+from packaging_support.names import former_names
 
-# -- The parts of a framework: its general clauses and its tiers, each value with the leaf that bounds it.
-#
-# The defaults of the general clauses are those of the agreed plan, so that a file of one's own can be short.
-
-GROUPS: tuple[str, ...] = ("coalition", "europe", "usa", "ukraine")
-PARTIES: tuple[str, ...] = ("Russia", "Ukraine")
-TIER_KEYS: tuple[str, ...] = ("tier_1", "tier_2", "tier_3", "tier_4")
-YEAR_HOURS = 8760.0
-
-By = Literal["commission", "parties", "us"]
-Counts = Literal["any", "repeated"]
-Starts = Literal["breach", "verification"]
-Scope = Literal["sector", "line"]
-Entry = Literal["cease-fire", "signature", "peace-deal", "quiet-days"]
-Action = Literal["as-of-right", "if-needed"]
-Trigger = Literal["breach", "persist", "expanded"]
-Decision = Literal["automatic", "each", "quorum", "unanimity", "lead"]
-Preparation = Literal["pre-agreed", "ad-hoc"]
-
-
-def _choice(options: Any) -> Leaf:
-    return Leaf("choice", str, choices=get_args(options))
-
-
-COVERAGE = Leaf("ratio", high=1.5)
-HOURS = Leaf("h", high=YEAR_HOURS)
-SHARE = Leaf("share of called weight")
-MEASURE_NAMES = Leaf("measures", tuple, says="measures")
-THRESHOLD = Leaf("probability", low=0.25, high=0.999)
-MATERIALITY = Leaf("severity")
-REPEATED_COUNT = Leaf("incidents", int, low=2, high=8)
-REPEATED_DAYS = Leaf("d", low=1.0, high=365.0)
-QUIET_HOURS = Leaf("h", low=1.0, high=YEAR_HOURS)
-ENTRY_DAYS = Leaf("d", high=18_250.0)
-HALF_LIFE = Leaf("d", high=3_650.0)
-CALLED = Leaf("states", tuple, says=f"{', '.join(GROUPS)} or three-letter codes of states, such as DEU")
-
-
-class Monitoring(Table):
-    """How densely the line is watched, as a multiple of the scenario's reference coverage."""
-
-    coverage_multiplier: Annotated[Sourced[float], COVERAGE] = COVERAGE.default(1.0)
-
-
-class Attribution(Table):
-    """Who says who did it, and from which posterior probability on a finding may be acted upon."""
-
-    by: Annotated[Sourced[By], _choice(By)] = _choice(By).default("commission")
-    posterior_threshold: Annotated[Sourced[float], THRESHOLD] = THRESHOLD.default(0.7)
-
-
-class Breach(Table):
-    """What makes an event a breach: assessed severity over 24 h in a sector, any or only repeated ones."""
-
-    materiality: Annotated[Sourced[float], MATERIALITY] = MATERIALITY.default(0.10)
-    counts: Annotated[Sourced[Counts], _choice(Counts)] = _choice(Counts).default("any")
-    repeated_count: Annotated[Sourced[int], REPEATED_COUNT] = REPEATED_COUNT.default(3)
-    repeated_days: Annotated[Sourced[float], REPEATED_DAYS] = REPEATED_DAYS.default(7.0)
-
-
-class Clock(Table):
-    """From when the hours of the tiers are counted."""
-
-    starts: Annotated[Sourced[Starts], _choice(Starts)] = _choice(Starts).default("breach")
-
-
-class Case(Table):
-    """What one case covers, which quiet hours close it, and whether its record outlives it."""
-
-    scope: Annotated[Sourced[Scope], _choice(Scope)] = _choice(Scope).default("sector")
-    quiet_hours: Annotated[Sourced[float], QUIET_HOURS] = QUIET_HOURS.default(48.0)
-    record_survives: Annotated[Sourced[bool], YES_NO] = YES_NO.default(True)
-
-
-class EntryIntoForce(Table):
-    """When the framework starts to apply; days after the cease-fire, or the number of quiet days."""
-
-    condition: Annotated[Sourced[Entry], _choice(Entry)] = _choice(Entry).default("cease-fire")
-    days: Annotated[Sourced[float], ENTRY_DAYS] = ENTRY_DAYS.default(0.0)
-
-
-class Deployment(Table):
-    """How fast forces build up after the cease-fire (0 days: in place), and where they stand."""
-
-    half_life_days: Annotated[Sourced[float], HALF_LIFE] = HALF_LIFE.default(90.0)
-    on_line: Annotated[Sourced[bool], YES_NO] = YES_NO.default(False)
-
-
-class UkraineClause(Table):
-    """Whether Ukraine may act to halt a violation as of right or only where it is needed."""
-
-    action: Annotated[Sourced[Action], _choice(Action)] = _choice(Action).default("as-of-right")
-
-
-class UsClause(Table):
-    """Whether the United States backs the response with intelligence and logistics."""
-
-    participates: Annotated[Sourced[bool], YES_NO] = YES_NO.default(True)
-
-
-class PartyMeasures(Table):
-    """The measures of one tier against each bound party (none against a party that is not bound)."""
-
-    Russia: Annotated[Sourced[tuple[str, ...]], MEASURE_NAMES] = MEASURE_NAMES.default([])
-    Ukraine: Annotated[Sourced[tuple[str, ...]], MEASURE_NAMES] = MEASURE_NAMES.default([])
-
-
-class Tier(Table):
-    """One rung of the agreed response; its hours count from the start of the clock."""
-
-    name: Line
-    trigger: Annotated[Sourced[Trigger], _choice(Trigger)]
-    opens_hours: Annotated[Sourced[float], HOURS]
-    deadline_hours: Annotated[Sourced[float], Leaf("h", high=YEAR_HOURS, above=True)]
-    expected_hours: Annotated[Sourced[float], HOURS]
-    called: Annotated[Sourced[tuple[str, ...]], CALLED]
-    decision: Annotated[Sourced[Decision], _choice(Decision)]
-    quorum: Annotated[Sourced[float] | None, SHARE] = None
-    lead: Annotated[Sourced[str] | None, Leaf("state", str, says="the three-letter code of a state")] = None
-    preparation: Annotated[Sourced[Preparation], _choice(Preparation)]
-    required_strength: Annotated[Sourced[float], Leaf("share of called weight", above=True)]
-    measures: PartyMeasures
-
-
-# -- Checks of a framework that need more than one value, each with the words of its refusal ---
-
-GROUP_OF_STATE = {"USA": "usa", "UKR": "ukraine"}  # every other state is called as part of the coalition
-
-
-def cross_checks(
-    bound: tuple[str, ...],
-    entry: EntryIntoForce,
-    rungs: Mapping[str, Tier | None],
-    known: Collection[str] | None,
-) -> Iterator[PydanticCustomError]:
-    """Every fault that shows only across values.
-
-    Parameters
-    ----------
-    bound
-        The parties that the framework binds.
-    entry
-        Its entry into force.
-    rungs
-        What stands under each of the keys tier_1 to tier_4, in order.
-    known
-        Three-letter codes that may be called; None: any of the right shape.
-    """
-    numbered = list(rungs.items())
-    last = max((i for i, (_, tier) in enumerate(numbered) if tier), default=0)
-    for key, tier in numbered[:last]:
-        if tier is None:
-            yield refusal(key, NOTHING, "a table: tiers are numbered from tier_1 without a gap")
-    tiers = [(key, tier) for key, tier in numbered if tier]
-    yield from _check_entry(entry)
-    if tiers and "Russia" not in bound:
-        yield refusal("binds", list(bound), "a list with Russia in it, since there are tiers")
-    if bound and not tiers:
-        yield refusal("binds", list(bound), "an empty list, since there are no tiers")
-    for key, tier in tiers:
-        yield from _check_hours(key, tier)
-        yield from _check_called(key, tier, known)
-        yield from _check_decision(key, tier, known)
-        yield from _check_measures(key, tier, bound)
-    for (before, first), (after, second) in itertools.pairwise(tiers):
-        yield from _check_order(before, first, after, second)
-
-
-def _check_entry(entry: EntryIntoForce) -> Iterator[PydanticCustomError]:
-    condition, days = entry.condition.value, entry.days.value
-    if condition == "cease-fire" and days != 0:
-        yield refusal("entry.days", days, "0 (d), since entry.condition is cease-fire")
-    if condition == "quiet-days" and days == 0:
-        allowed = f"a number above 0 and up to {ENTRY_DAYS.high:g} (d), since entry.condition is quiet-days"
-        yield refusal("entry.days", days, allowed)
-
-
-def _check_hours(key: str, tier: Tier) -> Iterator[PydanticCustomError]:
-    opens, due = tier.opens_hours.value, tier.deadline_hours.value
-    expected = tier.expected_hours.value
-    if due < opens:
-        allowed = f"at least {opens:g} (h), the hour at which {key} opens"
-        yield refusal(f"{key}.deadline_hours", due, allowed)
-    elif not opens <= expected <= due:
-        allowed = f"from {opens:g} to {due:g} (h), between opening and deadline of {key}"
-        yield refusal(f"{key}.expected_hours", expected, allowed)
-
-
-def _check_order(before: str, first: Tier, after: str, second: Tier) -> Iterator[PydanticCustomError]:
-    for field in ("opens_hours", "deadline_hours", "expected_hours"):
-        earlier, later = getattr(first, field).value, getattr(second, field).value
-        if later < earlier:
-            allowed = f"at least {earlier:g} (h), the {field} of {before}: hours must not run backwards"
-            yield refusal(f"{after}.{field}", later, allowed)
-
-
-def _check_called(key: str, tier: Tier, known: Collection[str] | None) -> Iterator[PydanticCustomError]:
-    field, called = f"{key}.called", tier.called.value
-    if not called:
-        yield refusal(field, [], "at least one state or group")
-    if "RUS" in called:
-        yield refusal(field, "RUS", "any state but Russia, against which tiers are agreed")
-    for name in called:
-        if name not in GROUPS and not _is_state(name, known):
-            yield refusal(field, name, CALLED.words(), _meant(name, [*GROUPS, *(known or ())]))
-    for name in called:
-        group = GROUP_OF_STATE.get(name, "coalition")
-        if name not in GROUPS and group in called:
-            yield refusal(field, name, f"each state once; {name} is named twice, for {group} includes it")
-    if "coalition" in called and "europe" in called:
-        allowed = "each state once; the European states are named twice, for coalition includes europe"
-        yield refusal(field, "europe", allowed)
-
-
-def _meant(name: str, names: Collection[str]) -> str | None:
-    """The group or code that somebody most likely means, who may have written the name of a state."""
-    exact = {item.casefold(): item for item in names}.get(name.casefold())
-    return exact or state_called(name) or closest(name, names)
-
-
-def _is_state(name: str, known: Collection[str] | None) -> bool:
-    shaped = re.fullmatch("[A-Z]{3}", name) is not None and name != "RUS"
-    return shaped and (known is None or name in known)
-
-
-def _check_decision(key: str, tier: Tier, known: Collection[str] | None) -> Iterator[PydanticCustomError]:
-    decision, called = tier.decision.value, tier.called.value
-    for field, leaf in (("quorum", tier.quorum), ("lead", tier.lead)):
-        if decision == field and leaf is None:
-            yield refusal(f"{key}.{field}", NOTHING, f"a value, since {key}.decision is {field}")
-        if decision != field and leaf is not None:
-            yield refusal(f"{key}.{field}", leaf.value, f"nothing, since {key}.decision is {decision}")
-    if tier.lead is not None:
-        lead = tier.lead.value
-        groups = {GROUP_OF_STATE[lead]} if lead in GROUP_OF_STATE else {"coalition", "europe"}
-        if not _is_state(lead, known) or not ({lead} | groups) & set(called):
-            allowed = f"the three-letter code of a state among those called: {', '.join(called)}"
-            others = [state for state in known or GROUP_OF_STATE if state != lead]
-            yield refusal(f"{key}.lead", lead, allowed, _meant(lead, others))
-
-
-def _check_measures(key: str, tier: Tier, bound: tuple[str, ...]) -> Iterator[PydanticCustomError]:
-    names = tuple(load_measures())
-    for party in PARTIES:
-        field, measures = f"{key}.measures.{party}", getattr(tier.measures, party).value
-        for name in measures:
-            if name not in names:
-                yield refusal(field, name, f"one of {', '.join(names)}", closest(name, names))
-        if party in bound and not measures:
-            yield refusal(field, NOTHING, f"at least one measure, since the framework binds {party}")
-        if party not in bound and measures:
-            yield refusal(field, list(measures), f"no measure, since the framework does not bind {party}")
-
-
-# -- The schema of response frameworks: the whole, its check, and every value that it can have by dotted key.
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 BOUND = Leaf("parties", tuple, choices=PARTIES)
 Kebab = Annotated[str, StringConstraints(max_length=60, pattern=r"^[a-z0-9]+(-[a-z0-9]+)*$")]
@@ -375,7 +132,22 @@ class Framework(Table):
 
     @staticmethod
     def load(source: str | os.PathLike[str]) -> "Framework":
-        """Return a built-in framework by its name, or the framework in a TOML file.
+        """Load a built-in framework or a framework file.
+
+        Parameters
+        ----------
+        source : str or path
+            The name of a built-in framework, or the path of a TOML file.
+
+        Returns
+        -------
+        Framework
+            The validated framework.
+
+        Raises
+        ------
+        BadInput
+            If the name is unknown, or the file is missing or invalid.
 
         Examples
         --------
@@ -397,6 +169,11 @@ class Framework(Table):
             Arguments of `Framework`. A dictionary changes only the keys that it has, ``tier_3=None`` removes a tier,
             and ``tiers`` replaces all of them. Without a new ``name``, a changed built-in framework is called
             ``NAME-modified``, so that its results cannot be mistaken for those of the original.
+
+        Returns
+        -------
+        Framework
+            The modified copy.
 
         Raises
         ------
@@ -421,7 +198,18 @@ class Framework(Table):
         return _edited(to_mapping(self), given)
 
     def to_dict(self) -> dict[str, Any]:
-        """Return the values as nested dictionaries, without units and sources. `Framework` takes them as keywords."""
+        """Return the framework's values without their units and sources.
+
+        Returns
+        -------
+        dict
+            Nested dictionaries, which `Framework` accepts as keyword arguments.
+
+        Examples
+        --------
+        >>> Framework.load("multi-tier").to_dict()["tier_1"]["trigger"]
+        'breach'
+        """
         tables = to_mapping(self)
         for key, leaf in leaves(self).items():
             _put(tables, key.split("."), list(leaf.value) if isinstance(leaf.value, tuple) else leaf.value)
@@ -432,10 +220,30 @@ class Framework(Table):
 
         A file cannot have the name of a built-in framework, so a built-in one is saved under the name of the file.
 
+        Parameters
+        ----------
+        path : str or path
+            The file to write, ending in ``.toml``.
+        overwrite : bool, default False
+            Whether to replace an existing file.
+
+        Returns
+        -------
+        pathlib.Path
+            The file that was written.
+
         Raises
         ------
         BadInput
             If the path does not end in ``.toml``, its folder is missing, or it exists and `overwrite` is false.
+
+        Examples
+        --------
+        >>> import tempfile
+        >>> with tempfile.TemporaryDirectory() as folder:
+        ...     path = Framework.load("multi-tier").save(f"{folder}/my-plan.toml")
+        ...     Framework.load(path).name
+        'my-plan'
         """
         if not isinstance(path, str | os.PathLike) or not is_toml(path):
             raise BadInput("path", plain(path), "a file name that ends in .toml")
@@ -448,12 +256,12 @@ class Framework(Table):
         if self.name in shipped():
             own = as_name(target.stem)
             tables["name"] = own if own and own not in shipped() else f"{self.name}-copy"
-        aside = target.with_name(f".{target.name}.{os.getpid()}.tmp")
+        temporary = target.with_name(f".{target.name}.{os.getpid()}.tmp")
         try:
-            aside.write_text("\n".join(_toml_lines(tables)) + "\n", encoding="utf-8", newline="\n")
-            move(aside, target)
+            temporary.write_text("\n".join(_toml_lines(tables)) + "\n", encoding="utf-8", newline="\n")
+            move(temporary, target)
         finally:
-            aside.unlink(missing_ok=True)
+            temporary.unlink(missing_ok=True)
         return target
 
     def __repr__(self) -> str:
@@ -473,7 +281,7 @@ class Framework(Table):
 
     @property
     def tiers(self) -> tuple[Tier, ...]:
-        """The tiers in order; empty where nobody is bound to act."""
+        """The response tiers in order; empty if the framework has no agreed response."""
         return tuple(tier for tier in (self.tier_1, self.tier_2, self.tier_3, self.tier_4) if tier)
 
     @model_validator(mode="before")
@@ -494,12 +302,12 @@ class Framework(Table):
 
 @functools.cache
 def schema() -> Mapping[str, Leaf]:
-    """Every value that a framework can have: dotted key to what it may be, in the order of the schema."""
+    """Return the type, unit and allowed range of every framework value, by dotted key."""
     return MappingProxyType(dict(_leaf_fields(Framework)))
 
 
 def leaves(framework: Framework) -> dict[str, Sourced[Any]]:
-    """The values a framework has, by dotted key, in the order of the schema."""
+    """Return a framework's values with their sources, by dotted key."""
     found: dict[str, Sourced[Any]] = {}
     for key in schema():
         item: Any = framework
@@ -519,11 +327,8 @@ def _leaf_fields(model: type[BaseModel], prefix: str = "") -> Iterator[tuple[str
             yield from _leaf_fields(table, f"{prefix}{name}.")
 
 
-# -- Single values of a framework set by dotted key, before the whole is checked ---------------
-
-
 def patched(raw: Mapping[str, Any], settings: Mapping[str, Any], where: str) -> dict[str, Any]:
-    """A copy of a framework's tables with settings by dotted key; BadInput for a key that it has not."""
+    """Return a copy of a framework's raw tables with settings applied by dotted key. Unknown keys raise BadInput."""
     tables = dict(raw)
     for key, value in settings.items():
         leaf = _leaf_to_patch(key, value, raw, where)
@@ -531,7 +336,7 @@ def patched(raw: Mapping[str, Any], settings: Mapping[str, Any], where: str) -> 
             value = leaf.assumed(leaf.read(value), "set by the user")
         _put(tables, key.split("."), value)
         tier, _, last = key.rpartition(".")
-        if last == "decision":  # the old rule's quorum or lead goes with the old rule
+        if last == "decision":  # drop the quorum or lead state of the previous decision rule
             for other in ("quorum", "lead"):
                 if other != value.get("value") and f"{tier}.{other}" not in settings:
                     tables[tier].pop(other, None)
@@ -545,25 +350,24 @@ def _leaf_to_patch(key: str, value: Any, raw: Mapping[str, Any], where: str) -> 
         return schema()[key]
     first = str(key).split(".")[0]
     if first in TIER_KEYS and first not in tiers:
-        allowed = f"a key of {', '.join(tiers)}" if tiers else "keys outside tiers: this framework has none"
+        allowed = (
+            f"a key of {', '.join(tiers)}" if tiers else "keys outside tiers: this framework has no tiers"
+        )
         raise BadInput(str(key), value, allowed, where=where)
     siblings = [name for name in keys if name.startswith(f"{first}.")]
     allowed = ", ".join(siblings or dict.fromkeys(name.split(".")[0] for name in keys))
-    raise BadInput(str(key), value, f"a key out of {allowed}", where=where, nearest=closest(key, keys))
+    raise BadInput(str(key), value, f"one of the keys {allowed}", where=where, nearest=closest(key, keys))
 
 
 def _put(table: dict[str, Any], parts: list[str], value: Any) -> None:
-    """Set a nested value in fresh copies of the tables on the way, so that the caller's stay as they are."""
+    """Set a value in nested dictionaries, copying the inner dictionaries so that the originals are unchanged."""
     for part in parts[:-1]:
         inner = table.get(part, {})
         if not isinstance(inner, Mapping):
-            return  # validation names this fault better than a patch could
+            return  # validation will report this error more clearly
         table[part] = inner = dict(inner)
         table = inner
     table[parts[-1]] = value
-
-
-# -- Frameworks that are built, changed and saved in Python ------------------------------------
 
 
 def _state_codes() -> tuple[str, ...]:
@@ -607,7 +411,7 @@ def _new_tier(key: str, tier: Any) -> Any:
 
 
 def _dotted(key: str, value: Any) -> dict[str, Any]:
-    """Return nested values by dotted key."""
+    """Flatten nested framework values into a dictionary with dotted keys."""
     if isinstance(value, BaseModel):
         value = value.model_dump(mode="json", exclude_none=True)
     if key.endswith(".measures") and isinstance(value, list | tuple):
@@ -628,8 +432,6 @@ def _toml_lines(tables: Mapping[str, Any], prefix: str = "") -> Iterator[str]:
             yield f"\n[{prefix}{key}]"
             yield from _toml_lines(value, f"{prefix}{key}.")
 
-
-# -- Response frameworks as data: what ships, and how one is loaded, patched, checked and written back.
 
 __all__ = [
     "DATA",
@@ -682,7 +484,7 @@ def caveats(names: Iterable[object]) -> list[str]:
 
 @functools.cache
 def shipped() -> tuple[str, ...]:
-    """Names of the frameworks that come with the project: the files in data/frameworks, sorted; looked up once."""
+    """Return the sorted names of the built-in frameworks."""
     return tuple(sorted(path.stem for path in (DATA / "frameworks").glob("*.toml")))
 
 
@@ -691,14 +493,14 @@ def load(
     settings: Mapping[str, Any] | None = None,
     known_states: Collection[str] | None = None,
 ) -> Framework:
-    """Read one framework by its shipped name or from a .toml file, and check it.
+    """Load and validate a built-in framework by name, or a framework from a TOML file.
 
     Parameters
     ----------
     name_or_path
         A name in `shipped()`, or the path of a file that ends in .toml.
     settings
-        Patches by dotted key, in the schema's units: ``{"tier_2.deadline_hours": 48}``. Text, as it
+        Overrides by dotted key, in the schema's units: ``{"tier_2.deadline_hours": 48}``. Text, as it
         comes from a command line, is read as the type of the value (``"true"``, ``"USA,GBR"``).
     known_states
         Three-letter codes that may be called; without them only the shape of a code is checked.
@@ -706,7 +508,7 @@ def load(
     Raises
     ------
     BadInput
-        Whatever is wrong: the first fault, with the number of further ones.
+        If the framework is missing or invalid. The message gives the first error and the number of others.
     """
     names = shipped()
     text = os.fspath(name_or_path)
@@ -718,13 +520,13 @@ def load(
     path = user_path(text)
     framework = from_text(read_text(path, text), text, settings, known_states)
     if framework.name in names and path.resolve().parent != (DATA / "frameworks").resolve():
-        raise BadInput("name", framework.name, "a name that no shipped framework has", where=text)
+        raise BadInput("name", framework.name, "a name that no built-in framework has", where=text)
     return framework
 
 
 @functools.cache
 def _shipped_tables(name: str) -> Mapping[str, Any]:
-    """The file of a shipped framework, parsed once; patches change a copy."""
+    """Return the cached contents of a built-in framework's file. Callers must not modify them."""
     return parse_toml(read_text(DATA / "frameworks" / f"{name}.toml"), f"framework {name}")
 
 
@@ -734,7 +536,7 @@ def from_text(
     settings: Mapping[str, Any] | None = None,
     known_states: Collection[str] | None = None,
 ) -> Framework:
-    """Read one framework from TOML text; parameters and errors as for `load`, `where` heads messages."""
+    """Parse and validate a framework from TOML text. `where` names the source in errors; see `load` for the rest."""
     return from_mapping(parse_toml(text, where), where, settings, known_states)
 
 
@@ -744,7 +546,7 @@ def from_mapping(
     settings: Mapping[str, Any] | None = None,
     known_states: Collection[str] | None = None,
 ) -> Framework:
-    """Check one framework given as nested tables; the inverse of `to_mapping`."""
+    """Validate nested dictionaries and return them as a `Framework`. This is the inverse of `to_mapping`."""
     if settings:
         raw, where = patched(raw, settings, where), f"{where} with settings"
     tiers = sum(key.startswith("tier_") and key.removeprefix("tier_").isdigit() for key in raw)
@@ -758,5 +560,5 @@ def from_mapping(
 
 
 def to_mapping(framework: Framework) -> dict[str, Any]:
-    """A framework as nested tables of plain values, fit for a file or a digest."""
+    """Return a framework, with its units and sources, as nested JSON-compatible dictionaries."""
     return framework.model_dump(mode="json", exclude_none=True)

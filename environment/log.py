@@ -1,7 +1,7 @@
-"""The event log: one table of events and their fields, one writer for both engines.
+"""The format of the event log: event types, their fields, and conversion to JSON Lines.
 
-An engine fills rows of numbers; only this module turns them into text, so that equal rows are equal
-bytes. The file is JSON Lines with the fields of `FIELDS` in that order, then what the event needs beside.
+The engines produce rows of numbers. Only this module converts them to text, so equal rows always give equal bytes.
+Each line has the fields in `FIELDS`, followed by the event's own fields from `EXTRAS`.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ HOUR_MS = 3_600_000
 
 
 class Event(IntEnum):
-    """Names of events; the name in the log is the name here in lower case."""
+    """Types of logged event. The log uses these names in lower case."""
 
     CEASEFIRE_BEGINS = 0
     OPPORTUNITY = 1
@@ -109,11 +109,11 @@ STANCES = ("disengaged", "conditional", "committed")
 OUTCOMES = ("no", "yes")
 TALKS_ENDINGS = ("agreement", "deadline", "walkout", "breakdown", "horizon", "exhaustion")
 VENUES = ("Abu Dhabi", "Geneva", "Istanbul")
-"""Where sessions are held, in turn."""
+"""Cities that host the negotiating sessions, in rotation."""
 PACKAGE, ISSUE = "package", "objects_to"
-"""Fields of the talks that are a package by its code, and an issue by its number (-1: none)."""
+"""Names of the log fields that hold the code of a proposed agreement and the index of a disputed issue (-1: none)."""
 
-# Names of the further fields of an event; a tuple of words turns a code into one of them.
+# Names of `x`, `y` and `z` for each event. If a tuple of labels is given, the value is an index into it.
 EXTRAS: dict[Event, tuple[tuple[str, tuple[str, ...] | None], ...]] = {
     Event.OPPORTUNITY: (("value", None),),
     Event.VIOLATION_BEGINS: (("source", SOURCES), ("value", None)),
@@ -164,11 +164,11 @@ EXTRAS: dict[Event, tuple[tuple[str, tuple[str, ...] | None], ...]] = {
 FIELDS = ("t", "event", "actor", "sector", "level", "case", "clock", "tier", "clause", "evidence")
 
 RUSSIA, UKRAINE, MONITORS, FIRST_STATE = 0, 1, 2, 3
-"""Codes of actors; a state is FIRST_STATE plus its index in the table of states, Europe as a whole comes after them."""
+"""Actor codes in the log. A state's code is FIRST_STATE plus its index in the table of states."""
 
 
 class Row(NamedTuple):
-    """One event as numbers; -1 means not applicable."""
+    """One row of the event log in numeric form; -1 means not applicable."""
 
     time: int  # ms
     event: int
@@ -186,17 +186,17 @@ class Row(NamedTuple):
 
 
 def europe() -> int:
-    """Code of Europe as a whole, which is consulted in the talks."""
+    """Return the log's actor code for Europe as a whole, which is consulted in the talks."""
     return FIRST_STATE + len(tables.states())
 
 
 def usa() -> int:
-    """Code of the United States."""
+    """Return the log's actor code for the United States."""
     return FIRST_STATE + next(k for k, state in enumerate(tables.states()) if state.iso3 == "USA")
 
 
 def actor_name(code: int) -> str | None:
-    """Name of an actor, or None for -1."""
+    """Return the name that belongs to an actor code in the log, or None for -1."""
     if code < 0:
         return None
     if code < FIRST_STATE:
@@ -212,9 +212,9 @@ def _hours(ms: int) -> float | int:
 
 
 def record(row: Row) -> dict[str, Any]:
-    """One event as a dictionary of plain JSON values, in the order of the log's fields."""
+    """Convert a numeric log row to a JSON-compatible dictionary with readable names."""
     event = Event(row.event)
-    found: dict[str, Any] = {
+    entry: dict[str, Any] = {
         "t": _hours(row.time),
         "event": event.name.lower(),
         "actor": actor_name(row.actor),
@@ -227,10 +227,10 @@ def record(row: Row) -> dict[str, Any]:
         "evidence": row.evidence if row.evidence >= 0 else None,
     }
     for (name, words), value in zip(EXTRAS.get(event, ()), (row.x, row.y, row.z), strict=False):
-        found[name] = words[int(value)] if words else _field(name, value)
+        entry[name] = words[int(value)] if words else _field(name, value)
     if event is Event.STRIKE:
-        found["target"] = tables.targets()[int(row.x)].name
-    return found
+        entry["target"] = tables.targets()[int(row.x)].name
+    return entry
 
 
 def _field(name: str, value: float) -> Any:
@@ -248,13 +248,13 @@ def _number(value: float) -> float | int:
 
 
 def lines(rows: Iterable[Row]) -> Iterator[str]:
-    """The log as JSON Lines, without line ends."""
+    """Yield each log row as a line of JSON, without a newline."""
     for row in rows:
         yield json.dumps(record(row), ensure_ascii=False, separators=(", ", ": "))
 
 
 def write(rows: Iterable[Row], path: str) -> None:
-    """Write the log to a file, one event a line, UTF-8, line ends of one byte.
+    """Write the event log to a JSON Lines file, in UTF-8 with Unix line endings.
 
     Raises
     ------

@@ -1,102 +1,55 @@
-"""The parameters of a scenario: their schema (a data file) and the check of a value against it."""
+"""The parameters of a scenario: their specifications, defaults and validation."""
 
 from __future__ import annotations
 
-import functools
 import math
 import tomllib
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
-from types import MappingProxyType
-from typing import Annotated, Any
-
-from pydantic import ValidationError
+from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, nearest
-from environment.sourced import YES_NO, Leaf, Line, Ranged, RangedLevel, Sourced, Table, bad_input, leaf_of
-from environment.toml_files import read_toml
+from environment.measures import MEASURE_FIELDS, load_measures, measure_bounds
+from packaging_support.names import former_names
 
-# -- The spectrum of measures that tiers can name, as data -------------------------------------
-
-FILE = Path(__file__).parent / "data" / "measures.toml"
-MEASURE_FIELDS = {
-    "denial": "hazard of halting that it adds at full strength, at resistance 1",
-    "punishment": "cost to the violator when it is delivered",
-    "cost": "cost to whoever takes it, a delivery",
-    "war_weight": "weight in the chance that an exchange of fire becomes direct war; 0 exchanges no fire",
-    "engages": "lowest level of violation with whose forces it exchanges fire",
-}
-"""What of a measure can be set (``measures.NAME.FIELD``), and what it means."""
-
-
-class Measure(Table):
-    """One measure of the spectrum; units and meaning are in the head of data/measures.toml."""
-
-    words: Line
-    denial: Annotated[Ranged, Leaf("1/h")]
-    punishment: Annotated[Ranged, Leaf("utility", high=10_000.0)]
-    cost: Annotated[Ranged, Leaf("effort", high=10_000.0)]
-    kinetic: Annotated[Sourced[bool], YES_NO]
-    war_weight: Annotated[Ranged, Leaf("ratio", high=10.0)]
-    engages: Annotated[RangedLevel, Leaf("level", int, 1, 5)]
-    deployed: Annotated[Sourced[bool], YES_NO]
-
-
-@functools.cache
-def load_measures() -> Mapping[str, Measure]:
-    """The spectrum of measures by name, read once from data/measures.toml; BadInput where it is faulty."""
-    found = {}
-    for name, table in read_toml(FILE, FILE.name).items():
-        try:
-            found[name] = Measure.model_validate(table)
-        except ValidationError as fault:
-            raise bad_input(fault, Measure, f"{FILE.name}, {name}") from None
-    return MappingProxyType(found)
-
-
-def measure_bounds(field: str) -> tuple[float, float]:
-    """Least and greatest value that a field of a measure may have."""
-    leaf = leaf_of(Measure.model_fields[field])
-    assert leaf is not None  # every field but the words has one
-    return leaf.low, leaf.high
-
-
-# -- The parameters of a scenario: their schema (a data file) and the check of a value against it
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)
 
 DATA = Path(__file__).parent / "data"
 type Value = int | float | str | bool
 PARTNERS = ("reliability.coalition", "reliability.usa")
-"""Reliability of Ukraine's partners: what the setting ``reliability`` alone sets."""
+"""Keys of the two parameters that the shorthand setting ``reliability`` sets."""
 ATTACK_LOSS = "ladder.expanded_attack.loss"
 VIOLATORS = {"hardly": 6.2, "marginally": 3.36, "strongly": 2.4}
-"""Types of violator, by how strongly an attack tempts them: what an hour of it costs one whose gain from it is 1."""
+"""Russia's hourly loss in a major attack whose hourly gain is 1, for a low, medium and high incentive to attack."""
 BESIDE = "payoff.beside_attack"
 APART = {"hardly": 4.46, "marginally": 2.36, "strongly": 1.62}
-"""The same types where an attack forgoes the fire that was possible instead."""
+"""Russia's hourly loss in a major attack for each level of incentive, if no other fire continues during the attack."""
 NO_TIER = -1.0
-"""Reliability of a tier for which none was set: each responder keeps its own."""
+"""Marks a tier's reliability as not set, so that each responding state uses its own."""
 DEVICES = (
     "script.", "time.", "ladder.arm", "opportunities.first_sector", "opportunities.sectors", "opportunities.at_once",
     "opportunities.value_points", "readiness.grain", "cohesion.fatigue_grain", "cohesion.fatigue_highest",
 )  # fmt: skip
-"""How the keys begin that serve only tests and solvers."""
+"""Key prefixes of the parameters that only tests and solvers use."""
 COMBINED = {
-    "reliability": "reliability of the partners: sets reliability.coalition and .usa; Ukraine keeps its own",
-    "violator": "how strongly an attack tempts Russia: hardly, marginally or strongly; sets "
+    "reliability": "probability that a partner responds; sets reliability.coalition and reliability.usa, "
+    "but not Ukraine's own reliability",
+    "violator": "Russia's incentive to attack: hardly (low), marginally (medium) or strongly (high); sets "
     f"{ATTACK_LOSS} to {', '.join(f'{loss:g}' for loss in VIOLATORS.values())} at gain 1, if {BESIDE} is 1",
 }
-"""Settings that stand for several parameters, and what each does."""
+"""Descriptions of the shorthand settings, each of which sets several parameters."""
 SOLVABLE = "rules.russia"
-"""The rule of choice that may be a solved policy, read from a file."""
+"""Key of the only decision rule that can be set to a file with a solved policy."""
 DECLARED: dict[str, Spec] = {}
-"""Parameters that classes of parties bring (`declare`)."""
+"""Parameters that agent classes have added to the schema through `declare`."""
 
 
 @dataclass(frozen=True)
 class Spec:
-    """What is known of one parameter: its value, unit, bounds, evidence range, status and source."""
+    """The specification of a parameter: default value, unit, bounds, range supported by evidence, status and source."""
 
     key: str
     value: Value
@@ -110,11 +63,11 @@ class Spec:
     low: float | None = None
     high: float | None = None
     unset: float | None = None
-    """A number outside the bounds that leaves the matter to other parameters."""
+    """A special value outside the bounds that means "not set", so that other parameters apply instead."""
 
     @property
     def allowed(self) -> str:
-        """The values allowed, in words."""
+        """A description of the parameter's allowed values, for messages."""
         if self.choices:
             extra = ", or FILE.py:CLASS" if self.key.startswith("rules.") else ""
             extra += ", or POLICY.npz" if self.key == SOLVABLE else ""
@@ -126,7 +79,7 @@ class Spec:
         return f"a {kind} from {self.min:g} to {self.max:g} ({self.unit}){extra}"
 
     def sentence(self) -> str:
-        """The parameter explained: meaning, value, unit, range, source and status."""
+        """Return a multi-line description of the parameter: its value, unit, meaning, range, status and source."""
         lines = [
             f"{self.key} = {self.value} ({self.unit})",
             f"  {self.meaning}",
@@ -139,7 +92,7 @@ class Spec:
 
 @cache
 def schema() -> Mapping[str, Spec]:
-    """All parameters by dotted key, those of the violation ladder and of the measures included."""
+    """Return the specification of every scenario parameter by dotted key."""
     specs = read_specs("parameters.toml") | _measures() | DECLARED
     with (DATA / "ladder.toml").open("rb") as file:
         ladder = tomllib.load(file)
@@ -159,12 +112,12 @@ def declare(specs: Iterable[Spec]) -> None:
 
 
 def devices_last[T](by_key: Mapping[str, T]) -> dict[str, T]:
-    """In the order of lists that people read: keys that serve only tests and solvers last."""
+    """Reorder parameters for display, so that those used only by tests and solvers come last."""
     return dict(sorted(by_key.items(), key=lambda each: each[0].startswith(DEVICES)))
 
 
 def _measures() -> dict[str, Spec]:
-    """``measures.NAME.FIELD``: what each measure denies, costs and risks."""
+    """Return the specifications of the parameters ``measures.NAME.FIELD`` for all response measures."""
     specs = {}
     for name, measure in load_measures().items():
         for field, meaning in MEASURE_FIELDS.items():
@@ -186,7 +139,7 @@ def _measures() -> dict[str, Spec]:
 
 
 def read_specs(file: str) -> dict[str, Spec]:
-    """The parameters of a data file by dotted key."""
+    """Read the parameter specifications in a built-in data file, and return them by dotted key."""
     specs: dict[str, Spec] = {}
     with (DATA / file).open("rb") as handle:
         _collect(tomllib.load(handle), "", specs)
@@ -205,13 +158,13 @@ def _collect(table: Mapping[str, Any], prefix: str, specs: dict[str, Spec]) -> N
 
 @cache
 def level_names() -> tuple[str, ...]:
-    """Names of the levels of the violation ladder, from level 1 up."""
+    """Return the names of the violation levels, from the least to the most severe."""
     with (DATA / "ladder.toml").open("rb") as file:
         return tuple(tomllib.load(file)["levels"])
 
 
 def check(key: str, given: Any, where: str | None = None, specs: Mapping[str, Spec] | None = None) -> Value:
-    """A value of the right type and within bounds, or an error that says what is allowed.
+    """Validate a parameter's value and return it converted to the parameter's type.
 
     Parameters
     ----------
@@ -222,7 +175,7 @@ def check(key: str, given: Any, where: str | None = None, specs: Mapping[str, Sp
     where
         File or option that it came from, for the message.
     specs
-        The schema that the key is of; that of a cease-fire by default.
+        The specifications to check against. The default is `schema`.
 
     Raises
     ------
@@ -281,9 +234,10 @@ def _number(spec: Spec, given: Any, where: str | None) -> float:
 def patched(
     base: Mapping[str, Value], changes: Mapping[str, Any], where: str | None = None
 ) -> dict[str, Value]:
-    """Values with changes applied; ``reliability`` and ``violator`` set what no narrower change names.
+    """Return a copy of the parameter values with validated changes applied.
 
-    A violator stays of its type where only `BESIDE` changes.
+    A specific key overrides the shorthand settings ``reliability`` and ``violator``. If only `BESIDE` changes, the
+    loss in a major attack is adjusted so that Russia keeps its level of incentive.
 
     Parameters
     ----------
@@ -298,7 +252,7 @@ def patched(
     if "reliability" in changes:
         try:
             values |= {key: check(key, changes["reliability"], where) for key in PARTNERS}
-        except BadInput as fault:  # of the key that was typed, not of those that it stands for
+        except BadInput as fault:  # report the key that the user typed
             raise BadInput("reliability", fault.received, fault.allowed, where=where) from None
         for tier in (k for k in schema() if k.startswith("reliability.tier_")):
             values[tier] = NO_TIER
@@ -310,37 +264,38 @@ def patched(
     if ATTACK_LOSS not in changes and ("violator" in changes or BESIDE in changes):
         kind = changes.get("violator") or _type_of(base)
         if kind is not None:
-            values[ATTACK_LOSS] = _temptation(kind, values[BESIDE], where)
+            values[ATTACK_LOSS] = _attack_loss(kind, values[BESIDE], where)
     return values
 
 
 def expanded(settings: Mapping[str, Any]) -> dict[str, Any]:
-    """Settings with those that stand for several parameters written out."""
-    found = {key: given for key, given in settings.items() if key not in COMBINED}
+    """Return the settings with ``reliability`` and ``violator`` replaced by the parameters that they set."""
+    explicit = {key: given for key, given in settings.items() if key not in COMBINED}
     if "reliability" in settings:
-        found = dict.fromkeys(PARTNERS, settings["reliability"]) | found
+        explicit = dict.fromkeys(PARTNERS, settings["reliability"]) | explicit
     if "violator" in settings:
-        loss = _temptation(settings["violator"], settings.get(BESIDE, schema()[BESIDE].value), None)
-        found = {"ladder.expanded_attack.gain": 1.0, ATTACK_LOSS: loss} | found
-    return found
+        loss = _attack_loss(settings["violator"], settings.get(BESIDE, schema()[BESIDE].value), None)
+        explicit = {"ladder.expanded_attack.gain": 1.0, ATTACK_LOSS: loss} | explicit
+    return explicit
 
 
 def attack_losses(beside: float) -> dict[str, float]:
-    """What an hour of attack costs each type, by the share of other fire's worth that an attack keeps.
+    """Return Russia's hourly loss in a major attack for each level of incentive.
 
-    With these losses observers alone keep as many cease-fires at any share.
+    `beside` is the share of the gain from other fire that continues during an attack. The losses are chosen so that
+    survival under monitoring only does not depend on that share.
     """
     return {name: (1.0 - beside) * APART[name] + beside * loss for name, loss in VIOLATORS.items()}
 
 
 def _type_of(values: Mapping[str, Value]) -> str | None:
-    """The type whose loss some values have; None for a loss of its own."""
+    """Return the name of Russia's level of incentive that matches the parameter values, or None if none does."""
     losses = attack_losses(float(values[BESIDE]))
     return next((name for name, loss in losses.items() if loss == values[ATTACK_LOSS]), None)
 
 
-def _temptation(given: Any, beside: Any, where: str | None) -> float:
-    """What an hour of attack costs a type of violator."""
+def _attack_loss(given: Any, beside: Any, where: str | None) -> float:
+    """Return Russia's hourly loss in a major attack for a named level of incentive."""
     if not isinstance(given, str) or given not in VIOLATORS:
         allowed = ", ".join(VIOLATORS)
         raise BadInput("violator", given, allowed, where=where, nearest=nearest(str(given), VIOLATORS))
@@ -348,5 +303,5 @@ def _temptation(given: Any, beside: Any, where: str | None) -> float:
 
 
 def defaults() -> dict[str, Value]:
-    """Every parameter's default."""
+    """Return the default value of every parameter by dotted key."""
     return {key: spec.value for key, spec in schema().items()}

@@ -14,7 +14,7 @@ from types import MethodType, SimpleNamespace
 from typing import Any, NamedTuple, cast
 
 type Memo = dict[Hashable, Any]
-"""Results shared by the worlds of one scenario. Start with an empty dictionary."""
+"""A cache shared by the `World` objects of one scenario's parameter sets. Start with an empty dictionary."""
 type Reads = dict[str, dict[str, Any]]
 """Values that were read, by the world's attribute that contains them ("" for the world itself) and by name."""
 
@@ -87,7 +87,7 @@ class _TableRecorder:
 
 
 class _WorldRecorder:
-    """A world that records the attributes that are read and set."""
+    """A proxy for a `World` that records which attributes are read and set."""
 
     __slots__ = ("_parts",)
     memo = None  # nested calls run in full, so that their reads are recorded too

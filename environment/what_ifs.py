@@ -80,9 +80,9 @@ class WhatIfs(NamedTuple):
 
 
 class Period(NamedTuple):
-    """The changes of one day, and the values of scenarios that have all changes so far from the start.
+    """One day's scheduled changes, with the parameter values that apply from that day on.
 
-    `actual` includes every change, and `public` only those that Russia and Ukraine know of.
+    `actual` includes every change so far, and `public` only those that Russia and Ukraine know of.
     """
 
     day: int
@@ -92,7 +92,7 @@ class Period(NamedTuple):
 
 
 def read_what_ifs(values: Mapping[str, Value]) -> WhatIfs:
-    """Return the what-ifs among a scenario's values. Equal settings give the same object (`environment.reuse`)."""
+    """Return a scenario's per-state settings and scheduled changes. Equal settings give the same cached object."""
     if len(values) == len(schema()):
         return _parsed(())
     return _parsed(tuple(sorted((key, values[key]) for key in values.keys() - schema().keys())))

@@ -15,7 +15,7 @@ from numpy.typing import NDArray
 from scipy import special
 
 from agents.choice import subjective
-from environment.basics import SIDE_ACTOR, Class, Entry
+from environment.agenda import Entry, EventKind
 from environment.compiled_scenario import MAX_TIERS, RUSSIA, UKRAINE
 from environment.layout import ENTRY
 from environment.log import FIRST_STATE, Event
@@ -24,6 +24,7 @@ from environment.rules.draws import DAY, HOUR
 from environment.rules.incidents import RECOMMITMENT_MAJORANT_PER_YEAR, RUSSIA_MAJORANT, UKRAINE_MAJORANT
 from environment.rules.monitoring import detection_wait, verification_delay
 from environment.rules.slow import restraint
+from environment.run_draws import SIDE_ACTOR
 from environment.state import ATTACK, FALSE, FREE, ORDERED, RETALIATION, VERIFYING
 from game.seated_run import LEADERS, SeatedRun
 from game.seats import SIDES, Question, members
@@ -49,12 +50,12 @@ FIXED = (
 """What continuations draw again, and what they take from the cease-fire that was played."""
 
 RETIMED = (
-    Class.STANCE, Class.HALT, Class.DETECT, Class.OBSERVE, Class.VERIFY, Class.ARRIVE, Class.OPPORTUNITY,
-    Class.FALSE_ALARM, Class.RECOMMIT,
+    EventKind.STANCE, EventKind.HALT, EventKind.DETECT, EventKind.OBSERVE, EventKind.VERIFY, EventKind.ARRIVE,
+    EventKind.OPPORTUNITY, EventKind.FALSE_ALARM, EventKind.RECOMMIT,
 )  # fmt: skip
 """Classes of events whose time is random. Deadlines, reviews and the collapse clock are known in advance."""
 CLASS_SHIFT, SEQUENCE_BITS = 57, 34
-"""Layout of an event's key (`environment.basics.order_of`)."""
+"""Layout of an event's key (`environment.agenda.order_of`)."""
 VOID = 63 << CLASS_SHIFT
 """Bits that give an event a class which the loop ignores."""
 FRESH = 1 << 20
@@ -159,12 +160,15 @@ class Futures:
         p = self._p
         first = p.opportunities_first_sector - 1
         stance = p.us_changes_per_year if self._state["stance"] == 1 else p.us_returns_per_year
-        streams = [(stance, Class.STANCE, -1, -1), (RECOMMITMENT_MAJORANT_PER_YEAR, Class.RECOMMIT, -1, -1)]
+        streams = [
+            (stance, EventKind.STANCE, -1, -1),
+            (RECOMMITMENT_MAJORANT_PER_YEAR, EventKind.RECOMMIT, -1, -1),
+        ]
         for sector in range(self._world.sectors):
-            streams.append((p.false_alarm_per_year, Class.FALSE_ALARM, sector, -1))
-            streams.append((365.0 * UKRAINE_MAJORANT, Class.OPPORTUNITY, sector, UKRAINE))
+            streams.append((p.false_alarm_per_year, EventKind.FALSE_ALARM, sector, -1))
+            streams.append((365.0 * UKRAINE_MAJORANT, EventKind.OPPORTUNITY, sector, UKRAINE))
             if first <= sector < first + p.opportunities_sectors:
-                streams.append((365.0 * RUSSIA_MAJORANT, Class.OPPORTUNITY, sector, RUSSIA))
+                streams.append((365.0 * RUSSIA_MAJORANT, EventKind.OPPORTUNITY, sector, RUSSIA))
         for per_year, kind, sector, actor in streams:
             if per_year > 0.0:
                 event = Entry(0, kind, sector, -1, actor, 0, 0, FRESH)
@@ -219,9 +223,11 @@ class Futures:
             fields[name] = np.tile(state[name], (self._runs, 1))
         for slot in np.flatnonzero(state["v_level"]).tolist():
             side, sector = divmod(slot, self._world.sectors)
-            self._draw_halt(slot, Entry(0, Class.HALT, sector, -1, side, 0, int(state["v_halt_mark"][slot])))
+            self._draw_halt(
+                slot, Entry(0, EventKind.HALT, sector, -1, side, 0, int(state["v_halt_mark"][slot]))
+            )
             self._draw_detection(
-                slot, Entry(0, Class.DETECT, sector, -1, side, 0, int(state["v_detect_mark"][slot]))
+                slot, Entry(0, EventKind.DETECT, sector, -1, side, 0, int(state["v_detect_mark"][slot]))
             )
             if not state["v_revalued"][slot]:
                 fields["v_ground"][:, slot] = self._rng(7, slot).normal(size=self._runs)
@@ -303,12 +309,12 @@ class Futures:
         for event in coming:
             if event.sequence > state["sequence"] or event.time <= self._now:
                 continue
-            if event.kind == Class.ARRIVE and event.mark == state["c_serial"][event.case]:
+            if event.kind == EventKind.ARRIVE and event.mark == state["c_serial"][event.case]:
                 self._draw_response(event)
-            elif event.kind == Class.OBSERVE:
+            elif event.kind == EventKind.OBSERVE:
                 mean = p.false_alarm_hours if event.actor == FALSE else p.monitoring_watch_delay_hours
                 self._add(self._wait(mean, event), event)
-            elif event.kind == Class.VERIFY:
+            elif event.kind == EventKind.VERIFY:
                 self._draw_finding(event)
         self._entries = np.zeros((self._runs, len(self._timed)), ENTRY)
         tick, beyond = self._world.tick, self._world.horizon + DAY

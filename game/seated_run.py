@@ -20,6 +20,7 @@ from environment import loop, questions
 from environment.compiled_scenario import LEAD, RUSSIA, UKRAINE
 from environment.errors import RunFailed
 from environment.layout import result_dtype
+from environment.live import LiveRun
 from environment.log import Event
 from environment.outcomes import Outcome, outcome_columns
 from environment.parties import DECLINE, Call, Outlook, Reply, Situation
@@ -46,7 +47,7 @@ LEADER_QUESTIONS = {
 class Checkpoint(NamedTuple):
     """A run between two events: its arrays, and copies of the parts that matter."""
 
-    room: loop.Room
+    room: loop.Workspace
     parts: list[tuple[NDArray[np.int64], NDArray[np.int64]]]
 
 
@@ -86,7 +87,7 @@ def _changing_words(states: NDArray[Any], has_schedule: bool) -> list[NDArray[np
     return np.split(np.frombuffer(states, np.int64), edges)[::2]
 
 
-class SeatedRun(loop.LiveRun):
+class SeatedRun(LiveRun):
     """A cease-fire in which `decide` answers for the seats.
 
     The built-in agents are consulted at every question, so their beliefs are the same whoever decides.
@@ -141,7 +142,7 @@ class SeatedRun(loop.LiveRun):
         unused, self._decide = self._decide, decide
         try:
             while True:
-                why = loop.go_on(self._room, self.world, self._rows, until, 0)
+                why = loop.continue_run(self._room, self.world, self._rows, until, 0)
                 if why == loop.AGENDA_FULL:
                     self._grow()
                 elif why == loop.LOG_FULL:

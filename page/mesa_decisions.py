@@ -14,6 +14,7 @@ from environment import questions, tables
 from environment.compiled_scenario import RUSSIA
 from environment.log import Event, Row
 from environment.model import CeasefireModel
+from environment.registry import CAST
 from environment.rules.draws import HOUR
 from game.news import when
 from page.map import at
@@ -33,7 +34,7 @@ class _Recorder:
 
     def answer(self, question: int, who: int, x: float, y: float) -> float:
         """Return the built-in Russia's answer to a question of the event loop."""
-        russia: Any = questions.CAST["russia"]
+        russia: Any = CAST["russia"]
         leader, seen, hours = (
             self.state["leaders"][who],
             self.state["situation"][0],
@@ -62,7 +63,7 @@ def option_values(model: CeasefireModel, decision: Row) -> list[float] | None:
 
     Return None if the built-in agents do not reproduce the model's log, or Russia does not use its built-in rule.
     """
-    if type(model.parties.leaderships[RUSSIA]) is not questions.CAST["russia"]:
+    if type(model.parties.leaderships[RUSSIA]) is not CAST["russia"]:
         return None
     replay = copy.copy(model.live)
     replay.begin(replay.seed)

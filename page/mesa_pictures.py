@@ -14,8 +14,8 @@ from analysis.one_run.history import DEEP_STRIKES, EXPANDED_ATTACK
 from environment.compiled_scenario import SIDES
 from environment.frameworks import caveats
 from environment.log import OPTIONS, Event, record
+from environment.measures import load_measures
 from environment.model import CeasefireModel
-from environment.parameters import load_measures
 from environment.rules.draws import DAY, HOUR
 from environment.sentences import DESCRIPTIONS
 from game.news import when

@@ -9,7 +9,8 @@ from agents.doing import BLOCKED, DELIVERED, Activity, Snapshot
 from environment import tables
 from environment.log import FIRST_STATE, Event
 from environment.model import CeasefireModel
-from environment.questions import CAST, in_python
+from environment.questions import overrides_decisions
+from environment.registry import CAST
 from page.map import at
 
 ASPECT = 2.3
@@ -63,7 +64,7 @@ def state_tiles(model: CeasefireModel, snapshot: Snapshot, now: float) -> str:
         state, activities = tables.states()[k], snapshot.responder(k)
         shown = max(activities, key=lambda each: (each.option is not None, each.tier or 0))
         statuses.append(status := "blocked" if shown.what == BLOCKED else shown.option or "idle")
-        is_known = shown.option and not in_python(model.parties.responders[k], CAST["states"])
+        is_known = shown.option and not overrides_decisions(model.parties.responders[k], CAST["states"])
         probability = probabilities.get((k, shown.sector, shown.tier)) if is_known else None
         is_named = weights[k] >= NAMED_FROM
         tiles += f"""<li class="party {status}{" arrived" * (shown.what == DELIVERED)}{" named" * bool(is_named)}"

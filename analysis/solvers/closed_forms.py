@@ -24,11 +24,11 @@ from typing import TYPE_CHECKING, Any
 from scipy.optimize import brentq
 from scipy.special import ndtr
 
+from agents.beliefs import OWN, Beliefs
 from agents.choice import by_gravity, promptness
 from agents.ladder import due_on_clock
 from agents.leadership import Leadership
 from agents.reliability import full_probabilities
-from agents.weighing import OWN, Beliefs
 from analysis.labels import RELIABILITY, varies_reliability
 from environment.compiled_scenario import MAX_TIERS, RUSSIA, World
 from environment.parameters import patched

@@ -13,7 +13,8 @@ import ceasefire
 from analysis.quantities import QUANTITIES
 from environment import frameworks, parameters
 from environment.framework_text import describe
-from environment.parameters import Spec, load_measures
+from environment.measures import load_measures
+from environment.parameters import Spec
 from environment.talks import parameters as talks
 from experiments import scenario
 from experiments.study import load_study, shipped_studies

@@ -1,1 +1,1 @@
-"""How the event loop is compiled, kept on disk and run as plain Python."""
+"""Compile the event loop with Numba, cache it on disk, or run it as plain Python."""

@@ -1,7 +1,7 @@
-"""What happens during a cease-fire, each function changing the state of one run.
+"""Event handlers, which change the state of a run.
 
-In the order in which it happens: a side violates (`violations`); it is seen, verified and attributed (`monitoring`); a
-case is opened and its tiers fall due (`cases`); those called respond (`responses`); the cease-fire may end (`endings`).
-`days` has what changes by the day, and `changes` what the user has scheduled.
-`environment.loop.handle` says which function an event calls.
+A side commits a violation (`violations`, `attacks`). Monitors detect, verify and attribute it (`monitoring`). A case
+opens and triggers response tiers (`cases`). States decide whether to respond (`commitments`), and their forces arrive
+(`responses`). The cease-fire may end (`endings`, `aftermath`). `days` has the daily updates and `changes` the changes
+that a user has scheduled. `environment.loop.handle` dispatches each event to its handler.
 """

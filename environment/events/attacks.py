@@ -2,25 +2,25 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from environment.basics import note
 from environment.compiled_scenario import FIRST_TIER_CLAUSE, RUSSIA, UKRAINE
 from environment.compiler.kernel import compiled
 from environment.events.commitments import self_defence_draw
-from environment.events.responses import retime
+from environment.events.responses import reschedule_halt
 from environment.log import Event
-from environment.outcomes import book, surprise_residual
+from environment.log_rows import log_event
+from environment.outcomes import accrue_violation
+from environment.record_types import StateRecord, WorldRecord
+from environment.residuals import surprise_residual
 from environment.rules.draws import DAY
 from environment.rules.incidents import grown_value, opportunity_value
 from environment.rules.slow import GROUND_FIGHTING
-from environment.state import ATTACK, WAITING, in_force, slot_of
+from environment.state import ATTACK, WAITING, case_slot, in_force
 
 SELF_DEFENCE, REVALUED = int(Event.SELF_DEFENCE), int(Event.REVALUED)
 
 
 @compiled
-def defend(world: Any, state: Any, sector: int) -> None:
+def defend(world: WorldRecord, state: StateRecord, sector: int) -> None:
     """Start Ukraine's local action against a major attack without waiting for the inquiry (R17).
 
     This needs a framework in force that provides for local action. Ukraine acts with its reliability at that tier,
@@ -30,7 +30,7 @@ def defend(world: Any, state: Any, sector: int) -> None:
     if k < 0 or not world.binds[RUSSIA] or not in_force(state):
         return
     u = self_defence_draw(state, sector)
-    case = slot_of(world, RUSSIA, sector)
+    case = case_slot(world, RUSSIA, sector)
     engaged = (
         state.c_serial[case] > 0
         and state.c_status[case, k] != WAITING
@@ -38,14 +38,14 @@ def defend(world: Any, state: Any, sector: int) -> None:
     )
     acts = engaged or u < state.members[world.ukraine_state].reliability[k]
     clause, answer = FIRST_TIER_CLAUSE + k, 1.0 if acts else 0.0
-    note(state, SELF_DEFENCE, UKRAINE, sector, ATTACK, -1, -1, -1, clause, -1, answer, 0.0, 0.0)
+    log_event(state, SELF_DEFENCE, actor=UKRAINE, sector=sector, level=ATTACK, clause=clause, x=answer)
     if acts:
         state.v_defended[sector] = 1
-        retime(world, state, RUSSIA, sector)
+        reschedule_halt(world, state, RUSSIA, sector)
 
 
 @compiled
-def revalue(world: Any, state: Any, sector: int) -> None:
+def revalue(world: WorldRecord, state: StateRecord, sector: int) -> None:
     """Update the value of an incursion or a major attack that has lasted a day, before Russia reviews it (R03).
 
     An incursion gains value unless partners have arrived. A major attack turns out better or worse than expected,
@@ -63,21 +63,23 @@ def revalue(world: Any, state: Any, sector: int) -> None:
         surprise_residual(world, state, sector, value)
     else:
         value = grown_value(
-            state.v_first_value[sector], world.opportunities_opening, _help(world, state, sector)
+            state.v_first_value[sector], world.opportunities_opening, _partner_strength(world, state, sector)
         )
     if value != before:
-        book(world, state, RUSSIA, sector)  # the hours so far count at the earlier value
+        accrue_violation(world, state, RUSSIA, sector)  # the hours so far count at the earlier value
         state.v_value[sector] = value
-        note(state, REVALUED, RUSSIA, sector, level, -1, -1, -1, -1, -1, value, before, 0.0)
+        log_event(state, REVALUED, actor=RUSSIA, sector=sector, level=level, x=value, y=before)
 
 
 @compiled
-def _help(world: Any, state: Any, sector: int) -> float:
+def _partner_strength(world: WorldRecord, state: StateRecord, sector: int) -> float:
     """Return the partners' strongest response in a sector, as a share of a substantial force (0 to 1)."""
-    case, found = slot_of(world, RUSSIA, sector), 0.0
+    case, strongest = case_slot(world, RUSSIA, sector), 0.0
     if not world.physical or state.c_serial[case] == 0:
-        return found
+        return strongest
     for k in range(world.tiers):
         if world.k_partners[k]:
-            found = max(found, state.c_arrived[case, k] / (world.k_counts[k] * world.k_weight[RUSSIA, k]))
-    return min(1.0, found)
+            strongest = max(
+                strongest, state.c_arrived[case, k] / (world.k_counts[k] * world.k_weight[RUSSIA, k])
+            )
+    return min(1.0, strongest)

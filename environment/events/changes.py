@@ -6,14 +6,14 @@ number in a party's record with the value that it has in a scenario with that ch
 
 from __future__ import annotations
 
-from typing import Any
-
 import numpy as np
 
-from environment.basics import note
+from environment.array_types import Array1
 from environment.compiler.kernel import compiled
 from environment.log import FIRST_STATE, Event
+from environment.log_rows import log_event
 from environment.questions import revise_expectations
+from environment.record_types import StateRecord, StepRecord, WorldRecord
 
 STEP = np.dtype(
     [(name, "i8") for name in ("time", "action", "place", "word", "before")] + [("x", "f8"), ("y", "f8")]
@@ -23,13 +23,13 @@ WRITE, LOG, FIX_STANCE, REVISE = 0, 1, 2, 3
 """Actions: replace `before` by `word` at `place` in the state; log the event `word` of the actor `place` with `x` and
 `y`; keep the United States at the stance `word`; let the leaderships revise their expectations (last on each day)."""
 NO_CHANGES = np.array([(np.iinfo(np.int64).max, REVISE, 0, 0, 0, 0.0, 0.0)], STEP)
-"""The step that ends every list. It is never due."""
+"""Sentinel that ends every list of scheduled changes. Its time is never reached."""
 STANCE_CHANGES = int(Event.STANCE_CHANGES)
 
 
 @compiled
-def on_changes(world: Any, state: Any, raw: Any, steps: Any) -> None:
-    """Take the steps of the next day of changes. `raw` is the state as whole numbers."""
+def on_changes(world: WorldRecord, state: StateRecord, raw: Array1[int], steps: Array1[StepRecord]) -> None:
+    """Apply all scheduled changes of the next day that has any. `raw` is a view of the state as 64-bit integers."""
     state.now = steps[state.next_step].time
     while steps[state.next_step].time == state.now:
         step = steps[state.next_step]
@@ -37,11 +37,10 @@ def on_changes(world: Any, state: Any, raw: Any, steps: Any) -> None:
         if step.action == WRITE:
             raw[step.place] = step.word
         elif step.action == LOG:
-            note(state, step.word, step.place, -1, -1, -1, -1, -1, -1, -1, step.x, step.y, 0.0)
+            log_event(state, step.word, actor=step.place, x=step.x, y=step.y)
         elif step.action == FIX_STANCE:
             if state.stance != step.word:
-                who = FIRST_STATE + world.usa
-                note(state, STANCE_CHANGES, who, -1, -1, -1, -1, -1, -1, -1, float(step.word), 0.0, 0.0)
+                log_event(state, STANCE_CHANGES, actor=FIRST_STATE + world.usa, x=float(step.word))
             state.stance, state.stance_fixed = step.word, 1
         else:
             state.period += 1
@@ -49,8 +48,8 @@ def on_changes(world: Any, state: Any, raw: Any, steps: Any) -> None:
 
 
 @compiled
-def undo_changes(state: Any, raw: Any, steps: Any) -> None:
-    """Restore the parties' records after a run, because the next run of a batch does not copy them anew."""
+def undo_changes(state: StateRecord, raw: Array1[int], steps: Array1[StepRecord]) -> None:
+    """Revert the scheduled changes to the parties' records, which the next run of a batch reuses."""
     for i in range(state.next_step - 1, -1, -1):
         if steps[i].action == WRITE:
             raw[steps[i].place] = steps[i].before

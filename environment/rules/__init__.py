@@ -1,0 +1,1 @@
+"""The numbered rules of the model, as small compiled functions without side effects."""

@@ -1,4 +1,4 @@
-"""R40-R47: the talks: what the war is expected to bring, what comes after the simulated years, trust."""
+"""Rules for the negotiations: the value of continued war, long-run payoffs, trust and breakdown (R40-R47)."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from environment.compiler.kernel import rule
 
 @rule("R40")
 def triangular(low: float, mode: float, high: float, u: float) -> float:
-    """A draw from a triangular distribution by inversion.
+    """Convert a uniform number to a variate of a triangular distribution.
 
     Parameters
     ----------
@@ -26,7 +26,7 @@ def triangular(low: float, mode: float, high: float, u: float) -> float:
 
 @rule("R41")
 def annuity(discount: float, ends: float) -> float:
-    """Discounted expected years of a flow of 1 a year that ends at a constant rate.
+    """Return the expected present value of a payoff of 1 per year that ends at a constant hazard rate.
 
     Parameters
     ----------
@@ -38,14 +38,14 @@ def annuity(discount: float, ends: float) -> float:
 
 @rule("R41")
 def war_value(cost: float, ground: float, tempo: float, years: float, discount: float) -> float:
-    """What a war is worth that ends at a constant rate: what it costs a year, and ground, until then.
+    """Return a side's expected present value of continued war, from its running cost and the ground won or lost.
 
     Parameters
     ----------
     cost : float
-        Of a year of it, war-years: 1 for the war as it stands.
+        Cost of one year of war, relative to the current war (the unit is the war-year).
     ground : float
-        Worth of 1,000 km2, war-years: positive to who takes it, negative to who loses it.
+        Value of 1,000 km2 in war-years: positive for the side that gains it, negative for the other.
     tempo : float
         Forecast of the ground taken, km2 a day.
     years : float
@@ -56,7 +56,7 @@ def war_value(cost: float, ground: float, tempo: float, years: float, discount: 
     Returns
     -------
     float
-        War-years, against peace along the present line without anything else (attrition forecast).
+        Value in war-years, relative to a peace along the present line with no other terms.
     """
     flow = -cost + ground * tempo * 365.0 / 1000.0
     return flow / (discount + 1.0 / years)
@@ -64,13 +64,13 @@ def war_value(cost: float, ground: float, tempo: float, years: float, discount: 
 
 @rule("R42")
 def ground_in_donetsk(taken: float, share: float, left: float) -> float:
-    """Ground of Donetsk oblast lost when `taken` km2 are, of which `left` km2 can still be."""
+    """Return how many of `taken` square kilometres lie in Donetsk oblast, where Ukraine still holds `left`."""
     return min(left, share * taken)
 
 
 @rule("R43")
 def later_weight(discount: float, collapse: float, war: float, years: float) -> float:
-    """Discounted expected years of peace within a span, while the peace may end at constant rates.
+    """Return the discounted expected years of peace within a period, if the peace can end at constant hazard rates.
 
     Parameters
     ----------
@@ -85,22 +85,22 @@ def later_weight(discount: float, collapse: float, war: float, years: float) -> 
 
 @rule("R43")
 def later_share(discount: float, collapse: float, war: float, years: float) -> float:
-    """Discounted chance that the peace lasts to the end of a span."""
+    """Return the probability that the peace lasts for `years`, multiplied by the discount factor for that time."""
     return math.exp(-(discount + collapse + war) * years)
 
 
 @rule("R43")
 def rate_per_year(endings: float, years: float) -> float:
-    """Rate of an ending from its count in years at risk; half an ending is added (Jeffreys)."""
+    """Estimate a yearly hazard rate from a count of failures and the years at risk, using the Jeffreys prior."""
     return (endings + 0.5) / max(years, 1.0)
 
 
 @rule("R44")
 def waiting(discount: float, years: float, war_years: float) -> float:
-    """What a gain over the war is worth that comes later, as a share of the same gain now.
+    """Return the factor by which a delay reduces a side's gain from an agreement over continued war.
 
-    War's flows until then are the same on both sides of the difference. What shrinks the gain is discounting, and that
-    the war may have ended by itself, in which case there is nothing left to gain.
+    The costs of war during the delay cancel out. The gain shrinks through discounting, and because the war may end by
+    itself in the meantime.
 
     Parameters
     ----------
@@ -116,7 +116,7 @@ def waiting(discount: float, years: float, war_years: float) -> float:
 
 @rule("R45")
 def believed_delivery(strength: float, promised: float, kept: float, failed: float) -> float:
-    """Believed probability that a tier of partners is delivered, after what was seen in earlier truces.
+    """Return the believed probability that partners respond, updated with their record in earlier truces.
 
     Parameters
     ----------
@@ -132,13 +132,13 @@ def believed_delivery(strength: float, promised: float, kept: float, failed: flo
 
 @rule("R46")
 def breakdown_chance(rate: float, years: float) -> float:
-    """Chance that talks break down for reasons outside them within a time."""
+    """Return the probability that the talks break down for external reasons within `years`."""
     return -math.expm1(-rate * years)
 
 
 @rule("R47")
 def regrouped(time: float, half_life: float) -> float:
-    """Share of the shift of power that a pause of a length has brought about.
+    """Return the fraction of the eventual shift in military power that has occurred after a pause in fighting.
 
     Parameters
     ----------

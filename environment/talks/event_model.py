@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 import mesa
 
-from environment.basics import Agenda, Entry
+from environment.agenda import Agenda, Entry
 from environment.log import Event, Row
 from environment.plain_values import whole_number
 from environment.rules.draws import DAY, HOUR, uniforms

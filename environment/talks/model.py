@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from environment.basics import Entry
+from environment.agenda import Entry
 from environment.log import VENUES, Event, europe, usa
 from environment.parameters import Value
 from environment.plain_values import plain, plain_settings, whole_number

@@ -197,7 +197,7 @@ def wait_until_compiled() -> None:
 def _run_the_loop() -> None:
     from agents.reliability import tier_probabilities
     from environment.layout import pack
-    from environment.loop import LiveRun
+    from environment.live import LiveRun
     from experiments.scenario import resolve
 
     world = resolve(days=2).world
@@ -247,7 +247,7 @@ def _functions() -> int:
     from agents import cast  # noqa: F401 - the loop calls the parties
     from environment import loop
 
-    todo: list[Any] = [loop.work]
+    todo: list[Any] = [loop.run_task]
     seen = {id(function) for function in todo}
     for function in todo:
         code = function.py_func

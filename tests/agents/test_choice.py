@@ -18,17 +18,15 @@ from hypothesis import strategies as st
 from scipy import special, stats
 
 from agents.choice import (
-    TYPES,
     abrogation_advantage_russia,
     abrogation_advantage_ukraine,
-    classify,
-    decision_rules,
     quantal_choice,
     quantal_yes,
     reply_advantage,
     subjective,
     weighted,
 )
+from agents.decision_rules import TYPES, classify, decision_rules
 from agents.leadership import Leadership
 from environment.frameworks import load_measures
 from environment.parameters import schema

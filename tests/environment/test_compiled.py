@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from environment import loop as live
+from environment import live
 from environment.compiler.kernel import ROOT
 from environment.log import Event, lines
 from experiments import compiled as engine
@@ -112,7 +112,7 @@ EDITS = (
         "return posterior > threshold + 0.2",
     ),
     ("environment/state.py", "RING = 8", "RING = 9"),
-    ("agents/choice.py", '"hawkish")', '"hawkish",)'),
+    ("agents/decision_rules.py", '"hawkish")', '"hawkish",)'),
     ("environment/loop.py", "state.events += 1", "state.events += 2"),
 )
 

@@ -10,8 +10,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from agents.choice import decision_rules
-from agents.leadership import tabulate
+from agents.decision_rules import decision_rules
+from agents.decision_tables import tabulate
 from agents.reliability import tier_probabilities
 from environment import tables
 from environment.compiled_scenario import RUSSIA, World

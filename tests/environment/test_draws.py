@@ -16,7 +16,7 @@ from hypothesis import strategies as st
 from scipy import special, stats
 
 from environment import tables
-from environment.compiled_scenario import MANY, seen_sums
+from environment.monitored import MANY, seen_sums
 from environment.parameters import schema
 from environment.rules import draws
 from environment.rules.incidents import seen_of, word_uniform

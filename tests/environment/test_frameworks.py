@@ -298,7 +298,7 @@ BAD_SETTINGS = [
     ("tier_2.deadlin_hours", 48, "tier_2.opens_hours, tier_2.deadline_hours", "tier_2.deadline_hours"),
     ("tier_4.opens_hours", 48, "a key of tier_1, tier_2, tier_3", None),
     ("clok.starts", "breach", "monitoring, attribution, breach, clock", "clock.starts"),
-    ("clock", "breach", "a key out of clock.starts", "clock.starts"),
+    ("clock", "breach", "one of the keys clock.starts", "clock.starts"),
     ("clock.starts", "brech", "one of breach, verification", "breach"),
     ("breach.repeated_count", "2.5", "a whole number from 2 to 8 (incidents)", None),
     ("breach.repeated_count", True, "a whole number from 2 to 8 (incidents)", None),
@@ -314,7 +314,7 @@ BAD_SETTINGS = [
     ("tier_3.opens_hours", 20, "at least 24 (h), the opens_hours of tier_2", None),
     ("entry.days", 3, "0 (d), since entry.condition is cease-fire", None),
     ("entry.condition", "quiet-days", "above 0 and up to 18250 (d), since entry.condition", None),
-    ("binds", "", "a list with Russia in it, since there are tiers", None),
+    ("binds", "", "a list that includes Russia, because the framework has tiers", None),
     ("binds", "Russia,Ukrain", "a list without repetition of Russia, Ukraine", "Ukraine"),
     ("binds", "Russia,Ukraine", "at least one measure, since the framework binds Ukraine", None),
     ("tier_2.measures.Ukraine", "sanctions", "no measure, since the framework does not bind Ukraine", None),
@@ -322,8 +322,8 @@ BAD_SETTINGS = [
     ("tier_2.measures.Russia", "sanction", "one of formal_warning", "sanctions"),
     ("tier_2.called", "", "at least one state or group", None),
     ("tier_2.called", "GBR,FRA,GBR", "this one is named twice", None),
-    ("tier_2.called", "coalition,GBR", "GBR is named twice, for coalition includes it", None),
-    ("tier_2.called", "USA,usa", "USA is named twice, for usa includes it", None),
+    ("tier_2.called", "coalition,GBR", "GBR is named twice, because coalition includes it", None),
+    ("tier_2.called", "USA,usa", "USA is named twice, because usa includes it", None),
     ("tier_2.called", "coalition,europe", "for coalition includes europe", None),
     ("tier_2.called", "RUS", "any state but Russia", None),
     ("tier_2.called", "GBR,FRN", "or three-letter codes of states", "FRA"),
@@ -348,7 +348,7 @@ def test_deadlines_that_run_backwards_are_refused_with_both_values():
     fault = refused("multi-tier", {"tier_2.deadline_hours": 130, "tier_2.expected_hours": 90})
     assert str(fault) == (
         "framework multi-tier with settings: tier_3.deadline_hours: got 120.0; allowed: at least 130 (h), "
-        "the deadline_hours of tier_2: hours must not run backwards"
+        "the deadline_hours of tier_2: a tier cannot be earlier than the one before"
     )
 
 
@@ -414,7 +414,7 @@ def test_a_name_with_other_letters_is_answered_with_one_that_is_valid():
 def test_parties_are_not_bound_where_there_are_no_tiers():
     fault = refused("observe-only", {"binds": "Russia"})
     assert (fault.field, fault.received) == ("binds", ["Russia"])
-    assert fault.allowed == "an empty list, since there are no tiers"
+    assert fault.allowed == "an empty list, because the framework has no tiers"
 
 
 def test_a_measure_outside_its_own_range_is_refused():
@@ -435,7 +435,7 @@ def test_files_that_cannot_be_frameworks_are_refused_not_crashed_on(tmp_path):
     assert "at most 1,000 characters" in fault_of("g.toml", b"binds = 0x" + b"f" * 900_000).allowed
     many = TEXT.replace('["coalition"]', str([f"S{k}" for k in range(50_000)])).encode()
     assert "at most 64 names" in fault_of("i.toml", many).allowed
-    assert "no shipped framework" in fault_of("j.toml", TEXT.encode()).allowed
+    assert "no built-in framework" in fault_of("j.toml", TEXT.encode()).allowed
     assert "can be read" in refused(tmp_path / "absent.toml").allowed
     assert "can be read" in refused("a\0b.toml").allowed
     (tmp_path / "folder.toml").mkdir()

@@ -12,7 +12,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from environment.basics import Class
+from environment.agenda import EventKind
 from environment.compiled_scenario import CLAUSES, FIRST_TIER_CLAUSE, RUSSIA, UKRAINE
 from environment.log import ENDINGS, FIRST_STATE, OPTIONS, Event, Row
 from environment.model import CeasefireModel
@@ -704,7 +704,7 @@ def test_another_case_elsewhere_leaves_the_violators_reviews_as_they_were():
     assert answers == {0, 1, 2}
 
 
-type Arrivals = dict[Class, set[tuple[int, int, int, int]]]
+type Arrivals = dict[EventKind, set[tuple[int, int, int, int]]]
 
 
 @cache
@@ -718,7 +718,7 @@ def recorded(seed: int, **change: Any) -> tuple[FinishedRun, Arrivals, list[list
     jammed: list[list[int]] = []
     while coming := model.live.coming():
         for e in coming:
-            arrivals[Class(e.kind)].add((e.time, e.actor, e.sector, e.detail))
+            arrivals[EventKind(e.kind)].add((e.time, e.actor, e.sector, e.detail))
         due = coming[0].time
         if due % (7 * DAY) == DAY:
             jammed.append(state_of(model)["jammed"].tolist())
@@ -741,11 +741,11 @@ CHANGES: list[dict[str, Any]] = [
 @pytest.mark.slow
 @pytest.mark.parametrize("change", CHANGES, ids=str)
 def test_what_comes_from_outside_comes_the_same_whatever_the_parties_do(change):
-    came: set[Class] = set()
+    came: set[EventKind] = set()
     for seed in (1, 2):
         (plain, one, jam), (other, two, jammed) = recorded(seed), recorded(seed, **change)
         assert plain.rows != other.rows
-        for kind in (Class.OPPORTUNITY, Class.FALSE_ALARM, Class.RECOMMIT, Class.STANCE):
+        for kind in (EventKind.OPPORTUNITY, EventKind.FALSE_ALARM, EventKind.RECOMMIT, EventKind.STANCE):
             came |= {kind} if one[kind] else set()
             assert one[kind] == two[kind], kind
         assert jam == jammed
@@ -758,7 +758,7 @@ def test_what_comes_from_outside_comes_the_same_whatever_the_parties_do(change):
         assert len(both) > 20 and all(values[0][k] == values[1][k] for k in both)
         for side in ("russia", "ukraine"):
             assert plain.outcomes[f"unauthorised_{side}"] == other.outcomes[f"unauthorised_{side}"]
-    assert came == {Class.OPPORTUNITY, Class.FALSE_ALARM, Class.RECOMMIT, Class.STANCE}
+    assert came == {EventKind.OPPORTUNITY, EventKind.FALSE_ALARM, EventKind.RECOMMIT, EventKind.STANCE}
 
 
 def test_a_parameter_of_a_rate_thins_arrivals_and_moves_none():

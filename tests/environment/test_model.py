@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import doctest
+
 import pytest
 
-from environment.basics import Class
+from environment import model as model_module
+from environment.agenda import EventKind
 from environment.errors import BadInput, CeasefireError
 from environment.log import Event
 from environment.model import CeasefireModel
@@ -63,7 +66,7 @@ def test_what_is_to_come_is_listed_in_order_and_happens_next():
     run.run_until(100.0)
     due = run.agenda.next_time()
     assert due is not None and due > 100 * HOUR
-    (day,) = run.agenda.waiting(Class.DAY)
+    (day,) = run.agenda.waiting(EventKind.DAY)
     assert day.time == 120 * HOUR
     run.run_until(due / HOUR)
     assert run.now == due
@@ -161,3 +164,8 @@ def test_an_interruption_reaches_the_caller_through_the_loop(own):
 def test_a_party_may_run_a_cease_fire_of_its_own(own, whole):
     run = run_to_end(own("Imagines"))
     assert run.rows == whole and run.find(Event.OPPORTUNITY)
+
+
+def test_docstring_examples_of_the_model_run():
+    result = doctest.testmod(model_module)
+    assert result.attempted > 10 and not result.failed

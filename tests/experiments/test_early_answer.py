@@ -100,7 +100,7 @@ import sys
 import experiments.running.preload, pyarrow
 from environment import loop
 table = pyarrow.table({"number": [1]})
-print(bool(loop.work.signatures), "pandas" in sys.modules, len(table.to_pandas()))
+print(bool(loop.run_task.signatures), "pandas" in sys.modules, len(table.to_pandas()))
 """
 
 

@@ -15,7 +15,7 @@ import pytest
 import ceasefire
 from agents.russia import Russia
 from ceasefire import BadInput, Game
-from environment import loop, tables
+from environment import live, tables
 from environment.layout import ROW
 from environment.log import Event, Row, lines, record
 from experiments import scenario as scenarios
@@ -116,7 +116,7 @@ def test_a_crisis_with_standing_orders_and_what_ifs_is_the_ordinary_run_of_its_r
 
 
 def test_a_game_survives_the_growth_of_the_agenda_and_the_log(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(loop, "EVENTS", 32)
+    monkeypatch.setattr(live, "EVENTS", 32)
     game = Game("coalition", **ATTACK)
     game._run._rows = game._run._rows[: game._asked[0].place + 1].copy()
     room = len(game._run._rows)

@@ -11,7 +11,7 @@ import pytest
 
 import ceasefire
 from ceasefire import BadInput, Game
-from environment.basics import Class
+from environment.agenda import EventKind
 from environment.rules import draws
 from game import hidden
 from game.seated_run import SeatedRun
@@ -69,12 +69,12 @@ def test_what_was_drawn_ahead_changes_no_estimate(seat: str, monkeypatch: pytest
     game = delegated(Game(seat, crisis=True, standing_orders=True, **BUSY | {"endings.collapse_hours": 120}))
     honest, question, ask = game.debrief(25, [1]).decisions, game._asked[0], SeatedRun._question
     random_times = [
-        Class.HALT,
-        Class.DETECT,
-        Class.OBSERVE,
-        Class.ARRIVE,
-        Class.OPPORTUNITY,
-        Class.FALSE_ALARM,
+        EventKind.HALT,
+        EventKind.DETECT,
+        EventKind.OBSERVE,
+        EventKind.ARRIVE,
+        EventKind.OPPORTUNITY,
+        EventKind.FALSE_ALARM,
     ]
     changed = []
 

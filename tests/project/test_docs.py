@@ -13,7 +13,7 @@ import ceasefire
 from docs._site.api import public_objects
 from docs._site.tutorials import as_notebook, store_output
 from environment import frameworks, sentences
-from environment.basics import Class
+from environment.agenda import EventKind
 from environment.compiler.kernel import ROOT, RULES, rule_sources
 from environment.log import Event
 from environment.parameters import COMBINED, schema
@@ -71,7 +71,7 @@ def test_the_description_lists_exactly_the_classes_of_events_in_order() -> None:
     listed = [
         (int(row[0]), row[1]) for row in rows("ODD.md", "3 Process overview and scheduling") if len(row) == 3
     ]
-    assert listed == [(int(each), each.name) for each in Class]
+    assert listed == [(int(each), each.name) for each in EventKind]
     assert "(time, class, sector, case, actor, sequence)" in text("ODD.md")
 
 

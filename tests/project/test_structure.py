@@ -96,7 +96,7 @@ def test_imports_run_one_way() -> None:
 
 ENGINES = {
     "environment.loop", "environment.model", "experiments.compiled", "experiments.compose", "experiments.single",
-    "experiments.running.runner", "experiments.running.in_memory", "experiments.restraint_runs",
+    "experiments.running.runner", "experiments.running.in_memory", "experiments.restraint_runs", "environment.live",
 }  # fmt: skip
 SIMULATING = ("analysis.evidence", "analysis.solvers", "analysis.one_run")
 """Calibration and validation, the solvers, and the reruns that explain one cease-fire choose their own parameters."""

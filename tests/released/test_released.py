@@ -288,9 +288,14 @@ def test_modules_that_were_joined_or_moved_keep_their_names(version: str) -> Non
 
 def test_former_names_are_aliases_of_the_current_objects() -> None:
     from agents.russia import Solved
-    from environment import live, loop
+    from experiments import cluster
+    from experiments.running import cluster as moved
 
-    assert live is loop
+    assert cluster is moved
+    assert (
+        importlib.import_module("environment.basics").add
+        is importlib.import_module("environment.agenda").schedule
+    )
     assert importlib.import_module("agents.policy").Solved is Solved
     assert importlib.import_module("environment.framework.schema").Framework is frameworks.Framework
     with pytest.raises(ModuleNotFoundError):

@@ -17,7 +17,7 @@ from typing import Any
 
 from environment.sources import ROOT, loop_sources
 
-MARKS = {"compiled", "decision", "rule", "whole"}
+MARKS = {"compiled", "decision", "rule", "entry_point"}
 """The decorators that mark a function as compiled."""
 TOOL = 4
 

@@ -8,16 +8,16 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from environment import frameworks
-from environment.basics import Class
+from environment.agenda import EventKind
 from environment.compiled_scenario import RUSSIA
-from environment.compiler.kernel import whole
-from environment.events.commitments import record as common_record
+from environment.compiler.kernel import entry_point
+from environment.events.commitments import past_breaches as common_record
 from environment.events.monitoring import on_false_alarm
 from environment.events.responses import denial
-from environment.events.violations import BY_SCRIPT, escalate, finish, start
+from environment.events.violations import BY_SCRIPT, end_violation, escalate, start_violation
 from environment.log import Event, Row, lines, record
 from environment.model import CeasefireModel
-from environment.outcomes import Outcome, settle
+from environment.outcomes import Outcome, integrate_violence
 from environment.rules.draws import HOUR
 from environment.state import ORDERED
 from experiments.compose import compose
@@ -47,21 +47,21 @@ START, ESCALATES, CEASES, FALSE_REPORT, SETTLES, DENIAL, RECORD = range(7)
 HALTED = int(Event.HALTED)
 
 
-@whole
+@entry_point
 def _act(
     world: Any, states: Any, what: int, side: int, sector: int, level: int, source: int, number: int
 ) -> float:
     w, s = world[0], states[0]
     if what == START:
-        start(w, s, side, sector, level, 1.0, source, number)
+        start_violation(w, s, side, sector, level, 1.0, source, number)
     elif what == ESCALATES:
         escalate(w, s, side, sector)
     elif what == CEASES:
-        finish(w, s, side, sector, HALTED)
+        end_violation(w, s, side, sector, HALTED)
     elif what == FALSE_REPORT:
         on_false_alarm(w, s, sector, number)
     elif what == SETTLES:
-        settle(w, s)
+        integrate_violence(w, s)
     elif what == DENIAL:
         return denial(w, s, side, sector)
     else:
@@ -91,7 +91,7 @@ class Act(NamedTuple):
     """One scripted action and the time at which it is applied."""
 
     ms: int
-    kind: Class  # its place among events of the same instant
+    kind: EventKind  # its place among events of the same instant
     do: Callable[[CeasefireModel, int], object]  # given the model and the number of the act
     sector: int = -1
 
@@ -106,17 +106,19 @@ def begins(hour: float, level: int = 5, sector: int = 0, side: int = RUSSIA, sou
     def do(run: CeasefireModel, number: int) -> None:
         intervene(run, START, side, sector, level, source, number * 4 + BY_SCRIPT)
 
-    return Act(_at(hour), Class.OPPORTUNITY, do, sector)
+    return Act(_at(hour), EventKind.OPPORTUNITY, do, sector)
 
 
 def escalates(hour: float, sector: int = 0, side: int = RUSSIA) -> Act:
     """Script the escalation of a violation by one level."""
-    return Act(_at(hour), Class.OPPORTUNITY, lambda run, _: intervene(run, ESCALATES, side, sector), sector)
+    return Act(
+        _at(hour), EventKind.OPPORTUNITY, lambda run, _: intervene(run, ESCALATES, side, sector), sector
+    )
 
 
 def ceases(hour: float, sector: int = 0, side: int = RUSSIA) -> Act:
     """Script the end of a violation, as if it had been halted."""
-    return Act(_at(hour), Class.HALT, lambda run, _: intervene(run, CEASES, side, sector), sector)
+    return Act(_at(hour), EventKind.HALT, lambda run, _: intervene(run, CEASES, side, sector), sector)
 
 
 def falsely_reported(hour: float, sector: int = 0) -> Act:
@@ -125,10 +127,10 @@ def falsely_reported(hour: float, sector: int = 0) -> Act:
     def do(run: CeasefireModel, number: int) -> None:
         intervene(run, FALSE_REPORT, sector=sector, number=number)
 
-    return Act(_at(hour), Class.FALSE_ALARM, do, sector)
+    return Act(_at(hour), EventKind.FALSE_ALARM, do, sector)
 
 
-def sees(hour: float, look: Callable[[CeasefireModel], None], kind: Class = Class.COLLAPSE) -> Act:
+def sees(hour: float, look: Callable[[CeasefireModel], None], kind: EventKind = EventKind.COLLAPSE) -> Act:
     """Script a call of `look` with the model, by default after all other events at that time."""
     return Act(_at(hour), kind, lambda run, _: look(run))
 

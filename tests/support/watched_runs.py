@@ -57,7 +57,7 @@ def other_indices() -> dict[str, list[str]]:
     from environment.model import CeasefireModel
 
     Russia.at_opportunity = lambda self, seen: 1 + int(5 * seen.u)
-    questions.in_python.__code__ = (lambda party, shipped: True).__code__
+    questions.overrides_decisions.__code__ = (lambda party, shipped: True).__code__
     CeasefireModel(days=30).run()
     before = sorted(from_the_end)
     ladder.at_once(np.ones(1, ladder.PLAN)[0], -1)

@@ -25,7 +25,8 @@ from analysis.documents.briefing.shapley_values import coalitions
 from analysis.quantities import HOLDS
 from environment import frameworks
 from environment.frameworks import Framework
-from environment.parameters import load_measures, schema
+from environment.measures import load_measures
+from environment.parameters import schema
 from experiments.scenario import partner_tiers
 from experiments.study import Study
 

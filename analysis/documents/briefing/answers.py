@@ -38,7 +38,8 @@ from environment.compiled_scenario import RUSSIA
 from environment.formatting import listed
 from environment.framework_text import STATES, clauses
 from environment.frameworks import Tier
-from environment.parameters import level_names, load_measures, schema
+from environment.measures import load_measures
+from environment.parameters import level_names, schema
 from experiments.design import OBSERVE_ONLY
 from experiments.parameter_sets import BLOCK, fixed_keys, ordered_draws
 from experiments.scenario import UKRAINE_ACTS, Scenario, partner_tiers

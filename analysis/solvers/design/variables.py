@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from environment.frameworks import TIER_KEYS
-from environment.parameters import load_measures
+from environment.measures import load_measures
 
 type Value = float | str | bool
 type Point = dict[str, Value]

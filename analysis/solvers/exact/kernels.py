@@ -16,12 +16,14 @@ import numba
 import numpy as np
 
 from environment.compiler.code_cache import CodeStore
-from environment.compiler.kernel import PLAIN, kept
+from environment.compiler.kernel import PLAIN, compile_cached
 
 STORE = CodeStore("solver", [Path(__file__)])
 # These loops are too slow as plain Python. Where the model is not compiled, they are compiled without the cache.
-serial: Callable[..., Any] = partial(numba.njit, error_model="numpy") if PLAIN else partial(kept, store=STORE)
-parallel: Callable[..., Any] = serial if PLAIN else partial(kept, store=STORE, parallel=True)
+serial: Callable[..., Any] = (
+    partial(numba.njit, error_model="numpy") if PLAIN else partial(compile_cached, store=STORE)
+)
+parallel: Callable[..., Any] = serial if PLAIN else partial(compile_cached, store=STORE, parallel=True)
 
 TINY = 1e-12
 """Smallest advantage for which a later action replaces an earlier one, so that rounding error does not break ties."""

@@ -10,7 +10,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.choice import decision_rules
+from agents.decision_rules import decision_rules
 from agents.policy import load
 from analysis.effects.deterrence import DIRECT_WAR
 from analysis.estimates import Estimate

@@ -13,10 +13,10 @@ from typing import Annotated, Any
 import numpy as np
 from pydantic import ValidationError
 
-from agents.choice import decision_rules
+from agents.decision_rules import decision_rules
+from agents.decision_tables import tabulate
 from agents.expected_response import expected_defence, fighting_shares
 from agents.ladder import boundaries, plan_end
-from agents.leadership import tabulate
 from environment.compiled_scenario import RUSSIA, World
 from environment.errors import BadInput
 from environment.parameters import patched

@@ -13,7 +13,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from agents.choice import decision_rules
+from agents.decision_rules import decision_rules
 from agents.policy import load, save
 from agents.reliability import tier_probabilities
 from analysis.solvers.exact.chain import HIGHEST, SectorState, Unit, UnitState

@@ -10,8 +10,9 @@ import numpy as np
 import pytest
 
 from agents import ladder
+from environment.compiler.inner import patch_inner_compiler
 from environment.compiler.kernel import compiled
-from environment.compiler.lean import spare, take_shortcuts
+from environment.compiler.numba_patches import patch_numba
 from environment.events import days
 from environment.layout import blank_state
 from environment.rules.draws import poisson
@@ -32,7 +33,7 @@ def instructions(function, *arguments) -> set[str]:
 @pytest.mark.slow
 def test_a_stage_of_the_ladder_has_packed_instructions():
     plan, stage = np.zeros(1, ladder.PLAN)[0], np.zeros(1, ladder.STAGE)[0]
-    found = instructions(ladder.one_stage, plan, stage, 0, 0, 0, 0, 0)
+    found = instructions(ladder.step_back, plan, stage, 0, 0, 0, 0, 0)
     assert {"mulpd", "addpd"} <= found
     assert "mulsd" not in found
 
@@ -41,12 +42,15 @@ def test_a_stage_of_the_ladder_has_packed_instructions():
 @pytest.mark.slow
 def test_background_fire_and_the_weekly_mood_have_packed_instructions():
     state = blank_state(packed(resolve()))[0]
-    assert {"mulpd", "addpd"} <= instructions(days.count_together, state)
+    assert {"mulpd", "addpd"} <= instructions(days.sample_fire_counts, state)
     assert "divpd" in instructions(days._own_shocks, state, 0)
 
 
 def test_counts_of_background_fire_are_those_of_the_rule_or_left_to_it():
-    together, state = numba.njit(lambda state: days.count_together(state)), blank_state(packed(resolve()))[0]
+    together, state = (
+        numba.njit(lambda state: days.sample_fire_counts(state)),
+        blank_state(packed(resolve()))[0],
+    )
     random, size = np.random.default_rng(1), len(state["fire_mean"])
     for greatest in np.repeat([0.0, 0.1, 3.0, days.GREATEST_MEAN], 250):
         mean, uniform = greatest * random.random(size), random.random(size)
@@ -63,7 +67,7 @@ def test_counts_of_background_fire_are_those_of_the_rule_or_left_to_it():
 
 
 def test_only_inner_functions_count_every_index_from_the_start():
-    assert take_shortcuts(), "see what has become of the names in environment/compiler/lean.py"
+    assert patch_inner_compiler(), "see what has become of the names in environment/compiler/inner.py"
 
     @numba.njit(no_cpython_wrapper=True, no_cfunc_wrapper=True)
     def theirs(table, index):
@@ -82,8 +86,8 @@ WITHOUT = """
 from numba.core import cpu
 whole = cpu.CPUContext.get_executable
 cpu.CPUContext.get_executable = lambda self, other, names: whole(self, other, names)
-from environment.compiler.lean import spare
-assert not spare()
+from environment.compiler.numba_patches import patch_numba
+assert not patch_numba()
 cpu.CPUContext.get_executable = whole
 from agents.choice import belief_mean
 assert belief_mean(1.0, 3.0) == 0.25
@@ -91,8 +95,8 @@ assert belief_mean(1.0, 3.0) == 0.25
 
 
 def test_this_version_of_numba_has_the_names():
-    assert spare(), (
-        "compiling takes twice as long: see what has become of the names in environment/compiler/lean.py"
+    assert patch_numba(), (
+        "compiling takes twice as long: see what has become of the names in environment/compiler/numba_patches.py"
     )
 
 

@@ -32,12 +32,12 @@ ELSEWHERE = (
     "agents.coalition.State.fatigue_at",  # what lies behind a decision, which the browser page asks
     "agents.coalition.State.probability",
     "agents.coalition.State.force_probability",
-    "agents.leadership.Leadership.begins",  # an agent of another rule than its scenario names: tests/environment/test_mesa.py
+    "agents.leadership.Leadership.begins",  # tests/environment/test_mesa.py
     "agents.leadership.Leadership.weighs_",
     "agents.ukraine.Ukraine.trusts",
-    "environment.loop.look",
+    "environment.loop.read_status",
     "environment.events.changes.undo_changes",  # between the runs of a batch: tests/experiments/test_what_ifs.py
-    "agents.weighing.answer_to_breach",  # where nobody answers a war: tests/environment/test_protocol.py, P106
+    "agents.weighing.breach_response_cost",  # where nobody answers a war: tests/environment/test_protocol.py, P106
     "agents.adjustment.",  # the learning Russia: tests/analysis/solvers/test_learning.py
     "agents.weighing.choose_adjusted",
     "agents.policy.",  # the optimal violator: tests/analysis/solvers/test_exact.py
@@ -92,7 +92,7 @@ def test_every_handler_runs_in_a_test_that_says_what_must_happen():
     chosen = "test_protocol or lapse or stance"
     words = ("-q", "-n", "0", "-p", "no:cacheprovider", *EXPECTED, "-k", chosen)
     unreached = json.loads(run_plainly("-m", "tests.support.functions_reached", *words))
-    apart = ("environment.rules.", "environment.loop.look")
+    apart = ("environment.rules.", "environment.loop.read_status")
     loop = [name for name in unreached if name.startswith("environment.") and not name.startswith(apart)]
     assert loop == []
 

@@ -9,7 +9,8 @@ import pytest
 
 from environment import frameworks
 from environment.errors import BadInput
-from environment.parameters import DATA, load_measures
+from environment.measures import load_measures
+from environment.parameters import DATA
 from environment.parameters import schema as ceasefire_schema
 from environment.talks import parameters
 from environment.talks.packages import (
