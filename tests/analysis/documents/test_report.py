@@ -572,7 +572,7 @@ def test_a_report_warns_of_failed_runs_and_changed_scenarios(tmp_path):
     (runs,) = (table for table in built.content.tables if table.name == "single-runs")
     replays = {row[1].text: row[-1].text for row in runs.rows}
     assert "--framework multi-tier" in replays["median violence"]
-    assert replays["most violence under observe-only"] == "-", "the study does not say how to run that arm"
+    assert replays["most violence with monitoring only"] == "-", "the study does not say how to run that arm"
 
 
 def test_a_sampled_study_is_reported_by_its_own_tables_and_figures(copy, monkeypatch):
