@@ -212,6 +212,7 @@ def test_out_of_range_values_in_a_link_are_corrected(context: BrowserContext, se
 
 def test_a_downloaded_page_keeps_custom_settings_and_results(opened: Page, tmp_path: Path) -> None:
     assume(opened, partners="0.6")
+    opened.wait_for_selector("#which:has-text('your assumptions')")  # the form starts from this replay
     opened.click('a[href="#analysts"]')
     opened.get_by_label("Search settings").fill("violator")
     opened.locator("#fields label:has-text('violator ·') select").select_option("strongly")
