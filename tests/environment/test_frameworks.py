@@ -324,7 +324,7 @@ BAD_SETTINGS = [
     ("tier_2.called", "GBR,FRA,GBR", "this one is named twice", None),
     ("tier_2.called", "coalition,GBR", "GBR is named twice, because coalition includes it", None),
     ("tier_2.called", "USA,usa", "USA is named twice, because usa includes it", None),
-    ("tier_2.called", "coalition,europe", "for coalition includes europe", None),
+    ("tier_2.called", "coalition,europe", "because coalition includes europe", None),
     ("tier_2.called", "RUS", "any state but Russia", None),
     ("tier_2.called", "GBR,FRN", "or three-letter codes of states", "FRA"),
     ("tier_2.called", "gbr", "or three-letter codes of states", "GBR"),
