@@ -1,4 +1,4 @@
-"""What agents say they are doing, compared with what the model does."""
+"""Check the agents' descriptions of their activities against the event log."""
 
 from __future__ import annotations
 
@@ -26,32 +26,32 @@ ATTACKED = {
 }
 
 
-def course(hours=12, **settings):
-    """A scripted attack, at every few hours."""
+def attack_steps(hours=12, **settings):
+    """Yield the model after each step of a scripted attack."""
     model = CeasefireModel(hours_per_step=hours, **{**ATTACKED, **settings})
     while model.running:
         model.step()
         yield model
 
 
-def answers(**settings):
-    """Every activity of a state over such a course."""
+def state_activities(**settings):
+    """Return every activity of the responding states during a scripted attack, and the finished model."""
     found = set()
-    for model in course(**settings):
+    for model in attack_steps(**settings):
         snapshot = Snapshot(model)
         found.update(each for state in model.parties.responders for each in snapshot.of(state))
     return found, model
 
 
-def test_all_agents_say_what_they_do_and_asking_changes_nothing() -> None:
-    for model in course(hours=48):
+def test_every_agent_reports_an_activity_without_affecting_the_run() -> None:
+    for model in attack_steps(hours=48):
         assert len({agent.doing().who for agent in model.agents}) == 39
     alone = CeasefireModel(**ATTACKED)
     assert alone.run() == model.outcomes() and alone.log == model.log
 
 
-def test_what_a_state_sends_arrives_when_it_said_with_the_strength_it_reports() -> None:
-    found, model = answers(reliability=0.8)
+def test_reported_arrival_times_and_strengths_match_the_log() -> None:
+    found, model = state_activities(reliability=0.8)
     arrived = {(row.tier, row.time / HOUR): row.x for row in model.log if row.event == Event.RESPONSE_ARRIVED}
     due = [each for each in found if each.what == SENDS and each.until and each.until < model.now / HOUR]
     delivered = [each for each in found if each.what == DELIVERED]
@@ -60,7 +60,7 @@ def test_what_a_state_sends_arrives_when_it_said_with_the_strength_it_reports() 
 
 
 def test_states_are_blocked_by_a_lead_that_declines() -> None:
-    found, _ = answers(**{"reliability.usa": 0.0})
+    found, _ = state_activities(**{"reliability.usa": 0.0})
     assert {(each.who == "United States", each.what) for each in found if each.tier == 3} == {
         (True, DECLINES),
         (False, BLOCKED),
@@ -74,7 +74,7 @@ def test_willing_states_are_blocked_where_the_quorum_fails(tmp_path) -> None:
         'decision = "quorum"\nquorum = 1.0\npreparation = "pre-agreed"\nrequired_strength = 0.3\n'
         'measures.Russia = ["military_support"]\n'
     )
-    found, _ = answers(framework=str(tmp_path / "all.toml"), **{"cohesion.in_step": 0.0})
+    found, _ = state_activities(framework=str(tmp_path / "all.toml"), **{"cohesion.in_step": 0.0})
     assert {each.what for each in found} == {IDLE, DECLINES, BLOCKED}
     assert all("quorum" in each.why for each in found if each.what == BLOCKED)
 
@@ -90,10 +90,10 @@ WITHOUT = {
     AGAINST["us_backing"]: "response_backing",
     "it is disengaged": "us_stance_effect",
 }
-"""By reason, the weight in a state's record that takes it away."""
+"""For each reason to decline, the field of a state's record that removes the reason when set to zero."""
 
 
-def test_each_reason_for_a_refusal_lowered_the_chance_in_the_call_that_the_state_was_shown() -> None:
+def test_each_stated_reason_to_decline_lowered_the_probability_of_responding() -> None:
     named = set()
     cases = [
         {"us.initial_stance": "disengaged", "response.backing": 10.0, "cohesion.in_step": 0.0},
@@ -117,7 +117,7 @@ def test_each_reason_for_a_refusal_lowered_the_chance_in_the_call_that_the_state
 
             state.honours = honours
         twin.run()
-        found, model = answers(**settings)
+        found, model = state_activities(**settings)
         assert twin.log == model.log
         for each in (each for each in found if each.why.startswith("It declines: ")):
             state, record, call = seen[each.who, each.tier, each.since]
@@ -132,7 +132,7 @@ def test_each_reason_for_a_refusal_lowered_the_chance_in_the_call_that_the_state
     assert named == set(WITHOUT)
 
 
-def test_a_leadership_tells_orders_from_fire_that_nobody_ordered() -> None:
+def test_activities_distinguish_ordered_unauthorised_and_retaliatory_fire() -> None:
     model, said = (
         CeasefireModel(days=40, seed=2, hours_per_step=12, **{"background.flare_up_events": 3}),
         set(),
@@ -155,13 +155,13 @@ def test_a_leadership_tells_orders_from_fire_that_nobody_ordered() -> None:
 
 
 def test_a_scripted_attack_and_a_renunciation_are_named_as_such() -> None:
-    assert next(course()).parties.leaderships[0].doing().why == "The scenario prescribes it."
+    assert next(attack_steps()).parties.leaderships[0].doing().why == "The scenario prescribes it."
     model = CeasefireModel(days=40, **{"abrogation.war_value": 1000.0, "readiness.initial": 1.0})
     model.run()
     assert model.parties.leaderships[0].doing().what == RENOUNCES
 
 
-def test_parties_of_the_user_s_own_get_no_reasons_of_the_shipped_rule() -> None:
+def test_custom_agents_are_not_given_the_reasons_of_the_built_in_rule() -> None:
     class Envoy(ThirdParty):
         def each_day(self, world, state):
             pass
@@ -174,6 +174,6 @@ def test_parties_of_the_user_s_own_get_no_reasons_of_the_shipped_rule() -> None:
     assert state.doing()[1:3] == (DECLINES, "It declines. It follows a user-defined decision rule.")
 
 
-def test_without_a_log_there_is_one_message() -> None:
+def test_doing_raises_if_no_log_is_kept() -> None:
     with pytest.raises(BadInput, match="keep_log"):
         CeasefireModel(keep_log=False).parties.responders[0].doing()

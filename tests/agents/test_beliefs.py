@@ -1,4 +1,4 @@
-"""R21: what a violator believes of each tier, and how it learns: closed forms, by function and through runs."""
+"""Compare the violator's beliefs about each tier, and their updating, with closed forms."""
 
 from __future__ import annotations
 
@@ -22,10 +22,7 @@ from tests.theory.theory_worlds import IN_PLACE, NEVER, ONE_CHOICE, STILL, situa
 HOUR = 3_600_000
 
 
-# -- the functions ---------------------------------------------------------------------------------
-
-
-def test_forgetting_by_hand():
+def test_r21_forgetting_matches_a_hand_calculation():
     assert forget(10.0, 4.0, 30.0, 30.0) == pytest.approx(7.0)
     assert forget(10.0, 4.0, 30.0, 60.0) == pytest.approx(5.5)
     assert forget(10.0, 4.0, math.inf, 1e9) == 10.0
@@ -40,18 +37,15 @@ def test_belief_is_scaled_by_what_is_deployed():
     assert deliverable(0.6, 0.0, 0.0) == 0.0
 
 
-# -- through the engine ----------------------------------------------------------------------------
-
-
 def scripted(folder: Path, reliability: float, framework: str = "article-5", **changes: Any) -> Scenario:
-    """A violator that does what it does whatever it believes, and a single tier that is kept or not."""
+    """Return a scenario in which Russia attacks regardless of its beliefs and tier 1 has the given reliability."""
     plain = STILL | IN_PLACE | tier(1, "breach", 0, ("sanctions",))
     plain |= {"rules.russia": f"{own_parties(folder, 5, 2)}:Striker", "opportunities.russia_per_day": 0.1}
     return resolve(framework, settings=plain | {"reliability": reliability} | changes, days=365)
 
 
-def lessons(run: CeasefireModel, number: int = 1) -> list[tuple[float, bool]]:
-    """(hour, delivered) of every call at which a tier came in time or did not, from the log alone."""
+def observations(run: CeasefireModel, number: int = 1) -> list[tuple[float, bool]]:
+    """Return (hour, delivered in time) for every resolved call of a tier, read from the log."""
     failed: set[int] = set()
     found = []
     for row in run.log:
@@ -75,7 +69,7 @@ def russia(run: CeasefireModel) -> Leadership:
 def by_closed_form(
     prior: float, strength: float, half_life: float, seen: list[tuple[float, bool]], hour: float
 ) -> float:
-    """Beta mean at an hour, each lesson faded by its age."""
+    """Return the Beta posterior mean at an hour, with each observation discounted by its age."""
     a, b = prior * strength, (1 - prior) * strength
     for when, kept in seen:
         weight = 0.5 ** ((hour - when) / 24 / half_life)
@@ -84,10 +78,10 @@ def by_closed_form(
 
 
 @pytest.mark.parametrize(("reliability", "half_life"), [(0.3, NEVER), (0.7, NEVER), (0.5, 5.0), (0.5, 60.0)])
-def test_engine_belief_is_the_beta_mean_of_its_faded_lessons(tmp_path, reliability, half_life):
+def test_simulated_belief_is_the_beta_mean_of_discounted_observations(tmp_path, reliability, half_life):
     given = {"beliefs.strength": 6.0, "beliefs.half_life_days": half_life}
     run = compose(scripted(tmp_path, reliability, **given), 32, 0)
-    cases, seen = run.run()["cases"], lessons(run)
+    cases, seen = run.run()["cases"], observations(run)
     calls = cases + sum(row.event == Event.TIER_CALLED_AGAIN for row in run.log)
     assert 100 < calls - 10 <= len(seen) <= calls, "every call but those still awaited teaches something"
     assert {kept for _, kept in seen} == {True, False}
@@ -104,7 +98,7 @@ def test_engine_learns_each_tier_from_its_own_deliveries(tmp_path):
     run = compose(scripted(tmp_path, 0.5, "multi-tier", **changes), 33, 0)
     run.run()
     for k, prior in enumerate(priors):
-        seen, hour = lessons(run, k + 1), run.now / HOUR
+        seen, hour = observations(run, k + 1), run.now / HOUR
         assert len(seen) > 30
         assert russia(run).beliefs.mean(k, hour) == pytest.approx(
             by_closed_form(prior, 5.0, 40.0, seen, hour), rel=1e-9
@@ -112,11 +106,11 @@ def test_engine_learns_each_tier_from_its_own_deliveries(tmp_path):
 
 
 @pytest.mark.parametrize(("credibility", "mean"), [(2.0, 1.0), (0.0, 0.0)])
-def test_engine_point_masses_never_learn(tmp_path, credibility, mean):
+def test_beliefs_of_zero_or_one_are_never_updated(tmp_path, credibility, mean):
     given = {"beliefs.credibility": credibility, "beliefs.strength": 6.0}
     run = compose(scripted(tmp_path, 0.6, **given), 34, 0)
     run.run()
-    assert {kept for _, kept in lessons(run)} == {True, False}
+    assert {kept for _, kept in observations(run)} == {True, False}
     assert russia(run).beliefs.mean(0, run.now / HOUR) == mean
 
 
@@ -140,14 +134,11 @@ def test_without_deployment_less_is_believed_deliverable():
     assert party.expects(1, 0.0, 1.0, False) == 0.0, "nothing is expected before entry into force"
 
 
-# -- theory T12: how many unanswered violations break deterrence -----------------------------------
-
-
 @pytest.mark.parametrize(
     ("a", "b", "critical", "runs"), [(3, 1, 0.5, 3), (6, 2, 0.5, 5), (3, 1, 0.3, 7), (2, 2, 0.25, 5)]
 )
-def test_a_run_of_unanswered_violations_breaks_deterrence(a, b, critical, runs):
-    """n = floor(A/p* - A - B) + 1; at n - 1 the rational violator still complies, at n no longer."""
+def test_consecutive_failures_to_respond_break_deterrence(a, b, critical, runs):
+    """T12: a rational violator complies until n = floor(A/p* - A - B) + 1 responses have failed."""
     assert math.floor(a / critical - a - b) + 1 == runs
     cost = load_measures()["sanctions"].punishment.value
     probe = situation(critical * cost / 24 * (1 - 1e-9))  # just worth taking at the critical belief

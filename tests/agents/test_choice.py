@@ -1,7 +1,7 @@
-"""R20, R29, R32: choosing. Limits, the literature's numbers, and each shipped rule by what it does.
+"""Test the choice rules: limiting cases, published values, and the behaviour of each built-in decision rule.
 
-Types are drawn 1,000 times in the short form and 60,000 times in the long one (an error of 1 point in the prior is
-seen). Choices in runs are counted in `theory_rates.py`.
+Types are sampled 1,000 times, or 60,000 times at full size, which detects an error of one percentage point in the
+prior. `theory_rates.py` checks the frequencies of choices in simulated runs.
 """
 
 from __future__ import annotations
@@ -38,9 +38,6 @@ from tests.theory.theory_worlds import ONE_CHOICE, situation, sizes
 TINY = 1e-4
 
 
-# -- the rule --------------------------------------------------------------------------------------
-
-
 finite = st.floats(-100, 100)
 
 
@@ -71,7 +68,7 @@ def test_a_choice_is_the_inverse_of_the_cumulative_logit_shares(values, precisio
 
 
 def chance(says_yes: Callable[[float], bool]) -> float:
-    """Probability of a yes that depends on u by one switch, found by bisection on u."""
+    """Return the probability that a step function of a uniform number is true, found by bisection."""
     first = says_yes(0.0)
     low, high = 0.0, 1.0
     for _ in range(60):
@@ -88,7 +85,7 @@ def attack_and_response(precision: float) -> tuple[float, float]:
     return resists, chance(lambda u: quantal_choice(np.array([quiet, expected]), 2, precision, u) == 1)
 
 
-def test_signorino_s_numbers():
+def test_r20_quantal_choice_matches_signorinos_crisis_game():
     resists, attacks = attack_and_response(2.0)
     assert resists == pytest.approx(0.880797, abs=1e-6)
     assert attacks == pytest.approx(0.178993, abs=1e-6)
@@ -123,14 +120,10 @@ def test_decision_weights_keep_certainty_and_order(p):
     assert weighted(p, 0.65) <= weighted(min(1.0, p + 0.05), 0.65) + 1e-12
 
 
-def test_giving_up_and_replying_by_hand():
-    """R29, R32."""
+def test_r29_r32_advantages_of_renouncing_and_retaliating_match_hand_calculations():
     assert abrogation_advantage_russia(20.0, 0.8, 5.0, 4.0) == pytest.approx(7.0)
     assert abrogation_advantage_ukraine(4.0, 3.0, 0.25, 6.0) == pytest.approx(3.0)
     assert reply_advantage(4.0, 0.5, 1.0, 0.6, 2.0) == pytest.approx(-0.2)
-
-
-# -- the shipped decision rules, by what they do ---------------------------------------------------
 
 
 @cache
@@ -148,7 +141,7 @@ def violates(rule: str, value: float, u: float, belief: float = 1.0) -> bool:
 
 
 def indifference(rule: str, belief: float = 1.0) -> float:
-    """Value of the opportunity at which the rule is as likely to violate as to comply."""
+    """Return the opportunity value at which a rule is as likely to violate as to comply."""
     low, high = 0.0, 10 * COST
     for _ in range(80):
         middle = 0.5 * (low + high)
@@ -157,7 +150,7 @@ def indifference(rule: str, belief: float = 1.0) -> float:
 
 
 def observed(rule: str) -> dict[str, bool | str]:
-    """What a rule is, judged by its choices alone."""
+    """Classify a decision rule from its choices alone."""
     even, neutral = indifference(rule), indifference("rational")
     near = [violates(rule, even * f, u) for f in (0.9, 1.1) for u in (0.02, 0.98)]
     stochastic = near != [False, False, True, True]
@@ -181,11 +174,11 @@ def observed(rule: str) -> dict[str, bool | str]:
 
 
 @pytest.mark.parametrize("name", NAMES)
-def test_every_decision_rule_is_what_its_classifier_says(name):
+def test_every_decision_rule_behaves_as_classified(name):
     assert observed(name) == classify(decision_rules()[name])
 
 
-def test_the_shipped_rules_are_the_literature_s():
+def test_built_in_rules_have_their_textbook_properties():
     kinds = {name: classify(rule) for name, rule in decision_rules().items()}
     assert not kinds["rational"]["stochastic"]
     assert kinds["quantal"] == kinds["rational"] | {"stochastic": True}
@@ -201,14 +194,14 @@ def test_a_rational_leadership_violates_exactly_above_its_threshold():
     assert indifference("rational", 0.3) == pytest.approx(0.3 * COST / 24)
 
 
-def test_a_leadership_s_odds_are_logit_in_what_it_gains():
+def test_the_probability_of_violating_is_logistic_in_the_net_gain():
     for net in (-1.5, -0.2, 0.4, 2.0):
         value = (net + COST) / 24
         p = chance(lambda u, value=value: violates("quantal", value, u))
         assert p == pytest.approx(1 / (1 + math.exp(-net)), abs=1e-9)
 
 
-def test_a_prospect_leadership_feels_losses_and_small_probabilities():
+def test_the_prospect_rule_overweights_losses_and_small_probabilities():
     rule = decision_rules()["prospect"]
     net = -1.5
     p = chance(lambda u: violates("prospect", (net + COST) / 24, u))
@@ -227,9 +220,6 @@ def test_a_leadership_weighs_a_review_like_an_opportunity():
     assert rational.at_review(pressed) == STOP
 
 
-# -- types -----------------------------------------------------------------------------------------
-
-
 def draw_types(share: float, size: int) -> int:
     scenario = resolve("none", settings={"rules.russia": "types", "choice.cautious_share": share}, days=1)
     cautious = decision_rules()["cautious"]
@@ -245,7 +235,7 @@ def test_types_are_drawn_with_their_prior(size):
     assert draw_types(1.0, 50) == 50
 
 
-def test_the_two_sides_draw_their_types_apart():
+def test_the_types_of_the_two_sides_are_sampled_separately():
     scenario = resolve("none", settings={"rules.russia": "types", "rules.ukraine": "types"}, days=1)
     pairs = {
         tuple(p.rule for p in compose(scenario, 17, n, keep_log=False).parties.leaderships) for n in range(60)

@@ -1,6 +1,6 @@
-"""R12-R16, R25-R27: keeping a promise. Individual obligation r, the strength that arrives, and R_k.
+"""Test each state's probability of responding (r), the strength that arrives, and a tier's delivery probability (R_k).
 
-That tiers come as often as R_k says is shown in `test_expected_tiers.py` and `theory_cohesion.py`.
+`test_expected_tiers.py` and `theory_cohesion.py` check that simulated tiers are delivered with probability R_k.
 """
 
 from __future__ import annotations
@@ -44,9 +44,6 @@ EVIDENCE = (0.22, 0.41, 0.50, 0.745)
 COALITION = tuple(s for s in tables.states() if s.group == "coalition")
 
 
-# -- one state -------------------------------------------------------------------------------------
-
-
 @settings(deadline=None)
 @given(st.floats(0.001, 0.999), st.floats(-40, 40))
 def test_commitment_is_logit_in_the_shift_and_exact_at_0_at_1_and_at_the_reference_state(r, shift):
@@ -57,7 +54,7 @@ def test_commitment_is_logit_in_the_shift_and_exact_at_0_at_1_and_at_the_referen
     assert commitment_probability(r, 0.0) == r
 
 
-def test_every_term_moves_the_shift_by_itself():
+def test_r13_each_term_shifts_the_log_odds_in_its_own_direction():
     signs = dict.fromkeys(("will", "backing", "severity", "record"), 1)
     signs |= dict.fromkeys(("exposure", "fatigue", "doubt"), -1)
     none = dict.fromkeys((*signs, "solidarity", "share", "expected_share"), 0.0)
@@ -68,11 +65,8 @@ def test_every_term_moves_the_shift_by_itself():
     assert commitment_shift(**none | others) == pytest.approx(0.6)
 
 
-# -- the exact distribution of strength ------------------------------------------------------------
-
-
 def by_enumeration(r, weights, shifts, in_time, solidarity, lead, quorum):
-    """Every pattern of who commits and who arrives, with its probability."""
+    """Return the distribution of arriving strength by enumerating who commits and who arrives."""
     total, out = sum(weights), np.zeros(sum(weights) + 1)
     for commits in itertools.product((0, 1), repeat=len(weights)):
         mass, committed, before = 1.0, 0, 0
@@ -115,7 +109,7 @@ def test_strength_equals_brute_force(states, r, rule):
 
 
 @pytest.mark.parametrize(("r", "odds"), [(1 / 3, 0.5683), (0.5, 0.9786), (0.22, 0.1039)])
-def test_quorum_numbers_of_theory(r, odds):
+def test_r16_quorum_probabilities_match_the_binomial_distribution(r, odds):
     """T13: ten of thirty equal states."""
     ones, zeros = np.ones(30, np.int64), np.zeros(30)
     found = strength_distribution(np.full(30, r), ones, zeros, np.ones(30), 0.0, False, 0.0)
@@ -125,7 +119,7 @@ def test_quorum_numbers_of_theory(r, odds):
     assert reaches(decided, 1.0, 1.0) == pytest.approx(odds, abs=1e-4), "as a quorum, nobody acts below it"
 
 
-def test_reaching_depends_on_what_is_deployed():
+def test_the_probability_of_sufficient_strength_rises_with_deployment():
     even = np.full(11, 1 / 11)
     assert reaches(even, 1.0, 4.0) == pytest.approx(7 / 11)
     assert reaches(even, 0.5, 4.0) == pytest.approx(3 / 11)
@@ -135,7 +129,7 @@ def test_reaching_depends_on_what_is_deployed():
 
 @cache
 def spread(r: float, solidarity: float) -> tuple[float, float]:
-    """Mean share and variance of committed weight of the coalition at the reference state."""
+    """Return the mean and variance of the coalition's committed share of weight in the reference case."""
     weights = np.array([s.weight for s in COALITION])
     found = strength_distribution(np.full(35, r), weights, np.zeros(35), np.ones(35), solidarity, False, 0.0)
     share = np.arange(len(found)) / weights.sum()
@@ -153,12 +147,9 @@ def test_a_cascade_changes_the_spread_and_not_the_mean(r):
     assert variances[2] > 1.1 * variances[0]
 
 
-def test_a_cascade_is_even_handed_at_even_odds():
+def test_a_cascade_preserves_the_mean_exactly_at_even_odds():
     for solidarity in (1.0, 4.0, 10.0):
         assert spread(0.5, solidarity)[0] == pytest.approx(0.5, abs=1e-12)
-
-
-# -- the whole tier: R_k ---------------------------------------------------------------------------
 
 
 def test_the_coalition_has_35_states_whose_leaders_decide_first():
@@ -168,7 +159,7 @@ def test_the_coalition_has_35_states_whose_leaders_decide_first():
 
 
 @pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc", "article-5", "multi-tier-europe"])
-def test_r_k_is_nothing_at_0_and_rises_with_r(framework):
+def test_delivery_probability_starts_at_zero_and_rises_with_reliability(framework):
     asked = [{"reliability": r, "reliability.ukraine": r} for r in (0.0, 0.1, *EVIDENCE, 0.9, 1.0)]
     odds = [tier_probabilities(resolve(framework, settings=each).world).full for each in asked]
     assert set(odds[0]) == {0.0}
@@ -177,7 +168,7 @@ def test_r_k_is_nothing_at_0_and_rises_with_r(framework):
 
 
 @pytest.mark.parametrize("r", EVIDENCE)
-def test_r_k_of_independent_states_is_the_convolution_of_their_chances(r):
+def test_delivery_probability_of_independent_states_matches_a_convolution(r):
     judged = {
         "beliefs__waits_hours": theory_cohesion.DUE,
         "beliefs__force_that_counts": theory_cohesion.NEEDED,
@@ -187,8 +178,8 @@ def test_r_k_of_independent_states_is_the_convolution_of_their_chances(r):
 
 
 @pytest.mark.slow
-def test_engine_states_honour_as_often_as_their_own_odds_say():
-    """Each of the 35 by itself: will and exposure move its odds about r, and it decides by them."""
+def test_simulated_states_respond_with_their_own_probabilities():
+    """Will and exposure give each of the 35 states its own probability of responding."""
     cases, p, yes = 1500, theory_cohesion.chances(0.41), np.zeros(35)
     for row in itertools.chain(*logs(theory_cohesion.coalition(0.41), cases)):
         if row.event == Event.RESPONSE_DECIDED:
@@ -196,11 +187,7 @@ def test_engine_states_honour_as_often_as_their_own_odds_say():
     assert stats.chi2.sf(np.sum((yes - cases * p) ** 2 / (cases * p * (1 - p))), 35) > 1e-4
 
 
-# -- triggers, arrival, and what changes slowly ----------------------------------------------------
-
-
-def test_a_trigger_reads_the_ledger():
-    """R12."""
+def test_r12_triggers_depend_on_observed_activity_and_level():
     for active, level in itertools.product((False, True), range(6)):
         assert trigger_holds(BREACH, active, level)
         assert trigger_holds(PERSIST, active, level) == active
@@ -208,8 +195,7 @@ def test_a_trigger_reads_the_ledger():
     assert tier_time(7 * HOUR + 1, 24 * HOUR) == 31 * HOUR + 1
 
 
-def test_what_arrives_and_when():
-    """R14, R15."""
+def test_r14_r15_response_delay_and_strength_match_hand_calculations():
     assert response_delay(6.0, 12.0, 0.0) == 6.0
     assert response_delay(6.0, 12.0, 1 - math.exp(-1)) == pytest.approx(18.0)
     assert deployed_share(-1.0, 90.0) == 0.0
@@ -220,14 +206,13 @@ def test_what_arrives_and_when():
     assert not is_delivered(29.999, 100.0, 0.3)
 
 
-def test_fatigue_fades_by_its_half_life():
-    """R25."""
+def test_r25_fatigue_decays_with_its_half_life():
     assert decayed(0.6, 90.0, 90.0) == pytest.approx(0.3)
     assert decayed(0.6, 90.0, 0.0) == 0.6
 
 
-def test_will_reverts_with_a_common_shock():
-    """R26: stationary spread, autocorrelation and the share in common come out as stated."""
+def test_r26_political_will_is_mean_reverting_with_a_common_shock():
+    """Check the stationary standard deviation, the autocorrelation and the correlation between states."""
     rng = np.random.default_rng(9)
     steps, persistence, spread_, common = 60_000, 0.9, 0.15, 0.4
     one = two = 0.0
@@ -241,8 +226,7 @@ def test_will_reverts_with_a_common_shock():
     assert np.corrcoef(path[:-1, 0], path[1:, 0])[0, 1] == pytest.approx(persistence, abs=0.01)
 
 
-def test_us_backing_follows_stance_and_standing():
-    """R27."""
+def test_r27_us_backing_follows_stance_and_standing():
     assert [backing(s, 1.0, 0.5, 0.6) for s in (0, 1, 2)] == [0.0, 0.6, 1.0]
     assert [backing(s, 0.4, 0.5, 0.6) for s in (0, 1, 2)] == [0.0, 0.0, 1.0]
     assert [next_stance(1, 0.4, u) for u in (0.0, 0.39, 0.41)] == [2, 2, 0]
@@ -251,8 +235,8 @@ def test_us_backing_follows_stance_and_standing():
 
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5", "ad-hoc"])
 @pytest.mark.parametrize("stance", ["disengaged", "committed"])
-def test_strength_by_one_draw_is_that_of_those_who_go(framework, stance):
-    """The tables find the same ranges of the draw, and the same states in them, as the solver does."""
+def test_tables_and_solver_agree_on_perfectly_correlated_responses(framework, stance):
+    """The tables and the solver split the shared uniform number into the same intervals, with the same strengths."""
     world = resolve(framework, settings={"us.initial_stance": stance, "cohesion.solidarity": 3.0}).world
     for tier in range(world.tiers.size):
         r, weights, shifts, _, *rule = promise(world, tier, RUSSIA)
@@ -270,7 +254,7 @@ def _odds(called: Any, r: Any, shifts: Any, solidarity: float, state: int, beyon
     return float(commitment_probability(r[place], shifts[place] + solidarity * beyond))
 
 
-def test_europeans_are_expected_to_come_more_often_where_the_united_states_backs_them():
+def test_europeans_are_likelier_to_respond_with_us_backing():
     worlds = (
         resolve("multi-tier", settings={"us.initial_stance": each}).world
         for each in ("disengaged", "committed")
@@ -279,11 +263,8 @@ def test_europeans_are_expected_to_come_more_often_where_the_united_states_backs
     assert all(with_it > without for with_it, without in zip(backed, alone, strict=True))
 
 
-# -- the war that its measures may bring -------------------------------------------------------------
-
-
-def test_a_promise_is_worth_less_where_it_may_bring_a_war_and_more_where_it_cannot():
-    """R13: against an attack, a likelier war costs the tier of strikes most, and Ukraine's own forces nothing."""
+def test_the_risk_of_war_lowers_the_delivery_probability_of_partner_tiers():
+    """Against a major attack, the risk of war lowers tier 3 most and leaves Ukraine's tier unchanged (R13)."""
 
     def promised(**settings: float) -> tuple[float, ...]:
         given = {key.replace("__", "."): value for key, value in settings.items()}

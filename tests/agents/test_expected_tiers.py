@@ -1,8 +1,8 @@
-"""R16: each tier comes in simulated cease-fires as often as Russia expects it to.
+"""Check that each tier is delivered in simulations as often as Russia expects (R16).
 
-`agents.reliability` computes what `environment.events` simulates, in other code. Each run has one scripted
-violation, which calls each of its tiers once. Russia is not shown how tired and how doubtful the states are, and learns
-that only from what they do, so both are switched off.
+`agents.reliability` computes the probabilities, and `environment.events` simulates the responses independently. Each
+run has one scripted violation, which calls each tier once. Fatigue and doubt are switched off, because Russia cannot
+observe them directly.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from experiments.compose import compose
 from experiments.scenario import resolve
 
 RUNS, LEVEL = 4000, 1e-5
-"""A tier that comes four in a hundred times more or less often than expected fails."""
+"""The sample size and significance level, which detect a difference of four percentage points."""
 RESPONDING = [name for name in frameworks.shipped() if frameworks.load(name).tiers]
 NOT_SHOWN = {"cohesion.fatigue": 0, "response.doubt": 0}
 
@@ -52,7 +52,7 @@ def drawn(number, **changes):
 
 
 def agreement(simulated, expected):
-    """By tier: the p-value of how often it came in time, if it comes as often as is expected in another scenario."""
+    """Return each tier's p-value for its deliveries in `simulated`, given the probabilities in `expected`."""
     runs, found = simulate_many(simulated, 5, range(RUNS)), []
     for tier, by_level in enumerate(delivery_probabilities(expected)[RUSSIA].by_level, 1):
         came, failed = (int((runs[f"remembered_{kind}_{tier}"] > 0).sum()) for kind in ("kept", "failed"))
@@ -66,14 +66,14 @@ def agreement(simulated, expected):
 
 
 @pytest.mark.parametrize("number", range(3 * len(RESPONDING)))
-def test_each_tier_comes_as_often_as_russia_expects(number):
+def test_each_tier_is_delivered_as_often_as_russia_expects(number):
     scenario = drawn(number)
     assert min(agreement(scenario, scenario)) > LEVEL
 
 
 @pytest.mark.parametrize("level", [2, 3, 4])
 @pytest.mark.parametrize("framework", ["multi-tier", "ad-hoc"])
-def test_russia_knows_that_lesser_violations_are_answered_differently(framework, level):
+def test_expected_deliveries_match_the_simulation_for_lesser_violations(framework, level):
     seen_at_once = {f"ladder.{name}.attributability": 1.0 for name in level_names()}
     scenario = drawn(
         RESPONDING.index(framework), **{"script.level": level, "response.severity": 3.0}, **seen_at_once
@@ -86,7 +86,7 @@ def test_ukraine_acts_ad_hoc_as_often_as_russia_expects_whoever_backs_it():
     assert min(agreement(scenario, scenario)) > LEVEL
 
 
-def test_russia_weighs_each_level_with_the_chance_of_that_level():
+def test_russia_uses_a_separate_delivery_probability_for_each_level():
     given = {"rules.russia": "rational", "beliefs.delay_discount": 0, "response.severity": 3.0}
     scenario = drawn(RESPONDING.index("multi-tier"), **given)
     russia = compose(scenario).parties.leaderships[RUSSIA]
@@ -96,6 +96,6 @@ def test_russia_weighs_each_level_with_the_chance_of_that_level():
     assert np.ptp(believed[1]) > 0.05
 
 
-def test_partners_who_come_less_often_than_russia_expects_are_noticed():
+def test_the_comparison_detects_a_wrong_reliability():
     plan = RESPONDING.index("multi-tier")
     assert min(agreement(drawn(plan, reliability=0.4), drawn(plan, reliability=0.5))) < LEVEL

@@ -1,6 +1,6 @@
-"""R19: the ladder of agreed consequences as the violator sees it (through the engines: `theory_thresholds.py`).
+"""Test the violator's backward induction over the tiers against closed forms and an independent recursion.
 
-The reference below is written from the model's formula as a plain recursion; the rule is a loop.
+`theory_thresholds.py` checks the same rule in simulated runs.
 """
 
 from __future__ import annotations
@@ -68,7 +68,7 @@ class Case:
 
 
 def by_rule(case: Case) -> np.ndarray:
-    """The rule's values: 0 of stopping, l of going on at level l."""
+    """Return the model's values: index 0 for stopping, and index l for continuing at level l."""
 
     plans, stage = np.zeros(1, PLAN), np.zeros(2, STAGE)
     plan = plans[0]
@@ -96,12 +96,12 @@ def by_rule(case: Case) -> np.ndarray:
 
 
 def end_of(case: Case) -> float:
-    """Age at which the plan ends, whatever the tiers."""
+    """Return the age of the violation at the end of the planning horizon."""
     return max(case.planning, case.age) + case.tail
 
 
 def stages(case: Case) -> list[tuple[float, int | None]]:
-    """Ends of the stages as ages, with the tier that falls due there: daily reviews and tier hours."""
+    """Return the violation's age at the end of each stage, with the tier then due (None for a daily review)."""
     following = 24.0 * (math.floor(case.age / 24.0) + 1)
     due = []
     for k, hour in enumerate(case.hours):
@@ -120,9 +120,9 @@ def stages(case: Case) -> list[tuple[float, int | None]]:
 
 
 def by_formula(case: Case) -> list[float]:
-    """V_j(l,K,D) of the model, by recursion."""
+    """Return the same values as `by_rule` by evaluating the formula V_j(l, K, D) recursively."""
     ends = stages(case)
-    later, late = 6, 7  # attacks that begin later: in time to end the cease-fire in the plan, and too late
+    later, late = 6, 7  # future attacks that can, and cannot, cause collapse within the planning horizon
 
     def above(level: int, at: float) -> int:
         if level < 4:
@@ -130,7 +130,7 @@ def by_formula(case: Case) -> list[float]:
         return later if end_of(case) - at >= case.success else late
 
     def called(k: int, level: int) -> bool:
-        """A tier on an expanded attack is not called where that has ended the cease-fire by then."""
+        """Return whether tier k is called; a major-attack tier is not called after the collapse."""
         if case.triggers[k] != EXPANDED or level > 5:
             return True
         return level == 5 and case.hours[k] - case.clock + case.attack < case.success
@@ -147,18 +147,18 @@ def by_formula(case: Case) -> list[float]:
         return (case.base_rate + felt) / case.resistance[min(level, 5)]
 
     def hold(rate: float, hours: float) -> float:
-        """Expected hours of the flow until a halt."""
+        """Return the expected duration of a violation within a stage."""
         return hours if rate == 0 else (1 - math.exp(-rate * hours)) / rate
 
     def risk(k: int, level: int) -> float:
         return case.risk[k][min(level, 5)] if case.risk else 0.0
 
     def struck(k: int, level: int, after: float) -> float:
-        """A tier is delivered: it costs, and its exchange of fire may become direct war."""
+        """Return the value if tier k is delivered, including its cost and the risk of direct war."""
         return (1 - risk(k, level)) * after + risk(k, level) * case.war - case.cost[k]
 
     def stop(j: int, known: int, delivered: frozenset[int]) -> float:
-        """What falls due from boundary j on, whatever the violator does: tiers on a confirmed breach."""
+        """Return the value of stopping at boundary j; tiers triggered by a confirmed breach still apply."""
         if not known:
             return 0.0
         return -sum(
@@ -203,7 +203,7 @@ def by_formula(case: Case) -> list[float]:
     def confirmed_late(
         j: int, level: int, known: int, delivered: frozenset[int], overdue: list[int]
     ) -> float:
-        """What going on is worth where tiers whose hour has passed are called only now."""
+        """Return the value of continuing when a late confirmation calls the overdue tiers."""
         if not overdue:
             return boundary(j, level, known, delivered)
         k, *others = overdue
@@ -229,7 +229,7 @@ def by_formula(case: Case) -> list[float]:
         return case.belief[k] * with_it + (1 - case.belief[k]) * without
 
     def boundary(j: int, level: int, known: int, delivered: frozenset[int]) -> float:
-        """Just before a tier falls due the violator may still stop or climb; at a review it decides once."""
+        """Return the value at boundary j; the violator may stop or escalate just before a tier is due."""
         if ends[j][1] is None or not known:
             return falls_due(j, level, known, delivered)
         best = max(stop(j, known, delivered), falls_due(j, level, known, delivered))
@@ -239,7 +239,7 @@ def by_formula(case: Case) -> list[float]:
         return best
 
     def ordered(j: int, level: int, delivered: frozenset[int]) -> float:
-        """What a level is worth once it is decided on: a tier whose hour is now strikes before he can think again."""
+        """Return the value of ordering a level; a tier that is due now acts before the next decision."""
         k = ends[j][1] if j < len(ends) else None
         if k is None or ends[j][0] > case.age or not case.confirmed or case.triggers[k] == BREACH:
             return value(j, level, case.confirmed, delivered)
@@ -299,17 +299,14 @@ def random_case(rng: random.Random) -> Case:
 @pytest.mark.parametrize(
     "numbers", [range(300), pytest.param(range(1000, 5000), marks=pytest.mark.verification)]
 )
-def test_the_loop_equals_the_recursion_of_the_model(numbers):
+def test_backward_induction_matches_the_recursive_formula(numbers):
     for number in numbers:
         case = random_case(random.Random(number))
         np.testing.assert_allclose(by_rule(case), by_formula(case), rtol=1e-9, atol=1e-9, err_msg=str(case))
 
 
-# -- closed forms ----------------------------------------------------------------------------------
-
-
 def one_tier(trigger: int = BREACH, **changes: Any) -> Case:
-    """One tier at hour 24, at which the case ends; only level 1 pays, without running costs."""
+    """Return a case that ends with a single tier at hour 24; only level 1 has a gain, and there are no losses."""
     plain = Case(
         gain=(0.0, 0.5, 0.0, 0.0, 0.0, 0.0),
         hours=(24.0,),
@@ -340,7 +337,7 @@ def test_a_tier_on_hostilities_that_persist_is_avoided_by_stopping_before_it():
     assert by_rule(case)[0] == 0.0
 
 
-def test_a_tier_on_an_expanded_attack_is_avoided_below_it():
+def test_a_major_attack_tier_is_avoided_at_lower_levels():
     gain, apart = (0.0, 0.0, 0.0, 0.0, 0.5, 0.7), (0.0, 0.0, 0.0, 0.0, 0.0, 1e4)
     case = one_tier(
         EXPANDED, gain=gain, exposure=apart, belief=(1.0,), cost=(1000.0,), top=5, tail=24.0, success=48.0
@@ -362,9 +359,9 @@ def test_a_tier_on_a_confirmed_breach_falls_due_even_after_a_stop():
     assert by_rule(halted_at_once)[1] == pytest.approx(-500.0), "and after a halt"
 
 
-# Theory T2: V_k = max(0, g_k - q_k c_k + (1 - q_k) V_{k+1}), V_{K+1} = W. The mapping is exact where an
-# answer halts the violation for certain (its denial is huge) and the tiers hang on persistence, so
-# that stopping at a rung avoids them: the gain g_k of a rung is that of the stage before it.
+# Theory T2: V_k = max(0, g_k - q_k c_k + (1 - q_k) V_{k+1}), V_{K+1} = W. The model reduces to this if every
+# response halts the violation and tiers are triggered by persistence, so that stopping avoids them.
+# The gain g_k is that of the stage before tier k.
 T2_Q, T2_C, T2_W = (0.1, 0.2, 0.3), (1.0, 2.0, 4.0), 5.0
 
 
@@ -392,7 +389,7 @@ def t2_value(q: tuple[float, ...], c: tuple[float, ...], w: float) -> float:
     return value
 
 
-def test_the_escalation_ladder_of_theory():
+def test_r19_values_match_a_worked_escalation_ladder():
     assert by_rule(t2())[1] == pytest.approx(1.196, abs=1e-9)
     assert by_rule(t2(T2_Q[1:], T2_C[1:]))[1] == pytest.approx(1.44, abs=1e-9)
     assert by_rule(t2(T2_Q[2:], T2_C[2:]))[1] == pytest.approx(2.3, abs=1e-9)
@@ -406,7 +403,7 @@ def test_the_escalation_ladder_of_theory():
 
 @settings(deadline=None)
 @given(q=st.tuples(*[st.floats(0, 1)] * 4), c=st.tuples(*[st.floats(0, 10)] * 4), w=st.floats(0, 20))
-def test_the_escalation_ladder_of_theory_anywhere(q, c, w):
+def test_values_match_the_closed_form_for_any_escalation_ladder(q, c, w):
     assert by_rule(t2(q, c, w))[1] == pytest.approx(t2_value(q, c, w), abs=1e-8)
 
 
@@ -432,15 +429,12 @@ def test_confirmation_waits_for_detection_and_then_for_verification():
     assert confirmed_by(math.inf, 6.0, 0.0, 5.0) == 0.0
 
 
-# -- monotone --------------------------------------------------------------------------------------
-
-
 cases = st.integers(0, 100_000).map(lambda n: random_case(random.Random(n)))
 share = st.floats(0, 1).map(lambda part: part if part > 1e-9 else 0.0)  # less is lost in rounding
 
 
 def gained(case: Case, **changes: Any) -> np.ndarray:
-    """What changes add to the value of each option, as a share of it."""
+    """Return the relative change in each option's value caused by `changes`."""
     base, changed = (by_rule(each)[: case.top + 1] for each in (case, replace(case, **changes)))
     return (changed - base) / (1 + np.abs(base))
 
@@ -455,10 +449,10 @@ def test_value_rises_with_the_opportunity_and_falls_with_cost_and_loss(case, par
 
 @given(cases, share)
 @settings(max_examples=150, deadline=None)
-def test_value_falls_with_belief_and_denial_where_time_is_worth_having(case, part):
-    """Every level's flow is positive, and there is no risk of war, under which time costs."""
+def test_value_falls_with_belief_and_denial_if_violating_is_profitable(case, part):
+    """Assume a positive net gain per hour and no risk of war; otherwise an earlier halt could benefit the violator."""
     loss, final = tuple(0.9 * case.m * g for g in case.gain), tuple(map(abs, case.final))
     case = replace(case, loss=loss, final=final, risk=())
     assert gained(case, belief=tuple(b + (1 - b) * part for b in case.belief)).max() <= 1e-9
-    # Before confirmation a halt may be welcome: a late confirmation would call a tier before he can stop.
+    # Before confirmation a halt can benefit the violator, because a late confirmation calls tiers without warning.
     assert gained(replace(case, confirmed=1), denial=tuple(d + part for d in case.denial)).max() <= 1e-9

@@ -1,4 +1,4 @@
-"""A violator who looks ahead, and the answer to a war that is feared and played out (R29, R37)."""
+"""Test how the violator anticipates future deployment, retaliation and the response to renewed war."""
 
 from __future__ import annotations
 
@@ -26,15 +26,15 @@ RENOUNCES = {
     "response.effort_fatigue": 0.0,
     "scenario.days": 31.0,
 }
-"""Russia renounces the cease-fire at its first review, under a United States whose stance stays."""
+"""Settings under which Russia renounces the cease-fire at its first review and the US stance is fixed."""
 
 
-def test_whoever_discounts_nothing_counts_the_whole_peace():
+def test_without_discounting_the_peace_has_its_full_value():
     assert patience(0.73, 0.0) == patience(0.0, 5.0) == 1.0
     assert patience(0.73, 0.73) == pytest.approx(0.5)
 
 
-def test_a_window_is_the_present_worth_of_a_dearer_war_to_come():
+def test_r37_window_equals_the_discounted_rise_in_the_cost_of_war():
     ends, discount, days, half_life = 0.73, 0.4, 61.0, 90.0
     years = np.linspace(0.0, 60.0, 600_001)
     gap = np.maximum(0.0, years - days / 365.0)
@@ -46,7 +46,7 @@ def test_a_window_is_the_present_worth_of_a_dearer_war_to_come():
 
 
 @pytest.mark.parametrize("stance", STANCES)
-def test_what_is_feared_of_a_war_is_what_comes(stance):
+def test_expected_responses_to_war_match_the_simulation(stance):
     scenario = resolve("multi-tier", settings={**RENOUNCES, "us.initial_stance": stance})
     runs = simulate_many(scenario, 5, range(2000))
     came = np.asarray(runs["answers"], float)[np.array(runs["ending"]) == "abrogation"]
@@ -57,8 +57,7 @@ def test_what_is_feared_of_a_war_is_what_comes(stance):
     assert came.mean() == pytest.approx(feared, abs=0.05)
 
 
-def test_openings_are_taken_where_units_fire_on_their_own():
-    """Where they flare up early, more openings are left if that is no obstacle."""
+def test_allowing_opportunities_during_unauthorised_fire_raises_their_rate():
     flaring = {"background.flare_up_events": 5.0, "scenario.days": 365.0}
 
     def met(taken: int) -> float:
@@ -69,15 +68,15 @@ def test_openings_are_taken_where_units_fire_on_their_own():
     assert met(1) > 1.05 * met(0)
 
 
-def test_a_disengaged_united_states_leaves_less_recorded():
+def test_fewer_violations_are_recorded_if_the_united_states_disengages():
     away = {"us.initial_stance": "disengaged", "us.returns_per_year": 0.0, "us.changes_per_year": 0.0}
     scenarios = (resolve(settings=away | {"monitoring.us_share": share}, days=60) for share in (0.0, 0.9))
     full, less = (simulate_many(each, 5, range(30))["recorded_per_day"].mean() for each in scenarios)
     assert less < 0.3 * full
 
 
-def test_russia_values_fire_less_that_ukraine_answers_and_ukraine_fire_that_costs_it_its_backing():
-    """R32 and R27: each leadership sees what its violation sets off on the other side."""
+def test_retaliation_and_lost_backing_lower_the_value_of_a_violation():
+    """Russia anticipates Ukrainian retaliation (R32), and Ukraine anticipates losing US backing (R27)."""
 
     def shelling(side: int, framework: str = "observe-only", **shown: float) -> float:
         given = {"reply.relief": 8.0, "reply.standing": 1.0} if shown.pop("answers", 0.0) else {}
@@ -92,7 +91,7 @@ def test_russia_values_fire_less_that_ukraine_answers_and_ukraine_fire_that_cost
 
 
 def test_an_attack_is_worth_less_shortly_before_the_guarantee_lapses():
-    """R37: whoever waits for a known end meets no answer."""
+    """By waiting until the guarantee lapses, Russia can avoid any response (R37)."""
     russia = compose(resolve("multi-tier")).parties.leaderships[0]
     seen = (situation(4.0, hours=4800.0, ramp=0.8, left=left) for left in (10.0, 200.0, math.inf))
     soon, later, never = (russia.prospects(each)[5] for each in seen)

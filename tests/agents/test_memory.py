@@ -1,4 +1,4 @@
-"""What is remembered of earlier truces (R21) and carried out of a run, faded as beliefs fade (R25)."""
+"""Test how observed responses are carried from one cease-fire into the next, and how they decay (R21, R25)."""
 
 from __future__ import annotations
 
@@ -8,17 +8,14 @@ from environment.log import STANCES, Event
 from experiments import compiled as engine
 from experiments.compose import compose
 from experiments.scenario import resolve
-from tests.agents.test_beliefs import HOUR, lessons, russia, scripted
+from tests.agents.test_beliefs import HOUR, observations, russia, scripted
 from tests.environment.test_golden import SETTINGS
 
 AGAINST_RUSSIA = {"carried.kept.tier_2": 5.0, "carried.failed.tier_2": 2.0, "carried.failed.tier_3": 0.5}
 AGAINST_UKRAINE = {"carried.against_ukraine.kept.tier_1": 3.0, "carried.against_ukraine.failed.tier_2": 7.0}
 
 
-# -- into a run ------------------------------------------------------------------------------------
-
-
-def test_a_belief_at_the_start_is_the_prior_and_what_is_remembered():
+def test_initial_beliefs_combine_the_prior_with_carried_counts():
     settings = AGAINST_RUSSIA | AGAINST_UKRAINE | {"reliability": 0.6, "reliability.ukraine": 0.6}
     run = compose(resolve("two-sided", settings=settings), 1, 0)
     ukraine = run.parties.leaderships[1]
@@ -35,7 +32,7 @@ def test_a_belief_at_the_start_is_the_prior_and_what_is_remembered():
             assert beliefs.mean(tier, 0.0) == pytest.approx((a + kept) / (a + b + kept + failed), rel=1e-12)
 
 
-def test_what_is_remembered_fades_to_the_prior():
+def test_carried_counts_decay_to_the_prior():
     run = compose(resolve(settings=AGAINST_RUSSIA | {"beliefs.half_life_days": 30.0}), 1, 0)
     beliefs = russia(run).beliefs
     a, b = beliefs.prior[1]
@@ -45,7 +42,7 @@ def test_what_is_remembered_fades_to_the_prior():
 
 
 @pytest.mark.parametrize("reliability", [0.0, 1.0])
-def test_a_mean_of_nought_or_one_remembers_nothing(reliability):
+def test_a_prior_of_zero_or_one_ignores_carried_counts(reliability):
     carried = {f"carried.{kind}.tier_{k}": 9.0 for kind in ("kept", "failed") for k in range(1, 5)}
     settings = carried | {"reliability": reliability, "reliability.ukraine": reliability}
     settings |= {f"response.{kind}_mean_hours": 0.0 for kind in ("preagreed", "local", "adhoc")}
@@ -55,7 +52,7 @@ def test_a_mean_of_nought_or_one_remembers_nothing(reliability):
         assert russia(run).beliefs.mean(tier, 0.0) == reliability
 
 
-def test_what_is_remembered_changes_what_is_done_in_both_engines_alike():
+def test_carried_counts_change_the_run_identically_in_both_engines():
     doubts = {f"carried.failed.tier_{k}": 500.0 for k in (1, 2, 3)}
     logs = []
     for memory in ({}, doubts):
@@ -68,16 +65,13 @@ def test_what_is_remembered_changes_what_is_done_in_both_engines_alike():
     assert logs[0] != logs[1]
 
 
-# -- out of a run ----------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("half_life", [5.0, 60.0])
-def test_what_is_remembered_at_the_end_has_its_closed_form(tmp_path, half_life):
+def test_remembered_counts_match_their_closed_form(tmp_path, half_life):
     memory = {"carried.kept.tier_1": 4.0, "carried.failed.tier_1": 11.0}
     given = {"beliefs.strength": 6.0, "beliefs.half_life_days": half_life} | memory
     run = compose(scripted(tmp_path, 0.5, **given), 32, 0)
     outcomes = run.run()
-    hour, seen = run.now / HOUR, lessons(run)
+    hour, seen = run.now / HOUR, observations(run)
     assert {kept for _, kept in seen} == {True, False} and len(seen) > 100
     for name, carried, wanted in (("kept", 4.0, True), ("failed", 11.0, False)):
         past = [(0.0, carried), *((when, 1.0) for when, kept in seen if kept == wanted)]
@@ -89,7 +83,7 @@ def test_what_is_remembered_at_the_end_has_its_closed_form(tmp_path, half_life):
 
 
 @pytest.mark.parametrize("framework", ["multi-tier", "two-sided", "article-5"])
-def test_it_is_the_counts_of_the_shipped_beliefs_less_their_prior(framework):
+def test_remembered_counts_equal_the_belief_counts_minus_the_prior(framework):
     settings = SETTINGS | AGAINST_RUSSIA | AGAINST_UKRAINE | {"beliefs.half_life_days": 20.0}
     compared = learned = 0
     for replication in range(4):
@@ -115,7 +109,7 @@ def test_it_is_the_counts_of_the_shipped_beliefs_less_their_prior(framework):
     assert compared >= 4 and learned >= 3
 
 
-def test_a_truce_that_starts_with_what_one_ended_with_believes_what_was_believed():
+def test_carrying_the_final_counts_into_a_new_run_preserves_beliefs():
     first = compose(resolve("multi-tier", settings=SETTINGS), 7, 0)
     outcomes = first.run()
     carried = {
@@ -129,10 +123,10 @@ def test_a_truce_that_starts_with_what_one_ended_with_believes_what_was_believed
         assert russia(second).belief(tier, 0.0) == pytest.approx(before, rel=1e-12)
 
 
-def test_what_happened_is_remembered_where_beliefs_are_certain(tmp_path):
+def test_deliveries_are_remembered_even_if_beliefs_are_certain(tmp_path):
     run = compose(scripted(tmp_path, 1.0, **{"beliefs.half_life_days": 1e6}), 34, 0)
     outcomes = run.run()
-    assert outcomes["remembered_kept_1"] == pytest.approx(len(lessons(run)), rel=1e-3)
+    assert outcomes["remembered_kept_1"] == pytest.approx(len(observations(run)), rel=1e-3)
     assert outcomes["remembered_failed_1"] == 0.0
 
 

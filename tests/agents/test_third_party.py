@@ -1,4 +1,4 @@
-"""A party that a user adds to one model. The same class compiled into every run: recipe 5 in `test_recipes.py`."""
+"""Test adding a third party to one model. Recipe 5 in `test_recipes.py` compiles the same class into every run."""
 
 import copy
 
@@ -13,20 +13,20 @@ def with_mediator(kind=Mediator, replication=0, **settings):
     return model, kind(model, **settings)
 
 
-def test_one_that_does_nothing_leaves_the_cease_fire_as_it_is():
+def test_an_inactive_third_party_does_not_change_the_run():
     model, mediator = with_mediator(success=0.0)
     alone = CeasefireModel(days=60)
     assert model.run() == alone.run() and model.log == alone.log
     assert mediator in model.agents and mediator.successes == 0
 
 
-def test_what_it_changes_reaches_the_outcomes():
+def test_a_third_party_can_change_the_outcomes():
     model, mediator = with_mediator(success=1.0)
     assert model.run()["recorded_per_day"] < CeasefireModel(days=60).run()["recorded_per_day"]
     assert mediator.successes > 0
 
 
-def test_one_that_is_removed_acts_no_more():
+def test_a_removed_third_party_no_longer_acts():
     model, mediator = with_mediator(success=1.0)
     mediator.remove()
     assert model.run() == CeasefireModel(days=60).run() and mediator.record["successes"] == 0
@@ -37,7 +37,7 @@ class Counting(Mediator):
         self.seen = [*getattr(self, "seen", []), self.luck]
 
 
-def test_it_draws_anew_each_day_and_alike_in_a_copy_of_the_run():
+def test_third_party_draws_differ_by_day_and_are_reproduced_in_a_copy():
     model, party = with_mediator(Counting)
     model.run_for(240)
     twin = copy.deepcopy(model)
@@ -57,7 +57,7 @@ def test_a_wrong_setting_gets_one_message_and_adds_no_agent(settings, said):
     assert len(model.agents) == 39
 
 
-def test_its_error_is_named():
+def test_an_error_names_the_third_party_and_its_method():
     class Careless(Mediator):
         def each_day(self, world, state):
             state.tenson = 1.0

@@ -1,4 +1,4 @@
-"""Mesa's agents and the compiled rules give the same event log, byte for byte."""
+"""Check that the Mesa engine and the compiled engine write byte-identical event logs."""
 
 from __future__ import annotations
 
@@ -28,11 +28,8 @@ COUNT, FEW = 2000, 120
 LONG = int(os.environ.get("CEASEFIRE_CONFIGURATIONS", "100000"))
 
 
-def _told(found: list[agreement.Difference]) -> str:
+def _describe(found: list[agreement.Difference]) -> str:
     return "\n".join(str(item) for item in found[:5])
-
-
-# -- agreement -------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
@@ -41,24 +38,24 @@ def _told(found: list[agreement.Difference]) -> str:
 )
 def test_both_engines_agree_on_drawn_configurations(numbers, refused):
     report = checked(numbers, run_mesa, run_compiled, set())
-    assert report.differences == [], _told(report.differences)
+    assert report.differences == [], _describe(report.differences)
     assert report.crashed == [] and len(report.rejected) < refused * len(numbers)
 
 
 @pytest.mark.slow
-def test_both_engines_agree_on_drawn_configurations_in_which_everything_happens():
+def test_engines_agree_on_configurations_that_cover_every_event():
     seen: set[str] = set()
-    # Equal numbers make equal text, which takes longer to write than the runs themselves.
+    # Compare the numbers, because formatting the logs takes longer than the runs.
     report = checked(range(COUNT), numbers_of_mesa, numbers_of_compiled, seen)
     different = [found.number for found in report.differences]
-    assert different == [], _told(compare(different[:5], run_mesa, run_compiled))
+    assert different == [], _describe(compare(different[:5], run_mesa, run_compiled))
     assert report.crashed == []
     assert len(report.rejected) < 0.05 * COUNT
     assert sorted(WANTED - seen) == []
 
 
 @pytest.mark.slow
-def test_many_runs_at_once_have_the_outcomes_of_single_ones():
+def test_batched_runs_equal_single_runs():
     from experiments import compiled as engine
 
     for number in range(0, 400, 4):
@@ -80,10 +77,7 @@ def test_the_command_line_writes_the_same_log_with_either_engine(seed, framework
     assert one == other and log == (tmp_path / "compiled").read_bytes() and log.count(b"\n") > 100
 
 
-# -- the comparison itself -------------------------------------------------------------------------
-
-
-def test_the_comparison_sees_what_the_log_rounds_away_and_an_engine_that_raises():
+def test_the_comparison_detects_tiny_differences_and_exceptions():
     def broken(given: Configuration) -> bytes:
         raise ZeroDivisionError("by nought")
 
@@ -92,8 +86,6 @@ def test_the_comparison_sees_what_the_log_rounds_away_and_an_engine_that_raises(
     assert [found.number for found in compare(range(3), run_mesa, broken)] == [0, 1, 2]
     assert len(checked(range(2), broken, broken, set()).crashed) == 2
 
-
-# -- planted faults --------------------------------------------------------------------------------
 
 REDUCED = {
     "deadline before arrival": 4,
@@ -104,11 +96,11 @@ REDUCED = {
     "false alarms keep no case open": 56,
     "no expanded attack is ordered": 0,
 }
-"""One of each kind, and a configuration that shows it. It is tried first; a wrong number only costs time."""
+"""One fault of each kind, with a configuration that exposes it. An outdated number only slows the search."""
 
 
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
-def test_the_function_of_a_planted_fault_has_the_old_code_once(fault):
+def test_each_planted_fault_matches_exactly_one_place_in_the_source(fault):
     compile(faults.with_fault(fault), fault.place, "exec")
     assert ".rules." not in fault.place and {each.name for each in FAULTS} > set(REDUCED)
 
@@ -122,7 +114,7 @@ def test_planted_faults_of_every_kind_are_noticed():
 
 @pytest.mark.long
 def test_a_fault_in_a_decision_of_an_agent_changes_the_compiled_run(tmp_path):
-    """The others are planted in plain Python, since each of them would compile the model again."""
+    """Compile one fault. The other tests plant faults in plain Python to avoid recompiling the model."""
     (fault,) = [fault for fault in FAULTS if fault.name == "no expanded attack is ordered"]
     calm = 4  # a configuration without opportunities, in which both models must do the same
     first = faults.first_to_differ(fault, faults.digests(60), limit=3600.0, cache=tmp_path, first=calm)

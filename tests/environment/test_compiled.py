@@ -1,4 +1,4 @@
-"""The compiled engine where the drawn configurations do not look: room, threads, staleness, what it refuses."""
+"""Test the compiled engine's buffers, threads, cache invalidation and rejection of Python agents."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def test_many_runs_equal_single_ones_on_one_thread_and_on_several():
         assert {name: column[(0, 15, 32)[n]] for name, column in columns.items()} == outcomes
 
 
-def test_too_little_room_for_the_agenda_or_the_log_is_made_up_for(monkeypatch):
+def test_full_event_queue_and_log_buffers_grow_without_changing_results(monkeypatch):
     scenario = resolve("multi-tier", days=90)
     rows, outcomes = engine.run(scenario, 1, 0)
     many = engine.results(scenario, 1, range(5))
@@ -58,8 +58,8 @@ def test_half_a_century_is_the_same_in_both_engines():
     assert model.run() == engine.run(scenario, 1, 1)[1]
 
 
-def test_a_scripted_violation_ends_what_it_finds_in_its_place():
-    """It took the place of a violation that was never ended: its collapse clock ran on."""
+def test_a_scripted_violation_ends_the_ongoing_violation_in_its_sector():
+    """Otherwise the collapse clock of the replaced violation would keep running."""
     settings = {"script.level": 3, "script.window_hours": 2000, "opportunities.russia_per_day": 0.2}
     found = 0
     for replication in range(40):
@@ -80,7 +80,7 @@ def test_a_scripted_violation_ends_what_it_finds_in_its_place():
 
 
 @pytest.mark.parametrize("command", [["run"], ["sweep", "reliability"], ["compare", "multi-tier"]])
-def test_a_party_in_plain_python_is_refused_by_name(command, tmp_path):
+def test_the_compiled_engine_rejects_a_python_agent_and_names_the_setting(command, tmp_path):
     out = [] if command == ["run"] else ["--out", str(tmp_path / "out")]
     words = [*command, "--engine", "compiled", "--set", f"rules.russia={ROOT / PARTY}", *out]
     result = ceasefire(*words)
@@ -102,8 +102,6 @@ def test_scenarios_have_records_of_one_type_so_that_the_loop_is_compiled_once():
     )
 
 
-# -- nothing stale ---------------------------------------------------------------------------------
-
 FOLDERS = ("packaging_support", "environment", "agents", "experiments")
 EDITS = (
     (
@@ -123,27 +121,27 @@ def copied(folder: Path) -> Path:
     return folder
 
 
-def asked(folder: Path, code: str) -> str:
+def output_of(folder: Path, code: str) -> str:
     return python("-c", code, cwd=folder, PYTHONPATH=str(folder)).stdout.strip()
 
 
-def test_whatever_the_loop_is_made_of_changes_where_it_is_kept(tmp_path):
+def test_editing_a_source_of_the_loop_changes_the_cache_folder(tmp_path):
     folder = copied(tmp_path)
     where = "from environment.compiler.kernel import loop_store; print(loop_store().folder)"
-    seen = {asked(folder, where)}
+    seen = {output_of(folder, where)}
     for file, old, new in EDITS:
         path = folder / file
         text = path.read_text(encoding="utf-8")
         assert text.count(old) == 1
         path.write_text(text.replace(old, new), encoding="utf-8")
-        seen.add(asked(folder, where))
+        seen.add(output_of(folder, where))
         path.write_text(text, encoding="utf-8")
     assert len(seen) == 1 + len(EDITS)
 
 
 @pytest.mark.long
 def test_a_changed_rule_changes_the_results_of_both_engines_alike(tmp_path):
-    told = (
+    script = (
         "from experiments.scenario import resolve\n"
         "from experiments.compose import compose\n"
         "from experiments import compiled as engine\n"
@@ -153,10 +151,10 @@ def test_a_changed_rule_changes_the_results_of_both_engines_alike(tmp_path):
         "print(sorted(twin.items()))"
     )
     folder = copied(tmp_path)
-    before = asked(folder, told)
+    before = output_of(folder, script)
     file, old, new = EDITS[0]
     path = folder / file
     path.write_text(path.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
-    after = asked(folder, told)
+    after = output_of(folder, script)
     assert after != before
     assert before == str(sorted(engine.run(resolve("multi-tier", days=120), 1, 0)[1].items()))

@@ -1,4 +1,4 @@
-"""What the drawn configurations cover, and that one can be run again from the command line."""
+"""Check that the random test configurations cover the schema and can be replayed from the command line."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_every_bound_default_and_choice_of_every_key_occurs(drawn):
     assert [wanted for wanted in wanted_values() if wanted not in seen] == []
 
 
-def test_every_shipped_framework_scenario_and_kind_of_setting_occurs(drawn):
+def test_every_built_in_framework_scenario_and_profile_occurs(drawn):
     assert {c.framework for c in drawn if c.clauses is None} == set(frameworks.shipped()) - {"ukraine-acts"}
     assert {c.scenario for c in drawn} == set(shipped())
     assert {name for c in drawn for name in c.profiles} == set(PROFILES)
@@ -60,11 +60,11 @@ def test_seeds_replications_and_horizons_reach_their_bounds():
 
 
 @pytest.mark.parametrize("number", [0, 4, 8])
-def test_a_configuration_written_out_is_the_same_scenario(number, tmp_path):
+def test_the_replay_command_reproduces_the_configuration(number, tmp_path):
     words = shlex.split(replay(number, tmp_path))
     words.remove("--fixed-parameters")
-    told = dict(zip(words[2::2], words[3::2], strict=True))
-    again = resolve(told["--framework"], told["--scenario"], {}, float(told["--days"]))
+    options = dict(zip(words[2::2], words[3::2], strict=True))
+    again = resolve(options["--framework"], options["--scenario"], {}, float(options["--days"]))
     given = configuration(number)
     assert again.digest() == scenario_of(given).digest()
-    assert (int(told["--seed"]), int(told["--replication"])) == (given.seed, given.replication)
+    assert (int(options["--seed"]), int(options["--replication"])) == (given.seed, given.replication)

@@ -1,4 +1,4 @@
-"""What the model holds about deterrence whatever its numbers: who promises, what is feared, what grows."""
+"""Test qualitative properties of deterrence: exposure, reliability, fear of direct war and the value of peace."""
 
 from __future__ import annotations
 
@@ -37,12 +37,9 @@ def scenario(framework: str = "multi-tier", **changes: Any) -> Scenario:
     return resolve(framework, settings={key.replace("__", "."): value for key, value in changes.items()})
 
 
-# -- being known as the author ---------------------------------------------------------------------
-
-
 @settings(max_examples=30, deadline=None)
 @given(st.lists(st.floats(0, 100), min_size=5, max_size=5), st.floats(1, 20), st.floats(0, 2))
-def test_a_graver_breach_never_costs_less_to_be_known_for(costs, attention, coverage):
+def test_exposure_cost_never_falls_with_severity(costs, attention, coverage):
     levels = ("harassing_fire", "sustained_shelling", "deep_strike", "local_incursion", "expanded_attack")
     changes = {f"ladder.{level}.exposure": cost for level, cost in zip(levels, costs, strict=True)}
     known = resolve("none", settings=changes).world.known
@@ -50,7 +47,7 @@ def test_a_graver_breach_never_costs_less_to_be_known_for(costs, attention, cove
     assert paid == sorted(paid) and paid[0] == 0.0
 
 
-def test_monitors_add_credence_and_are_not_needed_for_half_of_it():
+def test_credence_is_one_half_without_monitors_and_rises_with_coverage():
     assert set(world("none").credence) == {0.5}
     assert credence(0.5, 1.0) == credence(0.5, 1.7) == 1.0
     assert credence(0.2, 0.5) == pytest.approx(0.6)
@@ -60,10 +57,7 @@ def test_monitors_add_credence_and_are_not_needed_for_half_of_it():
     assert all(0.5 < a < b for a, b in zip(watched, more, strict=True))
 
 
-# -- readiness and the worth of peace ---------------------------------------------------------------
-
-
-def test_only_fighting_on_the_ground_wears_an_army_out():
+def test_only_ground_operations_reduce_readiness():
     severity = world().level["severity"]
     worn = [readiness_after_day(0.6, 90.0, 0.05, wearing(level, severity[level])) for level in range(6)]
     assert worn[0] == worn[1] == worn[2] == worn[3] > worn[4] > worn[5]
@@ -76,15 +70,12 @@ def test_peace_is_worth_more_the_longer_it_lasts():
     assert consolidated(1.0, 90.0, 10.0) == 1.0
 
 
-def test_russia_attacks_less_where_peace_has_its_full_worth_from_the_first_day():
+def test_russia_attacks_less_if_peace_has_its_full_value_from_the_start():
     motivated = {"ladder__expanded_attack__loss": 2.0, "scenario__days": 60.0}
     young, old = (
         np.sum(many("none", 400, payoff__peace_at_start=x, **motivated)["violations_5"]) for x in (0.0, 1.0)
     )
     assert young > 1.1 * old > 0
-
-
-# -- who promises ---------------------------------------------------------------------------------
 
 
 def test_reliability_belongs_to_the_responder_whatever_the_tier():
@@ -94,7 +85,7 @@ def test_reliability_belongs_to_the_responder_whatever_the_tier():
             assert (tier[UKRAINE], tier[UK], tier[USA]) == (0.95, 0.41, 0.41)
 
 
-def test_one_figure_sets_what_partners_promise_and_a_narrower_one_stands():
+def test_a_specific_reliability_setting_overrides_the_general_one():
     for asked in ({"reliability": 0.3, "reliability.usa": 0.9}, {"reliability.usa": 0.9, "reliability": 0.3}):
         tier = resolve(settings=asked).world.reliability[2]
         assert (tier[UKRAINE], tier[UK], tier[USA]) == (0.95, 0.3, 0.9)
@@ -104,14 +95,14 @@ def test_one_figure_sets_what_partners_promise_and_a_narrower_one_stands():
     assert later["reliability.tier_2"] == NO_TIER
 
 
-def test_a_tier_takes_a_probability_or_leaves_each_responder_its_own():
+def test_tier_reliability_is_a_probability_or_unset():
     assert check("reliability.tier_2", "-1") == NO_TIER
     with pytest.raises(BadInput, match=r"from 0 to 1 .*, or -1: not set"):
         check("reliability.tier_2", -0.5)
 
 
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5"])
-def test_the_will_of_the_united_states_counts_from_the_first_day(framework):
+def test_the_initial_us_stance_changes_the_delivery_probability(framework):
     odds = [
         tier_probabilities(world(framework, us__initial_stance=stance)).full[-1]
         for stance in ("disengaged", "conditional", "committed")
@@ -131,10 +122,7 @@ def test_without_the_united_states_partners_are_less_willing():
     assert left == pytest.approx(1 / (1 + math.exp(shift) * 0.59 / 0.41))
 
 
-# -- measures and rules of engagement ----------------------------------------------------------------
-
-
-def test_forces_behind_the_line_fire_at_an_expanded_attack_only_and_strikes_at_anything():
+def test_reassurance_forces_engage_only_major_attacks_but_strikes_engage_every_level():
     weight = world().tiers.war_weight[RUSSIA]
     assert not weight[1, :5].any() and weight[1, 5] > 0.0  # reassurance forces
     assert weight[2, 1:].min() == weight[2, 5] == 1.0  # coordinated strikes
@@ -153,9 +141,6 @@ def test_one_factor_multiplies_all_measures_and_a_key_sets_one(field):
     assert len(changed) and set(changed[:, 1]) == {2} and np.allclose((one - plain)[one != plain], 0.5)
 
 
-# -- fear of direct war -------------------------------------------------------------------------------
-
-
 ALL_FIGHT = {"response__fights": 1.0, "response__fights_no_troops": 1.0, "response__fights_usa": 1.0}
 """Every state that responds uses force, so a greater risk of war cannot turn force into support."""
 
@@ -166,7 +151,7 @@ def risks(**settings: Any) -> Any:
     return table, found
 
 
-def test_the_violator_weighs_the_chance_of_war_that_the_model_draws():
+def test_the_violator_expects_the_simulated_risk_of_war():
     table, found = risks(**ALL_FIGHT)
     strength = tier_probabilities(found).strength[2]
     assert 0.4 < strength < 1.0
@@ -195,7 +180,7 @@ MOTIVATED = {"ladder__expanded_attack__loss": 1.2, "choice__precision_russia": 1
         ("measures__war_weight", 0.0, 3.0),
     ],
 )
-def test_whoever_risks_more_war_attacks_less(key, less, more):
+def test_a_likelier_or_costlier_direct_war_deters_attacks(key, less, more):
     calm = {"war__per_exchange": 0.05} if key != "war__per_exchange" else {}
     attacks = [
         np.sum(many("multi-tier", 150, **MOTIVATED | ALL_FIGHT | calm, **{key: x})["violations_5"])
@@ -204,16 +189,13 @@ def test_whoever_risks_more_war_attacks_less(key, less, more):
     assert attacks[0] > 1.2 * attacks[1]
 
 
-# -- the length of the line ----------------------------------------------------------------------------
-
-
 def many(framework: str, runs: int, **settings: Any) -> dict[str, Any]:
     return {
         k: np.asarray(v) for k, v in simulate_many(scenario(framework, **settings), 3, range(runs)).items()
     }
 
 
-def test_counts_grow_with_the_line_and_shares_do_not():
+def test_line_length_scales_recorded_fire_but_not_violence():
     short, long = (many("observe-only", 10, line__length_km=x, scenario__days=60.0) for x in (420.0, 1400.0))
     assert long["recorded_per_day"] == pytest.approx(short["recorded_per_day"] * 1400 / 420, rel=0.001)
     assert (long["violence"] == short["violence"]).all() and (
@@ -221,17 +203,14 @@ def test_counts_grow_with_the_line_and_shares_do_not():
     ).all()
 
 
-def test_a_longer_line_offers_more_openings_only_where_that_is_assumed():
+def test_opportunities_scale_with_line_length_by_the_configured_exponent():
     rates = [
         world(line__length_km=700.0, line__openings=x).p.opportunities_russia_per_day for x in (0.0, 0.5, 1.0)
     ]
     assert rates == pytest.approx([rates[0], rates[0] * math.sqrt(0.5), rates[0] * 0.5])
 
 
-# -- what a truce and a framework do not decide ---------------------------------------------------------
-
-
-def test_the_terms_of_a_truce_hold_back_small_fire_that_is_ordered_too():
+def test_truce_restraint_also_reduces_ordered_low_level_fire():
     terms = {
         "truce__restraint_half_life_days": 1e5,
         "truce__recommitments_per_year": 0.0,

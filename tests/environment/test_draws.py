@@ -1,6 +1,6 @@
-"""R01: the random numbers are the published generator's, and each is addressed by what it is for.
+"""Test the Philox generator, the addressing of random numbers, and the distributions built on them.
 
-The uniforms are tested statistically, at a fixed seed; every other draw is an exact inversion of a uniform.
+Uniform numbers are tested statistically at a fixed seed. Every other draw is an exact inversion of a uniform number.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from environment.rules import draws
 from environment.rules.incidents import seen_of, word_uniform
 
 TINY = 1e-4
-"""Below this p-value a distribution is wrong; fixed seeds, so a test never flakes."""
+"""The significance level. Seeds are fixed, so the tests are deterministic."""
 
 PUBLISHED = {
     "zero": ((0, 0), (0, 0, 0, 0), (0x6627E8D5, 0xE169C58D, 0xBC57AC4C, 0x9B00DBD8)),
@@ -36,7 +36,7 @@ PUBLISHED = {
 
 
 @pytest.mark.parametrize("name", PUBLISHED)
-def test_philox_gives_the_published_known_answers(name):
+def test_r01_philox_matches_the_published_test_vectors(name):
     key, counter, answer = PUBLISHED[name]
     assert tuple(int(w) for w in draws.philox(*key, *counter)) == answer
 
@@ -46,7 +46,7 @@ word16, word32 = st.integers(0, 2**16 - 1), st.integers(0, 2**32 - 1)
 
 @settings(deadline=None)
 @given(st.tuples(word32, word32), word32, word16, word16, st.integers(0, 2**63 - 1))
-def test_an_address_is_a_counter_of_its_own(key, replication, stream, actor, index):
+def test_each_address_maps_to_its_own_philox_counter(key, replication, stream, actor, index):
     counter = (index & 0xFFFFFFFF, index >> 32, stream * 65536 + actor, replication)
     words = tuple(map(int, draws.words(*key, replication, stream, actor, index)))
     assert words == tuple(map(int, draws.philox(*key, *counter)))
@@ -71,7 +71,7 @@ def test_actors_and_sub_indices_stay_within_their_bits():
     assert 2**draws.SUB_BITS > 0x1FFFFF * 8 + 7
 
 
-def test_the_origins_of_half_a_century_fit_their_index():
+def test_addresses_do_not_overflow_at_the_longest_horizon():
     hours = schema()["scenario.days"].max * 24
     assert (hours * 4 + 3) * 2**draws.SUB_BITS < 2**63
     assert hours * 60 < 2**draws.SUB_BITS, "and the minutes of its clock fit below the origin"
@@ -86,12 +86,9 @@ def test_two_causes_never_share_an_address(one, other):
     assert (draws.address(*one) == draws.address(*other)) == (one == other)
 
 
-# -- distributions ---------------------------------------------------------------------------------
-
-
 @numba.njit
 def many_uniforms(seed: int, size: int) -> np.ndarray:
-    """Pairs of uniforms at addresses that differ as those of a run do: by actor and by index."""
+    """Return pairs of uniform numbers whose addresses differ by actor and index, as in a run."""
     out = np.empty((size, 2))
     for i in range(size):
         out[i] = draws.uniforms(seed, 0, 0, 3, i % 74, i // 74)
@@ -99,7 +96,7 @@ def many_uniforms(seed: int, size: int) -> np.ndarray:
 
 
 @pytest.mark.slow
-def test_uniforms_are_uniform_and_their_two_parts_unrelated():
+def test_pairs_of_uniforms_are_uniform_and_independent():
     pairs = many_uniforms(20261122, 400_000)
     assert pairs.min() >= 0.0
     assert pairs.max() < 1.0
@@ -137,7 +134,7 @@ def test_poisson_is_exact_inversion_of_its_cumulative_distribution():
     assert draws.poisson(400.0, 1.0 - 2.0**-53) < 2000
 
 
-def test_tabulated_sums_count_what_monitors_see_as_the_rule_does():
+def test_tabulated_binomial_counts_match_the_monitoring_rule():
     rng = random.Random(11)
     for seen in (0.0, 1.0, 0.5, *(rng.random() for _ in range(40))):
         by_missed, sums = seen_sums(seen)
@@ -148,7 +145,7 @@ def test_tabulated_sums_count_what_monitors_see_as_the_rule_does():
                 assert (events - count if by_missed else count) == seen_of(events, seen, float(u))
 
 
-def test_what_monitors_see_is_binomial_and_grows_with_what_happens_and_with_coverage():
+def test_observed_counts_are_binomial_and_rise_with_events_and_coverage():
     rng = random.Random(8)
     for _ in range(300):
         events, seen, u = rng.randint(0, 40), rng.random(), rng.random()
@@ -162,11 +159,8 @@ def test_what_monitors_see_is_binomial_and_grows_with_what_happens_and_with_cove
     assert (seen_of(9, 0.0, 0.99), seen_of(9, 1.0, 0.01), seen_of(0, 0.5, 0.5)) == (0, 9, 0)
 
 
-def test_a_word_is_never_zero_nor_one():
+def test_a_uniform_from_one_word_lies_strictly_between_zero_and_one():
     assert 0.0 < word_uniform(0) < word_uniform(2**32 - 1) < 1.0
-
-
-# -- durations -------------------------------------------------------------------------------------
 
 
 @settings(deadline=None)
@@ -176,7 +170,7 @@ def test_a_duration_is_rounded_up_to_whole_milliseconds_once(hours):
     assert ms == max(1, math.ceil(hours * 3_600_000.0))
 
 
-def test_whole_hours_are_exact_and_nothing_takes_no_time():
+def test_durations_are_positive_and_finite_and_whole_hours_are_exact():
     assert [int(draws.milliseconds(h)) for h in (24.0, 72.0, 0.0, 1e-12)] == [86_400_000, 259_200_000, 1, 1]
     beyond = schema()["scenario.days"].max * 24 * 3_600_000
     assert beyond < int(draws.milliseconds(math.inf)) < 2**62, "an infinite wait lies beyond every horizon"

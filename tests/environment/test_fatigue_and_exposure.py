@@ -1,4 +1,4 @@
-"""Small rules by their closed forms: fatigue of time (R25), exposure (R30), quiet hours (R34), false reports (R35)."""
+"""Compare the rules for fatigue, exposure, quiet hours and false reports with their closed forms."""
 
 import math
 
@@ -19,13 +19,13 @@ def test_r25_fatigue_of_time_starts_at_its_rate_and_tends_to_its_ceiling():
     assert fatigue_of_time(0.04, 0.5, 600.0) == pytest.approx(0.5)
 
 
-def test_r25_promises_outlive_fifty_years_of_fatigue():
+def test_r25_fatigue_is_at_its_ceiling_after_fifty_years():
     run = compose(resolve("multi-tier", settings={"cohesion.fatigue_in_quiet": 1.0}), keep_log=False)
     state = run.parties.responders[0]
     assert state.fatigue_at(50 * 365 * 24.0) == pytest.approx(resolve().world.p.cohesion_fatigue_ceiling)
 
 
-def test_r25_a_crisis_weighs_by_its_days_and_fades_in_quiet():
+def test_r25_crisis_fatigue_accumulates_daily_and_decays_in_quiet_periods():
     months = 0.0
     for _ in range(60):
         months = crisis_after_day(months, 90.0, True)
@@ -50,7 +50,7 @@ def test_r35_accusations_come_from_both_parties_alike():
 
 
 @pytest.mark.slow
-def test_an_escalation_is_not_seen_because_it_is_one():
+def test_an_escalation_does_not_trigger_immediate_detection():
     """Detections within a minute of an escalation below level 5 are as rare as an exponential wait makes them."""
     soon = escalations = 0
     scenario = resolve("observe-only", settings={"opportunities.russia_per_day": 0.2}, days=200)
@@ -68,8 +68,8 @@ def test_an_escalation_is_not_seen_because_it_is_one():
     assert soon <= 3
 
 
-def test_whoever_signs_without_meaning_it_renounces_within_a_month_where_nobody_answers():
-    """R24: the peace is worth nothing to it, so only an answer to war can hold it; all others last the month."""
+def test_a_bad_faith_cease_fire_ends_within_a_month_under_monitoring_only():
+    """A party that signs in bad faith does not value peace (R24), so only a response to war could deter it."""
     unmeant = resolve("observe-only", settings={"truce.unmeant": 1.0, "scenario.days": 40.0})
     meant = resolve("observe-only", settings={"truce.unmeant": 0.0, "scenario.days": 40.0})
     assert max(simulate_many(unmeant, 1, range(5))["days_survived"]) < 30.0

@@ -24,7 +24,7 @@ def test_the_examples_run():
 
 
 @pytest.mark.parametrize("name", frameworks.shipped())
-def test_a_built_in_framework_survives_plain_values_a_file_and_pickling(name, tmp_path):
+def test_a_built_in_framework_round_trips_through_a_dict_a_file_and_pickle(name, tmp_path):
     original = Framework.load(name)
     assert values(Framework(**original.to_dict())) == values(original)
     assert Framework(**frameworks.to_mapping(original)) == Framework(**dict(original)) == original

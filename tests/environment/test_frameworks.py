@@ -1,4 +1,4 @@
-"""Frameworks as data: what ships, what every clause says, what a patch changes, what is refused."""
+"""Test framework files: the built-in frameworks, their descriptions, overrides and validation."""
 
 from __future__ import annotations
 
@@ -50,11 +50,8 @@ def refused_text(old: str, new: str, known: tuple[str, ...] | None = None) -> Ba
     return caught.value
 
 
-# ---------------------------------------------------------------------------------- what ships
-
-
 @pytest.mark.parametrize("name", shipped())
-def test_a_shipped_framework_has_its_name_and_every_value_a_unit_a_status_and_a_source(name):
+def test_every_value_of_a_built_in_framework_has_a_unit_a_status_and_a_source(name):
     framework = load(name, known_states={state.iso3 for state in tables.states()})
     assert framework.name == name and len(leaves(framework)) >= 18
     assert from_mapping(to_mapping(framework)) == framework
@@ -64,7 +61,7 @@ def test_a_shipped_framework_has_its_name_and_every_value_a_unit_a_status_and_a_
         assert leaf.source != "default of the schema" or key.endswith("measures.Ukraine"), key
 
 
-def test_shipped_hours_are_those_of_the_plan_and_prices_lie_on_the_daily_grid():
+def test_built_in_hours_match_the_plan_and_expected_hours_are_whole_days():
     hours = [
         (t.opens_hours.value, t.deadline_hours.value, t.expected_hours.value)
         for t in load("multi-tier").tiers
@@ -81,7 +78,7 @@ def test_frameworks_without_bound_parties_have_no_tiers_and_only_none_is_unmonit
     assert unmonitored == ["none"]
 
 
-def test_variants_of_the_plan_differ_from_it_only_where_they_say():
+def test_variants_of_the_plan_differ_only_in_the_intended_keys():
     plan = load("multi-tier")
     assert differences(plan, plan) == []
     assert differences(plan, load("forward-tripwire")) == [
@@ -105,9 +102,6 @@ def test_measures_have_ranges_around_their_values_and_only_force_is_kinetic():
     kinetic = {name for name, measure in measures.items() if measure.kinetic.value}
     force = {"reassurance_force_air", "reassurance_force_land", "coordinated_strikes", "direct_intervention"}
     assert kinetic == force
-
-
-# ------------------------------------------------------------------------------ what clauses say
 
 
 def assert_sentence(text: str) -> None:
@@ -175,7 +169,7 @@ SWITCHES: list[tuple[dict[str, object], str, object, str]] = [
 
 @pytest.mark.parametrize(("beside", "key", "value", "words"), SWITCHES)
 def test_a_switch_changes_exactly_the_clause_it_belongs_to(beside, key, value, words):
-    # entry.days and a quorum are refused without the rule they belong to, so they arrive with it
+    # entry.days and tier_2.quorum are invalid without the setting that is changed here.
     alone = {k: v for k, v in beside.items() if k not in ("entry.days", "tier_2.quorum")}
     before = dict(clauses(load("multi-tier", alone)))
     after = dict(clauses(load("multi-tier", {**beside, key: value})))
@@ -185,7 +179,7 @@ def test_a_switch_changes_exactly_the_clause_it_belongs_to(beside, key, value, w
     assert_sentence(after[changed[0]])
 
 
-def test_the_switches_above_leave_no_key_of_the_schema_out():
+def test_the_tested_switches_cover_the_schema():
     tried = {re.sub(r"tier_\d", "tier", key) for beside, key, *_ in SWITCHES for key in (key, *beside)}
     every = {re.sub(r"tier_\d", "tier", key) for key in schema()}
     assert every - tried == {"binds", "tier.measures.Ukraine"}, "tested by the two-sided framework below"
@@ -211,10 +205,7 @@ def test_a_description_numbers_the_clauses_marks_every_status_and_lists_the_sour
     assert max(map(len, text.splitlines())) <= 100
 
 
-# -------------------------------------------------------------------------- patches and shorthand
-
-
-def test_a_patch_keeps_the_unit_and_says_that_the_user_set_it():
+def test_an_override_keeps_the_unit_and_names_the_user_as_source():
     leaf = load("multi-tier", {"tier_2.deadline_hours": "60"}).tiers[1].deadline_hours
     assert leaf.model_dump() == {
         "value": 60.0, "unit": "h", "status": "assumed", "source": "set by the user", "note": None,
@@ -222,7 +213,7 @@ def test_a_patch_keeps_the_unit_and_says_that_the_user_set_it():
     assert load("multi-tier").tiers[1].deadline_hours.value == 72, "the shipped framework stays as it was"
 
 
-def test_a_patch_may_bring_its_own_source():
+def test_an_override_can_have_its_own_source():
     sourced = {"value": 60, "unit": "h", "status": "stated", "source": "a minister"}
     assert (
         load("multi-tier", {"tier_2.deadline_hours": sourced}).tiers[1].deadline_hours.source == "a minister"
@@ -254,7 +245,7 @@ NUMERIC = [key for key, leaf in schema().items() if leaf.kind in (int, float) an
 
 @settings(max_examples=100, deadline=None)
 @given(st.data())
-def test_a_number_in_range_goes_through_a_patch_unchanged_and_one_outside_is_refused(data):
+def test_an_override_accepts_a_number_only_within_its_range(data):
     key = data.draw(st.sampled_from([key for key in NUMERIC if key != "entry.days"]))
     leaf: Leaf = schema()[key]
     whole = leaf.kind is int
@@ -278,16 +269,13 @@ def test_a_bare_value_is_an_assumption_without_a_source_and_defaults_may_be_left
     assert framework.breach.materiality.source == "default of the schema"
 
 
-def test_a_file_of_the_users_own_loads_by_path(tmp_path):
+def test_a_custom_framework_loads_by_path(tmp_path):
     file = tmp_path / "mine.toml"
     file.write_text(TEXT.replace('"multi-tier"', '"my-plan"'), encoding="utf-8")
     assert load(file).name == load(str(file)).name == "my-plan"
 
 
-# ------------------------------------------------------------------------------- what is refused
-
-
-def test_an_unknown_name_is_answered_with_the_names_there_are():
+def test_the_error_for_an_unknown_framework_lists_the_built_in_names():
     fault = refused("multitier")
     assert (fault.field, fault.received, fault.nearest) == ("framework", "multitier", "multi-tier")
     assert all(name in fault.allowed for name in shipped())
@@ -383,7 +371,7 @@ def test_a_faulty_file_is_refused_with_its_first_fault(old, new, field, allowed,
         assert fault.received == received
 
 
-def test_further_faults_are_counted_and_an_unknown_key_offers_the_nearest():
+def test_an_error_counts_further_errors_and_suggests_the_nearest_key():
     fault = refused_text("[tier_1]\nname", "[tier_1]\nnome")
     assert "mine.toml: tier_1.nome: got 'nome'; allowed: the keys name, trigger" in str(fault)
     assert str(fault).endswith("measures (and 1 more); did you mean 'name'?")
@@ -392,7 +380,7 @@ def test_further_faults_are_counted_and_an_unknown_key_offers_the_nearest():
     )
 
 
-def test_whom_a_framework_binds_may_be_left_out():
+def test_binds_defaults_to_russia_if_there_are_tiers():
     lines = [line for line in TEXT.splitlines() if not line.startswith("binds")]
     assert from_text("\n".join(lines)).binds.value == ("Russia",)
     assert from_text('name = "a"\ntitle = "A"\nsummary = "A"').binds.value == (), "nobody without tiers"
@@ -402,11 +390,11 @@ def test_whom_a_framework_binds_may_be_left_out():
     ("written", "code"),
     [("Germany", "DEU"), ("Schweden", "SWE"), ("UK", "GBR"), ("Turkey", "TUR"), ("ukr", "UKR"), ("Slovakia", None)],
 )  # fmt: skip
-def test_the_name_of_a_state_is_answered_with_its_code(written, code):
+def test_the_error_for_a_state_name_suggests_its_code(written, code):
     assert refused("multi-tier", {"tier_2.called": written}, STATES).nearest == code
 
 
-def test_a_name_with_other_letters_is_answered_with_one_that_is_valid():
+def test_the_error_for_a_non_ascii_name_suggests_a_valid_name():
     fault = refused_text('name = "multi-tier"', 'name = "Größe 2"')
     assert fault.nearest == "grosse-2" and "letters a to z" in fault.allowed
 
@@ -425,7 +413,7 @@ def test_a_measure_outside_its_own_range_is_refused():
     assert caught.value.errors()[0]["ctx"]["allowed"] == "a number from low = 7 to high = 15"
 
 
-def test_files_that_cannot_be_frameworks_are_refused_not_crashed_on(tmp_path):
+def test_oversized_unreadable_and_misnamed_files_are_rejected(tmp_path):
     def fault_of(name: str, content: bytes) -> BadInput:
         (tmp_path / name).write_bytes(content)
         return refused(tmp_path / name)
@@ -442,8 +430,6 @@ def test_files_that_cannot_be_frameworks_are_refused_not_crashed_on(tmp_path):
     assert "a regular file" in refused(tmp_path / "folder.toml").allowed
     assert "path of a .toml file" in refused(tmp_path / "plan.txt").allowed
 
-
-# -------------------------------------------------------------------------------------- fuzzing
 
 JUNK = (
     "", "x = 1", "[tier_1]", "[[tier_1]]", "tier_2 = 3", "= {", '"""', "opens_hours = -1", "binds = 5",
@@ -522,9 +508,6 @@ def test_any_value_under_any_key_gives_a_framework_or_one_message(key, value):
         assert fault.field and fault.allowed
 
 
-# -- the command -----------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("source", shipped())
 def test_a_new_framework_file_passes_its_check_and_has_the_values_of_its_source(
     source, tmp_path, monkeypatch
@@ -541,13 +524,13 @@ def test_a_new_framework_file_passes_its_check_and_has_the_values_of_its_source(
     assert Path("my-plan.toml").read_text("utf-8") == text
 
 
-def test_a_new_framework_needs_a_name_of_its_own(tmp_path, monkeypatch):
+def test_a_new_framework_needs_a_valid_unused_name(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     for name in ("article-5", "My Plan", "nowhere/plan.toml"):
         assert ceasefire("frameworks", "new", name).exit_code == 2
     assert list(tmp_path.iterdir()) == []
 
 
-def test_a_framework_is_its_name_and_its_tiers_and_the_rest_has_the_values_of_the_plan():
+def test_omitted_clauses_default_to_the_plan():
     short = from_text('name = "short"\ntitle = "T"\nsummary = "S"\n' + TEXT[TEXT.index("[tier_1]") :])
     assert differences(short, load("multi-tier")) == []

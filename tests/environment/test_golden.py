@@ -1,9 +1,8 @@
-"""Golden transcripts: one run of every shipped framework, told event by event and compared line by line.
+"""Compare one event log of each built-in framework with a stored (golden) transcript.
 
-Equal bytes are promised on one machine with one set of versions only. The log rounds to six digits as
-it is written, which hides differences in the last bits of a floating-point number between machines, so
-the files are compared as text, save that two numbers may differ by one unit of that last digit. Where
-a change of rules or of defaults is meant, rewrite the files: ``python -m tests.support.regolden``.
+Logs are byte-identical only on one machine with the same library versions. They are rounded to six digits, and
+the comparison allows a difference of one unit in the last digit. After an intended change to a rule or a default,
+regenerate the files with ``python -m tests.support.regolden``.
 """
 
 from __future__ import annotations
@@ -44,27 +43,27 @@ SETTINGS: dict[str, Any] = {
     "truce.attention": 0.0,
     "response.backing": 0.0,
 }
-"""Enough goes on that tiers are called: choices are near chance, opportunities many, halts rare."""
+"""Settings under which tiers are called often: nearly random choices, many opportunities and few halts."""
 LAST_DIGIT = 1.5e-6
 
 
 def shipped() -> tuple[str, ...]:
-    """Names of the shipped frameworks."""
+    """Return the names of the built-in frameworks."""
     return tuple(sorted(path.stem for path in (frameworks.DATA / "frameworks").glob("*.toml")))
 
 
 def path_of(framework: str) -> Path:
-    """Where a framework's transcript is."""
+    """Return the path of a framework's golden transcript."""
     return FOLDER / f"{framework}.txt"
 
 
 def transcript(framework: str) -> list[str]:
-    """The transcript as it is now."""
+    """Simulate a framework and return the lines of its event log."""
     return simulate(framework, SETTINGS, seed=SEED).text
 
 
 def same(one: str, other: str) -> bool:
-    """Whether two lines say the same, up to one unit of the last digit of a number."""
+    """Return whether two log lines are equal, up to one unit in the last digit of each number."""
     if one == other:
         return True
     a, b = json.loads(one), json.loads(other)
@@ -79,7 +78,7 @@ def _close(a: Any, b: Any) -> bool:
 
 
 def difference(golden: list[str], now: list[str]) -> str:
-    """The first difference between two transcripts in words, or nothing."""
+    """Describe the first difference between two transcripts; return an empty string if there is none."""
     for number, (one, other) in enumerate(zip(golden, now, strict=False), 1):
         if not same(one, other):
             before = "\n".join(f"      {line}" for line in golden[max(0, number - 4) : number - 1])
@@ -96,7 +95,7 @@ def difference(golden: list[str], now: list[str]) -> str:
 
 
 @pytest.mark.parametrize("framework", shipped())
-def test_the_transcript_of_a_framework_is_as_it_was(framework):
+def test_the_event_log_matches_the_golden_transcript(framework):
     golden = path_of(framework).read_text(encoding="utf-8").splitlines()
     found = difference(golden, transcript(framework))
     if found:
@@ -108,19 +107,19 @@ def test_the_transcript_of_a_framework_is_as_it_was(framework):
 @pytest.mark.parametrize(
     "numbers", [range(40), pytest.param(range(40, fingerprints.COUNT), marks=pytest.mark.slow)]
 )
-def test_drawn_configurations_run_as_they_did(numbers):
+def test_random_configurations_match_their_stored_fingerprints(numbers):
     written = {n: text for n, text in fingerprints.written().items() if n in numbers}
     assert fingerprints.found(numbers) == written, "if this is meant: python -m tests.support.regolden"
 
 
-def test_every_shipped_framework_has_a_transcript_and_every_transcript_a_framework():
+def test_transcripts_and_built_in_frameworks_correspond_one_to_one():
     assert sorted(path.stem for path in FOLDER.glob("*.txt")) == list(shipped())
 
 
 @pytest.mark.parametrize("framework", shipped())
-def test_enough_goes_on_in_a_transcript(framework):
-    told_in = [json.loads(line) for line in path_of(framework).read_text(encoding="utf-8").splitlines()]
-    events = {event["event"] for event in told_in}
+def test_each_transcript_covers_the_main_events(framework):
+    logged = [json.loads(line) for line in path_of(framework).read_text(encoding="utf-8").splitlines()]
+    events = {event["event"] for event in logged}
     assert events >= {
         "opportunity",
         "violation_begins",
@@ -132,7 +131,7 @@ def test_enough_goes_on_in_a_transcript(framework):
     }
     if framework not in ("none", "observe-only"):
         assert events >= {"tier_opened", "response_decided", "response_arrived", "tier_delivered"}
-        assert len({event["tier"] for event in told_in} - {None}) >= min(
+        assert len({event["tier"] for event in logged} - {None}) >= min(
             2, len(frameworks.load(framework).tiers)
         )
 

@@ -1,4 +1,4 @@
-"""Unanswered incursions grow, attacks are seen, and Ukraine meets them at once (R03, R08, R10, R12, R17, R27)."""
+"""Test how incursions grow, how major attacks are confirmed, and how Ukraine and its partners respond to them."""
 
 import numpy as np
 import pytest
@@ -11,7 +11,7 @@ from experiments.scenario import resolve, without_response
 from tests.support.scripted_runs import DENIAL, begins, ceases, escalates, hours, intervene, play, sees
 
 
-def test_an_incursion_gains_value_after_a_day_and_loses_it_when_partners_arrive():
+def test_r03_an_incursion_gains_value_after_a_day_and_loses_it_when_partners_arrive():
     run = play(begins(0, level=4), ceases(100), response__preagreed_minimum_hours=10.0)
     changes = run.find(Event.REVALUED)
     assert [row.time for row in changes] == hours(24, 34) and [row.x for row in changes] == [1.5, 1.0]
@@ -37,7 +37,7 @@ def grown_share(scenario, runs=500):
 
 
 @pytest.mark.slow
-def test_a_larger_share_of_incursions_grows_where_they_go_unanswered():
+def test_more_incursions_grow_into_attacks_if_partners_do_not_respond():
     """Each share has a standard error of about 0.015."""
     alone, reliable = (resolve(settings={"reliability": each}) for each in (0.0, 1.0))
     unanswered = grown_share(without_response(alone))

@@ -1,4 +1,4 @@
-"""What holds of every run, whatever the scenario: the audit trail, the books, and the draws."""
+"""Test invariants of every run: a consistent log, outcomes that match it, and common random numbers."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ BUSY: dict[str, Any] = {
     "false_alarm.per_year": 5.0,
     "us.changes_per_year": 20.0,
 }
-"""Much happens: opportunities are frequent, choices are near chance, little is halted."""
+"""Settings for eventful runs: frequent opportunities, nearly random choices and few halts."""
 SWITCHES: dict[str, tuple[Any, ...]] = {
     "framework.attribution.by": ("commission", "parties", "us"),
     "framework.attribution.posterior_threshold": (0.5, 0.7, 0.9),
@@ -105,7 +105,7 @@ def in_cases(rows: list[Row]) -> list[Row]:
 
 
 def _value(key: str, share: float) -> Any:
-    """A value of a parameter: this share of the way through its bounds, or through its evidence range."""
+    """Return the value at a fraction `share` of a parameter's bounds, or of its evidence range if they are wide."""
     spec = schema()[key]
     if spec.choices:
         choices = RULES if key.startswith("rules.") else spec.choices
@@ -123,7 +123,7 @@ def _keys() -> list[str]:
 
 
 def random_scenario(seed: int, background: bool = True) -> tuple[str, dict[str, Any]]:
-    """A framework and settings drawn from the whole schema, busy enough for tiers to be called."""
+    """Sample a framework and settings from the whole schema, eventful enough for tiers to be called."""
     dice = random.Random(seed)
     framework = FRAMEWORKS[seed % len(FRAMEWORKS)]
     chosen: dict[str, Any] = dict(BUSY)
@@ -142,7 +142,7 @@ def random_scenario(seed: int, background: bool = True) -> tuple[str, dict[str, 
 
 @cache
 def random_run(seed: int, background: bool = True) -> FinishedRun:
-    """A run of a random scenario, which several tests read and none changes."""
+    """Return a cached run of a random scenario. Tests must not modify it."""
     framework, chosen = random_scenario(seed, background)
     return simulate(framework, chosen, seed=seed)
 
@@ -150,11 +150,8 @@ def random_run(seed: int, background: bool = True) -> FinishedRun:
 SEEDS = range(1, 33)
 
 
-# -- the audit trail -------------------------------------------------------------------------------
-
-
-class Ledger:
-    """The evidence ledger as the log tells it, and nothing else."""
+class EvidenceRecord:
+    """The evidence record, reconstructed from the event log alone."""
 
     def __init__(self) -> None:
         self.active: dict[int, bool] = {}
@@ -170,13 +167,13 @@ class Ledger:
             self.joined[row.case].add(row.evidence)
 
     def holds(self, trigger: str, case: int) -> bool:
-        """Whether a trigger holds in a case."""
+        """Return whether a trigger's condition is met in a case."""
         going = [self.level[i] for i in self.joined[case] if self.active[i]]
         return {"breach": bool(self.joined[case]), "persist": bool(going), "expanded": 5 in going}[trigger]
 
 
 class Waits:
-    """The calls of each tier and the states' answers. A call fails when the wait is over, whatever its deadline."""
+    """Checker of tier calls and state responses. A call fails when the wait ends, regardless of its deadline."""
 
     def __init__(self, hours: float) -> None:
         self.wait = hours * HOUR
@@ -209,9 +206,9 @@ class Waits:
 
 
 def audit(run: FinishedRun, background: bool) -> None:
-    """Every promise of the audit trail, on one run."""
+    """Assert that the cases, clocks and responses in a run's log follow the protocol."""
     tiers = run.model.world.framework.tiers
-    ledger = Ledger()
+    ledger = EvidenceRecord()
     armed: dict[tuple[int, int], str] = {}
     waits = Waits(run.model.world.p.beliefs_waits_hours)
     open_cases: set[int] = set()
@@ -280,10 +277,10 @@ def _audit_response(row, tiers, armed, ledger, background, lapsed):
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_the_books_of_a_run_agree_with_its_log(seed):
+def test_the_log_follows_the_protocol_and_matches_the_outcomes(seed):
     run = random_run(seed)
     audit(run, background=True)
-    books(run)
+    check_outcomes(run)
     assert all(row.evidence > 0 for row in in_cases(run.rows) if row.event in RESPONSES), (
         "a response names no evidence"
     )
@@ -316,11 +313,8 @@ def test_a_response_that_arrives_while_a_resumed_breach_is_verified_names_its_ev
     assert arrived and all(row.evidence > 0 for row in arrived)
 
 
-# -- the books -------------------------------------------------------------------------------------
-
-
-def books(run: FinishedRun) -> None:
-    """Outcomes are what the log says."""
+def check_outcomes(run: FinishedRun) -> None:
+    """Assert that a run's outcomes equal those recomputed from its log."""
     found = run.outcomes
     count = Counter(row.event for row in run.rows)
     (ending,) = run.find(Event.ENDING)
@@ -356,7 +350,7 @@ def books(run: FinishedRun) -> None:
 
 
 def _choices_and_attacks(run: FinishedRun) -> None:
-    """Counts of the partners' choices against Russia, and of Russia's attacks that grew or were called off."""
+    """Check the counts of partners' choices and of Russian attacks that grew or were called off."""
     against_russia = {row.case for row in run.find(Event.CASE_OPENED, actor=RUSSIA)}
     choices = [row for row in run.find(Event.OPTION_CHOSEN) if row.case in against_russia]
     for number, option in enumerate(OPTIONS):
@@ -368,7 +362,7 @@ def _choices_and_attacks(run: FinishedRun) -> None:
 
 
 def _violations(run: FinishedRun) -> None:
-    """Counts by level reached, side and source, from beginnings, escalations and ends."""
+    """Check the counts of violations by highest level, side and source against the log."""
     level: dict[tuple[int, int], int] = {}
     source: dict[tuple[int, int], int] = {}
     levels: dict[tuple[int, int], int] = defaultdict(int)
@@ -400,7 +394,7 @@ def _violations(run: FinishedRun) -> None:
 
 
 def violence_of(run: FinishedRun) -> float:
-    """Line-days of violence before the ending, from the log alone (exact in fractions of the line)."""
+    """Return the violence before the ending, in line-days, recomputed from the log."""
     world = run.model.world
     severity, share = world.level["severity"], world.share
     level = [[0] * world.sectors for _ in range(2)]
@@ -441,18 +435,15 @@ def test_r28_no_tier_acts_without_its_trigger_and_violence_is_what_the_log_adds_
     assert run.outcomes["violence"] == pytest.approx(violence_of(run) + after, rel=1e-9, abs=1e-9)
 
 
-def test_violence_of_a_play_is_what_pen_and_paper_give():
+def test_violence_of_a_scripted_run_matches_a_hand_calculation():
     run = play(begins(0, level=2, sector=3), escalates(24, sector=3), ceases(72, sector=3), scenario__days=10)
     share, severity = run.model.world.share[3], run.model.world.level["severity"]
     assert run.outcomes["violence"] == pytest.approx(share * (severity[2] + 2 * severity[3]), abs=1e-12)
 
 
-# -- any setting at all ----------------------------------------------------------------------------
-
-
 @st.composite
 def any_setting(draw: st.DrawFn) -> tuple[str, dict[str, Any], int]:
-    """A framework, any ten parameters anywhere in their bounds, any four switches, a seed."""
+    """Generate a framework, up to ten parameter values, up to four framework settings, and a seed."""
     chosen = dict(BUSY) | {"scenario.days": 40}
     for key in draw(st.lists(st.sampled_from(_keys()), max_size=10, unique=True)):
         share = draw(st.sampled_from((0.0, 1.0)) | st.floats(0.0, 1.0))
@@ -462,10 +453,10 @@ def any_setting(draw: st.DrawFn) -> tuple[str, dict[str, Any], int]:
     return draw(st.sampled_from(FRAMEWORKS)), chosen, draw(st.integers(0, 2**64 - 1))
 
 
-def _holds_anywhere(framework: str, chosen: dict[str, Any], seed: int) -> None:
+def _check_invariants(framework: str, chosen: dict[str, Any], seed: int) -> None:
     run = simulate(framework, chosen, seed=seed)
     audit(run, background=True)
-    books(run)
+    check_outcomes(run)
     for name, value in run.outcomes.items():
         assert not isinstance(value, float) or math.isfinite(value), name
     assert float(run.outcomes["violence_before"]) <= float(run.outcomes["days_survived"]) + 1e-9
@@ -479,18 +470,15 @@ ANYWHERE = settings(
 @pytest.mark.slow
 @settings(ANYWHERE, max_examples=40)
 @given(any_setting())
-def test_the_audit_and_the_books_hold_anywhere_in_the_schema(setting):
-    _holds_anywhere(*setting)
+def test_invariants_hold_for_arbitrary_settings(setting):
+    _check_invariants(*setting)
 
 
 @pytest.mark.long
 @settings(ANYWHERE, max_examples=1000)
 @given(any_setting())
-def test_the_audit_and_the_books_hold_anywhere_in_the_schema_long(setting):
-    _holds_anywhere(*setting)
-
-
-# -- hidden truth ----------------------------------------------------------------------------------
+def test_invariants_hold_for_a_thousand_arbitrary_settings(setting):
+    _check_invariants(*setting)
 
 
 DOUBTFUL: dict[str, Any] = {
@@ -499,11 +487,11 @@ DOUBTFUL: dict[str, Any] = {
     "response.severity": 5.0,
     "response.doubt": 20.0,
 }
-"""Promises that hang on what the states believe: a belief that changes changes who comes."""
+"""Settings under which the states' decisions are sensitive to their beliefs about a breach."""
 
 
 def _flip(run: CeasefireModel) -> None:
-    """Change everything that the ledger does not know, once signals were drawn."""
+    """Alter the true state of violations without changing the evidence record."""
     hidden = state_of(run)
     confirmed = hidden["i_status"] == CONFIRMED
     hidden["i_truth"][confirmed] = (hidden["i_truth"][confirmed] + 1) % 4
@@ -514,7 +502,7 @@ def _flip(run: CeasefireModel) -> None:
 
 
 @pytest.mark.parametrize("framework", [f for f in FRAMEWORKS if f not in ("none", "observe-only")])
-def test_hidden_truth_changed_under_the_same_ledger_changes_no_response(framework):
+def test_responses_depend_on_the_evidence_and_not_on_the_true_state(framework):
     acts = [begins(0, 4), begins(5, 3, 2), escalates(30), ceases(90), begins(100, 5), begins(110, 2, 4)]
     meddling = [sees(hour, _flip) for hour in (1, 7, 29, 60, 101, 130)]
     plain, meddled = (play(*acts, *more, framework=framework, **DOUBTFUL) for more in ((), meddling))
@@ -524,7 +512,7 @@ def test_hidden_truth_changed_under_the_same_ledger_changes_no_response(framewor
 
 
 @pytest.mark.parametrize("seed", [1, 2, 3, 4, 6, *range(8, 14)])  # in 5 and 7 nothing is ever confirmed
-def test_flipping_the_truth_of_what_is_confirmed_changes_nothing_that_follows(seed):
+def test_changing_the_true_perpetrator_after_confirmation_has_no_effect(seed):
     plain = random_run(seed)
     framework, chosen = random_scenario(seed)
     model = build_model(framework, chosen, seed=seed)
@@ -543,7 +531,7 @@ def test_flipping_the_truth_of_what_is_confirmed_changes_nothing_that_follows(se
     assert plain.rows == model.log and plain.outcomes == model.outcomes()
 
 
-def test_an_end_that_the_ledger_never_learns_of_is_answered_like_one_that_did_not_come():
+def test_an_unobserved_end_of_a_violation_changes_no_response():
     def ends_unseen(run: CeasefireModel) -> None:
         state_of(run)["v_level"][0] = 0
         state_of(run)["v_mark"][0] += 1
@@ -554,8 +542,6 @@ def test_an_end_that_the_ledger_never_learns_of_is_answered_like_one_that_did_no
     ]
     assert answers[0] == answers[1] and {r.tier for r in answers[0]} == {1, 2, 3}
 
-
-# -- reliability nought ----------------------------------------------------------------------------
 
 NOBODY = {"reliability": 0.0, "reliability.ukraine": 0.0}
 COUNTED_BY_THE_PROTOCOL = (
@@ -568,20 +554,20 @@ COUNTED_BY_THE_PROTOCOL = (
     "false_responses",
     "response_strength",
 )
-"""Outcomes that are bookkeeping: they exist only where there are tiers."""
+"""Prefixes of the outcomes that count protocol steps, which need a framework with tiers."""
 
 
 def _physical(run: FinishedRun) -> list[Row]:
-    """Physical events, without the number and the clock of the case they fall into."""
+    """Return a run's physical events, without their case numbers and clocks."""
     return [row._replace(case=-1, clock=-1) for row in run.rows if row.event not in BOOKKEEPING]
 
 
-AT_NOUGHT = (
+ZERO_RELIABILITY = (
     BUSY | NOBODY | {"scenario.days": 120, "choice.precision_russia": 0.1, "choice.precision_ukraine": 0.1}
 )
 
 
-ARRANGEMENTS: list[tuple[str, dict[str, Any]]] = [
+VARIANTS: list[tuple[str, dict[str, Any]]] = [
     *((name, {}) for name in ("ad-hoc", "article-5", "multi-tier", "multi-tier-europe", "two-sided")),
     ("multi-tier", {"framework.case.scope": "line"}),
     ("multi-tier", {"framework.clock.starts": "verification"}),
@@ -592,9 +578,9 @@ ARRANGEMENTS: list[tuple[str, dict[str, Any]]] = [
 
 
 @pytest.mark.parametrize("seed", [1, 2])
-@pytest.mark.parametrize(("framework", "changes"), ARRANGEMENTS, ids=str)
-def test_at_reliability_nought_tiers_are_called_and_all_else_is_observe_only(framework, changes, seed):
-    scenario = resolve(framework, "baseline", AT_NOUGHT | changes)
+@pytest.mark.parametrize(("framework", "changes"), VARIANTS, ids=str)
+def test_zero_reliability_equals_monitoring_only_except_that_tiers_are_called(framework, changes, seed):
+    scenario = resolve(framework, "baseline", ZERO_RELIABILITY | changes)
     run, other = (run_to_end(compose(s, seed)) for s in (scenario, without_response(scenario)))
     assert _physical(run) == _physical(other) and run.outcomes["tiers_called"] > 0
     for name, value in other.outcomes.items():
@@ -610,17 +596,14 @@ def test_whether_a_party_is_bound_does_not_change_how_its_breach_is_verified():
     assert one.times(Event.VERIFIED) == two.times(Event.VERIFIED)
 
 
-def test_forward_tripwire_is_exempt_since_its_force_stands_on_the_line():
-    scenario = resolve("forward-tripwire", "baseline", AT_NOUGHT)
+def test_a_force_on_the_line_has_an_effect_even_at_zero_reliability():
+    scenario = resolve("forward-tripwire", "baseline", ZERO_RELIABILITY)
     runs = [run_to_end(compose(s, 1)) for s in (scenario, without_response(scenario))]
     assert _physical(runs[0]) != _physical(runs[1])
 
 
-# -- common random numbers -------------------------------------------------------------------------
-
-
 def first_difference(a: list[Row], b: list[Row]) -> tuple[Row, Row]:
-    """The first rows in which two logs differ."""
+    """Return the first pair of rows in which two logs differ."""
     return next((one, other) for one, other in zip(a, b, strict=False) if one != other)
 
 
@@ -630,9 +613,7 @@ DECISIONS = {Event.OPPORTUNITY, Event.REVIEW, Event.REPLY, Event.STRATEGIC_REVIE
 
 @pytest.mark.parametrize("seed", range(1, 9))
 @pytest.mark.parametrize(("key", "side"), [("rules.ukraine", UKRAINE), ("rules.russia", RUSSIA)])
-def test_changing_a_partys_rule_leaves_the_log_as_it_was_up_to_that_partys_first_other_choice(
-    key, side, seed
-):
+def test_logs_under_two_decision_rules_first_differ_at_a_decision_of_that_party(key, side, seed):
     plain, other = (
         simulate("multi-tier", BUSY | {key: rule}, seed=seed).rows for rule in ("quantal", "rational")
     )
@@ -642,7 +623,7 @@ def test_changing_a_partys_rule_leaves_the_log_as_it_was_up_to_that_partys_first
 
 
 @pytest.mark.parametrize("seed", range(1, 6))
-def test_reliability_leaves_the_log_as_it_was_up_to_the_first_promise_or_choice_that_differs(seed):
+def test_logs_at_two_reliabilities_first_differ_at_a_decision(seed):
     plain, other = (
         simulate("multi-tier", BUSY | {"reliability": r, "reliability.ukraine": r}, seed=seed).rows
         for r in (0.9, 0.3)
@@ -668,7 +649,7 @@ def test_a_tier_that_is_never_reached_changes_nothing(changed):
         assert plain.rows == other.rows
 
 
-def test_another_case_elsewhere_leaves_who_comes_and_when_as_it_was():
+def test_a_case_in_another_sector_does_not_change_who_responds_or_when():
     chance = {"reliability": 0.5, "response.preagreed_mean_hours": 10.0, "verification.delay_hours": 8.0}
     still = {f"cohesion.{what}": 0.0 for what in ("solidarity", "fatigue")} | {"response.record": 0.0}
     still |= {"monitoring.watch_delay_hours": 3.0, "base_rate.strength": 10_000.0, "response.doubt": 0.0}
@@ -676,18 +657,18 @@ def test_another_case_elsewhere_leaves_who_comes_and_when_as_it_was():
     story = (begins(50, 4, sector=2), ceases(200, sector=2))
     alone, beside = (play(*story, *more, **chance | still) for more in ((), (begins(0, 5, sector=1),)))
 
-    def told_of_it(run: FinishedRun) -> list[Row]:
+    def sector_rows(run: FinishedRun) -> list[Row]:
         here = [row for row in run.rows if row.sector == 2]
         return [row._replace(case=-1, evidence=-1, x=0.0, y=0.0, z=0.0) if row.event not in kept else
                 row._replace(case=-1, evidence=-1, y=0.0, z=0.0) for row in here]  # fmt: skip
 
     kept = {Event.RESPONSE_DECIDED, Event.REVIEW, Event.OBSERVED}
     assert len(beside.find(Event.CASE_OPENED)) == 2
-    assert told_of_it(alone) == told_of_it(beside)
+    assert sector_rows(alone) == sector_rows(beside)
     assert 5 < sum(row.x for row in alone.find(Event.RESPONSE_DECIDED, tier=2)) < 30
 
 
-def test_another_case_elsewhere_leaves_the_violators_reviews_as_they_were():
+def test_a_case_in_another_sector_does_not_change_the_violators_reviews():
     answers: set[int] = set()
     chance = {"rules.russia": "quantal", "choice.precision_russia": 0.0, "scenario.days": 10}
     for seed in range(1, 7):
@@ -695,12 +676,12 @@ def test_another_case_elsewhere_leaves_the_violators_reviews_as_they_were():
             play(begins(50, 2, sector=2), *more, framework="observe-only", seed=seed, **chance)
             for more in ((), (begins(0, 5, sector=1),))
         )
-        told_of_it = [
+        sector_rows = [
             [row._replace(case=-1) for row in run.rows if row.sector == 2 and row.event == Event.REVIEW]
             for run in (alone, beside)
         ]
-        assert told_of_it[0] == told_of_it[1] != []
-        answers |= {int(row.x) for row in told_of_it[0]}
+        assert sector_rows[0] == sector_rows[1] != []
+        answers |= {int(row.x) for row in sector_rows[0]}
     assert answers == {0, 1, 2}
 
 
@@ -709,7 +690,7 @@ type Arrivals = dict[EventKind, set[tuple[int, int, int, int]]]
 
 @cache
 def recorded(seed: int, **change: Any) -> tuple[FinishedRun, Arrivals, list[list[int]]]:
-    """A run with the arrivals of its homogeneous streams, and the sectors jammed by week."""
+    """Return a run, its scheduled events by kind, and the jammed sectors of each week."""
     alone = BUSY | {"tension.gain": 0.0, "endings.review_days": 400, "war.per_exchange": 0.0}
     alone |= {"endings.collapse_hours": 8760, "scenario.days": 120}
     alone |= {f"ladder.{level}.counts": 0.0 for level in LEVELS}
@@ -740,7 +721,7 @@ CHANGES: list[dict[str, Any]] = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize("change", CHANGES, ids=str)
-def test_what_comes_from_outside_comes_the_same_whatever_the_parties_do(change):
+def test_exogenous_events_do_not_depend_on_the_parties_decisions(change):
     came: set[EventKind] = set()
     for seed in (1, 2):
         (plain, one, jam), (other, two, jammed) = recorded(seed), recorded(seed, **change)
@@ -761,17 +742,14 @@ def test_what_comes_from_outside_comes_the_same_whatever_the_parties_do(change):
     assert came == {EventKind.OPPORTUNITY, EventKind.FALSE_ALARM, EventKind.RECOMMIT, EventKind.STANCE}
 
 
-def test_a_parameter_of_a_rate_thins_arrivals_and_moves_none():
+def test_opportunities_at_a_lower_rate_are_a_subset_of_those_at_a_higher_rate():
     still = BUSY | NO_BACKGROUND | {"rules.russia": "persist", "rules.ukraine": "persist"}
     runs = (simulate("none", still | {"opportunities.russia_per_day": rate}) for rate in (0.02, 0.1))
     few, many = ({(r.time, r.sector) for r in run.find(Event.OPPORTUNITY, actor=RUSSIA)} for run in runs)
     assert few < many
 
 
-# -- the same again --------------------------------------------------------------------------------
-
-
-def test_the_same_seed_tells_the_same_story_and_another_replication_another():
+def test_runs_are_reproducible_and_replications_differ():
     first, again, other = (simulate("two-sided", BUSY, seed=9, replication=k) for k in (0, 0, 1))
     assert first.text == again.text and first.outcomes == again.outcomes
     assert first.text != other.text

@@ -1,4 +1,4 @@
-"""The model as Mesa's users know models: arguments, steps, data collection, batches, copies, parties of one's own."""
+"""Test the Mesa interface: arguments, steps, data collection, batch runs, copies, custom agents and the examples."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import copy
 import json
 import pickle
 import re
+import runpy
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -29,11 +30,12 @@ from tests.support.command_line import python
 DAYS = 40
 EXAMPLES = sorted(path.name for path in (ROOT / "examples").glob("*.py"))
 PAGES = ("mesa_page.py",)
-"""Examples that a browser shows; `test_mesa_page.py` opens them."""
+"""Examples that need a browser; `test_mesa_page.py` opens them."""
+SCRIPTS = [name for name in EXAMPLES if name not in PAGES]
 
 
 class Cautious(Russia):
-    """A party of one's own."""
+    """A custom Russia that never orders a violation above level 2."""
 
     def at_opportunity(self, situation: Situation) -> int:
         return min(2, super().at_opportunity(situation))
@@ -41,13 +43,10 @@ class Cautious(Russia):
 
 @pytest.fixture(scope="module")
 def whole() -> CeasefireModel:
-    """A run that nothing interrupts."""
+    """Return a model that has run to its end without interruption."""
     model = CeasefireModel(russia=Cautious, days=DAYS, seed=5)
     model.run()
     return model
-
-
-# -- arguments ---------------------------------------------------------------------------------------
 
 
 def test_a_model_without_arguments_is_the_default_scenario() -> None:
@@ -78,7 +77,7 @@ def test_keys_of_the_scenario_are_arguments() -> None:
         ({"days": -3}, "^scenario.days: got -3"),
     ],
 )
-def test_an_argument_that_cannot_be_used_is_named(given: dict[str, Any], said: str) -> None:
+def test_the_error_names_the_invalid_argument(given: dict[str, Any], said: str) -> None:
     with pytest.raises(BadInput, match=said):
         CeasefireModel(**given)
 
@@ -89,14 +88,14 @@ def test_a_seed_of_none_is_random_and_mesa_s_rng_is_accepted() -> None:
     assert CeasefireModel(rng=4, days=1).live.seed == CeasefireModel(seed="4", days=1).live.seed == 4
 
 
-def test_a_compiled_scenario_and_parties_of_the_caller_make_a_model(whole: CeasefireModel) -> None:
+def test_a_model_can_be_built_from_a_compiled_scenario_and_custom_agents(whole: CeasefireModel) -> None:
     setup = Composition(replication_scenario(resolve(days=DAYS), 5, 0), {0: Cautious})
     model = CeasefireModel(setup.world, setup.parties, 5)
     model.run()
     assert model.log == whole.log
 
 
-def test_parties_of_the_caller_may_follow_another_rule_than_the_scenario_s() -> None:
+def test_custom_agents_can_override_the_decision_rule_of_the_scenario() -> None:
     def parties(model: CeasefireModel) -> Parties:
         made = Composition(resolve(days=DAYS)).parties(model)
         return made._replace(leaderships=(Russia(model, 0, "rational"), Ukraine(model, 1, "hawkish")))
@@ -108,9 +107,6 @@ def test_parties_of_the_caller_may_follow_another_rule_than_the_scenario_s() -> 
     for each in (model, same, usual):
         each.run()
     assert model.log == same.log != usual.log
-
-
-# -- going on ----------------------------------------------------------------------------------------
 
 
 def test_steps_of_any_length_and_run_for_agree_with_an_uninterrupted_run(whole: CeasefireModel) -> None:
@@ -127,7 +123,7 @@ def test_steps_of_any_length_and_run_for_agree_with_an_uninterrupted_run(whole: 
     assert stepped.steps * 24 == stepped.time
 
 
-def test_outcomes_before_the_end_say_that_the_run_goes_on(whole: CeasefireModel) -> None:
+def test_outcomes_of_an_unfinished_run_are_marked_ongoing(whole: CeasefireModel) -> None:
     model = CeasefireModel(russia=Cautious, days=DAYS, seed=5)
     model.run_for(60)
     found = model.outcomes()
@@ -139,7 +135,7 @@ def test_outcomes_before_the_end_say_that_the_run_goes_on(whole: CeasefireModel)
 @pytest.mark.parametrize(
     "copied", [copy.deepcopy, lambda model: pickle.loads(pickle.dumps(model))], ids=["deepcopy", "pickle"]
 )
-def test_a_copy_in_mid_run_goes_on_like_the_original(
+def test_a_copy_made_in_mid_run_continues_like_the_original(
     copied: Callable[[CeasefireModel], CeasefireModel], whole: CeasefireModel
 ) -> None:
     model = CeasefireModel(russia=Cautious, days=DAYS, seed=5)
@@ -155,7 +151,7 @@ def test_a_copy_in_mid_run_goes_on_like_the_original(
 
 
 @pytest.mark.slow
-def test_a_run_goes_on_in_another_process(tmp_path: Path) -> None:
+def test_a_pickled_run_continues_in_another_process(tmp_path: Path) -> None:
     model = CeasefireModel(days=DAYS, seed=5)
     model.run_for(300)
     (tmp_path / "model").write_bytes(pickle.dumps(model))
@@ -165,16 +161,13 @@ def test_a_run_goes_on_in_another_process(tmp_path: Path) -> None:
     )
 
 
-# -- agents and data ---------------------------------------------------------------------------------
-
-
 def test_agents_are_found_by_their_type(whole: CeasefireModel) -> None:
     assert list(whole.agents_by_type[Cautious]) == [whole.parties.leaderships[0].party]
     assert len(whole.agents_by_type[State]) == len(whole.world.weight) - 2
 
 
 class Collecting(CeasefireModel):
-    """A subclass as Mesa's tutorial writes it."""
+    """A subclass with its own data collector, in the style of Mesa's tutorial."""
 
     def __init__(self, reliability: float = 0.5, seed: int | None = None) -> None:
         super().__init__(reliability=reliability, seed=seed, days=DAYS, hours_per_step=24)
@@ -185,7 +178,7 @@ class Collecting(CeasefireModel):
 
 
 class Daily(CeasefireModel):
-    """It counts how often its step runs."""
+    """A model that counts the calls of its `step` method."""
 
     seen = 0
 
@@ -193,7 +186,7 @@ class Daily(CeasefireModel):
         self.seen += 1
 
 
-def test_a_subclass_steps_at_every_step_of_run_for_too() -> None:
+def test_run_for_calls_the_step_method_of_a_subclass() -> None:
     model = Daily(days=DAYS, hours_per_step=6)
     model.run_for(24)
     model.step()
@@ -274,16 +267,23 @@ def test_batch_run_gives_every_row() -> None:
     assert own == len(CeasefireModel().agents) * DAYS // 10
 
 
-# -- the examples ------------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("name", EXAMPLES)
-def test_an_example_names_modules_as_an_installed_package_has_them(name: str) -> None:
+def test_examples_import_only_through_the_ceasefire_package(name: str) -> None:
     text = (ROOT / "examples" / name).read_text("utf-8")
     assert not re.search(rf"^\s*(from|import) ({'|'.join(FOLDERS)})\b", text, re.MULTILINE)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [name for name in EXAMPLES if name not in PAGES])
-def test_an_example_runs(name: str) -> None:
+@pytest.mark.parametrize("name", SCRIPTS)
+def test_an_example_runs(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Run the example in this process, which has already loaded the libraries and the compiled model."""
+    monkeypatch.setattr(
+        "multiprocessing.set_start_method", lambda *_, **__: None
+    )  # Mesa's batch runner sets it
+    runpy.run_path(str(ROOT / "examples" / name), run_name="__main__")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", SCRIPTS)
+def test_an_example_runs_in_a_fresh_process(name: str) -> None:
     python(ROOT / "examples" / name)

@@ -1,4 +1,4 @@
-"""The Mesa model around the event loop: stepping, looking in the midst, and parties written by a user."""
+"""Test stepping the Mesa model, inspecting it in mid-run, and loading custom agents from files."""
 
 from __future__ import annotations
 
@@ -28,9 +28,6 @@ def whole():
     return run_to_end(model()).rows
 
 
-# -- going on ----------------------------------------------------------------------------------------
-
-
 def test_a_run_is_the_same_in_pieces_of_any_length(whole):
     pieces = model()
     for hour in (0.5, 7.25, 24.0, 24.0 + 1 / 3, 500.0, 24.0 * DAYS):
@@ -48,7 +45,7 @@ def test_a_step_is_an_hour_with_and_without_the_heartbeat(whole):
         assert run.log == [row for row in whole if row.time <= 100 * HOUR]
 
 
-def test_an_event_of_mesa_s_own_sees_the_world_of_its_hour(whole):
+def test_a_scheduled_mesa_event_sees_the_state_at_its_time(whole):
     run, seen = model(), list[int]()
 
     def look() -> None:
@@ -61,7 +58,7 @@ def test_an_event_of_mesa_s_own_sees_the_world_of_its_hour(whole):
     assert run.log == whole
 
 
-def test_what_is_to_come_is_listed_in_order_and_happens_next():
+def test_the_agenda_reports_the_next_events():
     run = model()
     run.run_until(100.0)
     due = run.agenda.next_time()
@@ -71,8 +68,6 @@ def test_what_is_to_come_is_listed_in_order_and_happens_next():
     run.run_until(due / HOUR)
     assert run.now == due
 
-
-# -- parties written by a user -----------------------------------------------------------------------
 
 PARTY = """
 from agents.russia import Russia
@@ -104,7 +99,7 @@ class Imagines(Russia):
 
 @pytest.fixture
 def own(tmp_path):
-    """A model whose Russia is a class of that file, with these answers."""
+    """Return a factory of models whose Russia is a class from `PARTY` that makes the given decisions."""
 
     def made(name="Own", order="1", review="0", **settings):
         (tmp_path / "party.py").write_text(PARTY.format(order=order, review=review))
@@ -121,7 +116,7 @@ def test_a_party_in_plain_python_runs_and_decides(own):
 
 
 @pytest.mark.parametrize("name", ["Stranger", "Nobody", "not_a_class"])
-def test_a_class_that_does_not_keep_the_contract_is_bad_input(own, name):
+def test_a_class_that_lacks_the_agent_protocol_is_rejected(own, name):
     with pytest.raises(BadInput) as caught:
         own(name)
     assert caught.value.field == "rules.russia"
@@ -147,12 +142,12 @@ def test_a_file_that_is_not_there_or_cannot_be_imported_is_bad_input(tmp_path, t
         ({"review": "None"}, BadInput, "at_review"),
     ],
 )
-def test_a_party_s_fault_ends_the_run_with_one_line(own, answers, error, said):
+def test_an_error_in_a_custom_agent_ends_the_run_with_a_one_line_message(own, answers, error, said):
     run = own(**answers)
     with pytest.raises(error, match=said) as caught:
         run.run()
     assert "\n" not in str(caught.value)
-    with pytest.raises(CeasefireError):  # it is not taken up again as if nothing had been
+    with pytest.raises(CeasefireError):  # a failed run cannot be continued
         run.run_until(24.0 * DAYS + 1.0)
 
 
@@ -161,7 +156,7 @@ def test_an_interruption_reaches_the_caller_through_the_loop(own):
         own(order="interrupt()").run()
 
 
-def test_a_party_may_run_a_cease_fire_of_its_own(own, whole):
+def test_a_custom_agent_can_run_a_nested_simulation(own, whole):
     run = run_to_end(own("Imagines"))
     assert run.rows == whole and run.find(Event.OPPORTUNITY)
 

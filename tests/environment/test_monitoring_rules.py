@@ -1,8 +1,8 @@
-"""R02-R11, R17, R18, R22-R24, R28, R29: opportunities, background, detection, attribution, endings, slow state.
+"""Test the rules for opportunities, background fire, detection, attribution, endings and slowly changing state.
 
-Each is a degenerate run of the engine, read from its log. Short forms see errors of about 5%; those marked
-`verification` see 2% (four standard errors, or p < 1e-4, at fixed seeds). Counts of background fire and the
-hazards of collapse and direct war are in `theory_rates.py`.
+Statistical tests isolate one mechanism and read the event log. They detect errors of about 5%, or 2% at the sizes
+marked `verification` (four standard errors, or p < 1e-4, at fixed seeds). `theory_rates.py` checks the counts of
+background fire and the hazards of collapse and direct war.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ from tests.theory.theory_worlds import sizes
 
 TINY = 1e-4
 GRID = (np.arange(12_000) + 0.5) / 12_000
-"""Evenly spread uniforms: a share of them is a probability."""
+"""An even grid on (0, 1). The fraction of its points that give a result is that result's probability."""
 HOUR = 3_600_000
 DAY = 24 * HOUR
 
@@ -71,7 +71,7 @@ STILL: dict[str, Any] = {
     "monitoring.level_error": 0,
     "framework.case.quiet_hours": 1,
 }
-"""Nothing happens but what a test lets happen."""
+"""Settings that switch off every source of events, so that a test can switch on just one."""
 
 
 def runs(
@@ -85,16 +85,13 @@ def runs(
 
 
 def rows_of(event: Event, changes: dict[str, Any], size: int, days: float) -> list[Row]:
-    """The rows of one event in several runs."""
+    """Return the log rows of one event type from several runs."""
     return [row for run in runs(changes, size, days) for row in run.log if row.event == event]
-
-
-# -- background fire -------------------------------------------------------------------------------
 
 
 FIRE: dict[str, Any] = {
     "background.records_per_event": 1,
-    "line.length_km": 420,  # of the line on which they were counted
+    "line.length_km": 420,  # the length for which the rates were measured
     "background.flare_up_events": 400,
     "framework.breach.materiality": 1.0,
 }
@@ -108,9 +105,6 @@ def test_recorded_fire_has_the_mean_and_variance_of_a_poisson_count_and_two_days
     assert n >= 3 * 999 and found.mean() == pytest.approx(mean, abs=4 * math.sqrt(mean / n))
     assert TINY < stats.chi2.cdf(series @ series / found.mean(), n - 1) < 1 - TINY
     assert abs(series[:-1] @ series[1:]) / (series @ series) < 4 / math.sqrt(n)
-
-
-# -- opportunities ---------------------------------------------------------------------------------
 
 
 @sizes((2, 3650), (4, 18000))
@@ -132,7 +126,7 @@ def test_opportunities_come_at_exponential_gaps_with_log_normal_values(size):
                 values.append(math.log(row.x / sector.salience / math.sqrt(sector.force_ratio)))
     expected = sum(rates) * count * days
     assert len(scaled) == pytest.approx(expected, abs=4 * math.sqrt(expected))
-    # Gaps are cut at the horizon: none is longer than it, which over these days is without effect.
+    # The horizon censors the gaps, which is negligible in runs this long.
     assert stats.kstest(scaled, "expon").pvalue > TINY
     sigma = float(schema()["opportunities.value_sigma"].value)  # type: ignore[arg-type]
     assert stats.kstest((np.array(values) + sigma * sigma / 2) / sigma, "norm").pvalue > TINY
@@ -148,12 +142,9 @@ def test_r02_readiness_thins_opportunities_and_leaves_their_stream():
     assert stats.binomtest(len(few), len(many), share).pvalue > TINY
 
 
-# -- detection -------------------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("night", [0.0, 0.4, 1.0])
 def test_detection_wait_integrates_day_and_night(night):
-    """Against a sum over small steps."""
+    """Compare the waiting time with a numerical integration of the hazard."""
     rng = np.random.default_rng(6)
     steps = 24 * 600
     for _ in range(40):
@@ -170,7 +161,7 @@ def test_detection_wait_integrates_day_and_night(night):
             assert found == pytest.approx(reached, abs=0.02)
 
 
-def test_detection_at_its_limits():
+def test_r07_detection_hazard_and_wait_at_extreme_values():
     assert detection_hazard(0.0, 1.0) == 0.0
     assert detection_hazard(0.5, 0.0) == 0.0
     assert detection_hazard(1.0, 0.5) == math.inf
@@ -180,7 +171,7 @@ def test_detection_at_its_limits():
 
 
 def integrated(hazard: float, night: float, start: int, end: int) -> float:
-    """Hazard of detection between two instants, by hours of day and night."""
+    """Return the cumulative detection hazard between two times, allowing for day and night."""
 
     def daylight(ms: int) -> float:
         days, rest = divmod(ms / HOUR, 24.0)
@@ -220,7 +211,7 @@ def test_engine_detects_by_the_integrated_hazard_of_day_and_night(folder, size):
     assert np.mean(needs) == pytest.approx(1.0, abs=4 / math.sqrt(len(needs)))
 
 
-def test_jamming_lowers_detection_by_what_it_takes_of_the_monitors():
+def test_jamming_reduces_only_the_monitors_share_of_detection():
     sector = tables.sectors()[3]
     world = resolve(
         "observe-only", settings={"monitoring.jamming_effect": 0.5, "monitoring.national_means": 0.2}
@@ -231,7 +222,7 @@ def test_jamming_lowers_detection_by_what_it_takes_of_the_monitors():
     )
 
 
-def test_an_expanded_attack_is_seen_at_once(tmp_path):
+def test_a_major_attack_is_detected_immediately(tmp_path):
     changes = {
         "rules.russia": f"{own_parties(tmp_path, 5, 1)}:Striker",
         "opportunities.russia_per_day": 0.1,
@@ -249,7 +240,7 @@ def test_an_expanded_attack_is_seen_at_once(tmp_path):
 @pytest.mark.parametrize("key", ["monitoring.jamming_probability", "verification.success"])
 @pytest.mark.parametrize("value", [0, 1])
 @pytest.mark.filterwarnings("error::RuntimeWarning")
-def test_beliefs_about_being_seen_are_numbers_at_the_ends_of_their_range(key, value):
+def test_expected_detection_is_not_nan_at_parameter_bounds(key, value):
     world = resolve("multi-tier", settings={key: value}).world
     assert np.isfinite(world.credence).all() and np.isfinite(world.known).all()
     assert not np.isnan(world.confirm_rate).any()
@@ -264,12 +255,9 @@ def test_levels_are_misjudged_by_one_step_as_often_as_stated():
     assert {assessed_level(1, 0.5, u, 5) for u in GRID} == {1, 2}
 
 
-# -- signals and posteriors ------------------------------------------------------------------------
-
-
 @pytest.mark.parametrize("truth", [0, 1, 2, 3])
 @pytest.mark.parametrize("accuracy", [0.25, 0.6, 0.93])
-def test_signals_confuse_as_stated(truth, accuracy):
+def test_r08_signals_follow_the_confusion_matrix(truth, accuracy):
     shares = np.bincount([signal_category(truth, accuracy, u) for u in GRID]) / len(GRID)
     expected = [accuracy if c == truth else (1 - accuracy) / 3 for c in range(4)]
     assert expected == pytest.approx([likelihood(truth, c, accuracy) for c in range(4)])
@@ -283,7 +271,7 @@ def test_a_perfect_signal_is_never_wrong():
         assert {signal_category(truth, 1.0, u) for u in np.linspace(0, 1 - 2**-53, 500)} == {truth}
 
 
-def test_positive_predictive_value_of_theory():
+def test_r09_bayes_rule_gives_the_theoretical_positive_predictive_value():
     """T14: base rate .3, detection .8, false alarm .05."""
     evidence = 0.3 * 0.8 + 0.7 * 0.05
     assert bayes(0.3, 0.8, evidence) == pytest.approx(0.8727, abs=1e-4)
@@ -294,7 +282,7 @@ def test_the_base_rate_is_a_running_mean():
     assert base_rate(0.4, 20.0, 7.0, 10.0) == pytest.approx((8.0 + 7.0) / 30.0)
 
 
-def test_verification_takes_from_04_to_16_of_its_mean():
+def test_verification_takes_40_to_160_percent_of_its_mean_delay():
     delays = [verification_delay(15.0, 0.6, u, False, 12.0) for u in np.linspace(0, 1, 1001)]
     assert (min(delays), max(delays), np.mean(delays)) == pytest.approx((6.0, 24.0, 15.0))
     assert verification_delay(15.0, 0.6, 0.5, True, 12.0) == 27.0
@@ -304,8 +292,8 @@ PRIOR = {"nothing": 0.2, "russia_ordered": 0.35, "russia_unauthorised": 0.3, "uk
 QUALITY, SUCCESS, ATTRIBUTABILITY, STRENGTH = 0.8, 0.7, {1: 0.35, 2: 0.6}, 25.0
 
 
-def test_an_accusation_is_true_of_the_accused_or_unfounded():
-    """Russia usually violates, by the base rates; what it accuses Ukraine of is still never found against Russia."""
+def test_an_accusation_never_leads_to_a_finding_against_the_accuser():
+    """A Russian accusation never ends in a finding against Russia, although the base rates point to Russia."""
     changes = {"false_alarm.per_year": 50, "false_alarm.accusation": 1, "base_rate.strength": 10_000}
     changes["framework.breach.materiality"] = 0.01
     usual = (0.65 / 0.8, 0.2 / 0.35)  # share of violations by Russia and by Ukraine among those and nothing
@@ -324,7 +312,7 @@ def test_an_accusation_is_true_of_the_accused_or_unfounded():
 
 
 def posterior_after(prior: list[float], signal: int | None, accuracy: float) -> list[float]:
-    """Bayes by hand; no conclusive signal leaves the prior."""
+    """Return the posterior from Bayes' rule, or the prior if there is no signal."""
     if signal is None:
         return prior
     joint = [p * (accuracy if c == signal else (1 - accuracy) / 3) for c, p in enumerate(prior)]
@@ -332,11 +320,10 @@ def posterior_after(prior: list[float], signal: int | None, accuracy: float) -> 
 
 
 def findings(folder: Path, truth: int, size: int) -> tuple[np.ndarray, int]:
-    """Signals that explain every finding of a run, and how many attempts gave none.
+    """Infer the signal behind each finding; return the counts by level and signal, and the number without a signal.
 
-    One attempt an incident. The posterior printed must be the one that Bayes' rule gives for one of
-    the four signals, or for none, from the running base rate that the findings before it make; no finding
-    without a signal accuses anybody.
+    Each incident gets one attempt. Its logged posterior must follow by Bayes' rule from the running base rate and
+    exactly one of the four signals, or from no signal. A finding without a signal must not name a perpetrator.
     """
     changes: dict[str, Any] = {
         "opportunities.russia_per_day": 0.2 if truth == 1 else 0,
@@ -397,7 +384,7 @@ def folder(tmp_path_factory):
 
 @sizes(9, 60)
 @pytest.mark.parametrize("truth", [0, 1, 3])
-def test_engine_posterior_is_bayes_and_its_signals_confuse_as_stated(folder, truth, size):
+def test_simulated_findings_follow_bayes_rule_and_the_confusion_matrix(folder, truth, size):
     counts, silent = findings(folder, truth, size)
     assert counts.sum() > 60 * size
     assert stats.binomtest(silent, int(silent + counts.sum()), 1 - SUCCESS).pvalue > TINY
@@ -411,7 +398,6 @@ def test_engine_posterior_is_bayes_and_its_signals_confuse_as_stated(folder, tru
 
 @pytest.mark.slow
 def test_no_two_attempts_at_an_incident_share_their_draws():
-    """Each attempt is a cause of its own: another delay and another signal."""
     changes: dict[str, Any] = {
         "rules.russia": "hawkish",
         "opportunities.russia_per_day": 0.2,
@@ -436,7 +422,7 @@ def test_no_two_attempts_at_an_incident_share_their_draws():
     assert all(len(set(w)) == len(w) for w in waits.values())
 
 
-def test_base_rates_are_shares_of_one():
+def test_base_rates_are_normalised():
     changes = {
         "base_rate.russia_ordered": 1.0,
         "base_rate.russia_unauthorised": 1.0,
@@ -447,12 +433,9 @@ def test_base_rates_are_shares_of_one():
     assert rows and all(0 <= row.x <= 1 for row in rows)
 
 
-# -- endings ---------------------------------------------------------------------------------------
-
-
 @sizes(150, 1500)
 def test_abrogation_is_geometric_in_reviews(size):
-    """Both sides review every day: the day of abrogation is geometric, and Russia, who decides first, has its share."""
+    """With daily reviews, the day of renunciation is geometric. Russia decides first, which determines its share."""
     precision, war_value, peace_russia, peace_ukraine = 0.5, 4.0, 9.0, 6.5
     changes = {
         "rules.russia": "quantal",
@@ -484,7 +467,7 @@ def test_abrogation_is_geometric_in_reviews(size):
 
 
 @pytest.mark.slow
-def test_a_halt_comes_when_the_integrated_hazard_reaches_its_exponential(folder):
+def test_halting_times_are_exponential(folder):
     halting, resistance = 0.2, 1.5
     changes = {
         "rules.russia": f"{own_parties(folder, 2, 30)}:Striker",
@@ -499,7 +482,7 @@ def test_a_halt_comes_when_the_integrated_hazard_reaches_its_exponential(folder)
     assert np.mean(found) == pytest.approx(1.0, abs=4 / math.sqrt(len(found)))
 
 
-def test_rates_and_chances_at_their_limits():
+def test_r17_r18_halting_wait_and_war_probability_match_hand_calculations():
     assert halting_wait(1.0, 0.2, 0.0) == math.inf
     assert halting_wait(1.0, 1.5, 2.0) == 0.0
     assert halting_wait(1.0, 0.2, 0.4) == pytest.approx(2.0)
@@ -507,12 +490,9 @@ def test_rates_and_chances_at_their_limits():
     assert war_probability(0.5, 10.0, 1.0, 1.0) == 1.0
 
 
-# -- ground ----------------------------------------------------------------------------------------
-
-
 @sizes(500, 5000)
-def test_pattern_p6_seventy_two_unanswered_hours_take_log_normal_ground(size):
-    """24 km2 in the median and 78 at the 95th percentile."""
+def test_pattern_p6_ground_taken_in_72_unopposed_hours_is_log_normal(size):
+    """The median is 24 km2 and the 95th percentile is 78 km2."""
     median, sigma = (schema()[key].value for key in ("ladder.expanded_attack.ground", "ground.sigma"))
     assert 72 * ground_tempo(median, sigma, 0.0) == pytest.approx(24.0, rel=0.02)
     assert 72 * ground_tempo(median, sigma, stats.norm.ppf(0.95)) == pytest.approx(78.0, rel=0.02)
@@ -521,11 +501,7 @@ def test_pattern_p6_seventy_two_unanswered_hours_take_log_normal_ground(size):
     assert stats.kstest(found, "norm").pvalue > TINY and abs(found.mean()) < 4 / math.sqrt(size)
 
 
-# -- slow state ------------------------------------------------------------------------------------
-
-
-def test_restraint_and_attention_fade_by_half_lives():
-    """R24."""
+def test_r24_restraint_and_attention_decay_with_their_half_lives():
     assert restraint(0.8, 10.0, 0.0) == 0.8
     assert restraint(0.8, 10.0, 10.0) == pytest.approx(0.4)
     assert attention(2.0, 10.0, 0.0) == 3.0
@@ -535,8 +511,7 @@ def test_restraint_and_attention_fade_by_half_lives():
     assert not relapsed(5.0, 0.0, 0.8), "without a former level there is no relapse"
 
 
-def test_readiness_recovers_by_its_half_life_and_wears():
-    """R22."""
+def test_r22_readiness_recovers_with_its_half_life_and_falls_in_combat():
     quiet = 0.2
     for _ in range(30):
         quiet = readiness_after_day(quiet, 30.0, 0.05, 0.0)
@@ -545,8 +520,7 @@ def test_readiness_recovers_by_its_half_life_and_wears():
     assert readiness_after_day(0.1, 30.0, 10.0, 2.0) == 0.0
 
 
-def test_tension_reverts_to_one_and_is_bounded():
-    """R23."""
+def test_r23_tension_reverts_to_one_and_is_bounded():
     tension = 3.0
     for _ in range(10):
         tension = tension_after_day(tension, 10.0, 1.5, 0.0, 3.0)
@@ -555,8 +529,7 @@ def test_tension_reverts_to_one_and_is_bounded():
     assert tension_after_day(3.0, 10.0, 1.5, 1.0, 3.0) == 3.0
 
 
-def test_background_flares_up_and_violence_is_bounded():
-    """R04, R05, R06."""
+def test_r04_r05_r06_background_fire_flare_ups_and_violence_match_hand_calculations():
     assert background_mean(14.0, 0.2, 1.5, 0.5) == pytest.approx(2.1)
     assert [flares_up(n, 9) for n in (8, 9, 10)] == [False, True, True]
     assert violence_rate(0.1, 0.2, 0.3, 0.05) == pytest.approx(0.055)

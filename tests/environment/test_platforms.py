@@ -1,4 +1,4 @@
-"""Each branch of `environment.platforms`, and whole commands, on imitations of macOS, Windows and clusters."""
+"""Test `environment.platforms` and whole commands under simulated macOS, Windows and cluster conditions."""
 
 from __future__ import annotations
 
@@ -44,9 +44,6 @@ def windows(monkeypatch):
 
 def failing(code):
     return Mock(side_effect=OSError(code, os.strerror(code)))
-
-
-# -- Shell commands --------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(
@@ -100,9 +97,6 @@ def test_text_with_a_line_break_gets_no_hint_about_paths():
     assert "single quotes" not in str(BadInput("title", "First line.\nSecond line.", "one line"))
 
 
-# -- Files -----------------------------------------------------------------------------------------
-
-
 def test_windows_does_not_open_a_folder_to_flush_it(windows, tmp_path, monkeypatch):
     monkeypatch.setattr(os, "open", opened := Mock())
     platforms.flush_folder(tmp_path)
@@ -130,8 +124,6 @@ def test_a_protected_windows_folder_is_refused_before_the_work(windows, tmp_path
     with pytest.raises(BadInput, match="a writable folder"):
         check_out(str(tmp_path / "out"))
 
-
-# -- Standard output -------------------------------------------------------------------------------
 
 PRINTS = """
 import sys
@@ -182,9 +174,6 @@ def test_a_full_disk_under_standard_output_gives_one_message():
         words = [sys.executable, "-c", PRINTS, "linux"]
         done = subprocess.run(words, cwd=ROOT, stdout=full, stderr=subprocess.PIPE, check=False)
     assert (done.returncode, done.stderr) == (1, b"ceasefire: No space left on device\n")
-
-
-# -- Processes -------------------------------------------------------------------------------------
 
 
 @linux
@@ -271,11 +260,8 @@ def test_only_linux_needs_a_display_variable(system, shown, monkeypatch):
     assert platforms.has_display() is shown
 
 
-# -- Suspended jobs --------------------------------------------------------------------------------
-
-
 def receive_after(gaps, monkeypatch):
-    """Wait for a worker, with a limit of 8 s, that answers after checks that lie these seconds apart."""
+    """Return a mock worker's reply under an 8 s timeout; `gaps` are the seconds between polls before it replies."""
     worker, clock, left = object.__new__(workers.Worker), [0.0], list(gaps)
     worker._pipe, child = Pipe()
     worker._process = Mock(exitcode=0)
@@ -312,8 +298,6 @@ def test_the_scheduler_is_asked_again_only_after_a_pause(seconds, asked, monkeyp
     assert pool._client.sync.call_count == asked
 
 
-# -- Whole commands --------------------------------------------------------------------------------
-
 AS_ON = """
 import ctypes, multiprocessing.forkserver, signal, sys, types
 import ceasefire
@@ -336,7 +320,7 @@ STUDY = 'days = 20\nruns = 4\nviolators = ["strongly"]\nparameters.reliability =
 @pytest.mark.slow
 @linux
 def test_a_sweep_under_spawn_into_a_closed_pipe_stores_the_same_runs(tmp_path, env, unrendered):
-    """Imitates Windows, with the refused memory limit of macOS in every process; one sweep, as each takes seconds."""
+    """Simulate Windows and macOS's refusal of memory limits in one sweep, because each sweep takes seconds."""
     (tmp_path / "study.toml").write_text(STUDY, encoding="utf-8")
     (tmp_path / "sitecustomize.py").write_text(REFUSES_LIMITS, encoding="utf-8")
     sweep = ("sweep", "study.toml", "--workers", "1", "--out")

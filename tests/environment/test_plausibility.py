@@ -39,7 +39,7 @@ def contradictions(check, all_logs):
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_no_log_contradicts_what_an_expert_would_insist_on(case):
+def test_event_logs_pass_every_plausibility_check(case):
     assert sum(len(attacks(log)) for log in logs(case)) >= 20
     assert {
         check.__name__: found[:2] for check in CHECKS if (found := contradictions(check, logs(case)))

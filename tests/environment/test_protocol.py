@@ -1,4 +1,4 @@
-"""The protocol of the tiers, case by case (P01 to P119; `-k p53` runs one): who acts when. Clocks are exact."""
+"""Test who acts when under the tiered protocol, in scripted runs with exact times (P01 to P119; `-k p53` runs one)."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ INDEPENDENT = {
     "response__doubt": 0.0,
     "response__record": 0.0,
 }
-"""Every state decides for itself with its reliability, whatever the case."""
+"""Settings under which a state's probability of responding equals its reliability in every case."""
 NOBODY = {"reliability": 0.0, "reliability__ukraine": 0.0}
 ALONE = {"reliability": 0.0}
 UNHALTED = NOBODY | {"halting__protected_hours": 0.0, "halting__by_ukraine": 0.0}
@@ -57,12 +57,12 @@ DISPUTED = {
 
 
 def tiers_opened(run: FinishedRun, case: int = 1) -> dict[int, int]:
-    """Clock at which each tier of a case opened, in ms."""
+    """Return the case clock, in milliseconds, at which each tier opened."""
     return {row.tier: row.clock for row in run.find(OPENED, case=case)}
 
 
 def at(**tier_hours: float) -> dict[int, int]:
-    """What `tiers_opened` should be: tier_1=0, tier_2=24 ..."""
+    """Convert hours such as ``tier_1=0, tier_2=24`` to the format that `tiers_opened` returns."""
     return {int(k[-1]): round(h * HOUR) for k, h in tier_hours.items()}
 
 
@@ -70,21 +70,18 @@ PLAN = at(tier_1=0, tier_2=24, tier_3=72)
 
 
 def honoured(run: FinishedRun, tier: int, case: int = 1) -> list[bool]:
-    """What those called at a tier decided, in their order."""
+    """Return whether each state that was asked at a tier agreed to respond, in decision order."""
     return [bool(row.x) for row in run.find(DECIDED, tier=tier, case=case)]
 
 
 def read_off(what: int, hour: float, *acts: Act, **settings: Any) -> float:
-    """The denial or the record at an hour of a play."""
+    """Return the denial rate or the record of breaches at a given hour of a scripted run."""
     found: list[float] = []
     play(*acts, sees(hour, lambda run: found.append(intervene(run, what))), **settings)
     return found[0]
 
 
-# -- the clock -------------------------------------------------------------------------------------
-
-
-def test_p01_a_breach_confirmed_at_once_is_answered_by_a_warning_at_hour_0():
+def test_p01_an_immediately_confirmed_breach_gets_a_warning_at_hour_0():
     run = play(begins(31))
     assert run.times(Event.CASE_OPENED) == hours(31)
     assert run.clocks(OPENED, tier=1) == run.clocks(Event.WARNING_DELIVERED) == hours(0)
@@ -111,7 +108,7 @@ def test_p05_a_violation_seen_to_cease_at_exactly_hour_24_does_not_call_tier_2()
     assert tiers_opened(play(begins(0), ceases(24))) == at(tier_1=0)
 
 
-def test_p06_tier_3_opens_at_exactly_72_h_of_an_expanded_attack_that_goes_on():
+def test_p06_tier_3_opens_at_exactly_72_h_of_a_continuing_major_attack():
     assert tiers_opened(play(begins(0))) == PLAN
 
 
@@ -121,7 +118,7 @@ def test_p07_tier_3_opens_at_72_h_of_the_initial_breach_not_of_the_escalation():
     assert tiers_opened(run)[3] == 72 * HOUR
 
 
-def test_p08_an_expanded_attack_that_begins_at_hour_80_calls_tier_3_at_hour_80():
+def test_p08_a_major_attack_that_begins_at_hour_80_calls_tier_3_at_hour_80():
     assert tiers_opened(play(begins(0, level=4), escalates(80)))[3] == 80 * HOUR
 
 
@@ -130,17 +127,17 @@ def test_p09_a_local_incursion_that_goes_on_for_ten_days_never_calls_tier_3():
     assert set(tiers_opened(run)) == {1, 2}
 
 
-def test_p10_an_expanded_attack_that_ceases_at_hour_71_never_calls_tier_3():
+def test_p10_a_major_attack_that_ceases_at_hour_71_never_calls_tier_3():
     assert set(tiers_opened(play(begins(0), ceases(71)))) == {1, 2}
 
 
-def test_p11_the_clock_is_the_breachs_even_when_the_day_and_the_hour_are_odd():
+def test_p11_the_clock_starts_at_the_breach_even_at_a_fractional_hour():
     run = play(begins(100.123456))
     assert run.times(OPENED) == [round(100.123456 * HOUR) + h for h in hours(0, 24, 72)]
     assert tiers_opened(run) == PLAN
 
 
-def test_p12_the_drawn_attack_of_the_scenario_certain_calls_the_tiers_at_0_24_and_72_h_whatever_the_seed():
+def test_p12_the_certain_scenario_calls_the_tiers_at_0_24_and_72_h_for_any_seed():
     for seed in range(1, 6):
         run = simulate("multi-tier", scenario="certain", seed=seed)
         assert tiers_opened(run) == PLAN
@@ -150,9 +147,6 @@ def test_p12_the_drawn_attack_of_the_scenario_certain_calls_the_tiers_at_0_24_an
 def test_p13_tiers_agreed_to_open_at_12_30_and_60_h_open_at_exactly_those_hours():
     agreed = {f"framework.tier_{k}.opens_hours": hour for k, hour in enumerate((12, 30, 60), 1)}
     assert tiers_opened(play(begins(5), **agreed)) == at(tier_1=12, tier_2=30, tier_3=60)
-
-
-# -- ceasing, quiet, resuming ----------------------------------------------------------------------
 
 
 def test_p14_the_case_closes_exactly_48_quiet_hours_after_hostilities_were_seen_to_cease():
@@ -207,7 +201,7 @@ def test_p22_a_tier_delivered_before_a_lull_is_not_called_again_in_the_same_case
     assert len(run.find(OPENED)) == 2 + len(run.find(OPENED, tier=3))
 
 
-def test_p23_what_a_case_had_called_but_not_received_is_cancelled_when_it_closes():
+def test_p23_closing_a_case_cancels_its_pending_responses():
     run = play(begins(0), ceases(30), framework__case__quiet_hours=12, response__preagreed_minimum_hours=40)
     assert run.clocks(OPENED, tier=2) == hours(24)
     assert run.clocks(CANCELLED, tier=2) == run.clocks(Event.CASE_CLOSED) == hours(42)
@@ -224,9 +218,6 @@ def test_p24_fire_below_materiality_does_not_put_off_the_closing_of_a_case():
 def test_p25_fire_below_materiality_that_goes_on_does_not_keep_a_case_open_for_ever():
     run = play(begins(0), ceases(23), begins(40, level=1))
     assert len(run.find(Event.CASE_CLOSED)) == 1
-
-
-# -- what is a breach ------------------------------------------------------------------------------
 
 
 def test_p26_fire_below_materiality_is_recorded_and_opens_no_case():
@@ -265,7 +256,7 @@ def test_p31_incidents_below_materiality_count_towards_repetition():
     assert play(*acts, framework__breach__counts="repeated").times(Event.CASE_OPENED) == hours(60)
 
 
-def test_p32_background_fire_that_is_material_together_opens_a_case_and_sends_no_force():
+def test_p32_cumulatively_material_background_fire_opens_a_case_but_brings_no_force():
     run = play(
         background__russia_per_day=60,
         background__severity_per_event=0.03,
@@ -286,9 +277,6 @@ def test_p33_harassing_fire_that_becomes_an_attack_at_hour_50_is_a_breach_from_h
     assert run.times(OPENED) == hours(50, 74, 122)
 
 
-# -- where: sectors and the line -------------------------------------------------------------------
-
-
 def test_p34_simultaneous_breaches_in_two_sectors_are_two_cases_with_two_clocks():
     run = play(begins(0, sector=3), begins(10, sector=7), framework__case__scope="sector")
     assert [(r.time, r.sector) for r in run.find(Event.CASE_OPENED)] == [(0, 3), (10 * HOUR, 7)]
@@ -296,7 +284,7 @@ def test_p34_simultaneous_breaches_in_two_sectors_are_two_cases_with_two_clocks(
     assert run.times(OPENED, case=2) == hours(10, 34, 82)
 
 
-def test_p35_where_the_case_is_the_whole_lines_a_breach_elsewhere_joins_it_and_keeps_its_clock():
+def test_p35_with_line_scope_a_breach_in_another_sector_joins_the_open_case():
     run = play(begins(0, sector=3), begins(10, sector=7), framework__case__scope="line")
     assert run.times(Event.CASE_OPENED) == hours(0)
     assert [(r.clock, r.sector) for r in run.find(Event.CASE_JOINED)] == [(10 * HOUR, 7)]
@@ -308,7 +296,7 @@ def test_p36_hopping_to_another_sector_escapes_tier_2_where_cases_are_per_sector
     assert {r.tier for r in play(*acts).find(OPENED)} == {1}
 
 
-def test_p37_hopping_to_another_sector_does_not_escape_tier_2_where_the_case_is_the_whole_lines():
+def test_p37_with_line_scope_switching_sectors_does_not_avoid_tier_2():
     acts = [begins(0, sector=0), ceases(23, sector=0), begins(23.5, sector=1), ceases(46, sector=1)]
     run = play(*acts, framework__case__scope="line")
     assert tiers_opened(run) == at(tier_1=0, tier_2=24)
@@ -323,9 +311,6 @@ def test_p39_two_breaches_in_two_sectors_ask_the_same_states_twice_each_for_its_
     run = play(begins(0, sector=0), begins(0, sector=1))
     first, second = run.find(DECIDED, tier=2, case=1), run.find(DECIDED, tier=2, case=2)
     assert [r.actor for r in first] == [r.actor for r in second] and len(first) == len(set(first)) > 20
-
-
-# -- finding out -----------------------------------------------------------------------------------
 
 
 def test_p40_a_tier_verified_after_its_deadline_is_not_skipped_but_counted_late_and_acts():
@@ -360,7 +345,7 @@ def test_p43_r11_where_the_clock_starts_at_verification_tiers_open_0_24_and_72_h
     assert run.clocks(OPENED) == hours(0, 24, 72)
 
 
-def test_p44_a_disputed_finding_takes_the_time_of_whoever_attributes_it():
+def test_p44_the_delay_of_a_disputed_finding_depends_on_who_attributes_it():
     for by, delay in (("commission", 12), ("parties", 48), ("us", 6)):
         disputed = {f"attribution.{by}.dispute": 1.0, f"attribution.{by}.dispute_hours": delay}
         run = play(begins(0), framework__attribution__by=by, **disputed)
@@ -374,7 +359,7 @@ def test_p45_parties_who_never_agree_on_a_finding_dismiss_it_after_the_last_atte
     assert not run.find(OPENED)
 
 
-def test_p46_an_inconclusive_attempt_is_made_again_while_the_tiers_wait_and_the_clock_does_not():
+def test_p46_the_clock_keeps_running_while_an_inconclusive_verification_is_repeated():
     for seed in range(1, 30):
         given = {"verification.success": 0.5, "verification.relook_hours": 30, "verification.continues": 0}
         run = play(begins(0), seed=seed, **given)
@@ -406,9 +391,6 @@ def test_p49_an_end_that_nobody_has_seen_yet_still_calls_tier_2():
         assert run.times(Event.CASE_CLOSED) == [seen + 48 * HOUR]
         calls.add(2 in tiers_opened(run))
     assert calls == {True, False}
-
-
-# -- who answers -----------------------------------------------------------------------------------
 
 
 def test_p50_tier_1_calls_ukraine_and_tier_2_the_uk_and_france_first_and_tier_3_the_us_first():
@@ -507,34 +489,34 @@ def test_p59_with_too_little_strength_the_deadline_is_missed_although_some_arriv
     assert run.clocks(MISSED, tier=2) == hours(72)
 
 
-def test_p60_local_action_as_of_right_goes_on_after_a_stop_and_if_needed_only_it_is_withheld():
+def test_p60_local_action_continues_after_a_stop_only_if_it_is_as_of_right():
     late = {"framework.case.quiet_hours": 720, "verification.delay_hours": 100}
     denial = partial(read_off, DENIAL, 160, begins(0), ceases(20), **late)
     assert denial(framework__ukraine__action="as-of-right") > 0.0
     assert denial(framework__ukraine__action="if-needed") == 0.0
 
 
-def test_p61_local_action_if_needed_only_is_there_while_hostilities_go_on():
+def test_p61_if_needed_local_action_applies_during_hostilities():
     assert read_off(DENIAL, 12, begins(0, 4), framework__ukraine__action="if-needed") > 0.0
 
 
-def test_p62_local_action_if_needed_only_is_there_once_hostilities_resume_in_the_same_case():
+def test_p62_if_needed_local_action_applies_when_hostilities_resume():
     acts = (begins(0, 4), ceases(20), begins(200, 4))
     denial = partial(read_off, DENIAL, 235, *acts, framework__case__quiet_hours=720, **DISPUTED)
     assert denial(framework__ukraine__action="if-needed") == denial(framework__ukraine__action="as-of-right")
 
 
 def test_p63_a_delivered_tier_makes_halting_likelier_at_once_and_a_review_follows():
-    # Half of local action counts against an expanded attack, and partners add to it.
+    # Half of Ukraine's local action counts against a major attack, and partners add to it.
     assert 0.0 < read_off(DENIAL, 23, begins(0)) < read_off(DENIAL, 25, begins(0))
     run, late = play(begins(0)), play(begins(0), response__preagreed_minimum_hours=1)
     assert set(run.clocks(Event.REVIEW)) >= {24 * HOUR, 72 * HOUR}
-    # The daily review comes before tier 2 opens; a delivery has one of its own, at that instant or later.
+    # The daily review precedes the opening of tier 2, and each delivery triggers another review.
     assert len(run.find(Event.REVIEW, clock=24 * HOUR)) == 2
     assert len(late.find(Event.REVIEW, clock=25 * HOUR)) == 1
 
 
-def test_p64_the_record_of_a_first_breach_weighs_on_the_answer_to_a_second_only_where_it_survives():
+def test_p64_an_earlier_breach_affects_responses_only_if_its_record_survives():
     sure = {"response.record": 20.0, "reliability.tier_2": 0.5}
     acts = (begins(0), ceases(30), begins(100))
     kept = play(*acts, framework__case__record_survives=True, **INDEPENDENT | sure)
@@ -545,14 +527,11 @@ def test_p64_the_record_of_a_first_breach_weighs_on_the_answer_to_a_second_only_
     assert not all(honoured(lost, 2, 2))
 
 
-def test_p65_before_anything_is_deployed_a_tier_that_rests_on_deployed_forces_arrives_with_less():
+def test_p65_a_tier_that_needs_deployed_forces_is_weaker_before_deployment():
     early = play(begins(0), framework__deployment__half_life_days=90)
     ready = play(begins(0), framework__deployment__half_life_days=0)
     assert sum(r.x for r in early.find(ARRIVED, tier=2)) < sum(r.x for r in ready.find(ARRIVED, tier=2))
     assert [r.x for r in early.find(ARRIVED, tier=1)] == [r.x for r in ready.find(ARRIVED, tier=1)]
-
-
-# -- at, or within, 72 hours -----------------------------------------------------------------------
 
 
 def test_p66_a_tier_due_within_72_h_that_opens_at_0_is_called_at_once_and_delivered_in_time():
@@ -579,9 +558,6 @@ def test_p67_tier_3_due_within_72_h_that_opens_at_24_is_called_beside_tier_2():
     )
     assert tiers_opened(run) == at(tier_1=0, tier_2=24, tier_3=24)
     assert run.clocks(MISSED, tier=3) == hours(72)
-
-
-# -- entry into force ------------------------------------------------------------------------------
 
 
 def test_p68_before_signature_nothing_is_called_and_on_entry_open_cases_keep_the_clock_of_the_breach():
@@ -617,9 +593,6 @@ def test_p72_days_after_the_signature_are_added_to_its_day():
     assert run.times(Event.FRAMEWORK_IN_FORCE) == hours(5 * 24)
 
 
-# -- whom it binds ---------------------------------------------------------------------------------
-
-
 def test_p73_under_a_two_sided_framework_a_ukrainian_breach_opens_a_case_against_ukraine():
     run = play(begins(0, side=UKRAINE), framework="two-sided")
     assert [(r.actor, r.clock) for r in run.find(Event.CASE_OPENED)] == [(UKRAINE, 0)]
@@ -651,8 +624,6 @@ def test_p77_breaches_by_both_sides_in_one_sector_are_two_cases_each_against_its
     assert [r.tier for r in run.find(OPENED, case=2)] == [1, 2]
 
 
-# -- every shipped framework -----------------------------------------------------------------------
-
 FIRST_HOURS = {
     "none": ("P78", {}),
     "observe-only": ("P79", {}),
@@ -669,7 +640,7 @@ FIRST_HOURS = {
 
 
 @pytest.mark.parametrize("framework", FRAMEWORKS, ids=lambda name: f"{FIRST_HOURS[name][0]} {name}")
-def test_under_an_expanded_attack_the_tiers_of_a_shipped_framework_open_at_their_hours(framework):
+def test_a_major_attack_opens_the_tiers_of_each_built_in_framework_on_time(framework):
     run, (_, expected) = play(begins(7, sector=4), framework=framework), FIRST_HOURS[framework]
     assert tiers_opened(run) == expected and len(run.find(Event.CASE_OPENED)) == 1
     assert {row.tier for row in run.find(DELIVERED)} == set(expected)
@@ -680,7 +651,7 @@ def test_p86_multi_tier_europe_never_asks_the_united_states():
     assert "United States" not in {e["actor"] for e in run.log}
 
 
-def test_p87_shelling_that_multi_tier_answers_opens_nothing_under_article_5():
+def test_p87_shelling_opens_a_case_under_the_plan_but_not_under_article_5():
     assert not play(begins(0, level=2), framework="article-5", scenario__days=5).find(Event.CASE_OPENED)
     assert play(begins(0, level=2), scenario__days=5).find(Event.CASE_OPENED)
 
@@ -697,15 +668,12 @@ def test_p89_an_incursion_that_grows_into_an_attack_hits_a_force_on_the_line_onc
     assert len([r for r in run.find(Event.EXCHANGE) if r.tier == -1]) == 1
 
 
-# -- endings ---------------------------------------------------------------------------------------
-
-
-def test_p90_an_expanded_attack_that_is_not_halted_ends_the_cease_fire_at_exactly_its_hour():
+def test_p90_an_unhalted_major_attack_causes_collapse_after_exactly_120_h():
     run = play(begins(10), **UNHALTED)
     assert run.times(Event.ENDING) == hours(10 + 120) and run.outcomes["ending"] == "collapse"
 
 
-def test_p91_one_that_ceases_an_hour_before_does_not_and_its_hours_do_not_carry_over():
+def test_p91_stopping_an_attack_resets_the_collapse_clock():
     run = play(begins(10), ceases(129), begins(131), ceases(250), **UNHALTED)
     assert run.outcomes["ending"] == "survived"
 
@@ -727,10 +695,7 @@ def test_p94_a_second_attack_while_a_case_is_open_in_its_sector_joins_the_case_a
     assert record == pytest.approx(2.0, abs=1e-4)
 
 
-# -- looking again ---------------------------------------------------------------------------------
-
-
-def test_p95_meddling_with_hidden_truth_after_the_signal_changes_no_response():
+def test_p95_changing_the_true_state_after_verification_changes_no_response():
     def meddle(run: CeasefireModel) -> None:
         hidden = state_of(run)
         hidden["i_truth"][0] = 0
@@ -745,18 +710,18 @@ def test_p95_meddling_with_hidden_truth_after_the_signal_changes_no_response():
     assert plain == meddled and len(plain) > 60
 
 
-def test_p96_at_hour_24_the_daily_review_comes_before_the_tier_opens_so_that_he_may_still_stop():
+def test_p96_the_daily_review_at_hour_24_precedes_the_opening_of_tier_2():
     run = play(begins(0))
     order = [r.event for r in run.rows if r.clock == 24 * HOUR and r.event in (OPENED, Event.REVIEW)]
     assert order[0] == Event.REVIEW and OPENED in order[1:]
 
 
-def test_p97_the_one_state_that_a_warning_is_left_to_can_still_deliver_it_when_some_months_have_passed():
+def test_p97_fatigue_does_not_prevent_a_single_state_from_delivering_a_warning():
     run = play(begins(60 * 24), scenario__days=70, response__effort_fatigue=0.5)
     assert run.clocks(Event.WARNING_DELIVERED) == hours(0)
 
 
-def test_p98_a_tier_that_falls_due_in_the_hour_in_which_it_opens_is_in_time_if_the_answer_is_there_at_once():
+def test_p98_an_immediate_response_meets_a_deadline_equal_to_the_opening_hour():
     run = play(begins(0), framework__tier_1__deadline_hours=0.5, framework__tier_1__expected_hours=0.5)
     assert run.clocks(DELIVERED, tier=1) == hours(0)
     due = {"framework__tier_2__deadline_hours": 24, "framework__tier_2__expected_hours": 24}
@@ -771,16 +736,16 @@ def test_p99_entry_into_force_does_not_start_the_quiet_hours_of_a_case_anew():
     assert run.times(Event.CASE_CLOSED) == hours(58)
 
 
-def test_p100_violence_that_the_coalition_answers_with_tier_2_is_not_unanswered_to_ukraine():
+def test_p100_ukraines_grievance_stops_growing_once_tier_2_is_delivered():
     assert _grievance("multi-tier", 25) == _grievance("multi-tier", 60)
 
 
-def test_p101_violence_that_the_states_answer_with_their_one_collective_tier_is_not_unanswered_to_ukraine():
+def test_p101_ukraines_grievance_stops_growing_once_a_collective_tier_is_delivered():
     assert _grievance("article-5", 25) == _grievance("article-5", 60)
 
 
 def _grievance(framework: str, hour: float) -> float:
-    """Violence that nobody has answered as Ukraine has it at an hour of an expanded attack, line-days."""
+    """Return the violence, in line-days, that Ukraine counts as lacking a response at an hour of a major attack."""
     found: list[float] = []
 
     def look(run: CeasefireModel) -> None:
@@ -798,7 +763,7 @@ def test_p102_a_case_does_not_close_while_a_resumption_in_its_quiet_hours_is_sti
     assert not run.find(Event.CASE_CLOSED)
 
 
-def test_p104_a_day_of_much_unauthorised_fire_on_a_side_begins_a_violation_there_that_nobody_ordered():
+def test_p104_heavy_background_fire_starts_an_unauthorised_violation():
     run = play(
         background__russia_per_day=60,
         background__flare_up_events=1,
@@ -818,10 +783,10 @@ RENOUNCED = {
     "abrogation__precision": 1000,
     "abrogation__war_value": 100_000,
 }
-"""Russia renounces the cease-fire on its tenth day, whatever answers that."""
+"""Settings under which Russia renounces the cease-fire on day 10, regardless of the response."""
 
 
-def test_p105_whoever_renounces_is_answered_at_once_by_the_tiers_of_partners_with_one_war_at_most():
+def test_p105_partners_respond_to_a_renunciation_immediately_with_at_most_one_direct_war():
     run = play(**RENOUNCED, war__per_exchange=1.0)
     assert run.outcomes["ending"] == "abrogation" and run.times(Event.ENDING) == hours(240)
     answers = [(row.time, row.actor, row.tier, row.x, row.y, row.z) for row in run.find(Event.WAR_ANSWERED)]
@@ -829,7 +794,7 @@ def test_p105_whoever_renounces_is_answered_at_once_by_the_tiers_of_partners_wit
     assert (run.outcomes["answers"], run.outcomes["war_after"]) == (2, 1)
 
 
-def test_p106_nobody_answers_a_renunciation_where_promises_do_not_hold_in_open_war():
+def test_p106_nobody_responds_to_a_renunciation_if_the_guarantee_excludes_open_war():
     run = play(**RENOUNCED, response__to_war=0)
     assert run.outcomes["ending"] == "abrogation" and run.times(Event.ENDING) == hours(240)
     assert not run.find(Event.WAR_ANSWERED) and run.outcomes["answers"] == 0
@@ -841,12 +806,9 @@ def test_p109_partners_are_asked_after_a_collapse_for_which_no_case_was_open():
     assert [row.tier for row in run.find(Event.WAR_ANSWERED)] == [2, 3]
 
 
-def test_p110_an_inquiry_whose_signals_say_nothing_ends_with_the_attack():
+def test_p110_an_inquiry_with_uninformative_signals_ends_with_the_attack():
     run = play(begins(1), ceases(5), verification__quality=0, verification__delay_hours=10)
     assert len(run.find(Event.DISMISSED)) == 1 and not run.find(Event.INCONCLUSIVE)
-
-
-# -- major attacks: inquiries, self-defence and further calls --------------------------------------
 
 
 @pytest.mark.parametrize("level", [4, 5])
@@ -882,7 +844,7 @@ def test_p115_a_tier_that_is_still_awaited_is_called_again_when_the_wait_is_over
     assert play(begins(0, level=4), escalates(30), reliability=0.0).clocks(CALLED_AGAIN) == hours(72)
 
 
-def test_p116_a_tier_that_came_or_that_failed_against_the_attack_itself_is_not_called_again():
+def test_p116_a_tier_is_not_called_again_if_delivered_or_already_asked_about_the_attack():
     assert not play(begins(0, level=4), escalates(80)).find(CALLED_AGAIN)
     assert not play(begins(0), reliability=0.0).find(CALLED_AGAIN)
 

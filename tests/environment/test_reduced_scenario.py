@@ -1,4 +1,4 @@
-"""R01, R31, R33: devices of the reduced scenario: ticks, points, grains, states in step, discount, a policy's keys."""
+"""Test the reduced scenario of the exact solver: discretisation, discounting, state keys and solved policies."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ from experiments.scenario import Scenario, resolve
 YEAR = 365.0 * 24.0
 SEED, REPLICATIONS = 3, range(3)
 BUSY: dict[str, Any] = {"opportunities.russia_per_day": 0.1, "choice.precision_russia": 0.03}
-"""Choices are near chance and opportunities many, so that tiers are called."""
+"""Nearly random choices and frequent opportunities, so that tiers are called."""
 SHIPPED = frameworks.shipped()
 FEW: dict[str, Any] = {
     "verification.attempts": 1,
@@ -51,13 +51,13 @@ FEW: dict[str, Any] = {
     "readiness.grain": 1.0,
     "cohesion.fatigue_highest": 0.0,
 }
-"""So few states that a framework of three tiers takes seconds."""
+"""Settings that shrink the state space, so that a three-tier framework is solved in seconds."""
 TOLERANCE = 2.0  # units of utility; these tests need a policy, not a good one
 
 
 @pytest.fixture(scope="module")
 def solved_scenario(tmp_path_factory):
-    """Gives the reduced scenario of a framework in which Russia is the violator solved for it."""
+    """Return a function that builds a framework's reduced scenario, with Russia following the solved policy."""
 
     @cache
     def solved(framework: str) -> Scenario:
@@ -68,8 +68,6 @@ def solved_scenario(tmp_path_factory):
 
     return solved
 
-
-# -- drawn durations, grains, points (R01) -----------------------------------------------------------
 
 TICKS = st.sampled_from([2, 1000, HOUR, 5 * HOUR, DAY]) | st.integers(2, DAY)
 
@@ -91,7 +89,7 @@ def test_a_duration_of_whole_ticks_stays_as_it_is():
 
 @settings(deadline=None)
 @given(st.floats(0.0, 5.0), st.floats(0.01, 2.0))
-def test_whole_grains_keep_the_mean(value, grain):
+def test_stochastic_rounding_preserves_the_mean(value, grain):
     low, high = in_grains(value, grain, 1.0 - 1e-12), in_grains(value, grain, 0.0)
     for found in (low, high):
         assert math.isclose(found / grain, round(found / grain), abs_tol=1e-9)
@@ -102,7 +100,7 @@ def test_whole_grains_keep_the_mean(value, grain):
 
 
 def _jump(up: Callable[[float], bool]) -> float:
-    """Where a step function of u falls, by halving: the measure of what lies below it."""
+    """Return the point in [0, 1] at which `up` turns false, found by bisection."""
     low, high = 0.0, 1.0
     for _ in range(50):
         middle = (low + high) / 2.0
@@ -110,7 +108,7 @@ def _jump(up: Callable[[float], bool]) -> float:
     return low
 
 
-def test_a_whole_number_of_grains_stays_as_it_is_though_it_is_no_float():
+def test_stochastic_rounding_keeps_grid_values_despite_floating_point_error():
     for count in range(40):
         for u in (0.0, 1e-12, 0.5, 1.0 - 1e-12):
             assert in_grains(0.1 * count, 0.1, u) == pytest.approx(0.1 * count, abs=1e-12)
@@ -118,7 +116,7 @@ def test_a_whole_number_of_grains_stays_as_it_is_though_it_is_no_float():
 
 @settings(deadline=None)
 @given(st.floats(0.0, 1.0, exclude_max=True), st.integers(1, 99))
-def test_points_are_the_middles_of_equal_parts(u, points):
+def test_discretised_uniforms_are_midpoints_of_equal_intervals(u, points):
     found = in_points(u, points)
     part = found * points - 0.5
     assert math.isclose(part, round(part), abs_tol=1e-9) and 0 <= round(part) < points
@@ -126,14 +124,12 @@ def test_points_are_the_middles_of_equal_parts(u, points):
     assert in_points(u, 0) == u
 
 
-# -- discount (R31) ----------------------------------------------------------------------------------
-
 RATES = st.floats(1e-3, 10.0)
 
 
 @settings(deadline=None)
 @given(st.floats(-100, 100), st.floats(0.0, 50.0), RATES, st.floats(0.0, 50.0))
-def test_an_amount_is_discounted_by_its_years(amount, years, rate, more):
+def test_r31_discounting_compounds_over_time(amount, years, rate, more):
     assert discounted(amount, 0.0, years) == amount
     assert discounted(amount, rate, 0.0) == amount
     later = discounted(discounted(amount, rate, years), rate, more)
@@ -150,9 +146,6 @@ def test_a_flow_is_discounted_by_its_integral(hours, rate, began):
     assert discounted_hours(1000.0, 1e-9, 5.0) == pytest.approx(1000.0, rel=1e-7), "a rate that vanishes"
 
 
-# -- runs of the reduced scenario --------------------------------------------------------------------
-
-
 @cache
 def scenario(framework: str, **others: Any) -> Scenario:
     changes = BUSY | {k.replace("__", "."): v for k, v in others.items()}
@@ -165,7 +158,7 @@ def run(given: Scenario, replication: int) -> tuple[list[Row], dict[str, Any]]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", SHIPPED)
-def test_both_engines_tell_the_reduced_scenario_alike(framework):
+def test_engines_agree_on_the_reduced_scenario(framework):
     events: set[int] = set()
     for replication in REPLICATIONS:
         model = compose(scenario(framework), SEED, replication)
@@ -180,7 +173,7 @@ def test_both_engines_tell_the_reduced_scenario_alike(framework):
 
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5", "observe-only"])
 def test_all_events_fall_on_whole_days(framework):
-    for replication in (0, 2, 5):  # long ones; with monitors alone the last one collapses
+    for replication in (0, 2, 5):  # long runs; the last collapses under monitoring only
         rows = run(scenario(framework), replication)[0]
         assert len(rows) > 500
         assert [row for row in rows if row.time % DAY] == []
@@ -198,7 +191,7 @@ def test_a_delivery_at_the_instant_of_a_daily_review_is_reviewed_with_it():
     assert together > 3
 
 
-def test_russia_meets_opportunities_in_two_sectors_and_violates_in_one_at_once():
+def test_russia_has_opportunities_in_two_sectors_but_violates_in_one_at_a_time():
     places = set()
     for replication in REPLICATIONS:
         rows = run(scenario("observe-only"), replication)[0]
@@ -212,7 +205,7 @@ def test_russia_meets_opportunities_in_two_sectors_and_violates_in_one_at_once()
 
 
 def _at_once(rows: list[Row]) -> Iterator[int]:
-    """Sectors in which Russia violates, after every event."""
+    """Yield the number of sectors with a Russian violation after each event."""
     going: set[int] = set()
     for row in rows:
         if row.actor == RUSSIA and row.event == Event.VIOLATION_BEGINS:
@@ -223,7 +216,7 @@ def _at_once(rows: list[Row]) -> Iterator[int]:
 
 
 def _answers(given: Scenario) -> list[set[float]]:
-    """By tier called: the answers of the states that are alike, each with the same probability."""
+    """Return the set of decisions made by coalition states at each call of a tier."""
     calls: dict[tuple[int, ...], set[float]] = defaultdict(set)
     others = (given.world.usa, given.world.ukraine_state)
     for replication in REPLICATIONS:
@@ -235,7 +228,7 @@ def _answers(given: Scenario) -> list[set[float]]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", ["multi-tier", "article-5"])
-def test_states_in_step_decide_alike(framework):
+def test_perfectly_correlated_states_make_the_same_decision(framework):
     found = _answers(scenario(framework))
     assert all(len(answers) == 1 for answers in found)
     assert {0.0, 1.0} == set().union(*found)
@@ -243,7 +236,7 @@ def test_states_in_step_decide_alike(framework):
 
 
 def _slow_states(given: Scenario) -> tuple[set[float], set[float]]:
-    """Readiness of Russia and common fatigue at every instant of a run."""
+    """Return all values that Russian readiness and shared fatigue take in several runs."""
     readiness, fatigue = set(), set()
     for replication in REPLICATIONS:
         model = compose(given, SEED, replication)
@@ -254,7 +247,7 @@ def _slow_states(given: Scenario) -> tuple[set[float], set[float]]:
     return readiness, fatigue
 
 
-def test_readiness_and_fatigue_stay_on_their_grains():
+def test_readiness_and_fatigue_stay_on_their_grids():
     grains = {"readiness__grain": 0.25, "cohesion__fatigue_grain": 0.25, "cohesion__fatigue_highest": 0.5}
     grains["cohesion__fatigue_per_delivery"] = 0.25  # so that deliveries reach the ceiling
     readiness, fatigue = _slow_states(scenario("multi-tier", **grains))
@@ -262,15 +255,13 @@ def test_readiness_and_fatigue_stay_on_their_grains():
     assert fatigue == {0.0, 0.25, 0.5}
 
 
-def test_without_grains_readiness_goes_by_no_step_and_nothing_tires_in_common():
+def test_without_grids_readiness_is_continuous_and_shared_fatigue_is_zero():
     readiness, fatigue = _slow_states(
         scenario("multi-tier", readiness__grain=0.0, cohesion__fatigue_grain=0.0)
     )
     assert len(readiness) > 50
     assert fatigue == {0.0}
 
-
-# -- what a run is worth, from its log ---------------------------------------------------------------
 
 RATE = 2.0
 SCRIPTED: dict[str, Any] = {
@@ -287,7 +278,7 @@ SCRIPTED: dict[str, Any] = {
     "payoff__discount_per_year": RATE,
     "war__per_exchange": 0.0,
 }
-"""One expanded attack, until it is halted by partners or has gone on for sixty days."""
+"""Settings for one major attack that lasts until partners halt it or 60 days have passed."""
 
 
 def worth(amount: float, time: int) -> float:
@@ -295,7 +286,7 @@ def worth(amount: float, time: int) -> float:
 
 
 @pytest.mark.parametrize("framework", ["multi-tier", "observe-only"])
-def test_a_scripted_run_is_worth_what_its_log_says_discounted(framework):
+def test_utility_equals_the_discounted_payoffs_in_the_log(framework):
     given = scenario(framework, **SCRIPTED)
     ladder, punishment, paid = given.world.level, given.world.tiers.punishment[RUSSIA], 0
     for replication in REPLICATIONS:
@@ -318,7 +309,7 @@ def test_a_scripted_run_is_worth_what_its_log_says_discounted(framework):
     assert (paid > 0) == (framework == "multi-tier")
 
 
-def test_a_direct_war_pays_when_it_breaks_out():
+def test_the_payoff_of_direct_war_is_discounted_from_its_outbreak():
     settings = SCRIPTED | {"war__per_exchange": 1, "response__war_fear": 0, "endings__collapse_hours": 8760}
     wars = 0
     for replication in REPLICATIONS:
@@ -333,10 +324,7 @@ def test_a_direct_war_pays_when_it_breaks_out():
     assert wars > 0
 
 
-# -- a solved policy (R33) ---------------------------------------------------------------------------
-
-
-def test_small_states_have_keys_of_their_own():
+def test_r33_distinct_small_states_have_distinct_keys():
     states = [(a, b, c, d) for a in range(6) for b in range(12) for c in range(12) for d in range(3)]
     keys = set()
     for parts in states:
@@ -355,7 +343,7 @@ def sector(**others: Any) -> int:
     return int(sector_key(0, *(QUIET | others).values()))
 
 
-def test_what_no_longer_matters_does_not_tell_sectors_apart():
+def test_sector_keys_ignore_irrelevant_fields():
     assert sector(status=CONFIRMED) == sector()  # over, and no case goes on
     assert sector(active=True) == sector()
     assert sector(left=2, known=3) == sector()
@@ -376,11 +364,11 @@ def test_what_no_longer_matters_does_not_tell_sectors_apart():
         ({"status": VERIFYING, "active": True}, {"status": VERIFYING}),
     ],
 )
-def test_what_matters_tells_sectors_apart(one, other):
+def test_sector_keys_depend_on_relevant_fields(one, other):
     assert sector(**one) != sector(**other)
 
 
-def test_keys_of_tiers_and_cases_hold_what_matters():
+def test_tier_and_case_keys_depend_only_on_relevant_fields():
     assert tier_key(0, WAITING, 4, 7, False) == tier_key(0, WAITING, 5, 8, False)
     assert tier_key(0, 1, 4, 7, False) != tier_key(0, 1, 5, 7, False)
     assert tier_key(0, 2, 4, 7, False) == tier_key(0, 2, 5, 7, False)
@@ -392,7 +380,7 @@ def test_keys_of_tiers_and_cases_hold_what_matters():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("framework", ["observe-only", "multi-tier"])
-def test_both_engines_follow_a_solved_policy_alike_and_it_knows_every_state(framework, solved_scenario):
+def test_engines_agree_under_a_solved_policy_that_covers_every_visited_state(framework, solved_scenario):
     given, begun = solved_scenario(framework), 0
     for replication in REPLICATIONS:
         model = compose(given, SEED, replication)
@@ -407,7 +395,7 @@ def test_both_engines_follow_a_solved_policy_alike_and_it_knows_every_state(fram
 
 
 @pytest.mark.slow
-def test_of_states_that_it_does_not_know_a_solved_violator_complies_or_stops(solved_scenario):
+def test_a_solved_policy_complies_in_unknown_states(solved_scenario):
     policy = dict(solved_scenario("observe-only").settings)["rules.russia"]
     given = resolve("observe-only", settings={"rules.russia": policy}, days=200.0)
     model = compose(given, SEED, 0)
@@ -415,11 +403,11 @@ def test_of_states_that_it_does_not_know_a_solved_violator_complies_or_stops(sol
     russia = model.parties.leaderships[RUSSIA]
     assert isinstance(russia, Solved) and russia.unknown > 0
     begun = [r for r in model.log if r.event == Event.VIOLATION_BEGINS and r.actor == RUSSIA and r.x == 0.0]
-    assert {row.sector for row in begun} == {3, 4}  # of the others it knows nothing
+    assert {row.sector for row in begun} == {3, 4}  # the policy covers only these sectors
     assert list(lines(model.log)) == list(lines(run(given, 0)[0]))
 
 
-def test_a_file_that_holds_no_policy_is_told(tmp_path):
+def test_a_file_without_a_policy_is_rejected(tmp_path):
     (tmp_path / f"text{SUFFIX}").write_text("no policy")
     np.savez(tmp_path / f"other{SUFFIX}", a=np.zeros(3))
     for name in ("missing", "text", "other"):

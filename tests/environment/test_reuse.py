@@ -1,4 +1,4 @@
-"""Records that reuse the work done for another parameter set equal those that are built from nothing."""
+"""Check that records which reuse work from another parameter set equal records built from scratch."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def contents(found: Packed) -> list[tuple[Any, bytes]]:
     return [(table.dtype, table.tobytes()) for table in (found.world, *found.parties.values())]
 
 
-def assert_drawn_records_are_plain(scenario: Scenario, sets: int) -> None:
+def assert_reuse_changes_no_record(scenario: Scenario, sets: int) -> None:
     drawn = [replication_scenario(scenario, 3, BLOCK * block) for block in range(sets)]
     fast = [packed(each) for each in drawn]  # all made first: a later set must not write into an earlier one
     assert len({found.world.tobytes() for found in fast}) == sets
@@ -33,15 +33,15 @@ def assert_drawn_records_are_plain(scenario: Scenario, sets: int) -> None:
 
 
 @pytest.mark.parametrize("framework", frameworks.shipped())
-def test_drawn_sets_have_the_records_of_the_plain_path(framework):
-    assert_drawn_records_are_plain(resolve(framework), 4)
+def test_reuse_changes_no_record(framework):
+    assert_reuse_changes_no_record(resolve(framework), 4)
 
 
 @pytest.mark.parametrize(
     "settings", [{"rules.russia": "types"}, {"rules.ukraine": "persist"}, {"violator": "strongly"}]
 )
-def test_drawn_sets_have_the_records_of_the_plain_path_with_settings(settings):
-    assert_drawn_records_are_plain(resolve("forward-tripwire", settings=settings), 4)
+def test_reuse_changes_no_record_with_custom_settings(settings):
+    assert_reuse_changes_no_record(resolve("forward-tripwire", settings=settings), 4)
 
 
 @pytest.mark.slow
@@ -57,7 +57,7 @@ def test_a_change_in_any_numeric_parameter_reaches_the_records():
             assert contents(fast) == contents(plain), key
 
 
-def test_drawn_sets_give_the_outcomes_of_the_plain_path():
+def test_reuse_changes_no_outcome():
     scenario = resolve(days=60)
     for first in (0, BLOCK, 2 * BLOCK):
         drawn, block = replication_scenario(scenario, 1, first), range(first, first + BLOCK)
@@ -65,7 +65,7 @@ def test_drawn_sets_give_the_outcomes_of_the_plain_path():
         np.testing.assert_equal(simulate_many(drawn, 1, block), simulate_many(plain, 1, block))
 
 
-def test_what_no_calibrated_parameter_changes_is_computed_once(monkeypatch):
+def test_tables_independent_of_calibrated_parameters_are_computed_once(monkeypatch):
     scenario, calls = resolve(), []
     delivery_probabilities(scenario)
     for module, name in ((compiled_scenario, "TierTable"), (leadership, "_risks")):

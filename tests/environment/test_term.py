@@ -1,4 +1,4 @@
-"""R36: the term of a framework: when it lapses, what it leaves behind, and what it does not change."""
+"""Test frameworks with a limited term (R36): when they lapse and what changes afterwards."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def test_a_tier_that_would_open_after_the_lapse_does_not():
 
 
 @pytest.mark.parametrize(("term", "day", "opens"), [(3, 3, False), (3.001, 4, True), (2.999, 3, False)])
-def test_it_lapses_at_the_daily_review_before_a_tier_of_the_same_hour(term, day, opens):
+def test_a_framework_lapses_before_a_tier_that_opens_in_the_same_hour(term, day, opens):
     run = play(begins(0), entry__term_days=term)
     assert run.times(LAPSES) == hours(24 * day)
     assert (hours(72)[0] in run.times(OPENED)) == opens
@@ -88,7 +88,7 @@ def test_the_force_on_the_line_halts_nobody_after_the_lapse():
     def look(run: CeasefireModel) -> None:
         rates.append(run.state.violations.rate[0])
 
-    # fire below materiality, of which no case is opened: the force on the line is all that denies
+    # Fire below materiality opens no case, so only the force on the line adds to the halting rate.
     acts = [begins(1, level=1), sees(47.9, look), sees(48, look), ceases(60)]
     run = play(
         *acts, framework="forward-tripwire", entry__term_days=2, framework__deployment__half_life_days=0,
@@ -99,11 +99,8 @@ def test_the_force_on_the_line_halts_nobody_after_the_lapse():
     assert rates[0] - rates[1] == pytest.approx(p.tripwire_denial / resistance) and rates[0] > rates[1]
 
 
-# -- what it does not change -----------------------------------------------------------------------
-
-
 def run_of(settings: dict[str, Any], replication: int, framework: str = "multi-tier") -> list[Row]:
-    """The log of a busy run."""
+    """Return the log of an eventful run."""
     model = compose(resolve(framework, settings=SETTINGS | settings), 7, replication)
     model.run()
     return model.log
@@ -121,7 +118,7 @@ def test_a_term_of_zero_days_equals_observe_only_draw_for_draw(framework):
         assert not any(outcomes[name] for name in of_tiers)
 
 
-def test_a_term_of_zero_days_after_a_late_entry_is_neither_feared_nor_waited_for():
+def test_a_zero_day_term_with_late_entry_does_not_change_russian_expectations():
     late = {"entry.term_days": 0, "framework.entry.condition": "signature", "entry.signature_day": 30}
     scenario = resolve("multi-tier", settings=late)
     seen = Situation(24.0, 3, 0, 4.0, 0.0, 0.0, False, (0, 0, 0, 0), 0.0, False, 1.0, 1.0, 0.5, left=29.0)
@@ -135,7 +132,7 @@ BLIND = {"payoff.peace_ends": 0.0}
 """A violator who does not look ahead to the end of the guarantee."""
 
 
-def test_a_term_beyond_the_horizon_changes_nothing_for_whoever_does_not_look_ahead():
+def test_a_term_beyond_the_horizon_does_not_affect_a_myopic_violator():
     assert (
         run_of(BLIND, 0)
         == run_of(BLIND | {"entry.term_days": 45}, 0)
@@ -143,7 +140,7 @@ def test_a_term_beyond_the_horizon_changes_nothing_for_whoever_does_not_look_ahe
     )
 
 
-def test_nor_does_a_term_before_it_runs_out():
+def test_a_term_does_not_affect_a_myopic_violator_before_it_ends():
     lapses = 0
     for replication in range(5):
         unlimited, short = run_of(BLIND, replication), run_of(BLIND | {"entry.term_days": 20}, replication)

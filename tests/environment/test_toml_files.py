@@ -1,4 +1,4 @@
-"""Framework, scenario and study files as editors save them, and the limits past which they are refused."""
+"""Test reading framework, scenario and study files: encodings, common mistakes and size limits."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from experiments.toml_text import study_toml, toml_value
 from tests.support.command_line import ceasefire, python
 
 TEXT = 'name = "été"\nx = [0.5, 1]\n\n[table]\n"a.b" = true\n'
-HOLDS = {"name": "été", "x": [0.5, 1], "table": {"a.b": True}}
+PARSED = {"name": "été", "x": [0.5, 1], "table": {"a.b": True}}
 STUDY = """name = "mine"
 runs = 2
 days = 3.0
@@ -61,12 +61,12 @@ SAVED = {
 @pytest.mark.parametrize("saved", SAVED.values(), ids=SAVED)
 def test_a_file_reads_the_same_however_an_editor_saved_it(saved, tmp_path):
     (tmp_path / "mine.toml").write_bytes(saved)
-    assert read_toml(tmp_path / "mine.toml") == HOLDS
+    assert read_toml(tmp_path / "mine.toml") == PARSED
 
 
 def test_frameworks_scenarios_and_studies_share_the_reader(tmp_path):
-    law = (frameworks.DATA / "frameworks" / "article-5.toml").read_text("utf-8")
-    files = {"plan": law.replace('"article-5"', '"mine"'), "study": STUDY, "scenario": SCENARIO}
+    framework_text = (frameworks.DATA / "frameworks" / "article-5.toml").read_text("utf-8")
+    files = {"plan": framework_text.replace('"article-5"', '"mine"'), "study": STUDY, "scenario": SCENARIO}
     for name, text in files.items():
         (tmp_path / f"{name}.toml").write_text(text, "utf-8")
         (tmp_path / f"{name}-mark.TOML").write_text(text.replace("\n", "\r\n"), "utf-8-sig", newline="")
@@ -79,7 +79,7 @@ def test_frameworks_scenarios_and_studies_share_the_reader(tmp_path):
     assert first.name == second.name == "dry-summer" and first.digest() == second.digest()
 
 
-def test_another_encoding_is_named_with_its_line_and_the_remedy(tmp_path):
+def test_an_encoding_error_names_the_line_and_the_fix(tmp_path):
     path = tmp_path / "mine.toml"
     for saved, found in (
         ('a = 1\nname = "été"\n'.encode("cp1252"), "line 2: byte 0xE9"),
@@ -107,7 +107,7 @@ def test_another_encoding_is_named_with_its_line_and_the_remedy(tmp_path):
         ("```toml", "leave out the ```"),
     ],
 )
-def test_a_usual_slip_is_answered_with_its_remedy(line, remedy):
+def test_the_error_for_a_common_mistake_suggests_the_fix(line, remedy):
     message = refused(f"a = 1\n{line}\nb = 2\n")
     assert remedy in message and "line 2" in message and "\n" not in message
 
@@ -126,7 +126,7 @@ LIMITS = {
 
 @pytest.mark.parametrize(("text", "allowed"), LIMITS.values(), ids=LIMITS)
 def test_a_file_past_a_limit_is_refused(text, allowed, tmp_path):
-    """The long ones would take hours with a reader that goes over the text again for each quote or level."""
+    """The long inputs would take hours if the parser rescanned the text for each quote or nesting level."""
     (tmp_path / "mine.toml").write_text(text)
     with pytest.raises(BadInput) as caught:
         read_toml(tmp_path / "mine.toml")
@@ -153,7 +153,7 @@ def test_a_number_past_the_limit_is_named_by_its_key():
     assert refused("a = 1\nruns = " + "9" * 5000).startswith("mine.toml: runs: got '999")
 
 
-def test_a_number_past_the_limit_in_a_study_is_refused_with_what_its_field_may_be(tmp_path):
+def test_the_error_for_an_oversized_number_gives_the_allowed_range(tmp_path):
     (tmp_path / "mine.toml").write_text("parameters.reliability = [0.2]\nruns = " + "9" * 5000)
     done = ceasefire("sweep", str(tmp_path / "mine.toml"))
     assert done.exit_code == 2 and "runs: got '999" in done.stderr
@@ -168,7 +168,7 @@ def test_a_number_past_the_limit_in_a_study_is_refused_with_what_its_field_may_b
         ('name = "My study"\nparameters.reliability = [0.2]', "name: got 'My study'; allowed: lower-case letters"),
     ],
 )  # fmt: skip
-def test_a_text_of_a_study_is_refused_with_what_that_text_may_be(text, fault, tmp_path):
+def test_the_error_for_an_invalid_name_gives_the_allowed_characters(text, fault, tmp_path):
     (tmp_path / "mine.toml").write_text(text)
     with pytest.raises(BadInput) as caught:
         load_study(tmp_path / "mine.toml")
@@ -188,7 +188,7 @@ def test_the_limits_lie_above_what_a_large_study_needs():
 
 
 def test_check_lists_every_fault_in_a_line_of_its_own(tmp_path):
-    law = (frameworks.DATA / "frameworks" / "multi-tier.toml").read_text("utf-8")
+    framework_text = (frameworks.DATA / "frameworks" / "multi-tier.toml").read_text("utf-8")
     slips = {'name = "multi-tier"': 'name = "mine"', "value = 0.7": "value = 7", "[us]": "[us]\nwho = 1"}
     crossed = {
         "value = 120": "value = 60",
@@ -197,7 +197,7 @@ def test_check_lists_every_fault_in_a_line_of_its_own(tmp_path):
     }
     path = tmp_path / "mine.toml"
     for changes, count in ((slips, 2), (dict(list(slips.items())[:1]) | crossed, 7)):
-        text = law
+        text = framework_text
         for old, new in changes.items():
             text = text.replace(old, new, 1)
         path.write_text(text, "utf-8")
@@ -237,7 +237,7 @@ def written(folder: Path, old: str = "", new: str = "") -> str:
         ),
     ],
 )
-def test_a_fault_of_a_study_is_blamed_on_its_file_and_key(old, new, said, tmp_path):
+def test_an_error_in_a_study_names_the_file_and_key(old, new, said, tmp_path):
     path = written(tmp_path, old, new)
     done = ceasefire("sweep", path, "--out", str(tmp_path / "out"))
     assert done.exit_code == 2 and done.stdout == ""
@@ -246,7 +246,7 @@ def test_a_fault_of_a_study_is_blamed_on_its_file_and_key(old, new, said, tmp_pa
     assert "--set" not in done.stderr and [file.name for file in tmp_path.iterdir()] == ["study.toml"]
 
 
-def test_a_setting_that_was_typed_is_blamed_on_set(tmp_path):
+def test_an_error_in_a_command_line_setting_names_the_set_option(tmp_path):
     done = ceasefire("sweep", written(tmp_path), "--set", "reponse.doubt=0.2")
     assert done.exit_code == 2
     assert done.stderr.startswith("ceasefire: --set: reponse.doubt: got '0.2'")
@@ -327,7 +327,7 @@ def test_a_framework_takes_numbers_and_yes_as_spreadsheets_write_them(old, new):
         ('name = "mine"', "name = 2026-02-03", "name: got 2026-02-03; allowed: text in quotes"),
     ],
 )
-def test_what_has_no_single_reading_is_refused_with_what_was_meant(old, new, said):
+def test_an_ambiguous_value_is_rejected_with_a_suggestion(old, new, said):
     assert old in PLAN
     with pytest.raises(BadInput) as caught:
         frameworks.from_mapping(parse_toml(PLAN.replace(old, new), "x"), "x")
@@ -380,7 +380,7 @@ def test_a_key_of_the_framework_without_its_prefix_is_recognised():
         ("violator=Strongly", "violator", "strongly"),
     ],
 )
-def test_a_setting_is_refused_by_the_key_that_was_typed(typed, key, guess):
+def test_an_error_names_the_key_as_it_was_typed(typed, key, guess):
     done = ceasefire("run", "--set", typed)
     assert done.exit_code == 2
     assert f"--set: {key}: got " in done.stderr and f"did you mean {guess!r}?" in done.stderr
@@ -389,8 +389,8 @@ def test_a_setting_is_refused_by_the_key_that_was_typed(typed, key, guess):
 def test_files_that_a_study_names_are_found_beside_it_and_kept_with_it(tmp_path):
     folder = tmp_path / "claims"
     folder.mkdir()
-    law = (frameworks.DATA / "frameworks" / "article-5.toml").read_text("utf-8")
-    (folder / "plan.toml").write_text(law.replace('"article-5"', '"mine"'), "utf-8")
+    framework_text = (frameworks.DATA / "frameworks" / "article-5.toml").read_text("utf-8")
+    (folder / "plan.toml").write_text(framework_text.replace('"article-5"', '"mine"'), "utf-8")
     (folder / "dry.toml").write_text(SCENARIO, "utf-8")
     (folder / "dove.py").write_text("")
     more = 'framework = "plan.toml"\nscenario = "dry.toml"\n'
@@ -416,8 +416,6 @@ def test_a_folder_of_results_opens_no_file_that_its_study_names(tmp_path):
     written(tmp_path, "[settings]", 'framework = "secret.toml"\n[settings]')
     assert stored_study(tmp_path).files == {}
 
-
-# -- drawn texts: a value or one message -----------------------------------------------------------
 
 SHORT = settings(max_examples=100, derandomize=True, deadline=None)
 PLAIN = st.booleans() | st.integers(-(2**63), 2**63 - 1) | st.floats(allow_nan=False) | st.text(max_size=20)
@@ -489,12 +487,12 @@ def test_a_number_in_quotes_is_that_number(value, form):
     assert unquote_number("us.initial_stance", text) == text
 
 
-def test_a_number_with_another_unit_is_no_guess():
+def test_no_value_is_suggested_for_a_number_in_another_unit():
     found = {text: meant(text, "h") for text in ("24 h", "24 hours", "2 days", "70%")}
     assert found == {"24 h": "24", "24 hours": "24", "2 days": None, "70%": "0.7"}
 
 
-def test_what_was_meant_is_guessed_only_where_one_reading_is_possible():
+def test_a_value_is_suggested_only_if_it_is_unambiguous():
     found = {text: meant(text) for text in ("22%", "22,5 %", "0,22", "24 h", "1,234", "high", "", "1.2.3")}
     assert found == {
         "22%": "0.22", "22,5 %": "0.225", "0,22": "0.22", "24 h": "24", "1,234": None, "high": None, "": None,

@@ -1,4 +1,4 @@
-"""Every benchmark, reduced: it ends with one JSON object that has the documented keys, however long it took."""
+"""Run each benchmark at a small size and check the JSON object on its last line."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ ENGINES = {
 
 
 def last_line(text: str) -> dict[str, Any]:
-    """The JSON object of a benchmark's last line; all others are for people."""
+    """Check the layout of a benchmark's output and return the JSON object on its last line."""
     lines = text.rstrip("\n").split("\n")
     assert lines[0].startswith("machine: "), "the machine's load is said first"
     assert not any(line.startswith("{") for line in lines[:-1])
@@ -95,7 +95,7 @@ def test_events(capsys):
 def test_console(capsys):
     from benchmarks import console
 
-    # Playwright's own loop belongs to a thread: the browser of other tests may still be open in this one.
+    # Use a new thread: Playwright allows one event loop per thread, and other tests may have a browser open.
     with ThreadPoolExecutor(1) as aside:
         aside.submit(console.benchmark, rounds=1).result()
     found = last_line(capsys.readouterr().out)
@@ -113,7 +113,7 @@ def test_horizon(capsys):
 
 
 def test_size(capsys):
-    """The shipped size alone, which is compiled already; others in the long test."""
+    """Use only the built-in size, which is already compiled; `test_other_sizes` covers the rest."""
     size.benchmark(states=(len(tables.states()),), sectors=(), runs=3, rounds=1, blocks=2000)
     (row,) = last_line(capsys.readouterr().out)["sizes"]
     assert (row["what"], row["count"]) == ("states", 37)
@@ -189,8 +189,8 @@ def test_pairing(capsys):
     assert all(one["pairs"] == 1 for one in found["divergence"])
 
 
-def test_common_numbers_are_worth_something(capsys):
-    """A year of neighbouring reliabilities, 300 pairs: outcomes go together, before and after."""
+def test_common_random_numbers_reduce_variance(capsys):
+    """Outcomes at neighbouring reliabilities are correlated over 300 pairs of one-year runs."""
     pairing.benchmark(runs=300, logs=0, kinds=("steps",))
     found = last_line(capsys.readouterr().out)
     assert found["least_ratio_steps"] >= 0.95
@@ -199,7 +199,7 @@ def test_common_numbers_are_worth_something(capsys):
         assert row["both_survive"]["ratio"] > 5
 
 
-def test_endings_apart_are_counted():
+def test_pairs_with_different_endings_are_counted():
     violence = {"a": [1.0, 2.0, 300.0, 4.0], "b": [1.0, 2.5, 3.0, 350.0]}
     ending = {"a": ["survived", "survived", "collapse", "survived"],
               "b": ["survived", "survived", "survived", "direct_war"]}  # fmt: skip
@@ -255,7 +255,7 @@ out.mkdir()
 (out / "provenance.json").write_text(json.dumps({"runs": %d}))
 subprocess.Popen([sys.executable, "-c", "import time\\nwhile time.process_time() < 0.2: pass"])
 """
-"""Stores some runs, and leaves behind a process that uses 0.2 s of processor time."""
+"""A mock sweep that reports some runs and leaves behind a process that uses 0.2 s of processor time."""
 
 
 @pytest.mark.slow
@@ -293,7 +293,7 @@ def test_studies_of_many_points_are_measured_command_by_command(monkeypatch, cap
     assert found["time_last_over_first"] == {"sweep": 10, "effects": 1, "report": 1}
 
 
-def test_the_renewal_is_estimated_step_by_step_and_added_up(monkeypatch, capsys):
+def test_regeneration_time_is_the_sum_of_its_steps(monkeypatch, capsys):
     pytest.importorskip("psutil")
     from benchmarks import renewal
 
@@ -313,7 +313,7 @@ def test_the_renewal_is_estimated_step_by_step_and_added_up(monkeypatch, capsys)
 
 
 @pytest.mark.slow
-def test_the_runs_of_the_renewal_are_counted_from_its_designs(monkeypatch):
+def test_regeneration_runs_are_counted_from_the_study_designs(monkeypatch):
     from benchmarks import renewal_steps
 
     monkeypatch.setattr(renewal_steps, "SAMPLE", 1)

@@ -1,4 +1,4 @@
-"""What was built and installed, in fresh environments outside the checkout: it needs uv and the package index."""
+"""Build the package and test it in fresh environments outside the checkout. This needs uv and a package index."""
 
 import json
 import os
@@ -19,7 +19,7 @@ pytestmark = pytest.mark.slow
 
 RUNS = 6
 NOT_PASSED = ("PYTHONPATH", "VIRTUAL_ENV", "PYTHONDONTWRITEBYTECODE")
-"""Variables that no program gets: without bytecode, a new environment would compile every library at each start."""
+"""Environment variables withheld from subprocesses, to isolate them and let them cache bytecode."""
 PARTY = """
 from agents.russia import Russia
 from environment.parties import Situation
@@ -38,8 +38,8 @@ print(ceasefire.Results.__name__, ceasefire.__version__)
 """
 
 
-def done(words: Sequence[str | Path], cwd: Path, **variables: str) -> str:
-    """Run a program, which must succeed; what it printed."""
+def output_of(words: Sequence[str | Path], cwd: Path, **variables: str) -> str:
+    """Run a program, assert that it succeeds, and return its standard output."""
     env = {key: value for key, value in os.environ.items() if key not in NOT_PASSED} | variables
     found = subprocess.run(words, cwd=cwd, env=env, capture_output=True, text=True, timeout=1200, check=False)
     assert found.returncode == 0, f"{words}: {found.stdout}\n{found.stderr}"
@@ -50,12 +50,12 @@ def uv(*words: str | Path) -> str:
     program = os.environ.get("UV") or shutil.which("uv")
     if program is None:
         (pytest.fail if os.environ.get("CI") else pytest.skip)("uv is not on the path")
-    return done([program, *words], ROOT)
+    return output_of([program, *words], ROOT)
 
 
 @pytest.fixture(scope="module")
 def built(tmp_path_factory):
-    """A folder with an sdist, and the wheel that was made from it."""
+    """Return a folder with the sdist and the wheel built from it."""
     folder = tmp_path_factory.mktemp("dist")
     uv("build", "--quiet", "--out-dir", folder, ROOT)
     return folder
@@ -63,7 +63,7 @@ def built(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def installed(built, tmp_path_factory):
-    """The programs of an environment with the wheel, beside another package called `agents`."""
+    """Install the wheel beside an unrelated package named `agents`; return the environment's scripts folder."""
     room = tmp_path_factory.mktemp("installed")
     other = room / "other"
     (other / "agents").mkdir(parents=True)
@@ -96,7 +96,7 @@ def test_a_wheel_has_one_top_level_name(built):
         "page",
         "compat",
     ):
-        files = {f"ceasefire/{path}" for path in done(["git", "ls-files", folder], ROOT).split()}
+        files = {f"ceasefire/{path}" for path in output_of(["git", "ls-files", folder], ROOT).split()}
         assert files <= set(names)
 
 
@@ -105,28 +105,31 @@ def test_a_seat_can_be_played_from_the_wheel(installed, tmp_path):
     program += (
         "; print(ceasefire.game.env(['ukraine']).possible_agents, isinstance(env.game, ceasefire.Game))"
     )
-    assert done([installed / "python", "-c", program], tmp_path, CEASEFIRE_PLAIN="1") == "['ukraine'] True\n"
+    assert (
+        output_of([installed / "python", "-c", program], tmp_path, CEASEFIRE_PLAIN="1")
+        == "['ukraine'] True\n"
+    )
 
 
-def test_it_works_beside_another_package_of_that_name(installed, tmp_path):
-    assert done([installed / "python", "-c", BOTH], tmp_path).startswith("Results ")
+def test_the_wheel_works_beside_another_package_named_agents(installed, tmp_path):
+    assert output_of([installed / "python", "-c", BOTH], tmp_path).startswith("Results ")
     (tmp_path / "dove.py").write_text(PARTY)
     words = ["run", "--days", "20", "--set", "rules.russia=dove.py:Dove", "--format", "json"]
-    said = json.loads(done([installed / "ceasefire", *words], tmp_path))
+    said = json.loads(output_of([installed / "ceasefire", *words], tmp_path))
     assert set(said["violations"].values()) == {0}
 
 
 @pytest.mark.parametrize(("name", "plain"), [("own_russia.py", "1"), ("first_model.py", "0")])
-def test_an_example_runs_as_it_is(installed, tmp_path, name, plain):
-    """To compile the decisions that a party of one's own calls takes a minute; `test_mesa.py` runs them compiled."""
+def test_an_example_runs_unchanged_from_the_wheel(installed, tmp_path, name, plain):
+    """Run the custom agent as plain Python to save a minute of compilation; `test_mesa.py` runs it compiled."""
     example = shutil.copy(ROOT / "examples" / name, tmp_path)
-    assert done([installed / "python", example], tmp_path, CEASEFIRE_PLAIN=plain)
+    assert output_of([installed / "python", example], tmp_path, CEASEFIRE_PLAIN=plain)
 
 
 @pytest.mark.usefixtures("unrendered")
 def test_a_sweep_is_byte_identical_and_can_be_resumed_from_the_checkout(installed, tmp_path):
     words = ["sweep", "reliability", "--runs", str(RUNS), "--out"]
-    done([installed / "ceasefire", *words, "wheel"], tmp_path)
+    output_of([installed / "ceasefire", *words, "wheel"], tmp_path)
     printed(*words, "checkout", cwd=tmp_path)
     wheel, plain = tmp_path / "wheel", tmp_path / "checkout"
 
@@ -139,14 +142,14 @@ def test_a_sweep_is_byte_identical_and_can_be_resumed_from_the_checkout(installe
     next((wheel / "runs").iterdir()).unlink()
     next((plain / "runs").iterdir()).unlink()
     printed(*words, "wheel", "--resume", cwd=tmp_path)
-    done([installed / "ceasefire", *words, "checkout", "--resume"], tmp_path)
+    output_of([installed / "ceasefire", *words, "checkout", "--resume"], tmp_path)
     assert stored(wheel) == stored(plain) == whole
-    done([installed / "ceasefire", "report", "checkout"], tmp_path)
+    output_of([installed / "ceasefire", "report", "checkout"], tmp_path)
     assert (plain / "report" / "report.pdf").is_file()
 
 
-def test_the_page_is_served(installed, tmp_path):
-    done(
+def test_the_wheel_serves_the_web_app(installed, tmp_path):
+    output_of(
         [installed / "ceasefire", "run", "--days", "2"], tmp_path
     )  # compiles, which the server would do first
     with running(tmp_path / "run", command=[str(installed / "ceasefire"), "app", "--no-open"]) as server:
@@ -156,7 +159,7 @@ def test_the_page_is_served(installed, tmp_path):
         assert '"ready"' in server.ask("/api/status", *question[1:], method=question[0], body=b"{}").text
 
 
-def test_it_installs_from_a_git_address(tmp_path):
-    """As it was committed last."""
+def test_the_package_installs_from_a_git_url(tmp_path):
+    """This installs the last commit, without uncommitted changes."""
     address = f"git+{ROOT.as_uri()}"
     assert "multi-tier" in uv("tool", "run", "--from", address, "ceasefire", "frameworks")

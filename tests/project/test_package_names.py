@@ -1,4 +1,4 @@
-"""Our modules under both of their names, in the checkout; tests/project/test_package.py does the same with a wheel."""
+"""Test importing modules with and without the prefix ``ceasefire.`` in a checkout; `test_package.py` tests a wheel."""
 
 import ast
 import importlib
@@ -55,14 +55,14 @@ def test_a_module_is_the_same_under_both_names(name: str) -> None:
     assert importlib.import_module(name).__spec__.name == name
 
 
-def test_names_that_are_not_ours_are_not_found() -> None:
+def test_unknown_module_names_are_not_found() -> None:
     for name in ("ceasefire.nothing", "ceasefire.agents.nothing", "ceasefire.json", "agents.nothing"):
         assert importlib.util.find_spec(name) is None, name
     with pytest.raises(ModuleNotFoundError, match=r"ceasefire\.agents\.nothing"):
         importlib.import_module("ceasefire.agents.nothing.more")
 
 
-def test_modules_named_in_text_are_found_here() -> None:
+def test_load_module_resolves_names_in_a_checkout() -> None:
     assert load_module("experiments.single") is importlib.import_module("experiments.single")
     assert load_module("json.decoder").__name__ == "json.decoder"
     assert checkout_name("experiments.single") == "experiments.single"
@@ -73,7 +73,7 @@ def test_importing_twice_adds_one_finder() -> None:
     assert sum(isinstance(finder, OtherNames) for finder in sys.meta_path) == 1
 
 
-def test_a_foreign_package_that_was_imported_first_is_named(tmp_path: Path) -> None:
+def test_a_conflicting_package_imported_first_is_named_in_the_error(tmp_path: Path) -> None:
     (tmp_path / "agents").mkdir()
     (tmp_path / "agents" / "__init__.py").touch()
     script = f"import sys; sys.path[:0] = [{str(tmp_path)!r}, {str(ROOT)!r}]; import agents; import ceasefire"

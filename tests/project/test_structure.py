@@ -1,10 +1,11 @@
-"""The house: which way imports point, where randomness comes from, rules by id, data with sources."""
+"""Check the project's structure: import order, sources of randomness, portability, rule ids and data sources."""
 
 from __future__ import annotations
 
 import ast
 import csv
 import importlib
+import json
 import re
 from collections.abc import Iterator
 from functools import cache
@@ -22,7 +23,7 @@ from tests.support.command_line import python
 
 FOLDERS = ("environment", "agents", "experiments", "analysis")
 ORACLES = {"negmas", "ema_workbench", "pygambit"}
-"""Libraries that only tests hold results against."""
+"""Libraries that only tests may import, as reference implementations."""
 STATUSES = {"stated", "inferred", "assumed"}
 
 
@@ -45,7 +46,7 @@ def parsed(name: str) -> ast.Module:
 
 @cache
 def import_statements(tree: ast.Module) -> list[ast.Import | ast.ImportFrom]:
-    """Wherever they stand: at the top, in a function, or for types alone."""
+    """Return all import statements, including those in functions and under ``TYPE_CHECKING``."""
     return [node for node in ast.walk(tree) if isinstance(node, ast.Import | ast.ImportFrom)]
 
 
@@ -61,7 +62,7 @@ def libraries(name: str) -> set[str]:
 
 
 def import_graph() -> nx.DiGraph:
-    """Who imports whom."""
+    """Return a graph with an edge from each module to every module that it imports."""
     paths = {name[:-3].replace("/", ".").removesuffix(".__init__"): name for name in names_in(*NAMED)}
     graph = nx.DiGraph()
     for name, path in paths.items():
@@ -90,8 +91,8 @@ def test_imports_run_one_way() -> None:
         "app",
         "compat",
     ]
-    rooms = ((edge, *(name.partition(".")[0] for name in edge)) for edge in graph.edges)
-    assert [edge for edge, one, other in rooms if other in order[order.index(one) + 1 :]] == []
+    layers = ((edge, *(name.partition(".")[0] for name in edge)) for edge in graph.edges)
+    assert [edge for edge, one, other in layers if other in order[order.index(one) + 1 :]] == []
 
 
 ENGINES = {
@@ -99,7 +100,7 @@ ENGINES = {
     "experiments.running.runner", "experiments.running.in_memory", "experiments.restraint_runs", "environment.live",
 }  # fmt: skip
 SIMULATING = ("analysis.evidence", "analysis.solvers", "analysis.one_run")
-"""Calibration and validation, the solvers, and the reruns that explain one cease-fire choose their own parameters."""
+"""The analysis packages that may run simulations, because they choose their own parameters."""
 
 
 def test_estimators_figures_and_documents_import_no_engine() -> None:
@@ -131,13 +132,13 @@ def test_nothing_below_the_documents_imports_them() -> None:
     assert [edge for edge in edges if edge[0].startswith("analysis") and "documents" not in edge[0]] == []
 
 
-def test_nothing_but_its_doors_imports_the_page() -> None:
+def test_only_entry_points_import_the_web_app() -> None:
     outside = {name for name in PRODUCT if "page" in libraries(name) and not name.startswith("page/")}
     assert outside <= {"commands/app.py", "commands/findings.py", "app.py", "compat/web_app.py"}
 
 
-def test_our_modules_are_imported_by_from_their_whole_name_and_without_a_star() -> None:
-    """A wheel writes `from environment import log` as `from ceasefire.environment import log`, and nothing else."""
+def test_project_imports_are_absolute_from_imports_without_a_star() -> None:
+    """The wheel build adds the prefix ``ceasefire.`` only to imports of the form ``from environment import log``."""
     for name in PRODUCT:
         for node in import_statements(parsed(name)):
             named = {alias.name.partition(".")[0] for alias in node.names}
@@ -147,7 +148,7 @@ def test_our_modules_are_imported_by_from_their_whole_name_and_without_a_star() 
                 assert node.level == 0 and "*" not in named, name
 
 
-def test_the_oracles_of_the_tests_are_no_part_of_the_product() -> None:
+def test_the_product_imports_no_test_only_library() -> None:
     assert [name for name in PRODUCT if libraries(name) & ORACLES] == []
 
 
@@ -155,7 +156,7 @@ RANDOM_MODULES = {"random", "secrets", "uuid"}
 
 
 def random_uses(tree: ast.Module) -> list[str]:
-    """Every use of randomness that is not addressed: the modules, numpy's generators, Mesa's, os.urandom."""
+    """Return every use of a random source other than the model's addressed draws."""
     found = [m for m in imports(tree) if m.split(".")[0] in RANDOM_MODULES or m.startswith("numpy.random")]
     seeded = {n.value for n in ast.walk(tree) if isinstance(n, ast.Attribute) and n.attr == "seed"}
     for node in ast.walk(tree):
@@ -268,8 +269,7 @@ def test_the_compiled_engine_loads_no_mesa() -> None:
     assert python("-c", loaded).stdout == "[]\n"
 
 
-def test_the_environment_knows_no_decision_rule() -> None:
-    """What parties keep for themselves is theirs."""
+def test_the_environment_reads_no_private_state_of_agents() -> None:
     for name in names_in("environment"):
         if "/talks/" not in name and name != "environment/questions.py":
             fields = {n.attr for n in ast.walk(parsed(name)) if isinstance(n, ast.Attribute)}
@@ -282,9 +282,6 @@ def test_top_level_names_resolve_inside_the_repository(name: str) -> None:
     assert Path(str(module.__file__)).resolve().parent == ROOT / name
 
 
-# -- rules by their id -----------------------------------------------------------------------------
-
-
 def load_rules() -> dict[str, list[str]]:
     for path in rule_sources():
         importlib.import_module(path.relative_to(ROOT).with_suffix("").as_posix().replace("/", "."))
@@ -295,7 +292,7 @@ IDS = sorted(load_rules())
 
 
 def covered(text: str) -> set[str]:
-    """Rule ids that a text names, ranges such as R12-R18 included."""
+    """Return the rule ids in a text, expanding ranges such as R12-R18."""
     found = set(re.findall(r"\bR\d\d\b", text))
     for first, last in re.findall(r"\bR(\d\d)\s*(?:-|\u2013|to|\.\.)\s*R?(\d\d)\b", text):
         found |= {f"R{n:02d}" for n in range(int(first), int(last) + 1)}
@@ -308,7 +305,7 @@ def test_rule_ids_are_well_formed_and_many() -> None:
 
 
 @pytest.mark.parametrize("rule_id", IDS)
-def test_a_rule_is_compiled_bears_one_name_and_its_file_names_its_id(rule_id: str) -> None:
+def test_rule_functions_are_compiled_unique_and_documented_with_their_id(rule_id: str) -> None:
     assert len(RULES[rule_id]) == len(set(RULES[rule_id]))
     for qualified in RULES[rule_id]:
         home, _, name = qualified.rpartition(".")
@@ -318,20 +315,37 @@ def test_a_rule_is_compiled_bears_one_name_and_its_file_names_its_id(rule_id: st
         assert rule_id in covered(module.__doc__ or "") | covered(function.__doc__), qualified
 
 
-def test_every_rule_is_in_the_model_description_and_named_by_a_test() -> None:
-    tests = [path for path in (ROOT / "tests").rglob("test_*.py") if path.name != Path(__file__).name]
-    for paths in ([ROOT / "ODD.md"], tests):
-        assert set(IDS) - covered("\n".join(path.read_text(encoding="utf-8") for path in paths)) == set()
+@cache
+def rule_tests() -> dict[str, set[str]]:
+    """Map each test with rule ids in its name, such as ``test_r12_...``, to those ids."""
+    return {
+        f"{file}::{name}": ids
+        for file in names_in("tests")
+        for name in re.findall(r"^def (test_\w+)", (ROOT / file).read_text("utf-8"), re.MULTILINE)
+        if (ids := set(name.upper().split("_")) & set(IDS))
+    }
+
+
+def test_every_rule_has_a_test_named_after_it() -> None:
+    assert set().union(*rule_tests().values()) == set(IDS)
+
+
+@pytest.mark.slow
+def test_a_test_named_after_a_rule_calls_that_rule() -> None:
+    done = python("-m", "tests.support.rules_called", *rule_tests(), CEASEFIRE_PLAIN="1", PYTEST_ADDOPTS="")
+    called = json.loads(done.stdout.splitlines()[-1])
+    assert {test: missing for test, ids in rule_tests().items() if (missing := ids - set(called[test]))} == {}
+    assert ["R34"] in called.values(), "calls must be recorded separately for each test"
 
 
 def carries_a_rule(node: ast.AST) -> bool:
-    """Whether a piece of source is a function marked ``@rule(...)``."""
+    """Return whether a node is a function decorated with ``@rule(...)``."""
     marks = node.decorator_list if isinstance(node, ast.FunctionDef) else []
     return any(isinstance(mark, ast.Call) and getattr(mark.func, "id", "") == "rule" for mark in marks)
 
 
-def test_whatever_a_rule_is_made_of_counts_for_the_digest() -> None:
-    """Compiled rules are kept by the digest of these files: one that used a number of another file could be stale."""
+def test_the_rules_digest_covers_every_dependency_of_a_rule() -> None:
+    """The digest keys the cache of compiled rules, so a constant from any other file could become stale."""
     inside = {path.relative_to(ROOT).as_posix() for path in rule_sources()}
     for name in FILES:
         tree = parsed(name)
@@ -347,13 +361,11 @@ def test_whatever_a_rule_is_made_of_counts_for_the_digest() -> None:
     assert re.fullmatch(r"[0-9a-f]{64}", rules_digest())
 
 
-# -- data with their sources -----------------------------------------------------------------------
-
 KEYS = sorted(schema())
 
 
 @pytest.mark.parametrize("key", KEYS)
-def test_a_parameter_says_what_it_is_and_where_from(key: str) -> None:
+def test_every_parameter_has_a_meaning_a_unit_a_source_and_a_range(key: str) -> None:
     spec = schema()[key]
     for field in ("unit", "source", "meaning"):
         assert str(getattr(spec, field)).strip(), field
@@ -374,7 +386,7 @@ TABLES = sorted(tables.columns())
 
 
 @pytest.mark.parametrize("name", TABLES)
-def test_a_table_s_columns_are_described_one_for_one(name: str) -> None:
+def test_every_table_column_has_a_unit_a_status_and_a_source(name: str) -> None:
     described = dict(tables.columns()[name])
     file = str(described.pop("file"))
     with (DATA / file).open(encoding="utf-8", newline="") as handle:
@@ -391,7 +403,7 @@ def test_a_table_s_columns_are_described_one_for_one(name: str) -> None:
 
 def test_every_table_is_described() -> None:
     described = {str(dict(t)["file"]) for t in tables.columns().values()}
-    draws = {"posterior.csv"}  # its columns are parameters, and say themselves what they are
+    draws = {"posterior.csv"}  # its columns are parameters, which the schema describes
     assert described == {path.name for path in DATA.glob("*.csv")} - draws
 
 
@@ -420,14 +432,12 @@ def test_the_states_are_35_and_the_united_states_and_ukraine() -> None:
     assert len(tables.members(("europe",))) < 35
 
 
-# -- the compiled loop and the talks ---------------------------------------------------------------
-
 APART_AND_YET_USED = {("environment.log", "environment.talks.packages")}
-"""The log writes packages by their names; no number of the loop comes from there."""
+"""The one permitted import from the talks: the log needs the names of packages, which affect no result."""
 
 
 def module_file(module: str) -> Path | None:
-    """The file of one of our modules, None for any other."""
+    """Return the file of a project module, or None for any other module."""
     for path in (ROOT / (module.replace(".", "/") + ".py"), ROOT / module.replace(".", "/") / "__init__.py"):
         if path.is_file() and module.split(".")[0] in FOLDERS:
             return path
@@ -435,7 +445,7 @@ def module_file(module: str) -> Path | None:
 
 
 def loaded_by(path: Path) -> set[str]:
-    """Our modules that a file imports at its top or inside a function; not those for types alone."""
+    """Return the project modules that a file imports at run time."""
     tree = ast.parse(path.read_text(encoding="utf-8"))
     for node in ast.walk(tree):
         for field in ("body", "orelse"):
@@ -462,7 +472,7 @@ def test_files_left_out_of_the_loops_digest_hold_nothing_compiled() -> None:
 
 
 def test_the_compiled_loop_does_not_depend_on_the_talks() -> None:
-    """Its digest leaves them out, so nothing that it loads may come from them, names in the log excepted."""
+    """The loop's digest excludes the talks, so a dependency on them could leave stale compiled code."""
     from environment.sources import APART, UNCOMPILED, loop_sources
 
     names = [path.relative_to(ROOT).as_posix() for path in loop_sources()]

@@ -11,6 +11,7 @@ import json
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
 from operator import attrgetter
 from types import CodeType
 from typing import Any
@@ -33,6 +34,7 @@ def marked(tree: ast.Module) -> Iterator[str]:
                     yield prefix + node.name
 
 
+@cache
 def functions() -> dict[CodeType, str]:
     """Map the code object of every compiled function to its qualified name."""
     found = {}

@@ -1,4 +1,4 @@
-"""Where compiled code is kept: never where it could be older than its source."""
+"""Test the cache of compiled code: its location, its invalidation, and compilation on first use."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ from experiments.scenario import resolve
 from tests.support.command_line import python
 
 
-def test_rules_loaded_after_a_numba_setting_changed_are_kept_with_the_others():
-    """Numba rereads its settings then, and forgets those that a program has set."""
+def test_the_cache_folder_survives_a_reload_of_numba_settings():
+    """Numba reloads its configuration when a variable changes, which discards settings made in code."""
     python(
         "-c",
         "import os\n"
@@ -129,7 +129,7 @@ def test_numba_switched_off_for_everything_runs_the_model_as_ordinary_python():
     assert (done.stdout.split(), done.stderr) == (["True", "False"], "")
 
 
-def test_a_first_run_is_plain_while_the_model_is_compiled(tmp_path):
+def test_the_first_run_uses_plain_python_while_the_model_compiles(tmp_path):
     before = {"CEASEFIRE_PLAIN": "0", VARIABLE: str(tmp_path)}
     assert python("-c", FIRST_RUN, **before).stdout.split() == ["False", "True"], "the user has decided"
     code = f"import os; del os.environ['CEASEFIRE_PLAIN']; {FIRST_RUN.strip().replace(chr(10), '; ')}"
@@ -151,7 +151,7 @@ print(*started)
 """
 
 
-def test_other_work_starts_only_while_the_model_is_compiled(tmp_path):
+def test_the_meanwhile_callback_runs_only_if_compilation_is_needed(tmp_path):
     assert python("-c", COMPILES, **{VARIABLE: str(tmp_path)}).stdout.split() == ["meanwhile", "compiled"]
 
 
@@ -186,7 +186,7 @@ def test_workers_wait_for_the_process_that_compiles(tmp_path):
 
 
 @pytest.mark.slow
-def test_compiling_ahead_leaves_nothing_to_compile_when_python_asks_a_party():
+def test_precompiled_decisions_need_no_compilation_when_called_from_python():
     python(
         "-c",
         "from experiments import warmup\n"

@@ -1,4 +1,4 @@
-"""What the speed of the compiled loop and of compiling rests on: vectors, indices, and private names of Numba."""
+"""Test the optimisations that depend on Numba's internals: vectorisation, indexing and faster compilation."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def instructions(function, *arguments) -> set[str]:
 
 @x86
 @pytest.mark.slow
-def test_a_stage_of_the_ladder_has_packed_instructions():
+def test_backward_induction_is_vectorised():
     plan, stage = np.zeros(1, ladder.PLAN)[0], np.zeros(1, ladder.STAGE)[0]
     found = instructions(ladder.step_back, plan, stage, 0, 0, 0, 0, 0)
     assert {"mulpd", "addpd"} <= found
@@ -40,13 +40,13 @@ def test_a_stage_of_the_ladder_has_packed_instructions():
 
 @x86
 @pytest.mark.slow
-def test_background_fire_and_the_weekly_mood_have_packed_instructions():
+def test_background_fire_and_weekly_shocks_are_vectorised():
     state = blank_state(packed(resolve()))[0]
     assert {"mulpd", "addpd"} <= instructions(days.sample_fire_counts, state)
     assert "divpd" in instructions(days._own_shocks, state, 0)
 
 
-def test_counts_of_background_fire_are_those_of_the_rule_or_left_to_it():
+def test_vectorised_fire_counts_match_the_poisson_rule_or_fall_back_to_it():
     together, state = (
         numba.njit(lambda state: days.sample_fire_counts(state)),
         blank_state(packed(resolve()))[0],
@@ -66,7 +66,7 @@ def test_counts_of_background_fire_are_those_of_the_rule_or_left_to_it():
         assert not together(state)
 
 
-def test_only_inner_functions_count_every_index_from_the_start():
+def test_negative_index_wraparound_is_disabled_only_in_inner_functions():
     assert patch_inner_compiler(), "see what has become of the names in environment/compiler/inner.py"
 
     @numba.njit(no_cpython_wrapper=True, no_cfunc_wrapper=True)
@@ -80,8 +80,6 @@ def test_only_inner_functions_count_every_index_from_the_start():
     assert numba.njit(lambda table, index: ours(table, index))(np.arange(5)[1:], -1) == (0, 4)
 
 
-# -- compiling less --------------------------------------------------------------------------------
-
 WITHOUT = """
 from numba.core import cpu
 whole = cpu.CPUContext.get_executable
@@ -94,13 +92,13 @@ assert belief_mean(1.0, 3.0) == 0.25
 """
 
 
-def test_this_version_of_numba_has_the_names():
+def test_the_installed_numba_can_be_patched():
     assert patch_numba(), (
         "compiling takes twice as long: see what has become of the names in environment/compiler/numba_patches.py"
     )
 
 
-def test_another_version_of_numba_compiles_without_the_shortcuts():
+def test_an_incompatible_numba_compiles_without_the_patches():
     python("-c", WITHOUT)
 
 
@@ -121,5 +119,5 @@ assert entrance(3.0) == 7.0
 """
 
 
-def test_an_inner_function_may_ask_python_in_the_process_that_compiled_it():
+def test_a_freshly_compiled_inner_function_can_call_python():
     python("-c", ASKS)
