@@ -1,6 +1,6 @@
 """Run drawn configurations as ordinary Python, and watch which functions run and which indices they use.
 
-``CEASEFIRE_PLAIN=1 python -m tests.support.watched_runs FIRST END [indices]`` prints what it saw as one line of JSON.
+``CEASEFIRE_PLAIN=1 python -m tests.support.watched_runs N,N,... [indices]`` prints what it saw as one line of JSON.
 """
 
 from __future__ import annotations
@@ -65,11 +65,11 @@ def other_indices() -> dict[str, list[str]]:
 
 
 def main() -> None:
-    first, end, *indices = sys.argv[1:]
+    numbers, *indices = sys.argv[1:]
     if indices:
         plain._Divisions, builtins.watched_index = Watching, watched_index
     with functions_reached.listening(reached := set()):
-        digests = faults.digests(int(end), int(first))
+        digests = [faults.digests(n + 1, n)[0] for n in map(int, numbers.split(","))]
     unreached = sorted(set(functions_reached.functions().values()) - reached)
     print(json.dumps({"digests": digests, "unreached": unreached} | (other_indices() if indices else {})))
 

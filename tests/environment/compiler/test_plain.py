@@ -1,8 +1,9 @@
-"""The model as ordinary Python (CEASEFIRE_PLAIN=1): the same event logs, without Numba."""
+"""Check that the model writes the same event logs as plain Python (CEASEFIRE_PLAIN=1), without Numba."""
 
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 
 import numpy as np
 import pytest
@@ -29,7 +30,7 @@ def test_plain_python_gives_the_event_logs_of_the_compiled_model(frameworks):
 
 
 ELSEWHERE = (
-    "agents.coalition.State.fatigue_at",  # what lies behind a decision, which the browser page asks
+    "agents.coalition.State.fatigue_at",  # explanations of a decision, for the web app
     "agents.coalition.State.probability",
     "agents.coalition.State.force_probability",
     "agents.leadership.Leadership.begins",  # tests/environment/test_mesa.py
@@ -37,44 +38,46 @@ ELSEWHERE = (
     "agents.ukraine.Ukraine.trusts",
     "environment.loop.read_status",
     "environment.events.changes.undo_changes",  # between the runs of a batch: tests/experiments/test_what_ifs.py
-    "agents.weighing.breach_response_cost",  # where nobody answers a war: tests/environment/test_protocol.py, P106
     "agents.adjustment.",  # the learning Russia: tests/analysis/solvers/test_learning.py
     "agents.weighing.choose_adjusted",
     "agents.policy.",  # the optimal violator: tests/analysis/solvers/test_exact.py
     "environment.rules.draws.tail",  # beyond 6.6 standard deviations: tests/environment/test_draws.py
     "environment.rules.talks.",
 )
-"""What no drawn configuration calls."""
-CALLED_AGAIN = 854
-"""A configuration whose log has a ``tier_called_again`` event, which the first 160 lack."""
+"""Prefixes of the functions that the random configurations do not call."""
+COVERING = (0, 4, 8, 12, 13, 16, 28, 37, 38, 40, 44, 854)
+"""Configurations that together call every other compiled function. Add one if a new function is not reached."""
 
 
 def run_plainly(*words: str) -> str:
-    """The last line that Python prints."""
+    """Run Python with the model uncompiled and return the last line of its output."""
     return python(*words, CEASEFIRE_PLAIN="1", PYTEST_ADDOPTS="").stdout.rstrip().rpartition("\n")[2]
 
 
-def as_compiled(first: int, end: int, *more: str) -> dict[str, list[str]]:
-    """What is seen of some drawn configurations in plain Python, whose accounts must be the compiled ones."""
-    found = json.loads(run_plainly("-m", "tests.support.watched_runs", str(first), str(end), *more))
-    both = zip(found["digests"], faults.digests(end, first), strict=True)
-    assert [number for number, (plain, compiled) in enumerate(both, first) if plain != compiled] == []
+def compare_with_compiled(numbers: Sequence[int], *options: str) -> dict[str, list[str]]:
+    """Assert that configurations give identical plain and compiled runs; return the report of `watched_runs`."""
+    found = json.loads(run_plainly("-m", "tests.support.watched_runs", ",".join(map(str, numbers)), *options))
+    plain = dict(zip(numbers, found["digests"], strict=True))
+    assert plain == {number: faults.digests(number + 1, number)[0] for number in numbers}
     return found
 
 
 def test_plain_runs_are_byte_identical_to_compiled_ones_and_stay_within_their_arrays():
-    """Plain Python raises at an index out of bounds, which compiled code would read or overwrite."""
-    as_compiled(0, 8)
+    """Plain Python raises an error at an out-of-bounds index, which compiled code would silently use."""
+    compare_with_compiled(range(8))
 
 
-@pytest.mark.slow
-def test_every_function_runs_plainly_as_it_does_compiled_and_no_index_counts_from_the_end():
-    watched, others = as_compiled(0, 40, "indices"), as_compiled(40, 160)
-    assert (watched["from the end"], watched["planted"]) == ([], ["at_once"])
-    again = as_compiled(CALLED_AGAIN, CALLED_AGAIN + 1, "indices")
-    assert again["from the end"] == []
-    unreached = set(watched["unreached"]) & set(others["unreached"]) & set(again["unreached"])
-    assert [name for name in unreached if not name.startswith(ELSEWHERE)] == []
+@pytest.mark.parametrize(
+    "numbers",
+    [
+        pytest.param(COVERING, marks=pytest.mark.slow, id="covering"),
+        pytest.param(sorted({*range(160), *COVERING}), marks=pytest.mark.long, id="full"),
+    ],
+)
+def test_every_function_matches_its_compiled_version_and_uses_no_negative_index(numbers):
+    report = compare_with_compiled(numbers, "indices")
+    assert (report["from the end"], report["planted"]) == ([], ["at_once"])
+    assert [name for name in report["unreached"] if not name.startswith(ELSEWHERE)] == []
 
 
 EXPECTED = (
@@ -83,18 +86,28 @@ EXPECTED = (
     "tests/agents/test_memory.py",
     "tests/experiments/test_what_ifs.py::test_r39_a_scheduled_stance_is_logged_on_its_day_in_every_run",
 )
-"""Tests whose expectations are written by hand: each event of a case, the end of a term, the stance at the end."""
+"""Tests with hand-written expectations for the events of a case, the end of a term and the US stance."""
+PROTOCOL_CASES = (12, 18, 23, 26, 28, 29, 32, 45, 49, 52, 55, 62, 68, 71, 73, 88, 92, 104, 105, 109, 114, 119)
+"""Protocol tests that together reach the same event handlers as the whole file."""
 
 
-@pytest.mark.slow
-def test_every_handler_runs_in_a_test_that_says_what_must_happen():
-    """Engines that agree may both be wrong."""
-    chosen = "test_protocol or lapse or stance"
-    words = ("-q", "-n", "0", "-p", "no:cacheprovider", *EXPECTED, "-k", chosen)
+@pytest.mark.parametrize(
+    "protocol",
+    [
+        pytest.param(
+            " or ".join(f"test_p{n:02}_" for n in PROTOCOL_CASES), marks=pytest.mark.slow, id="covering"
+        ),
+        pytest.param("test_protocol", marks=pytest.mark.long, id="full"),
+    ],
+)
+def test_every_event_handler_runs_in_a_test_with_hand_written_expectations(protocol):
+    """Agreement between the engines is not enough, because both could be wrong."""
+    words = ("-q", "-n", "0", "-p", "no:cacheprovider", *EXPECTED, "-k", f"{protocol} or lapse or stance")
     unreached = json.loads(run_plainly("-m", "tests.support.functions_reached", *words))
-    apart = ("environment.rules.", "environment.loop.read_status")
-    loop = [name for name in unreached if name.startswith("environment.") and not name.startswith(apart)]
-    assert loop == []
+    exempt = ("environment.rules.", "environment.loop.read_status")
+    assert [
+        name for name in unreached if name.startswith("environment.") and not name.startswith(exempt)
+    ] == []
 
 
 def test_plain_records_share_the_memory_of_their_arrays():
