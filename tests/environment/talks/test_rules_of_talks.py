@@ -72,7 +72,7 @@ def test_a_gain_that_comes_later_is_discounted_and_lost_if_the_war_is_over_by_th
     assert waiting(0.08, years, 2.0) == pytest.approx(math.exp(-0.08 * years) * still)
 
 
-def test_believed_delivery_is_the_beta_posterior_mean():
+def test_r45_believed_delivery_is_the_beta_posterior_mean():
     after = stats.beta(8.0 * 0.4 + 2.0, 8.0 * 0.6 + 5.0)
     assert believed_delivery(8.0, 0.4, 2.0, 5.0) == pytest.approx(float(after.mean()))
     assert believed_delivery(8.0, 0.4, 0.0, 0.0) == pytest.approx(0.4)
@@ -80,10 +80,10 @@ def test_believed_delivery_is_the_beta_posterior_mean():
 
 
 @pytest.mark.parametrize(("days", "share"), [(0.0, 0.0), (90.0, 1.0 - 0.5**0.5), (180.0, 0.5), (1e6, 1.0)])
-def test_power_shifts_with_the_length_of_a_pause(days, share):
+def test_r47_power_shifts_with_the_length_of_a_pause(days, share):
     assert regrouped(days, 180.0) == pytest.approx(share)
 
 
-def test_time_to_breakdown_is_exponential():
+def test_r46_time_to_breakdown_is_exponential():
     assert breakdown_chance(0.4, 0.5) == pytest.approx(float(stats.expon(scale=2.5).cdf(0.5)))
     assert breakdown_chance(0.0, 3.0) == 0.0
