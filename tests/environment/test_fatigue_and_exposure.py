@@ -19,7 +19,7 @@ def test_r25_fatigue_of_time_starts_at_its_rate_and_tends_to_its_ceiling():
     assert fatigue_of_time(0.04, 0.5, 600.0) == pytest.approx(0.5)
 
 
-def test_r25_fatigue_is_at_its_ceiling_after_fifty_years():
+def test_fatigue_is_at_its_ceiling_after_fifty_years():
     run = compose(resolve("multi-tier", settings={"cohesion.fatigue_in_quiet": 1.0}), keep_log=False)
     state = run.parties.responders[0]
     assert state.fatigue_at(50 * 365 * 24.0) == pytest.approx(resolve().world.p.cohesion_fatigue_ceiling)

@@ -419,7 +419,7 @@ def violence_of(run: FinishedRun) -> float:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_r28_no_tier_acts_without_its_trigger_and_violence_is_what_the_log_adds_up_to(seed):
+def test_tiers_need_their_triggers_and_violence_matches_the_log(seed):
     run = random_run(seed, background=False)
     audit(run, background=False)
     p = run.model.world.p

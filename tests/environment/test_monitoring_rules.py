@@ -21,7 +21,13 @@ from environment import tables
 from environment.log import Event, Row
 from environment.model import CeasefireModel
 from environment.parameters import schema
-from environment.rules.incidents import background_mean, flares_up, ground_tempo, violence_rate
+from environment.rules.incidents import (
+    background_mean,
+    flares_up,
+    ground_tempo,
+    opportunity_rate,
+    violence_rate,
+)
 from environment.rules.monitoring import (
     assessed_level,
     base_rate,
@@ -33,7 +39,14 @@ from environment.rules.monitoring import (
     signal_category,
     verification_delay,
 )
-from environment.rules.slow import attention, readiness_after_day, relapsed, restraint, tension_after_day
+from environment.rules.slow import (
+    attention,
+    post_ending_violence,
+    readiness_after_day,
+    relapsed,
+    restraint,
+    tension_after_day,
+)
 from environment.rules.tiers import halting_wait, war_probability
 from experiments.compose import compose
 from experiments.scenario import resolve
@@ -133,7 +146,7 @@ def test_opportunities_come_at_exponential_gaps_with_log_normal_values(size):
 
 
 @pytest.mark.slow
-def test_r02_readiness_thins_opportunities_and_leaves_their_stream():
+def test_readiness_thins_opportunities_and_leaves_their_stream():
     base = {"opportunities.russia_per_day": 0.08, "readiness.recovery_days": 1e6, "opportunities.floor": 0.2}
     met = (rows_of(Event.OPPORTUNITY, base | {"readiness.initial": ready}, 1, 3000) for ready in (0.25, 1.0))
     few, many = ({(row.sector, row.time) for row in rows} for rows in met)
@@ -534,3 +547,12 @@ def test_r04_r05_r06_background_fire_flare_ups_and_violence_match_hand_calculati
     assert [flares_up(n, 9) for n in (8, 9, 10)] == [False, True, True]
     assert violence_rate(0.1, 0.2, 0.3, 0.05) == pytest.approx(0.055)
     assert violence_rate(0.1, 1.0, 0.6, 0.2) == 0.1
+
+
+def test_r02_opportunity_rate_matches_a_hand_calculation_and_is_capped():
+    assert opportunity_rate(0.05, 2.0, 1.5, 0.25, 0.2, 1.0) == pytest.approx(0.06)
+    assert opportunity_rate(0.05, 2.0, 1.5, 1.0, 0.2, 0.1) == 0.1
+
+
+def test_r28_violence_after_an_ending_is_its_intensity_times_the_remaining_days():
+    assert post_ending_violence(0.5, 300.0) == 150.0

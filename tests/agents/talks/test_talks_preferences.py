@@ -112,7 +112,7 @@ OTHER |= {"red_line.no-cession": 2.0, "stakes.army.600.russia": 0.6, "stakes.lin
 
 @pytest.mark.parametrize("shift", [0.0, 0.2, 0.65])
 @pytest.mark.parametrize("settings", [{}, OTHER], ids=["shipped", "other"])
-def test_r41_r44_r47_gains_match_an_independent_calculation(settings, shift):
+def test_gains_match_an_independent_calculation(settings, shift):
     """Cover different outcomes per party, and earlier power shifts both below and above the package's."""
     worth = np.random.default_rng(1).uniform(0, 1, (4, len(PACKAGES), len(FEATURES)))
     for (place, party), found in np.ndenumerate(gains(settings, worth, shift=shift)):
@@ -174,14 +174,14 @@ def test_a_shift_of_power_affects_only_the_value_of_renewed_war():
     assert np.array_equal(after[:, [US, EUROPE]], before[:, [US, EUROPE]])
 
 
-def test_r44_delay_is_discounted_by_time_and_by_the_possible_end_of_the_war():
+def test_delay_is_discounted_by_time_and_by_the_possible_end_of_the_war():
     settings = {"weight.russia.discount": 0.4, "forecast.years": 5.0}
     known = Preferences(space_with(PACKAGES), values(settings), worth_of(4))
     assert known.waiting(RUSSIA, 0.7) == pytest.approx(math.exp(-(0.4 + 0.2) * 0.7))
     assert known.waiting(UKRAINE, 0.7) == pytest.approx(math.exp(-(0.08 + 0.2) * 0.7))
 
 
-def test_r42_the_front_moves_week_by_week_and_takes_donetsk_while_it_is_there():
+def test_the_front_moves_week_by_week_and_takes_donetsk_while_it_is_there():
     def draw(stream: int, actor: int, index: int) -> tuple[float, float]:
         return uniforms(5, 0, 0, stream, actor, index)
 
@@ -205,7 +205,7 @@ def drawn_with(seed: int, replication: int, settings: dict[str, Any] | None = No
     return drawn(values(given), frozenset(given), lambda *at: uniforms(seed, 0, replication, *at))
 
 
-def test_r40_drawn_values_lie_in_their_ranges_and_follow_their_distribution_independently():
+def test_drawn_values_lie_in_their_ranges_and_follow_their_distribution_independently():
     """A mean is held to four standard errors, a distribution to p > 1e-4 (fixed seed)."""
     found = [drawn_with(11, replication) for replication in range(400)]
     for key, spec in schema().items():

@@ -87,7 +87,31 @@ EXPECTED = (
     "tests/experiments/test_what_ifs.py::test_r39_a_scheduled_stance_is_logged_on_its_day_in_every_run",
 )
 """Tests with hand-written expectations for the events of a case, the end of a term and the US stance."""
-PROTOCOL_CASES = (12, 18, 23, 26, 28, 29, 32, 45, 49, 52, 55, 62, 68, 71, 73, 76, 88, 92, 104, 105, 109, 114, 119)
+PROTOCOL_CASES = (
+    12,
+    18,
+    23,
+    26,
+    28,
+    29,
+    32,
+    45,
+    49,
+    52,
+    55,
+    62,
+    68,
+    71,
+    73,
+    76,
+    88,
+    92,
+    104,
+    105,
+    109,
+    114,
+    119,
+)
 """Protocol tests that together reach the same event handlers as the whole file."""
 
 

@@ -27,13 +27,13 @@ LONG = 400.0
 
 
 @pytest.mark.parametrize(("low", "mode", "high"), [(-0.3, -0.15, -0.05), (0.0, 0.0, 1.0), (2.0, 5.0, 5.0)])
-def test_a_draw_from_a_range_is_the_quantile_of_the_triangular_distribution(low, mode, high):
+def test_r40_a_draw_from_a_range_is_the_quantile_of_the_triangular_distribution(low, mode, high):
     shape = stats.triang((mode - low) / (high - low), low, high - low)
     shares = np.linspace(0.0, 0.999999, 101)
     assert [triangular(low, mode, high, u) for u in shares] == pytest.approx(shape.ppf(shares), abs=1e-9)
 
 
-def test_annuity_equals_the_discounted_integral():
+def test_r41_annuity_equals_the_discounted_integral():
     def flow(years: float) -> float:
         return math.exp(-0.08 * years) * math.exp(-0.5 * years)
 
@@ -46,12 +46,12 @@ def test_war_value_is_its_annual_flow_times_the_annuity(cost, ground):
     assert war_value(cost, ground, 7.0, 2.0, 0.08) == pytest.approx(flow * annuity(0.08, 0.5))
 
 
-def test_ground_is_lost_in_the_disputed_area_only_while_any_is_left():
+def test_r42_ground_is_lost_in_the_disputed_area_only_while_any_is_left():
     assert ground_in_donetsk(10.0, 0.6, 100.0) == pytest.approx(6.0)
     assert ground_in_donetsk(10.0, 0.6, 2.0) == 2.0
 
 
-def test_later_years_are_weighted_by_discounted_survival():
+def test_r43_later_years_are_weighted_by_discounted_survival():
     def left(years: float) -> float:
         return later_share(0.08, 0.2, 0.01, years)
 
@@ -67,7 +67,7 @@ def test_estimated_rates_are_positive_and_converge_to_the_observed_rate():
 
 
 @pytest.mark.parametrize("years", [0.0, 0.25, 3.0])
-def test_a_gain_that_comes_later_is_discounted_and_lost_if_the_war_is_over_by_then(years):
+def test_r44_a_gain_that_comes_later_is_discounted_and_lost_if_the_war_is_over_by_then(years):
     still = float(stats.expon(scale=2.0).sf(years))
     assert waiting(0.08, years, 2.0) == pytest.approx(math.exp(-0.08 * years) * still)
 

@@ -85,7 +85,7 @@ def setting_of(**settings: Any) -> Setting:
 
 
 @pytest.mark.slow
-def test_r43_package_outcomes_match_the_integrals_of_a_known_process():
+def test_package_outcomes_match_the_integrals_of_a_known_process():
     """Thirty batches of 3,000 runs; held to four standard errors and half a per cent.
 
     The half per cent is what is known of the method: flows are discounted to the middle of a run (0.1%), and half an
