@@ -1,6 +1,6 @@
-"""Event data: whether the model finds itself, what it says of real truces, and what a large export costs.
+"""Check the event-data comparison on simulated cease-fires and real truces, and time reading large files.
 
-``--export FILE`` takes an export of UCDP or ACLED for Ukraine that covers 2014 to 2020.
+``--export FILE`` takes a UCDP or ACLED export for Ukraine that covers 2014 to 2020.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ from experiments.running.warmup import warm
 
 DOCS = ROOT / "docs"
 CHECKS, REAL = ("events.md", "Checks"), ("validation.md", "Truces in Donbas")
-"""Page and section in which the checks are published, and the comparisons with real truces."""
+"""Documentation page and heading for the checks, and for the real truces."""
 START = date(2025, 6, 12)
 TRUCES = {
     "Minsk Protocol 2014": (date(2014, 9, 5), date(2014, 12, 31)),
@@ -44,7 +44,7 @@ TRUCES = {
     "harvest truce 2018": (date(2018, 7, 1), date(2018, 8, 31)),
     "additional measures 2020": (date(2020, 7, 27), date(2020, 11, 30)),
 }
-"""First day, and the last one that is compared: before the truce collapsed, or the next one began."""
+"""First and last day compared for each truce, ending before it collapsed or the next one began."""
 COLUMNS = ("truce", "measure", "observed", "model", "verdict")
 SUBTYPES = (
     ("Battles", "Armed clash"),
@@ -58,17 +58,17 @@ ACLED = [
     "region", "country", "admin1", "admin2", "admin3", "location", "latitude", "longitude", "geo_precision", "source",
     "source_scale", "notes", "fatalities", "tags", "timestamp",
 ]  # fmt: skip
-"""Columns of an export of ACLED since March 2023."""
+"""Columns of an ACLED export since March 2023."""
 NOTE = 'Invented event; "both sides" fired near the line, as somebody said. '
 LEVELS = (0.0, 0.25, 0.5, 0.75, 0.9, 1.01)
-"""Bounds of the groups in which stated chances are compared with what happened."""
+"""Bin edges for comparing estimated survival probabilities with outcomes."""
 WHOLE = "all"
-"""Stands beside the names of the measures for the verdict on the whole cease-fire."""
+"""Key of the overall verdict among the verdicts by measure."""
 MADE = f"These results are for model version {SEMANTICS}, from `python -m benchmarks.events --export FILE --write`."
 
 
 def acled(tally: Tally, start: date = START) -> pd.DataFrame:
-    """A cease-fire as ACLED would export it: an invented country, one row an event, the newest first."""
+    """Return event counts as an ACLED export for a fictional country, newest event first."""
     rows = np.repeat(np.arange(len(tally.day)), tally.number)[::-1]
     day = pd.Timestamp(start) + pd.to_timedelta(tally.day[rows], "D")
     kinds = np.array(SUBTYPES, object)[tally.kind[rows]]
@@ -84,7 +84,7 @@ def acled(tally: Tally, start: date = START) -> pd.DataFrame:
 
 
 def simulated(number: int, first: int, seed: int, after: int) -> list[SimulatedCeasefire]:
-    """Cease-fires at every second draw of the posterior, from the first or the second on; at most `number` draws."""
+    """Simulate at least `number` cease-fires at every second posterior draw, starting at index `first`."""
     chosen = draws()[first::2][:number]
     each = -(-number // len(chosen))
     batches = [
@@ -96,7 +96,7 @@ def simulated(number: int, first: int, seed: int, after: int) -> list[SimulatedC
 
 
 def read_back(one: SimulatedCeasefire, folder: Path) -> Tally:
-    """The same cease-fire written as an export and read again."""
+    """Write a cease-fire as an ACLED export, and return the counts read from it."""
     path = folder / "export.csv"
     acled(one.tally).to_csv(path, index=False)
     return interpret_events(read_events_file(path), START).tally(
@@ -105,7 +105,7 @@ def read_back(one: SimulatedCeasefire, folder: Path) -> Tally:
 
 
 def itself(cases: int, against: int, after: int) -> tuple[dict[str, Any], list[dict[str, Any]]]:
-    """How often a simulated cease-fire is inside the model's range, and how often it held for each stated chance."""
+    """Return the coverage of the model's ranges, and estimated and actual survival, on simulated data."""
     pool = simulated(against, 0, 1, after)
     inside: dict[str, list[bool]] = {name: [] for name in (WHOLE, *WHAT)}
     said = []
@@ -133,9 +133,9 @@ def _share(values: Sequence[bool]) -> dict[str, float]:
 
 
 def truces(export: str, runs: int) -> list[dict[str, str]]:
-    """What a real export gives for each truce and measure: observed, range of the model and verdict.
+    """Return the observed value, model range and verdict for each real truce and measure.
 
-    Each row also has the `finding` on its truce: the verdict of ``ceasefire validate --events``.
+    Each row's `finding` is the truce's overall verdict from ``ceasefire validate --events``.
     """
     comparisons = {name: compare_events(export, *days, runs=runs) for name, days in TRUCES.items()}
     return [
@@ -147,7 +147,7 @@ def truces(export: str, runs: int) -> list[dict[str, str]]:
 
 
 def size(events: int) -> Mapping[str, float]:
-    """Processor time and memory that an export of so many events takes to read, in a process of its own."""
+    """Return the processor time and memory that a new process needs to read `events` rows."""
     rng = np.random.default_rng(1)
     columns = rng.integers((-300, 0, 0), (65, 4, 12), (events, 3)).T
     order = np.argsort(columns[0])
@@ -177,7 +177,7 @@ def _read(path: str) -> None:
 
 
 def report(found: Mapping[str, Any]) -> str:
-    """The checks as a section of the documentation."""
+    """Format the checks on simulated data as Markdown."""
     names = {WHOLE: "**all measures together**"} | {name: what for name, (what, _) in WHAT.items()}
     inside = [(names[name], *each.values()) for name, each in found["inside"].items()]
     held = [
@@ -207,7 +207,7 @@ def report(found: Mapping[str, Any]) -> str:
 
 
 def compared(rows: Sequence[Mapping[str, str]]) -> str:
-    """The comparisons with real truces as a section of the documentation."""
+    """Format the comparisons with real truces as Markdown."""
     findings = {row["truce"]: f"{row['finding']}." for row in rows}
     parts = [
         MADE,
@@ -227,7 +227,7 @@ def compared(rows: Sequence[Mapping[str, str]]) -> str:
 
 
 def published(page: str, heading: str, text: str) -> str:
-    """A page with a text in the place of what stood below one of its headings."""
+    """Return a Markdown page with the section under `heading` replaced by `text`."""
     before, _, rest = page.partition(f"\n## {heading}\n")
     _, following, after = rest.partition("\n## ")
     return f"{before}\n## {heading}\n\n{text}\n{following}{after}"
@@ -236,7 +236,7 @@ def published(page: str, heading: str, text: str) -> str:
 def benchmark(
     export: str | None, cases: int, runs: int, after: int, events: int, write: bool = False
 ) -> Figures:
-    """Print every table, then the figures as one JSON object; with `write`, also into the documentation."""
+    """Print the tables and return the figures; with `write`, also update the documentation."""
     say_machine()
     warm()
     inside, held = itself(cases, runs, after)
