@@ -1,4 +1,4 @@
-"""How many planted faults do the quick tests notice?
+"""Count the planted faults that the quick tests notice.
 
     python -m benchmarks.faults [--reach FILE] [--only NUMBER ...] [--remember]
 

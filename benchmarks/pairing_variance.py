@@ -105,11 +105,10 @@ def variance_ratio(first: Floats, second: Floats, confidence: float = CONFIDENCE
 
 
 def ceiling(first: Floats, second: Floats) -> float:
-    """The variance ratio that the closest of all couplings of the two arms would reach.
+    """Return the upper bound of the variance ratio over all couplings of two arms.
 
-    Both arms in order of size, the k-th of one paired with the k-th of the other: no coupling of the same
-    outcomes has a larger correlation (Hoeffding 1940; Frechet 1951). What the arms differ in cannot be
-    paired away, so a promise above this is a promise about the model, not about its random numbers.
+    Pairing the sorted outcomes maximises their correlation (Hoeffding 1940; Frechet 1951), so no choice of random
+    numbers can do better.
     """
     return variance_ratio(np.sort(first), np.sort(second)).value
 

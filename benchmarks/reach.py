@@ -22,7 +22,7 @@ TOOL = sys.monitoring.COVERAGE_ID
 
 
 def processor_seconds() -> float:
-    """The processor time of this process and of its children that have ended."""
+    """Return the processor time of this process and its finished children."""
     return sum(os.times()[:4])
 
 
