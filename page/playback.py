@@ -275,10 +275,22 @@ def breaches_of(history: Playback, tiers: Sequence[Tier], since: float = 0.0) ->
             "rows": breach_rows(history, subject, history.numbered_cases, start, max(ends)),
             "weight": 10 * (violation.level if violation else 1) + 5 * (case is not None),
             "tiers": [
-                {"states": _states(start, violation, case, number, tier)}
+                {"states": _states(start, violation, case, number, tier), **_turnout(case, number)}
                 for number, tier in enumerate(tiers, 1)
             ],
         }
+
+
+def _turnout(case: CaseHistory | None, number: int) -> dict[str, Any]:
+    """Return when a tier was called, how many states it asked, which responded, and the hours of their arrivals.
+
+    The result is empty unless several states were asked. The web app does not read these keys of its public API.
+    """
+    tier = case.tiers.get(number) if case else None
+    if tier is None or len(tier.answers) < 2:
+        return {}
+    arrived = [round(t, 1) for t in tier.arrivals]
+    return {"at": tier.opened, "called": len(tier.answers), "came": tier.honoured, "arrived": arrived}
 
 
 def idle(tier: Tier) -> str:

@@ -94,6 +94,21 @@ def test_a_tier_says_who_responded_and_whether_it_was_enough() -> None:
     assert state(story, 2, 160)[0] == "done" and "promised strength has arrived." in captions(story)
 
 
+def test_a_tier_keeps_the_released_keys_on_who_was_called_and_came() -> None:
+    tier = {"case": 1, "tier": 2}
+    story = played(
+        ATTACK,
+        OPENED,
+        event(130, "tier_opened", **tier),
+        event(130, "response_decided", "France", honoured="yes", **tier),
+        event(130, "response_decided", "Spain", honoured="no", **tier),
+        event(136, "response_arrived", "France", **tier),
+        COLLAPSE,
+    )
+    second = story["breaches"][0]["tiers"][1]
+    assert [second[key] for key in ("at", "called", "came", "arrived")] == [130, 2, ["France"], [136]]
+
+
 def test_the_replay_has_each_states_choice_and_reasons_at_each_call() -> None:
     tier = {"case": 1, "tier": 2}
     choices = [
