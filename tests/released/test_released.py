@@ -452,6 +452,7 @@ EFFECTS = {
     "semantics-6": [0.333, 0.549, 0.602],
     "semantics-7": [0.323, 0.579, 0.608],
     "semantics-8": [0.323, 0.579, 0.608],
+    "semantics-9": [0.415, 0.513, 0.542],
 }
 """Effects on violence at reliability 0, .5 and 1, as the version that made each folder printed them."""
 
