@@ -12,7 +12,7 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
-from analysis.documents.paper import plan
+from analysis.documents.paper import selections
 from analysis.estimate_table import CHANGES
 from analysis.estimates import Estimate, Paired
 from analysis.figures.frame import BLUE, GREEN, RED, headline, house_style, rendered
@@ -66,7 +66,7 @@ class StudyRuns(StudyTables):
     @property
     def pairs(self) -> int:
         """The largest number of paired replications at a design point."""
-        return plan.pairs_of(self.results)
+        return selections.pairs_of(self.results)
 
     def rows(self) -> list[dict[str, Any]]:
         """Return the values of each design point."""
@@ -74,12 +74,12 @@ class StudyRuns(StudyTables):
 
     def point_at(self, values: Mapping[str, Any], where: str) -> int:
         """Return the number of the design point with these values."""
-        return plan.point_at(self.results, values, where)
+        return selections.point_at(self.results, values, where)
 
     def paired(self, name: str, point: int, violator: str | None = None, beside: int | None = None) -> Paired:
         """Return a quantity at a design point, from the replications that the point `beside` also has."""
-        row = plan.known("quantity", name, plan.SELECTIONS, self.name)
-        own = plan.known("violator", violator or next(iter(self.arms)), self.arms, self.name)
+        row = selections.known("quantity", name, selections.SELECTIONS, self.name)
+        own = selections.known("violator", violator or next(iter(self.arms)), self.arms, self.name)
         arms = common_replications([*own[point], *own[point if beside is None else beside]])[:2]
         full, alone = (level(row.quantity, runs).by_block(Arm(runs).blocks) for runs in arms)
         if row.key in CHANGES:
@@ -88,16 +88,16 @@ class StudyRuns(StudyTables):
 
     def estimate(self, name: str, point: int, violator: str | None = None) -> Estimate:
         """Return a quantity at a design point with its Monte Carlo interval."""
-        if name in plan.TABLED and not violator:
+        if name in selections.TABLED and not violator:
             row, start = self.table.set_index("point").loc[point].to_dict(), f"{name}_" * (name != "effect")
             return Estimate(row[name], row[f"{start}low"], row[f"{start}high"], math.nan)
-        selected = plan.known("quantity", name, plan.SELECTIONS, self.name)
-        return selected.row(plan.table_of(self.results, violator), point).monte_carlo
+        selected = selections.known("quantity", name, selections.SELECTIONS, self.name)
+        return selected.row(selections.table_of(self.results, violator), point).monte_carlo
 
 
 def read_study(name: str, folder: Path, quantities: Sequence[str]) -> StudyRuns:
-    """Open the stored results of a study; use `analysis.documents.paper.plan.open_study` instead."""
-    results = plan.open_study(folder, quantities)
+    """Open the stored results of a study; use `analysis.documents.paper.selections.open_study` instead."""
+    results = selections.open_study(folder, quantities)
     return StudyRuns(name, results.study, results.core_runs, results.without_partners)
 
 

@@ -55,7 +55,7 @@ def option_values(plan: CeasefireRequest, monitoring: CeasefireRequest) -> Float
 
     _model(plan, {"russia": RecordingRussia}).run()
     values = np.array(recorded, float).reshape(-1, 2, OPTIONS)
-    return values - values[:, :, :1]
+    return np.asarray(values - values[:, :, :1], np.float64)
 
 
 def summarise(runs: list[Floats]) -> dict[str, Any]:

@@ -183,8 +183,8 @@ def survival_text(estimate: Sequence[Any]) -> str:
 
 def scatter_layout(dots: Sequence[Stored], width: int) -> dict[str, Any]:
     """Return the pixel positions of the scatter plot's ticks, dots and labels at a given width."""
-    floor = max(0, 5 * math.floor(20 * min(dot["holds"][0] for dot in dots) - 0.2))
-    most = max(1, math.ceil(100 * max(dot["war"][0] for dot in dots)))
+    floor: int = max(0, 5 * math.floor(20 * min(dot["holds"][0] for dot in dots) - 0.2))
+    most: int = max(1, math.ceil(100 * max(dot["war"][0] for dot in dots)))
 
     def x(percent: float) -> float:
         return round(LEFT + 14 + (width - LEFT - 28) * percent / most, 1)

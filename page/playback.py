@@ -37,7 +37,10 @@ STANCES = {
 }
 US_LABELS = {"decline": "US declines", "support": "US supports", "force": "US uses force"}
 ENDINGS = {
-    "survived": ("The cease-fire has lasted {days:.0f} days.", "it lasts"),
+    "survived": (
+        "The cease-fire is still in force when the simulation ends, after {days:.0f} days.",
+        "it lasts",
+    ),
     "collapse": ("The cease-fire collapses: a major attack was not halted in time.", "collapse"),
     "abrogation": ("One side renounces the cease-fire.", "renounced"),
     "direct_war": ("The cease-fire ends in direct war.", "direct war"),

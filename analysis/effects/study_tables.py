@@ -262,7 +262,7 @@ COLUMNS = (
 def difference_table(
     runs: pd.DataFrame, study: Study, headline: pd.DataFrame, gains: Mapping[int, Gain]
 ) -> pd.DataFrame:
-    """Return `differences_view` for the runs of a study. `headline` is not used."""
+    """Return the differences between every two design points of a study, with intervals. `headline` is not used."""
     return differences_view(EstimateTable(runs, study.varied(), None, study.days), study, gains)
 
 

@@ -119,7 +119,8 @@ class PatternValidation(Result):
             "Does the model reproduce the patterns in the evidence?",
             [
                 f"{self._finding()}.",
-                f"Of the {len(held_out)} patterns held out of the calibration, {_inside(held_out)} inside.",
+                f"Of the {len(held_out)} patterns held out of the calibration, "
+                f"{_inside(held_out)} inside the target range.",
                 f"Of {len(self.others)} observations of other cease-fires, {_inside(self.others['verdict'])} inside "
                 "the model's range.",
             ],

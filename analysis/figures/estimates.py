@@ -12,7 +12,7 @@ from matplotlib.ticker import PercentFormatter
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.figures.frame import BLUE, GREY, house_style, label_ends, plain, rendered
 from analysis.labels import is_reliability
-from analysis.study_answer import Line, StudyAnswer, capital, format_percent
+from analysis.study_answer import PLAN, Line, StudyAnswer, capital, format_percent
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -107,7 +107,8 @@ def _plot_lines(answer: StudyAnswer, axes: Axes) -> None:
         for arm in () if line.arm else {MONITORING_ONLY, UKRAINE_ALONE} - {*answer.shared_baselines}:
             _mark_baseline(answer, axes, line._replace(arm=arm), y)
     axes.text(1.05, -0.6, "Risk of direct war\nper year", color=GREY, **beside)
-    axes.set_yticks(range(len(answer.lines)), [textwrap.fill(plain(line.label), 30) for line in answer.lines])
+    labels = [f"the plan ({PLAN})" if line.label == PLAN else line.label for line in answer.lines]
+    axes.set_yticks(range(len(labels)), [textwrap.fill(plain(label), 30) for label in labels])
     if answer.table.parameters != ("framework",):
         axes.set_ylabel(plain(capital(answer.first_heading.replace("\n", " "))))
     axes.set(xlim=(0, 1), ylim=(len(answer.lines) - 0.5, -0.9))

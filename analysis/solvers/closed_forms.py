@@ -19,7 +19,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from scipy.optimize import brentq
 from scipy.special import ndtr
@@ -68,7 +68,7 @@ class StandaloneRussia:
     def __init__(self, scenario: Scenario) -> None:
         self.world, self.model = scenario.world, self
         self.live = live_run(scenario, seed=1, replication=0, keep_log=False)
-        self.beliefs = Beliefs(self, OWN, delivery_probabilities(scenario)[RUSSIA])
+        self.beliefs = Beliefs(cast("Leadership", self), OWN, delivery_probabilities(scenario)[RUSSIA])
 
 
 def _rational_russia(scenario: Scenario, reliability: float | None) -> StandaloneRussia:

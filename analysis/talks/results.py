@@ -314,7 +314,8 @@ class TalksResults(Result):
             [
                 f"{self.study.runs:,} negotiations per row, seed {self.study.seed}. "
                 "Brackets are 95% Monte Carlo intervals.",
-                "Packages are those with an agreed response. The change is against talks without any guarantee. "
+                "The last two columns count only packages with an agreed response. The change is relative to talks "
+                "without any guarantee. "
                 "Red lines are assumed, and by default Russia refuses every package that crosses one of its own.",
                 "Package values are at fixed parameters and precomputed where available; intervals omit their error.",
             ],

@@ -54,7 +54,7 @@ def test_patterns_are_counted_by_verdict_and_plotted_relative_to_their_targets()
     answer = result.answer()
     assert answer.sentences == [
         "Of 3 patterns, 1 is inside the target range, with 1 outside it and 1 without an estimate.",
-        "Of the 2 patterns held out of the calibration, 0 are inside.",
+        "Of the 2 patterns held out of the calibration, 0 are inside the target range.",
         "Of 3 observations of other cease-fires, 2 are inside the model's range.",
     ]
     assert [row[2] for row in answer.rows] == ["400 (300 to 500)", "5.00 (4.00 to 6.00)", "too few runs"]

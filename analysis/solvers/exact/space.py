@@ -70,7 +70,10 @@ def _bare(state: UnitState) -> tuple[Any, ...]:
 def _ticked(
     unit: Unit, state: UnitState, state_id: Callable[[UnitState], int], node_id: Callable[[Review], int]
 ) -> tuple[list[Branch[int]], list[Branch[int]]]:
-    """Return a state's daily transitions; each leads to decision point `to`, or to quiet state ``-1 - to``."""
+    """Return a state's one-day transitions as two lists: without and with a violation being halted.
+
+    Each leads to decision point `to` if ``to >= 0``, and otherwise to the quiet state ``-1 - to``.
+    """
     result: list[list[Branch[int]]] = []
     for branches in unit.tick(state):
         numbered: list[Branch[int]] = []
