@@ -7,7 +7,7 @@ from typing import Any
 import numpy as np
 import pytest
 
-from agents import leadership
+from agents import decision_tables
 from environment import compiled_scenario, frameworks
 from environment.compiled_scenario import Packed, World
 from environment.layout import blank_state, pack, records
@@ -68,7 +68,7 @@ def test_reuse_changes_no_outcome():
 def test_tables_independent_of_calibrated_parameters_are_computed_once(monkeypatch):
     scenario, calls = resolve(), []
     delivery_probabilities(scenario)
-    for module, name in ((compiled_scenario, "TierTable"), (leadership, "_risks")):
+    for module, name in ((compiled_scenario, "TierTable"), (decision_tables, "_risks")):
         function = getattr(module, name)
         monkeypatch.setattr(module, name, lambda *args, f=function, n=name: calls.append(n) or f(*args))
     for block in range(3):

@@ -462,7 +462,12 @@ def test_stored_results_open_whole_and_say_which_version_made_them(stored: Path)
     assert len(results.runs) == 200
     effect = results.effects().query("outcome == 'violence'")["effect"].round(3)
     assert [*effect] == EFFECTS[stored.name]
-    for found in (repr(results), printed("verify", str(stored)), printed("effects", str(stored))):
+    texts = [printed("verify", str(stored))]
+    if (
+        stored.name != f"semantics-{SEMANTICS}"
+    ):  # a short answer names the version only if it is an earlier one
+        texts += [repr(results), printed("effects", str(stored))]
+    for found in texts:
         assert re.search(version_pattern(stored), found), found[:500]
 
 
