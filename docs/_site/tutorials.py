@@ -35,7 +35,7 @@ def store_output(page: Path, notebook: dict[str, Any]) -> None:
                 images.append(f"![{ALT_TEXT}]({name})")
             elif output.get("name") != "stderr":
                 printed += "".join(output.get("text") or data.get("text/plain", ""))
-        printed = "\n".join(line.rstrip() for line in printed.splitlines())
+        printed = "\n".join(line.rstrip() for line in printed.rstrip().splitlines())
         parts = [f"```text\n{printed}\n```", *images] if printed else images
         return block[0] + ("\n" + "\n\n".join([START, *parts, END]) + "\n" if parts else "")
 

@@ -22,7 +22,7 @@ from experiments.running import progress
 from experiments.running.workers import processors
 from experiments.storage.folder import make_subfolders, write_atomically
 from experiments.storage.lock import FolderLock
-from experiments.study import _party
+from experiments.study_files import _resolve_rule_path
 from tests.released.inventory import GRID
 from tests.support.command_line import ceasefire, python
 
@@ -214,7 +214,7 @@ def test_a_party_on_another_drive_of_windows_is_found(tmp_path, monkeypatch):
 
     (tmp_path / "own.py").touch()
     monkeypatch.setattr("os.path.relpath", refuse)
-    assert _party("own.py:Mine", tmp_path) == f"{tmp_path / 'own.py'}:Mine"
+    assert _resolve_rule_path("own.py:Mine", tmp_path) == f"{tmp_path / 'own.py'}:Mine"
 
 
 def test_a_checkout_names_its_own_extra():
