@@ -9,11 +9,12 @@ import pytest
 from analysis.sensitivity.regions import region
 
 
-def test_held_out_cases_outside_a_region_lower_its_coverage():
+@pytest.mark.parametrize(("limit", "outside"), [(0.1, 20), (0.3, 60)])
+def test_held_out_cases_outside_a_region_lower_its_coverage(limit, outside):
     x = np.repeat(np.linspace(0, 1, 200), 2)  # each value once for the search and once held out
     rows = np.arange(len(x))
-    cases = (x > 0.7) | ((rows % 2 == 1) & (x < 0.1))  # 60 held-out cases at the top and 20 at the bottom
+    cases = (x > 0.7) | ((rows % 2 == 1) & (x < limit))  # 60 held-out cases lie above 0.7
     outputs = SimpleNamespace(points=pd.DataFrame({"row": rows}), values=pd.DataFrame({"x": x}), at="")
     found = region("Where?", outputs, x, cases)
     assert [*found.limits] == ["x"]
-    assert found.coverage == pytest.approx(60 / 80, abs=0.05)
+    assert found.coverage == pytest.approx(60 / (60 + outside), abs=0.05)
