@@ -36,14 +36,16 @@ except ImportError:  # model version 7 and earlier
         compiled.packed(drawn, compiled.promised(scenario))
         return drawn
 
-def timed_work(*args, work=loop.run_task):
+ENTRY = "run_task" if hasattr(loop, "run_task") else "work"  # its name up to release 0.3.0
+def timed_work(*args, work=getattr(loop, ENTRY)):
     start = time.process_time()
     work(*args)
     in_loop.append(time.process_time() - start)
 
 scenario, engine, runs, in_loop = resolve(), load_engine(ENGINES["compiled"]), 4 * int(sys.argv[1]), []
 engine.run(replication_scenario(scenario, 1, runs), 1, range(1))
-loop.run_task, start = timed_work, time.process_time()
+setattr(loop, ENTRY, timed_work)
+start = time.process_time()
 for first in range(0, runs, 4):
     engine.run(replication_scenario(scenario, 1, first), 1, range(first, first + 4))
 print(4 * ((time.process_time() - start) / sum(in_loop) - 1))

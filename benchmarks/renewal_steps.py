@@ -37,7 +37,7 @@ from experiments.study import NESTED, SHIPPED, load_study, override
 from experiments.sweep import design_of
 from experiments.talks import engine
 from experiments.talks.setting import resolve_talks
-from experiments.talks.worth import PackageValues
+from experiments.talks.worth import Worth
 from page import answers
 from page.request import CeasefireRequest
 
@@ -95,7 +95,7 @@ def sampled(todo: Iterable[Work]) -> Cost:
             rates.append(_seconds_per_run(scenario, number, count) * work.runs / sizes[place])
             continue
         first, again = (seconds(compiled.packed, each) for each in (replace(scenario), scenario))
-        call = seconds(loop.allocate_workspace, compiled.packed(scenario), compiled.AGENDA)
+        call = seconds(loop.room, compiled.packed(scenario), compiled.AGENDA)
         own = seconds(compiled.results, scenario, 1, range(number * count, (number + 1) * count)) - call
         cost = first + call + (work.prepared - 1) * (again + call) + work.runs * own / count
         rates.append(cost / sizes[place])
@@ -214,7 +214,7 @@ def commitment() -> Cost:
     source = PLAN.other_results["commitment"].command.split()[2]
     study, full = load_study(source), int(resolve_talks().values["worth.runs"])
     small = study.model_copy(update={"settings": {**study.settings, "worth.runs": WORTH_RUNS}})
-    took, worth, table = [], list[Work](), PackageValues._at
+    took, worth, table = [], list[Work](), Worth._at
 
     def not_counted(*arguments: Any) -> Any:
         """Exclude the table of package values from the timing, since a design point builds it only once."""
@@ -228,7 +228,7 @@ def commitment() -> Cost:
         worth += [
             Work(call.args[0], full) for call in simulated.mock_calls if len(call.args[2]) == WORTH_RUNS
         ]
-        with patch.object(PackageValues, "_at", not_counted):
+        with patch.object(Worth, "_at", not_counted):
             for course in range(number * COURSES, (number + 1) * COURSES):
                 took.append(seconds(engine.simulate, setting, 1, course))
     more, years = sampled(worth)

@@ -21,8 +21,7 @@ def test_estimates_figures_and_documents_never_start_a_run(
         raise AssertionError("the engine was called")
 
     folder = Path(shutil.copytree(stored_sweep, tmp_path / "results"))
-    for entry in ("run_many", "go_on"):
-        monkeypatch.setattr(f"environment.loop.{entry}", refuse)
+    monkeypatch.setattr("environment.loop.run_task", refuse)  # the only entry into the event loop
     monkeypatch.setattr("analysis.documents.report.report_files.report_pdf", lambda _: b"")
     monkeypatch.setattr("analysis.documents.report.report_files.crate_json", lambda *_: b"{}")
     results = Results(folder)

@@ -366,7 +366,7 @@ def test_trace_checks_the_shard_of_ukraine_alone_and_needs_no_derived_file(copy,
     assert done.exit_code == 0 and file in done.output and done.output.endswith(": equal\n"), done.output
     (copy / file).write_bytes((copy / file).read_bytes()[:-9])
     done = ceasefire("trace", name, "--report", str(copy))
-    assert done.exit_code == 1 and f"{file}: its bytes" in done.output
+    assert done.exit_code == 1 and f"{file}: the file does not match its checksum" in done.output
     assert ceasefire("trace", "little.effect.0.41", "--report", str(copy)).exit_code == 0
 
 
@@ -522,7 +522,7 @@ def test_invalid_input_and_output_folders_are_refused_unchanged(folder, copy, tm
         assert ceasefire("report", str(copy), "--out", str(out)).exit_code == 2, out
     for out in (copy / "report", copy / "new"):  # of another results folder
         done = ceasefire("report", str(folder), "--out", str(out))
-        assert done.exit_code == 2 and "holds" in done.output
+        assert done.exit_code == 2 and "is a results folder" in done.output
     assert digests(tmp_path) == before
 
 
