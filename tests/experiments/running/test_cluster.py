@@ -98,7 +98,7 @@ def test_a_cluster_resumes_after_an_edit_that_changes_no_run(tmp_path, two, monk
     max(folder.glob("runs/*")).unlink()
     assert stored(under("second", resume=True)) == before
     with pytest.raises(BadInput, match=r"rules.*third"):
-        under("third", resume=True, simulate="test_cluster:other_runs")
+        under("third", resume=True, simulate="tests.experiments.running.test_cluster:other_runs")
 
 
 def other_runs(scenario: Any, seed: int, replication: int) -> dict[str, Any]:
