@@ -115,13 +115,18 @@ def former_places() -> dict[str, list[str]]:
 
 
 def former_names(module: str) -> Callable[[str], Any]:
-    """Return a module-level ``__getattr__`` that resolves the names that `module` had in earlier releases."""
+    """Return a module-level ``__getattr__`` that resolves the names that `module` had in earlier releases.
+
+    It resolves none while the module is being imported, because their new homes often import the module in turn.
+    In Python 3.15.0, `dataclasses` asks a module for every name in an annotation, such as ``int``.
+    """
     old = checkout_name(module)
 
     def find(name: str) -> Any:
+        importing = getattr(getattr(sys.modules.get(module), "__spec__", None), "_initializing", False)
         places = (
             []
-            if name.startswith("__")
+            if importing or name.startswith("__")
             else former_places().get(f"{old}:{name}") or former_places().get(old, [])
         )
         for place in places:

@@ -33,7 +33,7 @@ from environment.talks import parameters as talks
 from experiments.identity import SEMANTICS
 from experiments.scenario import resolve
 from experiments.study import parse_study
-from packaging_support.names import VERSION
+from packaging_support.names import VERSION, former_places
 from tests.conftest import EVERYTHING, IN_CI
 from tests.released import inventory as today
 from tests.support.command_line import ceasefire
@@ -300,6 +300,21 @@ def test_former_names_are_aliases_of_the_current_objects() -> None:
     assert importlib.import_module("environment.framework.schema").Framework is frameworks.Framework
     with pytest.raises(ModuleNotFoundError):
         importlib.import_module("environment.framework.never")
+
+
+def test_a_module_can_be_asked_for_a_name_while_it_is_imported(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Python 3.15.0 does so for the annotations of a dataclass."""
+    (tmp_path / "old_home.py").write_text(
+        "import sys\nfrom packaging_support.names import former_names\n__getattr__ = former_names(__name__)\n"
+        "getattr(sys.modules[__name__], 'int', None)\nkept = 1\n",
+        "utf-8",
+    )
+    (tmp_path / "new_home.py").write_text("from old_home import kept\nmoved = kept + 1\n", "utf-8")
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setitem(former_places(), "old_home", ["new_home"])
+    assert importlib.import_module("old_home").moved == 2
 
 
 NEED_EXTRAS = {
