@@ -17,7 +17,8 @@ from analysis.figures.frame import BLUE, GREY, plain
 from analysis.likely import ADDED
 from analysis.quantities import HOLDS, Arm
 from analysis.results import Results
-from analysis.study_answer import CONTRIBUTION, capital, format_percent, format_points, format_value
+from analysis.study_answer import CONTRIBUTION, capital, format_value
+from environment.formatting import format_percent, format_points
 from experiments.parameter_sets import BLOCK
 
 if TYPE_CHECKING:

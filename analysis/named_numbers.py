@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from environment.errors import BadInput
-from environment.formatting import between, fixed
+from environment.formatting import between, exact, fixed, typeset
 
 JSON, TEX = "numbers.json", "numbers.tex"
 """Names of the files that list a document's numbers."""
@@ -33,11 +33,6 @@ ENDINGS = (f"{PERCENT}Interval", "Interval", PERCENT)
 DIGITS = ("Zero", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine")
 SPELLED = {**{str(number): word for number, word in enumerate(DIGITS)}, "|": "Or", "+": "Plus"}
 NUMERAL = re.compile(r"-?\d+(\.\d+)?(e[+-]?\d+)?")
-SIGNIFICANT = 10
-"""Number of significant digits that are stored, as in effect.csv."""
-MINUS = "\N{MINUS SIGN}"
-UNDEFINED = "n/a"
-"""Text printed for an undefined number, such as the interval of a single run."""
 
 
 @dataclass(frozen=True)
@@ -49,7 +44,7 @@ class Number:
     name
         Dotted, lower-case: ``reliability.effect.0.41``.
     value, low, high
-        Rounded to `SIGNIFICANT` digits; `low` and `high` are nan where there is no interval.
+        Rounded by `round_significant`; `low` and `high` are nan where there is no interval.
     digits
         Decimals that are printed.
     unit
@@ -184,8 +179,8 @@ def finite(value: Any) -> Any:
 
 
 def round_significant(value: float) -> float:
-    """Round a value to `SIGNIFICANT` digits, so that it is identical in every file."""
-    return float(f"{value + 0.0:.{SIGNIFICANT}g}")
+    """Round a value to the digits that results files store, so that it is identical in every file."""
+    return float(exact(value + 0.0))
 
 
 def name_of(*parts: object) -> str:
@@ -359,20 +354,10 @@ def printed(number: Number) -> dict[str, str]:
         for text, interval, scale, digits in forms:
             low, high = (sign * scale * end for end in (number.low, number.high)[::sign])
             known = math.isfinite(low) and math.isfinite(high)
-            texts[prefix + text] = number_text(sign * scale * number.value, digits)
-            texts[prefix + interval] = (
-                f"[{number_text(low, digits)}, {number_text(high, digits)}]" if known else ""
-            )
-    for text in ("text", "percent"):
-        rises = number.value > 0 and texts[text].strip("0.,")
-        texts[f"signed_{text}"] = f"+{texts[text]}" if rises else texts[text]
+            texts[prefix + text] = typeset(sign * scale * number.value, digits)
+            texts[prefix + interval] = between(low, high, digits, style=typeset) if known else ""
+    for text, _, scale, digits in forms:
+        texts[f"signed_{text}"] = typeset(scale * number.value, digits, signed=True)
     for name, end in (("low", number.low), ("high", number.high)):
-        texts[f"percent_{name}"] = number_text(100 * end, percent)
+        texts[f"percent_{name}"] = typeset(100 * end, percent)
     return texts
-
-
-def number_text(value: float, digits: int) -> str:
-    """Format a number with fixed decimals and thousands separators, and without a sign if it rounds to zero."""
-    if not math.isfinite(value):
-        return UNDEFINED
-    return f"{round(value, digits) + 0.0:,.{digits}f}".replace("-", MINUS)

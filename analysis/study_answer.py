@@ -23,7 +23,7 @@ from analysis.estimate_table import (
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS, Row
 from analysis.labels import RELIABILITY, describe_key, framework_title, is_reliability
 from analysis.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, YEAR
-from environment.formatting import fixed
+from environment.formatting import format_percent, format_points
 from environment.parameters import defaults, expanded
 from environment.plain_values import plain
 from experiments.parameter_sets import COLUMN
@@ -429,20 +429,6 @@ class StudyAnswer:
         if any(point.days < YEAR for point in self.table.points.values()):
             return f"{faith} Risks per year are scaled up from shorter runs."
         return f"{faith} This is not a forecast."
-
-
-def format_points(share: float, digits: int = 0, signed: bool = False) -> str:
-    """Return a share or a difference of shares in percentage points, without the unit."""
-    text = fixed(100 * share, digits)
-    return "+" * (signed and float(text) > 0) + text
-
-
-def format_percent(share: float, digits: int = 0) -> str:
-    """Return a share in per cent. A share between 0 and 1 is never rounded to either end."""
-    text, step = format_points(share, digits), 10.0**-digits
-    if 0 < share < 1 and float(text) in (0, 100):
-        return f"<{fixed(step, digits)}%" if share < 0.5 else f">{fixed(100 - step, digits)}%"
-    return f"{text}%"
 
 
 def format_value(key: str, value: object) -> str:

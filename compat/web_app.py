@@ -12,8 +12,8 @@ from numpy.typing import NDArray
 from analysis.estimates import Floats, Paired
 from analysis.likely import ACTS, ADDED, ALONE, GAINED, Gain, PosteriorEstimate
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change
-from analysis.study_answer import format_points
 from compat.likely import RUNS, Simulator, three_arms
+from environment.formatting import format_points
 from experiments.compiled import simulate_many
 from experiments.parameter_sets import BLOCK
 from experiments.scenario import Scenario, partner_tiers

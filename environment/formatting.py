@@ -1,15 +1,28 @@
-"""Format numbers, intervals and lists for text and tables."""
+"""Format numbers, intervals and lists for text, tables, figures and the web app.
+
+No other module defines how a number is rounded or an interval is written; they choose among these functions.
+"""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING
 
 from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
+
+MISSING = "-"
+"""The text of a number that is not known."""
+SIGNIFICANT = 10
+"""The number of significant digits that results files store."""
+BRACKETS, PARENTHESES, BARE = "[{}, {}]", "({} to {})", "{} to {}"
+"""The forms of an interval."""
+
+type Style = Callable[[float, int], str]
+"""A function that formats a number with the given decimals."""
 
 
 def listed(items: Sequence[str], word: str = "and") -> str:
@@ -21,13 +34,28 @@ def listed(items: Sequence[str], word: str = "and") -> str:
     return f"{', '.join(items[:-1])} {word} {items[-1]}" if len(items) > 1 else "".join(items)
 
 
-def fixed(value: float, digits: int) -> str:
+def fixed(value: float, digits: int, signed: bool = False) -> str:
     """Format a number with fixed decimals. Zero has no sign, and a non-finite value becomes a dash.
 
-    >>> fixed(-0.0004, 3), fixed(math.nan, 2)
-    ('0.000', '-')
+    >>> fixed(-0.0004, 3), fixed(math.nan, 2), fixed(1.26, 1, signed=True)
+    ('0.000', '-', '+1.3')
     """
-    return f"{round(value, digits) + 0.0:.{digits}f}" if math.isfinite(value) else "-"
+    if not math.isfinite(value):
+        return MISSING
+    rounded = round(value, digits) + 0.0
+    return f"{'+' * bool(signed and rounded > 0)}{rounded:.{digits}f}"
+
+
+def typeset(value: float, digits: int, signed: bool = False) -> str:
+    """Format a number like `fixed`, but for print: with thousands separators, a true minus sign and "n/a".
+
+    >>> typeset(-12345.6, 0), typeset(math.nan, 2)
+    ('−12,346', 'n/a')
+    """
+    if not math.isfinite(value):
+        return "n/a"
+    rounded = round(value, digits) + 0.0
+    return f"{'+' * bool(signed and rounded > 0)}{rounded:,.{digits}f}".replace("-", "\N{MINUS SIGN}")
 
 
 def short(value: float) -> str:
@@ -39,18 +67,101 @@ def short(value: float) -> str:
     return f"{value:,.0f}" if abs(value) >= 100 else f"{value:.3g}"
 
 
-def between(low: float, high: float, digits: int) -> str:
-    """Format an interval as ``[low, high]``, or return an empty string if either end is NaN."""
-    return "" if math.isnan(low) or math.isnan(high) else f"[{fixed(low, digits)}, {fixed(high, digits)}]"
+def exact(value: float) -> str:
+    """Format a number with all the significant digits that results files store, and no trailing zeros.
 
-
-def estimated(value: float, low: float, high: float, digits: int) -> str:
-    """Format an estimate followed by its interval.
-
-    >>> estimated(0.618, 0.535, 0.686, 2)
-    '0.62 [0.54, 0.69]'
+    >>> exact(0.1 + 0.2), exact(24.0)
+    ('0.3', '24')
     """
-    return f"{fixed(value, digits)} {between(low, high, digits)}".rstrip()
+    return f"{value:.{SIGNIFICANT}g}"
+
+
+def format_points(share: float, digits: int = 0, signed: bool = False) -> str:
+    """Format a share or a difference of shares in percentage points, without the unit.
+
+    >>> format_points(0.118, signed=True)
+    '+12'
+    """
+    return fixed(100 * share, digits, signed)
+
+
+def format_percent(share: float, digits: int = 0, symbol: str = "%") -> str:
+    """Format a share in per cent. A share between 0 and 1 is never rounded to either end.
+
+    >>> format_percent(0.874), format_percent(0.998), format_percent(0.0002, 1)
+    ('87%', '>99%', '<0.1%')
+    """
+    step = 10.0**-digits
+    if _rounds_to_an_end(share, digits):
+        return (f"<{fixed(step, digits)}" if share < 0.5 else f">{fixed(100 - step, digits)}") + symbol
+    return format_points(share, digits) + symbol
+
+
+def _rounds_to_an_end(share: float, digits: int) -> bool:
+    return 0 < share < 1 and round(100 * share, digits) in (0, 100)
+
+
+def percent_digits(share: float, other: float | None = None, least: int = 0, most: int = 2) -> int:
+    """Return the fewest decimals with which a share in per cent is not rounded to 0, to 100 or to the share `other`.
+
+    >>> percent_digits(0.87), percent_digits(0.998), percent_digits(0.871, other=0.874)
+    (0, 1, 1)
+    """
+    for digits in range(least, most):
+        alike = (
+            other is not None
+            and other != share
+            and format_points(share, digits) == format_points(other, digits)
+        )
+        if not alike and not _rounds_to_an_end(share, digits):
+            return digits
+    return max(least, most)
+
+
+def between(low: float, high: float, digits: int, form: str = BRACKETS, style: Style = fixed) -> str:
+    """Format an interval, or return an empty string if either end is NaN.
+
+    Parameters
+    ----------
+    form
+        `BRACKETS`, `PARENTHESES` or `BARE`.
+    style
+        The function that formats each end, such as `typeset` or `format_points`.
+
+    Examples
+    --------
+    >>> between(0.535, 0.686, 1), between(0.64, 0.98, 0, PARENTHESES, format_points)
+    ('[0.5, 0.7]', '(64 to 98)')
+    """
+    return "" if math.isnan(low) or math.isnan(high) else form.format(style(low, digits), style(high, digits))
+
+
+def estimated(
+    value: float,
+    low: float,
+    high: float,
+    digits: int,
+    form: str = BRACKETS,
+    style: Style = fixed,
+    unit: str = "",
+) -> str:
+    """Format an estimate, its unit and its interval; see `between`.
+
+    >>> estimated(0.618, 0.535, 0.686, 2), estimated(0.75, 0.7, 0.79, 0, style=format_points, unit="%")
+    ('0.62 [0.54, 0.69]', '75% [70, 79]')
+    """
+    return f"{style(value, digits)}{unit} {between(low, high, digits, form, style)}".rstrip()
+
+
+def exact_digits(values: Iterable[float], most: int = 6) -> int:
+    """Return the fewest decimals that show all values without rounding, as the labels of an axis must.
+
+    >>> exact_digits([80, 82.5, 85]), exact_digits([0.1 + 0.2])
+    (1, 1)
+    """
+    known = [value for value in values if math.isfinite(value)]
+    fitting = (d for d in range(most) if all(abs(round(value, d) - value) < 1e-9 for value in known))
+    return next(fitting, most)
 
 
 ARTICLE = {"United Kingdom", "United States", "Netherlands"}

@@ -11,7 +11,7 @@ from typing import Any
 from analysis.estimate_table import WAR, EstimateTable
 from analysis.estimators import Row, difference
 from analysis.quantities import HOLDS
-from analysis.study_answer import format_points
+from environment.formatting import format_points
 from page.estimates import RUNS, arms_of, compared, row_as_json
 from page.explainer import SHORT_TITLES, survival_text
 from page.request import CeasefireRequest

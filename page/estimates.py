@@ -11,9 +11,9 @@ import numpy as np
 from analysis.estimate_table import ATTACKS, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
 from analysis.estimators import Row, difference
 from analysis.quantities import HOLDS, KEPT, Arm
-from analysis.study_answer import format_points
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
+from environment.formatting import format_points
 from environment.frameworks import caveats, shipped
 from experiments.parameter_sets import COLUMN
 from experiments.study import DEFAULT_SEED, override

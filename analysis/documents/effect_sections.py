@@ -27,11 +27,10 @@ from analysis.estimates import CONFIDENCE, FEW
 from analysis.labels import improvement_sign
 from analysis.point_columns import Row
 from analysis.quantities import ENDS, HEADLINE, HOLDS, QUANTITIES, describe_period, format_measure
-from analysis.study_answer import format_points
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
 from analysis.table_files import cell
 from analysis.tables import Columns, Table, json_rows, narrow_head
-from environment.formatting import fixed
+from environment.formatting import fixed, format_points
 from packaging_support.names import former_names
 
 if TYPE_CHECKING:

@@ -17,7 +17,8 @@ from analysis.estimators import Row
 from analysis.labels import RELIABILITY, describe_key, improvement_sign
 from analysis.quantities import VIOLENCE
 from analysis.residuals import NO_RESIDUALS
-from analysis.study_answer import capital, format_percent
+from analysis.study_answer import capital
+from environment.formatting import format_percent
 
 if TYPE_CHECKING:
     from analysis.results import Results

@@ -11,8 +11,9 @@ from analysis.estimate_table import UKRAINE_ALONE
 from analysis.quantities import CHOICES, OPTIONS, QUIET, QUIET_BELOW
 from analysis.sensitivity.harm import ENDINGS
 from analysis.sensitivity.uncertainty import Uncertainty
-from analysis.study_answer import Line, StudyAnswer, format_percent, format_points
+from analysis.study_answer import Line, StudyAnswer
 from analysis.tables import text_table
+from environment.formatting import format_percent, format_points
 
 type Column = tuple[str, str, str]
 """A table column: its heading, the quantity shown, and the baseline subtracted (empty for none)."""

@@ -12,7 +12,8 @@ from matplotlib.ticker import PercentFormatter
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.figures.frame import BLUE, GREY, house_style, label_ends, plain, rendered
 from analysis.labels import is_reliability
-from analysis.study_answer import PLAN, Line, StudyAnswer, capital, format_percent
+from analysis.study_answer import PLAN, Line, StudyAnswer, capital
+from environment.formatting import format_percent
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

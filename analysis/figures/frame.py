@@ -19,8 +19,11 @@ from typing import Any
 
 import matplotlib.style
 from matplotlib.axes import Axes
+from matplotlib.axis import Axis
 from matplotlib.figure import Figure, SubFigure
+from matplotlib.ticker import PercentFormatter
 
+from environment.formatting import exact_digits
 from experiments.running.progress import MANY, if_long
 
 BLUE, ORANGE, GREEN, RED, PURPLE, GREY = "#0072B2", "#E69F00", "#009E73", "#D55E00", "#CC79A7", "#666666"
@@ -55,6 +58,24 @@ FEW_PANELS = 12
 """Number of panels above which rendering a figure shows a progress bar."""
 WORDS = {"png": "Description", "pdf": "Subject"}
 """The metadata field in which each format stores a figure's alternative text."""
+
+
+class ExactPercent(PercentFormatter):
+    """Tick labels in per cent, with as many decimals as it takes to round none of them."""
+
+    def __init__(self, symbol: str = "%") -> None:
+        super().__init__(1.0, decimals=0, symbol=symbol)
+
+    def format_ticks(self, values: list[float]) -> list[str]:
+        """Return the labels of all ticks, with the same number of decimals."""
+        self.decimals = exact_digits(100 * value for value in values)
+        return super().format_ticks(values)
+
+
+def in_percent(*axes: Axis, symbol: str = "%") -> None:
+    """Label axes of shares in per cent, without rounding any label."""
+    for axis in axes:
+        axis.set_major_formatter(ExactPercent(symbol))
 
 
 def house_style() -> AbstractContextManager[None]:

@@ -26,8 +26,9 @@ from analysis.sensitivity.harm import (
     harm_endings,
     harm_markers,
 )
-from analysis.study_answer import CONTRIBUTION, StudyAnswer, capital, format_percent, format_points
+from analysis.study_answer import CONTRIBUTION, StudyAnswer, capital
 from analysis.table_files import csv_text
+from environment.formatting import format_percent, format_points
 from experiments.parameter_sets import COLUMN
 
 if TYPE_CHECKING:

@@ -12,7 +12,7 @@ from matplotlib.figure import Figure
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimators import linear_combination
 from analysis.results import Results
-from analysis.study_answer import format_percent
+from environment.formatting import format_percent
 from experiments.study import parse_study
 
 

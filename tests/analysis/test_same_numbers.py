@@ -15,7 +15,7 @@ from analysis.effects.reach_text import reach_sentence
 from analysis.figures import sweep as drawing
 from analysis.quantities import HEADLINE, QUANTITIES, format_quantity
 from analysis.results import Results
-from analysis.study_answer import format_percent
+from environment.formatting import format_percent
 from page.folders import stored
 from tests.support.command_line import printed, table_in
 

@@ -33,9 +33,8 @@ from analysis.estimate_table import ATTACKS, WAR
 from analysis.estimates import Estimate
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS, Row
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, UNMEANT, YEARLY
-from analysis.study_answer import format_points
 from environment.compiled_scenario import RUSSIA
-from environment.formatting import listed
+from environment.formatting import format_points, listed
 from environment.framework_text import STATES, clauses
 from environment.frameworks import Tier
 from environment.measures import load_measures

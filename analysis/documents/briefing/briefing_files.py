@@ -35,8 +35,7 @@ from analysis.documents.report.report_files import place_report
 from analysis.figures.frame import GREY, VIOLATOR_LINES, house_style, label_ends, rendered
 from analysis.named_numbers import Number, number_files
 from analysis.results_folder import ResultsFolder, open_unchecked
-from analysis.study_answer import format_percent
-from environment.formatting import between, fixed
+from environment.formatting import between, fixed, format_percent
 from experiments.identity import SEMANTICS
 from experiments.storage.layout import ASSESSMENT
 from experiments.storage.manifest import REPORT

@@ -7,8 +7,9 @@ import tomllib
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from analysis.named_numbers import Number, number, number_text
+from analysis.named_numbers import Number, number
 from environment.compiler.kernel import ROOT
+from environment.formatting import between, typeset
 
 EARLIER = "earlier"
 FILE = ROOT / "paper" / "earlier.toml"
@@ -68,6 +69,5 @@ def count_verdicts(numbers: Mapping[str, Number]) -> Iterator[Number]:
 def _text(one: Number, unit: str) -> str:
     """Format a number with its sign and interval, multiplied by 100 if `unit` is per cent or percentage points."""
     scale, digits = (100, max(0, one.digits - 2)) if unit else (1, one.digits)
-    value, low, high = (number_text(scale * each, digits) for each in (one.value, one.low, one.high))
-    sign = "+" if one.value > 0 and value.strip("0.,") else ""
-    return f"{sign}{value}{unit}" + ("" if math.isnan(one.low) else f" [{low}, {high}]")
+    interval = between(scale * one.low, scale * one.high, digits, style=typeset)
+    return f"{typeset(scale * one.value, digits, signed=True)}{unit} {interval}".rstrip()

@@ -28,13 +28,13 @@ from analysis.documents.paper.selections import INCENTIVES, TABLED
 from analysis.documents.paper.table_numbers import main_drivers, validation_rows
 from analysis.documents.paper.wording import WORDING
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.named_numbers import Number, name_of, number_text, printed
+from analysis.named_numbers import Number, name_of, printed
 from analysis.point_columns import Row
 from analysis.quantities import YEAR
 from analysis.results import Results
 from analysis.table_files import JOIN, cell
 from analysis.tables import Table, text_table
-from environment.formatting import short
+from environment.formatting import short, typeset
 from environment.frameworks import caveats, shipped
 from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
@@ -221,7 +221,7 @@ def _rows(file: Path) -> list[dict[Any, Any]]:
 def _between(row: Row, value: str, low: str = "", high: str = "") -> str:
     """Format a CSV row's value with its interval, or return an empty string if the value is missing."""
     names, digits = (value, low or f"{value}_low", high or f"{value}_high"), _digits(row)
-    value, low, high = (number_text(float(row[name]), digits) for name in names)
+    value, low, high = (typeset(float(row[name]), digits) for name in names)
     return "" if pd.isna(row[names[0]]) else f"{value} [{low}, {high}]"
 
 
@@ -235,7 +235,7 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
     if results.is_stored(VALIDATION):
         folder = results.folder(VALIDATION)
         for row in validation_rows(folder, "patterns").to_dict("records"):
-            low, high = (number_text(row[end], _digits(row)) for end in ("target_low", "target_high"))
+            low, high = (typeset(row[end], _digits(row)) for end in ("target_low", "target_high"))
             target = f"{low} to {high}" + ("" if row["unit"] in PURE else f" {row['unit']}")
             ours = _between(row, "ours", "low", "high")
             drawn = _between(row, "median", "post_low", "post_high")

@@ -11,6 +11,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
+from analysis.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
 from analysis.documents.paper.plan import (
     AGREED_PLAN,
     TALKS,
@@ -20,23 +21,12 @@ from analysis.documents.paper.selections import INCENTIVES, SELECTIONS, point_at
 from analysis.documents.paper.wording import WORDING
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimators import Row as EstimateRow
-from analysis.figures.estimates import COLOURS
-from analysis.figures.frame import (
-    BLUE,
-    GREEN,
-    GREY,
-    ORANGE,
-    PURPLE,
-    RED,
-    VIOLATOR_LINES,
-    house_style,
-    rendered,
-)
-from analysis.named_numbers import number_text
+from analysis.figures.frame import VIOLATOR_LINES, house_style, in_percent, rendered
 from analysis.point_columns import joined, varied
 from analysis.quantities import LASTS
 from analysis.results import Results
 from analysis.table_files import cell
+from environment.formatting import typeset
 from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
 from experiments.scenario import UKRAINE_ACTS
@@ -53,18 +43,18 @@ KINDS: Mapping[str, str] = {
 }
 """The label of each kind of violation, keyed by the quantity that measures its yearly rate."""
 ENDS: Mapping[str, tuple[str, float, str, str]] = {
-    " low": ("low end of the range", 0.14, BLUE, "o"),
-    " high": ("high end", -0.14, RED, "s"),
-    "": ("another decision rule", 0.0, "#000000", "D"),
+    " low": ("low end of the range", 0.14, Colour.PLAN, "o"),
+    " high": ("high end", -0.14, PURPLE, "s"),
+    "": ("another decision rule", 0.0, BLACK, "D"),
 }
 """The label, vertical offset, colour and marker of an assumption in the sensitivity figure, by its name's suffix."""
 CHOSEN: Mapping[str, tuple[str, str, str]] = {
-    "observe-only": (MONITORING_ONLY, GREY, "o"),
-    "ukraine-acts": (UKRAINE_ALONE, COLOURS[UKRAINE_ALONE], "P"),
+    "observe-only": (MONITORING_ONLY, Colour.MONITORING, "o"),
+    "ukraine-acts": (UKRAINE_ALONE, Colour.UKRAINE, "P"),
     "ad-hoc": ("negotiated after each breach", GREEN, "D"),
-    "multi-tier-europe": ("without the United States", "#56B4E9", "^"),
-    "multi-tier": ("the plan", BLUE, "o"),
-    "forward-tripwire": ("with the force on the line", "#000000", "s"),
+    "multi-tier-europe": ("without the United States", SKY, "^"),
+    "multi-tier": ("the plan", Colour.PLAN, "o"),
+    "forward-tripwire": ("with the force on the line", BLACK, "s"),
     "collective-defence": ("collective defence", PURPLE, "v"),
 }
 """The label, colour and marker of each framework that the figures show."""
@@ -77,9 +67,9 @@ OPEN: Mapping[str, Any] = {"mfc": "white", "mew": 0.8}
 """The hollow marker style used for the baseline "Ukraine alone"."""
 PREFERRED = "peace terms preferred to war"
 TALKED = (
-    (0, PREFERRED, "accepts_ukraine_with_response", "firm", "Ukraine", (BLUE, "-", "o")),
-    (0, PREFERRED, "accepts_russia_with_response", "firm", "firm Russia", (ORANGE, "-", "s")),
-    (0, PREFERRED, "accepts_russia_with_response", "flexible", "flexible Russia", (ORANGE, "--", "^")),
+    (0, PREFERRED, "accepts_ukraine_with_response", "firm", "Ukraine", (Colour.UKRAINE, "-", "o")),
+    (0, PREFERRED, "accepts_russia_with_response", "firm", "firm Russia", (Colour.RUSSIA, "-", "s")),
+    (0, PREFERRED, "accepts_russia_with_response", "flexible", "flexible Russia", (Colour.RUSSIA, "--", "^")),
     (1, "talks that agree", "agreed", "firm", "firm Russia", (GREEN, "-", "s")),
     (1, "talks that agree", "agreed", "flexible", "flexible Russia", (GREEN, "--", "^")),
     (1, "talks that agree", "agreed_with_troops", "flexible", "on troops (flexible)", (PURPLE, "--", "D")),
@@ -114,7 +104,7 @@ def _reliability(panels: Sequence[Axes], stored: Results) -> Seen:
                 level = float(rows.iloc[0][measure])
                 axes.axhline(level, color=look[0], zorder=0, label=f"_{INCENTIVES[name]}, {words}", **style)
         axes.set(ylabel=label, xlabel="reliability of partners")
-    _in_percent(panels[0].yaxis)
+    in_percent(panels[0].yaxis)
     yield from _first_and_last(panels)
     for words, style in REFERENCES.items():
         panels[0].plot([], [], color=GREY, label=words, **style)
@@ -127,7 +117,7 @@ def _displacement(panels: Sequence[Axes], stored: Results) -> Seen:
         for place, name in enumerate(names):
             label, colour, _ = CHOSEN[name]
             row = table_of(stored).row(key, point_at(stored, {"framework": name}, "figure"))
-            text = number_text(row.estimate, 1 if row.estimate >= 10 else 2)
+            text = typeset(row.estimate, 1 if row.estimate >= 10 else 2)
             axes.bar(place, row.estimate, 0.7, color=colour, label=label)
             axes.vlines(place, row.low, row.high, color="black", lw=0.9)
             top = (place, float(np.nanmax([row.estimate, row.high])))
@@ -146,12 +136,12 @@ def _deadlines(panels: Sequence[Axes], stored: Results) -> Seen:
     for axes, (commitments, rows) in zip(panels, table.groupby("commitments", sort=False), strict=True):
         missed, late = rows["missed"].to_numpy(), (rows["missed"] * rows["late"]).to_numpy()
         places = np.arange(len(rows))[::-1]
-        axes.barh(places, late, 0.6, color=BLUE, label="asked after the deadline")
-        rest: dict[str, Any] = {"color": ORANGE, "hatch": "//", "edgecolor": "white", "lw": 0}
+        axes.barh(places, late, 0.6, color=Colour.PLAN, label="asked after the deadline")
+        rest: dict[str, Any] = {"color": PURPLE, "hatch": "//", "edgecolor": "white", "lw": 0}
         axes.barh(places, missed - late, 0.6, late, label="asked in time", **rest)
         axes.set_yticks(places, rows["verification"].to_list())
         axes.set(title=f"commitments {commitments}", xlim=(0, 1.05 * table["missed"].max()))
-        _in_percent(axes.xaxis)
+        in_percent(axes.xaxis)
     panels[0].set_ylabel("verification")
     where = "commitments {commitments}, verification {verification}: {missed:.0%}"
     return (where.format_map(row) for row in table.to_dict("records"))
@@ -191,7 +181,7 @@ def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
         labels = [WORDING["assumption-labels"].get(name, name) for name in lines]
         axes.set_yticks([*lines.values()], labels if axes is panels[0] else [""] * len(lines))
         axes.grid(axis="y", lw=0.3)
-        axes.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0, symbol=""))
+        in_percent(axes.xaxis, symbol="")
         least, most = (end(gains, key=lambda name: gains[name].estimate) for end in (min, max))
         ends = (f"{gains[name].estimate:.0%} ({name})" for name in (least, most))
         yield f"{INCENTIVES[violator]}: from {' to '.join(ends)}"
@@ -219,7 +209,7 @@ def _frameworks(panels: Sequence[Axes], stored: Results) -> Seen:
             axes.vlines(x, y_low, y_high, color=colour, lw=0.9)
             axes.plot([x], [y], marker, color=colour, ms=5.5, label=label)
         axes.set_title(INCENTIVES[violator])
-        _in_percent(axes.xaxis, axes.yaxis)
+        in_percent(axes.xaxis, axes.yaxis)
     panels[0].set_ylabel("risk of direct war per year")
     where = "{name}, {incentive}: {holds:.0%} last, risk {war:.1%}"
     shown = table[table["framework"].isin(CHOSEN)].to_dict("records")
@@ -238,13 +228,8 @@ def _talks(panels: Sequence[Axes], table: pd.DataFrame) -> Seen:
     for panel, y_label, column, stance, label, look in TALKED:
         _curve(panels[panel], table[where["russia"].to_numpy() == stance], column, label, look)
         panels[panel].set(ylabel=y_label, ylim=(0, 1), xlabel="reliability of partners")
-        _in_percent(panels[panel].yaxis)
+        in_percent(panels[panel].yaxis)
     return _first_and_last(panels)
-
-
-def _in_percent(*scales: Any) -> None:
-    for axis in scales:
-        axis.set_major_formatter(PercentFormatter(1.0, decimals=0))
 
 
 def _interval(axes: Axes, estimate: EstimateRow, y: float, colour: str, lw: float, **marker: Any) -> None:

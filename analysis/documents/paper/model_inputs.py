@@ -6,8 +6,8 @@ from collections import Counter
 from functools import cache
 from typing import Any
 
-from analysis.named_numbers import number_text
 from environment import tables
+from environment.formatting import typeset
 from environment.framework_text import clauses
 from environment.frameworks import leaves, load, shipped
 from environment.parameters import schema
@@ -63,7 +63,7 @@ def parameters() -> dict[str, dict[str, str]]:
 def _shown(value: object) -> str:
     if isinstance(value, bool) or not isinstance(value, int | float):
         return str(value)
-    text = number_text(float(value), PLACES)
+    text = typeset(float(value), PLACES)
     return text.rstrip("0").rstrip(".") if "." in text else text
 
 

@@ -17,7 +17,6 @@ from analysis.named_numbers import (
     macros,
     name_of,
     number,
-    number_text,
     numbers_json,
     numbers_tex,
     printed,
@@ -26,7 +25,7 @@ from analysis.named_numbers import (
     round_significant,
 )
 from environment.errors import BadInput
-from environment.formatting import fixed
+from environment.formatting import fixed, typeset
 
 ONE = Number(
     "reliability.effect.0.41", 0.7338497713, 0.5913, math.nan, 2, "", "the effect at r = .41", "reliability", 1, 120,
@@ -136,7 +135,7 @@ def test_a_selector_finds_its_cell():
 
 def test_numbers_are_printed_with_fixed_decimals():
     given = [(0.405, 2), (-0.0004, 3), (-0.126, 2), (12345.6, 0), (math.nan, 2)]
-    texts = [number_text(value + 1e-9, digits) for value, digits in given]
+    texts = [typeset(value + 1e-9, digits) for value, digits in given]
     assert texts == ["0.41", "0.000", "−0.13", "12,346", "n/a"]
     share = printed(number("a.b", 0.0331, low=-0.02, high=0.0861, digits=3))
     assert (share["percent"], share["percent_interval"]) == ("3.3", "[−2.0, 8.6]")
