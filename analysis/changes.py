@@ -12,7 +12,8 @@ import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.estimate_table import ATTACKS, OWN, UKRAINE_ALONE, WAR, EstimateTable
-from analysis.estimators import Row, linear_combination
+from analysis.estimates import Estimate
+from analysis.estimators import linear_combination
 from analysis.figures.frame import BLUE, GREY, plain
 from analysis.likely import ADDED
 from analysis.quantities import HOLDS, Arm
@@ -87,7 +88,7 @@ class ChangeResults(Result):
             One row per change: the ``estimate`` as a difference of shares, its 90% interval over parameter
             sets (``p05``, ``p95``) and its Monte Carlo standard error (``mc_error``).
         """
-        rows = [self._moves[k]._asdict() for k in self._ranked]
+        rows = [self._moves[k].as_row() for k in self._ranked]
         index = pd.Index([_describe(self.changes[k]) for k in self._ranked], name=CHANGE)
         return pd.DataFrame(rows, index)[["estimate", "p05", "p95", "mc_error"]]
 
@@ -112,7 +113,7 @@ class ChangeResults(Result):
         axes = axes_or_new(ax, (7.4, 1.8 + 0.4 * len(shown)))
         for y, row in enumerate(self._moves[k] for k in shown):
             axes.hlines(y, 100 * row.low, 100 * row.high, color=BLUE, lw=5, alpha=0.3)
-            axes.plot(100 * row.estimate, y, "o", color=BLUE)
+            axes.plot(100 * row.value, y, "o", color=BLUE)
         axes.axvline(0, color=GREY, lw=0.8)
         axes.set_yticks(range(len(shown)), [plain(_describe(self.changes[k])) for k in shown])
         axes.set(
@@ -134,8 +135,8 @@ class ChangeResults(Result):
                     moved = self._move(key, change, [(point, OWN), *[(point, baseline)] * bool(baseline)])
                     rows.append(
                         {"settings": dict(self.changes[change]), "point": point, "quantity": name}
-                        | {"draws": moved.runs // BLOCK, "before": after.estimate - moved.estimate}
-                        | {"after": after.estimate, **moved.monte_carlo.columns("change")}
+                        | {"draws": moved.runs // BLOCK, "before": after.value - moved.value}
+                        | {"after": after.value, **moved.columns("change")}
                         | {"likely_low": moved.p05, "likely_high": moved.p95}
                     )
         return rows
@@ -143,7 +144,7 @@ class ChangeResults(Result):
     def _changed(self, point: int, change: int) -> int:
         return point * len(self.changes) + change
 
-    def _move(self, key: str, change: int, arms: Sequence[tuple[int, str]]) -> Row:
+    def _move(self, key: str, change: int, arms: Sequence[tuple[int, str]]) -> Estimate:
         """Estimate how a change moves the level of one arm, or the difference between two."""
         before: list[Arm] = [self.results.table.points[point].arms[arm] for point, arm in arms]
         after = [self.after.points[self._changed(point, change)].arms[arm] for point, arm in arms]
@@ -168,30 +169,30 @@ class ChangeResults(Result):
         )
 
     @cached_property
-    def _before(self) -> Row:
+    def _before(self) -> Estimate:
         first, second = (self.results.table.points[point].arms[arm] for point, arm in self._answer_arms)
         return linear_combination(self.results.table.survival, [first], [second])
 
     @cached_property
-    def _moves(self) -> list[Row]:
+    def _moves(self) -> list[Estimate]:
         return [
             self._move(self.results.table.survival, k, self._answer_arms) for k in range(len(self.changes))
         ]
 
     @cached_property
     def _ranked(self) -> list[int]:
-        return sorted(range(len(self.changes)), key=lambda change: -abs(self._moves[change].estimate))
+        return sorted(range(len(self.changes)), key=lambda change: -abs(self._moves[change].value))
 
     def _signed(self, change: int) -> str:
-        return format_points(self._moves[change].estimate, 1, signed=True)
+        return format_points(self._moves[change].value, 1, signed=True)
 
     def _single(self) -> Answer:
         wording, table = self.results.wording, self.results.table
         key, point, moved = table.survival, self._answer_arms[1][0], self._moves[0]
-        before, after = (format_percent(row.estimate) for row in self._levels(key, point))
+        before, after = (format_percent(row.value) for row in self._levels(key, point))
         days = {table.points[point].days, self.after.points[self._changed(point, 0)].days}
         name = wording.survival_name if len(days) == 1 else "survival to the horizon"
-        old, new = (format_points(self._before.estimate + shift, 1) for shift in (0, moved.estimate))
+        old, new = (format_points(self._before.value + shift, 1) for shift in (0, moved.value))
         sentences = [
             f"In the model{'' if wording.calibrated else ' at fixed parameters'}, this changes {name} under "
             f"{wording.subject(point)} from {before} to {after}.",
@@ -201,9 +202,9 @@ class ChangeResults(Result):
         rows = [
             [
                 wording.label(k) + label,
-                format_percent(lasts.estimate) + wording.brackets(lasts),
-                format_points(gain.estimate, signed=True) + wording.brackets(gain),
-                format_percent(war.estimate, 1) + wording.brackets(war, 1),
+                format_percent(lasts.value) + wording.brackets(lasts),
+                format_points(gain.value, signed=True) + wording.brackets(gain),
+                format_percent(war.value, 1) + wording.brackets(war, 1),
             ]
             for k in table.points
             for label, lasts, gain, war in zip(
@@ -212,11 +213,11 @@ class ChangeResults(Result):
             )
         ]  # fmt: skip
         heads = ["framework", name, f"{CONTRIBUTION},\npercentage points", "risk of direct war\nper year"]
-        error = f"Monte Carlo standard error of the change: {format_points(moved.mc_error, 1)} points."
-        notes = [wording.basis_note(), *[error] * (moved.mc_error >= 0), *self.results.study.caveats()]
+        error = f"Monte Carlo standard error of the change: {format_points(moved.error, 1)} points."
+        notes = [wording.basis_note(), *[error] * (moved.error >= 0), *self.results.study.caveats()]
         return Answer(f"What if {_describe(self.changes[0])}?", sentences, heads, rows, notes)
 
-    def _levels(self, key: str, point: int, baseline: str = "") -> tuple[Row, Row]:
+    def _levels(self, key: str, point: int, baseline: str = "") -> tuple[Estimate, Estimate]:
         return self.results.table.row(key, point, baseline), self.after.row(
             key, self._changed(point, 0), baseline
         )
@@ -247,7 +248,7 @@ class ChangeResults(Result):
         return Answer("Which assumptions move the answer most?", sentences, heads, rows, notes)
 
     def _cell(self, key: str, change: int) -> str:
-        value, error = self.changes[change][key], self._moves[change].mc_error
+        value, error = self.changes[change][key], self._moves[change].error
         return f"{format_value(key, value)}: {self._signed(change)}" + f" ± {format_points(error, 1)}" * (
             error >= 0
         )

@@ -11,8 +11,8 @@ import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import arms_by_point
+from analysis.estimates import Estimate
 from analysis.estimators import (
-    Row,
     difference,
     level,
     linear_combination,
@@ -115,9 +115,9 @@ class EstimateTable:
         self.points = dict(
             _points(runs, self.parameters, None if violator else without_partners, horizon, violator)
         )
-        self._rows: dict[tuple[object, ...], Row] = {}
+        self._rows: dict[tuple[object, ...], Estimate] = {}
 
-    def row(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Row:
+    def row(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:
         """Select one estimate.
 
         Parameters
@@ -135,12 +135,12 @@ class EstimateTable:
 
         Returns
         -------
-        Row
+        Estimate
             All NaN if the runs lack the arm or the outcomes that the quantity needs.
         """
         arms = self.points[point].arms if point in self.points else {}
         if arm not in arms or (baseline and baseline not in arms):
-            return Row()
+            return Estimate()
         key = quantity, arms[arm].days, id(arms[arm].runs), id(arms[baseline].runs) if baseline else None
         if key not in self._rows:  # points that share a baseline share its runs, and so its rows
             if quantity in SHARES:
@@ -155,7 +155,7 @@ class EstimateTable:
                 self._rows[key] = level(quantity, arms[arm])
         return self._rows[key]
 
-    def between(self, quantity: str, point: int, other: int, baseline: str = "", arm: str = OWN) -> Row:
+    def between(self, quantity: str, point: int, other: int, baseline: str = "", arm: str = OWN) -> Estimate:
         """Estimate a quantity at one design point minus the same quantity at another.
 
         With a baseline, this is the difference between the two points' differences from it.
@@ -191,7 +191,7 @@ class EstimateTable:
                             "quantity": quantity,
                             "baseline": baseline,
                         }
-                        | row._asdict()
+                        | row.as_row()
                         | {"basis": self.basis, "days": days, "point": number}
                     )
         frame = pd.DataFrame(rows, columns=["framework", *swept.values(), *COLUMNS])

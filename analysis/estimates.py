@@ -2,7 +2,7 @@
 
 The runs of one replication share their random numbers across all design points. A `Paired` estimate therefore keeps
 each replication's influence on its error, so that shared noise cancels in differences and ratios (delta method;
-Cochran, Sampling Techniques, 3rd ed., 6.3-6.4). An `Estimate` is the final number with its interval.
+Cochran, Sampling Techniques, 3rd ed., 6.3-6.4). An `Estimate` is the result, which is printed.
 
 Most intervals are Student's t intervals corrected for skewness. Outcomes are skewed because most runs are quiet and a
 few end in war. The plain t interval then covers too rarely (87% instead of 95% with 100 pairs of which one in twenty
@@ -18,7 +18,8 @@ standard error (Liang and Zeger 1986, Biometrika 73: 13-22). With ``blocks=None`
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass, replace
+from dataclasses import KW_ONLY, dataclass, fields, replace
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -27,7 +28,7 @@ from scipy import optimize, special
 from packaging_support.names import former_names
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
 
     import pandas as pd
     from numpy.typing import NDArray
@@ -66,31 +67,94 @@ NO_CLUSTERED_INTERVAL = (
 """Note for tables from which `blank_unreliable` removed intervals, for calibrated runs."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Estimate:
-    """A point estimate with its confidence interval and standard error. Unknown parts are NaN."""
+    """A number with its uncertainty, as it is reported. Parts that are unknown are NaN, and compare as equal.
 
-    value: float
-    low: float
-    high: float
-    error: float
+    Attributes
+    ----------
+    value : float
+        The point estimate. For a quantity it is the mean over all runs, which is the posterior mean if they are
+        calibrated.
+    low, high : float
+        The confidence interval; for a quantity, the 95% Monte Carlo interval.
+    error : float
+        The standard error.
+    p05, p95 : float
+        The 90% interval over calibrated parameter sets.
+    runs : int
+        The number of replications behind the estimate; 0 if it is not recorded.
+    """
+
+    value: float = math.nan
+    low: float = math.nan
+    high: float = math.nan
+    error: float = math.nan
+    _: KW_ONLY
+    p05: float = math.nan
+    p95: float = math.nan
+    runs: int = 0
+
+    def _compared(self) -> tuple[object, ...]:
+        parts = (getattr(self, each.name) for each in fields(self) if each.compare)
+        return tuple(None if isinstance(part, float) and math.isnan(part) else part for part in parts)
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, Estimate) and self._compared() == other._compared()
+
+    def __hash__(self) -> int:
+        return hash(self._compared())
+
+    @property
+    def is_known(self) -> bool:
+        """Whether there is a value."""
+        return not math.isnan(self.value)
+
+    @property
+    def monte_carlo(self) -> Estimate:
+        """The value with only its Monte Carlo interval and error."""
+        return Estimate(self.value, self.low, self.high, self.error)
 
     def within(self, least: float, most: float) -> Estimate:
-        """Return the estimate with its value and interval clipped to the range from `least` to `most`."""
-        value, low, high = (float(end) for end in np.clip((self.value, self.low, self.high), least, most))
-        return Estimate(value, low, high, self.error)
+        """Return the estimate with its value and intervals clipped to the range from `least` to `most`."""
+        ends = np.clip((self.value, self.low, self.high, self.p05, self.p95), least, most)
+        value, low, high, p05, p95 = ends.tolist()
+        return Estimate(value, low, high, self.error, p05=p05, p95=p95, runs=self.runs)
 
     def times(self, factor: float) -> Estimate:
         """Return the estimate multiplied by a factor, which may be negative."""
-        low, high = (self.low, self.high) if factor >= 0 else (self.high, self.low)
-        return Estimate(factor * self.value, factor * low, factor * high, abs(factor) * self.error)
+        order = 1 if factor >= 0 else -1
+        low, high = (factor * end for end in (self.low, self.high)[::order])
+        p05, p95 = (factor * end for end in (self.p05, self.p95)[::order])
+        error = abs(factor) * self.error
+        return Estimate(factor * self.value, low, high, error, p05=p05, p95=p95, runs=self.runs)
 
     def columns(self, name: str) -> dict[str, float]:
         """Return the value and interval under the keys ``name``, ``name_low`` and ``name_high``."""
         return {name: self.value, f"{name}_low": self.low, f"{name}_high": self.high}
 
+    def as_row(self) -> dict[str, float]:
+        """Return all parts under the names of their columns in a table of estimates (`ROW_COLUMNS`)."""
+        return {column: getattr(self, part) for column, part in ROW_COLUMNS.items()}
 
-NOTHING = Estimate(math.nan, math.nan, math.nan, math.nan)
+    @staticmethod
+    def from_row(row: Mapping[Any, Any]) -> Estimate:
+        """Read an estimate from a row such as `as_row` returns. Parts that are missing or None are unknown."""
+        known = {part: row[column] for column, part in ROW_COLUMNS.items() if row.get(column) is not None}
+        return Estimate(**known)
+
+    estimate, mc_error = (
+        property(attrgetter("value")),
+        property(attrgetter("error")),
+    )  # as the columns are named
+    _asdict = as_row  # the name in release 0.4.0
+
+
+ROW_COLUMNS = {
+    "estimate": "value", "p05": "p05", "p95": "p95", "mc_error": "error", "low": "low", "high": "high", "runs": "runs",
+}  # fmt: skip
+"""The columns of a table of estimates, each with the part of an `Estimate` that it holds."""
+NOTHING = Estimate()
 
 
 @dataclass(frozen=True)

@@ -29,6 +29,7 @@ from analysis.quantities import (
     estimate_change,
 )
 from experiments.parameter_sets import BLOCK, COLUMN
+from packaging_support.names import former_names
 
 if TYPE_CHECKING:
     from numpy.typing import NDArray
@@ -38,67 +39,31 @@ FEWEST_SETS = 20
 FEWEST_RUNS = FEWEST_SETS * BLOCK
 
 
-class Row(NamedTuple):
-    """One estimate with its uncertainty. Parts that cannot be estimated from the runs are NaN.
-
-    Attributes
-    ----------
-    estimate : float
-        The mean over all runs: the posterior mean, or the mean at fixed parameters.
-    p05, p95 : float
-        The 90% interval over parameter sets.
-    mc_error : float
-        The Monte Carlo standard error.
-    low, high : float
-        The 95% Monte Carlo interval.
-    runs : int
-        The number of replications behind the estimate.
-    """
-
-    estimate: float = math.nan
-    p05: float = math.nan
-    p95: float = math.nan
-    mc_error: float = math.nan
-    low: float = math.nan
-    high: float = math.nan
-    runs: int = 0
-
-    @property
-    def is_known(self) -> bool:
-        """Whether there is an estimate."""
-        return not math.isnan(self.estimate)
-
-    @property
-    def monte_carlo(self) -> Estimate:
-        """The estimate with its Monte Carlo interval and error."""
-        return Estimate(self.estimate, self.low, self.high, self.mc_error)
-
-
 def has_quantity(key: str, arm: Arm) -> bool:
     """Return whether an arm has runs, and all the columns that a quantity needs."""
     return len(arm) > 0 and all(name in arm.runs for name in QUANTITIES[key].columns)
 
 
-def level(key: str, arm: Arm) -> Row:
+def level(key: str, arm: Arm) -> Estimate:
     """Estimate the quantity named `key` (see `analysis.quantities.QUANTITIES`) in one arm."""
     if not has_quantity(key, arm):
-        return Row()
-    return _row(estimate(QUANTITIES[key], arm), set_draws(key, [arm]), (0.0, _largest(key)), len(arm))
+        return NOTHING
+    return _with_sets(estimate(QUANTITIES[key], arm), set_draws(key, [arm]), (0.0, _largest(key)), len(arm))
 
 
-def difference(key: str, arm: Arm, baseline: Arm) -> Row:
+def difference(key: str, arm: Arm, baseline: Arm) -> Estimate:
     """Estimate a quantity in one arm minus the same quantity in another, from the replications that both have."""
     return linear_combination(key, [arm], [baseline])
 
 
-def linear_combination(key: str, added: Sequence[Arm], subtracted: Sequence[Arm]) -> Row:
+def linear_combination(key: str, added: Sequence[Arm], subtracted: Sequence[Arm]) -> Estimate:
     """Estimate the sum of a quantity in some arms minus its sum in as many others.
 
     With two arms on each side this is a difference in differences.
     """
     arms = _paired(key, [*added, *subtracted])
     if not arms:
-        return Row()
+        return NOTHING
     pairs = [*zip(arms[: len(added)], arms[len(added) :], strict=True)]
     if len(pairs) == 1:
         found = estimate_change(QUANTITIES[key], *pairs[0])
@@ -109,7 +74,9 @@ def linear_combination(key: str, added: Sequence[Arm], subtracted: Sequence[Arm]
             .to_estimate()
         )
     most = len(pairs) * _largest(key)
-    return _row(found, set_draws(key, arms[: len(added)], arms[len(added) :]), (-most, most), len(arms[0]))
+    return _with_sets(
+        found, set_draws(key, arms[: len(added)], arms[len(added) :]), (-most, most), len(arms[0])
+    )
 
 
 def set_draws(key: str, added: Sequence[Arm], subtracted: Sequence[Arm] = (), least: int = DRAWS) -> Floats:
@@ -138,18 +105,18 @@ def set_draws(key: str, added: Sequence[Arm], subtracted: Sequence[Arm] = (), le
     return _draws(sets, values, least)
 
 
-def share_prevented(key: str, arm: Arm, baseline: Arm) -> Row:
+def share_prevented(key: str, arm: Arm, baseline: Arm) -> Estimate:
     """Estimate the share of the baseline's violence or major attacks that an arm prevents."""
     arms = _paired(key, [arm, baseline])
     if not arms:
-        return Row()
+        return NOTHING
     arm, baseline = arms
     if key == VIOLENCE:
         found = effect_on(key, arm.runs, baseline.runs)
     else:
         fall = (1 - _mean(key, arm) / _mean(key, baseline)).by_block(arm.blocks)
         found = replace(fall, most=1.0).to_estimate() if len(arm) > 1 else NOTHING
-    return _row(found, _prevented_draws(key, arm, baseline), (-math.inf, 1.0), len(arm))
+    return _with_sets(found, _prevented_draws(key, arm, baseline), (-math.inf, 1.0), len(arm))
 
 
 def _prevented_draws(key: str, arm: Arm, baseline: Arm) -> Floats:
@@ -174,9 +141,9 @@ def _prevented_draws(key: str, arm: Arm, baseline: Arm) -> Floats:
 class GainSplit(NamedTuple):
     """A gain in survival to the horizon, split by `split_gain`. The parts have no interval over parameter sets."""
 
-    deterred: Row = Row()
-    halted: Row = Row()
-    deterred_share: Row = Row()
+    deterred: Estimate = NOTHING
+    halted: Estimate = NOTHING
+    deterred_share: Estimate = NOTHING
 
 
 def split_gain(arm: Arm, baseline: Arm) -> GainSplit:
@@ -204,13 +171,12 @@ def split_gain(arm: Arm, baseline: Arm) -> GainSplit:
     deterred, halting, whole = (each.by_block(arm.blocks) for each in (gain - halted, halted, gain))
     share = (deterred / whole).to_estimate() if whole.to_estimate().low > 0 else NOTHING
     found = (deterred.to_estimate(), halting.to_estimate(), share)
-    return GainSplit(*(_row(each, np.empty((0, 0)), (-1.0, 1.0), len(arm)) for each in found))
+    return GainSplit(*(_with_sets(each, np.empty((0, 0)), (-1.0, 1.0), len(arm)) for each in found))
 
 
-def relative_change(key: str, arm: Arm, baseline: Arm) -> Row:
+def relative_change(key: str, arm: Arm, baseline: Arm) -> Estimate:
     """Estimate a yearly rate in one arm divided by the same rate in a baseline, minus 1. It is at least -1."""
-    fall = share_prevented(key, arm, baseline)
-    return Row(-fall.estimate, -fall.p95, -fall.p05, fall.mc_error, -fall.high, -fall.low, fall.runs)
+    return share_prevented(key, arm, baseline).times(-1)
 
 
 def arm_draws(arm: Arm) -> ArmDraws:
@@ -290,10 +256,14 @@ def _halves(arm: Arm, values: Floats) -> Floats:
     return means
 
 
-def _row(found: Estimate, draws: Floats, bounds: tuple[float, float], runs: int) -> Row:
+def _with_sets(found: Estimate, draws: Floats, bounds: tuple[float, float], runs: int) -> Estimate:
     """Return an estimate with its 90% interval, which is widened to the mean if a few sets pull that outside."""
     known, p05, p95 = draws[np.isfinite(draws)], math.nan, math.nan
     if len(known) and not math.isnan(found.value):
         low, high = np.quantile(known, ENDS)
         p05, p95 = np.clip([min(low, found.value), max(high, found.value)], *bounds).tolist()
-    return Row(found.value, p05, p95, found.error, found.low, found.high, runs)
+    return replace(found, p05=p05, p95=p95, runs=runs)
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

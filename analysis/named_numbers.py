@@ -11,12 +11,14 @@ import json
 import math
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import asdict, dataclass, field, fields, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
+from analysis.estimates import Estimate
 from environment.errors import BadInput
 from environment.formatting import between, exact, fixed, typeset
+from packaging_support.names import former_names
 
 JSON, TEX = "numbers.json", "numbers.tex"
 """Names of the files that list a document's numbers."""
@@ -33,11 +35,16 @@ ENDINGS = (f"{PERCENT}Interval", "Interval", PERCENT)
 DIGITS = ("Zero", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine")
 SPELLED = {**{str(number): word for number, word in enumerate(DIGITS)}, "|": "Or", "+": "Plus"}
 NUMERAL = re.compile(r"-?\d+(\.\d+)?(e[+-]?\d+)?")
+STORED = (
+    "name", "value", "low", "high", "digits", "unit", "what", "study", "seed", "runs", "source", "replay",
+    "in_percent", "same_as",
+)  # fmt: skip
+"""The fields of a number in ``numbers.json``, in order."""
 
 
-@dataclass(frozen=True)
-class Number:
-    """A reported number with its interval, description and provenance.
+@dataclass(frozen=True, eq=False, kw_only=True)
+class NamedEstimate(Estimate):
+    """An `Estimate` with the name, description and source under which a document cites it.
 
     Parameters
     ----------
@@ -66,15 +73,11 @@ class Number:
     """
 
     name: str
-    value: float
-    low: float = math.nan
-    high: float = math.nan
     digits: int = 2
     unit: str = ""
     what: str = ""
     study: str = ""
     seed: int = 0
-    runs: int = 0
     source: str = ""
     replay: tuple[str, ...] = ()
     in_percent: bool = False
@@ -92,16 +95,18 @@ class Number:
         return between(self.low, self.high, self.digits)
 
     @property
-    def shown(self) -> Number:
+    def shown(self) -> NamedEstimate:
         """The number as tables show it: multiplied by 100 if it is a percentage."""
         if not self.in_percent:
             return self
         scaled = {key: round_significant(100 * getattr(self, key)) for key in ("value", "low", "high")}
-        return Number(self.name, scaled["value"], scaled["low"], scaled["high"], max(0, self.digits - 2))
+        return NamedEstimate(
+            scaled["value"], scaled["low"], scaled["high"], name=self.name, digits=max(0, self.digits - 2)
+        )
 
     def as_json(self) -> dict[str, Any]:
-        """Return all fields, with `text` and `interval`, as JSON values. NaN becomes null."""
-        values = {key: finite(value) for key, value in asdict(self).items() if key != "former"}
+        """Return the fields in `STORED`, with `text` and `interval`, as JSON values. NaN becomes null."""
+        values = {key: finite(getattr(self, key)) for key in STORED}
         return values | {"replay": list(self.replay), "text": self.text, "interval": self.interval}
 
 
@@ -166,11 +171,11 @@ class Selector:
         return all(known.get(key) == value for key, value in self.row)
 
 
-def number(name: str, value: float, **fields: Any) -> Number:
-    """Create a `Number` with rounded value and interval. Its study defaults to the first part of `name`."""
+def number(name: str, value: float, **fields: Any) -> NamedEstimate:
+    """Create a `NamedEstimate` with rounded value and interval. Its study defaults to the first part of `name`."""
     ends = {end: round_significant(float(fields.get(end, math.nan))) for end in ("low", "high")}
     own = {"study": name.partition(".")[0], **fields, **ends}
-    return Number(name, round_significant(float(value)), **own)
+    return NamedEstimate(round_significant(float(value)), name=name, **own)
 
 
 def finite(value: Any) -> Any:
@@ -241,7 +246,7 @@ def macros(names: Iterable[str]) -> dict[str, str]:
     return by_name
 
 
-def registry(numbers: Iterable[Number]) -> dict[str, Number]:
+def registry(numbers: Iterable[NamedEstimate]) -> dict[str, NamedEstimate]:
     """Return a dictionary of numbers by name, followed by aliases under their former names.
 
     Raises
@@ -249,9 +254,9 @@ def registry(numbers: Iterable[Number]) -> dict[str, Number]:
     BadInput
         If two different numbers have one name.
     """
-    by_name: dict[str, Number] = {}
+    by_name: dict[str, NamedEstimate] = {}
 
-    def enter(number: Number) -> None:
+    def enter(number: NamedEstimate) -> None:
         known = by_name.setdefault(number.name, number)
         if known is not number and known != number:
             raise BadInput("name", number.name, "a unique name for each number")
@@ -264,14 +269,14 @@ def registry(numbers: Iterable[Number]) -> dict[str, Number]:
     return by_name
 
 
-def numbers_json(numbers: Mapping[str, Number]) -> str:
+def numbers_json(numbers: Mapping[str, NamedEstimate]) -> str:
     """Return the contents of numbers.json, which maps each name to the number's fields and macro."""
     names = macros(numbers)
     entries = {name: number.as_json() | {"macro": names[name]} for name, number in numbers.items()}
     return json.dumps(entries, indent=1, ensure_ascii=False, allow_nan=False) + "\n"
 
 
-def numbers_tex(numbers: Mapping[str, Number], document: str = "report", scoped: bool = False) -> str:
+def numbers_tex(numbers: Mapping[str, NamedEstimate], document: str = "report", scoped: bool = False) -> str:
     """Return the contents of numbers.tex, with a LaTeX macro for each number and for its interval.
 
     Parameters
@@ -298,7 +303,7 @@ def numbers_tex(numbers: Mapping[str, Number], document: str = "report", scoped:
     return "\n".join([*lines, f"{asked}\\else", *plain, f"\\fi{asked}", *prefixed, "\\fi"]) + "\n"
 
 
-def _definitions(own: str, number: Number) -> Iterator[tuple[str, str, str]]:
+def _definitions(own: str, number: NamedEstimate) -> Iterator[tuple[str, str, str]]:
     """Yield the name, body and comment of each LaTeX macro of a number."""
     yield own, _tex(number.text), f"% {number.name}"
     texts = {"Interval": number.interval}
@@ -308,13 +313,13 @@ def _definitions(own: str, number: Number) -> Iterator[tuple[str, str, str]]:
 
 
 def number_files(
-    numbers: Mapping[str, Number], document: str = "report", scoped: bool = False
+    numbers: Mapping[str, NamedEstimate], document: str = "report", scoped: bool = False
 ) -> dict[str, bytes]:
     """Return the contents of ``numbers.json`` and ``numbers.tex`` by file name; see `numbers_tex`."""
     return {JSON: numbers_json(numbers).encode(), TEX: numbers_tex(numbers, document, scoped).encode()}
 
 
-def read_numbers(path: Path) -> dict[str, Number]:
+def read_numbers(path: Path) -> dict[str, NamedEstimate]:
     """Read a numbers.json file and return its numbers by name.
 
     Raises
@@ -323,13 +328,12 @@ def read_numbers(path: Path) -> dict[str, Number]:
         If the file is unreadable or malformed.
     """
     later = {"in_percent": False, "same_as": ""}  # files of earlier releases lack them
-    keys = [each.name for each in fields(Number) if each.name != "former"]
     try:
         numbers = {}
         for name, entry in json.loads(path.read_text("utf-8")).items():
-            values = {key: (later | entry)[key] for key in keys} | {"replay": tuple(entry["replay"])}
+            values = {key: (later | entry)[key] for key in STORED} | {"replay": tuple(entry["replay"])}
             values |= {key: math.nan for key in ("value", "low", "high") if entry[key] is None}
-            numbers[name] = Number(**values)
+            numbers[name] = NamedEstimate(**values)
     except OSError as error:
         raise BadInput("numbers.json", str(path), f"a file that can be read ({error.strerror})") from None
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
@@ -342,7 +346,7 @@ def _tex(text: str) -> str:
     return text.replace("-", r"\ensuremath{-}")
 
 
-def printed(number: Number) -> dict[str, str]:
+def printed(number: NamedEstimate) -> dict[str, str]:
     """Return all formatted versions of a number and its interval, plain and in per cent, for use in templates.
 
     Keys that start with ``less_`` have the sign reversed, for sentences such as "falls by 0.4". Keys that start with
@@ -361,3 +365,7 @@ def printed(number: Number) -> dict[str, str]:
     for name, end in (("low", number.low), ("high", number.high)):
         texts[f"percent_{name}"] = typeset(100 * end, percent)
     return texts
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -20,7 +20,8 @@ from analysis.estimate_table import (
     WITHOUT_RESPONSE,
     EstimateTable,
 )
-from analysis.estimators import FEWEST_RUNS, FEWEST_SETS, Row
+from analysis.estimates import Estimate
+from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
 from analysis.labels import RELIABILITY, describe_key, framework_title, is_reliability
 from analysis.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, YEAR
 from environment.formatting import format_percent, format_points
@@ -90,9 +91,9 @@ class StudyAnswer:
         for line in lines:
             survival = self.row(line, self.table.survival)
             rows.append(
-                {"survival": survival.estimate, **dict(zip(ends, self.interval(survival), strict=True))}
-                | {"contribution": self.row(line, self.table.survival, UKRAINE_ALONE).estimate}
-                | {"war": self.row(line, WAR).estimate}
+                {"survival": survival.value, **dict(zip(ends, self.interval(survival), strict=True))}
+                | {"contribution": self.row(line, self.table.survival, UKRAINE_ALONE).value}
+                | {"war": self.row(line, WAR).value}
             )
         index = [line.arm or self._key(line.point) for line in lines]
         return pd.DataFrame(rows, pd.Index(index, name=", ".join(self.table.parameters), dtype=object))
@@ -107,13 +108,13 @@ class StudyAnswer:
         """A phrase that says how parameters were chosen, such as "at fixed parameters"."""
         return f"over {self.sets}" if self.calibrated else "at fixed parameters"
 
-    def row(self, line: Line, quantity: str, baseline: str = "") -> Row:
+    def row(self, line: Line, quantity: str, baseline: str = "") -> Estimate:
         """Select the estimate of a line of the table. Baselines, and frameworks without a response, show no gain."""
         if baseline and (line.arm or (baseline == UKRAINE_ALONE and not self._has_contribution(line.point))):
-            return Row()
+            return Estimate()
         return self.table.row(quantity, line.point, baseline, line.arm)
 
-    def interval(self, row: Row) -> tuple[float, float]:
+    def interval(self, row: Estimate) -> tuple[float, float]:
         """Return the one interval that is shown: over parameter sets or, at fixed parameters, the Monte Carlo one."""
         return (row.p05, row.p95) if self.calibrated else (row.low, row.high)
 
@@ -192,20 +193,18 @@ class StudyAnswer:
 
     def _cell(self, line: Line, quantity: str, baseline: str, arm: str) -> str:
         row = self.row(line._replace(arm=arm or line.arm), quantity, baseline)
-        if not row.is_known or (quantity == WAR and line.arm and row.estimate == 0):
+        if not row.is_known or (quantity == WAR and line.arm and row.value == 0):
             return "-"
         digits = self._digits(quantity, row, baseline)
         value = (
-            format_points(row.estimate, digits, signed=True)
-            if baseline
-            else format_percent(row.estimate, digits)
+            format_points(row.value, digits, signed=True) if baseline else format_percent(row.value, digits)
         )
         return value + self.brackets(row, digits)
 
-    def _digits(self, quantity: str, row: Row, baseline: str = "") -> int:
-        return int(quantity == WAR or (bool(baseline) and 0 < abs(row.estimate) < 0.015))
+    def _digits(self, quantity: str, row: Estimate, baseline: str = "") -> int:
+        return int(quantity == WAR or (bool(baseline) and 0 < abs(row.value) < 0.015))
 
-    def brackets(self, row: Row, digits: int = 0, named: bool = False) -> str:
+    def brackets(self, row: Estimate, digits: int = 0, named: bool = False) -> str:
         """Return the interval of an estimate in brackets, in percentage points; empty if it has none."""
         low, high = self.interval(row)
         if math.isnan(low) or low == high:
@@ -245,7 +244,7 @@ class StudyAnswer:
         return self.study.grid()
 
     def _survival(self, point: int, arm: str = OWN) -> float:
-        return self.table.row(self.table.survival, point, arm=arm).estimate
+        return self.table.row(self.table.survival, point, arm=arm).value
 
     def _share(self, point: int, arm: str = OWN) -> str:
         return format_percent(self._survival(point, arm))
@@ -313,7 +312,7 @@ class StudyAnswer:
     def _is_clear(self, higher: int, lower: int) -> bool:
         """Return whether survival at one design point exceeds that at another by more than Monte Carlo error."""
         row = self.table.between(self.table.survival, higher, lower)
-        return higher != lower and row.estimate > CLEAR * row.mc_error
+        return higher != lower and row.value > CLEAR * row.error
 
     def at(self, point: int) -> str:
         """Return a design point as a phrase: "at 50% reliability"."""
@@ -346,21 +345,19 @@ class StudyAnswer:
         name = f"the {CONTRIBUTION}" if baseline == UKRAINE_ALONE else "the gain over monitoring only"
         return f"{place}{name} is {self.in_points(row)}." if row.is_known else ""
 
-    def in_points(self, row: Row) -> str:
+    def in_points(self, row: Estimate) -> str:
         """Return a difference in survival with its unit and its interval."""
         digits = self._digits(HOLDS, row, UKRAINE_ALONE)
-        return (
-            f"{format_points(row.estimate, digits)} percentage points{self.brackets(row, digits, named=True)}"
-        )
+        return f"{format_points(row.value, digits)} percentage points{self.brackets(row, digits, named=True)}"
 
     def _risk(self, point: int) -> str:
         row = self.table.row(WAR, point)
-        if not row.estimate > 0:
+        if not row.value > 0:
             return ""
         return f"the risk of direct war between Russia and the partners is {self._yearly(row)}."
 
-    def _yearly(self, row: Row) -> str:
-        return f"{format_percent(row.estimate, 1)} per year{self.brackets(row, 1)}"
+    def _yearly(self, row: Estimate) -> str:
+        return f"{format_percent(row.value, 1)} per year{self.brackets(row, 1)}"
 
     def _two_frameworks(self, *points: int) -> list[str]:
         other = next(point for point in points if point != self.named)
@@ -368,7 +365,7 @@ class StudyAnswer:
         unclear = "" if self._is_clear(self.named, other) else ", which is within Monte Carlo error"
         sentences = [f"The difference between the two is {self.in_points(row)}{unclear}."] * row.is_known
         first, second = (self.table.row(WAR, point) for point in (self.named, other))
-        if first.estimate > 0 or second.estimate > 0:
+        if first.value > 0 or second.value > 0:
             sentences.append(
                 f"The risk of direct war is {self._yearly(first)} under the first and {self._yearly(second)} "
                 "under the second."
@@ -404,16 +401,14 @@ class StudyAnswer:
             for line in self.lines
             for _, quantity, baseline, arm in self.columns
         )
-        return not any(
-            row.is_known and row.estimate != 0 and math.isnan(self.interval(row)[0]) for row in rows
-        )
+        return not any(row.is_known and row.value != 0 and math.isnan(self.interval(row)[0]) for row in rows)
 
     def _error_note(self) -> str:
         """Return the largest Monte Carlo errors of the table. At fixed parameters its brackets show them."""
         key = self.table.survival
         parts: list[str] = []
         for name, baseline in (("survival", ""), (f"the {CONTRIBUTION}", UKRAINE_ALONE)):
-            errors = [error for line in self.lines if (error := self.row(line, key, baseline).mc_error) > 0]
+            errors = [error for line in self.lines if (error := self.row(line, key, baseline).error) > 0]
             if errors and self.calibrated:
                 parts.append(f"{format_points(max(errors), 1)} {'points ' * (not parts)}in {name}")
         return f"Monte Carlo standard error: up to {' and '.join(parts)}." if parts else ""

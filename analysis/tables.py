@@ -13,7 +13,7 @@ import numpy as np
 import pandas as pd
 from tabulate import tabulate
 
-from analysis.named_numbers import Number, finite
+from analysis.named_numbers import NamedEstimate, finite
 from analysis.point_columns import Row, joined
 from analysis.table_files import csv_text
 from packaging_support.names import former_names
@@ -89,7 +89,7 @@ class Table:
     title: str = ""
     caption: str = ""
     frame: pd.DataFrame = field(default_factory=pd.DataFrame)
-    numbers: tuple[Number, ...] = ()
+    numbers: tuple[NamedEstimate, ...] = ()
     groups: tuple[str, ...] = ()
 
     @classmethod

@@ -173,7 +173,7 @@ def _by_set(folder: Path) -> PosteriorDraws | None:
     table = stored_results(stored, point).table
     if table.basis != CALIBRATED:
         return None
-    means = {name: table.row(key, point, *arms).estimate for name, (key, *arms) in LIKELY_ROWS.items()}
+    means = {name: table.row(key, point, *arms).value for name, (key, *arms) in LIKELY_ROWS.items()}
     return replace(gains_view(table)[point].draws(), pooled=means)
 
 

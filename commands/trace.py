@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from environment.errors import BadInput, CeasefireError
 
 if TYPE_CHECKING:
-    from analysis.named_numbers import Number
+    from analysis.named_numbers import NamedEstimate
 
 RESULTS = Path("results")
 """The folder that is searched for reports if ``--report`` is not given."""
@@ -50,11 +50,11 @@ def trace_command(number: str, report: str | None, form: str) -> None:
         raise UnconfirmedNumber(f"{each.name} is reported as {full(each)}, and the stored runs give {now}")
 
 
-def _as_json(matches: Sequence[tuple[Path, Number]]) -> str:
+def _as_json(matches: Sequence[tuple[Path, NamedEstimate]]) -> str:
     return json.dumps([{"report": str(place), **each.as_json()} for place, each in matches], indent=2)
 
 
-def _as_list(number: str, matches: Sequence[tuple[Path, Number]]) -> str:
+def _as_list(number: str, matches: Sequence[tuple[Path, NamedEstimate]]) -> str:
     """Format a list of the numbers that match an ambiguous query, with advice on how to select one."""
     names = {each.name for _, each in matches}
     lines = [f"{number} is printed for {len(matches)} numbers; trace one by its name:"]
@@ -66,7 +66,7 @@ def _as_list(number: str, matches: Sequence[tuple[Path, Number]]) -> str:
     return "\n".join([*lines, *([f"  and {more} more"] if more > 0 else [])])
 
 
-def _find(number: str, report: str | None) -> list[tuple[Path, Number]]:
+def _find(number: str, report: str | None) -> list[tuple[Path, NamedEstimate]]:
     """Return the reported numbers that match a name, macro or value, each with the path of its report."""
     from analysis.documents.trace import candidates, reports_under, unknown_number
     from analysis.named_numbers import JSON, read_numbers

@@ -9,7 +9,7 @@ import pandas as pd
 
 from analysis.documents.briefing import assessment_file
 from analysis.documents.briefing.answers import PosteriorMean
-from analysis.documents.briefing.measurements import Key, Selection, as_row
+from analysis.documents.briefing.measurements import Key, Selection
 from analysis.estimates import Estimate
 from analysis.likely import ADDED, PosteriorDraws
 from analysis.results import Results
@@ -28,7 +28,7 @@ class Measurements(Selection):
     def __init__(
         self, study: Study, estimates: Estimates, replays: Mapping[tuple[str, str], str] | None = None
     ) -> None:
-        super().__init__(study, {key: as_row(each) for key, each in estimates.items()}, replays or {})
+        super().__init__(study, dict(estimates), replays or {})
 
 
 def estimates_of(study: Study, runs: pd.DataFrame) -> Estimates:

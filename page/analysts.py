@@ -13,7 +13,8 @@ import numpy as np
 from analysis.documents.briefing.briefing_files import page
 from analysis.documents.briefing.shipped import load as stored_briefing
 from analysis.estimate_table import MONITORING_ONLY, OWN
-from analysis.estimators import Row, difference
+from analysis.estimates import Estimate
+from analysis.estimators import difference
 from analysis.quantities import (
     HEADLINE,
     YEAR,
@@ -155,8 +156,8 @@ def _first_difference(requests: Sequence[CeasefireRequest], replication: int) ->
     return next(pair for pair in zip_longest(*both, fillvalue="nothing more") if pair[0] != pair[1])
 
 
-def _written(quantity: Quantity, row: Row) -> str:
-    return format_quantity(quantity, row.estimate, row.low, row.high)
+def _written(quantity: Quantity, row: Estimate) -> str:
+    return format_quantity(quantity, row.value, row.low, row.high)
 
 
 def log(data: Mapping[str, Any]) -> str:

@@ -136,7 +136,7 @@ def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
             "likely": intervals(table),
         }
     long = compared(CeasefireRequest.parse(questions()["minsk"]), runs, known, LONG_YEARS * YEAR)
-    plan, monitors = as_json(long.row(LASTS, 0).estimate, long.row(LASTS, 0, arm=MONITORING_ONLY).estimate)
+    plan, monitors = as_json(long.row(LASTS, 0).value, long.row(LASTS, 0, arm=MONITORING_ONLY).value)
     stored["minsk"]["lasting"] = {"years": LONG_YEARS, "plan": plan, "monitors": monitors}
     tempted = {
         kind: main_estimates(

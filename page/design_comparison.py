@@ -9,7 +9,8 @@ from functools import lru_cache
 from typing import Any
 
 from analysis.estimate_table import WAR, EstimateTable
-from analysis.estimators import Row, difference
+from analysis.estimates import Estimate
+from analysis.estimators import difference
 from analysis.quantities import HOLDS
 from environment.formatting import format_points
 from page.estimates import RUNS, arms_of, compared, row_as_json
@@ -55,10 +56,10 @@ def _comparison(asked: str, runs: int) -> dict[str, Any]:
     }
 
 
-def verdict(survival: Row, war: Row) -> str:
+def verdict(survival: Estimate, war: Estimate) -> str:
     """Return a title that names each paired difference only if it exceeds the Monte Carlo error."""
 
-    def direction(row: Row, up: str, down: str, unclear: str) -> str:
+    def direction(row: Estimate, up: str, down: str, unclear: str) -> str:
         return up if row.low > 0 else down if row.high < 0 else unclear
 
     lasts = direction(survival, "higher", "lower", "not clearly different")
@@ -68,10 +69,8 @@ def verdict(survival: Row, war: Row) -> str:
     return f"With your plan, survival is {lasts} and the risk of direct war is {risky}"
 
 
-def _change(row: Row, digits: int) -> str:
-    value, low, high = (
-        format_points(each, digits, signed=True) for each in (row.estimate, row.low, row.high)
-    )
+def _change(row: Estimate, digits: int) -> str:
+    value, low, high = (format_points(each, digits, signed=True) for each in (row.value, row.low, row.high))
     return f"{value} percentage points" + (
         f" (95% Monte Carlo interval {low} to {high})" if low != high else ""
     )

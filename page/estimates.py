@@ -9,7 +9,8 @@ from typing import Any
 import numpy as np
 
 from analysis.estimate_table import ATTACKS, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
-from analysis.estimators import Row, difference
+from analysis.estimates import Estimate
+from analysis.estimators import difference
 from analysis.quantities import HOLDS, KEPT, Arm
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
@@ -70,9 +71,9 @@ def framework_estimates(runs: int = RUNS, known: Known | None = None) -> dict[st
     }
 
 
-def row_as_json(row: Row) -> list[float | None]:
+def row_as_json(row: Estimate) -> list[float | None]:
     """Return an estimate, the ends of its 90% interval, and the ends of its 95% Monte Carlo interval."""
-    return as_json(row.estimate, row.p05, row.p95, row.low, row.high)
+    return as_json(row.value, row.p05, row.p95, row.low, row.high)
 
 
 def arms_of(table: EstimateTable) -> dict[str, Arm]:
@@ -91,10 +92,10 @@ def arm_estimates(table: EstimateTable, usual: EstimateTable) -> dict[str, dict[
         more = difference(HOLDS, runs, before[name])
         endings = np.asarray(runs.runs["ending"])
         found[name] = {
-            "holds": as_json(holds.estimate, holds.low, holds.high),
-            "more": as_json(more.estimate, more.low, more.high),
-            "attacks": as_json(attacks.estimate)[0],
-            "kept": as_json(kept.estimate)[0],
+            "holds": as_json(holds.value, holds.low, holds.high),
+            "more": as_json(more.value, more.low, more.high),
+            "attacks": as_json(attacks.value)[0],
+            "kept": as_json(kept.value)[0],
             "endings": {str(ending): int(np.sum(endings == ending)) for ending in np.unique(endings)},
             **yearly_violations(runs),
         }
@@ -109,14 +110,14 @@ def main_estimates(table: EstimateTable, usual: EstimateTable) -> dict[str, Any]
         "draws": len(np.unique(own.runs[COLUMN])),
         "runs": len(own),
         **arm_estimates(table, usual),
-        **{key: as_json(row.estimate, row.p05, row.p95) for key, row in rows.items()},
+        **{key: as_json(row.value, row.p05, row.p95) for key, row in rows.items()},
     }
 
 
 def intervals(table: EstimateTable) -> dict[str, str]:
     """Return the 90% intervals of survival in each arm and of the gains, in points; empty where there is none."""
 
-    def text(row: Row) -> str:
+    def text(row: Estimate) -> str:
         return "" if math.isnan(row.p05) else f"{format_points(row.p05)} to {format_points(row.p95)}"
 
     levels = {name: text(table.row(HOLDS, 0, arm=arm)) for name, arm in ARMS.items()}

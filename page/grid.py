@@ -151,7 +151,7 @@ def position_data(request: CeasefireRequest, runs: int, known: Known) -> dict[st
         ends = [
             replace(
                 Paired.ratio(*QUANTITIES[key].sums(arms_of(table)[name])),
-                value=table.row(key, 0, arm=arm).estimate,
+                value=table.row(key, 0, arm=arm).value,
             )
             for key, table in ((HOLDS, year), (LASTS, long))
         ]
@@ -171,8 +171,8 @@ def position_data(request: CeasefireRequest, runs: int, known: Known) -> dict[st
         "chance": [max(_margin(each, own) for each in arms) for arms in zip(*curves.values(), strict=True)],
         "chance_added": [_margin(a - b, own) for a, b in zip(curves["plan"], curves["acts"], strict=True)],
         "likely": intervals(year),
-        "war": risk(as_json(war.estimate, war.p05, war.p95)),
-        "kept": round(year.row(KEPT, 0).estimate, 3),
+        "war": risk(as_json(war.value, war.p05, war.p95)),
+        "kept": round(year.row(KEPT, 0).value, 3),
         "squares": _squares([*followed.values()], shares),
     }
 

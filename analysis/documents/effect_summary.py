@@ -12,8 +12,7 @@ from analysis.answer import Answer
 from analysis.documents.printed_sweep import change_word, percent, strongest_and_weakest
 from analysis.effects.deterrence import as_improvements
 from analysis.estimate_table import WAR
-from analysis.estimates import CONFIDENCE
-from analysis.estimators import Row
+from analysis.estimates import CONFIDENCE, Estimate
 from analysis.labels import RELIABILITY, describe_key, improvement_sign
 from analysis.quantities import VIOLENCE
 from analysis.residuals import NO_RESIDUALS
@@ -73,11 +72,11 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
     return [*answer.text().splitlines(), *left_out.split("\n")[1:]]
 
 
-def _cell(row: Row, digits: int) -> str:
+def _cell(row: Estimate, digits: int) -> str:
     if not row.is_known:
         return "-"
     ends = "" if math.isnan(row.low) else f" [{100 * row.low:z.{digits}f}, {100 * row.high:z.{digits}f}]"
-    return format_percent(row.estimate, digits) + ends
+    return format_percent(row.value, digits) + ends
 
 
 def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: float) -> list[str]:

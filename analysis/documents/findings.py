@@ -13,12 +13,12 @@ from typing import TYPE_CHECKING, Any
 
 from analysis.documents.paper.claims import ABSENT, NUMBERS, as_markdown, studies_of
 from analysis.documents.paper.paper_numbers import UNITED_STATES
-from analysis.documents.paper.plan import AGREED_PLAN
 from analysis.documents.paper.selections import point_at
 from analysis.documents.paper.working_paper import Paper
 from analysis.figures.estimates import NAME, draw_estimates
 from analysis.results import Results
 from analysis.tables import text_table
+from environment.framework_names import PLAN
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.identity import SEMANTICS
 from experiments.study import DEFAULT_SEED
@@ -107,7 +107,7 @@ def page_figures(paper: Paper) -> dict[str, bytes]:
 
 def headline_figure(frameworks: Results) -> bytes:
     """Return the main figure of ``compare multi-tier`` as a PNG, from the same runs in the study of all frameworks."""
-    runs, plan = frameworks.core_runs, point_at(frameworks, {"framework": AGREED_PLAN}, PICTURE)
+    runs, plan = frameworks.core_runs, point_at(frameworks, {"framework": PLAN}, PICTURE)
     own = runs[(runs["arm"] == OBSERVE_ONLY) | ((runs["arm"] == FULL) & (runs["point"] == plan))]
     results = Results.from_runs(frameworks.study, own, frameworks.without_partners)
     return draw_estimates(results.wording)[f"{NAME}.png"]

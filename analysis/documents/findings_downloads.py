@@ -92,7 +92,7 @@ def _estimates(stored: Results) -> Iterator[dict[str, object]]:
             }
             for label, (quantity, baseline, arm) in selected.items():
                 if (row := table.row(quantity, point, baseline, arm)).is_known:
-                    yield {**place, "quantity": label, **row._asdict()}
+                    yield {**place, "quantity": label, **row.as_row()}
 
 
 def _violence_prevented(stored: Results) -> pd.DataFrame:

@@ -99,7 +99,7 @@ def _cell(answer: StudyAnswer, line: Line, column: Column) -> str:
     row, digits = answer.row(line, quantity, baseline), int(bool(baseline))
     if not row.is_known:
         return "-"
-    value = format_points(row.estimate, digits, signed=True) if baseline else format_percent(row.estimate)
+    value = format_points(row.value, digits, signed=True) if baseline else format_percent(row.value)
     return value + _brackets(row.low, row.high, digits)
 
 

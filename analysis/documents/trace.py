@@ -33,7 +33,7 @@ from analysis.documents.report.report_tables import (
     measured_tables,
 )
 from analysis.effects.deterrence import PARTS
-from analysis.named_numbers import ENDINGS, JSON, Number, Selector, macros, read_numbers, registry
+from analysis.named_numbers import ENDINGS, JSON, NamedEstimate, Selector, macros, read_numbers, registry
 from analysis.results_folder import ResultsFolder, group_of, open_unchecked
 from analysis.tables import Table
 from environment.errors import BadInput, CeasefireError, nearest
@@ -93,7 +93,7 @@ class Traced:
         The number computed from the stored runs, or None if that was impossible.
     """
 
-    number: Number
+    number: NamedEstimate
     macro: str
     function: str
     cell: str | None
@@ -102,7 +102,7 @@ class Traced:
     sweep: str
     origin: str
     reproducible: bool
-    recalculated: Number | None
+    recalculated: NamedEstimate | None
 
     @property
     def equal(self) -> bool:
@@ -134,7 +134,7 @@ def reports_under(places: Iterable[Path]) -> list[Path]:
     return list(dict.fromkeys(folders))
 
 
-def candidates(numbers: Mapping[str, Number], text: str) -> list[Number]:
+def candidates(numbers: Mapping[str, NamedEstimate], text: str) -> list[NamedEstimate]:
     """Return the numbers that match `text`, trying their names, then their LaTeX macros, then their printed values."""
     if text in numbers:
         return [numbers[text]]
@@ -146,7 +146,7 @@ def candidates(numbers: Mapping[str, Number], text: str) -> list[Number]:
     return [number for number in numbers.values() if not number.same_as and text in _printed_forms(number)]
 
 
-def _printed_forms(number: Number) -> tuple[str, ...]:
+def _printed_forms(number: NamedEstimate) -> tuple[str, ...]:
     shown = number.shown
     return number.text, number.interval, shown.text, shown.interval, shown.text + "%" * number.in_percent
 
@@ -158,7 +158,7 @@ def unknown_number(numbers: Iterable[str], text: str) -> BadInput:
     return BadInput("NUMBER", text, allowed, nearest=nearest(text, names))
 
 
-def trace(report: Path, number: Number) -> Traced:
+def trace(report: Path, number: NamedEstimate) -> Traced:
     """Verify the runs behind a number of a report or paper, recalculate the number, and return the findings.
 
     Parameters
@@ -244,7 +244,7 @@ def _runs_behind(
     return shards, digests if point is not None else {}
 
 
-def _recalculate(inputs: ReportContext, number: Number) -> Number | None:
+def _recalculate(inputs: ReportContext, number: NamedEstimate) -> NamedEstimate | None:
     """Recompute a reported number from the stored runs, or return None if they give no number of that name."""
     if number.source.startswith(f"{OWN}brief.csv"):
         from analysis.documents.briefing.measurements import recalculated  # it builds on the report's modules
@@ -290,7 +290,7 @@ def _function(stored: ResultsFolder, selector: Selector) -> str:
     return by_column.get(selector.column) or by_column.get("other", READ)
 
 
-def full(number: Number) -> str:
+def full(number: NamedEstimate) -> str:
     """Format a number with all its stored digits, its interval and its unit."""
     span = "" if math.isnan(number.low) else f" [{number.low:.10g}, {number.high:.10g}]"
     return f"{number.value:.10g}{span}" + (f" {number.unit}" if number.unit else "")
@@ -361,7 +361,7 @@ def as_text(traced: Traced) -> list[str]:
     return [*lines, f"  {again}: {full(traced.recalculated)}: {verdict}"]
 
 
-def _trace_paper(folder: Path, number: Number) -> Traced:
+def _trace_paper(folder: Path, number: NamedEstimate) -> Traced:
     """Trace a number of the working paper to the results folders next to the paper's folder."""
     known, study = read_numbers(folder / JSON), number.study
     macro, command = macros(known)[number.name], number.replay[0] if number.replay else ""
@@ -386,7 +386,7 @@ def _trace_paper(folder: Path, number: Number) -> Traced:
     )  # fmt: skip
 
 
-def _study_numbers(results: PaperResults, name: str) -> Iterator[Number]:
+def _study_numbers(results: PaperResults, name: str) -> Iterator[NamedEstimate]:
     """Recompute and yield all numbers that the paper takes from one study."""
     stored = read_studies(results, [name])[name]
     yield from study_numbers(stored, results)

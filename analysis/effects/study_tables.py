@@ -155,7 +155,7 @@ def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
     row: dict[str, float] = {"runs": len(runs)}
     for key in (*(quantity.key for quantity in HEADLINE), KEPT):
         if has_quantity(key, runs):
-            row |= table.row(key, point, arm=arm).monte_carlo.columns(key)
+            row |= table.row(key, point, arm=arm).columns(key)
     return row
 
 
@@ -237,8 +237,8 @@ def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) 
         if row["arm"] == FULL and point in table.points and UKRAINE_ALONE in table.points[point].arms:
             rows[place] = {}
             for key in COMPARED:
-                rows[place] |= table.row(key, point, arm=UKRAINE_ALONE).monte_carlo.columns(key + ACTS)
-                rows[place] |= table.row(key, point, UKRAINE_ALONE).monte_carlo.columns(key + ADDED)
+                rows[place] |= table.row(key, point, arm=UKRAINE_ALONE).columns(key + ACTS)
+                rows[place] |= table.row(key, point, UKRAINE_ALONE).columns(key + ADDED)
             rows[place][PAIRS] = table.row(HOLDS, point, UKRAINE_ALONE).runs
     empty = dict.fromkeys(names, math.nan)
     return pd.DataFrame([rows.get(place, empty) for place in headline.index], headline.index, names)
@@ -321,9 +321,10 @@ LIKELY_ROWS = {
 def likely_view(table: EstimateTable) -> pd.DataFrame:
     """Return the rows of `posterior_table` from a table of estimates over the calibrated parameter sets."""
     rows = [
-        (point, name, *table.row(key, point, baseline, arm)[:3], len({*at.arms[OWN].runs[PARAMETER_SET]}))
+        (point, name, row.value, row.p05, row.p95, len({*at.arms[OWN].runs[PARAMETER_SET]}))
         for point, at in table.points.items()
         for name, (key, baseline, arm) in LIKELY_ROWS.items()
+        for row in [table.row(key, point, baseline, arm)]
     ]
     return pd.DataFrame(rows, columns=[*posterior_table({})])
 

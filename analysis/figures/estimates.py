@@ -67,7 +67,7 @@ def _plot_curves(answer: StudyAnswer, axes: Axes) -> None:
         rows = [table.row(table.survival, point, arm=arm) for point in points]
         if not all(row.is_known for row in rows):
             continue
-        y = [row.estimate for row in rows]
+        y = [row.value for row in rows]
         axes.plot(
             x, y, STYLES[arm], color=colour, lw=2, markersize=4.5, clip_on=False, label=arm or "framework"
         )
@@ -97,14 +97,10 @@ def _plot_lines(answer: StudyAnswer, axes: Axes) -> None:
     for y, line in enumerate(answer.lines):
         row, colour = answer.row(line, key), COLOURS[line.arm]
         axes.hlines(y, *answer.interval(row), color=colour, lw=5, alpha=0.3)
-        axes.plot(row.estimate, y, "o", color=colour, markersize=7, clip_on=False, label=plain(line.label))
-        axes.text(
-            row.estimate, y - 0.2, format_percent(row.estimate), ha="center", color=colour, weight="bold"
-        )
+        axes.plot(row.value, y, "o", color=colour, markersize=7, clip_on=False, label=plain(line.label))
+        axes.text(row.value, y - 0.2, format_percent(row.value), ha="center", color=colour, weight="bold")
         if not line.arm and (war := answer.row(line, WAR)).is_known:
-            axes.text(
-                1.05, y, format_percent(war.estimate, 1) + answer.brackets(war, 1), color=colour, **beside
-            )
+            axes.text(1.05, y, format_percent(war.value, 1) + answer.brackets(war, 1), color=colour, **beside)
         for arm in () if line.arm else {MONITORING_ONLY, UKRAINE_ALONE} - {*answer.shared_baselines}:
             _mark_baseline(answer, axes, line._replace(arm=arm), y)
     axes.text(1.05, -0.6, "Risk of direct war\nper year", color=GREY, **beside)
@@ -120,10 +116,10 @@ def _mark_baseline(answer: StudyAnswer, axes: Axes, line: Line, y: int) -> None:
     row = answer.row(line, answer.table.survival)
     if not row.is_known:
         return
-    axes.plot(row.estimate, y, "|", color=COLOURS[line.arm], markersize=11, markeredgewidth=1.6)
+    axes.plot(row.value, y, "|", color=COLOURS[line.arm], markersize=11, markeredgewidth=1.6)
     if line.point == next(each.point for each in answer.lines if not each.arm):
         side = "right" if line.arm == MONITORING_ONLY else "left"
-        axes.text(row.estimate, y + 0.42, line.arm, ha=side, color=COLOURS[line.arm], fontsize=7.5)
+        axes.text(row.value, y + 0.42, line.arm, ha=side, color=COLOURS[line.arm], fontsize=7.5)
 
 
 def _short(name: str) -> str:

@@ -104,7 +104,7 @@ class Uncertainty(Result):
             row = difference(key, own, *others) if others else level(key, own)
             draws = set_draws(key, [own], others)
             median = np.clip(np.nanmedian(draws), row.p05, row.p95) if draws.size else math.nan
-            rows.append((name, row.estimate, row.low, row.high, median, row.p05, row.p95))
+            rows.append((name, row.value, row.low, row.high, median, row.p05, row.p95))
         for name, beyond in (("harm", self._draws < -MARGIN), ("help", self._draws > MARGIN)):
             chances = beyond.mean().to_numpy(float)
             share = rate(chances, np.ones(len(chances))).within(0.0, 1.0)

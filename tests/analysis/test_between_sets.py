@@ -16,6 +16,10 @@ STUDIES = 30
 type Random = np.random.Generator
 
 
+def interval(estimate):
+    return estimate.p05, estimate.p95
+
+
 def arm(sets: np.ndarray = SETS, **columns: np.ndarray) -> Arm:
     """Return runs that last a year unless `columns` say otherwise."""
     usual = {"ending": np.full(len(sets), "survived"), "days_survived": np.full(len(sets), 365.0)}
@@ -27,13 +31,13 @@ def survival(random: Random) -> tuple[np.ndarray, tuple[float, float]]:
     truth = random.beta(3, 0.5, 100)
     lasts = random.random(400) < truth[SETS]
     runs = arm(ending=np.where(lasts, "survived", "collapse"), days_survived=np.where(lasts, 365.0, 100.0))
-    return truth, level("holds", runs)[1:3]
+    return truth, interval(level("holds", runs))
 
 
 def rare_risk(random: Random) -> tuple[np.ndarray, tuple[float, float]]:
     """Two sets in three have no exchange of fire in their four runs."""
     truth = random.exponential(0.005, 100)
-    return truth, level("war", arm(war_risk=0.04 * random.poisson(truth[SETS] / 0.04)))[1:3]
+    return truth, interval(level("war", arm(war_risk=0.04 * random.poisson(truth[SETS] / 0.04))))
 
 
 def small_effect(random: Random) -> tuple[np.ndarray, tuple[float, float]]:
@@ -43,13 +47,13 @@ def small_effect(random: Random) -> tuple[np.ndarray, tuple[float, float]]:
         arm(year_residual=0.5 - random.normal(truth[SETS], 0.16)),
         arm(year_residual=np.full(400, 0.5)),
     )
-    return truth, difference("holds", first, second)[1:3]
+    return truth, interval(difference("holds", first, second))
 
 
 def prevented(random: Random) -> tuple[np.ndarray, tuple[float, float]]:
     truth, before = random.uniform(0.4, 0.8, 100), random.gamma(4, 20, 100)[SETS] * random.gamma(4, 0.25, 400)
     after = before * (1 - truth[SETS]) * random.gamma(4, 0.25, 400)
-    return truth, share_prevented("violence", arm(violence=after), arm(violence=before))[1:3]
+    return truth, interval(share_prevented("violence", arm(violence=after), arm(violence=before)))
 
 
 @pytest.mark.parametrize("study", [survival, rare_risk, small_effect, prevented])
@@ -85,5 +89,8 @@ def test_draws_of_a_yes_or_no_outcome_are_those_of_the_beta_binomial_model() -> 
 
 def test_a_set_with_one_run_is_left_out_and_equal_arms_have_no_spread() -> None:
     risk, sets = np.random.default_rng(1).exponential(0.01, 401), np.append(SETS, 100)
-    assert level("war", arm(sets, war_risk=risk))[1:3] == level("war", arm(war_risk=risk[:400]))[1:3]
-    assert difference("war", arm(sets, war_risk=risk), arm(sets, war_risk=risk))[:3] == (0, 0, 0)
+    assert interval(level("war", arm(sets, war_risk=risk))) == interval(
+        level("war", arm(war_risk=risk[:400]))
+    )
+    same = difference("war", arm(sets, war_risk=risk), arm(sets, war_risk=risk))
+    assert (same.value, *interval(same)) == (0, 0, 0)

@@ -92,10 +92,10 @@ def test_the_error_over_unequal_blocks_is_the_cluster_robust_error_of_statsmodel
 def test_repeating_runs_within_blocks_does_not_narrow_a_level_or_a_change(key: str) -> None:
     quantity, runs, others = QUANTITIES[key], independent_runs(100), independent_runs(100, hazard=0.9)
     once, copies = estimate(quantity, Arm(runs)), estimate(quantity, Arm(repeated(runs)))
-    assert astuple(copies) == pytest.approx(astuple(once), rel=0.01)
+    assert astuple(copies)[:4] == pytest.approx(astuple(once)[:4], rel=0.01)
     once = estimate_change(quantity, Arm(runs), Arm(others))
     copies = estimate_change(quantity, Arm(repeated(runs)), Arm(repeated(others)))
-    assert astuple(copies) == pytest.approx(astuple(once))
+    assert astuple(copies)[:4] == pytest.approx(astuple(once)[:4])
 
 
 def test_repeating_runs_within_blocks_does_not_narrow_effects() -> None:
@@ -118,7 +118,7 @@ def test_too_few_blocks_give_an_error_but_no_interval(key: str) -> None:
 
 def test_a_share_that_no_run_shows_counts_each_block_once() -> None:
     found = share_estimate(np.zeros(80, bool), np.arange(80) // BLOCK)
-    assert astuple(found) == pytest.approx(astuple(proportion(0, 20)))
+    assert astuple(found)[:4] == pytest.approx(astuple(proportion(0, 20))[:4])
 
 
 def test_a_longer_run_gives_the_one_year_estimate_of_a_one_year_run() -> None:
@@ -280,7 +280,7 @@ def test_restraint_resamples_whole_blocks(monkeypatch: pytest.MonkeyPatch) -> No
     copies = estimate_restraint(
         [each for each in counts for _ in range(BLOCK)], blocks=np.arange(48) // BLOCK
     )
-    assert astuple(copies.share) == pytest.approx(astuple(estimate_restraint(counts).share), rel=1e-4)
+    assert astuple(copies.share)[:4] == pytest.approx(astuple(estimate_restraint(counts).share)[:4], rel=1e-4)
 
 
 @pytest.mark.slow

@@ -77,9 +77,9 @@ def test_a_difference_in_differences_is_that_of_the_levels() -> None:
         "holds", [second[""], first[UKRAINE_ALONE]], [first[""], second[MONITORING_ONLY]]
     )
     expected = (
-        table.between("holds", 2, 1).estimate + table.row("holds", 1, MONITORING_ONLY, UKRAINE_ALONE).estimate
+        table.between("holds", 2, 1).value + table.row("holds", 1, MONITORING_ONLY, UKRAINE_ALONE).value
     )
-    assert row.estimate == pytest.approx(expected) and row.low < expected < row.high
+    assert row.value == pytest.approx(expected) and row.low < expected < row.high
 
 
 def test_released_tables_are_views_of_the_estimates() -> None:
@@ -87,12 +87,16 @@ def test_released_tables_are_views_of_the_estimates() -> None:
     level, gain = results.table.row("holds", 2), results.table.row("holds", 2, UKRAINE_ALONE)
     headline = results.headline().iloc[-1]
     assert (headline["holds"], headline["holds_low"], headline["holds_added"]) == (
-        level.estimate,
+        level.value,
         level.low,
-        gain.estimate,
+        gain.value,
     )
     likely = results.likely().query("point == 2").set_index("quantity")
-    assert [*likely.loc["holds", ["best", "likely_low", "likely_high"]]] == [*level[:3]]
+    assert [*likely.loc["holds", ["best", "likely_low", "likely_high"]]] == [
+        level.value,
+        level.p05,
+        level.p95,
+    ]
 
 
 def test_the_answer_is_short_and_the_figure_plots_its_table() -> None:
@@ -166,7 +170,7 @@ def test_a_difference_between_points_allows_for_baselines_that_differ() -> None:
     own = results.without_partners
     other = own.assign(points="2", year_residual=own["year_residual"] - 0.05)
     table = Results.from_runs(results.study, results.runs, pd.concat([own.assign(points="0 1"), other])).table
-    assert table.between("holds", 2, 1, UKRAINE_ALONE).estimate == pytest.approx(0.1, abs=0.01)
+    assert table.between("holds", 2, 1, UKRAINE_ALONE).value == pytest.approx(0.1, abs=0.01)
     assert table.between("holds", 2, 1, MONITORING_ONLY) == table.between("holds", 2, 1)
 
 
@@ -176,9 +180,9 @@ def test_relative_changes_are_clustered_by_block_and_listed_only_on_request() ->
     yearly = np.where(runs["arm"] == "full", 10 * ratio[runs["parameter_set"]], 10)
     runs["violations_3"] = yearly * runs["days_survived"] / 365
     row = results.table.row("strikes-change", 0, MONITORING_ONLY)
-    assert (row.estimate, row.p05, row.p95) == pytest.approx((-0.5, -0.77, -0.23), abs=0.05)
-    assert row.low < row.estimate < row.high
-    assert row.mc_error == pytest.approx(ratio.std() / 10, rel=0.15)  # by run, it would be half as large
+    assert (row.value, row.p05, row.p95) == pytest.approx((-0.5, -0.77, -0.23), abs=0.05)
+    assert row.low < row.value < row.high
+    assert row.error == pytest.approx(ratio.std() / 10, rel=0.15)  # by run, it would be half as large
     assert not results.estimates["quantity"].str.startswith("strikes").any()
 
 
@@ -187,4 +191,4 @@ def test_a_relative_change_is_never_below_minus_one_hundred_per_cent() -> None:
     rates = np.concatenate([random.normal(2.0, 0.5, 40), random.normal(0.1, 1.5, 40)])
     results.runs[["violations_5", "attacks_residual"]] = np.column_stack([np.ones(80), 1 - rates])
     row = results.table.row("attacks-change", 0, MONITORING_ONLY)
-    assert row.estimate - 2 * row.mc_error < -1 == row.low
+    assert row.value - 2 * row.error < -1 == row.low

@@ -38,24 +38,22 @@ def test_the_split_recovers_fewer_attacks_as_deterrence_and_failed_ones_as_halti
 ) -> None:
     split = split_gain(attacked(rate, fatal, 1, 40_000), attacked(2.0, 0.3, 2, 40_000))
     both, between, neither = np.exp([-rate * fatal, -rate * 0.3, -0.6])
-    assert split.deterred.estimate == pytest.approx(between - neither, abs=0.01)
-    assert split.halted.estimate == pytest.approx(both - between, abs=0.01)
-    assert split.deterred_share.estimate == pytest.approx((between - neither) / (both - neither), abs=0.04)
+    assert split.deterred.value == pytest.approx(between - neither, abs=0.01)
+    assert split.halted.value == pytest.approx(both - between, abs=0.01)
+    assert split.deterred_share.value == pytest.approx((between - neither) / (both - neither), abs=0.04)
 
 
 def test_the_error_of_the_split_is_its_spread_over_seeds() -> None:
     rows = [
         split_gain(attacked(1.0, 0.1, k, 1000), attacked(2.0, 0.3, 500 + k, 1000)).halted for k in range(100)
     ]
-    assert np.mean([row.mc_error for row in rows]) == pytest.approx(
-        np.std([row.estimate for row in rows]), rel=0.2
-    )
+    assert np.mean([row.error for row in rows]) == pytest.approx(np.std([row.value for row in rows]), rel=0.2)
 
 
 def test_without_attacks_there_is_no_split_and_without_a_gain_no_share() -> None:
     assert not split_gain(attacked(0.0, 0.1, 1), attacked(2.0, 0.3, 2)).halted.is_known
     same = split_gain(attacked(2.0, 0.3, 2), attacked(2.0, 0.3, 2))
-    assert same.halted.estimate == same.deterred.estimate == 0 and not same.deterred_share.is_known
+    assert same.halted.value == same.deterred.value == 0 and not same.deterred_share.is_known
 
 
 @pytest.fixture(scope="module")
@@ -93,7 +91,7 @@ def test_a_russia_that_never_stops_its_deep_strikes_is_not_quiet(tmp_path: Path)
         model.run()
         outcomes.append(model.outcomes())
     runs = Arm({name: np.array([each[name] for each in outcomes]) for name in outcomes[0]})
-    assert level("holds", runs).estimate > 0.5 and level(QUIET, runs).estimate < 0.05
+    assert level("holds", runs).value > 0.5 and level(QUIET, runs).value < 0.05
 
 
 @pytest.mark.slow
@@ -103,6 +101,6 @@ def test_all_tables_of_a_comparison_include_quiet_cease_fires_and_choices(tmp_pa
     text = printed("compare", *words, "--all")
     choices = text.partition("What partners choose")[2].partition("Major attacks, and")[0]
     shares = [word for word in choices.partition("multi-tier")[2].split() if word.endswith("%")]
-    expected = [Results(tmp_path / "out").table.row(key, 0).estimate for key in CHOICES]
+    expected = [Results(tmp_path / "out").table.row(key, 0).value for key in CHOICES]
     assert [float(share.strip("<>%")) / 100 for share in shares] == pytest.approx(expected, abs=0.01)
     assert "lasts and is quiet" in text

@@ -85,9 +85,9 @@ def test_the_released_simulator_gives_the_estimates_of_compare():
     table = results_in_memory(as_study({"frameworks": ["multi-tier"], "runs": 12, "days": 90})).table
     found = Simulator(3).gain(resolve(days=90)).draws()
     assert found.best(HOLDS + ALONE) == pytest.approx(
-        table.row(HOLDS, 0, arm="monitoring only").estimate, abs=1e-3
+        table.row(HOLDS, 0, arm="monitoring only").value, abs=1e-3
     )
-    assert found.best(ADDED) == pytest.approx(table.row(HOLDS, 0, "Ukraine alone").estimate, abs=1e-3)
+    assert found.best(ADDED) == pytest.approx(table.row(HOLDS, 0, "Ukraine alone").value, abs=1e-3)
     assert found.best(ADDED) > 0.005 and likely.stale() == []
 
 

@@ -8,7 +8,7 @@ from itertools import combinations
 import numpy as np
 import pytest
 
-from analysis.estimators import Row
+from analysis.estimates import Estimate
 from environment.errors import BadInput
 from page import explainer, labels
 from page.design_comparison import compare_design, verdict
@@ -92,7 +92,7 @@ def test_labels_in_a_column_keep_their_order():
 
 
 def test_a_designs_verdict_names_only_clear_differences():
-    title = verdict(Row(0.02, low=-0.01, high=0.05), Row(0.02, low=0.01, high=0.03))
+    title = verdict(Estimate(0.02, low=-0.01, high=0.05), Estimate(0.02, low=0.01, high=0.03))
     assert title.endswith("survival is not clearly different and the risk of direct war is higher")
 
 

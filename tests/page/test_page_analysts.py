@@ -85,7 +85,7 @@ def test_a_stored_row_replays_with_its_folders_kind_of_run(tmp_path: Path, fixed
     assert isinstance(results, Results)
     found = folders.stored(tmp_path, {"folder": "own"})
     assert found["basis"] == ("fixed" if fixed else "calibrated")
-    assert found["points"][0]["holds"].startswith(f"{100 * results.table.row('holds', 0).estimate:.0f}%")
+    assert found["points"][0]["holds"].startswith(f"{100 * results.table.row('holds', 0).value:.0f}%")
     story = playback(
         CeasefireRequest.parse(folders.stored_run(tmp_path, {"folder": "own", "ending": "lost"}))
     )

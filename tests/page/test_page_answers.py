@@ -82,9 +82,9 @@ def test_the_headline_is_what_compare_prints(stored: dict[str, Any], default_com
     for name, arm in TABLE_ARMS.items():
         row = results.table.row("holds", 0, arm=arm)
         assert answer[name]["holds"] == answer["best"][name]["holds"]
-        assert answer[name]["holds"] == pytest.approx([row.estimate, row.low, row.high], abs=1e-6)
+        assert answer[name]["holds"] == pytest.approx([row.value, row.low, row.high], abs=1e-6)
     added = results.table.row("holds", 0, UKRAINE_ALONE)
-    assert answer["best"]["added"] == pytest.approx([added.estimate, added.p05, added.p95], abs=1e-6)
+    assert answer["best"]["added"] == pytest.approx([added.value, added.p05, added.p95], abs=1e-6)
     monitors, acts, plan = results.answer().rows
     assert [row[1] for row in (monitors, acts, plan)] == [
         f"{said[arm]}% ({answer['likely'][arm]})" for arm in ("monitors", "acts", "plan")
@@ -123,7 +123,7 @@ def test_own_settings_give_the_numbers_of_compare(monkeypatch: pytest.MonkeyPatc
     results = results_in_memory(configured(comparison((), settings), runs=8))
     for name, arm in TABLE_ARMS.items():
         assert found[name]["holds"][0] == pytest.approx(
-            results.table.row("holds", 0, arm=arm).estimate, abs=1e-6
+            results.table.row("holds", 0, arm=arm).value, abs=1e-6
         )
     assert "calibrated" in found["text"] and "last 120 days" in found["text"]
 

@@ -80,7 +80,7 @@ def test_a_position_has_the_survival_of_compare_at_one_year_and_at_five():
     for name, arm in grid.ARMS.items():
         shares = [position["shares"][name][DAYS.index(day)] for day in (YEAR, DAYS[-1])]
         assert shares == pytest.approx(
-            [table.row(key, 0, arm=arm).estimate for key in ("holds", "lasts")], abs=1e-6
+            [table.row(key, 0, arm=arm).value for key in ("holds", "lasts")], abs=1e-6
         )
     assert len(position["squares"]) == 100
     assert [(each["runs"], each["clear"]) for each in grid.versions(2, [2, 3])] == [(3, 0), (3, 0)]

@@ -7,7 +7,7 @@ import math
 from analysis.documents.paper.claims import judge, load_claims
 from analysis.documents.paper.plan import SOURCES
 from analysis.documents.paper.working_paper import Paper
-from analysis.named_numbers import Number, number
+from analysis.named_numbers import NamedEstimate, number
 
 KINDS = {"helps": (0.1, 0.2, 0.3), "harms": (-0.3, -0.2, -0.1), "unclear": (-0.1, 0.02, 0.14)}
 KINDS |= {"unknown": (math.nan, 0.05, math.nan)}
@@ -39,7 +39,7 @@ CLAIMS = load_claims(SOURCES)
 """All claims by name."""
 
 
-def made_numbers(kind: str) -> dict[str, Number]:
+def made_numbers(kind: str) -> dict[str, NamedEstimate]:
     """Every number that a claim asks for, as it might be."""
     low, value, high = KINDS[kind]
     found = {}

@@ -31,7 +31,7 @@ from analysis.documents.briefing.measurements import (
 )
 from analysis.estimate_table import ATTACKS, WAR
 from analysis.estimates import Estimate
-from analysis.estimators import FEWEST_RUNS, FEWEST_SETS, Row
+from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, UNMEANT, YEARLY
 from environment.compiled_scenario import RUSSIA
 from environment.formatting import format_points, listed
@@ -135,11 +135,11 @@ def side(estimate: Estimate, mark: float) -> str:
     return ABOVE if estimate.low > mark else BELOW if estimate.high < mark else UNCLEAR
 
 
-def widest(row: Row) -> Estimate:
+def widest(row: Estimate) -> Estimate:
     """Return an estimate whose interval covers both the Monte Carlo interval and the one over parameter sets."""
     if math.isnan(row.p05) or math.isnan(row.low):
         return row.monte_carlo
-    return Estimate(row.estimate, min(row.low, row.p05), max(row.high, row.p95), row.mc_error)
+    return Estimate(row.value, min(row.low, row.p05), max(row.high, row.p95), row.error)
 
 
 def ruled_out(scenario: Scenario) -> set[str]:
@@ -195,7 +195,7 @@ class Briefing:
         rows = {
             key: self.measured.row(name, self.main, case) for key, (name, case) in POSTERIOR_MEANS.items()
         }
-        means = {key: PosteriorMean(row.estimate, (row.p05, row.p95)) for key, row in rows.items()}
+        means = {key: PosteriorMean(row.value, (row.p05, row.p95)) for key, row in rows.items()}
         return means if self.calibrated else {}
 
     @cached_property
@@ -206,7 +206,7 @@ class Briefing:
             first = [words["achieves"], words["added"]] if both else [words["achieves_one_baseline"]]
             risks = words["no_risk" if WAR in self.ruled_out else "risks"]
             return [*map(self.filled, (*first, risks, words["rests"][self.needed_reliability()]))]
-        same = format_points(abs(self.measured.row(GAINED, self.main).estimate), 1) == "0.0"
+        same = format_points(abs(self.measured.row(GAINED, self.main).value), 1) == "0.0"
         first = words["without"]["watched" if same and self.framework.name == OBSERVE_ONLY else "achieves"]
         risks = words["without"]["risks"] if FIRE in self.ruled_out else words["risks"]  # forces on the line
         return [
@@ -218,7 +218,7 @@ class Briefing:
     def _is_baseline(self, case: str) -> bool:
         """Return whether the framework is itself one of the two baselines."""
         gain = self.measured.row(GAINED if case == OBSERVE_ONLY else ADDED, self.main)
-        return self.framework.name == case and gain.estimate == 0
+        return self.framework.name == case and gain.value == 0
 
     @property
     def basis_note(self) -> str:
@@ -233,15 +233,15 @@ class Briefing:
             for name in WORDS["first_table"]
         )
         square = self.calibrated and any(
-            math.isnan(row.p05) and row.estimate != 0 and row.low < row.high for row in rows
+            math.isnan(row.p05) and row.value != 0 and row.low < row.high for row in rows
         )
         return str(words[kind].format(sets=sets, size=size, fewest=FEWEST_RUNS) + words["square"] * square)
 
     @property
     def error_note(self) -> str:
         """A sentence on the Monte Carlo errors of the first table. At fixed parameters its brackets show them."""
-        errors = [self.measured.row(HOLDS, self.main, case).mc_error for case in self.arms.values()]
-        known, added = [error for error in errors if error > 0], self.measured.row(ADDED, self.main).mc_error
+        errors = [self.measured.row(HOLDS, self.main, case).error for case in self.arms.values()]
+        known, added = [error for error in errors if error > 0], self.measured.row(ADDED, self.main).error
         if not self.calibrated or not known:
             return ""
         more = (
@@ -492,7 +492,7 @@ class Briefing:
 
     def _cell(self, quantity: str, violator: str, case: str) -> str:
         row = self.measured.row(quantity, violator, case)
-        if not row.is_known or (quantity == WAR and case != AGREED and row.estimate == 0):
+        if not row.is_known or (quantity == WAR and case != AGREED and row.value == 0):
             return "-"
         if quantity in self.ruled_out and case == AGREED:
             return "0"  # exactly, so without an interval

@@ -33,7 +33,7 @@ from analysis.documents.briefing.measurements import (
 from analysis.documents.rendering import Drawing, has_typst, html_page, pdf_document
 from analysis.documents.report.report_files import place_report
 from analysis.figures.frame import GREY, VIOLATOR_LINES, house_style, label_ends, rendered
-from analysis.named_numbers import Number, number_files
+from analysis.named_numbers import NamedEstimate, number_files
 from analysis.results_folder import ResultsFolder, open_unchecked
 from environment.formatting import between, fixed, format_percent
 from experiments.identity import SEMANTICS
@@ -53,7 +53,7 @@ class BriefingFiles:
     folder: Path
     briefing: Briefing
     annexes: Sequence[NumberTable]
-    numbers: Mapping[str, Number]
+    numbers: Mapping[str, NamedEstimate]
     files: Mapping[str, bytes]
 
 
@@ -90,14 +90,14 @@ def _measured(stored: ResultsFolder) -> Selection:
     return replace(measured(stored), replays=replays_of(stored))
 
 
-def _number_files(numbers: Mapping[str, Number]) -> dict[str, bytes]:
+def _number_files(numbers: Mapping[str, NamedEstimate]) -> dict[str, bytes]:
     return number_files(numbers) | {FILE: brief_csv(numbers).encode()}
 
 
 def briefing_files(
     briefing: Briefing,
     annexes: Sequence[NumberTable] = (),
-    numbers: Mapping[str, Number] | None = None,
+    numbers: Mapping[str, NamedEstimate] | None = None,
     model: int = SEMANTICS,
 ) -> dict[str, bytes]:
     """Return the contents of a briefing's files by name. The PDF is omitted if Typst is not installed.
@@ -123,7 +123,7 @@ def briefing_files(
 def page(
     briefing: Briefing,
     annexes: Sequence[NumberTable] = (),
-    numbers: Mapping[str, Number] | None = None,
+    numbers: Mapping[str, NamedEstimate] | None = None,
     command: str = "",
     model: int = SEMANTICS,
 ) -> str:
@@ -174,7 +174,7 @@ def content(
     }
 
 
-def with_numbers(value: Any, numbers: Mapping[str, Number]) -> Any:
+def with_numbers(value: Any, numbers: Mapping[str, NamedEstimate]) -> Any:
     """Return a string, list or mapping with every number placeholder replaced by the formatted number."""
     if isinstance(value, str):
         return MARK.sub(lambda mark: _printed(mark, numbers), value)
@@ -183,7 +183,7 @@ def with_numbers(value: Any, numbers: Mapping[str, Number]) -> Any:
     return [with_numbers(each, numbers) for each in value] if isinstance(value, list | tuple) else value
 
 
-def _html(text: str, numbers: Mapping[str, Number]) -> Markup:
+def _html(text: str, numbers: Mapping[str, NamedEstimate]) -> Markup:
     """Return escaped HTML in which each placeholder becomes its number, with the number's name as a tooltip."""
     span = '<span class="number" title="{}">{}</span>'
     pieces, last = [], 0
@@ -194,7 +194,7 @@ def _html(text: str, numbers: Mapping[str, Number]) -> Markup:
     return Markup("").join([*pieces, Markup.escape(text[last:])])
 
 
-def _printed(mark: re.Match[str], numbers: Mapping[str, Number]) -> str:
+def _printed(mark: re.Match[str], numbers: Mapping[str, NamedEstimate]) -> str:
     """Format a placeholder's number with its interval and unit. The sign is dropped after "rises" or "falls"."""
     name, form = mark.groups()
     number = numbers.get(name)
@@ -243,7 +243,7 @@ def plot_reliability(briefing: Briefing, axes: Axes) -> tuple[str, str]:
     seen, ends, lowest = [], [], 0.0
     for violator in briefing.violators:
         rows = {value: selection.row(SPARED, violator, case) for case, value in RELIABLE.items()}
-        points = [(value, row.estimate, row.low, row.high) for value, row in rows.items() if row.is_known]
+        points = [(value, row.value, row.low, row.high) for value, row in rows.items() if row.is_known]
         if not points:
             continue
         (colour, line, marker), label = VIOLATOR_LINES[violator], selection.incentive(violator)

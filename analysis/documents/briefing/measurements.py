@@ -23,8 +23,8 @@ from analysis.effects.reach import ATTACKS, REACHED, find_target_value, response
 from analysis.effects.study_tables import own_violator
 from analysis.estimate_table import COMPARED, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR, EstimateTable
 from analysis.estimates import Estimate
-from analysis.estimators import Row, level
-from analysis.named_numbers import Number, Selector, name_of, number, registry
+from analysis.estimators import level
+from analysis.named_numbers import NamedEstimate, Selector, name_of, number, registry
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, QUANTITY_COLUMNS, TERM, YEARLY, Arm, estimate_change
 from analysis.residuals import adjusted_outcome, war_risk
 from analysis.results import Results
@@ -84,7 +84,7 @@ SMALL = 0.015
 
 type Key = tuple[str, str, str]
 """Identifies a briefing's estimate by its quantity, Russia's incentive to attack and the simulated case."""
-type Selected = Iterator[tuple[str, str, Row]]
+type Selected = Iterator[tuple[str, str, Estimate]]
 """A stream of (quantity, case, estimate) triples."""
 
 
@@ -105,7 +105,7 @@ class Selection:
     """
 
     study: Study
-    rows: Mapping[Key, Row]
+    rows: Mapping[Key, Estimate]
     replays: Mapping[tuple[str, str], str] = field(default_factory=dict)
     precomputed: bool = False
 
@@ -136,17 +136,17 @@ class Selection:
         """Every row as an estimate with its Monte Carlo interval."""
         return {key: row.monte_carlo for key, row in self.rows.items()}
 
-    def row(self, quantity: str, violator: str, case: str = AGREED) -> Row:
+    def row(self, quantity: str, violator: str, case: str = AGREED) -> Estimate:
         """Return the estimate of a quantity for one incentive and case. All its fields are NaN if it is unavailable.
 
         A 90% interval that ends at the estimate was stretched to reach it, because a few noisy sets dominate the mean.
         It is left out, except where ``ceasefire compare`` gives it.
         """
-        row = self.rows.get((quantity, violator, case), Row())
+        row = self.rows.get((quantity, violator, case), Estimate())
         stretched = (
-            quantity not in (*COMPARED, KEPT) and row.p05 < row.p95 and row.estimate in (row.p05, row.p95)
+            quantity not in (*COMPARED, KEPT) and row.p05 < row.p95 and row.value in (row.p05, row.p95)
         )
-        return row._replace(p05=math.nan, p95=math.nan) if stretched and quantity in QUANTITIES else row
+        return replace(row, p05=math.nan, p95=math.nan) if stretched and quantity in QUANTITIES else row
 
     def get(self, quantity: str, violator: str, case: str = AGREED) -> Estimate:
         """Return an estimate with its Monte Carlo interval."""
@@ -174,18 +174,20 @@ class Selection:
         return f"[[{name} {form}]]" if form else f"[[{name}]]"
 
     @cached_property
-    def numbers(self) -> dict[str, Number]:
-        """Every available estimate as a named, traceable `Number`."""
+    def numbers(self) -> dict[str, NamedEstimate]:
+        """Every available estimate as a named, traceable `NamedEstimate`."""
         known = [(key, row) for key in self.rows if (row := self.row(*key)).is_known]
         return registry(
             [self._number(*key, row) for key, row in known]
             + [self._number(*key, row, POSTERIOR) for key, row in known if not math.isnan(row.p05)]
         )
 
-    def _number(self, quantity: str, violator: str, case: str, row: Row, prefix: str = "") -> Number:
+    def _number(
+        self, quantity: str, violator: str, case: str, row: Estimate, prefix: str = ""
+    ) -> NamedEstimate:
         measured = QUANTITIES.get(quantity.removeprefix(f"{CHANGE}-"))
         percent = measured is None or measured.percent
-        ends = (row.estimate, row.p05, row.p95) if prefix else (row.estimate, row.low, row.high)
+        ends = (row.value, row.p05, row.p95) if prefix else (row.value, row.low, row.high)
         value, low, high = (end * (100 if percent else 1) for end in ends)
         unit = "percentage points" if quantity.startswith((CHANGE, GAINED, ADDED)) else "%"
         column = "setting" if quantity.startswith((CHANGE, REACH, SHARE)) else "case"
@@ -201,10 +203,10 @@ class Selection:
         )  # fmt: skip
 
 
-def _digits(quantity: str, row: Row) -> int:
+def _digits(quantity: str, row: Estimate) -> int:
     """Return how many decimals to print for an estimate, matching ``ceasefire compare`` for the main results."""
     if quantity in (GAINED, ADDED):
-        return int(0 < abs(row.estimate) < SMALL)
+        return int(0 < abs(row.value) < SMALL)
     if quantity == WAR:
         return 1
     measured = QUANTITIES.get(quantity.removeprefix(f"{CHANGE}-").removeprefix(f"{SHARE}-"))
@@ -262,7 +264,7 @@ def _changes(arms: Mapping[str, Arm], changes: Sequence[str]) -> Selected:
     for case in (case for case in changes if case in arms):
         for name in YEARLY:
             change = estimate_change(QUANTITIES[name], arms[case], arms[AGREED], len(changes))
-            yield f"{CHANGE}-{name}", case, as_row(change)
+            yield f"{CHANGE}-{name}", case, change
 
 
 def _over_reliability(table: EstimateTable, points: Mapping[str, int]) -> Selected:
@@ -270,7 +272,7 @@ def _over_reliability(table: EstimateTable, points: Mapping[str, int]) -> Select
     arms = {case: table.points[point].arms for case, point in points.items()}
     arms = {case: own for case, own in arms.items() if len(own[MONITORING_ONLY])}
     for case in arms:  # the curve and its crossing are shown with the same kind of interval
-        yield SPARED, case, as_row(table.row(SPARED, points[case], MONITORING_ONLY).monte_carlo)
+        yield SPARED, case, table.row(SPARED, points[case], MONITORING_ONLY).monte_carlo
     if len(arms) < 2:
         return
     tested = [(RELIABLE[case], own[OWN].runs, own[MONITORING_ONLY].runs) for case, own in arms.items()]
@@ -278,9 +280,9 @@ def _over_reliability(table: EstimateTable, points: Mapping[str, int]) -> Select
     reached = find_target_value(curve, HALF)
     if reached.status == REACHED:  # open ends of its interval become the ends of the range
         ends = reached.value, max(reached.low, RELIABILITIES[0]), min(reached.high, 1.0)
-        yield REACH, HALF_WORDS, Row(ends[0], low=ends[1], high=ends[2])
+        yield REACH, HALF_WORDS, Estimate(ends[0], low=ends[1], high=ends[2])
         kept, low, high = map(curve.kept_at, ends)
-        yield REACH_KEPT, HALF_WORDS, Row(kept, low=low, high=high)
+        yield REACH_KEPT, HALF_WORDS, Estimate(kept, low=low, high=high)
 
 
 def _shares(arms: Mapping[str, Arm], measures: Sequence[str]) -> Selected:
@@ -292,12 +294,7 @@ def _shares(arms: Mapping[str, Arm], measures: Sequence[str]) -> Selected:
     for name, outcomes in (("violence", violence), (WAR, war)):
         shares = shapley(outcomes, len(measures), name == "violence", arms[AGREED].blocks)
         for measure, share in zip(measures, shares, strict=True):
-            yield f"{SHARE}-{name}", measure, as_row(share)
-
-
-def as_row(estimate: Estimate) -> Row:
-    """Convert an `Estimate` to a `Row` without an interval over parameter sets."""
-    return Row(estimate.value, mc_error=estimate.error, low=estimate.low, high=estimate.high)
+            yield f"{SHARE}-{name}", measure, share
 
 
 def stored_results(stored: ResultsFolder, point: int | None = None) -> Results:
@@ -312,7 +309,7 @@ def measured(stored: ResultsFolder, point: int | None = None) -> Selection:
     return Selection.from_results(stored_results(stored, point))
 
 
-def brief_csv(numbers: Mapping[str, Number]) -> str:
+def brief_csv(numbers: Mapping[str, NamedEstimate]) -> str:
     """Return the text of brief.csv, with each number's name, case, value, interval and sample size."""
     rows = []
     for each in numbers.values():
@@ -336,7 +333,7 @@ def replays_of(stored: ResultsFolder) -> dict[tuple[str, str], str]:
     }
 
 
-def recalculated(stored: ResultsFolder, number: Number) -> Number | None:
+def recalculated(stored: ResultsFolder, number: NamedEstimate) -> NamedEstimate | None:
     """Compute a number of a briefing again from the stored runs behind it."""
     case = dict(Selector.parse(number.source).row).get("case")
     case = AGREED if case in BASELINES else case

@@ -95,8 +95,8 @@ class BriefingResult(Result, BriefingFiles):
                 briefing.measured.row(name, briefing.main, case) for name in (HOLDS, ADDED, ATTACKS, WAR)
             )
             ends = ("p05", "p95") if briefing.calibrated else ("low", "high")
-            rows[label] = {"survival": survival.estimate, **{end: getattr(survival, end) for end in ends}}
-            rows[label] |= {"contribution": added.estimate, ATTACKS: attacks.estimate, WAR: war.estimate}
+            rows[label] = {"survival": survival.value, **{end: getattr(survival, end) for end in ends}}
+            rows[label] |= {"contribution": added.value, ATTACKS: attacks.value, WAR: war.value}
         return pd.DataFrame.from_dict(rows, orient="index")
 
     def plot(self, ax: Axes | None = None) -> Axes:

@@ -16,7 +16,7 @@ from analysis.documents.briefing.answers import Briefing
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.cases import brief_study
 from analysis.documents.briefing.measurements import Selection
-from analysis.estimators import Row
+from analysis.estimates import Estimate
 from analysis.named_numbers import round_significant
 from environment import frameworks
 from experiments.identity import SEMANTICS
@@ -41,7 +41,7 @@ def load(name: str) -> Briefing | None:
     if data["semantics"] != SEMANTICS:
         return None
     rows = {
-        (quantity, violator, case): _row(values)
+        (quantity, violator, case): Estimate.from_row(dict(zip(FIELDS, values, strict=False)))
         for violator, quantities in data["numbers"].items()
         for quantity, cases in quantities.items()
         for case, values in cases.items()
@@ -50,18 +50,13 @@ def load(name: str) -> Briefing | None:
     return Briefing(Selection(study, rows, precomputed=True), Assessment(None, data.get("loopholes")))
 
 
-def _row(values: list[float | None]) -> Row:
-    known: dict[str, Any] = {name: x for name, x in zip(FIELDS, values, strict=False) if x is not None}
-    return Row(**known)
-
-
 def text_of(briefing: Briefing) -> str:
     """Return the text of the file that stores a precomputed briefing."""
     selection = briefing.measured
     numbers: dict[str, dict[str, dict[str, list[float | None]]]] = {}
     for (quantity, violator, case), row in selection.rows.items():
         if row.is_known:
-            values = (getattr(row, name) for name in FIELDS)
+            values = map(row.as_row().__getitem__, FIELDS)
             stored = [None if math.isnan(x) else round_significant(x) for x in values]
             numbers.setdefault(violator, {}).setdefault(quantity, {})[case] = stored
     data: dict[str, Any] = {

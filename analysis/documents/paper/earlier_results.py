@@ -7,7 +7,7 @@ import tomllib
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from analysis.named_numbers import Number, number
+from analysis.named_numbers import NamedEstimate, number
 from environment.compiler.kernel import ROOT
 from environment.formatting import between, typeset
 
@@ -31,7 +31,7 @@ class EarlierFinding(NamedTuple):
     verdict: str
 
 
-def compare_findings(numbers: Mapping[str, Number]) -> list[EarlierFinding]:
+def compare_findings(numbers: Mapping[str, NamedEstimate]) -> list[EarlierFinding]:
     """Return each finding in ``paper/earlier.toml`` beside its current estimate, if that has been computed."""
     findings = []
     for each in tomllib.loads(FILE.read_text("utf-8"))["finding"]:
@@ -47,7 +47,7 @@ def compare_findings(numbers: Mapping[str, Number]) -> list[EarlierFinding]:
     return findings
 
 
-def verdict(then: Number, now: Number) -> str:
+def verdict(then: NamedEstimate, now: NamedEstimate) -> str:
     """Classify an earlier effect as reproduced, smaller, larger, reversed or no longer significant."""
     if math.isnan(now.low) or now.low <= 0 <= now.high:
         return UNCLEAR
@@ -58,7 +58,7 @@ def verdict(then: Number, now: Number) -> str:
     return SMALLER if abs(now.value) < abs(then.value) else LARGER
 
 
-def count_verdicts(numbers: Mapping[str, Number]) -> Iterator[Number]:
+def count_verdicts(numbers: Mapping[str, NamedEstimate]) -> Iterator[NamedEstimate]:
     """Yield the number of findings of the earlier model version, in total and by whether they are reproduced."""
     verdicts = [each.verdict for each in compare_findings(numbers)]
     for name, those in ({"findings": {*verdicts}} | COUNTED).items() if verdicts else ():
@@ -66,7 +66,7 @@ def count_verdicts(numbers: Mapping[str, Number]) -> Iterator[Number]:
         yield number(f"{EARLIER}.{name}", count, digits=0, what=f"earlier findings: {name}", source=FILE.name)
 
 
-def _text(one: Number, unit: str) -> str:
+def _text(one: NamedEstimate, unit: str) -> str:
     """Format a number with its sign and interval, multiplied by 100 if `unit` is per cent or percentage points."""
     scale, digits = (100, max(0, one.digits - 2)) if unit else (1, one.digits)
     interval = between(scale * one.low, scale * one.high, digits, style=typeset)

@@ -14,7 +14,6 @@ from analysis.documents.paper.earlier_results import compare_findings
 from analysis.documents.paper.learning import learning_table
 from analysis.documents.paper.paper_numbers import POSTERIOR, UNITED_STATES
 from analysis.documents.paper.plan import (
-    AGREED_PLAN,
     ALL_ASSUMPTIONS,
     DRIVERS,
     LEARNING,
@@ -28,13 +27,14 @@ from analysis.documents.paper.selections import INCENTIVES, TABLED
 from analysis.documents.paper.table_numbers import main_drivers, validation_rows
 from analysis.documents.paper.wording import WORDING
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.named_numbers import Number, name_of, printed
+from analysis.named_numbers import NamedEstimate, name_of, printed
 from analysis.point_columns import Row
 from analysis.quantities import YEAR
 from analysis.results import Results
 from analysis.table_files import JOIN, cell
 from analysis.tables import Table, text_table
 from environment.formatting import short, typeset
+from environment.framework_names import PLAN
 from environment.frameworks import caveats, shipped
 from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
@@ -55,14 +55,14 @@ PURE = ("share", "ratio", "rate ratio", "shape")
 MET = {"inside": "met", "touches": "touched", "outside": "missed"}
 
 
-def with_interval(number: Number, percent: bool = False) -> str:
+def with_interval(number: NamedEstimate, percent: bool = False) -> str:
     """Format a number with its interval in square brackets, optionally as a percentage."""
     texts, prefix = printed(number), "percent_" if percent else ""
     return f"{texts['percent' if percent else 'text']} {texts[f'{prefix}interval']}".rstrip()
 
 
 def paper_tables(
-    results: PaperResults, studies: Mapping[str, Results], numbers: Mapping[str, Number]
+    results: PaperResults, studies: Mapping[str, Results], numbers: Mapping[str, NamedEstimate]
 ) -> dict[str, Table]:
     """Return the paper's tables of results, by name."""
 
@@ -81,7 +81,7 @@ def paper_tables(
             *(text("frameworks", key, violator, framework) for key in reported.values()),
         )
         for violator in VIOLATORS
-        for framework in (OBSERVE_ONLY, UKRAINE_ACTS, AGREED_PLAN)
+        for framework in (OBSERVE_ONLY, UKRAINE_ACTS, PLAN)
     )
     contrasts = ((name, numbers[name].what, with_interval(numbers[name])) for name in results.plan.contrasts)
     findings = ((each.finding, each.then, each.now, each.verdict) for each in compare_findings(numbers))
@@ -117,7 +117,7 @@ def paper_tables(
     return tables | dict(_other_tables(results))
 
 
-def who_earns_table(numbers: Mapping[str, Number]) -> Table:
+def who_earns_table(numbers: Mapping[str, NamedEstimate]) -> Table:
     """Return one-year survival under the plan and its baselines, and their differences, for each incentive."""
     lines = {
         f"{MONITORING_ONLY}, %": "holds-alone",
@@ -130,7 +130,7 @@ def who_earns_table(numbers: Mapping[str, Number]) -> Table:
     rows = (
         [
             label,
-            *(_posterior(numbers, "frameworks", key, *further, AGREED_PLAN) for further in types.values()),
+            *(_posterior(numbers, "frameworks", key, *further, PLAN) for further in types.values()),
         ]
         for label, key in lines.items()
     )
@@ -138,7 +138,7 @@ def who_earns_table(numbers: Mapping[str, Number]) -> Table:
     return text_table(heads, "l" * len(heads), rows)
 
 
-def all_assumptions_table(numbers: Mapping[str, Number]) -> Table:
+def all_assumptions_table(numbers: Mapping[str, NamedEstimate]) -> Table:
     """Return the main results over the calibrated parameter sets, beside those with all assumptions varied."""
     lines = {
         "partners’ contribution, points": ("added", "contribution"),
@@ -148,7 +148,7 @@ def all_assumptions_table(numbers: Mapping[str, Number]) -> Table:
     rows = (
         [
             label,
-            _posterior(numbers, "frameworks", calibrated, AGREED_PLAN),
+            _posterior(numbers, "frameworks", calibrated, PLAN),
             *(
                 _with_range(numbers.get(name_of(ALL_ASSUMPTIONS, kind, whole)))
                 for kind in ("range", "median")
@@ -165,7 +165,7 @@ def all_assumptions_table(numbers: Mapping[str, Number]) -> Table:
     return text_table(heads, "llll", rows)
 
 
-def guesses_table(numbers: Mapping[str, Number]) -> Table:
+def guesses_table(numbers: Mapping[str, NamedEstimate]) -> Table:
     """Return the posterior means of every framework with their 90% intervals, the baselines and the plan first."""
     columns = {
         "lasts a year, %": "holds",
@@ -175,7 +175,7 @@ def guesses_table(numbers: Mapping[str, Number]) -> Table:
     unbound = (OBSERVE_ONLY, UKRAINE_ACTS, "none")
     rows = []
     fair = (name for name in shipped() if not caveats([name]))
-    for name in dict.fromkeys((OBSERVE_ONLY, UKRAINE_ACTS, AGREED_PLAN, *fair)):
+    for name in dict.fromkeys((OBSERVE_ONLY, UKRAINE_ACTS, PLAN, *fair)):
         cells = [
             _posterior(numbers, "frameworks", key, name) if key == "holds" or name not in unbound else ""
             for key in columns.values()
@@ -184,7 +184,7 @@ def guesses_table(numbers: Mapping[str, Number]) -> Table:
     return text_table(("framework", *columns), "llll", rows)
 
 
-def united_states_table(numbers: Mapping[str, Number]) -> Table:
+def united_states_table(numbers: Mapping[str, NamedEstimate]) -> Table:
     """Return the posterior means for every role of the United States with their 90% intervals."""
     columns = {
         "lasts a year, %": ("holds",),
@@ -205,12 +205,12 @@ def united_states_table(numbers: Mapping[str, Number]) -> Table:
     return text_table(("the United States", *columns), "pllll", rows)
 
 
-def _posterior(numbers: Mapping[str, Number], study: str, *parts: str) -> str:
+def _posterior(numbers: Mapping[str, NamedEstimate], study: str, *parts: str) -> str:
     """Return a posterior mean as ``86 (62 to 96)``; a dash if its study is not stored."""
     return _with_range(numbers.get(name_of(study, POSTERIOR, *parts)))
 
 
-def _with_range(found: Number | None) -> str:
+def _with_range(found: NamedEstimate | None) -> str:
     return "{percent} {percent_range}".format_map(texts_of(found)).rstrip() if found else "–"
 
 
@@ -272,7 +272,7 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
         yield DRIVERS, text_table(("parameter", "first order", "total", "rank"), "lllr", rows)
 
 
-def claims_table(verdicts: Mapping[str, Verdict], numbers: Mapping[str, Number]) -> Table:
+def claims_table(verdicts: Mapping[str, Verdict], numbers: Mapping[str, NamedEstimate]) -> Table:
     """Return a table of every claim with its topic, condition, numbers and verdict."""
     rows = []
     for number, each in enumerate(verdicts.values(), start=1):

@@ -13,20 +13,20 @@ from matplotlib.ticker import PercentFormatter
 
 from analysis.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
 from analysis.documents.paper.plan import (
-    AGREED_PLAN,
     TALKS,
     PaperResults,
 )
 from analysis.documents.paper.selections import INCENTIVES, SELECTIONS, point_at, table_of
 from analysis.documents.paper.wording import WORDING
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimators import Row as EstimateRow
+from analysis.estimates import Estimate
 from analysis.figures.frame import VIOLATOR_LINES, house_style, in_percent, rendered
 from analysis.point_columns import joined, varied
 from analysis.quantities import LASTS
 from analysis.results import Results
 from analysis.table_files import cell
 from environment.formatting import typeset
+from environment.framework_names import PLAN
 from environment.parameters import VIOLATORS
 from experiments.design import OBSERVE_ONLY
 from experiments.scenario import UKRAINE_ACTS
@@ -53,7 +53,7 @@ CHOSEN: Mapping[str, tuple[str, str, str]] = {
     "ukraine-acts": (UKRAINE_ALONE, Colour.UKRAINE, "P"),
     "ad-hoc": ("negotiated after each breach", GREEN, "D"),
     "multi-tier-europe": ("without the United States", SKY, "^"),
-    "multi-tier": ("the plan", Colour.PLAN, "o"),
+    PLAN: ("the plan", Colour.PLAN, "o"),
     "forward-tripwire": ("with the force on the line", BLACK, "s"),
     "collective-defence": ("collective defence", PURPLE, "v"),
 }
@@ -95,11 +95,11 @@ def _reliability(panels: Sequence[Axes], stored: Results) -> Seen:
     for axes, (measure, label) in zip(panels, measures.items(), strict=True):
         for name, look in VIOLATOR_LINES.items():
             own = stored.levels[stored.levels["violator"] == name]
-            alone = own["arm"] == OBSERVE_ONLY
-            _curve(axes, own[~alone], measure, INCENTIVES[name], look)
-            acts = own["point"] == point_at(stored, {"reliability": 0.0}, "figure")
+            monitoring_only = own["arm"] == OBSERVE_ONLY
+            _curve(axes, own[~monitoring_only], measure, INCENTIVES[name], look)
+            ukraine_alone = own["point"] == point_at(stored, {"reliability": 0.0}, "figure")
             for (words, style), rows in zip(
-                REFERENCES.items(), (own[alone], own[acts & ~alone]), strict=True
+                REFERENCES.items(), (own[monitoring_only], own[ukraine_alone & ~monitoring_only]), strict=True
             ):
                 level = float(rows.iloc[0][measure])
                 axes.axhline(level, color=look[0], zorder=0, label=f"_{INCENTIVES[name]}, {words}", **style)
@@ -112,15 +112,15 @@ def _reliability(panels: Sequence[Axes], stored: Results) -> Seen:
 
 def _displacement(panels: Sequence[Axes], stored: Results) -> Seen:
     """Plot the yearly number of each kind of violation under the plan and both baselines."""
-    names = (OBSERVE_ONLY, UKRAINE_ACTS, AGREED_PLAN)
+    names = (OBSERVE_ONLY, UKRAINE_ACTS, PLAN)
     for axes, (key, words) in zip(panels, KINDS.items(), strict=True):
         for place, name in enumerate(names):
             label, colour, _ = CHOSEN[name]
             row = table_of(stored).row(key, point_at(stored, {"framework": name}, "figure"))
-            text = typeset(row.estimate, 1 if row.estimate >= 10 else 2)
-            axes.bar(place, row.estimate, 0.7, color=colour, label=label)
+            text = typeset(row.value, 1 if row.value >= 10 else 2)
+            axes.bar(place, row.value, 0.7, color=colour, label=label)
             axes.vlines(place, row.low, row.high, color="black", lw=0.9)
-            top = (place, float(np.nanmax([row.estimate, row.high])))
+            top = (place, float(np.nanmax([row.value, row.high])))
             axes.annotate(text, top, (0, 2), textcoords="offset points", ha="center", fontsize=8)
             yield f"{words}, {label}: {text} per year"
         axes.set(title=words, xticks=[])
@@ -132,7 +132,7 @@ def _deadlines(panels: Sequence[Axes], stored: Results) -> Seen:
     """Plot the share of response deadlines missed, split by whether partners were asked before the deadline."""
     table = pd.DataFrame(stored.study.rows()).astype(str)
     for key in ("missed", "late"):
-        table[key] = [table_of(stored).row(key, point).estimate for point in table.index]
+        table[key] = [table_of(stored).row(key, point).value for point in table.index]
     for axes, (commitments, rows) in zip(panels, table.groupby("commitments", sort=False), strict=True):
         missed, late = rows["missed"].to_numpy(), (rows["missed"] * rows["late"]).to_numpy()
         places = np.arange(len(rows))[::-1]
@@ -157,7 +157,7 @@ def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
         gains = {name: SELECTIONS["held"].row(stored.tables[violator], k) for k, name in enumerate(names)}
         assumed = gains[names[0]]
         axes.axvspan(assumed.low, assumed.high, color=GREY, alpha=0.2, lw=0)
-        axes.axvline(assumed.estimate, color=GREY, lw=0.8)
+        axes.axvline(assumed.value, color=GREY, lw=0.8)
         for name in names[1:]:
             _, shift, colour, marker = ENDS[end_of[name]]
             _interval(
@@ -182,8 +182,8 @@ def _assumptions(panels: Sequence[Axes], stored: Results) -> Seen:
         axes.set_yticks([*lines.values()], labels if axes is panels[0] else [""] * len(lines))
         axes.grid(axis="y", lw=0.3)
         in_percent(axes.xaxis, symbol="")
-        least, most = (end(gains, key=lambda name: gains[name].estimate) for end in (min, max))
-        ends = (f"{gains[name].estimate:.0%} ({name})" for name in (least, most))
+        least, most = (end(gains, key=lambda name: gains[name].value) for end in (min, max))
+        ends = (f"{gains[name].value:.0%} ({name})" for name in (least, most))
         yield f"{INCENTIVES[violator]}: from {' to '.join(ends)}"
     for label, _, colour, marker in ENDS.values():
         panels[0].plot([], [], marker, color=colour, ms=3.5, label=label)
@@ -194,7 +194,7 @@ def _own_gains(stored: Results, violator: str) -> dict[int, float]:
     """Return the gain in survival of Ukraine alone over monitoring only, for each design point that has both."""
     table = stored.tables[violator]
     rows = {point: table.row(LASTS, point, MONITORING_ONLY, UKRAINE_ALONE) for point in table.points}
-    return {point: row.estimate for point, row in rows.items() if row.is_known}
+    return {point: row.value for point, row in rows.items() if row.is_known}
 
 
 def _frameworks(panels: Sequence[Axes], stored: Results) -> Seen:
@@ -232,10 +232,10 @@ def _talks(panels: Sequence[Axes], table: pd.DataFrame) -> Seen:
     return _first_and_last(panels)
 
 
-def _interval(axes: Axes, estimate: EstimateRow, y: float, colour: str, lw: float, **marker: Any) -> None:
+def _interval(axes: Axes, estimate: Estimate, y: float, colour: str, lw: float, **marker: Any) -> None:
     """Plot an estimate as a marker on a horizontal error bar."""
     axes.hlines(y, estimate.low, estimate.high, color=colour, lw=lw)
-    axes.plot([estimate.estimate], [y], color=colour, ls="none", **marker)
+    axes.plot([estimate.value], [y], color=colour, ls="none", **marker)
 
 
 def _curve(axes: Axes, rows: pd.DataFrame, column: str, label: str, look: tuple[str, str, str]) -> None:

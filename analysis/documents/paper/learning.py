@@ -7,7 +7,7 @@ from pathlib import Path
 
 from analysis.documents.paper.plan import LEARNING
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.named_numbers import Number, name_of, number, printed
+from analysis.named_numbers import NamedEstimate, name_of, number, printed
 from analysis.quantities import HOLDS, QUIET
 from analysis.solvers.learning.pipeline import (
     BOTH,
@@ -37,7 +37,7 @@ CONTRASTS = {"added": UKRAINE_ALONE, "gained": MONITORING_ONLY, "learning": BUIL
 """The baseline that is subtracted in each difference, keyed by the last part of the number's name."""
 
 
-def learning_numbers(folder: Path) -> Iterator[Number]:
+def learning_numbers(folder: Path) -> Iterator[NamedEstimate]:
     """Yield the stored estimates of ``ceasefire learn`` as numbers named ``learning.QUANTITY.RUSSIA.ARM``."""
     result = LearningResult.load(folder)
     places = {(arm, ""): arm for arm in ARMS} | {(FRAMEWORK, of): name for name, of in CONTRASTS.items()}
@@ -61,7 +61,7 @@ def learning_numbers(folder: Path) -> Iterator[Number]:
         yield number(name_of(LEARNING, key), count, digits=0, what=f"{key} for each policy", source=source)
 
 
-def learning_table(numbers: Mapping[str, Number]) -> Table:
+def learning_table(numbers: Mapping[str, NamedEstimate]) -> Table:
     """Return a table of outcomes against the built-in and the learned Russian policies, marking failed searches."""
 
     def text(key: str, russia: str, arm: str) -> str:

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from analysis.effects.deterrence import PARTS
 from analysis.estimate_table import ATTACKS, CHANGES, MONITORING_ONLY, OWN, EstimateTable
-from analysis.estimators import Row
+from analysis.estimates import Estimate
 from analysis.labels import describe_incentive
 from analysis.quantities import CHOICES, COURSES, LASTS, QUIET, Quantity
 from analysis.quantities import QUANTITIES as CATALOGUE
@@ -32,7 +32,7 @@ class Selection(NamedTuple):
         """The underlying quantity, whether the estimate is a level, a difference or a relative change."""
         return CATALOGUE[CHANGES.get(self.key, self.key)]
 
-    def row(self, table: EstimateTable, point: int) -> Row:
+    def row(self, table: EstimateTable, point: int) -> Estimate:
         """Return the estimate at a design point."""
         return table.row(self.key, point, self.baseline, self.arm)
 

@@ -13,7 +13,6 @@ import pandas as pd
 
 from analysis.documents.paper.learning import learning_numbers
 from analysis.documents.paper.plan import (
-    AGREED_PLAN,
     ALL_ASSUMPTIONS,
     DRIVERS,
     LEARNING,
@@ -28,14 +27,15 @@ from analysis.documents.report.measured_numbers import (
     Naming,
     talks_columns,
 )
-from analysis.named_numbers import Number, name_of, number
+from analysis.named_numbers import NamedEstimate, name_of, number
 from analysis.sensitivity.drivers import main_quantity
 from analysis.sensitivity.harm import MARGIN, RENOUNCED
+from environment.framework_names import PLAN
 from environment.frameworks import load
 from environment.sources import ROOT
 
 
-def other_numbers(results: PaperResults) -> Iterator[Number]:
+def other_numbers(results: PaperResults) -> Iterator[NamedEstimate]:
     """Yield the numbers from the stored validation, directional tests, talks, sensitivity and learning results."""
     readers = {
         VALIDATION: _patterns,
@@ -57,7 +57,7 @@ def validation_rows(folder: Path, table: str) -> pd.DataFrame:
     return rows.assign(what=rows["name"].map(descriptions).fillna(rows["what"]))
 
 
-def _patterns(folder: Path) -> Iterator[Number]:
+def _patterns(folder: Path) -> Iterator[NamedEstimate]:
     """Yield the model's value and the historical range for each validation target, and counts by verdict."""
     rows, others = (validation_rows(folder, name) for name in ("patterns", "other-ceasefires"))
     for row in rows.to_dict("records"):
@@ -83,7 +83,7 @@ def _patterns(folder: Path) -> Iterator[Number]:
     )
 
 
-def _signs(folder: Path) -> Iterator[Number]:
+def _signs(folder: Path) -> Iterator[NamedEstimate]:
     """Yield the number of directional tests, in total and by verdict."""
     rows = pd.read_csv(folder / "signs.csv")
     tested = rows[rows["difference"].notna()]
@@ -95,7 +95,7 @@ def _signs(folder: Path) -> Iterator[Number]:
         )
 
 
-def _talks(folder: Path) -> Iterator[Number]:
+def _talks(folder: Path) -> Iterator[NamedEstimate]:
     """Yield the shares of talks that agree and of peace terms that each side accepts, by design point."""
     rows = pd.read_csv(folder / "talks.csv", dtype={"value": str}).rename_axis("point").reset_index()
     for table in DECLARED["talks"]:
@@ -109,7 +109,7 @@ def _talks(folder: Path) -> Iterator[Number]:
     yield replace(pairs, former=(f"{TALKS}.runs",))
 
 
-def _drivers(folder: Path) -> Iterator[Number]:
+def _drivers(folder: Path) -> Iterator[NamedEstimate]:
     """Yield the total-order Sobol indices by rank, and the share of variance that is not Monte Carlo noise."""
     drivers = main_drivers(folder)
     yield number(f"{DRIVERS}.signal", drivers.signal, what=drivers.what, source="sensitivity.csv")
@@ -120,7 +120,7 @@ def _drivers(folder: Path) -> Iterator[Number]:
         )
 
 
-def _all_assumptions(folder: Path) -> Iterator[Number]:
+def _all_assumptions(folder: Path) -> Iterator[NamedEstimate]:
     """Yield the results of the study that varies all assumptions, including why the partners sometimes do harm.
 
     ``mean.KEY`` has the Monte Carlo interval, and ``range.KEY`` is the same mean with the 90% interval over the sets.
@@ -155,7 +155,7 @@ def _all_assumptions(folder: Path) -> Iterator[Number]:
         source=f"harm-endings.csv: ending={RENOUNCED}",
     )  # fmt: skip
     yield number(
-        f"{ALL_ASSUMPTIONS}.half-deployed", load(AGREED_PLAN).deployment.half_life_days.value, digits=0,
+        f"{ALL_ASSUMPTIONS}.half-deployed", load(PLAN).deployment.half_life_days.value, digits=0,
         what="day on which half of the plan's force is deployed",
     )  # fmt: skip
 

@@ -10,7 +10,7 @@ import pandas as pd
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE, WAR
-from analysis.named_numbers import Number, Selector, round_significant
+from analysis.named_numbers import NamedEstimate, Selector, round_significant
 from analysis.point_columns import joined, place_cells
 from analysis.quantities import HOLDS, YEAR
 from analysis.study_answer import capital
@@ -62,11 +62,11 @@ def main_tables(data: ReportContext) -> list[Table]:
     ]  # fmt: skip
 
 
-def recalculate(results: Results, number: Number) -> Number:
+def recalculate(results: Results, number: NamedEstimate) -> NamedEstimate:
     """Recompute a number of the main table, with its interval, from `results` and return it."""
     key = dict(Selector.parse(number.source).row)
     row = results.table.row(key["quantity"], int(key["point"]), key["baseline"], key["arm"])
-    value, low, high = map(round_significant, (row.estimate, *results.wording.interval(row)))
+    value, low, high = map(round_significant, (row.value, *results.wording.interval(row)))
     return replace(number, value=value, low=low, high=high)
 
 
@@ -78,7 +78,7 @@ def _record(results: Results, point: int, arm: str, quantity: str, baseline: str
         **place_cells(at.values),
         "quantity": quantity,
         "baseline": baseline,
-        **results.table.row(quantity, point, baseline, arm)._asdict(),
+        **results.table.row(quantity, point, baseline, arm).as_row(),
         "basis": results.basis,
         "days": min(at.days, YEAR) if quantity == HOLDS else at.days,
         "point": point,
@@ -86,7 +86,7 @@ def _record(results: Results, point: int, arm: str, quantity: str, baseline: str
     }
 
 
-def _number(data: ReportContext, record: dict[str, Any], shared: bool, digits: int) -> Number:
+def _number(data: ReportContext, record: dict[str, Any], shared: bool, digits: int) -> NamedEstimate:
     """Name a row of the table of estimates; `shared` marks a baseline that is the same at all design points."""
     point, arm, quantity, baseline = (record[name] for name in KEY)
     naming, wording = data.naming, data.results.wording
@@ -100,7 +100,7 @@ def _number(data: ReportContext, record: dict[str, Any], shared: bool, digits: i
     groups = {MONITORING_ONLY: [control], UKRAINE_ALONE: ukraine_alone_groups(data.stored, point), "": own}
     low, high = wording.interval(row)
     return data.number(
-        [f"estimate-{name}", *([] if shared else naming.place(record))], row.estimate,
+        [f"estimate-{name}", *([] if shared else naming.place(record))], row.value,
         Selector(ESTIMATES_FILE, tuple((key, str(record[key])) for key in KEY), "estimate"),
         low=low, high=high, digits=digits, in_percent=True, runs=row.runs,
         what=f"{what}; runs {wording.basis_words}, with the {wording.interval_name}",

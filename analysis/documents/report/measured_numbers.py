@@ -1,7 +1,7 @@
 """Give each estimate of a study a unique name, which reports and the working paper share.
 
 Names have the form ``STUDY.QUANTITY.POINT``, such as ``reliability.effect.0.41``. The main outcomes insert Russia's
-incentive before the design point. Names from earlier releases are kept in `analysis.named_numbers.Number.former`.
+incentive before the design point. Names from earlier releases are kept in `NamedEstimate.former`.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ import pandas as pd
 
 from analysis.figures.sweep import MONITORS_ALONE, point_titles
 from analysis.labels import describe_incentive, describe_key
-from analysis.named_numbers import Number, Selector, name_of, number, part_of
+from analysis.named_numbers import NamedEstimate, Selector, name_of, number, part_of
 from analysis.point_columns import place_columns, places
 from analysis.quantities import ENDS, HEADLINE, Quantity, describe_period
 from analysis.table_files import cell
@@ -194,12 +194,14 @@ class Naming:
     one_baseline: bool = False
     single_runs: Callable[[int, str], tuple[str, ...]] | None = None
 
-    def number(self, parts: Sequence[str], value: float, source: Selector, **fields: Any) -> Number:
-        """Return a `Number` whose name joins the study's name and `parts`."""
+    def number(self, parts: Sequence[str], value: float, source: Selector, **fields: Any) -> NamedEstimate:
+        """Return a `NamedEstimate` whose name joins the study's name and `parts`."""
         usual = {"study": self.name, "seed": self.seed, "runs": self.runs, "replay": self.replay}
         return number(name_of(self.name, *parts), value, source=str(source), **usual | fields)
 
-    def design(self, values: Mapping[str, float], unit: str = "paired replications") -> dict[str, Number]:
+    def design(
+        self, values: Mapping[str, float], unit: str = "paired replications"
+    ) -> dict[str, NamedEstimate]:
         """Return named numbers that describe the study's size, such as its counts of runs and design points."""
         numbers = {}
         for key, value in values.items():
@@ -222,7 +224,7 @@ class Naming:
         prefix: str = "",
         violator: str = "",
         single_runs: bool = True,
-    ) -> list[list[Number]]:
+    ) -> list[list[NamedEstimate]]:
         """Convert a table of estimates to named numbers, and return them by row and column.
 
         Parameters
@@ -245,7 +247,7 @@ class Naming:
         # If observe-only is also a design point, the baseline needs a different name.
         taken = any(OBSERVE_ONLY in map(part_of, values) for values in self._values.values())
 
-        def numbers_of(row: Row) -> Iterator[Number]:
+        def numbers_of(row: Row) -> Iterator[NamedEstimate]:
             point, where = int(row["point"]), places(row)
             source = {"framework": str(row["framework"])} if file == "effect.csv" else {}
             source |= where | ({"outcome": str(row["outcome"])} if "outcome" in row else {})

@@ -14,7 +14,7 @@ from analysis.documents.report.measured_numbers import Naming, stored_text
 from analysis.documents.report.replay import ReplayCommands, replay_commands
 from analysis.estimate_table import MONITORING_ONLY, OWN
 from analysis.estimates import CONFIDENCE
-from analysis.named_numbers import Number, Selector
+from analysis.named_numbers import NamedEstimate, Selector
 from analysis.point_columns import with_cells
 from analysis.quantities import common_replications
 from analysis.results import Results
@@ -181,8 +181,8 @@ class ReportContext:
         first = self.runs[["point", "baseline"]].dropna().drop_duplicates("point").astype(int)
         return dict(zip(first["point"], first["baseline"], strict=True))
 
-    def number(self, parts: Sequence[str], value: float, source: Selector, **fields: Any) -> Number:
-        """Return a `Number` whose name joins the study's name and `parts`."""
+    def number(self, parts: Sequence[str], value: float, source: Selector, **fields: Any) -> NamedEstimate:
+        """Return a `NamedEstimate` whose name joins the study's name and `parts`."""
         return self.naming.number(parts, value, source, **fields)
 
 

@@ -32,7 +32,7 @@ from analysis.effects.study_tables import LIKELY_ROWS, rows_of_own_violator
 from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE
 from analysis.labels import describe_key, improvement_sign
 from analysis.likely import ACTS, ADDED, ALONE, GAINED
-from analysis.named_numbers import NUMERAL, Number, Selector, part_of
+from analysis.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
 from analysis.point_columns import joined, own_name, place_cells, place_columns
 from analysis.quantities import ENDS, HOLDS, describe_period
 from analysis.survival.curves import CAUSES, TITLES, ending_shares
@@ -75,7 +75,7 @@ def measured_tables(data: ReportContext) -> list[Table]:
 def number_table(
     heads: Sequence[str],
     labels: Iterable[Iterable[str]],
-    numbers: Sequence[Sequence[Number | None]],
+    numbers: Sequence[Sequence[NamedEstimate | None]],
     frame: pd.DataFrame,
     *,
     measured: int,
@@ -104,7 +104,7 @@ def number_table(
         The table's ``name``, ``title`` and ``caption``.
     """
 
-    def cell(number: Number | None, interval: bool) -> Cell:
+    def cell(number: NamedEstimate | None, interval: bool) -> Cell:
         if number is None:
             return Cell("-")
         shown = number.shown
@@ -218,7 +218,7 @@ def _calibrated_means(data: ReportContext) -> Means:
     for point, at in table.points.items():
         if UKRAINE_ALONE in at.arms:
             rows = [table.row(key, point, baseline, arm) for key, baseline, arm in keys]
-            yield point, (min(row.runs for row in rows), [(row.estimate, row.p05, row.p95) for row in rows])
+            yield point, (min(row.runs for row in rows), [(row.value, row.p05, row.p95) for row in rows])
 
 
 def _stored_means(data: ReportContext) -> Means:
@@ -491,7 +491,7 @@ def csv_table(data: ReportContext, name: str, text: str) -> Table:
         labels = []
     stem = name.removesuffix(".csv")
 
-    def number(row: Mapping[str, str], column: str, place: Sequence[str]) -> Number | None:
+    def number(row: Mapping[str, str], column: str, place: Sequence[str]) -> NamedEstimate | None:
         cell = row[column]
         if not cell:
             return None

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Any, NamedTuple
 
@@ -10,8 +11,8 @@ import numpy as np
 import pandas as pd
 
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimates import Paired
-from analysis.estimators import Row, level, linear_combination
+from analysis.estimates import Estimate, Paired
+from analysis.estimators import level, linear_combination
 from analysis.quantities import HOLDS, QUIET, Arm
 from analysis.solvers.learning.objective import utility_per_year, utility_with_war
 from analysis.solvers.learning.policy import Policy, with_policy
@@ -81,7 +82,7 @@ def train_and_evaluate(
     learned = {case: Evaluation(scenarios[case[1]], policy, runs, seed) for case, policy in policies.items()}
     arms |= _run("learned Russia, arms", evaluate, learned, mapped)
 
-    def estimate(quantity: str, added: Sequence[Case], subtracted: Sequence[Case]) -> Row:
+    def estimate(quantity: str, added: Sequence[Case], subtracted: Sequence[Case]) -> Estimate:
         plus, minus = [arms[case] for case in added], [arms[case] for case in subtracted]
         if quantity in OUTCOMES:
             return linear_combination(quantity, plus, minus) if minus else level(quantity, plus[0])
@@ -89,7 +90,7 @@ def train_and_evaluate(
 
     estimates = pd.DataFrame(
         {"russia": russia, "arm": arm, "quantity": quantity, "baseline": baseline}
-        | estimate(quantity, added, subtracted)._asdict()
+        | estimate(quantity, added, subtracted).as_row()
         for russia, arm in arms
         for baseline, added, subtracted in _contrasts(russia, arm)
         for quantity in (*OUTCOMES, UTILITY, WITH_WAR)
@@ -97,7 +98,7 @@ def train_and_evaluate(
     gains = {case: estimate(OBJECTIVES[case[0]], [case], [(BUILT_IN, case[1])]) for case in policies}
     found = pd.DataFrame(
         {"russia": russia, "arm": arm, "succeeded": has_succeeded(gain)}
-        | {"gain": gain.estimate, "gain_low": gain.low, "gain_high": gain.high, "war_value": values[russia]}
+        | {"gain": gain.value, "gain_low": gain.low, "gain_high": gain.high, "war_value": values[russia]}
         | policies[russia, arm]._asdict()
         | {"search_runs": generations * RUNS_PER_GENERATION, "seed": seed}
         for (russia, arm), gain in gains.items()
@@ -105,7 +106,7 @@ def train_and_evaluate(
     return estimates, found
 
 
-def has_succeeded(gain: Row) -> bool:
+def has_succeeded(gain: Estimate) -> bool:
     """Return whether a learned policy's gain over the built-in agent has a 95% interval above zero.
 
     A tie is a failure, because a search that never leaves its starting point ties.
@@ -137,7 +138,9 @@ def _contrasts(russia: str, arm: str) -> Iterator[tuple[str, list[Case], list[Ca
         yield BOTH, [own, (BUILT_IN, UKRAINE_ALONE)], [(russia, UKRAINE_ALONE), (BUILT_IN, arm)]
 
 
-def _utility(scenario: Scenario, war_value: float, added: Sequence[Arm], subtracted: Sequence[Arm]) -> Row:
+def _utility(
+    scenario: Scenario, war_value: float, added: Sequence[Arm], subtracted: Sequence[Arm]
+) -> Estimate:
     """Estimate Russia's mean utility in some arms minus that in others, paired by replication."""
     values = np.zeros(len(added[0]))
     for sign, arms in ((1.0, added), (-1.0, subtracted)):
@@ -145,4 +148,4 @@ def _utility(scenario: Scenario, war_value: float, added: Sequence[Arm], subtrac
             utility, days = arm.column("utility_russia"), arm.column("days_survived")
             values += sign * utility_with_war(scenario, utility, days, war_value)
     mean = Paired.mean(values).by_block(added[0].blocks).to_estimate()
-    return Row(mean.value, mc_error=mean.error, low=mean.low, high=mean.high, runs=len(values))
+    return replace(mean, runs=len(values))

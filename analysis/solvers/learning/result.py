@@ -10,7 +10,7 @@ import pandas as pd
 
 from analysis.answer import Answer, Result
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
-from analysis.estimators import Row
+from analysis.estimates import Estimate
 from analysis.quantities import HOLDS, QUIET, describe_period
 from analysis.solvers.learning.pipeline import (
     ARMS,
@@ -127,7 +127,7 @@ class LearningResult(Result):
         tables = {"estimates": json_rows(self.estimates), "policies": json_rows(self.policies)}
         return {"framework": self.framework, "days": self.days, **tables}
 
-    def row(self, quantity: str, russia: str, arm: str = FRAMEWORK, baseline: str = "") -> Row:
+    def row(self, quantity: str, russia: str, arm: str = FRAMEWORK, baseline: str = "") -> Estimate:
         """Return one row of `estimates`.
 
         Parameters
@@ -143,12 +143,12 @@ class LearningResult(Result):
 
         Returns
         -------
-        Row
+        Estimate
             The estimate with its intervals.
         """
         keys = self.estimates[["quantity", "russia", "arm", "baseline"]]
         found = self.estimates[(keys == [quantity, russia, arm, baseline]).all(axis=1)]
-        return Row(*found[list(Row._fields)].to_dict("records")[0].values())
+        return Estimate.from_row(found.to_dict("records")[0])
 
     def failed(self, russia: str) -> list[str]:
         """Return the arms in which the search for one kind of Russia did not beat the built-in agent.
@@ -262,7 +262,7 @@ class LearningResult(Result):
         for y, (russia, arm) in enumerate(cases):
             row, colour = self.row(HOLDS, russia, arm), COLOURS.get(arm, BLUE)
             axes.hlines(y, 100 * row.low, 100 * row.high, color=colour, lw=5, alpha=0.3)
-            axes.plot(100 * row.estimate, y, "o", color=colour, clip_on=False)
+            axes.plot(100 * row.value, y, "o", color=colour, clip_on=False)
             label_row(
                 axes, y, _text(row, 100, 0, "%") + " search failed" * (arm in self.failed(russia)), colour
             )
@@ -314,6 +314,6 @@ class LearningResult(Result):
         )
 
 
-def _text(row: Row, scale: float, digits: int, unit: str) -> str:
+def _text(row: Estimate, scale: float, digits: int, unit: str) -> str:
     interval = between(scale * row.low, scale * row.high, digits)
-    return f"{fixed(scale * row.estimate, digits)}{unit} {interval}".rstrip()
+    return f"{fixed(scale * row.value, digits)}{unit} {interval}".rstrip()

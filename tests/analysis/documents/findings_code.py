@@ -14,7 +14,7 @@ import numpy as np
 
 from analysis.documents.findings import Finding, table_rows
 from analysis.documents.paper.claims import CALL, FORMS
-from analysis.named_numbers import Number
+from analysis.named_numbers import NamedEstimate
 from analysis.results import Results
 from tests.support.made_numbers import CLAIMS
 
@@ -22,7 +22,7 @@ INPUTS = ("all-assumptions.sets", "all-assumptions.margin", "all-assumptions.hal
 """Cited numbers that are settings, not estimates."""
 
 
-def not_printed(finding: Finding, numbers: Mapping[str, Number], **functions: Any) -> list[str]:
+def not_printed(finding: Finding, numbers: Mapping[str, NamedEstimate], **functions: Any) -> list[str]:
     """Run a finding's code with `functions` as the library, and return the cited numbers that it does not print.
 
     All cases of the claims are checked. Signs are ignored, because differences may be printed in either order.

@@ -23,7 +23,6 @@ from analysis.documents.briefing.measurements import ADDED, CHANGE, REACH, SPARE
 from analysis.documents.briefing.shapley_values import coalition, coalitions, orders, shapley
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimates import Estimate
-from analysis.estimators import Row
 from analysis.likely import PosteriorDraws
 from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change
 from api.briefings import loopholes
@@ -47,8 +46,8 @@ USUAL = {
 }  # fmt: skip
 
 
-def row_of(value: float, low: float, high: float, p05: float = math.nan, p95: float = math.nan) -> Row:
-    return Row(value, p05, p95, 0.01, low, high)
+def row_of(value: float, low: float, high: float, p05: float = math.nan, p95: float = math.nan) -> Estimate:
+    return Estimate(value, low, high, 0.01, p05=p05, p95=p95)
 
 
 def briefing_of(
@@ -59,7 +58,7 @@ def briefing_of(
     **changes: Any,
 ) -> Briefing:
     """Return a briefing with invented numbers; `changes` replaces them by quantity, or by quantity and violator."""
-    rows: dict[Key, Row] = {}
+    rows: dict[Key, Estimate] = {}
     for violator in TYPES:
         for name, usual in USUAL.items():
             rows[name, violator, AGREED] = row_of(
@@ -176,7 +175,9 @@ def test_a_precomputed_briefing_has_the_headline_of_compare():
         "war": table.row("war", 0),
     }
     for key, row in expected.items():
-        assert (made.guesses[key].value, *made.guesses[key].likely) == pytest.approx(row[:3], rel=1e-9)
+        assert (made.guesses[key].value, *made.guesses[key].likely) == pytest.approx(
+            (row.value, row.p05, row.p95), rel=1e-9
+        )
 
 
 @pytest.mark.slow

@@ -272,7 +272,7 @@ def test_the_published_headline_is_what_compare_prints(tmp_path):
     results = compare("multi-tier", out=tmp_path / "results", workers=1, progress=False)
     monitoring, alone, plan = (row[1].split()[0] for row in results.answer().rows)
     added = results.table.row("holds", 0, UKRAINE_ALONE)
-    mean, low, high = (round(100 * value) for value in (added.estimate, added.p05, added.p95))
+    mean, low, high = (round(100 * value) for value in (added.value, added.p05, added.p95))
     for name in ("README.md", "docs/findings.md"):
         text = " ".join((ROOT / name).read_text("utf-8").split())
         assert f"{plan} of cease-fires last a year under the plan, compared with {alone} if" in text

@@ -11,7 +11,7 @@ import pytest
 
 from analysis.named_numbers import (
     NAME,
-    Number,
+    NamedEstimate,
     Selector,
     macro,
     macros,
@@ -27,9 +27,10 @@ from analysis.named_numbers import (
 from environment.errors import BadInput
 from environment.formatting import fixed, typeset
 
-ONE = Number(
-    "reliability.effect.0.41", 0.7338497713, 0.5913, math.nan, 2, "", "the effect at r = .41", "reliability", 1, 120,
-    "effect.csv: framework=multi-tier, reliability=0.41, outcome=violence, column effect", ("ceasefire run",),
+ONE = NamedEstimate(
+    0.7338497713, 0.5913, math.nan, name="reliability.effect.0.41", what="the effect at r = .41", study="reliability",
+    source="effect.csv: framework=multi-tier, reliability=0.41, outcome=violence, column effect", seed=1, runs=120,
+    replay=("ceasefire run",),
 )  # fmt: skip
 TWO = replace(ONE, name="reliability.direct_war_risk.0.41", value=-0.0333, low=-0.006, high=0.072, digits=3)
 

@@ -194,7 +194,7 @@ def test_the_plan_has_the_survival_of_compare_in_every_study_and_in_the_picture(
         "modules.holds.marginally.all-modules", "assumptions.lasts.marginally.as-assumed", "term.holds.marginally.5475",
     )  # fmt: skip
     for name in names:
-        assert built.numbers[name].value == pytest.approx(compared.table.row("holds", 0).estimate), name
+        assert built.numbers[name].value == pytest.approx(compared.table.row("holds", 0).value), name
     assert headline_figure(built.studies["frameworks"]) == draw_estimates(compared.wording)["estimates.png"]
 
 

@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 
 from agents.ladder import ATTACK, INCURSION
-from analysis.estimators import Row
+from analysis.estimates import Estimate
 from analysis.solvers.learning.objective import utility_per_year, utility_with_war
 from analysis.solvers.learning.pipeline import Evaluation, evaluate, has_succeeded
 from analysis.solvers.learning.policy import Policy, adopt, policy_at, with_policy
@@ -91,4 +91,4 @@ def test_war_pays_for_the_days_that_are_left():
     [(9.0, 1.0, True), (9.0, -1.0, False), (0.0, 0.0, False), (9.0, math.nan, False), (-9.0, -20.0, False)],
 )
 def test_only_a_significant_gain_is_a_success(gain, low, succeeded):
-    assert has_succeeded(Row(gain, low=low)) is succeeded
+    assert has_succeeded(Estimate(gain, low=low)) is succeeded

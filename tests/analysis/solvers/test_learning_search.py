@@ -35,7 +35,7 @@ def test_a_search_beats_a_careless_russia_on_fresh_runs(learned):
 
 def test_differences_are_those_of_the_levels(learned):
     def value(russia, arm="framework", baseline=""):
-        return learned.row("utility", russia, arm, baseline).estimate
+        return learned.row("utility", russia, arm, baseline).value
 
     gain = value("learned") - value("built-in")
     assert value("learned", baseline="built-in") == pytest.approx(gain)
@@ -54,8 +54,8 @@ def test_a_tie_between_the_two_learned_policies_is_reported(learned):
             learned, estimates=learned.estimates.assign(low=learned.estimates["low"].mask(edge, low))
         )
 
-    edge = learned.row("utility-with-war", "war-pays", baseline="learned").estimate
-    first, second = (learned.row("utility-with-war", russia).estimate for russia in ("learned", "war-pays"))
+    edge = learned.row("utility-with-war", "war-pays", baseline="learned").value
+    first, second = (learned.row("utility-with-war", russia).value for russia in ("learned", "war-pays"))
     assert edge == pytest.approx(second - first)
     assert with_edge(-1.0).tied() == [*ARMS] and "poorly" in str(with_edge(-1.0))
     assert with_edge(1.0).tied() == [] and "poorly" not in str(with_edge(1.0))
@@ -67,7 +67,7 @@ def test_a_stored_result_prints_and_plots_the_same(learned, tmp_path):
     assert str(stored) == str(learned)
     pd.testing.assert_frame_equal(stored.summary(), learned.summary())
     last = stored.plot(Figure().subplots()).lines[-1].get_xdata()[0]
-    assert last == pytest.approx(100 * learned.row("holds", "war-pays").estimate)
+    assert last == pytest.approx(100 * learned.row("holds", "war-pays").value)
 
 
 def test_a_weak_search_is_reported_as_failed(tmp_path):
