@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 import click
 from click import Choice, FloatRange, IntRange, option
 
-from environment.platforms import is_writable, shell_join
+from environment.platforms import shell_join
 from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
@@ -81,7 +81,9 @@ def expand_home(text: str) -> str:
     return os.path.expanduser(text) if text.startswith("~") else text  # noqa: PTH111 - a string stays as typed
 
 
-def check_out(out: str | None, results: Path | None = None) -> Path | None:
+def check_out(
+    out: str | None, results: Path | None = None, names: Collection[str] = (), option: str = "--out"
+) -> Path | None:
     """Check that the ``--out`` folder can be written to and return its path, without creating it.
 
     Parameters
@@ -90,32 +92,33 @@ def check_out(out: str | None, results: Path | None = None) -> Path | None:
         The value of ``--out``; None if nothing is to be written.
     results
         The results folder that is read.
+    names
+        The files that will be written into the folder.
+    option
+        The option that named the folder, for messages.
 
     Raises
     ------
     BadInput
-        If the path is a file, is not writable, or lies inside a results folder.
+        If the path is a file, is not writable or lies inside a results folder, or if one of `names` is an input.
     """
     from environment.errors import BadInput
+    from environment.user_files import note_input, output_folder
     from experiments.storage.folder import is_ours
     from experiments.storage.layout import LEDGER
 
     if out is None:
         return None
-    folder = Path(out)
-    if folder.is_symlink() and not folder.exists():
-        raise BadInput("--out", out, "a folder (this is a broken link)")
-    nearest = next(path for path in (folder, *folder.absolute().parents) if path.exists())
-    if not nearest.is_dir():
-        raise BadInput("--out", out, f"a folder ({nearest} is a file)")
-    if not is_writable(nearest):
-        raise BadInput("--out", out, f"a writable folder ({nearest} is not writable)")
+    folder = output_folder(out, option, names)
     resolved, source = folder.resolve(), results.resolve() if results else None
     for path in (resolved, *resolved.parents):
         if path == source or ((path / LEDGER).is_file() and is_ours(path)):
             raise BadInput(
-                "--out", out, f"a folder outside the results of a sweep ({path} is a results folder)"
+                option, out, f"a folder outside the results of a sweep ({path} is a results folder)"
             )
+    if results and names and folder.exists():  # it may hold links to the files of the results
+        for path in results.rglob("*"):
+            note_input(path)
     return folder
 
 

@@ -14,6 +14,7 @@ from click.core import ParameterSource
 from environment.errors import BadInput
 from environment.log import write
 from environment.platforms import shell_join
+from environment.user_files import note_input, output_file, same_file
 from game.core import Game
 from game.decision import Decision, wrapped
 from game.seats import canonical_seat
@@ -39,6 +40,7 @@ def play_command(
     """Play a game from standard input and print its debrief; parameters as the options of ``ceasefire play``."""
     if resume is not None:
         _refuse_other_options()
+        note_input(Path(resume))
         game = Game.load(resume)
     elif not seats:
         raise BadInput("--seat", "nothing", "russia, ukraine, usa, coalition or one state, such as Germany")
@@ -87,14 +89,14 @@ def _refuse_other_options() -> None:
 
 def _save_file(game: Game, save: str | None, resume: str | None) -> Path:
     """Return the file to save to. No existing file is overwritten, except the game that is resumed."""
-    if save is not None:
-        if Path(save).exists() and not (resume and Path(save).samefile(resume)):
-            raise BadInput("--save", save, "a new file; to continue the game in this one, use --resume")
-        return Path(save)
-    if resume is not None:
-        return Path(resume)
-    paths = (Path(f"game-{'-'.join(game.seats)}-{number}.json") for number in count(1))
-    return next(path for path in paths if not path.exists())
+    if resume is not None and same_file(Path(save or resume), Path(resume)):
+        return Path(save or resume)
+    if save is None:
+        names = (f"game-{'-'.join(game.seats)}-{number}.json" for number in count(1))
+        save = next(name for name in names if not Path(name).exists())
+    elif Path(save).exists():
+        raise BadInput("--save", save, "a new file; to continue the game in this one, use --resume")
+    return output_file(save, "--save")
 
 
 def _take_turn(game: Game, decision: Decision) -> bool:

@@ -37,10 +37,13 @@ SWEEP_GRACE = 20.0
 
 
 def _check_files(options: Mapping[str, Any]) -> None:
-    """Parse the TOML files among the options, to reject invalid or oversized ones before slow imports."""
+    """Check the log file and parse the TOML files among the options, to reject bad ones before slow imports."""
     from environment.toml_files import is_toml, read_toml
+    from environment.user_files import output_file
     from experiments.study_toml import read_study_toml
 
+    if options.get("log_file"):
+        output_file(options["log_file"], "--log")
     for name in FILES & options.keys():
         for value in options[name] if isinstance(options[name], tuple) else (options[name],):
             if isinstance(value, str) and is_toml(value) and Path(value).is_file():
@@ -126,6 +129,7 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
     @tolerant_output()
     def run(*args: Any, **kwargs: Any) -> None:
         from environment.errors import CeasefireError
+        from environment.user_files import tracking_files
 
         if os.environ.get(PART, "").isdigit():
             threading.Thread(target=_end_with, args=(int(os.environ[PART]),), daemon=True).start()
@@ -134,7 +138,7 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
         }
         terminated = threading.Event()
         try:
-            with _termination_interrupts(terminated), interruption_noticed():
+            with _termination_interrupts(terminated), interruption_noticed(), tracking_files():
                 _check_files(options)
                 if "pairs" in options:
                     options["settings"] = parse_settings(options.pop("pairs"))

@@ -13,6 +13,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from environment.errors import BACKSLASH, BadInput
+from environment.user_files import note_input
+from environment.user_files import user_path as user_path
 
 MAX_BYTES = 1_000_000
 MAX_VALUES = 300_000  # commas and lines; each takes a few microseconds to parse
@@ -46,15 +48,6 @@ LONGEST_KEY = 200  # characters before a list that are searched for its key
 CURLY = dict.fromkeys("“”„‟″«»", '"') | dict.fromkeys("‘’‚‛′", "'")
 
 
-def user_path(text: str | os.PathLike[str]) -> Path:
-    """Convert user input to a path, expanding ``~`` to the home folder."""
-    path = Path(text)
-    try:
-        return path.expanduser()
-    except RuntimeError:  # ~name with an unknown user
-        return path
-
-
 def is_toml(text: str | os.PathLike[str]) -> bool:
     """Return whether a file name ends in ``.toml``, ignoring case."""
     return os.fspath(text).lower().endswith(".toml")
@@ -68,6 +61,7 @@ def read_toml(path: Path, where: str | None = None) -> dict[str, Any]:
 def read_text(path: Path, where: str | None = None) -> str:
     """Read a text file; raise `BadInput` if it is unreadable, too large, badly encoded or not a regular file."""
     where = str(path) if where is None else where
+    note_input(path)
     try:
         if not stat.S_ISREG(path.stat().st_mode):  # a pipe or device could be read for ever
             raise BadInput("file", path.name, "a regular file, not a folder or device", where=where)
