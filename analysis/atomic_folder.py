@@ -13,7 +13,7 @@ from environment.platforms import flush_folder, move
 from experiments.storage.copied_files import is_system_file
 
 
-def refuse_others(out: Path, names: Collection[str] | None, allowed: str) -> None:
+def refuse_others(out: Path, names: Collection[str] | None, allowed: str, option: str = "--out") -> None:
     """Check that `out` is missing, empty, or contains only earlier output of the same kind.
 
     System files such as .DS_Store are ignored.
@@ -24,6 +24,8 @@ def refuse_others(out: Path, names: Collection[str] | None, allowed: str) -> Non
         The files of the earlier output; None if the folder is not recognised as such output.
     allowed
         A description of acceptable folders, for the error message.
+    option
+        The option that named the folder.
 
     Raises
     ------
@@ -31,17 +33,17 @@ def refuse_others(out: Path, names: Collection[str] | None, allowed: str) -> Non
         If `out` is a file or a link, or contains a link or a file that is not in `names`.
     """
     if out.is_symlink() or (out.exists() and not out.is_dir()):
-        raise BadInput("--out", str(out), f"{allowed} (this is a file or a link; nothing was written)")
+        raise BadInput(option, str(out), f"{allowed} (this is a file or a link; nothing was written)")
     if not out.is_dir() or all(map(is_system_file, out.iterdir())):
         return
     if names is None:
-        raise BadInput("--out", str(out), f"{allowed} (this folder has other contents; nothing was written)")
+        raise BadInput(option, str(out), f"{allowed} (this folder has other contents; nothing was written)")
     for path in sorted(out.rglob("*")):
         name = path.relative_to(out).as_posix()
         if path.is_symlink() or not (path.is_dir() or name in names or is_system_file(path)):
             what = "a link" if path.is_symlink() else "an unrelated file"
             raise BadInput(
-                "--out", str(out), f"{allowed} and nothing else ({name} is {what}; nothing was written)"
+                option, str(out), f"{allowed} and nothing else ({name} is {what}; nothing was written)"
             )
 
 

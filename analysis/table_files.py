@@ -5,9 +5,8 @@ from __future__ import annotations
 import io
 import math
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from datetime import datetime
-from pathlib import Path
 from typing import Any
 
 import numpy as np
@@ -60,12 +59,15 @@ def exported(frame: pd.DataFrame) -> dict[str, bytes]:
     return {".csv": csv_text(frame).encode(), ".xlsx": workbook({"Sheet1": frame}), ".dta": _stata(frame)}
 
 
-def write_copies(tables: Iterable[Path]) -> None:
-    """Write an Excel and a Stata file beside each of these CSV files."""
-    for table in tables:
-        files = exported(pd.read_csv(table, keep_default_na=False, na_values=[""]))
-        for ending in (".xlsx", ".dta"):
-            table.with_suffix(ending).write_bytes(files[ending])
+def with_copies(files: Mapping[str, str | bytes]) -> dict[str, str | bytes]:
+    """Return files by name, with an Excel and a Stata copy of each CSV file among them."""
+    copies: dict[str, str | bytes] = {}
+    for name, content in files.items():
+        if name.endswith(".csv"):
+            source = io.BytesIO(content.encode() if isinstance(content, str) else content)
+            forms = exported(pd.read_csv(source, keep_default_na=False, na_values=[""]))
+            copies |= {name.removesuffix(".csv") + ending: forms[ending] for ending in (".xlsx", ".dta")}
+    return {**files, **copies}
 
 
 def workbook(sheets: Mapping[str, pd.DataFrame]) -> bytes:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, CeasefireError, nearest
+from environment.user_files import output_folder, user_path
 from experiments.study import DEFAULT_SEED, NESTED, Study, override, stored_study
 from experiments.study_files import with_stored_files
 
@@ -69,6 +70,16 @@ def configured(
     return override(study, "--precision", precision=precision)
 
 
+def results_folder(out: object, study: Study, resume: bool) -> Path:
+    """Return the folder that `out` names, or else the study's default one; raise `BadInput` if it cannot be used."""
+    from experiments.storage.folder import check_folder
+    from experiments.sweep import default_folder
+
+    folder = default_folder(study, resume) if out in (None, "") else user_path(out, "--out")
+    check_folder(folder, resume)
+    return output_folder(folder, "--out")
+
+
 def continue_study(folder: Path, study: Study, limited: bool) -> Study:
     """Return a study that adopts the extra arms and the number of runs of the results folder that it resumes.
 
@@ -106,8 +117,7 @@ class Sweep:
         from experiments.running.progress import MANY, say
         from experiments.running.warmup import is_compiled
         from experiments.running.workers import load_ahead
-        from experiments.storage.folder import check_folder
-        from experiments.sweep import default_folder, design_of
+        from experiments.sweep import design_of
 
         self._execution, self._engine = execution, execution.engine or DEFAULT_ENGINE
         if self._engine not in ENGINES:
@@ -115,8 +125,7 @@ class Sweep:
                 "--engine", self._engine, " or ".join(ENGINES), nearest=nearest(self._engine, ENGINES)
             )
         self._resume = execution.resume or execution.recheck
-        self.folder = Path(execution.out) if execution.out else default_folder(study, self._resume)
-        check_folder(self.folder, self._resume)  # before anything is loaded
+        self.folder = results_folder(execution.out, study, self._resume)  # before anything is loaded
         if study.size() >= MANY and execution.progress:
             each = f"{'at most ' if study.precision else ''}{study.runs:,} paired runs each"
             say(f"{study.name}: checking {study.size():,} design points with {each}")

@@ -11,9 +11,10 @@ from environment import frameworks
 from environment.errors import BadInput
 from environment.frameworks import Framework
 from environment.plain_values import plain
+from environment.user_files import refuse_overwriting, user_path, write_file
 from experiments import study_model
 from experiments.study import load_study, parse_study
-from experiments.study_files import with_files
+from experiments.study_files import files_of, with_files
 
 DESIGN_KEYS = {"parameters", "points", "frameworks", "named", "together", "sample"}
 """A dictionary with one of these keys describes a whole study; any other is a grid of values."""
@@ -114,6 +115,11 @@ class Study(study_model.Study):
         pathlib.Path
             The path of the file.
 
+        Raises
+        ------
+        BadInput
+            If the file cannot be written, or is a framework, scenario or agent file of this study.
+
         Examples
         --------
         >>> path = ceasefire.Study(parameters={"reliability": [0.2, 0.8]}, runs=100).save("mine.toml")
@@ -122,8 +128,9 @@ class Study(study_model.Study):
         """
         from experiments.toml_text import study_toml
 
-        Path(path).write_text(study_toml(self), "utf-8", newline="\n")
-        return Path(path)
+        target = user_path(path)
+        refuse_overwriting(target, "path", files_of(self))
+        return write_file(target, study_toml(self))
 
     def __repr__(self) -> str:
         usual = {name: field.default for name, field in type(self).model_fields.items()} | {

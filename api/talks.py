@@ -12,7 +12,7 @@ import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
 from analysis.talks.results import Negotiation, TalksResults
 from api.errors import names_arguments
-from api.running import check_outcomes
+from api.running import check_outcomes, results_folder
 from environment.errors import BadInput, nearest
 from environment.plain_values import plain_arguments, plain_settings, whole_number
 from experiments.running.progress import bar
@@ -140,14 +140,12 @@ def sweep_talks(
     """
     from analysis.talks.conclusion import conclude_talks
     from experiments.design import build_design
-    from experiments.storage.folder import check_folder
-    from experiments.sweep import default_folder, run_sweep
+    from experiments.sweep import run_sweep
 
     simulate = ENGINES[_checked_engine(engine)]
     _check_study(study)
     design = build_design(study, resolve_talks)  # type: ignore[arg-type]
-    folder = Path(out) if out else default_folder(study, resume)
-    check_folder(folder, resume)  # before package values are simulated, which can take minutes
+    folder = results_folder(out, study, resume)  # before package values are simulated, which can take minutes
     warm()
     _simulate_package_values([point.scenario for point in design.points], progress)  # type: ignore[misc]
     concluded: list[tuple[Study, pd.DataFrame, int]] = []

@@ -34,7 +34,7 @@ def app_command(
         from commands.options import check_out
         from page.export import write_page
 
-        check_out(export)
+        check_out(export, option="--export")
         print(f"Page: {write_page(export, url or '') / 'index.html'}")
         return
     if url is not None:

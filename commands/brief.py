@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import sys
 from collections.abc import Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
 from analysis.documents.briefing.briefing_files import HTML, PDF
@@ -39,7 +40,9 @@ def brief_command(
     jobs = [briefing_studies(name, settings, runs, seed, fixed_parameters, full) for name in chosen]
     if len({study.name for study, _ in jobs}) < len(jobs):
         raise BadInput("FRAMEWORK", ", ".join(chosen), "files with different names")
-    target = check_out(out)
+    own = [study.name.removeprefix("brief-") if len(jobs) > 1 else "" for study, _ in jobs]
+    files = (HTML, PDF, "numbers.json", "numbers.csv")
+    target = check_out(out, names=[str(Path(name, file)) for name in own for file in files])
     designs = [design_of(each) for study, annexes in jobs for each in (study, *annexes.values())]
     announce_missing_pdf()
     warm()
@@ -51,7 +54,6 @@ def brief_command(
     results = [briefing(study, annexes, workers) for study, annexes in jobs]
     places = [result.folder for result in results]
     if target:
-        own = [study.name.removeprefix("brief-") if len(jobs) > 1 else "" for study, _ in jobs]
         places = [result.save(target / name) for result, name in zip(results, own, strict=True)]
     if form == "json":
         print(json.dumps([result.as_json() for result in results], indent=2, ensure_ascii=False))

@@ -7,6 +7,7 @@ from functools import partial
 
 from commands.options import check_installed, check_out
 from commands.workers import shared
+from environment.user_files import write_files
 
 
 def calibrate_command(
@@ -25,19 +26,14 @@ def calibrate_command(
     from analysis.evidence.calibration.answer import calibration_answer
     from analysis.evidence.calibration.figures import report_figures
     from analysis.evidence.calibration.report import report_json, report_tables, report_text
-    from analysis.table_files import write_copies
+    from analysis.table_files import with_copies
     from api.calibration import SETS_AT_ONCE, fit_parameters
 
     with shared("calibrate", workers) as pool:
         fit = fit_parameters(sets, unseen, draws, seed, partial(pool.map, chunksize=SETS_AT_ONCE))
     if folder is not None:
-        (folder / "figures").mkdir(parents=True, exist_ok=True)
-        tables = report_tables(fit)
-        for name, content in tables.items():
-            (folder / name).write_bytes(content)
-        write_copies(folder / name for name in tables)
-        for name, content in report_figures(fit).items():
-            (folder / "figures" / name).write_bytes(content)
+        figures = {f"figures/{name}": content for name, content in report_figures(fit).items()}
+        write_files(folder, with_copies(report_tables(fit)) | figures, "--out")
     files = f" Files in {out}." if out else ""
     if form == "json":
         print(json.dumps(report_json(fit), indent=2))

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
 from api.design import SearchInterrupted, design
-from commands.options import check_installed, check_out
+from commands.options import check_installed, check_out, figure_names, table_names
 from commands.workers import shared
 from packaging_support.names import former_names
 
@@ -30,7 +30,8 @@ def design_command(
 ) -> None:
     """Search and print the result. The parameters are the options of ``ceasefire design``."""
     check_installed("the search for frameworks needs pymoo", "design", "pymoo")
-    folder = check_out(out)
+    written = [*table_names("front", "changes"), *figure_names("figures/front"), "design.json", "best.toml"]
+    folder = check_out(out, names=written)
     with shared("design", workers) as pool:
         try:
             result = design(

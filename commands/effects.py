@@ -13,8 +13,9 @@ from analysis.residuals import NO_RESIDUALS
 from analysis.results import FIGURES, Results
 from analysis.table_files import exported, workbook
 from analysis.tables import json_rows
-from commands.options import SECTIONS, check_out
+from commands.options import SECTIONS, check_out, figure_names, table_names
 from environment.platforms import shell_quote
+from environment.user_files import write_files
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -53,7 +54,7 @@ def effects_command(
 
     An option that only one section uses also selects that section.
     """
-    target = check_out(out, Path(folder))
+    target = check_out(out, Path(folder), [*table_names(*SECTIONS), *figure_names(*FIGURES), WORKBOOK])
     results = Results(folder)
     implied = {
         "reach": reach is not None,
@@ -97,11 +98,10 @@ def effects_command(
             print(NO_RESIDUALS)
         print(*(f"\n{section.text()}" for section in sections if section.name in printed), sep="\n")
     if target is not None:
-        target.mkdir(parents=True, exist_ok=True)
+        files = {WORKBOOK: workbook(_sheets(results, sections))}
         for section in sections:
-            for ending, content in exported(section.frame).items():
-                (target / f"{section.name}{ending}").write_bytes(content)
-        (target / WORKBOOK).write_bytes(workbook(_sheets(results, sections)))
+            files |= {section.name + ending: content for ending, content in exported(section.frame).items()}
+        write_files(target, files, "--out")
         for name in FIGURES:
             results.figure(name, outcome).save(target)
         if form == "text":

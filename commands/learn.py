@@ -23,7 +23,7 @@ def learn_command(
 ) -> None:
     """Search and print the result. The parameters are the options of ``ceasefire learn``."""
     check_installed(*NEEDS)
-    folder = check_out(out)
+    folder = check_out(out, names=("learning.csv", "policies.csv"))
     with shared("learn", workers) as pool:
         result = learn(
             framework, generations=generations, runs=runs, scenario=scenario, seed=seed, workers=pool.map,

@@ -122,6 +122,16 @@ def check_out(
     return folder
 
 
+def table_names(*stems: str) -> list[str]:
+    """Return the names of the CSV, Excel and Stata files of some tables, for `check_out`."""
+    return [stem + ending for stem in stems for ending in (".csv", ".xlsx", ".dta")]
+
+
+def figure_names(*stems: str) -> list[str]:
+    """Return the names of the SVG, PNG and PDF files of some figures, for `check_out`."""
+    return [stem + ending for stem in stems for ending in (".svg", ".png", ".pdf")]
+
+
 def check_installed(what: str, extra: str, *libraries: str) -> None:
     """Raise an error with installation advice if the running command lacks an optional library."""
     from api import extras

@@ -14,7 +14,7 @@ from api.prediction import BATCHES_AT_ONCE, observe_file, simulate_prediction
 from commands.options import check_out
 from commands.workers import shared
 from environment.errors import BadInput
-from environment.toml_files import user_path
+from environment.user_files import user_path, write_files
 from packaging_support.names import former_names
 
 PAGE_FILE = "prediction.md"
@@ -36,7 +36,7 @@ def predict_command(
         raise BadInput("--out", "--out with --events or --prediction", "one of them at a time")
     if file is None and (start or end or country):
         raise BadInput("--events", "nothing", "a file of events, which --from, --to and --country need")
-    if folder := check_out(out):
+    if folder := check_out(out, names=(FILE.name, PAGE_FILE)):
         _make(folder, runs, workers, seed)
         return
     *earlier, prediction = _chosen(made)
@@ -51,7 +51,7 @@ def predict_command(
 def _chosen(choice: str | None) -> list[Prediction]:
     """Return the prediction that a model version or a path names; by default all built-in ones, oldest first."""
     built_in = {str(version): path for version, path in sorted(REGISTERED.items())}
-    paths = [built_in.get(choice) or user_path(choice)] if choice else [*built_in.values()]
+    paths = [built_in.get(choice) or user_path(choice, "--prediction")] if choice else [*built_in.values()]
     return [stored(path) for path in paths]
 
 
@@ -63,13 +63,9 @@ def _make(folder: Path, runs: int, workers: int | None, seed: int) -> None:
         )
     with shared("predict", workers) as pool:
         prediction = simulate_prediction(runs, seed, partial(pool.map, chunksize=BATCHES_AT_ONCE))
-    folder.mkdir(parents=True, exist_ok=True)
-    for name, text in (
-        (FILE.name, json.dumps(prediction) + "\n"),
-        (PAGE_FILE, prediction_text.page(prediction)),
-    ):
-        (folder / name).write_text(text, encoding="utf-8", newline="\n")
-        print(folder / name)
+    files = {FILE.name: json.dumps(prediction) + "\n", PAGE_FILE: prediction_text.page(prediction)}
+    write_files(folder, files, "--out")
+    print(*(folder / name for name in files), sep="\n")
 
 
 if not TYPE_CHECKING:

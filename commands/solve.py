@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from analysis.solvers.exact.result import write_comparison, write_framework
 from analysis.solvers.exact.solution_text import SolvedFramework, as_text
 from api.solve import solve
-from commands.options import check_out
+from commands.options import check_out, figure_names, table_names
 from commands.stopping import stoppable
 from environment import frameworks
 
@@ -28,7 +28,7 @@ def solve_command(
 ) -> None:
     """Solve frameworks and print the result. The parameters are the options of ``ceasefire solve``."""
     chosen = list(frameworks.shipped()) if everything else list(names) or ["multi-tier"]
-    folder = check_out(out)
+    folder = check_out(out, names=_file_names(chosen) if out else ())
     details = details or game or elsewhere  # only the full report shows these two
     done: list[str] = []
 
@@ -61,3 +61,12 @@ def solve_command(
         print(f"{result}\n\nAdd --details for the policy, its loopholes and all checks.")
     if out:
         print(f"Policies, reduced scenarios and figures in {out}.")
+
+
+def _file_names(chosen: Sequence[str]) -> list[str]:
+    """Return the names of the files that are written for some frameworks."""
+    files = figure_names("figures/exploitability")
+    for name in (frameworks.load(each).name for each in chosen):
+        files += [name + ending for ending in (".npz", ".json", ".txt", "-moves.csv", "-game.efg")]
+        files += [*table_names(f"{name}-states"), *figure_names(f"figures/{name}-policy")]
+    return files

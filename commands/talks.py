@@ -14,11 +14,12 @@ from analysis.talks.agreement import format_talks
 from analysis.talks.answer import assumption_notes
 from analysis.talks.negotiation import about
 from api.talks import Negotiation, TalksResults, sweep_talks, talks
-from commands.options import Options, check_out
+from commands.options import Options, check_out, figure_names
 from commands.stopping import resumable, stoppable
 from environment.frameworks import caveats
 from environment.log import write
 from environment.talks.parameters import schema
+from environment.user_files import write_files
 from experiments.explaining import explain_parameters, meanings_of
 from experiments.study import Study
 from experiments.talks.setting import explained, guarantees_of
@@ -47,7 +48,7 @@ def talks_command(
     if explain is not None:
         print(_explained(explain))
         return
-    folder = check_out(out)
+    folder = check_out(out, names=figure_names("space"))
     with stoppable(lambda: "Cease-fires simulated so far are kept; the same command resumes"):
         result = talks(
             scenario, settings, without_guarantees=without_guarantees, days=days, seed=seed,
@@ -69,12 +70,10 @@ def talks_command(
 def _write_figure(result: Negotiation, folder: Path) -> None:
     from analysis.figures.talks_space import draw_talks_space, talks_space
 
-    folder.mkdir(parents=True, exist_ok=True)
     caption = " ".join(
         [f"First talks of {result.identity}. {about(result.setting)}.", *assumption_notes(result.setting)]
     )
-    for name, content in draw_talks_space(talks_space(result.setting, result.course), caption).items():
-        (folder / name).write_bytes(content)
+    write_files(folder, draw_talks_space(talks_space(result.setting, result.course), caption), "--out")
 
 
 def _explained(word: str) -> str:

@@ -13,7 +13,7 @@ from analysis.evidence.direction_result import FILE, INCENTIVES, DirectionValida
 from analysis.evidence.pattern_result import PatternValidation
 from api.events import compare_events
 from api.validate import ARMS_AT_ONCE, validate
-from commands.options import check_out
+from commands.options import check_out, figure_names, table_names
 from commands.workers import shared
 from environment.errors import BadInput, RunFailed
 from packaging_support.names import former_names
@@ -29,7 +29,7 @@ def patterns_command(
     everything: bool = False,
 ) -> None:
     """Compare the model with the patterns. The parameters are the options of ``ceasefire validate``."""
-    folder = check_out(out)
+    folder = check_out(out, names=[*table_names("patterns", "other-ceasefires"), "provenance.json"])
     with shared("validate", workers) as pool:
         result = validate(runs=runs, draws=draws, seed=seed, workers=pool.map)
     rest = "the posterior intervals and the other cease-fires"
@@ -46,7 +46,7 @@ def signs_command(
     everything: bool = False,
 ) -> None:
     """Run the directional tests of a file, or the built-in ones; fail if an effect has the wrong direction."""
-    folder = check_out(out)
+    folder = check_out(out, names=table_names(Path(FILE).stem))
     with shared("signs", workers) as pool:
         mapped = partial(pool.map, chunksize=ARMS_AT_ONCE)
         result = validate("directions", file, runs=runs, seed=seed, workers=mapped)
@@ -103,7 +103,9 @@ def events_command(
         raise BadInput("--from", "nothing", "the first day of the cease-fire, e.g. --from 2025-06-12")
     if signs:
         raise BadInput("--signs", "--signs with --events", "one of them at a time")
-    folder = check_out(out)
+    folder = check_out(
+        out, names=[*table_names("measures", "course"), *figure_names("course"), "comparison.json"]
+    )
     with shared("events", workers) as pool:
         comparison = compare_events(
             file, start, end, framework or FRAMEWORK, scenario or "baseline", settings, country=country,

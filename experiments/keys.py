@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
@@ -9,11 +10,15 @@ from environment import frameworks, parameters
 from environment.errors import BadInput, nearest
 from environment.parameters import Spec, Value
 from environment.spellings import as_kind, meant
+from environment.user_files import note_input, user_path
 from experiments import what_ifs
 from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
+
+RULE_FILE = re.compile(r"(.+\.py):\w+|(.+\.npz)", re.IGNORECASE)
+"""Matches a user-defined decision rule: ``FILE.py:CLASS``, or a solved policy in an ``.npz`` file."""
 
 
 def schema() -> Mapping[str, Spec]:
@@ -25,6 +30,9 @@ def schema() -> Mapping[str, Spec]:
 
 def patched(base: Mapping[str, Value], changes: Mapping[str, Any], where: str | None) -> dict[str, Value]:
     """Return parameter values with validated changes applied. Errors suggest the intended key or value."""
+    for key, value in changes.items():
+        if key.startswith("rules.") and (file := rule_file(value)):
+            note_input(user_path(file, key))
     optional = what_ifs.checked({key: changes[key] for key in changes if what_ifs.is_what_if(key)}, where)
     try:
         usual = {key: value for key, value in changes.items() if not what_ifs.is_what_if(key)}
@@ -36,6 +44,12 @@ def patched(base: Mapping[str, Value], changes: Mapping[str, Any], where: str | 
         else:
             guess = nearest_key(fault.field)
         raise BadInput(fault.field, fault.received, fault.allowed, where=fault.where, nearest=guess) from None
+
+
+def rule_file(value: object) -> str | None:
+    """Return the file that a user-defined decision rule names, or None for any other value."""
+    rule = RULE_FILE.fullmatch(value) if isinstance(value, str) else None
+    return rule[1] or rule[2] if rule else None
 
 
 def nearest_key(key: str) -> str | None:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import os
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, lru_cache
@@ -22,7 +23,8 @@ from environment.framework_text import describe_key
 from environment.frameworks import Framework
 from environment.parameters import COMBINED, PARTNERS, Value, defaults, expanded, schema
 from environment.plain_values import plain, plain_settings
-from environment.toml_files import is_toml, read_toml, user_path
+from environment.toml_files import is_toml, read_toml
+from environment.user_files import user_path
 from experiments import what_ifs
 from experiments.keys import nearest_key, patched
 
@@ -325,8 +327,8 @@ def read_patch(scenario: str | Path | Mapping[str, Any]) -> tuple[str, dict[str,
         )
         raise BadInput("scenario", scenario, allowed)
     path = SHIPPED / f"{scenario}.toml"
-    if not path.is_file():
-        path = user_path(scenario)
+    if not os.path.isfile(path):  # noqa: PTH113 - unlike Path.is_file, it accepts a name that is too long
+        path = user_path(scenario, "scenario")
         if not is_toml(scenario) or not path.is_file():
             names = shipped()
             raise BadInput(

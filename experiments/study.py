@@ -18,7 +18,8 @@ from environment.errors import BadInput, nearest, notice
 from environment.plain_values import plain_arguments, plain_settings
 from environment.sourced import NOTHING
 from environment.spellings import as_kind, as_name, meant
-from environment.toml_files import is_toml, read_toml, user_path
+from environment.toml_files import is_toml, read_toml
+from environment.user_files import user_path
 from experiments.keys import unquote_number
 from experiments.sampling import Sample, read_sample
 from experiments.study_checks import check_study
@@ -86,7 +87,7 @@ def load_study(source: str | Path) -> Study:
     """
     if str(source) in shipped_studies():
         return parse_study(read_toml(SHIPPED / f"{source}.toml"), str(source))
-    path = user_path(source)
+    path = user_path(source, "study")
     if not is_toml(path):
         allowed = f"a TOML file or one of {', '.join(shipped_studies())}"
         raise BadInput("study", str(source), allowed, nearest=nearest(str(source), shipped_studies()))

@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Iterator
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
 from environment import frameworks
 from environment.errors import BadInput
-from environment.toml_files import is_toml, read_toml, user_path
+from environment.toml_files import is_toml, read_toml
+from environment.user_files import user_path
+from experiments.keys import rule_file
 from experiments.study_model import Study
-
-PARTY = re.compile(r"(.+\.py)(:\w+)|(.+\.npz)()", re.IGNORECASE)
-"""Matches a user-defined decision rule: ``FILE.py:CLASS``, or a solved policy in an ``.npz`` file."""
 
 
 def with_files(study: Study, base: Path) -> Study:
@@ -37,10 +36,10 @@ def with_files(study: Study, base: Path) -> Study:
     files = dict(study.files)
     changes: dict[str, Any] = {}
     for framework in _framework_names(study):
-        path = _find_file(framework, base)
+        path = _find_file(framework, base, "framework")
         if framework not in files and is_toml(framework) and path is not None:
             files[framework] = frameworks.to_mapping(frameworks.load(path))
-    path = _find_file(study.scenario, base)
+    path = _find_file(study.scenario, base, "scenario")
     if study.scenario not in files and is_toml(study.scenario) and path is not None:
         if study.kind == "talks":  # talks refer to their scenario by path
             changes["scenario"] = str(path)
@@ -66,6 +65,13 @@ def with_stored_files(study: Study, folder: Path) -> Study:
     return study.model_copy(update={"files": {**study.files, **files}}) if files else study
 
 
+def files_of(study: Study) -> list[Path]:
+    """Return the framework, scenario and agent files that a study names."""
+    values = chain(study.settings.values(), *study.parameters.values())
+    rules = [file for file in map(rule_file, values) if file]
+    return [user_path(name) for name in (*study.files, study.scenario, *rules) if Path(name).suffix]
+
+
 def _framework_names(study: Study) -> Iterator[str]:
     """Yield the name or path of every framework that a study uses."""
     yield study.framework
@@ -78,19 +84,18 @@ def _framework_names(study: Study) -> Iterator[str]:
             yield str(values.get("framework", study.framework))
 
 
-def _find_file(name: str, base: Path) -> Path | None:
+def _find_file(name: str, base: Path, argument: str) -> Path | None:
     """Find a file in the study's folder or the current folder; return None if it is in neither."""
-    path = user_path(name)
+    path = user_path(name, argument)
     return next((place for place in (base / path, path) if place.is_file()), None)
 
 
 def _resolve_rule_path(value: Any, base: Path) -> Any:
     """Resolve the path in a user-defined decision rule against the study's folder; leave other values unchanged."""
-    rule = PARTY.fullmatch(value) if isinstance(value, str) else None
-    if rule is None:
+    file = rule_file(value)
+    if file is None:
         return value
-    file, name = (rule[1], rule[2]) if rule[1] else (rule[3], "")
-    path = user_path(file)
+    path, name = user_path(file, "rules"), value.removeprefix(file)
     if path.is_file() or not (base / path).is_file():
         return value
     try:

@@ -12,9 +12,10 @@ import pandas as pd
 from analysis.answer import Answer, Result
 from analysis.evidence.direction_text import signs_text
 from analysis.evidence.signs import ABSENT, AGAIN, DIVIDED, NOTHING, RIGHT, UNCLEAR, WRONG
-from analysis.table_files import csv_text, write_copies
+from analysis.table_files import csv_text, with_copies
 from analysis.tables import json_rows
 from environment.formatting import fixed, listed
+from environment.user_files import write_files
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -176,10 +177,7 @@ class DirectionValidation(Result):
         OSError
             If the folder cannot be written.
         """
-        path = Path(folder) / FILE
-        path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(csv_text(self.table), encoding="utf-8", newline="\n")
-        write_copies([path])
+        write_files(folder, with_copies({FILE: csv_text(self.table)}))
 
     def _finding(self) -> str:
         right, total = int((self.table["verdict"] == RIGHT).sum()), len(self.table)

@@ -32,7 +32,8 @@ from analysis.evidence.event_sheets import read_workbook
 from analysis.evidence.event_stata import read_stata
 from environment.errors import BadInput
 from environment.formatting import listed
-from environment.toml_files import MARKS, user_path
+from environment.toml_files import MARKS
+from environment.user_files import note_input, user_path
 from packaging_support.names import former_names
 
 SAMPLE = 1 << 16
@@ -63,7 +64,8 @@ def read_events_file(path: str | os.PathLike[str]) -> pd.DataFrame:
     """
     from python_calamine import CalamineError
 
-    where, path = str(path), user_path(path)
+    where, path = str(path), user_path(path, "file")
+    note_input(path)
     try:
         if path.exists() and not path.is_file():  # a pipe or device could be read for ever
             raise BadInput("file", path.name, "a file, not a folder or device", where=where)

@@ -13,9 +13,10 @@ import pandas as pd
 
 from analysis.answer import Answer, Result
 from analysis.evidence.other_ceasefires import wars_fit
-from analysis.table_files import csv_text, write_copies
+from analysis.table_files import csv_text, with_copies
 from analysis.tables import Table, json_rows
 from environment.formatting import estimated, listed
+from environment.user_files import write_files
 from experiments.identity import SEMANTICS
 from experiments.posterior import POSTERIOR
 from experiments.running.versions import CODE
@@ -213,11 +214,6 @@ class PatternValidation(Result):
         OSError
             If the folder cannot be written.
         """
-        folder = Path(folder)
-        folder.mkdir(parents=True, exist_ok=True)
-        self.patterns.to_csv(folder / "patterns.csv", index=False, float_format="%.6g", lineterminator="\n")
-        (folder / "other-ceasefires.csv").write_text(csv_text(self.others), encoding="utf-8", newline="\n")
-        write_copies(folder / f"{name}.csv" for name in ("patterns", "other-ceasefires"))
         options = " ".join(f"--{name} {value}" for name, value in self._sizes().items())
         provenance = {
             **self._sizes(),
@@ -226,9 +222,12 @@ class PatternValidation(Result):
             "code": CODE,
             "posterior": POSTERIOR.name,
         }
-        (folder / "provenance.json").write_text(
-            json.dumps(provenance, indent=2) + "\n", encoding="utf-8", newline="\n"
-        )
+        files = {
+            "patterns.csv": self.patterns.to_csv(index=False, float_format="%.6g", lineterminator="\n"),
+            "other-ceasefires.csv": csv_text(self.others),
+            "provenance.json": json.dumps(provenance, indent=2) + "\n",
+        }
+        write_files(folder, with_copies(files))
 
     def _sizes(self) -> dict[str, Any]:
         return {"runs": self.runs, "draws": self.draws, "seed": self.seed}

@@ -30,7 +30,8 @@ from analysis.estimates import NOTHING as NONE
 from analysis.quantities import YEAR
 from environment.errors import BadInput, nearest
 from environment.parameters import COMBINED, schema
-from environment.toml_files import is_toml, read_toml, user_path
+from environment.toml_files import is_toml, read_toml
+from environment.user_files import user_path
 from experiments.engines import ENGINES, load_engine
 from experiments.scenario import Scenario, resolve
 from experiments.violators import LOSS
@@ -198,7 +199,7 @@ def load_signs(file: str) -> tuple[Sign, ...]:
     BadInput
         If the file cannot be read, or has an invalid framework, key or value.
     """
-    path = user_path(file)
+    path = user_path(file, "file")
 
     def checked(name: str, framework: str, settings: Mapping[str, Any]) -> tuple[str, Mapping[str, Any]]:
         if is_toml(framework) and (path.parent / framework).is_file():

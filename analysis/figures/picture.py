@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from environment.user_files import write_files
+
 
 class Picture:
     """A rendered figure, which a notebook displays automatically.
@@ -25,8 +27,5 @@ class Picture:
 
     def save(self, folder: str | Path) -> list[Path]:
         """Write the figure's files into a folder, creating it if necessary, and return their paths."""
-        Path(folder).mkdir(parents=True, exist_ok=True)
-        paths = [Path(folder) / name for name in self.files]
-        for path, data in zip(paths, self.files.values(), strict=True):
-            path.write_bytes(data)
-        return paths
+        target = write_files(folder, self.files)
+        return [target / name for name in self.files]

@@ -29,7 +29,7 @@ from environment.formatting import estimated
 from environment.frameworks import caveats
 from environment.log import record
 from environment.outcomes import Outcome
-from environment.toml_files import user_path
+from environment.user_files import user_path
 from experiments.study import Study
 from experiments.talks.course import Course, Meeting
 from experiments.talks.outcomes import course_outcomes
@@ -236,7 +236,7 @@ class TalksResults(Result):
     """
 
     def __init__(self, folder: str | Path, concluded: tuple[Study, pd.DataFrame, int] | None = None) -> None:
-        self.folder = user_path(folder)
+        self.folder = user_path(folder, "folder")
         self.study, self.table, self.failed = concluded or self._read()
 
     def _read(self) -> tuple[Study, pd.DataFrame, int]:

@@ -26,6 +26,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from environment.errors import BadInput, CeasefireError
+from environment.user_files import user_path
 from experiments.running.progress import if_long
 from experiments.running.shards import Receipt, read_shard
 from experiments.storage.checksums import (
@@ -97,7 +98,7 @@ def load(
 
     tables = [  # a small shard by itself takes many times the memory of its rows
         pa.concat_tables(some, promote_options="permissive").combine_chunks()
-        for some in batched(_tables(Path(folder), columns, shards, within), JOINED)
+        for some in batched(_tables(user_path(folder, "folder"), columns, shards, within), JOINED)
     ]
     if not tables:
         raise BadInput("folder", str(folder), "a results folder with at least one complete file of runs")

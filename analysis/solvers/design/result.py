@@ -18,10 +18,11 @@ from analysis.solvers.design.objectives import NAMES, Evaluation, format_objecti
 from analysis.solvers.design.pipeline import Question, SearchResult
 from analysis.solvers.design.robustness import POSTERIOR
 from analysis.solvers.design.wording import describe_changes
-from analysis.table_files import write_copies
+from analysis.table_files import with_copies
 from environment.formatting import listed
 from environment.frameworks import Framework
 from environment.platforms import shell_join
+from environment.user_files import write_files
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -196,8 +197,7 @@ class DesignResult(Result):
         """
         from analysis.solvers.design import figure
 
-        search, evaluated, folder = self.search, self.evaluation.describe(), Path(folder)
-        (folder / "figures").mkdir(parents=True, exist_ok=True)
+        search, evaluated = self.search, self.evaluation.describe()
         stopped = f", stopped during: {search.interrupted}" if search.interrupted else ""
         comment = (
             f"Found by `{search_command(search.question, self.evaluation.options())}`{stopped}.\n{evaluated}"
@@ -208,13 +208,11 @@ class DesignResult(Result):
             "design.json": json.dumps(self.as_json(), indent=2, ensure_ascii=False) + "\n",
             "best.toml": files.framework_toml(search.proposed, comment),
         }
-        for name, text in texts.items():
-            (folder / name).write_text(text, encoding="utf-8", newline="\n")
         if search.interrupted:  # a user who pressed Ctrl-C should not wait for figures
+            write_files(folder, texts)
             return
-        for name, content in figure.draw(search, evaluated).items():
-            (folder / "figures" / name).write_bytes(content)
-        write_copies(folder / name for name in texts if name.endswith(".csv"))
+        figures = {f"figures/{name}": content for name, content in figure.draw(search, evaluated).items()}
+        write_files(folder, with_copies(texts) | figures)
 
     def _finding(self) -> str:
         table = self.summary()

@@ -17,9 +17,10 @@ from analysis.solvers.exact.policy_trace import PolicyReader
 from analysis.solvers.exact.solution import as_arrays
 from analysis.solvers.exact.solution_text import SolvedFramework, as_json, as_text
 from analysis.solvers.exact.state_tables import moves_csv, states_csv
-from analysis.table_files import write_copies
+from analysis.table_files import with_copies
 from environment.formatting import fixed, listed
 from environment.frameworks import caveats
+from environment.user_files import output_folder, write_files
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -160,9 +161,10 @@ class SolveResult(Result):
         OSError
             If the folder cannot be written.
         """
+        target = output_folder(folder)
         for each in self.solved:
-            write_framework(Path(folder), each)
-        write_comparison(Path(folder), self.solved)
+            write_framework(target, each)
+        write_comparison(target, self.solved)
 
     def _finding(self) -> str:
         ranked = sorted(self.solved, key=lambda each: each.solution.exploitability)
@@ -213,23 +215,19 @@ def write_framework(folder: Path, solved: SolvedFramework) -> None:
     """Write the policy, report, tables and figure of one framework."""
     from analysis.solvers.exact.figures import policy_map
 
-    figures, name, solution = folder / "figures", solved.framework, solved.solution
-    figures.mkdir(parents=True, exist_ok=True)
-    save(as_arrays(solution.joint, solution.result.policy), folder / f"{name}.npz")
+    name, solution = solved.framework, solved.solution
     side = solution.joint.sides[0]
     texts = {
         f"{name}.json": json.dumps(as_json(solved), indent=2) + "\n",
         f"{name}.txt": as_text(solved) + "\n",
-        f"{name}-states.csv": states_csv(side),
         f"{name}-moves.csv": moves_csv(side),
     }
     if solved.game_tree:
         texts[f"{name}-game.efg"] = solved.game_tree
-    for file, text in texts.items():
-        (folder / file).write_text(text, encoding="utf-8", newline="\n")
-    write_copies([folder / f"{name}-states.csv"])  # copies of the moves would take five seconds a framework
-    for file, content in policy_map(solution, solution.joint.world.framework.title).items():
-        (figures / f"{name}-{file}").write_bytes(content)
+    states = with_copies({f"{name}-states.csv": states_csv(side)})  # copying the moves would take 5 s
+    figures = policy_map(solution, solution.joint.world.framework.title)
+    write_files(folder, states | texts | {f"figures/{name}-{file}": data for file, data in figures.items()})
+    save(as_arrays(solution.joint, solution.result.policy), folder / f"{name}.npz")
 
 
 def write_comparison(folder: Path, solved: Sequence[SolvedFramework]) -> None:
@@ -244,5 +242,4 @@ def write_comparison(folder: Path, solved: Sequence[SolvedFramework]) -> None:
         observed = watched[0].observed
         rows["observe-only"] = (observed.exploitability, *observed.bound)
     regrets = {s.framework: s.simulated.regret["quantal"].value for s in solved if s.simulated}
-    for file, content in by_framework(rows, regrets).items():
-        (folder / "figures" / file).write_bytes(content)
+    write_files(folder / "figures", by_framework(rows, regrets))
