@@ -41,8 +41,10 @@ if "__path__" not in globals():  # a module of a checkout, not the package of a 
     _use_checkout()
 
 from packaging_support.names import VERSION, install, load_module  # noqa: E402 - found from here on
+from packaging_support.upgrades import check_loaded_libraries  # noqa: E402
 
 __version__ = VERSION
+check_loaded_libraries()
 install()
 
 if TYPE_CHECKING:

@@ -26,7 +26,14 @@ def how_to_install(extra: str, command: str = "") -> str:
     """
     python, own = python_command(), shell_quote(sys.executable)
     if PREFIX:
-        pip = f"{own} -m pip install" if find_spec("pip") else f"{python} -m uv pip install --python {own}"
+        if not find_spec("pip"):
+            pip = f"{python} -m uv pip install --python {own}"
+        elif own.startswith(
+            '"'
+        ):  # PowerShell reads a quoted first word as text, and cmd.exe rejects its ``&``
+            pip = f"{python} -m pip --python {own} install"
+        else:
+            pip = f"{own} -m pip install"
         return f"{pip} {shell_join(libraries(extra))}"
     return (
         f"{python} -m uv run --extra {extra} {command}" if command else f"{python} -m uv sync --extra {extra}"

@@ -1,4 +1,5 @@
-# The README's main study and the quick tests on each system. `.ci/run` has the full checks, for Linux.
+# The README's main study and the quick tests on each system, with the oldest and the newest Python.
+# `.ci/run` has the full checks, for Linux.
 name: platforms
 
 on:
@@ -20,15 +21,21 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
+        python: ["3.12", "3.15"]
+        include:
+          - os: ubuntu-latest
+            python: "3.15.0"  # its dataclasses differ from those of 3.15.1
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
+    env:
+      UV_PYTHON: ${{ matrix.python }}  # overrides .python-version
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.12"
+          python-version: ${{ matrix.python }}
       - name: Install uv
         id: uv
         run: python -m pip install uv

@@ -72,7 +72,8 @@ def test_willing_states_are_blocked_where_the_quorum_fails(tmp_path) -> None:
         'name = "all"\ntitle = "All"\nsummary = "All or none."\nbinds = ["Russia"]\n[tier_1]\nname = "Support"\n'
         'trigger = "breach"\nopens_hours = 0\ndeadline_hours = 48\nexpected_hours = 36\ncalled = ["coalition"]\n'
         'decision = "quorum"\nquorum = 1.0\npreparation = "pre-agreed"\nrequired_strength = 0.3\n'
-        'measures.Russia = ["military_support"]\n'
+        'measures.Russia = ["military_support"]\n',
+        "utf-8",
     )
     found, _ = state_activities(framework=str(tmp_path / "all.toml"), **{"cohesion.in_step": 0.0})
     assert {each.what for each in found} == {IDLE, DECLINES, BLOCKED}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-import shlex
 from pathlib import Path
 
 import numpy as np
@@ -19,6 +18,7 @@ from api.in_memory import results_in_memory
 from api.studies import as_study
 from api.sweeps import comparison
 from environment.errors import BadInput
+from environment.platforms import shell_split
 from experiments.design import replay
 from experiments.study import load_study
 from experiments.sweep import design_of
@@ -83,7 +83,7 @@ def test_run_replays_a_stored_row_and_names_its_parameter_set(compared: Results)
     assert (again.parameter_set, again.outcomes["violence"]) == (row["parameter_set"], row["violence"])
     alone = compared.without_partners.iloc[-1]
     group = next(group for group in design_of(compared.study).groups if group.points)
-    words = shlex.split(replay(compared.study, group, SEED))[1:]
+    words = shell_split(replay(compared.study, group, SEED))[1:]
     said = json.loads(printed(*words, "--replication", str(alone["replication"]), "--format", "json"))
     assert said["outcomes"]["violence"] == alone["violence"]
 
@@ -134,7 +134,9 @@ def test_mesas_batch_run_over_seeds_agrees_with_compare(compared: Results) -> No
 @pytest.mark.usefixtures("unrendered")
 def test_a_calibrated_folder_grows_and_is_joined_from_parts_to_the_same_bytes(tmp_path: Path) -> None:
     def swept(out: str, levels: list[float], runs: int, *more: str) -> Path:
-        (tmp_path / "study.toml").write_text(f"days = 30\nruns = {runs}\nparameters.reliability = {levels}\n")
+        (tmp_path / "study.toml").write_text(
+            f"days = 30\nruns = {runs}\nparameters.reliability = {levels}\n", "utf-8"
+        )
         printed("sweep", "study.toml", "--workers", "1", "--out", out, *more, cwd=tmp_path)
         return tmp_path / out
 

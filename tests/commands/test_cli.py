@@ -50,7 +50,7 @@ def test_bad_input_gives_one_message_and_exit_code_2(words, said, tmp_path, monk
 
 
 def test_sweep_leaves_a_folder_with_other_files_untouched(tmp_path):
-    (tmp_path / "thesis.txt").write_text("mine")
+    (tmp_path / "thesis.txt").write_text("mine", "utf-8")
     done = ceasefire("sweep", "reliability", "--runs", "2", "--out", str(tmp_path))
     assert done.exit_code == 2 and "nothing was written" in done.stderr
     assert [p.name for p in tmp_path.iterdir()] == ["thesis.txt"]

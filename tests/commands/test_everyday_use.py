@@ -28,7 +28,7 @@ from tests.support.command_line import ceasefire, python
 
 
 def script(folder, text, *options, **variables):
-    (folder / "script.py").write_text(text)
+    (folder / "script.py").write_text(text, "utf-8")
     return python(*options, "script.py", cwd=folder, check=False, PYTHONPATH=str(ROOT), **variables)
 
 
@@ -50,7 +50,7 @@ print("mine")
 @pytest.mark.slow
 def test_the_library_prints_nothing_and_warns_of_nothing_in_any_thread(tmp_path):
     """The script has no main guard, and runs once."""
-    (tmp_path / "tiny.toml").write_text(GRID)
+    (tmp_path / "tiny.toml").write_text(GRID, "utf-8")
     done = script(tmp_path, THREADS, "-W", "error")
     assert done.stdout == "mine\n", done.stderr
     assert "Warning" not in done.stderr
@@ -148,8 +148,8 @@ def test_a_process_bound_to_one_processor_has_one_worker():
 def test_the_cpu_limit_of_a_container_is_respected(own, files, allowed, tmp_path, monkeypatch):
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / name).write_text(text)
-    (tmp_path / "own").write_text(own)
+        (tmp_path / name).write_text(text, "utf-8")
+    (tmp_path / "own").write_text(own, "utf-8")
     monkeypatch.setattr(platforms, "OWN_GROUPS", tmp_path / "own")
     monkeypatch.setattr(platforms, "GROUPS", tmp_path)
     for name in ("sched_getaffinity", "process_cpu_count"):

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-import shlex
 
 import pytest
 
+from environment.platforms import shell_split
 from experiments.study import stored_study
 from tests.support.command_line import ceasefire
 
@@ -16,9 +16,9 @@ SET = "--set scenario.days=5 --set us.lean=0.3"
 
 def offers(folder, command):
     """The commands in the output of a command, each as its words."""
-    done = ceasefire(*shlex.split(command), cwd=folder)
+    done = ceasefire(*shell_split(command), cwd=folder)
     assert done.exit_code == 0, done.output
-    return [shlex.split(found) for found in re.findall(r"ceasefire ((?:sweep|compare) [^`\n]+)", done.stdout)]
+    return [shell_split(found) for found in re.findall(r"ceasefire ((?:sweep|compare) [^`\n]+)", done.stdout)]
 
 
 @pytest.mark.parametrize(

@@ -67,7 +67,7 @@ def test_a_sweep_prints_each_number_under_its_heading(stored_sweep, stored):
 @pytest.mark.usefixtures("unrendered")
 def test_tables_show_commitments_kept_and_the_risk_of_war(tmp_path):
     study = 'runs = 16\ndays = 240\nsettings.violator = "strongly"\nparameters.reliability = [0.5, 1.0]\n'
-    (tmp_path / "two.toml").write_text(study)
+    (tmp_path / "two.toml").write_text(study, "utf-8")
     text = printed("sweep", "two.toml", "--out", "out", "--workers", "1", cwd=tmp_path)
     results = Results(tmp_path / "out")
     runs = results.runs.query("arm == 'full'").groupby("reliability")

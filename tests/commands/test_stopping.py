@@ -70,7 +70,7 @@ def test_ctrl_c_is_noticed_where_python_ignores_errors(capfd):
 def test_ctrl_c_ends_a_long_command_with_one_line(kind, said, tmp_path):
     words = [sys.executable, str(ROOT / "tests" / "support" / "long_command.py"), str(tmp_path), kind]
     with subprocess.Popen(
-        words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, process_group=0
+        words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, process_group=0, encoding="utf-8"
     ) as run:
         assert run.stdout and run.stderr
         while run.stdout.readline() not in ("ready\n", ""):
@@ -105,5 +105,5 @@ def test_an_interrupted_sweep_stops_cleanly(tmp_path, env):
     assert running.returncode == 130
     assert "Traceback" not in errors and "interrupted" in errors
     assert f"ceasefire sweep reliability --out {out} --runs 400 --resume" in errors
-    ledger = (out / "ledger").read_text()
+    ledger = (out / "ledger").read_text("utf-8")
     assert all(path.name in ledger for path in (*out.glob("runs/*"), *out.glob("baselines/*")))

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import shlex
 from pathlib import Path
 
 import numpy as np
@@ -13,6 +12,7 @@ from click.testing import Result
 
 from analysis.talks.negotiation import agreement_reason, open_issues
 from environment.log import TALKS_ENDINGS
+from environment.platforms import shell_split
 from environment.talks.model import AGREED
 from environment.talks.packages import package_words
 from experiments.design import build_design, replay
@@ -179,7 +179,7 @@ def tiny(folder: Path, *changes: tuple[str, str]) -> Path:
         assert old in text
         text = text.replace(old, new)
     path = folder / "tiny.toml"
-    path.write_text(text)
+    path.write_text(text, "utf-8")
     return path
 
 
@@ -246,7 +246,7 @@ def test_the_replay_command_reproduces_a_stored_negotiation(swept):
         mine = runs[(runs["arm"] == group.arm) & (runs["baseline"] == group.baseline)]
         mine = mine[mine["point"] == group.point] if group.point is not None else mine
         row = mine.sort_values("truces").to_dict("records")[-1]
-        words = shlex.split(replay(design.study, group, 5))
+        words = shell_split(replay(design.study, group, 5))
         assert words[:2] == ["ceasefire", "talks"]
         said = printed(*words[1:], "--replication", str(row["replication"]), "--format", "json")
         for name, value in json.loads(said)["outcomes"].items():

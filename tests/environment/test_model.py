@@ -102,7 +102,7 @@ def own(tmp_path):
     """Return a factory of models whose Russia is a class from `PARTY` that makes the given decisions."""
 
     def made(name="Own", order="1", review="0", **settings):
-        (tmp_path / "party.py").write_text(PARTY.format(order=order, review=review))
+        (tmp_path / "party.py").write_text(PARTY.format(order=order, review=review), "utf-8")
         return model(**{"rules.russia": f"{tmp_path / 'party.py'}:{name}"}, **settings)
 
     return made
@@ -127,7 +127,7 @@ def test_a_class_that_lacks_the_agent_protocol_is_rejected(own, name):
 )
 def test_a_file_that_is_not_there_or_cannot_be_imported_is_bad_input(tmp_path, text):
     if text:
-        (tmp_path / "broken.py").write_text(text)
+        (tmp_path / "broken.py").write_text(text, "utf-8")
     with pytest.raises(BadInput) as caught:
         model(**{"rules.ukraine": f"{tmp_path / 'broken.py'}:Broken"})
     assert caught.value.field == "rules.ukraine"

@@ -85,6 +85,21 @@ def test_suggested_commands_can_be_pasted_on_windows(windows, tmp_path, monkeypa
     assert how_to_install("app") == "python -m uv sync --extra app"
 
 
+@pytest.mark.parametrize(
+    ("executable", "start"),
+    [
+        (r"C:\Python\python.exe", r"C:\Python\python.exe -m pip install "),
+        (r"C:\My Python\python.exe", r'python -m pip --python "C:\My Python\python.exe" install '),
+    ],
+)
+def test_the_command_that_installs_an_extra_starts_without_a_quote(executable, start, windows, monkeypatch):
+    """PowerShell takes a quoted first word for text."""
+    monkeypatch.setattr("environment.extras.PREFIX", "ceasefire.")
+    monkeypatch.setattr("environment.extras.find_spec", lambda name: name == "pip")
+    monkeypatch.setattr(sys, "executable", executable)
+    assert how_to_install("cluster").startswith(f'{start}"dask>=')
+
+
 @pytest.mark.parametrize("line", [r'framework = "plans\new.toml"', r'scenario = "cases\two.toml"'])
 def test_a_backslash_read_as_an_escape_gets_the_hint_in_one_line(line, tmp_path):
     (tmp_path / "study.toml").write_text(f"{line}\nparameters.reliability = [0.5]\n", encoding="utf-8")

@@ -408,7 +408,7 @@ def test_a_solved_policy_complies_in_unknown_states(solved_scenario):
 
 
 def test_a_file_without_a_policy_is_rejected(tmp_path):
-    (tmp_path / f"text{SUFFIX}").write_text("no policy")
+    (tmp_path / f"text{SUFFIX}").write_text("no policy", "utf-8")
     np.savez(tmp_path / f"other{SUFFIX}", a=np.zeros(3))
     for name in ("missing", "text", "other"):
         with pytest.raises(BadInput, match=r"rules\.russia"):

@@ -127,14 +127,14 @@ LIMITS = {
 @pytest.mark.parametrize(("text", "allowed"), LIMITS.values(), ids=LIMITS)
 def test_a_file_past_a_limit_is_refused(text, allowed, tmp_path):
     """The long inputs would take hours if the parser rescanned the text for each quote or nesting level."""
-    (tmp_path / "mine.toml").write_text(text)
+    (tmp_path / "mine.toml").write_text(text, "utf-8")
     with pytest.raises(BadInput) as caught:
         read_toml(tmp_path / "mine.toml")
     assert allowed in caught.value.allowed and len(str(caught.value)) < 800
 
 
 def test_a_command_refuses_a_file_past_a_limit_before_heavy_libraries_load(tmp_path):
-    (tmp_path / "mine.toml").write_text("a = " + "[" * 60)
+    (tmp_path / "mine.toml").write_text("a = " + "[" * 60, "utf-8")
     code = (
         "import sys; from ceasefire import main\n"
         "try: main(sys.argv[1:])\n"
@@ -154,7 +154,7 @@ def test_a_number_past_the_limit_is_named_by_its_key():
 
 
 def test_the_error_for_an_oversized_number_gives_the_allowed_range(tmp_path):
-    (tmp_path / "mine.toml").write_text("parameters.reliability = [0.2]\nruns = " + "9" * 5000)
+    (tmp_path / "mine.toml").write_text("parameters.reliability = [0.2]\nruns = " + "9" * 5000, "utf-8")
     done = ceasefire("sweep", str(tmp_path / "mine.toml"))
     assert done.exit_code == 2 and "runs: got '999" in done.stderr
     assert "allowed: a whole number from 1 to 10,000,000" in done.stderr
@@ -169,7 +169,7 @@ def test_the_error_for_an_oversized_number_gives_the_allowed_range(tmp_path):
     ],
 )  # fmt: skip
 def test_the_error_for_an_invalid_name_gives_the_allowed_characters(text, fault, tmp_path):
-    (tmp_path / "mine.toml").write_text(text)
+    (tmp_path / "mine.toml").write_text(text, "utf-8")
     with pytest.raises(BadInput) as caught:
         load_study(tmp_path / "mine.toml")
     assert fault in str(caught.value)
@@ -341,7 +341,7 @@ def test_a_whole_number_may_be_written_in_any_way(runs, tmp_path):
 
 
 def test_a_study_needs_no_more_than_its_design(tmp_path):
-    (tmp_path / "Été 2026 (2).toml").write_text("parameters.reliability = [0.2, 0.5]\n")
+    (tmp_path / "Été 2026 (2).toml").write_text("parameters.reliability = [0.2, 0.5]\n", "utf-8")
     study = load_study(tmp_path / "Été 2026 (2).toml")
     assert study.name == study.title == "t-2026-2"
     assert study.question == "How does cease-fire survival depend on reliability?"
@@ -359,7 +359,7 @@ def test_the_name_of_a_scenario_is_a_text(tmp_path):
 
 
 def test_an_empty_scenario_is_refused_and_a_name_in_capitals_is_recognised(tmp_path):
-    (tmp_path / "mine.toml").write_text("\n")
+    (tmp_path / "mine.toml").write_text("\n", "utf-8")
     assert (
         "mine.toml: file: got 'nothing'" in ceasefire("run", "--scenario", str(tmp_path / "mine.toml")).stderr
     )
@@ -392,7 +392,7 @@ def test_files_that_a_study_names_are_found_beside_it_and_kept_with_it(tmp_path)
     framework_text = (frameworks.DATA / "frameworks" / "article-5.toml").read_text("utf-8")
     (folder / "plan.toml").write_text(framework_text.replace('"article-5"', '"mine"'), "utf-8")
     (folder / "dry.toml").write_text(SCENARIO, "utf-8")
-    (folder / "dove.py").write_text("")
+    (folder / "dove.py").write_text("", "utf-8")
     more = 'framework = "plan.toml"\nscenario = "dry.toml"\n'
     path = written(folder, "[settings]", more + '[settings]\n"rules.russia" = "dove.py:Dove"')
     study = load_study(path)
@@ -412,7 +412,7 @@ def test_files_that_a_study_names_are_found_beside_it_and_kept_with_it(tmp_path)
 
 
 def test_a_folder_of_results_opens_no_file_that_its_study_names(tmp_path):
-    (tmp_path / "secret.toml").write_text("password = 1")
+    (tmp_path / "secret.toml").write_text("password = 1", "utf-8")
     written(tmp_path, "[settings]", 'framework = "secret.toml"\n[settings]')
     assert stored_study(tmp_path).files == {}
 

@@ -107,5 +107,7 @@ print(bool(loop.run_task.signatures), "pandas" in sys.modules, len(table.to_pand
 @pytest.mark.slow
 def test_workers_start_with_the_machine_code_and_load_pandas_only_when_they_need_it():
     warm()
-    done = subprocess.run([sys.executable, "-c", READY], cwd=ROOT, capture_output=True, text=True, check=True)
+    done = subprocess.run(
+        [sys.executable, "-c", READY], cwd=ROOT, capture_output=True, text=True, check=True, encoding="utf-8"
+    )
     assert done.stdout.split() == ["True", "False", "1"]

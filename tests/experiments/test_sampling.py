@@ -167,7 +167,7 @@ def test_every_point_is_crossed_with_the_grid_on_the_same_random_numbers():
 def test_posterior_draws_are_crossed_with_a_grid_that_overrides_them(tmp_path, monkeypatch):
     file = tmp_path / "posterior.csv"
     file.write_text(
-        "reliability.tier_2,war.intensity,truce.restraint\n0.3,1.5,0.4\n0.6,2.5,0.5\n0.4,2.0,0.6\n"
+        "reliability.tier_2,war.intensity,truce.restraint\n0.3,1.5,0.4\n0.6,2.5,0.5\n0.4,2.0,0.6\n", "utf-8"
     )
     monkeypatch.setattr(posterior, "POSTERIOR", file)
     sampling._drawn.cache_clear()
@@ -178,7 +178,7 @@ def test_posterior_draws_are_crossed_with_a_grid_that_overrides_them(tmp_path, m
         posterior.draws(4)
     with pytest.raises(BadInput, match="a readable file"):
         posterior.draws(1, tmp_path / "none.csv")
-    file.write_text("war.intensty\n1\n")
+    file.write_text("war.intensty\n1\n", "utf-8")
     with pytest.raises(BadInput, match=r"did you mean 'war\.intensity'"):
         posterior.draws()
     sampling._drawn.cache_clear()
@@ -186,7 +186,7 @@ def test_posterior_draws_are_crossed_with_a_grid_that_overrides_them(tmp_path, m
 
 def test_the_points_are_stored_and_read_without_drawing_them(tmp_path):
     study = study_of({"method": "morris", "size": 2, "keys": KEYS})
-    (tmp_path / "points.csv").write_text(points_csv(study))
+    (tmp_path / "points.csv").write_text(points_csv(study), "utf-8")
     placed = read_points(tmp_path)
     assert [each.row for each in placed] == [0] * 4 + [1] * 4
     assert placed[0].moved == "start" and {each.moved[1:] for each in placed[1:4]} == set(KEYS)
@@ -199,7 +199,9 @@ def test_the_points_are_stored_and_read_without_drawing_them(tmp_path):
 @pytest.mark.slow
 def test_a_study_can_be_crossed_with_the_posterior_from_the_command_line(tmp_path, monkeypatch, capsys):
     file = tmp_path / "posterior.csv"
-    file.write_text("reliability.tier_2,war.intensity\n" + "".join(f"0.3,{1 + k / 10}\n" for k in range(8)))
+    file.write_text(
+        "reliability.tier_2,war.intensity\n" + "".join(f"0.3,{1 + k / 10}\n" for k in range(8)), "utf-8"
+    )
     ordered_draws()  # cached now, so that later tests get the built-in draws
     monkeypatch.setattr(posterior, "POSTERIOR", file)
     sampling._drawn.cache_clear()

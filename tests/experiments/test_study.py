@@ -5,7 +5,6 @@ from __future__ import annotations
 import hashlib
 import json
 import re
-import shlex
 import tomllib
 from dataclasses import dataclass
 from types import SimpleNamespace
@@ -14,6 +13,7 @@ from typing import Any
 import pytest
 
 from environment.errors import BadInput
+from environment.platforms import shell_split
 from experiments.design import build_design, replay, round_bounds
 from experiments.scenario import resolve as real_resolve
 from experiments.scenario import without_response
@@ -307,7 +307,7 @@ def test_the_replay_command_names_everything_that_decides_a_run():
         {**PLAIN, "arms": NESTED, "settings": {"rules.russia": "a b", "x": True}, "days": 30}, "x"
     )
     group = build_design(study, resolve).groups[2]
-    words = shlex.split(replay(study, group, 9))
+    words = shell_split(replay(study, group, 9))
     given = ["--set", "rules.russia=a b", "--set", "x=true", "--set", "reliability=0.0"]
     scenario = ["--framework", "multi-tier", "--scenario", "baseline", "--days", "30"]
     arm = ["--set", "ladder.arm=reviews", "--seed", "9"]

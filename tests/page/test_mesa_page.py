@@ -196,7 +196,7 @@ def test_reasons_are_accessible_and_a_bad_number_gets_one_message(
 ) -> None:
     from axe_playwright_python.sync_playwright import Axe
 
-    (tmp_path / "own.py").write_text(PANELS)
+    (tmp_path / "own.py").write_text(PANELS, "utf-8")
     with running(tmp_path / "run", "--panel", f"{tmp_path / 'own.py'}:states") as server:
         page = context.new_page()
         page.set_default_timeout(PATIENCE)
@@ -225,7 +225,7 @@ def test_reasons_are_accessible_and_a_bad_number_gets_one_message(
 
 
 def test_panels_follow_the_run_and_one_that_raises_says_so(context: BrowserContext, tmp_path: Path) -> None:
-    (tmp_path / "own.py").write_text(PANELS)
+    (tmp_path / "own.py").write_text(PANELS, "utf-8")
     names = ("raises", "clock", "cases", "drawing", "states", "raises_inside")
     words = [word for name in names for word in ("--panel", f"{tmp_path / 'own.py'}:{name}")]
     with running(tmp_path / "run", *words) as server:
@@ -263,7 +263,7 @@ def test_a_panel_that_cannot_be_loaded_is_refused_before_the_page_is_served(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, reference: str, said: str
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    (tmp_path / "own.py").write_text(PANELS)
-    (tmp_path / "broken.py").write_text("import no_such_module")
+    (tmp_path / "own.py").write_text(PANELS, "utf-8")
+    (tmp_path / "broken.py").write_text("import no_such_module", "utf-8")
     with pytest.raises(BadInput, match=said):
         load_panels([reference])

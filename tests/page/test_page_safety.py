@@ -102,7 +102,7 @@ def test_api_requests_need_the_session_cookie(served: Served) -> None:
 
 
 def test_api_requests_with_file_paths_or_bad_values_are_rejected(served: Served, tmp_path: Path) -> None:
-    (tmp_path / "party.py").write_text("raise SystemExit(7)")
+    (tmp_path / "party.py").write_text("raise SystemExit(7)", "utf-8")
     wait_for_model(served)
     file = tmp_path / "party.py"
     for data in (

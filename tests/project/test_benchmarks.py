@@ -228,7 +228,7 @@ def test_another_checkout_is_measured_in_turn(tmp_path, monkeypatch, capsys):
     for name, megabytes in (("this", 1), ("other", 100)):
         (tmp_path / name).mkdir()
         script = f"import time; held = b'x' * {megabytes} * 10**6; print('answer'); time.sleep(0.6)"
-        (tmp_path / name / "ceasefire.py").write_text(script)
+        (tmp_path / name / "ceasefire.py").write_text(script, "utf-8")
     monkeypatch.setattr(against, "ROOT", tmp_path / "this")
     against.main([str(tmp_path / "other"), "--only", "first-line", "command", "--rounds", "2"])
     found = last_line(capsys.readouterr().out)
@@ -264,7 +264,7 @@ def test_time_per_stored_run_includes_processes_that_outlive_the_command(tmp_pat
     pytest.importorskip("psutil")
     from benchmarks import library
 
-    (tmp_path / "ceasefire.py").write_text(FAKE_SWEEP % 100)
+    (tmp_path / "ceasefire.py").write_text(FAKE_SWEEP % 100, "utf-8")
     with ExitStack() as ending:
         assert library.sweep(library.Checkout(tmp_path, tmp_path, None, ending))["stored_run_ms"] >= 1.8
 

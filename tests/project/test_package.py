@@ -41,7 +41,9 @@ print(ceasefire.Results.__name__, ceasefire.__version__)
 def output_of(words: Sequence[str | Path], cwd: Path, **variables: str) -> str:
     """Run a program, assert that it succeeds, and return its standard output."""
     env = {key: value for key, value in os.environ.items() if key not in NOT_PASSED} | variables
-    found = subprocess.run(words, cwd=cwd, env=env, capture_output=True, text=True, timeout=1200, check=False)
+    found = subprocess.run(
+        words, cwd=cwd, env=env, capture_output=True, text=True, timeout=1200, check=False, encoding="utf-8"
+    )
     assert found.returncode == 0, f"{words}: {found.stdout}\n{found.stderr}"
     return found.stdout
 
@@ -67,11 +69,12 @@ def installed(built, tmp_path_factory):
     room = tmp_path_factory.mktemp("installed")
     other = room / "other"
     (other / "agents").mkdir(parents=True)
-    (other / "agents" / "__init__.py").write_text("class Agent:\n    owner = 'somebody else'\n")
+    (other / "agents" / "__init__.py").write_text("class Agent:\n    owner = 'somebody else'\n", "utf-8")
     (other / "pyproject.toml").write_text(
         '[build-system]\nrequires = ["hatchling"]\nbuild-backend = "hatchling.build"\n'
         '[project]\nname = "other-agents"\nversion = "1"\n'
-        '[tool.hatch.build.targets.wheel]\npackages = ["agents"]\n'
+        '[tool.hatch.build.targets.wheel]\npackages = ["agents"]\n',
+        "utf-8",
     )
     (wheel,) = built.glob("*.whl")
     uv("venv", "--quiet", "--python", sys.executable, room / "env")
@@ -113,7 +116,7 @@ def test_a_seat_can_be_played_from_the_wheel(installed, tmp_path):
 
 def test_the_wheel_works_beside_another_package_named_agents(installed, tmp_path):
     assert output_of([installed / "python", "-c", BOTH], tmp_path).startswith("Results ")
-    (tmp_path / "dove.py").write_text(PARTY)
+    (tmp_path / "dove.py").write_text(PARTY, "utf-8")
     words = ["run", "--days", "20", "--set", "rules.russia=dove.py:Dove", "--format", "json"]
     said = json.loads(output_of([installed / "ceasefire", *words], tmp_path))
     assert set(said["violations"].values()) == {0}

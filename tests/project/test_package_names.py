@@ -78,7 +78,12 @@ def test_a_conflicting_package_imported_first_is_named_in_the_error(tmp_path: Pa
     (tmp_path / "agents" / "__init__.py").touch()
     script = f"import sys; sys.path[:0] = [{str(tmp_path)!r}, {str(ROOT)!r}]; import agents; import ceasefire"
     done = subprocess.run(
-        [sys.executable, "-c", script], capture_output=True, text=True, timeout=60, check=False
+        [sys.executable, "-c", script],
+        capture_output=True,
+        text=True,
+        timeout=60,
+        check=False,
+        encoding="utf-8",
     )
     assert done.returncode == 1
     last = done.stderr.splitlines()[-1]

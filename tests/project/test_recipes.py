@@ -107,6 +107,7 @@ def follow(number: int, folder: Path, compiled: bool) -> Iterator[str]:
             text=True,
             timeout=300,
             check=False,
+            encoding="utf-8",
         )
         assert done.returncode == 0, f"{shlex.join(words)}\n{done.stdout[-2000:]}{done.stderr[-2000:]}"
         yield done.stdout

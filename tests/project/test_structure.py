@@ -7,7 +7,7 @@ import csv
 import importlib
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
 
@@ -19,6 +19,7 @@ from environment import tables
 from environment.compiler.kernel import ROOT, RULES, rule_sources, rules_digest
 from environment.parameters import DATA, schema
 from packaging_support.names import FOLDERS as NAMED
+from tests.conftest import SLOW_MODULES
 from tests.support.command_line import python
 
 FOLDERS = ("environment", "agents", "experiments", "analysis")
@@ -196,7 +197,7 @@ PLATFORM_SPECIFIC = re.compile(
 )
 
 
-def platform_uses(tree: ast.Module) -> list[str]:
+def platform_uses(tree: ast.AST) -> list[str]:
     """Return the modules, attributes, keywords and paths in a source that depend on the operating system."""
     names = []
     for node in ast.walk(tree):
@@ -214,7 +215,7 @@ def platform_uses(tree: ast.Module) -> list[str]:
     return list(filter(PLATFORM_SPECIFIC.fullmatch, names))
 
 
-def default_text_uses(tree: ast.Module) -> list[str]:
+def default_text_uses(tree: ast.Module, line_ends: bool = True) -> list[str]:
     """Return the calls that leave the encoding of text, or the line ends of a written file, to the system."""
     found = []
     for call in (node for node in ast.walk(tree) if isinstance(node, ast.Call)):
@@ -225,10 +226,11 @@ def default_text_uses(tree: ast.Module) -> list[str]:
         ]
         is_written = name == "write_text" or (name == "open" and bool({"w", "a", "x"} & {*texts}))
         is_read = isinstance(call.func, ast.Attribute) and name in ("read_text", "open") and not call.args
+        is_read &= "fileobj" not in keywords  # an archive
         is_piped = name in ("run", "Popen", "check_output") and "text" in keywords
-        has_encoding = "encoding" in keywords or "utf-8" in texts
+        has_encoding = "encoding" in keywords or any(text.startswith("utf-") for text in texts)
         if ((is_written or is_read or is_piped) and not has_encoding) or (
-            is_written and "newline" not in keywords
+            is_written and line_ends and "newline" not in keywords
         ):
             found.append(ast.unparse(call))
     return found
@@ -252,6 +254,66 @@ def test_the_searches_for_platform_dependence_find_it() -> None:
         "run(c, text=True)",
     ):
         assert default_text_uses(ast.parse(text)), text
+
+
+ON_EVERY_SYSTEM = re.compile(
+    r"shlex.*|sys\.platform|os\.(name|kill|replace|rename)|start_new_session|(environment\.)?platforms\.SYSTEM"
+)
+"""Names that behave differently on Windows but exist there, so that tests may use them."""
+NOT_EVERYWHERE = re.compile(r"mark\.(skipif|slow|long|verification|oracle)|@(linux|posix)\b")
+"""Markers of tests that are skipped on some systems, or that only `.ci/run` starts."""
+
+
+def unportable_tests(tree: ast.Module, helpers: Iterable[ast.Module] = ()) -> list[str]:
+    """Return the unmarked tests that need what Windows lacks, directly or through a function, fixture or constant."""
+    if any(re.match(r"pytestmark\b", text := ast.unparse(node)) and NOT_EVERYWHERE.search(text)
+           for node in tree.body if isinstance(node, ast.Assign)):  # fmt: skip
+        return []
+    uses = nx.compose_all([uses_of(module) for module in (*helpers, tree)])
+    return [
+        node.name
+        for node in tree.body
+        if isinstance(node, ast.FunctionDef)
+        and node.name.startswith("test_")
+        and nx.has_path(uses, node.name, "<POSIX>")
+        and not any(NOT_EVERYWHERE.search(f"@{ast.unparse(each)}") for each in node.decorator_list)
+    ]
+
+
+@cache
+def uses_of(tree: ast.Module) -> nx.DiGraph:
+    """Return a graph from each top-level name to the names that it uses, and to ``<POSIX>`` if it needs that."""
+    graph = nx.DiGraph({"<POSIX>": []})
+    for node in tree.body:
+        if isinstance(node, ast.FunctionDef | ast.Assign):
+            name = node.name if isinstance(node, ast.FunctionDef) else ast.unparse(node.targets[0])
+            used = {
+                getattr(each, "id", None) or getattr(each, "arg", None) or name for each in ast.walk(node)
+            }
+            if "hasattr" not in used and not all(map(ON_EVERY_SYSTEM.fullmatch, platform_uses(node))):
+                used.add("<POSIX>")
+            graph.add_edges_from((name, each) for each in used)
+    return graph
+
+
+@pytest.mark.slow
+def test_quick_tests_need_nothing_that_windows_lacks() -> None:
+    helpers = [parsed("tests/support/processes.py")]
+    quick = [name for name in names_in("tests") if Path(name).name not in SLOW_MODULES]
+    quick.remove("tests/project/test_structure.py")  # its examples are never run
+    assert [(name, test) for name in quick for test in unportable_tests(parsed(name), helpers)] == []
+
+
+def test_the_search_for_unportable_tests_follows_helpers_and_respects_markers() -> None:
+    text = "def host():\n    return os.uname()\n{}def test_host(host):\n    pass\n"
+    assert unportable_tests(ast.parse(text.format(""))) == ["test_host"]
+    assert unportable_tests(ast.parse(text.format("@pytest.mark.skipif(os.name == 'nt')\n"))) == []
+
+
+@pytest.mark.slow
+def test_tests_read_and_write_text_in_the_same_encoding_on_every_system() -> None:
+    found = {name: default_text_uses(parsed(name), line_ends=False) for name in names_in("tests")}
+    assert {name: calls for name, calls in found.items() if calls} == {}
 
 
 def test_test_modules_can_be_imported_on_windows() -> None:

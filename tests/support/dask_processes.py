@@ -60,8 +60,10 @@ class Cluster:
             room / "scheduler.log",
             cwd=room,
         )
-        await_that(lambda: file.is_file() and file.read_text().endswith("}"), "the scheduler did not start")
-        self.address = str(json.loads(file.read_text())["address"])
+        await_that(
+            lambda: file.is_file() and file.read_text("utf-8").endswith("}"), "the scheduler did not start"
+        )
+        self.address = str(json.loads(file.read_text("utf-8"))["address"])
 
     def hire(
         self, *words: str, before: Sequence[str] = (), path: str | None = None, nanny: bool = False

@@ -172,7 +172,7 @@ def first_to_differ(
     try:
         done = subprocess.run(
             command, input=json.dumps(list(expected)), capture_output=True, text=True, cwd=ROOT, timeout=limit,
-            env={**os.environ, **how},
+            env={**os.environ, **how}, encoding="utf-8"
         )  # fmt: skip
     except subprocess.TimeoutExpired:
         return HUNG

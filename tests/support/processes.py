@@ -36,7 +36,8 @@ def small_sweep(folder: Path, *words: str, workers: int = 2) -> list[str]:
 def start(words: list[str], env: dict[str, str], **options: Any) -> subprocess.Popen[str]:
     """Start a program in a session of its own, so that it can be killed with all its workers."""
     return subprocess.Popen(
-        words, env=env, text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True, **options
+        words, env=env, encoding="utf-8", stdout=subprocess.PIPE, stderr=subprocess.PIPE, start_new_session=True,
+        **options,
     )  # fmt: skip
 
 
@@ -66,7 +67,7 @@ def group_members(group: int) -> list[int]:
     found = []
     for stat in Path("/proc").glob("[0-9]*/stat"):
         try:
-            state, _, its = stat.read_text().rpartition(")")[2].split()[:3]
+            state, _, its = stat.read_text("utf-8").rpartition(")")[2].split()[:3]
         except OSError:
             continue
         if int(its) == group and state != "Z":

@@ -129,7 +129,7 @@ def poison(scenario: Any, seed: int, replications: range) -> dict[str, Any]:
 def poison_for_all(scenario: Any, seed: int, replications: range) -> dict[str, Any]:
     """Kill the supervising Dask worker at replication `BAD`. Outside Dask, the run succeeds."""
     parent = multiprocessing.parent_process()
-    watched = parent is not None and "dask_worker" in Path(f"/proc/{parent.pid}/cmdline").read_text()
+    watched = parent is not None and "dask_worker" in Path(f"/proc/{parent.pid}/cmdline").read_text("utf-8")
     if _bad(scenario, replications) and watched:
         assert parent is not None and parent.pid is not None
         time.sleep(0.1)  # it takes a moment to eat a machine's memory

@@ -323,7 +323,7 @@ def printed_answers(briefing: Briefing) -> dict[str, str]:
 
 def test_forces_that_may_not_fight_have_no_risk_of_war(tmp_path):
     file = tmp_path / "support-only.toml"
-    file.write_text(SUPPORT_ONLY)
+    file.write_text(SUPPORT_ONLY, "utf-8")
     made = briefing_of(str(file), **NOT_SEEN)
     answers = printed_answers(made)
     assert answers["war"].startswith("Not in the model") and answers["forces"].startswith("They do not fight")

@@ -71,8 +71,8 @@ def test_a_briefing_is_written_traced_and_reused(place, monkeypatch):
         and "<script" not in page
     )
     assert (place / "out" / "brief.pdf").read_bytes().startswith(b"%PDF")
-    assert set(json.loads((place / "out" / "numbers.json").read_text())) == set(output["numbers"])
-    assert (place / "out" / "numbers.csv").read_text().count("\n") == len(output["numbers"]) + 1
+    assert set(json.loads((place / "out" / "numbers.json").read_text("utf-8"))) == set(output["numbers"])
+    assert (place / "out" / "numbers.csv").read_text("utf-8").count("\n") == len(output["numbers"]) + 1
 
     names = [
         name

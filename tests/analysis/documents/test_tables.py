@@ -137,7 +137,9 @@ def test_three_reports_compile_in_one_document_without_overflow(reported, tmp_pa
     (tmp_path / "main.tex").write_text("\n".join(lines), "utf-8")
     for _ in range(2):
         words = ["pdflatex", "-interaction=nonstopmode", "-draftmode", "main.tex"]
-        done = subprocess.run(words, cwd=tmp_path, capture_output=True, text=True, check=False)
+        done = subprocess.run(
+            words, cwd=tmp_path, capture_output=True, text=True, check=False, encoding="utf-8"
+        )
     assert done.returncode == 0, done.stdout
     assert not re.findall(r"Overfull.*|too large.*|multiply.*", done.stdout)
     assert "values 440, 0.25, 25." in done.stdout

@@ -109,7 +109,7 @@ def test_a_folder_without_some_columns_shows_what_it_has(tmp_path):
     table = headline_table(runs_of(ARMS[:2]).drop(columns=["war_risk", "violations_5"]), ["reliability"])
     assert "holds" in table and "intensity" in table and "war" not in table
     assert "direct\nwar" not in headline_lines(table)
-    (tmp_path / "headline.csv").write_text(csv_text(table))
+    (tmp_path / "headline.csv").write_text(csv_text(table), "utf-8")
     pd.testing.assert_frame_equal(read_headline(tmp_path / "headline.csv"), table, check_dtype=False)
 
 

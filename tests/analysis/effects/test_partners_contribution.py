@@ -91,7 +91,7 @@ def in_one_line(text):
 @rendering_nothing()
 def swept(tmp_path_factory):
     place = tmp_path_factory.mktemp("earns")
-    (place / "mine.toml").write_text("runs = 20\nparameters.reliability = [0.0, 0.9]\n")
+    (place / "mine.toml").write_text("runs = 20\nparameters.reliability = [0.0, 0.9]\n", "utf-8")
     return place, printed("sweep", "mine.toml", *SHORT, "--out", "out", cwd=place)
 
 
@@ -126,7 +126,7 @@ def test_effects_against_ukraine_alone_are_stored_and_are_zero_at_zero_reliabili
 
 @pytest.mark.slow
 def test_runs_of_ukraine_alone_do_not_depend_on_the_design(swept, tmp_path):
-    (tmp_path / "mine.toml").write_text("runs = 6\nparameters.reliability = [0.9]\n")
+    (tmp_path / "mine.toml").write_text("runs = 6\nparameters.reliability = [0.9]\n", "utf-8")
     printed("sweep", "mine.toml", *SHORT, "--out", "out", cwd=tmp_path)
     simulated, reused = (Results(place / "out").without_partners for place in (tmp_path, swept[0]))
     assert simulated["violence"].tolist() == reused["violence"][:6].tolist()
@@ -149,7 +149,9 @@ def test_damaged_runs_without_partners_are_named(swept, tmp_path):
 
 @pytest.mark.slow
 def test_the_difference_between_two_frameworks_agrees_in_all_outputs(tmp_path):
-    (tmp_path / "two.toml").write_text('frameworks = ["multi-tier", "multi-tier-europe"]\nruns = 160\n')
+    (tmp_path / "two.toml").write_text(
+        'frameworks = ["multi-tier", "multi-tier-europe"]\nruns = 160\n', "utf-8"
+    )
     text = printed("sweep", "two.toml", "--workers", "1", "--out", "out", cwd=tmp_path)
     row = Results(tmp_path / "out").differences().set_index("quantity").loc["holds"]
     best, least, most = (round(100 * row[name]) for name in ("best", "likely_low", "likely_high"))

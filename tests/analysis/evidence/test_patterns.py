@@ -163,7 +163,7 @@ def test_validate_writes_its_tables(tmp_path):
     found = ceasefire("validate", "--runs", "4", "--draws", "1", "--out", str(tmp_path), "--format", "json")
     assert found.exit_code == 0, found.output
     said = json.loads(found.stdout)
-    with (tmp_path / "patterns.csv").open() as file:
+    with (tmp_path / "patterns.csv").open(encoding="utf-8") as file:
         rows = list(csv.DictReader(file))
     assert [row["name"] for row in rows] == list(targets())
     assert {row["verdict"] for row in rows if row["ours"]} <= {"inside", "touches", "outside"}

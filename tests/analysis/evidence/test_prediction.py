@@ -93,14 +93,14 @@ def test_a_model_version_without_a_prediction_is_refused():
 def test_a_prediction_that_was_edited_is_refused(tmp_path):
     edited = json.loads(FILE.read_text("utf-8"))
     edited["cases"][0]["ranges"]["level"][2] = 9.0
-    (tmp_path / "p.json").write_text(json.dumps(edited))
+    (tmp_path / "p.json").write_text(json.dumps(edited), "utf-8")
     done = ceasefire("predict", "--prediction", str(tmp_path / "p.json"))
     assert done.exit_code == 2 and "digest" in done.stderr
 
 
 def compared(tmp_path, daily, *words, start=START, accused=""):
     rows = [f"{start + timedelta(day)},{count},{accused}" for day, count in enumerate(daily)]
-    (tmp_path / "events.csv").write_text("\n".join(["date,count,accused", *rows]))
+    (tmp_path / "events.csv").write_text("\n".join(["date,count,accused", *rows]), "utf-8")
     return ceasefire("predict", "--events", str(tmp_path / "events.csv"), "--from", str(start), *words)
 
 
@@ -131,7 +131,7 @@ def test_days_after_the_last_evaluation_day_are_reported_as_unused(tmp_path):
 
 def test_the_share_attributed_to_russia_counts_incidents_not_rows(tmp_path):
     rows = (f"{START + timedelta(day)},{each}" for day in range(90) for each in ("27,Russia", "3,Ukraine"))
-    (tmp_path / "events.csv").write_text("\n".join(["date,count,accused", *rows]))
+    (tmp_path / "events.csv").write_text("\n".join(["date,count,accused", *rows]), "utf-8")
     printed = ceasefire("predict", "--events", str(tmp_path / "events.csv"), "--from", str(START)).stdout
     assert row(printed, "attributed to Russia")[0] == "90%"
 

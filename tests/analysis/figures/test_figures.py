@@ -53,7 +53,7 @@ def test_user_rcparams_do_not_affect_a_figure_and_are_restored():
 @pytest.mark.slow
 def test_a_missing_backend_and_a_matplotlibrc_do_not_affect_a_figure(tmp_path):
     """Jupyter sets MPLBACKEND for every command in a cell; its backend need not be installed where that runs."""
-    (tmp_path / "matplotlibrc").write_text("text.usetex: True\nfont.size: 20\n")
+    (tmp_path / "matplotlibrc").write_text("text.usetex: True\nfont.size: 20\n", "utf-8")
     code = "import analysis; from tests.analysis.figures.test_figures import digest; print(digest())"
     users = {"MPLBACKEND": "no-such-backend", "MATPLOTLIBRC": str(tmp_path)}
     there = python("-c", code, cwd=tmp_path, PYTHONPATH=str(ROOT), **users)

@@ -128,7 +128,7 @@ def test_the_built_in_study_resolves_and_every_assumption_changes_the_scenario()
 @pytest.mark.usefixtures("unrendered")
 @pytest.mark.slow
 def test_a_sweep_of_alternatives_verifies_and_matches_its_effects(tmp_path):
-    (tmp_path / "study.toml").write_text(STUDY)
+    (tmp_path / "study.toml").write_text(STUDY, "utf-8")
     folder = tmp_path / "out"
     text = printed("sweep", str(tmp_path / "study.toml"), "--out", str(folder), "--all")
     assert "against 'plain'" in text and "violator by reason" in text

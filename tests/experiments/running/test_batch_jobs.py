@@ -40,7 +40,7 @@ def stored(folder):
 @pytest.mark.usefixtures("unrendered")
 def test_four_parts_of_which_two_are_stopped_join_to_the_whole(tmp_path, env):
     values = [step / 15 for step in range(16)]
-    (tmp_path / "study.toml").write_text(STUDY.format(days=365, runs=120, values=values))
+    (tmp_path / "study.toml").write_text(STUDY.format(days=365, runs=120, values=values), "utf-8")
     whole = printed(*sweep(tmp_path, "whole")[2:])
     for number in (1, 2):
         printed(*sweep(tmp_path, "array", "--part", f"{number}/4")[2:])
@@ -65,7 +65,7 @@ def test_an_edited_comment_resumes_to_the_same_bytes_and_an_edited_decision_is_r
     for name in FOLDERS:
         shutil.copytree(ROOT / name, source / name, ignore=shutil.ignore_patterns("__pycache__"))
     shutil.copy(ROOT / "ceasefire.py", source)
-    (tmp_path / "study.toml").write_text(STUDY.format(days=20, runs=3, values=[0.0, 1.0]))
+    (tmp_path / "study.toml").write_text(STUDY.format(days=20, runs=3, values=[0.0, 1.0]), "utf-8")
     out, edited = tmp_path / "out", source / "agents" / "leadership.py"
     resume = sweep(tmp_path, "out", "--resume", source=source)
     assert finish(resume, plain).returncode == 0
@@ -76,7 +76,7 @@ def test_an_edited_comment_resumes_to_the_same_bytes_and_an_edited_decision_is_r
     done = finish(resume, plain)
     assert done.returncode == 0 and "simulated again and are identical" in done.stderr, done.stderr
     assert stored(out) == whole
-    first, second = json.loads((out / "provenance.json").read_text())["sources"]
+    first, second = json.loads((out / "provenance.json").read_text("utf-8"))["sources"]
     assert first["loop"] != second["loop"]
 
     edited.write_text(edited.read_text("utf-8").replace("choose(self, 6, seen.u)", "1"), "utf-8")

@@ -80,7 +80,7 @@ def test_a_cluster_writes_the_same_bytes_as_local_workers(tmp_path, two, whole, 
 @pytest.mark.parametrize("engine", ["compiled", pytest.param("mesa", marks=pytest.mark.long)])
 @pytest.mark.usefixtures("unrendered")
 def test_the_command_gives_the_same_results_locally_and_under_a_dask_nanny(tmp_path, env, engine):
-    (tmp_path / "study.toml").write_text(CALIBRATED_STUDY)
+    (tmp_path / "study.toml").write_text(CALIBRATED_STUDY, "utf-8")
     words = ("sweep", str(tmp_path / "study.toml"), "--engine", engine, "--out")
     with cluster(tmp_path, env) as one:
         one.hire(nanny=True)
@@ -165,7 +165,7 @@ def test_a_sweep_resumes_locally_after_its_scheduler_is_killed(tmp_path, env, wh
 
 def test_an_interrupt_exits_with_130_and_prints_how_to_resume(tmp_path, env, two):
     (tmp_path / "study.toml").write_text(
-        COMMAND_STUDY.replace("days = 2", "days = 365").replace("= 12", "= 50000")
+        COMMAND_STUDY.replace("days = 2", "days = 365").replace("= 12", "= 50000"), "utf-8"
     )
     folder = tmp_path / "out"
     words = command("sweep", str(tmp_path / "study.toml"), "--out", str(folder))
@@ -186,7 +186,7 @@ def other_version(room: Path) -> Path:
         shutil.copytree(ROOT / name, copy / name, ignore=shutil.ignore_patterns("__pycache__"))
     shutil.copy(ROOT / "ceasefire.py", copy)
     shutil.copytree(ROOT / "tests", copy / "tests", ignore=shutil.ignore_patterns("__pycache__"))
-    with (copy / "environment" / "rules" / "monitoring.py").open("a") as file:
+    with (copy / "environment" / "rules" / "monitoring.py").open("a", encoding="utf-8") as file:
         file.write("\n# another rule\n")
     return copy
 

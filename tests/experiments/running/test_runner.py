@@ -265,7 +265,8 @@ def test_workers_that_cannot_start_end_the_sweep(tmp_path, monkeypatch, line, sa
             {line}
         def simulate(scenario, seed, replication):
             return {{}}
-        """)
+        """),
+        "utf-8",
     )
     monkeypatch.syspath_prepend(tmp_path)
     with pytest.raises(RunFailed, match=said):
@@ -280,7 +281,8 @@ def test_an_interrupt_stops_all_workers_and_is_reraised(tmp_path):
         def simulate(scenario, seed, replication):
             pathlib.Path(scenario.folder, f"worker-{os.getpid()}").touch()
             time.sleep(600)
-        """)
+        """),
+        "utf-8",
     )
     here, root = Path(__file__).parent, Path(__file__).parents[3]
     script = textwrap.dedent(f"""
@@ -297,9 +299,11 @@ def test_an_interrupt_stops_all_workers_and_is_reraised(tmp_path):
             except KeyboardInterrupt:
                 sys.exit(130)
         """)
-    (tmp_path / "main.py").write_text(script)
+    (tmp_path / "main.py").write_text(script, "utf-8")
     words = [sys.executable, str(tmp_path / "main.py")]
-    with subprocess.Popen(words, start_new_session=True, stderr=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(
+        words, start_new_session=True, stderr=subprocess.PIPE, text=True, encoding="utf-8"
+    ) as process:
         deadline = time.monotonic() + 60
         while len(list(tmp_path.glob("worker-*"))) < 2 and time.monotonic() < deadline:
             time.sleep(0.05)

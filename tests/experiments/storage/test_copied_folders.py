@@ -56,7 +56,9 @@ def toy_sweep(folder: Path, **options: Any) -> Path:
 
 
 def real_sweep(place: Path) -> Path:
-    (place / "s.toml").write_text("days = 5\nruns = 2\nviolators = []\nparameters.reliability = [0.5]\n")
+    (place / "s.toml").write_text(
+        "days = 5\nruns = 2\nviolators = []\nparameters.reliability = [0.5]\n", "utf-8"
+    )
     folder = place / "my results"
     printed("sweep", str(place / "s.toml"), "--out", str(folder))
     return folder
@@ -176,7 +178,7 @@ def test_an_output_folder_with_only_system_files_counts_as_empty(tmp_path):
 @pytest.mark.parametrize("name", [".git/HEAD", ".gitignore", "._notes/draft.txt", "thumbs.db.txt"])
 def test_a_folder_with_files_of_the_user_is_never_replaced(tmp_path, name):
     (tmp_path / name).parent.mkdir(exist_ok=True)
-    (tmp_path / name).write_text("keep")
+    (tmp_path / name).write_text("keep", "utf-8")
     assert not is_system_file(tmp_path / Path(name).parts[0])
     with pytest.raises(BadInput):
         refuse_others(tmp_path, {"report.html"}, "a report")
@@ -185,7 +187,7 @@ def test_a_folder_with_files_of_the_user_is_never_replaced(tmp_path, name):
 def test_a_results_folder_may_be_a_repository(tmp_path):
     folder = released(OLD, tmp_path)
     (folder / ".git").mkdir()
-    (folder / ".gitattributes").write_text("* text=auto\n")
+    (folder / ".gitattributes").write_text("* text=auto\n", "utf-8")
     printed("verify", str(folder))
 
 
@@ -312,5 +314,5 @@ def test_resuming_is_not_advised_where_it_would_be_refused(tmp_path, monkeypatch
         patch.setattr("experiments.storage.advice.library_versions", lambda: {"numpy": "99"})
         assert "can only be resumed with numpy 2." in inspect_folder(folder).faults[0].do
     for name in ("study.toml", "provenance.json"):
-        (folder / name).write_text("?")
+        (folder / name).write_text("?", "utf-8")
     assert not any("--resume" in fault.do for fault in inspect_folder(folder).faults)

@@ -71,12 +71,12 @@ def test_a_stopped_briefing_resumes_and_gives_the_same_file(tmp_path, monkeypatc
         shipped.main("none")
     stopped = len(tasks)
     shipped.main("none")
-    resumed, text = len(tasks), (tmp_path / "none.json").read_text()
+    resumed, text = len(tasks), (tmp_path / "none.json").read_text("utf-8")
     shipped.main("none")
     after_stop, anew = (
         sum(not task.earlier for task in part) for part in (tasks[stopped:resumed], tasks[resumed:])
     )
-    assert after_stop <= anew - 3 and (tmp_path / "none.json").read_text() == text
+    assert after_stop <= anew - 3 and (tmp_path / "none.json").read_text("utf-8") == text
 
 
 @pytest.mark.slow

@@ -87,7 +87,7 @@ def test_a_sweep_killed_200_times_resumes_to_the_same_bytes(tmp_path, env, whole
 
 @pytest.mark.parametrize("kills", [2, pytest.param(20, marks=pytest.mark.long)])
 def test_the_command_killed_and_resumed_leaves_the_same_bytes(tmp_path, env, kills):
-    (tmp_path / "study.toml").write_text(CALIBRATED_STUDY)
+    (tmp_path / "study.toml").write_text(CALIBRATED_STUDY, "utf-8")
 
     def words(folder: Path, *more: str) -> list[str]:
         return ["sweep", str(tmp_path / "study.toml"), "--workers", "2", "--out", str(folder), *more]
@@ -135,7 +135,7 @@ def test_asking_git_takes_no_lock(tmp_path, monkeypatch):
         subprocess.run(["git", "-c", "user.name=x", "-c", "user.email=x", *words], cwd=tmp_path, check=True)
 
     git("init", "-q")
-    (tmp_path / "file").write_text("one")
+    (tmp_path / "file").write_text("one", "utf-8")
     git("add", "file")
     git("commit", "-qm", "one")
     os.utime(tmp_path / "file", (1, 1))  # now `git status` would like to refresh the index, under a lock

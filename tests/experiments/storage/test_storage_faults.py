@@ -174,7 +174,7 @@ def test_verify_reports_missing_shards(copy, capsys):
 
 
 def test_verify_rejects_other_folders(tmp_path):
-    (tmp_path / "thesis.tex").write_text("text")
+    (tmp_path / "thesis.tex").write_text("text", "utf-8")
     for folder in (tmp_path, tmp_path / "thesis.tex", tmp_path / "nowhere"):
         with pytest.raises(BadInput):
             verify_command(str(folder))
@@ -201,7 +201,7 @@ def test_resume_rejects_another_sweep(copy, tmp_path, monkeypatch, change, said)
         "from tests.support.toy_engines import constant_share as simulate\n"
         "def engine_digest(): return 'of another day'\n"
     )
-    (tmp_path / "other_rules.py").write_text(other)
+    (tmp_path / "other_rules.py").write_text(other, "utf-8")
     monkeypatch.syspath_prepend(tmp_path)
     before = stored(copy)
     with pytest.raises(BadInput) as caught:
@@ -220,7 +220,7 @@ def test_resume_rejects_another_semantics_version(copy, monkeypatch):
 
 def test_resume_rejects_other_rules_despite_damaged_provenance(copy, tmp_path, monkeypatch):
     other = "from tests.support.toy_engines import simulate\ndef engine_digest(): return 'of a third day'\n"
-    (tmp_path / "third_rules.py").write_text(other)
+    (tmp_path / "third_rules.py").write_text(other, "utf-8")
     monkeypatch.syspath_prepend(tmp_path)
     flip(copy / "provenance.json")
     before = everything(copy)
@@ -235,7 +235,7 @@ def test_resume_rejects_other_rules_despite_damaged_provenance(copy, tmp_path, m
 
 @pytest.mark.parametrize("name", ["numpy", "numba", "pyarrow"])
 def test_resume_rejects_another_library_version(copy, name):
-    said = json.loads((copy / "provenance.json").read_text())
+    said = json.loads((copy / "provenance.json").read_text("utf-8"))
     store_file(
         copy, "provenance.json", json.dumps(said | {"versions": said["versions"] | {name: "0.1"}}).encode()
     )
@@ -244,7 +244,7 @@ def test_resume_rejects_another_library_version(copy, name):
 
 
 def test_resume_rejects_another_compiled_loop(copy, monkeypatch):
-    said = json.loads((copy / "provenance.json").read_text())
+    said = json.loads((copy / "provenance.json").read_text("utf-8"))
     assert said["loop"] is None
     store_file(copy, "provenance.json", json.dumps(said | {"loop": "of another day"}).encode())
     monkeypatch.setattr("experiments.plan.SweepPlan.loop", lambda plan: "of this day")
@@ -268,7 +268,7 @@ def test_a_folder_with_only_a_lease_starts_a_sweep(tmp_path, whole, files):
 def test_files_that_only_have_the_name_of_a_lease_are_not_changed(tmp_path, what, resume):
     folder, victim = tmp_path / "flat", tmp_path / "victim.txt"
     folder.mkdir()
-    victim.write_text("Rent is due on the first.")
+    victim.write_text("Rent is due on the first.", "utf-8")
     if what == "a file":
         shutil.copy(victim, folder / "lease")
     elif what == "a folder":
@@ -300,8 +300,8 @@ FORGED: list[dict[str, Any]] = [
 @pytest.mark.slow
 def test_ledger_lines_with_foreign_paths_are_ignored(copy, whole):
     victim, first = copy.parent / "victim.txt", len(lines(copy)) + 1
-    victim.write_text("keep")
-    with (copy / "ledger").open("a") as file:
+    victim.write_text("keep", "utf-8")
+    with (copy / "ledger").open("a", encoding="utf-8") as file:
         for entry in json.loads(json.dumps(FORGED).replace("{outside}", copy.parent.as_posix())):
             file.write(json.dumps({**entry, "check": _check(entry)}) + "\n")
     damaged = [f"line {first + number} is damaged" for number in range(len(FORGED))]
@@ -309,7 +309,7 @@ def test_ledger_lines_with_foreign_paths_are_ignored(copy, whole):
     with pytest.raises(CeasefireError, match="is damaged"):
         load(copy)
     assert_resumed(copy, whole, workers=1)
-    assert victim.read_text() == "keep" and not (copy / "quarantine").exists()
+    assert victim.read_text("utf-8") == "keep" and not (copy / "quarantine").exists()
 
 
 @pytest.mark.slow
@@ -326,12 +326,12 @@ def test_resume_restores_an_empty_provenance(copy, whole, text):
 def test_a_subfolder_that_is_a_link_or_a_file_is_rejected(copy, room, what):
     outside = copy.parent / "outside"
     outside.mkdir()
-    (outside / "victim.txt").write_text("keep")
+    (outside / "victim.txt").write_text("keep", "utf-8")
     shutil.rmtree(copy / room, ignore_errors=True)
     if what == "a link":
         (copy / room).symlink_to(outside)
     else:
-        (copy / room).write_text("not a folder")
+        (copy / room).write_text("not a folder", "utf-8")
     before = everything(copy.parent)
     with pytest.raises(
         BadInput, match=f"{room} is a link" if what == "a link" else f"{room} is not a folder"
@@ -344,12 +344,12 @@ def test_a_subfolder_that_is_a_link_or_a_file_is_rejected(copy, room, what):
 def test_the_temporary_folder_is_cleared_without_following_links(copy, whole):
     outside = copy.parent / "outside"
     outside.mkdir()
-    (outside / "victim.txt").write_text("keep")
+    (outside / "victim.txt").write_text("keep", "utf-8")
     (copy / ".tmp" / "deep" / "deeper").mkdir(parents=True)
     (copy / ".tmp" / "deep" / "link").symlink_to(outside)
     (copy / ".tmp" / "link").symlink_to(outside)
     sweep(copy, resume=True, workers=1)
-    assert (outside / "victim.txt").read_text() == "keep" and list((copy / ".tmp").iterdir()) == []
+    assert (outside / "victim.txt").read_text("utf-8") == "keep" and list((copy / ".tmp").iterdir()) == []
     assert stored(copy) == stored(whole)
 
 
@@ -405,7 +405,7 @@ def test_resume_rejects_another_sweep_despite_a_lost_ledger(copy, whole, data):
     ],
 )
 def test_verify_names_files_that_do_not_belong(copy, name, said):
-    (copy / name).write_text("other")
+    (copy / name).write_text("other", "utf-8")
     assert [(fault.file, fault.what) for fault in inspect_folder(copy).faults] == [(name, said)]
 
 
@@ -485,7 +485,7 @@ def test_a_full_disk_ends_the_sweep_with_one_sentence_and_it_can_be_resumed(tmp_
 
 def command(study: Path, folder: Path, *words: str) -> list[str]:
     """Return the command line for a two-day sweep of the real model."""
-    study.write_text(COMMAND_STUDY)
+    study.write_text(COMMAND_STUDY, "utf-8")
     options = ["--workers", "2", "--out", str(folder), *words]
     return [sys.executable, str(ROOT / "ceasefire.py"), "sweep", str(study), *options]
 
@@ -508,6 +508,7 @@ def test_the_command_on_a_full_disk_explains_how_to_resume(tmp_path, env):
         printed("verify", words[-1])
 
 
+@pytest.mark.skipif(os.name != "posix", reason="permissions of Linux and macOS")
 def test_an_unwritable_folder_gives_a_one_line_error(tmp_path, env):
     with mounted(tmp_path / "disk", "1m") as remount:
         if remount:
@@ -551,8 +552,8 @@ def test_a_resumed_sweep_by_precision_stops_at_the_same_run(tmp_path):
     assert 200 < most < 3000, "the test wants a sweep of several rounds that stops before its limit"
     for keep in (0, 3, 14, 32):
         copy = Path(shutil.copytree(whole, tmp_path / f"copy{keep}"))
-        lines = (copy / "ledger").read_text().splitlines(keepends=True)
-        (copy / "ledger").write_text("".join(lines[: 2 + keep]))
+        lines = (copy / "ledger").read_text("utf-8").splitlines(keepends=True)
+        (copy / "ledger").write_text("".join(lines[: 2 + keep]), "utf-8")
         (copy / "effect.csv").unlink()
         assert not inspect_folder(copy).complete
         sweep(copy, study=study, stop=PrecisionRule(study), simulate=noisy_share, resume=True)

@@ -7,6 +7,7 @@ import json
 import math
 import os
 import shutil
+import socket
 import tomllib
 from pathlib import Path
 from typing import Any
@@ -60,9 +61,9 @@ def test_a_results_folder_has_the_documented_files(folder):
     }
     assert list((folder / ".tmp").iterdir()) == []
     assert {path.suffix for path in folder.glob("runs/*")} == {".parquet"}
-    study = parse_study(tomllib.loads((folder / "study.toml").read_text()), "again")
+    study = parse_study(tomllib.loads((folder / "study.toml").read_text("utf-8")), "again")
     assert (study.seed, study.runs, study.parameters) == (3, 70, STUDY.parameters)
-    provenance = json.loads((folder / "provenance.json").read_text())
+    provenance = json.loads((folder / "provenance.json").read_text("utf-8"))
     assert {"versions", "git", "rules", "seed", "machine", "scenarios"} <= set(provenance)
 
 
@@ -111,7 +112,7 @@ def test_a_failed_run_is_a_row_with_its_error_and_the_command_that_replays_it(fo
     assert "/" not in row["error"] and math.isnan(row["violence"])
     assert f"--replication {row['replication']}" in row["command"]
     assert "--set ladder.arm=reviews" in row["command"] and "--seed 3" in row["command"]
-    traces = "".join(path.read_text() for path in (folder / "failures").iterdir())
+    traces = "".join(path.read_text("utf-8") for path in (folder / "failures").iterdir())
     assert all(command in traces for command in failed["command"])
     assert traces.count("ArithmeticError: luck ran out in /") == traces.count("Traceback") == len(failed)
     done = frame[frame["status"] == "done"]
@@ -121,7 +122,7 @@ def test_a_failed_run_is_a_row_with_its_error_and_the_command_that_replays_it(fo
 def test_rows_hold_no_time_host_or_path(folder, tmp_path):
     frame = load(folder)
     text = frame.to_csv()
-    for word in (str(folder), str(Path(__file__).parent), os.uname().nodename + ".", str(os.getpid()) + ":"):
+    for word in (str(folder), str(Path(__file__).parent), socket.gethostname() + ".", str(os.getpid()) + ":"):
         assert word not in text
 
 
@@ -159,9 +160,9 @@ def test_a_changed_shard_is_named(copy):
 
 
 def test_a_changed_ledger_line_is_named(copy):
-    lines = (copy / "ledger").read_text().splitlines()
+    lines = (copy / "ledger").read_text("utf-8").splitlines()
     lines[3] = lines[3].replace('"rows": ', '"rows": 1')
-    (copy / "ledger").write_text("\n".join(lines) + "\n")
+    (copy / "ledger").write_text("\n".join(lines) + "\n", "utf-8")
     with pytest.raises(CeasefireError, match="line 4"):
         load(copy)
 
@@ -173,8 +174,8 @@ def test_load_rejects_an_unrelated_folder(tmp_path):
 
 def test_a_foreign_or_finished_folder_is_refused_and_nothing_is_written(copy, tmp_path):
     (tmp_path / "thesis").mkdir()
-    (tmp_path / "thesis" / "chapter.tex").write_text("text")
-    (tmp_path / "file").write_text("text")
+    (tmp_path / "thesis" / "chapter.tex").write_text("text", "utf-8")
+    (tmp_path / "file").write_text("text", "utf-8")
     (tmp_path / "link").symlink_to(tmp_path / "nowhere")
     before = digests(tmp_path), set(tmp_path.rglob("*"))
     for bad in (copy, "thesis", "file", "link", "file/below"):
@@ -300,7 +301,7 @@ def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
 def test_the_seed_of_a_study_file_counts_unless_another_is_given(tmp_path, monkeypatch):
     seeds = []
     monkeypatch.setattr("commands.sweep._grid", lambda job, *_: seeds.append(job.study.seed))
-    (tmp_path / "study.toml").write_text("seed = 7\nparameters.reliability = [0.5]\n")
+    (tmp_path / "study.toml").write_text("seed = 7\nparameters.reliability = [0.5]\n", "utf-8")
     for words in ([], ["--seed", "9"]):
         printed("sweep", str(tmp_path / "study.toml"), *words)
     assert seeds == [7, 9]

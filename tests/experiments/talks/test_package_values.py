@@ -383,7 +383,7 @@ def test_a_damaged_file_is_simulated_again(damage, counted, own_cache):
 
 def test_an_unwritable_cache_does_not_change_results(counted, own_cache):
     own_cache.parent.mkdir(exist_ok=True)
-    own_cache.write_text("a file where the folder would be")
+    own_cache.write_text("a file where the folder would be", "utf-8")
     first = fetched()
     assert np.array_equal(fetched(), first) and len(counted) == 2
 
