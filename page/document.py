@@ -19,6 +19,7 @@ from page import explainer
 from page.design_form import design_form
 from page.first_section import ARM_LABELS, CONTROLS, DAYS, USUAL, headline, verdict
 from page.map import front_line as front_line
+from page.theme import style_sheet
 
 SITE = Path(__file__).with_name("site")
 DATA = SITE / "data"
@@ -68,7 +69,9 @@ def single_file(data: Mapping[str, Any], documents: bool = False, url: str = "")
         path.name: _data_address("text/javascript", path.read_bytes().replace(b'from "./', b'from "'))
         for path in sorted(SITE.glob("*.js"))
     }
-    style = "".join((SITE / f"{name}.css").read_text("utf-8") for name in ("style", "replay", "seat"))
+    style = style_sheet() + "".join(
+        (SITE / f"{name}.css").read_text("utf-8") for name in ("style", "replay", "seat")
+    )
     return _render(data, files=True, documents=documents, url=url, modules=modules, style=style)
 
 

@@ -20,8 +20,10 @@ from experiments.running.warmup import warm
 from page.analysts import briefing, settings
 from page.answers import write_json, write_stories
 from page.document import DATA, PAPER, findings_page, front_line, single_file, stored
+from page.explainer import COLOURS
 from page.first_section import ARM_LABELS, SQUARES, USUAL, headline
 from page.negotiation import talks
+from page.theme import MEANINGS, NEUTRAL
 
 STORIES = 16
 """Replays included in an export."""
@@ -29,8 +31,6 @@ MARK = "ceasefire-page.txt"
 """File that lists an export's files, so that a later export may replace them."""
 NEGOTIATIONS = 4
 """Negotiations included in an export."""
-COLOURS = {"monitors": "#69727c", "acts": "#1d64a3", "plan": "#0d765a"}
-"""Colour of each arm in the link preview, as in style.css."""
 
 
 def write_page(out: str, url: str = "") -> Path:
@@ -92,13 +92,14 @@ def preview(position: Mapping[str, Any]) -> dict[str, bytes]:
     title = f"With the plan, {counts['plan']} of 100 simulated cease-fires last a year"
     with house_style():
         figure = Figure((7.5, 3.9375))
-        figure.text(0.05, 0.92, title, size=14, weight="bold", va="top", color="#1b2530")
-        for column, (arm, colour) in enumerate(COLOURS.items()):
+        figure.text(0.05, 0.92, title, size=14, weight="bold", va="top", color=NEUTRAL["ink"][0])
+        for column, (arm, name) in enumerate(COLOURS.items()):
+            colour = MEANINGS[name]
             box = (0.05 + 0.315 * column, 0.1, 0.27, 0.56)
             axes = figure.add_axes(box, xlim=(-0.1, 10), ylim=(-0.1, 10), aspect="equal")
             axes.set_axis_off()
             axes.text(0, 10.6, f"{counts[arm]}  {ARM_LABELS[arm]}", size=12, weight="bold", color=colour)
             for k in range(SQUARES):
-                face, edge = (colour, colour) if k < counts[arm] else ("white", "#a9aeb3")
+                face, edge = (colour, colour) if k < counts[arm] else ("white", NEUTRAL["rule2"][0])
                 axes.add_patch(Rectangle((k % 10, k // 10), 0.82, 0.82, facecolor=face, edgecolor=edge))
         return rendered(figure, "preview", title, title, kinds=("png",))

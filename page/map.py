@@ -27,11 +27,16 @@ LABEL_POSITIONS = (
     (820, 200),
 )  # fmt: skip
 """Right end of each sector's label, from south to north. All lie on government-held ground."""
+YEAR = 2026
+"""The date of the public maps from which the sectors were taken, as environment/data/tables.toml records it."""
 CREDIT = (
-    "Ukraine within its internationally recognised borders. Russian-occupied territory is hatched. The line is "
-    "schematic: it follows the model’s ten sectors, not the actual front. Outlines adapted from Natural Earth."
+    "Ukraine within its internationally recognised borders. The hatched area is Russian-occupied territory. It is "
+    f"approximate, simplified from public maps of {YEAR}, and is not updated. The line is schematic: it follows the "
+    "model’s ten sectors, not the actual front. Outlines adapted from Natural Earth."
 )
-DESCRIPTION = "Map of Ukraine, including Crimea, with a schematic cease-fire line."
+DESCRIPTION = (
+    f"Map of Ukraine, including Crimea, with a schematic cease-fire line. Occupied area approximate, {YEAR}."
+)
 
 
 def at(sector: str) -> str:
@@ -90,7 +95,8 @@ def map_figure(marks: str = "", events: str = "") -> str:
 <text x="620" y="820" font-style="italic">Black Sea</text></g>
 <g font-size="1.3em" font-weight="700" letter-spacing="5"><text x="396" y="364" color="var(--ua)">UKRAINE</text>
 <text x="1109" y="129" color="var(--ru)">RUSSIA</text></g>
-<text x="24" y="884" text-anchor="start" font-size=".9em" font-weight="700">Schematic line, simulated events</text>
+<g text-anchor="start" font-size=".9em"><text x="24" y="856" font-weight="700">Schematic line, simulated events</text>
+<text x="24" y="894">Occupied area approximate, {YEAR}</text></g>
 <g paint-order="stroke" stroke="var(--ualand)" stroke-width="9"><text x="832" y="787" font-size=".9em">Crimea</text>
 <text transform="translate(1055,545) rotate(-42)" font-size=".9em">Occupied</text>
 <g text-anchor="end"><rect x="{x - 6}" y="{y - 6}" width="12" height="12"/><text x="{x - 14}" y="{y + 9}">Kyiv</text>

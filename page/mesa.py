@@ -24,10 +24,14 @@ from page import mesa_pictures as pictures
 from page.mesa_model import DashboardModel
 from page.mesa_pictures import PICKED
 from page.panels import load_panels, loaded_panels, panel
+from page.theme import variables
 
 __all__ = ["CONTROLS", "OPENING", "Layout", "Page", "chart", "clocks", "front", "load_panels", "panel"]
 
-STYLE = Path(__file__).with_suffix(".css").read_text(encoding="utf-8")
+STYLE = (
+    f".ceasefire {{ {variables(dark=False)} }}\n.theme--dark .ceasefire {{ {variables(dark=True)} }}\n"
+    + Path(__file__).with_suffix(".css").read_text(encoding="utf-8")
+)
 
 OPENING: dict[str, Any] = {
     "framework": "multi-tier",

@@ -28,6 +28,7 @@ from packaging_support.names import former_names
 from page.document import PAPER, SITE, findings_page, front_line, served_page, single_file, stored
 from page.gate import AccessRules, Gate
 from page.queues import Line, RequestRefused, Visitors
+from page.theme import style_sheet
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
@@ -212,6 +213,7 @@ def application(results: Path, rules: AccessRules) -> Starlette:
             Route("/ceasefire.html", _download),
             Route("/findings.html", _findings),
             Route("/paper.pdf", lambda request: FileResponse(PAPER, filename="ceasefire-paper.pdf")),
+            Route("/colours.css", lambda request: Response(style_sheet(), media_type="text/css")),
             Route("/data/front.json", lambda request: JSONResponse(front_line())),
             Route("/data/settings.json", lambda request: JSONResponse(_settings())),
             Route("/briefing/{name}.html", briefing),

@@ -5,6 +5,7 @@ export const all = (query, root = document) => [...root.querySelectorAll(query)]
 
 export function make(name, properties = {}, ...inside) {
   const made = Object.assign(document.createElement(name), properties);
+  if (made.matches("pre, code, textarea")) made.translate = false; // a translated command or file would not work
   made.append(...inside);
   return made;
 }

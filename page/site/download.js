@@ -2,36 +2,67 @@
 
 import { link, make, save, shape } from "./dom.js";
 
-const STYLES = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "stroke-linejoin", "stroke-linecap", "opacity", "display",
-  "font-family", "font-size", "font-weight", "font-style", "letter-spacing", "text-anchor", "paint-order", "vector-effect"];
+const STYLES = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "stroke-linejoin", "stroke-linecap", "opacity",
+  "font-size", "font-weight", "font-style", "letter-spacing", "text-anchor"];
+const LENGTHS = ["x", "y", "x1", "y1", "x2", "y2", "cx", "cy", "r", "width", "height"];
 const MARGIN = 24;
 const CREDIT = "Source: Ceasefire. A simulation, not a forecast.";
 
 export const csv = (rows) => rows.map((row) => `${row.map((cell) => (typeof cell === "string" ? `"${cell.replaceAll('"', '""')}"` : cell ?? "")).join(",")}\n`).join("");
 
-/** Copy an element's computed style into attributes, so that the copy needs no style sheet. */
-function copyStyle(from, to) {
-  const style = getComputedStyle(from);
-  for (const name of STYLES) to.setAttribute(name, style.getPropertyValue(name));
+const rulerFor = (font) => Object.assign(make("canvas").getContext("2d"), { font });
+
+/** Return a list of font families that starts with the one in use here. Office programs try only the first. */
+function installed(families) {
+  const width = (family, fallback) => rulerFor(`40px ${family}, ${fallback}`).measureText("Cease-fire").width;
+  const names = families.split(/,\s*/);
+  return names.slice(names.findIndex((name) => width(name, "monospace") === width(name, "serif"))).join(", ").replaceAll('"', "'");
+}
+
+/** Return a length attribute of an SVG element in pixels, whether it was given in pixels, per cent or ems. */
+function pixels(element, name) {
+  const length = element[name]?.baseVal;
+  return (length instanceof SVGLengthList ? length[0] : length)?.value ?? 0;
+}
+
+/**
+ * Return copies of an element of a chart that need no style sheet and none of the SVG features that office programs
+ * lack: nested drawings, relative lengths, shifted text and `paint-order`.
+ */
+function flatten(element) {
+  if (!(element instanceof SVGElement)) return [element.textContent];
+  const style = getComputedStyle(element);
+  if (style.display === "none") return [];
+  const clone = element.cloneNode();
+  clone.append(...[...element.childNodes].flatMap(flatten));
+  for (const name of ["class", "dx", "dy"]) clone.removeAttribute(name);
+  for (const name of STYLES) clone.setAttribute(name, style.getPropertyValue(name).replaceAll("px", ""));
+  for (const name of LENGTHS.filter((each) => element.hasAttribute(each))) clone.setAttribute(name, pixels(element, name));
+  if (!element.matches("text")) return [clone];
+  clone.setAttribute("font-family", installed(style.fontFamily));
+  for (const name of ["x", "y"]) clone.setAttribute(name, pixels(element, name) + pixels(element, `d${name}`));
+  if (!style.paintOrder.startsWith("stroke")) return [clone];
+  const halo = clone.cloneNode(true);
+  halo.setAttribute("aria-hidden", true);
+  clone.setAttribute("stroke", "none");
+  return [halo, clone];
 }
 
 /** Return an SVG copy of a chart or of a one-line HTML label, at its position on the screen. */
 function copy(element) {
-  const { x, y, width, height } = element.getBoundingClientRect();
-  if (!(element instanceof SVGElement)) {
-    const { color, fontFamily, fontSize, fontWeight } = getComputedStyle(element);
-    return shape("text", { x, y: y + height / 2, dy: ".33em", fill: color, "font-family": fontFamily, "font-size": fontSize, "font-weight": fontWeight }, element.textContent);
+  if (element instanceof SVGElement) {
+    const { a, b, c, d, e, f } = element.getScreenCTM();
+    return shape("g", { transform: `matrix(${[a, b, c, d, e, f].join(" ")})` }, ...[...element.children].flatMap(flatten));
   }
-  const clone = element.cloneNode(true);
-  const originals = element.querySelectorAll("*");
-  clone.querySelectorAll("*").forEach((each, k) => copyStyle(originals[k], each));
-  for (const [name, value] of Object.entries({ x, y, width, height, overflow: getComputedStyle(element).overflow })) clone.setAttribute(name, value);
-  return clone;
+  const { x, y, height } = element.getBoundingClientRect();
+  const { color, fontFamily, fontSize, fontWeight } = getComputedStyle(element);
+  const size = parseFloat(fontSize);
+  return shape("text", { x, y: y + height / 2 + size / 3, fill: color, "font-family": installed(fontFamily), "font-size": size, "font-weight": fontWeight }, element.textContent);
 }
 
 /** Break a text into lines that fit a width in a CSS font. */
 function wrap(text, font, width) {
-  const ruler = Object.assign(make("canvas").getContext("2d"), { font });
+  const ruler = rulerFor(font);
   const lines = [];
   for (const word of text.trim().split(/\s+/)) {
     if (lines.length && ruler.measureText(`${lines.at(-1)} ${word}`).width <= width) lines.push(`${lines.pop()} ${word}`);
@@ -49,7 +80,7 @@ function picture({ title, note, charts }) {
   const { color, backgroundColor, fontFamily } = getComputedStyle(document.body);
   let y = MARGIN / 2;
   const paragraph = (text, size, weight, family) => wrap(text, `${weight} ${size}px ${family}`, right - left)
-    .map((line) => shape("text", { x: MARGIN, y: y += 1.3 * size, fill: color, "font-size": size, "font-weight": weight, "font-family": family }, line));
+    .map((line) => shape("text", { x: MARGIN, y: y += 1.3 * size, fill: color, "font-size": size, "font-weight": weight, "font-family": installed(family) }, line));
   const heading = paragraph(title, 26, 700, 'Georgia, "Liberation Serif", serif');
   const body = shape("g", { transform: `translate(${MARGIN - left} ${y + MARGIN - top})` }, ...visible.map(copy));
   y += bottom - top + 1.5 * MARGIN;

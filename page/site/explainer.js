@@ -5,8 +5,8 @@ import { $, all } from "./dom.js";
 import { downloads } from "./download.js";
 import { hundred } from "./hundred.js";
 
-/** Return the assumptions in words, for a downloaded chart. */
-export const assumptionsText = () => CONTROLS.map((each) => `${each.previousElementSibling.textContent}: ${each.selectedOptions[0].text}.`).join(" ");
+/** Return the assumptions in words, for a downloaded chart and its data. A browser may have translated the visible words. */
+export const assumptionsText = () => CONTROLS.map((each) => `${each.dataset.question}: ${each.selectedOptions[0].dataset.words}.`).join(" ");
 
 /** Return download buttons for a section's chart; `assumed()` names the assumptions behind it. */
 function chartDownloads(section, name, rows, assumed = assumptionsText) {

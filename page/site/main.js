@@ -73,13 +73,13 @@ const tools = analysts({
 share(() => write(view), player.complete);
 
 const dark = matchMedia("(prefers-color-scheme: dark)");
-let theme = optional(() => localStorage.getItem("theme"));
+let chosen = optional(() => localStorage.getItem("theme"));
+const isDark = () => (["light", "dark"].includes(chosen) ? chosen === "dark" : dark.matches);
 function colours() {
-  const now = theme ?? (dark.matches ? "dark" : "light");
-  document.documentElement.dataset.theme = now;
-  $("#theme").textContent = now === "dark" ? "Light" : "Dark";
+  document.documentElement.dataset.theme = isDark() ? "dark" : "light";
+  $("#theme").textContent = isDark() ? "Light" : "Dark";
 }
-$("#theme").onclick = () => { theme = $("#theme").textContent.toLowerCase(); optional(() => localStorage.setItem("theme", theme)); colours(); };
+$("#theme").onclick = () => { chosen = isDark() ? "light" : "dark"; optional(() => localStorage.setItem("theme", chosen)); colours(); };
 dark.addEventListener("change", colours);
 colours();
 

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import math
 import re
+import tomllib
 
 import pytest
 from matplotlib.path import Path
 
 from environment import tables
-from page.map import LABEL_POSITIONS, map_figure, outline, positions, project
+from environment.parameters import DATA
+from page.map import LABEL_POSITIONS, YEAR, map_figure, outline, positions, project
 
 TOWNS = {
     "government-held": {
@@ -55,3 +57,10 @@ def test_the_outline_follows_the_models_sectors() -> None:
 def test_the_map_credits_natural_earth_and_calls_the_line_schematic() -> None:
     picture, caption = map_figure().split("</svg>")
     assert "Schematic line" in picture and "Natural Earth" in caption
+
+
+def test_the_occupied_area_is_called_approximate_with_the_date_of_its_source() -> None:
+    source = tomllib.loads((DATA / "tables.toml").read_text("utf-8"))["sectors"]["name"]["source"]
+    assert source.endswith(f"public maps, {YEAR}")
+    description, picture, caption = re.split("<defs>|</svg>", map_figure())
+    assert all(re.search(f"approximate[^<]*{YEAR}", part) for part in (description, picture, caption))

@@ -12,6 +12,7 @@ from xml.etree import ElementTree
 
 import pytest
 
+from analysis.colours import Colour
 from analysis.results import Results
 from environment.framework_text import differences
 from environment.frameworks import Framework
@@ -85,6 +86,60 @@ def test_charts_download_with_their_titles_and_data(opened: Page) -> None:
     rows = csv.DictReader(downloaded(opened, "Data (CSV) of the chart: blocks").decode().splitlines())
     assert [round(100 * float(row["share_in_force"])) for row in rows] == numbers(opened)
     assert downloaded(opened, "PNG of the chart: survival").startswith(b"\x89PNG")
+
+
+def test_a_downloaded_svg_looks_as_on_the_page_without_features_that_office_programs_lack(
+    opened: Page,
+) -> None:
+    places = """(root) => {
+        const texts = [...root.querySelectorAll("text:not([aria-hidden])")]
+            .filter((each) => each.getClientRects().length);
+        const [origin, ...boxes] = [...texts, ...root.querySelectorAll("circle")]
+            .map((each) => each.getBoundingClientRect());
+        return boxes.flatMap(({ x, y }) => [x - origin.x, y - origin.y]);
+    }"""
+    viewer = opened.context.new_page()
+    for name, chart in {"survival": "#survival svg", "frameworks": "#frameworks svg.wide"}.items():
+        text = downloaded(opened, f"SVG of the chart: {name}").decode()
+        for part in [*ElementTree.fromstring(text).iter()][1:]:
+            assert not part.tag.endswith("}svg") and not {"paint-order", "dx", "dy"} & {*part.attrib}
+            assert not any(value.endswith("%") for value in part.attrib.values())
+        viewer.set_content(text)
+        on_page = opened.locator(chart).evaluate(places)
+        assert len(on_page) > 20
+        assert viewer.locator("svg > g").evaluate(places) == pytest.approx(on_page, abs=3)
+
+
+def test_a_translated_page_switches_its_theme_and_downloads_the_same_data(opened: Page) -> None:
+    translate = """() => {
+        const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+        while (walker.nextNode()) {
+            const parent = walker.currentNode.parentElement;
+            if (parent.translate && !parent.matches("script, style")) walker.currentNode.data = "Переклад";
+        }
+    }"""
+    opened.evaluate("() => localStorage.setItem('theme', 'переклад')")  # as release 0.4.0 stored it
+    open_page(opened, opened.url.partition("#")[0])
+    assert opened.get_attribute("html", "data-theme") == "light"
+    data, command = (
+        downloaded(opened, "Data (CSV) of the chart: survival"),
+        opened.text_content("#design-command"),
+    )
+    for theme in ("dark", "light"):
+        opened.evaluate(translate)
+        opened.click("#theme")
+        assert opened.get_attribute("html", "data-theme") == theme == opened.evaluate("localStorage.theme")
+    assert downloaded(opened, "Data (CSV) of the chart: survival") == data
+    assert opened.text_content("#design-command") == command
+
+
+def test_the_blocks_have_the_colours_of_the_figures_in_both_themes(opened: Page) -> None:
+    arms = {"monitors": Colour.MONITORING, "acts": Colour.UKRAINE, "plan": Colour.PLAN}
+    for variant in ("value", "dark"):
+        for arm, colour in arms.items():
+            shown = opened.locator(f"[data-arm={arm}]").evaluate("(each) => getComputedStyle(each).color")
+            assert shown == f"rgb{tuple(bytes.fromhex(getattr(colour, variant)[1:]))}"
+        opened.click("#theme")
 
 
 def test_a_plan_is_designed_compared_downloaded_and_shared(opened: Page, default_comparison: Results) -> None:
