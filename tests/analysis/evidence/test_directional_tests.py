@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 import numpy as np
+import pandas as pd
 import pytest
 
 from analysis.evidence.direction_text import signs_text
@@ -33,7 +34,7 @@ from analysis.evidence.signs import (
 )
 from environment.errors import BadInput
 from experiments.violators import LOSS
-from tests.support.command_line import ceasefire
+from tests.support.command_line import ROOT, ceasefire
 
 ROW = {
     "framework": "multi-tier", "from": {"reliability": 0.2}, "to": {"reliability": 0.8}, "outcome": "violence",
@@ -206,6 +207,10 @@ def test_the_strongest_predictions_hold_in_a_few_runs():
 
 
 @pytest.mark.verification
-def test_no_prediction_fails_at_full_size():
-    table = judge_signs(signs(), 250, 1, run_here)
-    assert table[table["verdict"] == WRONG].empty
+def test_exactly_the_published_predictions_fail_at_full_size():
+    """The published table has 800 pairs. With 250, an effect must be about twice as large to be found."""
+    published, found = (
+        table.loc[table["verdict"] == WRONG, ["name", "violator"]].fillna("").to_numpy().tolist()
+        for table in (pd.read_csv(ROOT / "docs/findings/signs.csv"), judge_signs(signs(), 250, 1, run_here))
+    )
+    assert found == published
