@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import ast
-import functools
 import importlib
 import re
 
@@ -45,26 +43,8 @@ def test_a_rule_is_listed_with_its_functions_files_and_tests(row: list[str]) -> 
     assert ticked(tests)
     for name in ticked(tests):
         assert (ROOT / name).is_file(), name
-    assert any({rule_id, *ticked(functions)} & names_in_tests(text(name)) for name in ticked(tests))
-
-
-@functools.cache
-def names_in_tests(source: str) -> set[str]:
-    """Return the functions that a test module calls, and the rule ids in the names of its tests."""
-    found = set()
-    for node in ast.walk(ast.parse(source)):
-        if isinstance(node, ast.Call):
-            found.add(getattr(node.func, "attr", "") or getattr(node.func, "id", ""))
-        elif isinstance(node, ast.FunctionDef) and node.name.startswith("test_"):
-            found.update(re.findall(r"(?<=_)R\d\d(?=_|$)", node.name.upper()))
-    return found
-
-
-def test_mentioning_a_rule_does_not_count_as_testing_it() -> None:
-    assert names_in_tests('"R01-R09"\ndef test_r02_rate():  # R03, bayes\n    rules.pick()') == {
-        "R02",
-        "pick",
-    }
+    named = "".join(map(text, ticked(tests)))  # `test_structure.py` checks that such a test calls the rule
+    assert re.search(rf"^def test_(\w+_)?{rule_id.lower()}[_(]", named, re.MULTILINE)
 
 
 def test_the_description_lists_exactly_the_classes_of_events_in_order() -> None:
