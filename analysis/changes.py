@@ -11,10 +11,11 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
+from analysis.colours import GREY, Colour
 from analysis.estimate_table import ATTACKS, OWN, UKRAINE_ALONE, WAR, EstimateTable
 from analysis.estimates import Estimate
 from analysis.estimators import linear_combination
-from analysis.figures.frame import BLUE, GREY, plain
+from analysis.figures.frame import plain
 from analysis.likely import ADDED
 from analysis.quantities import HOLDS, Arm
 from analysis.results import Results
@@ -112,8 +113,8 @@ class ChangeResults(Result):
         shown = self._ranked[: 2 * MOST_SHOWN]
         axes = axes_or_new(ax, (7.4, 1.8 + 0.4 * len(shown)))
         for y, row in enumerate(self._moves[k] for k in shown):
-            axes.hlines(y, 100 * row.low, 100 * row.high, color=BLUE, lw=5, alpha=0.3)
-            axes.plot(100 * row.value, y, "o", color=BLUE)
+            axes.hlines(y, 100 * row.low, 100 * row.high, color=Colour.PLAN, lw=5, alpha=0.3)
+            axes.plot(100 * row.value, y, "o", color=Colour.PLAN)
         axes.axvline(0, color=GREY, lw=0.8)
         axes.set_yticks(range(len(shown)), [plain(_describe(self.changes[k])) for k in shown])
         axes.set(

@@ -10,7 +10,7 @@ class Colour(StrEnum):
 
     PLAN = "#0072B2", "#56B4E9"
     """The plan or other framework under study, the partners who respond under it, and the model's estimates for it."""
-    UKRAINE = "#A36200", "#F0B429"
+    UKRAINE = "#9C5E00", "#F0B429"
     """Ukraine, and the baseline in which Ukraine acts alone."""
     RUSSIA = "#8B1A1A", "#F4695C"
     MONITORING = "#666666", "#A3A3A3"

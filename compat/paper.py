@@ -12,10 +12,11 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
+from analysis.colours import Colour
 from analysis.documents.paper import selections
 from analysis.estimate_table import CHANGES
 from analysis.estimates import Estimate, Paired
-from analysis.figures.frame import BLUE, GREEN, RED, headline, house_style, rendered
+from analysis.figures.frame import headline, house_style, rendered
 from analysis.quantities import Arm, Quantity, common_replications
 from analysis.residuals import adjusted_outcome
 from compat.study_tables import StudyTables
@@ -109,9 +110,14 @@ def versions_figure(versions: Sequence[Mapping[str, float]]) -> bytes:
         figure = Figure(figsize=(9.0, 2.9), layout="constrained")
         axes = figure.subplots()
         axes.plot(rows.index, alone, "o", color="black", ms=2.2, label="monitoring only", zorder=3)
-        axes.vlines(rows.index, alone, acts, color=BLUE, lw=0.9, label="Ukraine alone")
+        axes.vlines(rows.index, alone, acts, color=Colour.UKRAINE, lw=0.9, label="Ukraine alone")
         axes.vlines(
-            rows.index, acts, full, colors=[*np.where(full < acts, RED, GREEN)], lw=3, label="the plan"
+            rows.index,
+            acts,
+            full,
+            colors=[*np.where(full < acts, Colour.HARM, Colour.PLAN)],
+            lw=3,
+            label="the plan",
         )
         axes.set(ylim=(0, 102), xticks=[], ylabel="one-year survival, %")
         axes.legend(loc="lower right", frameon=False)

@@ -7,9 +7,10 @@ import textwrap
 import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
-from matplotlib.ticker import MaxNLocator, PercentFormatter
+from matplotlib.ticker import MaxNLocator
 
-from analysis.figures.frame import BLUE, GREY, RED, caption_below, house_style, plain, rendered
+from analysis.colours import BLACK, GREY, Colour
+from analysis.figures.frame import caption_below, house_style, in_percent, plain, rendered
 
 CAPTION_WIDTH, TITLE_WIDTH = 118, 80
 TITLE = "Violence since the cease-fire began, observed and simulated"
@@ -46,10 +47,10 @@ def draw_course(course: pd.DataFrame, caption: str, finding: str = "") -> dict[s
 
 def plot_course(axes: Axes, course: pd.DataFrame) -> None:
     """Plot the observed and the simulated level of violence by day; `course` is as for `draw_course`."""
-    axes.fill_between(course["day"], course["low"], course["high"], color=BLUE, alpha=0.18, lw=0)
+    axes.fill_between(course["day"], course["low"], course["high"], color=Colour.PLAN, alpha=0.18, lw=0)
     for name, colour, style, words in (
-        ("median", BLUE, "--", "model"),
-        ("observed", RED, "-", "observed"),
+        ("median", Colour.PLAN, "--", "model"),
+        ("observed", BLACK, "-", "observed"),
     ):
         axes.plot(course["day"], course[name], color=colour, ls=style, lw=1.8)
         for day, level in course[["day", name]].dropna().tail(1).itertuples(index=False):
@@ -57,7 +58,7 @@ def plot_course(axes: Axes, course: pd.DataFrame) -> None:
     axes.axhline(1.0, color=GREY, lw=0.8, ls=":")
     axes.set_ylabel("daily violations (pre-truce level = 100%)")
     axes.set_xlabel("days since the cease-fire began")
-    axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+    in_percent(axes.yaxis)
     axes.xaxis.set_major_locator(MaxNLocator(integer=True, steps=[1, 2, 5, 10]))
     axes.set_ylim(bottom=0.0)
     axes.margins(x=0.0)

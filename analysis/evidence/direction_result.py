@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answer import Answer, Result
+from analysis.colours import GREY, Colour
 from analysis.evidence.direction_text import signs_text
 from analysis.evidence.signs import ABSENT, AGAIN, DIVIDED, NOTHING, RIGHT, UNCLEAR, WRONG
 from analysis.table_files import csv_text, with_copies
@@ -126,14 +127,13 @@ class DirectionValidation(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        from analysis.figures.frame import BLUE, GREY, RED
         from analysis.figures.result_axes import finish, label_row, row_axes
 
         rows = self.summary().head(SHOWN).to_dict("records")
         axes = row_axes(ax, [f"{row['prediction']} ({INCENTIVES[row['violator']]})" for row in rows])
         axes.axvline(0, color=GREY, lw=0.8)
         for place, row in enumerate(rows):
-            colour = {RIGHT: BLUE, WRONG: RED}.get(row["verdict"], GREY)
+            colour = {RIGHT: Colour.PLAN, WRONG: Colour.HARM}.get(row["verdict"], GREY)
             scale = max(abs(row["difference"]), abs(row["low"]), abs(row["high"])) or 1.0
             if row["verdict"] != ABSENT:
                 axes.hlines(place, row["low"] / scale, row["high"] / scale, color=colour, lw=4, alpha=0.35)

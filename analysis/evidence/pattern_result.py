@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answer import Answer, Result
+from analysis.colours import GREY, Colour
 from analysis.evidence.other_ceasefires import wars_fit
 from analysis.table_files import csv_text, with_copies
 from analysis.tables import Table, json_rows
@@ -147,7 +148,6 @@ class PatternValidation(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        from analysis.figures.frame import BLUE, GREY, RED
         from analysis.figures.result_axes import finish, label_row, row_axes
 
         table = self.summary()
@@ -157,7 +157,7 @@ class PatternValidation(Result):
         scaled = scaled.div(table["target_high"] - table["target_low"], axis=0).clip(-REACH, 1 + REACH)
         for row, (value, low, high) in enumerate(scaled.itertuples(index=False)):
             verdict = table["verdict"][row]
-            colour = {"inside": BLUE, "outside": RED}.get(verdict, GREY)
+            colour = {"inside": Colour.PLAN, "outside": Colour.HARM}.get(verdict, GREY)
             axes.hlines(row, low, high, color=colour, lw=4, alpha=0.35)
             axes.plot(value, row, {-REACH: "<", 1 + REACH: ">"}.get(value, "o"), color=colour)
             label_row(axes, row, f"{verdict} ({table['use'][row]})", colour)

@@ -10,16 +10,9 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
+from analysis.colours import Colour
 from analysis.effects.robustness import OPEN, REVERSED
-from analysis.figures.frame import (
-    RED,
-    headline,
-    house_style,
-    note_below,
-    note_lines,
-    plain,
-    rendered,
-)
+from analysis.figures.frame import headline, house_style, note_below, note_lines, plain, rendered
 from analysis.figures.maps import COLOURS, DARK, LIGHT
 
 if TYPE_CHECKING:
@@ -28,7 +21,7 @@ if TYPE_CHECKING:
 
 
 STEM = "alternatives"
-MARKS = {REVERSED: (RED, "-"), OPEN: (DARK, "--")}
+MARKS = {REVERSED: (Colour.HARM, "-"), OPEN: (DARK, "--")}
 BRIGHT = 0.55  # brightness of a cell from which its number is dark
 CERTAIN = 0.05
 LEGEND = (

@@ -10,8 +10,9 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
+from analysis.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
 from analysis.estimates import mean_estimate
-from analysis.figures.frame import BLUE, GREEN, GREY, ORANGE, RED, captioned, house_style, panels, plain
+from analysis.figures.frame import captioned, house_style, panels, plain
 from analysis.labels import describe_key
 from analysis.sensitivity.drivers import Sensitivity, main_quantity, sensitivity_table
 from analysis.sensitivity.outputs import EFFECT, FALL, QUANTITIES, WAR
@@ -67,7 +68,7 @@ def _shares(part: SubFigure, main: Sensitivity, war: Sensitivity | None) -> None
     rows = main.table.iloc[:MOST_BARS]
     names = [f"{describe_key(key)}  {rank}" for key, rank in zip(rows.index, _rank_ranges(rows), strict=True)]
     title = f"{QUANTITIES[main.quantity]}: share by parameter\n(in brackets: 95% interval of its rank)"
-    _bars(left, rows, {"total": BLUE, "first": ORANGE}, names, title)
+    _bars(left, rows, {"total": Colour.PLAN, "first": SKY}, names, title)
     left.legend(loc="lower right")
     pairs = main.sobol.pairs if main.sobol else rows.head(0)
     if len(pairs):
@@ -81,7 +82,7 @@ def _shares(part: SubFigure, main: Sensitivity, war: Sensitivity | None) -> None
     elif war is not None and war.varies:
         rows = war.table.loc[rows.index]
         title = f"{QUANTITIES[WAR]}: total order\nof the same parameters"
-        _bars(right, rows, {"total": RED}, _rank_ranges(rows), title)
+        _bars(right, rows, {"total": Colour.HARM}, _rank_ranges(rows), title)
     else:
         right.set_visible(False)
 
@@ -133,8 +134,8 @@ def _means(axes: Axes, x: pd.Series[Any], y: Any) -> None:
         axes.set_xticks(places, [str(name)[:11] for name in names], fontsize=7)
         axes.set_xlim(-0.5, len(names) - 0.5)
     means = [mean_estimate(y[parts == part]) for part in np.unique(parts)]
-    axes.vlines(places, [m.low for m in means], [m.high for m in means], color=BLUE, lw=1.5)
-    axes.plot(places, [m.value for m in means], line, color=BLUE, ms=4)
+    axes.vlines(places, [m.low for m in means], [m.high for m in means], color=Colour.PLAN, lw=1.5)
+    axes.plot(places, [m.value for m in means], line, color=Colour.PLAN, ms=4)
 
 
 def draw_screening(results: Sequence[Sensitivity], caption: str) -> dict[str, bytes]:
@@ -166,12 +167,12 @@ def draw_screening(results: Sequence[Sensitivity], caption: str) -> dict[str, by
 def _strengths(axes: Axes, each: Sensitivity) -> None:
     rows = each.table.iloc[: 2 * MOST_BARS]
     place = np.arange(len(rows))[::-1]
-    colours = [BLUE if low > 0 else GREY for low in rows["strength_low"]]
+    colours = [Colour.PLAN if low > 0 else GREY for low in rows["strength_low"]]
     axes.hlines(place, rows["strength_low"], rows["strength_high"], color=colours, lw=1.5)
     axes.scatter(rows["strength"], place, c=colours, s=16, zorder=3, label="strength")
-    axes.scatter(rows["mu_star"], place, c=ORANGE, marker="x", s=14, label="mu*")
+    axes.scatter(rows["mu_star"], place, c=PURPLE, marker="x", s=14, label="mu*")
     noise = float(each.table["mu_star_noise"].mean())
-    axes.axvline(noise, color=RED, lw=1, ls="--", label="mu* of noise alone")
+    axes.axvline(noise, color=BLACK, lw=1, ls="--", label="mu* of noise alone")
     axes.set_yticks(place, [*map(describe_key, rows.index)], fontsize=7)
     axes.set_ylim(-0.7, len(rows) - 0.3)
     axes.set_title(QUANTITIES[each.quantity])

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 from matplotlib.figure import Figure
-from matplotlib.ticker import PercentFormatter
 
+from analysis.colours import GREY, Colour
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
-from analysis.figures.frame import BLUE, GREY, house_style, label_ends, plain, rendered
+from analysis.figures.frame import house_style, in_percent, label_ends, plain, rendered
 from analysis.labels import is_reliability
 from analysis.study_answer import PLAN, Line, StudyAnswer, capital
 from environment.formatting import format_percent
@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 NAME = "estimates"
-COLOURS = {OWN: BLUE, UKRAINE_ALONE: "#B86E00", MONITORING_ONLY: GREY}
+COLOURS = {OWN: Colour.PLAN, UKRAINE_ALONE: Colour.UKRAINE, MONITORING_ONLY: Colour.MONITORING}
 STYLES = {OWN: "-o", UKRAINE_ALONE: "--", MONITORING_ONLY: ":"}
 GRID = "#E8E8E8"
 
@@ -41,7 +41,7 @@ def plot_estimates(answer: StudyAnswer, axes: Axes) -> Axes:
     """Plot survival with its interval: against the swept parameter if it is a number, otherwise line by line."""
     (_plot_curves if answer.axis else _plot_lines)(answer, axes)
     survival = axes.yaxis if answer.axis else axes.xaxis
-    survival.set_major_formatter(PercentFormatter(1, decimals=0))
+    in_percent(survival)
     survival.set_label_text(capital(answer.survival_name))
     survival.grid(True, color=GRID, linewidth=0.7)
     axes.set_axisbelow(True)
@@ -88,7 +88,7 @@ def _plot_curves(answer: StudyAnswer, axes: Axes) -> None:
     label_ends(axes, ends, gap=0.05)
     axes.set_xlabel(plain(capital(answer.study.figure.x_label or answer.parameter_name(key))))
     if is_reliability(key):
-        axes.xaxis.set_major_formatter(PercentFormatter(1))
+        in_percent(axes.xaxis)
 
 
 def _plot_lines(answer: StudyAnswer, axes: Axes) -> None:

@@ -1,10 +1,9 @@
-"""Provide the style, colours, captions and file output that all figures share.
+"""Provide the style, axis labels, captions and file output that all figures share.
 
 Figures begin from matplotlib's own defaults and need no backend, so a user's `matplotlibrc` (text set by LaTeX, other
 fonts and sizes) and `MPLBACKEND` neither change nor break them.
 
-Colours are those of Okabe and Ito (2008), which colour-blind readers can distinguish; markers and line
-styles carry the difference as well.
+Colours come from `analysis.colours`. Markers and line styles carry each difference as well, for colour-blind readers.
 """
 
 from __future__ import annotations
@@ -13,8 +12,9 @@ import html
 import io
 import re
 import textwrap
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import AbstractContextManager
+from itertools import cycle
 from typing import Any
 
 import matplotlib.style
@@ -23,14 +23,19 @@ from matplotlib.axis import Axis
 from matplotlib.figure import Figure, SubFigure
 from matplotlib.ticker import PercentFormatter
 
+from analysis.colours import BLACK, GREEN, GREY, PURPLE, SKY, Colour
 from environment.formatting import exact_digits
 from experiments.running.progress import MANY, if_long
 
-BLUE, ORANGE, GREEN, RED, PURPLE, GREY = "#0072B2", "#E69F00", "#009E73", "#D55E00", "#CC79A7", "#666666"
-ARMS = ((BLUE, "-", "o"), (GREY, "--", "s"), (GREEN, "-.", "D"))
-"""Colour, line and marker of arms side by side: the framework, monitoring only, another framework."""
+BASELINE_LINES = {"monitoring only": (Colour.MONITORING, "--"), "ukraine alone": (Colour.UKRAINE, "-.")}
+"""Colour and line style of each baseline, by its name in lower case."""
+FRAMEWORK_LINES: tuple[tuple[str, Any], ...] = (
+    (Colour.PLAN, "-"), (GREEN, ":"), (PURPLE, (0, (5, 1))), (BLACK, (0, (3, 1, 1, 1))), (SKY, (0, (1, 1))),
+    (GREEN, "-"), (PURPLE, "-."), (BLACK, "-"),
+)  # fmt: skip
+"""Colour and line style of the first framework or setting in a figure, and of further ones."""
 VIOLATOR_LINES = {
-    "hardly": (GREEN, "-.", "D"), "marginally": (BLUE, "-", "o"), "strongly": (RED, "--", "s"),
+    "hardly": (GREEN, "-.", "D"), "marginally": (BLACK, "-", "o"), "strongly": (Colour.HARM, "--", "s"),
 }  # fmt: skip
 """Colour, line style and marker for each level of Russia's incentive to attack."""
 POINT = "point-"
@@ -76,6 +81,13 @@ def in_percent(*axes: Axis, symbol: str = "%") -> None:
     """Label axes of shares in per cent, without rounding any label."""
     for axis in axes:
         axis.set_major_formatter(ExactPercent(symbol))
+
+
+def arm_lines(labels: Iterable[str]) -> list[tuple[str, Any]]:
+    """Return a colour and a line style for each labelled arm. Baselines have their own, wherever they come."""
+    frameworks = cycle(FRAMEWORK_LINES)
+    names = (re.split(r"[,(]", label)[0].strip().lower() for label in labels)
+    return [BASELINE_LINES.get(name) or next(frameworks) for name in names]
 
 
 def house_style() -> AbstractContextManager[None]:

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 import matplotlib as mpl
 import pandas as pd
 from matplotlib.figure import Figure
-from matplotlib.ticker import PercentFormatter
 
-from analysis.figures.frame import BLUE, GREY, RED, captioned, house_style, plain
+from analysis.colours import GREY, PURPLE, Colour
+from analysis.figures.frame import captioned, house_style, in_percent, plain
 from analysis.figures.sweep import framework_titles
 
 if TYPE_CHECKING:
@@ -53,7 +53,7 @@ def draw_front(
         axes = figure.subplots()
         for row in table.to_dict("records"):
             chance = float(row["chance"])
-            colour = BLUE if row["on_front"] else RED
+            colour = Colour.PLAN if row["on_front"] else PURPLE
             axes.hlines(row["effect"], row["risk_low"], row["risk_high"], color=colour, lw=0.8, alpha=0.35)
             axes.vlines(row["risk"], row["low"], row["high"], color=colour, lw=0.8, alpha=0.35)
             axes.plot(
@@ -68,15 +68,13 @@ def draw_front(
             for numbers, across, up in _bunches(table):
                 axes.annotate(numbers, (across, up), xytext=(6, 4), textcoords="offset points", fontsize=8)
         best = table[table["on_front"]].sort_values("risk")
-        axes.step(best["risk"], best["effect"], where="post", color=BLUE, lw=1)
+        axes.step(best["risk"], best["effect"], where="post", color=Colour.PLAN, lw=1)
         axes.axhline(0, color=GREY, lw=0.6)
         axes.axvline(0, color=GREY, lw=0.6)
         axes.set_xlabel("added risk of direct war (better to the left)")
         axes.set_ylabel("deterrence effect (better upwards)")
-        axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
-        axes.xaxis.set_major_formatter(
-            PercentFormatter(1.0, decimals=1 if table["risk_high"].max() < 0.1 else 0)
-        )
+        in_percent(axes.yaxis)
+        in_percent(axes.xaxis)
         if len(table) <= MOST_NAMED:
             _key(figure, table, names)
         text = (

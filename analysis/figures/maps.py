@@ -14,18 +14,10 @@ import pandas as pd
 from matplotlib.colors import Normalize
 from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
-from matplotlib.ticker import PercentFormatter
 
+from analysis.colours import PURPLE
 from analysis.effects.study_tables import ACTS, ADDED, rows_of_own_violator
-from analysis.figures.frame import (
-    RED,
-    caption_below,
-    headline,
-    house_style,
-    panels,
-    plain,
-    rendered,
-)
+from analysis.figures.frame import ExactPercent, caption_below, headline, house_style, panels, plain, rendered
 from analysis.figures.sweep import (
     StudyFrames,
     by_setting,
@@ -287,7 +279,7 @@ def draw_maps(
             _panel(axes, each, scale)
             lines |= _boundary(axes, each)
         letters = int(figure.get_figwidth() * CAPTION_WIDTH)
-        shades, percent = mpl.cm.ScalarMappable(scale, COLOURS), PercentFormatter(1, symbol="")
+        shades, percent = mpl.cm.ScalarMappable(scale, COLOURS), ExactPercent(symbol="")
         figure.colorbar(shades, ax=grid, label=label, format=percent, shrink=0.8)
         headline(figure, title)
         caption_below(figure, f"{plain(caption)} {legend}" + (f" {BOUNDARY_WORDS}" if lines else ""), letters)
@@ -357,9 +349,9 @@ def _boundary(axes: Axes, drawn: Map) -> bool:
     if not np.isfinite(across).any() or not np.isfinite(up).any():
         return False
     x, y = (_placed(*pair) for pair in ((across, drawn.x), (up, drawn.y)))
-    for colour, width, style in ((LIGHT, 4.0, "-"), (RED, 2.2, "--")):
+    for colour, width, style in ((LIGHT, 4.0, "-"), (PURPLE, 2.2, "--")):
         axes.plot(x, y, color=colour, lw=width, ls=style, zorder=3.5, solid_capstyle="butt")
-    axes.plot(x, y, "o", color=RED, mec=LIGHT, ms=5, zorder=3.6)
+    axes.plot(x, y, "o", color=PURPLE, mec=LIGHT, ms=5, zorder=3.6)
     return True
 
 

@@ -5,7 +5,8 @@ from __future__ import annotations
 import textwrap
 from typing import TYPE_CHECKING
 
-from analysis.figures.frame import BLUE, GREY, ORANGE, plain
+from analysis.colours import GREY, Colour
+from analysis.figures.frame import plain
 from analysis.labels import VIOLATION_NAMES
 from analysis.one_run.history import CeasefireHistory
 from environment.frameworks import caveats
@@ -13,7 +14,7 @@ from environment.frameworks import caveats
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-SIDES = {"Russia": (ORANGE, "s", 0.13), "Ukraine": (BLUE, "o", -0.13)}
+SIDES = {"Russia": (Colour.RUSSIA, "s", 0.13), "Ukraine": (Colour.UKRAINE, "o", -0.13)}
 """Colour, marker and vertical offset of each side."""
 
 

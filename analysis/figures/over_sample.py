@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
-from matplotlib.ticker import PercentFormatter
 
-from analysis.figures.frame import BLUE, GREY, ORANGE, RED, captioned, house_style, plain
+from analysis.colours import GREY, PURPLE, Colour
+from analysis.figures.frame import captioned, house_style, in_percent, plain
 from analysis.figures.sweep import Line, at_words, numeric_names
 from analysis.labels import describe_key
 from analysis.point_columns import place_text, varied
@@ -67,7 +67,7 @@ def draw_over_sample(
             for row in table.to_dict("records")
         )
         for axes in figure.axes[:1]:
-            (axes.yaxis if curve else axes.xaxis).set_major_formatter(PercentFormatter(1.0, decimals=0))
+            in_percent(axes.yaxis if curve else axes.xaxis)
         rows = table.sort_values("effect", kind="stable").to_dict("records")
         title = f"The effect over all draws: {rows[-1]['effect']:.0%}"
         if len(rows) > 1:
@@ -81,11 +81,11 @@ def _curve(axes: Axes, table: pd.DataFrame, x: Any, marks: Sequence[Line]) -> No
     order = np.argsort(x)
     rows, x = table.iloc[order], x[order]
     axes.fill_between(
-        x, rows["band_low"], rows["band_high"], color=ORANGE, alpha=0.25, lw=0, label="95% of draws"
+        x, rows["band_low"], rows["band_high"], color=PURPLE, alpha=0.25, lw=0, label="95% of draws"
     )
-    axes.plot(x, rows["band_median"], ls="--", color=ORANGE, lw=1, label="median draw")
-    axes.fill_between(x, rows["low"], rows["high"], color=BLUE, alpha=0.3, lw=0, label="95% interval")
-    axes.plot(x, rows["effect"], "o-", color=BLUE, ms=3.5, lw=1.4, label="effect over all draws")
+    axes.plot(x, rows["band_median"], ls="--", color=PURPLE, lw=1, label="median draw")
+    axes.fill_between(x, rows["low"], rows["high"], color=Colour.PLAN, alpha=0.3, lw=0, label="95% interval")
+    axes.plot(x, rows["effect"], "o-", color=Colour.PLAN, ms=3.5, lw=1.4, label="effect over all draws")
     for mark in marks:
         axes.axvline(mark.value, color=GREY, lw=0.7, ls=":", zorder=0)
     axes.axhline(0, color=GREY, lw=0.8)
@@ -98,9 +98,9 @@ def _rows(axes: Axes, table: pd.DataFrame) -> None:
     known = (table["noise_share"] < MOSTLY_NOISE).to_numpy()  # the band of the others is unknown
     if known.any():
         ends = table.loc[known, "band_low"], table.loc[known, "band_high"]
-        axes.hlines(place[known], *ends, color=ORANGE, lw=5, alpha=0.45, label="95% of draws")
-    axes.hlines(place, table["low"], table["high"], color=BLUE, lw=2, label="95% interval")
-    axes.plot(table["effect"], place, "o", color=BLUE, ms=5, label="effect over all draws")
+        axes.hlines(place[known], *ends, color=PURPLE, lw=5, alpha=0.45, label="95% of draws")
+    axes.hlines(place, table["low"], table["high"], color=Colour.PLAN, lw=2, label="95% interval")
+    axes.plot(table["effect"], place, "o", color=Colour.PLAN, ms=5, label="effect over all draws")
     axes.set_yticks(place, [*map(place_text, table.to_dict("records"))])
     axes.axvline(0, color=GREY, lw=0.8)
     axes.set_ylim(-0.6, len(table) - 0.4)
@@ -111,7 +111,7 @@ def _rows(axes: Axes, table: pd.DataFrame) -> None:
 def _distribution(figure: Figure, row: Any, outputs: Outputs) -> None:
     """Plot histograms over parameter draws of the effect (left) and the added risk of war (right)."""
     left, right = figure.subplots(1, 2)
-    for axes, quantity, colour in ((left, EFFECT, BLUE), (right, WAR, RED)):
+    for axes, quantity, colour in ((left, EFFECT, Colour.PLAN), (right, WAR, Colour.HARM)):
         y = outputs.quantity(quantity)[outputs.draws].mean(1)
         y = y[np.isfinite(y)]
         if not len(y):
@@ -120,12 +120,12 @@ def _distribution(figure: Figure, row: Any, outputs: Outputs) -> None:
         low, high = np.quantile(y, [0.005, 0.995])
         axes.hist(np.clip(y, low, high), 30, color=colour, alpha=0.35)
         axes.set_ylabel("draws")
-    left.axvspan(row["band_low"], row["band_high"], color=ORANGE, alpha=0.2, label="95% of draws")
-    left.axvline(row["effect"], color=BLUE, label="effect over all draws")
-    left.axvspan(row["low"], row["high"], color=BLUE, alpha=0.3)
+    left.axvspan(row["band_low"], row["band_high"], color=PURPLE, alpha=0.2, label="95% of draws")
+    left.axvline(row["effect"], color=Colour.PLAN, label="effect over all draws")
+    left.axvspan(row["low"], row["high"], color=Colour.PLAN, alpha=0.3)
     left.axvline(0, color=GREY, lw=0.8)
     left.set_xlabel("deterrence effect of a draw (estimate)")
     left.legend(loc="lower left", bbox_to_anchor=(0, 1.0), ncols=2, frameon=False)
     right.set_xlabel("added risk of direct war of a draw (estimate)")
-    right.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+    in_percent(right.xaxis)
     right.locator_params(axis="x", nbins=5)

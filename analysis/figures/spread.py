@@ -7,11 +7,12 @@ from collections.abc import Sequence
 
 import numpy as np
 from matplotlib.figure import Figure
-from matplotlib.ticker import LogLocator, PercentFormatter, ScalarFormatter
+from matplotlib.ticker import LogLocator, StrMethodFormatter
 
+from analysis.colours import Colour
 from analysis.effects.spread import NotableRun, empirical_distribution
 from analysis.estimates import Floats
-from analysis.figures.frame import ARMS, POINT, caption_below, house_style, plain, rendered
+from analysis.figures.frame import POINT, arm_lines, caption_below, house_style, in_percent, plain, rendered
 from environment.formatting import fixed, listed
 
 WIDTH, HEIGHT = 7.4, 3.9
@@ -32,8 +33,7 @@ def draw_spread(
     Parameters
     ----------
     arms
-        (words, values) of the treated arm, of its control, and of more; at most as many as
-        `analysis.figures.frame.ARMS`.
+        The label and the values of the treated arm, of its control, and of any others.
     runs
         Single runs to mark, numbered from 1; each is a group ``point-NAME`` of the SVG.
     x_label
@@ -50,7 +50,9 @@ def draw_spread(
         figure = Figure(figsize=(WIDTH, HEIGHT), layout="constrained")
         axes = figure.subplots()
         most = max((float(values.max()) for _, values in arms if len(values)), default=1.0)
-        for (label, values), (colour, dashes, _) in zip(arms, ARMS, strict=False):
+        for (label, values), (colour, dashes) in zip(
+            arms, arm_lines(label for label, _ in arms), strict=True
+        ):
             at, share = empirical_distribution(values)
             at, share = np.concatenate((at[:1], at, [most])), np.concatenate(([0.0], share, [1.0]))
             axes.step(
@@ -63,21 +65,19 @@ def draw_spread(
                 label=textwrap.fill(plain(label), LABEL_WIDTH),
             )
         for number, run in enumerate(runs, start=1):
-            colour, _, marker = ARMS[0 if run.arm == "treated" else 1]
-            axes.plot(
-                [run.value], [run.below], marker, color=colour, mec="#fefefe", ms=9, gid=POINT + run.name
-            )
+            colour, marker = (Colour.PLAN, "o") if run.arm == "treated" else (Colour.MONITORING, "s")
+            axes.plot([run.value], [run.below], marker, color=colour, mec="white", ms=9, gid=POINT + run.name)
             aside = ASIDE[number % len(ASIDE)]
             axes.annotate(str(number), (run.value, run.below), aside, textcoords="offset points", fontsize=8)
         axes.set_ylim(0.0, 1.08)
         if all(len(values) and float(values.min()) > 0 for _, values in arms):
             axes.set_xscale("log")
-            axes.xaxis.set_major_formatter(ScalarFormatter())
+            axes.xaxis.set_major_formatter(StrMethodFormatter("{x:.10g}"))
             low, high = axes.get_xlim()
             if high < FEW_DECADES * low:  # too few powers of ten to label the axis
                 axes.xaxis.set_minor_locator(LogLocator(subs=(2, 5)))
-                axes.xaxis.set_minor_formatter(ScalarFormatter())
-        axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+                axes.xaxis.set_minor_formatter(StrMethodFormatter("{x:.10g}"))
+        in_percent(axes.yaxis)
         axes.set_yticks(np.linspace(0, 1, 6))
         axes.set_xlabel(x_label + ", logarithmic scale" * (axes.get_xscale() == "log"))
         axes.set_ylabel("cumulative share of runs")

@@ -10,22 +10,10 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
-from matplotlib.ticker import FuncFormatter, LogLocator, NullFormatter, PercentFormatter
+from matplotlib.ticker import FuncFormatter, LogLocator, NullFormatter
 
-from analysis.figures.frame import (
-    ARMS,
-    BLUE,
-    GREEN,
-    GREY,
-    ORANGE,
-    PURPLE,
-    RED,
-    captioned,
-    house_style,
-    label_ends,
-    panels,
-    plain,
-)
+from analysis.colours import GREEN, GREY, PURPLE, Colour
+from analysis.figures.frame import arm_lines, captioned, house_style, in_percent, label_ends, panels, plain
 from analysis.figures.sweep import ACROSS, MOST_PANELS
 from analysis.survival.curves import CAUSES, TITLES
 from environment.formatting import estimated, fixed
@@ -35,21 +23,11 @@ if TYPE_CHECKING:
 
     from analysis.survival.curves import Curve
 
-ENDINGS = dict(zip(CAUSES, (BLUE, ORANGE, RED), strict=True))
+ENDINGS = dict(zip(CAUSES, (GREEN, PURPLE, Colour.HARM), strict=True))
 """Colour of each ending."""
 HATCHES = dict(zip(CAUSES, ("", "....", "////"), strict=True))
-LINES: tuple[tuple[str, Any], ...] = (
-    (GREY, "-"),
-    (BLUE, "-"),
-    (RED, "--"),
-    (GREEN, "-."),
-    (ORANGE, ":"),
-    (PURPLE, (0, (5, 1))),
-    ("#56B4E9", (0, (3, 1, 1, 1))),
-    ("#8C510A", (0, (1, 1))),
-    ("black", "-"),
-)
-"""Colour and line style of each survival curve, starting with grey for monitoring only."""
+MOST_CURVES = 9
+"""Maximum number of survival curves that can be told apart."""
 MOST_BANDS = 4
 """Maximum number of curves that get confidence bands. More bands would hide each other."""
 WIDTH, CAPTION_WIDTH = 7.4, 118
@@ -87,7 +65,7 @@ def draw_endings(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dict[
             axes.set_xlabel("days")
         top = max(sum(curve.share[-1] for curve in curves.values()) for curves in arms.values())
         grid[0].set_ylim(0, min(1.0, max(0.05, 1.15 * top)))
-        grid[0].yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0 if top > 0.1 else 1))
+        in_percent(grid[0].yaxis)
         figure.supylabel("share of cease-fires ended", fontsize=9)
         grid[0].legend(loc="upper left", fontsize=7, frameon=False)
         note = plain(f"Days count from the start of the cease-fire. {caption}")
@@ -118,15 +96,17 @@ def draw_survival(arms: Mapping[str, Curve], caption: str) -> dict[str, bytes]:
     Returns
     -------
     dict
-        ``survival.svg`` and ``survival.png`` as bytes; empty with more arms than there are kinds of line.
+        ``survival.svg`` and ``survival.png`` as bytes; empty with more than `MOST_CURVES` arms.
     """
-    if not 0 < len(arms) <= len(LINES):
+    if not 0 < len(arms) <= MOST_CURVES:
         return {}
     with house_style():
         figure = Figure(figsize=(WIDTH, 4.2), layout="constrained")
         axes = figure.subplots()
         bands = len(arms) <= MOST_BANDS
-        drawn = [(label, curve, *line) for (label, curve), line in zip(arms.items(), LINES, strict=False)]
+        drawn = [
+            (label, curve, *line) for (label, curve), line in zip(arms.items(), arm_lines(arms), strict=True)
+        ]
         for place, (label, curve, colour, dashes) in enumerate(drawn):
             if not bands:
                 at = curve.days[-1] * (1.012 + 0.012 * place)
@@ -135,7 +115,7 @@ def draw_survival(arms: Mapping[str, Curve], caption: str) -> dict[str, bytes]:
             _curve(axes, curve, colour, dashes, plain(label), band=0.15 if bands else 0.0)
         lowest = min(float(np.fmin(curve.low, curve.share).min()) for curve in arms.values())
         axes.set_ylim(math.floor(lowest * 20) / 20, 1.005)
-        axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+        in_percent(axes.yaxis)
         axes.set_ylabel("share of cease-fires still in force")
         axes.set_xlabel("days since the cease-fire took effect")
         axes.grid(axis="y", alpha=0.25, linewidth=0.6)
@@ -218,8 +198,8 @@ def draw_hazards(table: pd.DataFrame, caption: str) -> dict[str, bytes]:
 
 
 STYLES: Sequence[tuple[str, str, str, float]] = (
-    ("cause-specific", BLUE, "o", 0.13),
-    ("subdistribution", RED, "s", -0.13),
+    ("cause-specific", Colour.PLAN, "o", 0.13),
+    ("subdistribution", PURPLE, "s", -0.13),
 )
 
 
@@ -257,13 +237,8 @@ def _forest(axes: Axes, rows: pd.DataFrame, labels: list[str], ends: tuple[float
 HEIGHT = 3.5
 LABEL_WIDTH = 34
 """Characters per line of the legend."""
-FOURTH = (ORANGE, ":", "^")
-"""Colour, line style and marker of a fourth arm."""
 LEAST_TOP = 0.02
 """Minimum upper limit of the incidence axis, so that negligible shares do not look large."""
-
-FINE = 0.1
-"""Upper axis limit above which percentages are labelled without decimals."""
 
 
 def draw_incidence(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dict[str, bytes]:
@@ -289,7 +264,7 @@ def draw_incidence(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dic
             *(float(np.fmax(c.high, c.share).max()) for curves in arms.values() for c in curves.values()),
         )
         for axes, cause in zip(grid, CAUSES, strict=True):
-            for (label, curves), (colour, dashes, _) in zip(arms.items(), (*ARMS, FOURTH), strict=False):
+            for (label, curves), (colour, dashes) in zip(arms.items(), arm_lines(arms), strict=True):
                 words = textwrap.fill(plain(label), LABEL_WIDTH)
                 _curve(axes, curves[cause], colour, dashes, words, band=0.18)
             axes.grid(axis="y", alpha=0.25, linewidth=0.6)
@@ -297,7 +272,7 @@ def draw_incidence(arms: Mapping[str, Mapping[str, Curve]], caption: str) -> dic
             axes.set_title(TITLES[cause])
             axes.set_ylim(0.0, min(1.02, top * 1.05))
         grid[0].set_ylabel("share of cease-fires with this ending")
-        grid[0].yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0 if top > FINE else 1))
+        in_percent(grid[0].yaxis)
         grid[1].set_xlabel("days since the cease-fire took effect")
         grid[-1].legend(loc="upper left", fontsize=7, frameon=False)
         return captioned(

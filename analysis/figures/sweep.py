@@ -12,21 +12,9 @@ import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
 
+from analysis.colours import BLACK, GREEN, GREY, PURPLE, Colour
 from analysis.effects.deterrence import PARTS, as_improvements, has_parts, missing_interval_note
-from analysis.figures.frame import (
-    BLUE,
-    GREEN,
-    GREY,
-    ORANGE,
-    PURPLE,
-    RED,
-    headline,
-    house_style,
-    note_below,
-    note_lines,
-    plain,
-    rendered,
-)
+from analysis.figures.frame import headline, house_style, note_below, note_lines, plain, rendered
 from analysis.labels import (
     RELIABILITY,
     describe_key,
@@ -47,7 +35,7 @@ if TYPE_CHECKING:
     from analysis.solvers.closed_forms import ClosedForms
     from experiments.study import Study
 
-SPLIT = (("general", BLUE, "o"), ("immediate", ORANGE, "s"), ("denial", GREEN, "D"))
+SPLIT = (("general", BLACK, "o"), ("immediate", PURPLE, "s"), ("denial", GREEN, "D"))
 MOST_PANELS = 12
 LABEL = 34  # characters per line of a tick label
 ACROSS = 4  # panels side by side
@@ -213,7 +201,7 @@ def _shares_ukraine_alone(rows: pd.DataFrame) -> bool:
 def _plot_ukraine_alone(axes: Axes, x: NDArray[np.float64], rows: pd.DataFrame, named: bool = True) -> None:
     """Plot the effect of Ukraine alone as a dashed line, if it was estimated."""
     if _has_ukraine_alone(rows):
-        axes.plot(x, rows[ACTS[0]], "--", color="black", lw=1.1, label=UKRAINE_ALONE)
+        axes.plot(x, rows[ACTS[0]], "--", color=Colour.UKRAINE, lw=1.1, label=UKRAINE_ALONE)
         if named:
             axes.legend(loc="best")
 
@@ -250,12 +238,12 @@ def _against_number(
     strip, top, *middle, bottom = figure.subplots(
         len(heights), 1, sharex=True, gridspec_kw={"height_ratios": heights}
     )
-    _band(top, x, rows, EFFECT, BLUE)
+    _band(top, x, rows, EFFECT, Colour.PLAN)
     _plot_ukraine_alone(top, x, rows)
     top.set_ylabel(improvement_label(rows))
     if middle:
         _parts(middle[0], x, rows)
-    _band(bottom, x, rows, RISK, RED)
+    _band(bottom, x, rows, RISK, Colour.HARM)
     bottom.set_ylabel(WAR_LABEL)
     bottom.set_xlabel(plain(x_label))
     for axes in (top, *middle, bottom):
@@ -281,7 +269,7 @@ def _by_category(points: pd.DataFrame) -> Figure:
     figure = Figure(figsize=(7.4, 1.5 + (0.34 + 0.13 * tall) * len(rows)))
     left, right = figure.subplots(1, 2, sharey=True, gridspec_kw={"width_ratios": (3, 2)})
     place = np.arange(len(rows))[::-1]
-    pairs = ((left, EFFECT, BLUE, improvement_label(points)), (right, RISK, RED, WAR_LABEL))
+    pairs = ((left, EFFECT, Colour.PLAN, improvement_label(points)), (right, RISK, Colour.HARM, WAR_LABEL))
     for axes, (value, low, high), colour, label in pairs:
         axes.hlines(place, rows[low], rows[high], color=colour, lw=2)
         _dots(axes, rows[value].to_numpy(float), place, rows[low].notna().to_numpy(), colour, 5)
@@ -289,9 +277,9 @@ def _by_category(points: pd.DataFrame) -> Figure:
         axes.set_xlabel(label)
         axes.grid(axis="y", lw=0.3)
     if _shares_ukraine_alone(points):
-        left.axvline(points[ACTS[0]].iloc[0], color="black", lw=0.9, ls="--", zorder=0)
+        left.axvline(points[ACTS[0]].iloc[0], color=Colour.UKRAINE, lw=0.9, ls="--", zorder=0)
     elif _has_ukraine_alone(points):
-        left.plot(points[ACTS[0]], place, "|", color="black", ms=11, mew=1.4, label=UKRAINE_ALONE)
+        left.plot(points[ACTS[0]], place, "|", color=Colour.UKRAINE, ms=11, mew=1.4, label=UKRAINE_ALONE)
         left.legend(loc="lower right", bbox_to_anchor=(1, 1), borderaxespad=0, frameon=False)
     left.set_yticks(place, labels)
     left.set_ylim(-0.6, len(rows) - 0.4)
@@ -314,9 +302,9 @@ def _multiples(rows: pd.DataFrame, x: NDArray[np.float64], panels: dict[str, NDA
         at = np.sort(x[mask])
         for axes in (upper, lower):
             axes.set_visible(True)
-        _band(upper, at, part, EFFECT, BLUE)
+        _band(upper, at, part, EFFECT, Colour.PLAN)
         _plot_ukraine_alone(upper, at, part, named=number == 0)
-        _band(lower, at, part, RISK, RED)
+        _band(lower, at, part, RISK, Colour.HARM)
         upper.set_title("\n".join(textwrap.wrap(plain(label), 30)))
         if column == 0:
             upper.set_ylabel(improvement_label(rows))

@@ -9,20 +9,10 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 import pandas as pd
 from matplotlib.figure import Figure
-from matplotlib.ticker import PercentFormatter
 
 from agents.talks.bargaining import Floats
-from analysis.figures.frame import (
-    BLUE,
-    GREEN,
-    GREY,
-    ORANGE,
-    PURPLE,
-    captioned,
-    house_style,
-    label_ends,
-    plain,
-)
+from analysis.colours import BLACK, GREEN, GREY, PURPLE, Colour
+from analysis.figures.frame import captioned, house_style, in_percent, label_ends, plain
 from analysis.figures.sweep import Line, at_words
 from analysis.labels import is_reliability
 from analysis.point_columns import varied
@@ -73,7 +63,7 @@ def draw_talks(
                     axes.set_title(
                         f"{axes.get_title('left')}\n{plain(f'{varied(table).columns[1]}: {name}')}"
                     )
-                axes.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+                in_percent(axes.yaxis)
                 axes.grid(axis="y", alpha=0.25, linewidth=0.6)
                 if numeric:
                     _mark(axes, marks, named=drawn is _agreement and axes is panels[-1])
@@ -94,8 +84,8 @@ def plot_agreement(ax: Axes, table: pd.DataFrame, title: str, x_label: str = "")
         order = np.argsort(x, kind="stable")
         for name, what, colour, marker in (
             ("agreed", "talks that agree", GREEN, "D"),
-            ("accepts_russia_with_response", "packages Russia accepts", ORANGE, "s"),
-            ("accepts_ukraine_with_response", "packages Ukraine accepts", BLUE, "o"),
+            ("accepts_russia_with_response", "packages Russia accepts", Colour.RUSSIA, "s"),
+            ("accepts_ukraine_with_response", "packages Ukraine accepts", Colour.UKRAINE, "o"),
         ):
             label = plain(f"{what} ({which})") if which else what
             _band(ax, x[order], rows.iloc[order], name, label, colour, marker, numeric, dashes)
@@ -104,7 +94,7 @@ def plot_agreement(ax: Axes, table: pd.DataFrame, title: str, x_label: str = "")
     ax.set_ylim(-0.02, 1.02)
     label_ends(ax, ends)
     _ticks(ax, values, x, numeric)
-    ax.yaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+    in_percent(ax.yaxis)
     ax.set_xlabel(plain(x_label) or ", ".join(values.columns))
     ax.set_ylabel("Share, at fixed parameters (95% interval)")
     set_title(ax, title)
@@ -142,7 +132,7 @@ def _ticks(axes: Axes, values: pd.DataFrame, x: Floats, numeric: bool) -> None:
         axes.set_xticks(x, [*map(_wrapped, values.itertuples(index=False))], fontsize=7.5)
         axes.margins(x=0.12)
     elif is_reliability(values.columns[0]):
-        axes.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=0))
+        in_percent(axes.xaxis)
 
 
 def _finding(table: pd.DataFrame) -> str:
@@ -172,8 +162,8 @@ def _talks_at(row: Mapping[Any, Any]) -> str:
 def _acceptance(axes: Axes, x: Floats, table: pd.DataFrame, joined: bool) -> None:
     """Plot the share of packages with a guarantee that each side accepts, and thin lines for those without."""
     for name, label, colour, marker in (
-        ("accepts_ukraine", "Ukraine", BLUE, "o"),
-        ("accepts_russia", "Russia", ORANGE, "s"),
+        ("accepts_ukraine", "Ukraine", Colour.UKRAINE, "o"),
+        ("accepts_russia", "Russia", Colour.RUSSIA, "s"),
         ("zone", "both, without a veto", GREEN, "D"),
     ):
         _band(axes, x, table, f"{name}_with_response", label, colour, marker, joined)
@@ -190,13 +180,13 @@ def _agreement(axes: Axes, x: Floats, table: pd.DataFrame, joined: bool) -> None
     if table["zone_without_response"].isna().all():
         terms = (WITH_TROOPS, "talks that agree on Western troops")
     for name, label, colour, marker in (
-        ("agreed", "talks that agree", BLUE, "o"),
+        ("agreed", "talks that agree", GREEN, "o"),
         (*terms, PURPLE, "^"),
-        ("zone_exists", "talks that have a zone of agreement", GREEN, "D"),
+        ("zone_exists", "talks that have a zone of agreement", BLACK, "D"),
     ):
         _band(axes, x, table, name, label, colour, marker, joined)
     without = (table["agreed"] - table[PAIRED]).to_numpy(float)
-    axes.plot(x, without, color=BLUE, label="agree without any guarantee", **_thin(joined))
+    axes.plot(x, without, color=GREEN, label="agree without any guarantee", **_thin(joined))
     axes.set_ylim(0.0, 1.02)
     axes.set_title("Share of talks")
 

@@ -12,15 +12,8 @@ from matplotlib.figure import Figure
 
 from agents.talks.bargaining import Bools, Floats, Ints, pareto_front, zone
 from agents.talks.preferences import REFUSED
-from analysis.figures.frame import (
-    BLUE,
-    GREEN,
-    GREY,
-    ORANGE,
-    PURPLE,
-    captioned,
-    house_style,
-)
+from analysis.colours import GREEN, GREY, Colour
+from analysis.figures.frame import captioned, house_style
 from analysis.figures.talks import set_title
 from analysis.talks.negotiation import POINTS, solutions
 from environment.log import Event, Row, actor_name
@@ -33,7 +26,11 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 
-SPEAKERS = {"Russia": (ORANGE, "s"), "Ukraine": (BLUE, "o"), "United States": (PURPLE, "^")}
+SPEAKERS = {
+    "Russia": (Colour.RUSSIA, "s"),
+    "Ukraine": (Colour.UKRAINE, "o"),
+    "United States": (Colour.PLAN, "^"),
+}
 """Colour and marker of each party's offers."""
 
 MOST_DOTS = 2000
@@ -148,7 +145,7 @@ def _packages(axes: Axes, seen: TalksSpace) -> None:
     size, alpha = (1, 0.15) if len(seen.gains) > MOST_DOTS else (16, 0.6)
     for group, colour, marker, label in (
         (seen.open & ~seen.zone, GREY, "o", "other packages"),
-        (~seen.open, PURPLE, "x", "vetoed by the US or Europe"),
+        (~seen.open, Colour.PLAN, "x", "vetoed by the US or Europe"),
         (seen.zone, GREEN, "o", "zone of agreement"),
     ):
         if (group & seen.drawn).any():

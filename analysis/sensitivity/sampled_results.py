@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING
 import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
-from analysis.figures.frame import BLUE, GREY, plain
+from analysis.colours import GREY, Colour
+from analysis.figures.frame import plain
 from analysis.labels import describe_key
 from analysis.point_columns import places
 from analysis.results import Results
@@ -160,8 +161,8 @@ class SampledResults(Result):
             return self.pooled.plot(ax)
         table = self.summary().head(MOST_ROWS)
         axes, y = axes_or_new(ax, (7.4, 1.8 + 0.36 * len(table))), range(len(table))
-        axes.hlines(y, table["low"], table["high"], color=BLUE, lw=5, alpha=0.3)
-        axes.plot(table["estimate"], y, "o", color=BLUE)
+        axes.hlines(y, table["low"], table["high"], color=Colour.PLAN, lw=5, alpha=0.3)
+        axes.plot(table["estimate"], y, "o", color=Colour.PLAN)
         axes.axvline(0, color=GREY, lw=0.8)
         axes.set_yticks(y, [plain(str(name)) for name in table.index])
         axes.set(ylim=(len(table) - 0.5, -0.5), xlabel=f"{self._measure} (95% Monte Carlo interval)")

@@ -13,10 +13,11 @@ import pandas as pd
 from matplotlib.figure import Figure
 
 from analysis.answer import Answer, Result, axes_or_new
+from analysis.colours import GREY, Colour
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.estimates import rate
 from analysis.estimators import FEWEST_SETS, difference, level, set_draws
-from analysis.figures.frame import BLUE, GREY, RED, house_style, plain, rendered
+from analysis.figures.frame import house_style, plain, rendered
 from analysis.quantities import HOLDS, Arm, common_replications
 from analysis.sensitivity.harm import (
     ENDINGS,
@@ -257,10 +258,10 @@ class Uncertainty(Result):
             return axes
         summary, x = self.summary(), np.linspace(1, 99, 393)
         y = 100 * np.percentile(self._draws.to_numpy(), x).clip(-1, 1)
-        axes.plot(x, y, color=BLUE, lw=2)
+        axes.plot(x, y, color=Colour.PLAN, lw=2)
         for name, beyond, colour, words, place in (
-            ("harm", y < -100 * MARGIN, RED, "lower", {"x": 0.14, "y": 0.03}),
-            ("help", y > 100 * MARGIN, BLUE, "higher", {"x": 0.88, "y": 0.9, "ha": "right"}),
+            ("harm", y < -100 * MARGIN, Colour.HARM, "lower", {"x": 0.14, "y": 0.03}),
+            ("help", y > 100 * MARGIN, Colour.PLAN, "higher", {"x": 0.88, "y": 0.9, "ha": "right"}),
         ):
             axes.fill_between(x, 0, y, where=beyond.tolist(), color=colour, alpha=0.2, lw=0)
             share = format_percent(summary["mean"][name])
@@ -268,7 +269,7 @@ class Uncertainty(Result):
             axes.text(s=text, color=colour, transform=axes.transAxes, **place)
         for percentile, column in ((5, "p05"), (50, "median"), (95, "p95")):
             value = summary[column]["contribution"]
-            axes.plot(percentile, 100 * value, "o", color=BLUE)
+            axes.plot(percentile, 100 * value, "o", color=Colour.PLAN)
             label = format_points(value, signed=True)
             offset = (12, -12) if percentile == 5 else (-12, 6)
             axes.annotate(label, (percentile, 100 * value), offset, textcoords="offset points", ha="center")

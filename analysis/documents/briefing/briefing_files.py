@@ -15,6 +15,7 @@ from markupsafe import Markup
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from analysis.colours import GREY
 from analysis.documents.briefing.annexes import annex_table
 from analysis.documents.briefing.answers import WORDS, Briefing, NumberTable
 from analysis.documents.briefing.assessment_file import Assessment
@@ -32,7 +33,7 @@ from analysis.documents.briefing.measurements import (
 )
 from analysis.documents.rendering import Drawing, has_typst, html_page, pdf_document
 from analysis.documents.report.report_files import place_report
-from analysis.figures.frame import GREY, VIOLATOR_LINES, house_style, label_ends, rendered
+from analysis.figures.frame import VIOLATOR_LINES, house_style, label_ends, rendered
 from analysis.named_numbers import NamedEstimate, number_files
 from analysis.results_folder import ResultsFolder, open_unchecked
 from environment.formatting import between, fixed, format_percent

@@ -5,12 +5,15 @@ from __future__ import annotations
 from typing import Any
 
 import numpy as np
+from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 from scipy import stats
 
+from analysis.colours import GREY, PURPLE, Colour
 from analysis.evidence.calibration.fit import Fit
-from analysis.figures.frame import BLUE, GREY, RED, house_style, rendered
-from experiments.priors import priors
+from analysis.figures.frame import house_style, rendered
+from environment.formatting import exact
+from experiments.priors import ParameterPrior, priors
 
 ACROSS = 4
 BINS = 16
@@ -37,15 +40,22 @@ def _title(key: str) -> str:
     return key if len(key) <= 22 else f"{first}.\n{last}"
 
 
+def _label_prior_scale(axes: Axes, prior: ParameterPrior) -> None:
+    """Label both ends of a prior's scale, and a round value near its middle at that value's own position."""
+    values = np.array([prior.low, float(f"{prior.value(np.array(0.5)):.2g}"), prior.high])
+    axes.set_xticks(prior.place(values), [*map(exact, values)])
+
+
 def _posterior_figure(fit: Fit) -> dict[str, bytes]:
     with house_style():
         figure, axes = _panels(1.6)
         for j, p in enumerate(priors()):
             axis = axes[j]
-            axis.hist(fit.sampled.draws[:, j], BINS, range=(0.0, 1.0), density=True, color=BLUE, alpha=0.7)
+            axis.hist(
+                fit.sampled.draws[:, j], BINS, range=(0.0, 1.0), density=True, color=Colour.PLAN, alpha=0.7
+            )
             axis.axhline(1.0, color=GREY, linestyle="--")
-            ticks = np.array([0.0, 0.5, 1.0])
-            axis.set_xticks(ticks, [f"{v:.3g}" for v in p.value(ticks)])
+            _label_prior_scale(axis, p)
             axis.set(yticks=[], title=_title(p.key))
             axis.title.set_fontsize(7.5)
         figure.supxlabel(
@@ -63,7 +73,7 @@ def _ranks_figure(fit: Fit) -> dict[str, bytes]:
         furthest = dict.fromkeys((each.source for each in fit.ranks), 0.0)
         for j, p in enumerate(priors()):
             axis = axes[j]
-            for each, colour, style in zip(fit.ranks, (BLUE, RED), ("-", "--"), strict=True):
+            for each, colour, style in zip(fit.ranks, (Colour.PLAN, PURPLE), ("-", "--"), strict=True):
                 ranks = np.sort(each.ranks[:, j])
                 share = np.searchsorted(ranks, PLACES, side="right") / len(ranks)
                 furthest[each.source] = max(furthest[each.source], float(np.abs(share - PLACES).max()))

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 import matplotlib as mpl
 import numpy as np
 from matplotlib.figure import Figure
-from matplotlib.ticker import PercentFormatter
 
-from analysis.figures.frame import BLUE, GREY, RED, house_style, plain, rendered
+from analysis.colours import BLACK, GREEN, GREY, PURPLE, Colour
+from analysis.figures.frame import house_style, in_percent, plain, rendered
 from analysis.solvers.design.labels import place_labels
 from analysis.solvers.design.objectives import Evaluation, matrix
 from analysis.solvers.design.pareto import front
@@ -27,7 +27,6 @@ SHADES = "cividis_r"
 """A colour map that is perceptually uniform for colour-blind readers; the highest cost is darkest."""
 LEAST, MOST = 18.0, 90.0
 """Marker areas for the lowest and the highest cost, in square points."""
-BLACK = "#000000"
 SPACE = 0.12
 """Margin left around the markers for their labels, as a fraction of the data range."""
 
@@ -63,10 +62,10 @@ def draw(result: SearchResult, evaluated: str) -> dict[str, bytes]:
         costs = matrix([each.objectives for each in drawn], ["cost"])[:, 0]
         scale = mpl.colors.Normalize(float(costs.min()), float(max(costs.max(), costs.min() + 1e-9)))
         for mark, entries, edge, label in (
-            ("o", _without(best, [*named, result.best[0]]), BLUE, "Pareto front"),
-            ("s", _without(named, [result.own]), RED, "built-in"),
-            ("*", [result.own], RED, "the plan"),
-            ("D", [result.best[0]], BLACK, "proposed"),
+            ("o", _without(best, [*named, result.best[0]]), BLACK, "Pareto front"),
+            ("s", _without(named, [result.own]), PURPLE, "built-in"),
+            ("*", [result.own], Colour.PLAN, "the plan"),
+            ("D", [result.best[0]], GREEN, "proposed"),
         ):
             _scatter(axes, entries, mark, edge, label, scale)
         _steps(axes, result.everyone)
@@ -90,7 +89,7 @@ def _axes(figure: Figure, axes: Axes, scale: mpl.colors.Normalize) -> None:
     bar.set_label("cost to responders (effort per year; colour and size)")
     axes.set_xlabel("risk of direct war within a year (lower is better)")
     axes.set_ylabel("exploitability: value to the violator,\nutility per year (lower is better)")
-    axes.xaxis.set_major_formatter(PercentFormatter(1.0, decimals=1))
+    in_percent(axes.xaxis)
 
 
 def _scatter(
@@ -117,7 +116,7 @@ def _steps(axes: Axes, entries: Sequence[Evaluation]) -> None:
     """Plot the Pareto front of exploitability and risk of war as a step line."""
     across, up = _places(front(entries, ("exploitability", "war"))).T
     order = np.argsort(across)
-    axes.step(across[order], up[order], where="post", color=BLUE, lw=1, zorder=1)
+    axes.step(across[order], up[order], where="post", color=BLACK, lw=1, zorder=1)
 
 
 def _places(entries: Sequence[Evaluation]) -> NDArray[np.float64]:

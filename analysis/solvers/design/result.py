@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
+from analysis.colours import GREEN, GREY, Colour
 from analysis.solvers.design import files
 from analysis.solvers.design.design_text import SHORT, as_text
 from analysis.solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
@@ -135,7 +136,6 @@ class DesignResult(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        from analysis.figures.frame import BLUE, GREEN, GREY
         from analysis.figures.result_axes import finish
 
         search, axes = self.search, axes_or_new(ax)
@@ -149,7 +149,7 @@ class DesignResult(Result):
         axes.plot(*places(search.everyone), ".", color=GREY, alpha=0.3)
         axes.plot(*places(search.front), "o", color=GREY, mfc="none")
         for entry, label, colour, rise in (
-            (search.own, "the plan", BLUE, 7),
+            (search.own, "the plan", Colour.PLAN, 7),
             (search.best[0], "proposed", GREEN, -14),
         ):
             x, y = places([entry])[:, 0]

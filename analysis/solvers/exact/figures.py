@@ -13,7 +13,8 @@ from matplotlib.figure import Figure
 from matplotlib.patches import Patch
 from numpy.typing import NDArray
 
-from analysis.figures.frame import BLUE, GREY, RED, house_style, rendered
+from analysis.colours import GREEN, GREY, PURPLE, Colour
+from analysis.figures.frame import house_style, rendered
 from analysis.solvers.exact.policy_trace import BELOW, DISMISSED, OPEN, UNSEEN, VERIFIED, PolicyReader
 from analysis.solvers.exact.solution import Solution
 from environment import tables
@@ -25,7 +26,7 @@ LABELS = 0.03  # extra left margin for the row labels, as a fraction of the widt
 DAYS = 7
 """Number of days of a violation shown in the policy plot."""
 NEVER, MIXED = -1, 3
-COLOURS = {NEVER: "#f2f2f2", STOP: "#3b6fb6", PERSIST: "#f0c05a", ESCALATE: "#b03a48", MIXED: "#8a8a8a"}
+COLOURS = {NEVER: "whitesmoke", STOP: GREEN, PERSIST: PURPLE, ESCALATE: Colour.HARM, MIXED: "darkgrey"}
 ANSWER_LABELS = {
     NEVER: "does not occur",
     STOP: "stop",
@@ -147,14 +148,14 @@ def by_framework(
         for y, name in enumerate(names):
             value, low, high = rows[name]
             axes.hlines(y, 0, value, color=GREY, lw=0.8)
-            axes.hlines(y, low, high, color=BLUE, lw=4)
-            axes.plot([value], [y], "o", color=BLUE, label="optimal violator" if y == 0 else None)
+            axes.hlines(y, low, high, color=Colour.PLAN, lw=4)
+            axes.plot([value], [y], "o", color=Colour.PLAN, label="optimal violator" if y == 0 else None)
             if name in regrets:
                 axes.plot(
                     [value - regrets[name]],
                     [y],
                     "s",
-                    color=RED,
+                    color=PURPLE,
                     ms=5,
                     label="quantal rule" if y == 0 else None,
                 )

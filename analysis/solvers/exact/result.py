@@ -12,6 +12,7 @@ import pandas as pd
 
 from agents.policy import save
 from analysis.answer import Answer, Result
+from analysis.colours import GREY, Colour
 from analysis.solvers.exact.policy_text import level_name, policy_sentences
 from analysis.solvers.exact.policy_trace import PolicyReader
 from analysis.solvers.exact.solution import as_arrays
@@ -104,17 +105,16 @@ class SolveResult(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        from analysis.figures.frame import BLUE, GREY
         from analysis.figures.result_axes import finish, label_row, row_axes
 
         table = self.summary()
         axes, rows = row_axes(ax, list(table["framework"])), range(len(table))
         axes.hlines(rows, table["gain"], table["monitoring_only"], color=GREY, lw=0.8, ls=":")
-        axes.hlines(rows, table["low"], table["high"], color=BLUE, lw=6, alpha=0.35)
+        axes.hlines(rows, table["low"], table["high"], color=Colour.PLAN, lw=6, alpha=0.35)
         axes.plot(table["monitoring_only"], rows, "s", color=GREY)
-        axes.plot(table["gain"], rows, "o", color=BLUE)
+        axes.plot(table["gain"], rows, "o", color=Colour.PLAN)
         for column, label, colour, rise in (
-            ("gain", "with the framework", BLUE, 8),
+            ("gain", "with the framework", Colour.PLAN, 8),
             ("monitoring_only", "monitoring only", GREY, -15),
         ):
             axes.annotate(
@@ -122,7 +122,9 @@ class SolveResult(Result):
                 fontsize=9,
             )  # fmt: skip
         for row, each in enumerate(self.solved):
-            label_row(axes, row, f"{fixed(each.solution.exploitability, 1)} ({_reduction(each)} less)", BLUE)
+            label_row(
+                axes, row, f"{fixed(each.solution.exploitability, 1)} ({_reduction(each)} less)", Colour.PLAN
+            )
         axes.set_xlim(0, 1.2 * max(table["high"].max(), table["monitoring_only"].max()))
         label = "Gain in utility a year, with the solver's bounds (fixed parameters)"
         return finish(axes, self._finding(), ". ".join([label, *caveats(table["framework"])]))

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 import pandas as pd
 
 from analysis.answer import Answer, Result
+from analysis.colours import Colour
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimates import Estimate
 from analysis.quantities import HOLDS, QUIET, describe_period
@@ -254,13 +255,12 @@ class LearningResult(Result):
             The axes with the plot.
         """
         from analysis.figures.estimates import COLOURS
-        from analysis.figures.frame import BLUE
         from analysis.figures.result_axes import finish, label_row, row_axes
 
         cases = [(russia, arm) for russia in RUSSIAS for arm in ARMS]
         axes = row_axes(ax, [f"{RUSSIAS[russia]}: {self._label(arm)}" for russia, arm in cases])
         for y, (russia, arm) in enumerate(cases):
-            row, colour = self.row(HOLDS, russia, arm), COLOURS.get(arm, BLUE)
+            row, colour = self.row(HOLDS, russia, arm), COLOURS.get(arm, Colour.PLAN)
             axes.hlines(y, 100 * row.low, 100 * row.high, color=colour, lw=5, alpha=0.3)
             axes.plot(100 * row.value, y, "o", color=colour, clip_on=False)
             label_row(
