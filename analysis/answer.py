@@ -5,7 +5,7 @@ from __future__ import annotations
 import textwrap
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from html import escape
 from typing import TYPE_CHECKING
 
@@ -91,11 +91,20 @@ class Result(ABC):
     def plot(self, ax: Axes | None = None) -> Axes:
         """Plot the result on `ax`, or on a new figure, and return the Matplotlib axes."""
 
+    @property
+    def _origin_note(self) -> str:
+        """A note on the model version of a stored result that this version cannot reproduce; otherwise empty."""
+        return ""
+
+    def _displayed(self) -> Answer:
+        answer = self.answer()
+        return replace(answer, notes=[*answer.notes, *filter(None, [self._origin_note])])
+
     def __repr__(self) -> str:
-        return self.answer().text()
+        return self._displayed().text()
 
     def _repr_html_(self) -> str:
-        return self.answer().html()
+        return self._displayed().html()
 
 
 def axes_or_new(ax: Axes | None, size: tuple[float, float] = (7.4, 4.4)) -> Axes:

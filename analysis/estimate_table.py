@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
-from functools import cached_property
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
 import pandas as pd
 
 from analysis.effects.deterrence import arms_by_point
-from analysis.estimates import Estimate
+from analysis.estimates import NOTHING, Estimate
 from analysis.estimators import (
     difference,
     level,
@@ -20,8 +20,20 @@ from analysis.estimators import (
     share_prevented,
     split_gain,
 )
-from analysis.likely import PREVENTED, SPARED, VIOLENCE
-from analysis.quantities import CHOICES, COURSES, HOLDS, KEPT, LASTS, QUIET, YEAR, Arm
+from analysis.quantities import ATTACKS as ATTACKS
+from analysis.quantities import (
+    HOLDS,
+    LASTS,
+    QUANTITIES,
+    QUIET,
+    RELATIVE_QUANTITIES,
+    VIOLENCE,
+    YEAR,
+    Arm,
+    Quantity,
+)
+from analysis.quantities import WAR as WAR
+from environment.errors import BadInput, nearest
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.parameter_sets import COLUMN
 from experiments.running.progress import if_long
@@ -33,15 +45,13 @@ OWN, MONITORING_ONLY, UKRAINE_ALONE = "", "monitoring only", "Ukraine alone"
 """The three arms of a design point: its own framework, and the two baselines as the table names them."""
 CALIBRATED, FIXED = "calibrated", "fixed"
 """Values of the column ``basis``: runs over the calibrated parameter sets, or at fixed parameters."""
-ATTACKS, WAR = "attacks", "war"
 COMPARED = (HOLDS, LASTS, QUIET, ATTACKS, WAR, VIOLENCE)
 """The quantities that are listed both as levels and as differences from the baselines."""
-SHARES = {PREVENTED: VIOLENCE, SPARED: ATTACKS}
-"""Maps each "share prevented" quantity to the quantity of which it is a share."""
-CHANGES = {f"{key}-change": key for key in (ATTACKS, "shelling", "strikes", "incursions", "lesser")}
-"""Maps each relative change from a baseline to its yearly rate. `EstimateTable.frame` omits these changes."""
-SPLIT = ("deterred", "halted", "deterred-share")
-"""The parts of a gain in survival to the horizon, in the order of `analysis.estimators.split_gain`."""
+SHARES, CHANGES, SPLIT = (
+    {key: each.of for key, each in RELATIVE_QUANTITIES.items() if each.kind == kind}
+    for kind in ("prevented", "change", "split")
+)
+"""The relative quantities of each kind, each with the key of the quantity that it compares."""
 WITHOUT_RESPONSE = ("none", OBSERVE_ONLY)
 """Frameworks that bind nobody to respond."""
 COLUMNS = (
@@ -100,6 +110,11 @@ class EstimateTable:
         The days simulated. It is needed only where no cease-fire of a point reached the horizon.
     violator : str, optional
         The key of another incentive that the study ran, such as "strongly". The default is the main one.
+    reread : callable, optional
+        Returns `runs` and `without_partners` with the columns of all quantities. It is called when a quantity first
+        needs a column that they lack, so that the main results do not wait for columns that they do not use.
+    partner_tiers : callable, optional
+        Returns `Arm.partners` for the framework of a design point, or None if they are unknown.
     """
 
     def __init__(
@@ -109,12 +124,15 @@ class EstimateTable:
         without_partners: pd.DataFrame | None = None,
         horizon: float | None = None,
         violator: str = "",
+        *,
+        reread: Callable[[], tuple[pd.DataFrame, pd.DataFrame | None]] | None = None,
+        partner_tiers: Callable[[int], Sequence[int] | None] | None = None,
     ) -> None:
         self.parameters = tuple(parameters)
         self.basis = CALIBRATED if COLUMN in runs else FIXED
-        self.points = dict(
-            _points(runs, self.parameters, None if violator else without_partners, horizon, violator)
-        )
+        self._read = partial(_points, self.parameters, horizon, violator)
+        self.points = self._complete = dict(self._read(runs, without_partners))
+        self._reread, self._partner_tiers = reread, partner_tiers
         self._rows: dict[tuple[object, ...], Estimate] = {}
 
     def row(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:
@@ -123,8 +141,7 @@ class EstimateTable:
         Parameters
         ----------
         quantity : str
-            A key of `analysis.quantities.QUANTITIES`, or one of `SHARES`, `CHANGES` or `SPLIT`, which need a
-            baseline.
+            A key of `analysis.quantities.QUANTITIES` or, with a baseline, of `RELATIVE_QUANTITIES`.
         point : int
             The design point, counted from 0.
         baseline : str, optional
@@ -136,11 +153,21 @@ class EstimateTable:
         Returns
         -------
         Estimate
-            All NaN if the runs lack the arm or the outcomes that the quantity needs.
+            It is unknown if the arm or the baseline was not run, or if the quantity's denominator is 0.
+
+        Raises
+        ------
+        BadInput
+            If there is no such quantity or baseline, or the runs did not record what the quantity needs.
         """
-        arms = self.points[point].arms if point in self.points else {}
-        if arm not in arms or (baseline and baseline not in arms):
-            return Estimate()
+        self._require(quantity, point, baseline, arm)
+        return self.get(quantity, point, baseline, arm)
+
+    def get(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:
+        """Select an estimate as `row` does, but leave it unknown if the runs did not record what it needs."""
+        arms = self._arms(quantity, point, baseline, arm)
+        if arm not in arms or (baseline and baseline not in arms) or _unrecorded(quantity, arms):
+            return NOTHING
         key = quantity, arms[arm].days, id(arms[arm].runs), id(arms[baseline].runs) if baseline else None
         if key not in self._rows:  # points that share a baseline share its runs, and so its rows
             if quantity in SHARES:
@@ -148,7 +175,7 @@ class EstimateTable:
             elif quantity in CHANGES:
                 self._rows[key] = relative_change(CHANGES[quantity], arms[arm], arms[baseline])
             elif quantity in SPLIT:
-                self._rows[key] = split_gain(arms[arm], arms[baseline])[SPLIT.index(quantity)]
+                self._rows[key] = getattr(split_gain(arms[arm], arms[baseline]), quantity.replace("-", "_"))
             elif baseline:
                 self._rows[key] = difference(quantity, arms[arm], arms[baseline])
             else:
@@ -156,16 +183,71 @@ class EstimateTable:
         return self._rows[key]
 
     def between(self, quantity: str, point: int, other: int, baseline: str = "", arm: str = OWN) -> Estimate:
-        """Estimate a quantity at one design point minus the same quantity at another.
+        """Estimate a quantity at one design point minus the same quantity at another; raise errors as `row` does.
 
         With a baseline, this is the difference between the two points' differences from it.
         """
-        first, second = (self.points[each].arms for each in (point, other))
+        for each in (point, other):
+            self._require(quantity, each, baseline, arm)
+        first, second = (self._arms(quantity, each, baseline, arm) for each in (point, other))
         if baseline and first[baseline].runs is not second[baseline].runs:
             return linear_combination(
                 quantity, [first[arm], second[baseline]], [first[baseline], second[arm]]
             )
         return difference(quantity, first[arm], second[arm])
+
+    def why_unknown(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> str:
+        """Say why `get` has no value for an estimate; empty if it has one."""
+        if self.get(quantity, point, baseline, arm).is_known:
+            return ""
+        if point not in self.points:
+            return f"design point {point} has no completed runs"
+        arms = self._arms(quantity, point, baseline, arm)
+        if absent := [name for name in (arm, baseline) if name and not len(arms.get(name) or ())]:
+            return f"there are no runs of {absent[0]}"
+        if unrecorded := _unrecorded(quantity, arms):
+            return unrecorded
+        measured = _measured(quantity)
+        words = measured.words.format(year="a year")
+        for name, each in arms.items():
+            if not measured.over(each).any():
+                return f"{words} has a denominator of 0 in every run{_with(name)}"
+        if quantity in SPLIT:
+            return "the split needs cease-fires that survive a major attack in both arms, and its share a clear gain"
+        if quantity in RELATIVE_QUANTITIES and not self.get(measured.key, point, arm=baseline).value > 0:
+            return f"{words} is 0{_with(baseline)}"
+        return "too few runs are paired"
+
+    def read_all_columns(self) -> None:
+        """Read the columns of all quantities now, so that the table no longer needs its results folder."""
+        if self._reread:
+            self._complete, self._reread = dict(self._read(*self._reread())), None
+
+    def _require(self, quantity: str, point: int, baseline: str, arm: str) -> None:
+        if unrecorded := _unrecorded(quantity, self._arms(quantity, point, baseline, arm)):
+            raise BadInput("quantity", quantity, f"a quantity that these runs allow; {unrecorded}")
+
+    def _arms(self, quantity: str, point: int, baseline: str, arm: str) -> dict[str, Arm]:
+        """Return those of the arm and the baseline that were run, with all that is known of what a quantity needs."""
+        measured, baselines = _measured(quantity), (MONITORING_ONLY, UKRAINE_ALONE)
+        for field, name in (("baseline", baseline), ("arm", arm)):
+            if name not in baselines and (name or (field == "baseline" and quantity in RELATIVE_QUANTITIES)):
+                allowed = f'"{MONITORING_ONLY}" or "{UKRAINE_ALONE}"'
+                raise BadInput(
+                    field, name, f"{allowed} for {quantity}", nearest=nearest(str(name), baselines)
+                )
+        if point not in self.points:
+            return {}
+        names = [name for name in (arm, *filter(None, [baseline])) if name in self.points[point].arms]
+        arms = {name: self.points[point].arms[name] for name in names}
+        if measured.by_tier and OWN in arms and arms[OWN].partners is None and self._partner_tiers:
+            arms[OWN] = replace(arms[OWN], partners=self._partner_tiers(point))
+        if any(map(measured.lacking, arms.values())):
+            self.read_all_columns()
+            return {
+                name: replace(each, runs=self._complete[point].arms[name].runs) for name, each in arms.items()
+            }
+        return arms
 
     @cached_property
     def survival(self) -> str:
@@ -182,7 +264,7 @@ class EstimateTable:
         for number, point in if_long(self.points.items(), "estimating", "point"):
             place = {column: point.values[key] for key, column in swept.items()}
             for arm, quantity, baseline in self._listed():
-                if (row := self.row(quantity, number, baseline, arm)).is_known:
+                if (row := self.get(quantity, number, baseline, arm)).is_known:
                     days = min(point.days, YEAR) if quantity == HOLDS else point.days
                     rows.append(
                         {
@@ -205,20 +287,44 @@ class EstimateTable:
         compared = [key for key in COMPARED if key != LASTS or self.survival == LASTS]
         arms = (MONITORING_ONLY, UKRAINE_ALONE, OWN)
         for place, arm in enumerate(arms):
-            yield from ((arm, key, "") for key in (*compared, "intensity", KEPT, *CHOICES, *COURSES))
+            yield from ((arm, key, "") for key in dict.fromkeys((*compared, *QUANTITIES)))
             yield from ((arm, key, baseline) for baseline in arms[:place] for key in (*compared, *SHARES))
         yield from ((OWN, key, UKRAINE_ALONE) for key in SPLIT)
+        yield from ((OWN, key, MONITORING_ONLY) for key in CHANGES)
+
+
+def _measured(key: str) -> Quantity:
+    """Return a quantity or, for a relative one, the quantity that it compares; raise `BadInput` if there is none."""
+    known = (*QUANTITIES, *RELATIVE_QUANTITIES)
+    if key not in known:
+        raise BadInput("quantity", key, ", ".join(known), nearest=nearest(str(key), known))
+    return QUANTITIES[RELATIVE_QUANTITIES[key].of if key in RELATIVE_QUANTITIES else key]
+
+
+def _unrecorded(quantity: str, arms: Mapping[str, Arm]) -> str:
+    """Say what a quantity needs that the runs of some arms did not record; empty if they recorded everything."""
+    measured = _measured(quantity)
+    for name, arm in arms.items():
+        if lacking := measured.lacking(arm):
+            return f"the runs{_with(name)} have no column {', '.join(lacking)}"
+        if measured.by_tier and arm.partners is None:
+            return "it is not recorded which tiers of this framework ask the partners"
+    return ""
+
+
+def _with(arm: str) -> str:
+    return f" with {arm}" if arm else ""
 
 
 def _points(
-    runs: pd.DataFrame,
     parameters: Sequence[str],
-    ukraine_alone: pd.DataFrame | None,
     horizon: float | None,
     violator: str,
+    runs: pd.DataFrame,
+    without_partners: pd.DataFrame | None,
 ) -> Iterator[tuple[int, PointArms]]:
     full, control = (typed_arm(arm, violator) if violator else arm for arm in (FULL, OBSERVE_ONLY))
-    alone = dict(ukraine_alone_by_point(ukraine_alone))
+    ukraine_alone = dict(ukraine_alone_by_point(None if violator else without_partners))
     for point, own in arms_by_point(runs, (full,), control).items():
         treated = own[full]
         if not len(Arm(treated)):
@@ -229,8 +335,8 @@ def _points(
             OWN: Arm(treated, days, () if framework in WITHOUT_RESPONSE else None),
             MONITORING_ONLY: Arm(own[OBSERVE_ONLY], days, ()),
         }
-        if point in alone:
-            arms[UKRAINE_ALONE] = Arm(alone[point], days, ())
+        if point in ukraine_alone:
+            arms[UKRAINE_ALONE] = Arm(ukraine_alone[point], days, ())
         yield point, PointArms(framework, values, int(treated["baseline"][0]), arms)
 
 

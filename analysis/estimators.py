@@ -40,8 +40,9 @@ FEWEST_RUNS = FEWEST_SETS * BLOCK
 
 
 def has_quantity(key: str, arm: Arm) -> bool:
-    """Return whether an arm has runs, and all the columns that a quantity needs."""
-    return len(arm) > 0 and all(name in arm.runs for name in QUANTITIES[key].columns)
+    """Return whether an arm has runs, and all that a quantity needs to know about them."""
+    quantity = QUANTITIES[key]
+    return len(arm) > 0 and not quantity.lacking(arm) and not (quantity.by_tier and arm.partners is None)
 
 
 def level(key: str, arm: Arm) -> Estimate:

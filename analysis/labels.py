@@ -60,6 +60,12 @@ def improvement_sign(outcome: str) -> int:
     return -1 if outcome in MORE_IS_BETTER else 1
 
 
+def effect_label(outcome: str) -> str:
+    """Say what the column ``effect`` means for an outcome, including its sign if an increase is an improvement."""
+    sign = " (negative is an increase, which is better)" if outcome in MORE_IS_BETTER else ""
+    return f"relative reduction in {describe_key(outcome)}{sign}"
+
+
 def format_outcome(value: object) -> str:
     """Format an outcome for printing: floats with two decimals, and names with spaces for underscores."""
     return f"{value:.2f}" if isinstance(value, float) else str(value).replace("_", " ")

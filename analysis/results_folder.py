@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from analysis.quantities import CHOICES, COURSES, HEADLINE_COLUMNS, KEPT, QUANTITIES
+from analysis.quantities import CHOICES, COURSES, HEADLINE_COLUMNS, KEPT, columns_needed
 from analysis.residuals import RESIDUAL_COLUMNS as RESIDUALS
 from analysis.residuals import YEAR_RESIDUAL
 from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
+from experiments.identity import is_reproducible
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
 from experiments.plan import PROVENANCE, STUDY_FILE
 from experiments.running.progress import say
@@ -31,6 +33,8 @@ if TYPE_CHECKING:
 
 FIXED = ("framework", "arm", "point", "baseline", "replication", "status", "ending", "days_survived")
 """The columns that identify a run and record how it ended."""
+CALLED = re.compile(r"tier_(\d+)\.called")
+"""The key of the clause that lists the states that a tier asks."""
 
 
 @dataclass(frozen=True)
@@ -118,17 +122,20 @@ class ResultsFolder:
         shards = {Path(name).stem for name in self.shards_of(point)}
         return load(self.folder, columns, shards, categories=True)
 
-    def without_partners(self) -> pd.DataFrame | None:
+    def without_partners(self, *more: str) -> pd.DataFrame | None:
         """Return the completed runs of Ukraine alone; None if the folder has none.
 
-        The column ``points`` lists the design points that each run is paired with.
+        They have the columns of `run_columns` and `more`, and ``points``, which lists the design points that each run
+        is paired with.
         """
         if self._baselines is None:  # model version 7 stored them in one file only
             if not self.has_intact(UKRAINE_ACTS_RUNS):
                 return None
             earlier: pd.DataFrame = read_shard(self.folder / UKRAINE_ACTS_RUNS).to_pandas(use_threads=False)
             return earlier
-        return ukraine_alone_frame(self._baselines, self.study, self.groups)
+        return ukraine_alone_frame(
+            self._read_baselines(*more) if more else self._baselines, self.study, self.groups
+        )
 
     @property
     def failed_baselines(self) -> int:
@@ -139,9 +146,14 @@ class ResultsFolder:
     def _baselines(self) -> pd.DataFrame | None:
         if not any(name.startswith(BASELINES + "/") for name in self.entries):
             return None
+        return self._read_baselines()
+
+    def _read_baselines(self, *more: str) -> pd.DataFrame:
         varied = {*self.study.varied()}  # hundreds in a sampled study, and not needed here
         return load(
-            self.folder, [name for name in run_columns(self.study) if name not in varied], within=BASELINES
+            self.folder,
+            [name for name in run_columns(self.study, *more) if name not in varied],
+            within=BASELINES,
         )
 
 
@@ -168,11 +180,14 @@ def ukraine_alone_frame(
 
 
 def run_columns(study: Study, *more: str) -> tuple[str, ...]:
-    """Return the columns of the runs that a study's estimates need, followed by `more`."""
+    """Return the columns that a study's printed tables need, followed by `more`.
+
+    The columns of other quantities are read when they are first needed (`analysis.estimate_table.EstimateTable`).
+    """
     needed = (
         *FIXED,
         *HEADLINE_COLUMNS,
-        *(name for key in (KEPT, *CHOICES, *COURSES) for name in QUANTITIES[key].columns),
+        *columns_needed((KEPT, *CHOICES, *COURSES)),
         "abrogated_by",
         *RESIDUALS,
         YEAR_RESIDUAL,
@@ -183,6 +198,34 @@ def run_columns(study: Study, *more: str) -> tuple[str, ...]:
         *more,
     )
     return tuple(dict.fromkeys(needed))
+
+
+def tiers_of_partners(study: Study, provenance: Mapping[str, Any], point: int) -> list[int] | None:
+    """Return the numbers of the tiers that ask the partners at a design point; None if they are unknown.
+
+    The provenance records the framework of the first design point. Other frameworks are read again, unless another
+    model version made the runs, whose built-in frameworks may have had other tiers.
+    """
+    from experiments.scenario import asks_partners, partner_tiers
+    from experiments.sweep import scenario_at
+
+    first, own = (_choice_of_tiers(study, each) for each in (0, point))
+    clauses = (provenance.get("first_scenario") or {}).get("framework") or {}
+    if clauses and own == first:
+        asked = {int(found[1]): states for key, states in clauses.items() if (found := CALLED.fullmatch(key))}
+        return sorted(number for number, states in asked.items() if asks_partners(states))
+    if not is_reproducible(provenance):
+        return None
+    try:
+        return partner_tiers(scenario_at(study, point).framework)
+    except BadInput:  # for example, a custom agent's file is no longer there
+        return None
+
+
+def _choice_of_tiers(study: Study, point: int) -> tuple[str, dict[str, Any]]:
+    """Return the framework of a design point, with the settings that change whom its tiers ask."""
+    framework, settings = study.settings_at(study.rows()[point])
+    return framework, {key: value for key, value in settings.items() if key.endswith(".called")}
 
 
 def group_of(name: str) -> int:

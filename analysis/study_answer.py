@@ -112,7 +112,7 @@ class StudyAnswer:
         """Select the estimate of a line of the table. Baselines, and frameworks without a response, show no gain."""
         if baseline and (line.arm or (baseline == UKRAINE_ALONE and not self._has_contribution(line.point))):
             return Estimate()
-        return self.table.row(quantity, line.point, baseline, line.arm)
+        return self.table.get(quantity, line.point, baseline, line.arm)
 
     def interval(self, row: Estimate) -> tuple[float, float]:
         """Return the one interval that is shown: over parameter sets or, at fixed parameters, the Monte Carlo one."""
@@ -351,7 +351,7 @@ class StudyAnswer:
         return f"{format_points(row.value, digits)} percentage points{self.brackets(row, digits, named=True)}"
 
     def _risk(self, point: int) -> str:
-        row = self.table.row(WAR, point)
+        row = self.table.get(WAR, point)
         if not row.value > 0:
             return ""
         return f"the risk of direct war between Russia and the partners is {self._yearly(row)}."
@@ -364,7 +364,7 @@ class StudyAnswer:
         row = self.table.between(self.table.survival, self.named, other)
         unclear = "" if self._is_clear(self.named, other) else ", which is within Monte Carlo error"
         sentences = [f"The difference between the two is {self.in_points(row)}{unclear}."] * row.is_known
-        first, second = (self.table.row(WAR, point) for point in (self.named, other))
+        first, second = (self.table.get(WAR, point) for point in (self.named, other))
         if first.value > 0 or second.value > 0:
             sentences.append(
                 f"The risk of direct war is {self._yearly(first)} under the first and {self._yearly(second)} "

@@ -82,4 +82,5 @@ def run_changes(results: Results, changed: tuple[Study, list[Any]], execution: E
             raise RunFailed(
                 f"{after.failed} runs with the changed settings failed. {first_failure(after.folder)}"
             )
+        after.table.read_all_columns()
         return ChangeResults(results, after.table, tried)

@@ -47,6 +47,11 @@ def is_reproducible(provenance: Mapping[str, Any]) -> bool:
     return bool(provenance.get("semantics") == SEMANTICS)
 
 
+def describe_other_version(provenance: Mapping[str, Any]) -> str:
+    """Describe the model version of a results folder if this version does not reproduce it; otherwise empty."""
+    return "" if is_reproducible(provenance) else describe_model_version(provenance)
+
+
 def describe_model_version(provenance: Mapping[str, Any]) -> str:
     """Describe the model version of a results folder, and whether this version reproduces its runs."""
     version = provenance.get("semantics", "unknown")

@@ -8,7 +8,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, lru_cache
 from pathlib import Path
@@ -271,8 +271,12 @@ def has_same_baselines(scenarios: Sequence[Scenario]) -> bool:
 
 def partner_tiers(framework: Framework) -> list[int]:
     """Return the numbers (from 1) of the tiers that ask any state other than Ukraine to respond."""
-    own = {"ukraine", "UKR"}
-    return [number for number, tier in enumerate(framework.tiers, 1) if not set(tier.called.value) <= own]
+    return [number for number, tier in enumerate(framework.tiers, 1) if asks_partners(tier.called.value)]
+
+
+def asks_partners(called: Iterable[str]) -> bool:
+    """Return whether the states that a tier asks include any but Ukraine."""
+    return not set(called) <= {"ukraine", "UKR"}
 
 
 def ukraine_acts_first(framework: Framework) -> bool:

@@ -127,7 +127,8 @@ def build_sections(
         "fitted": MOST_FITTED // 2,
     }
     blanks["comparisons"] = WORDS["comparisons"].format(**blanks)
-    made = ((name, frames[name]()) for name in names)
+    # A section has its own note on what the effect means, and may reverse its sign.
+    made = ((name, frames[name]().drop(columns="effect_label", errors="ignore")) for name in names)
     return [_section(name, frame, sign, blanks) for name, frame in made if len(frame)]
 
 

@@ -58,7 +58,7 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
             wording.label(point),
             percent(row["effect"], row["low"], row["high"]),
             _cell(results.table.row(results.table.survival, point), 0),
-            _cell(results.table.row(WAR, point), 1),
+            _cell(results.table.get(WAR, point), 1),
         ]
         for point, row in zip(map(int, shown.index), shown.to_dict("records"), strict=True)
     ]

@@ -1,6 +1,6 @@
 """Find the Pareto front of deterrence and the risk of direct war among a study's design points.
 
-One point *dominates* another if its effect is no smaller, its added risk is no larger, and one of the two is better.
+One point *dominates* another if it improves the outcome no less, adds no more risk, and is better in one of the two.
 Monte Carlo error can put a point on the front, so each point also gets a bootstrap probability of being there.
 """
 
@@ -16,6 +16,7 @@ from analysis.effects.contrasts import CHUNK, SEED
 from analysis.effects.deterrence import DIRECT_WAR, added_war_risk
 from analysis.effects.panel import Panel, paired_estimates
 from analysis.estimates import CONFIDENCE, Floats, block_sums
+from analysis.labels import improvement_sign
 from analysis.residuals import WarRisk
 from packaging_support.names import former_names
 
@@ -61,7 +62,7 @@ def pareto_front(table: Panel, outcome: str, seed: int = SEED) -> pd.DataFrame:
         {
             "point": table.points, "label": table.labels, "effect": effect.value, "low": low, "high": high,
             "risk": risk, "risk_low": [each.low for each in risks], "risk_high": [each.high for each in risks],
-            "on_front": known & ~dominates(effect.value[None], risk[None])[0].any(axis=0),
+            "on_front": known & ~dominates(improvement_sign(outcome) * effect.value[None], risk[None])[0].any(axis=0),
             "chance": np.where(known, often, np.nan), "beaten_by": beaten,
         }
     )  # fmt: skip
@@ -104,7 +105,7 @@ def _bootstrap_front(table: Panel, outcome: str, seed: int) -> tuple[Floats, Flo
         weights = random.multinomial(size, np.full(size, 1 / size), number) / size
         above, below, war, war_before = np.split(weights @ stacked, 4, axis=1)
         with np.errstate(divide="ignore", invalid="ignore"):
-            beats = dominates(1 - above / below, war - war_before)
+            beats = dominates(improvement_sign(outcome) * (1 - above / below), war - war_before)
         on_front += np.count_nonzero(~beats.any(axis=1), axis=0)
         dominance += beats.sum(axis=0)
     return on_front / RESAMPLES, dominance / RESAMPLES

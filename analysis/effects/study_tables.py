@@ -27,7 +27,7 @@ from analysis.estimate_table import (
     ukraine_alone_by_point,
 )
 from analysis.estimates import NOTHING
-from analysis.estimators import arm_draws, has_quantity
+from analysis.estimators import arm_draws, difference, has_quantity
 from analysis.labels import improvement_sign
 from analysis.likely import LEVELS, ArmDraws, Gain
 from analysis.point_columns import place_cells
@@ -155,7 +155,7 @@ def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
     row: dict[str, float] = {"runs": len(runs)}
     for key in (*(quantity.key for quantity in HEADLINE), KEPT):
         if has_quantity(key, runs):
-            row |= table.row(key, point, arm=arm).columns(key)
+            row |= table.get(key, point, arm=arm).columns(key)
     return row
 
 
@@ -237,9 +237,9 @@ def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) 
         if row["arm"] == FULL and point in table.points and UKRAINE_ALONE in table.points[point].arms:
             rows[place] = {}
             for key in COMPARED:
-                rows[place] |= table.row(key, point, arm=UKRAINE_ALONE).columns(key + ACTS)
-                rows[place] |= table.row(key, point, UKRAINE_ALONE).columns(key + ADDED)
-            rows[place][PAIRS] = table.row(HOLDS, point, UKRAINE_ALONE).runs
+                rows[place] |= table.get(key, point, arm=UKRAINE_ALONE).columns(key + ACTS)
+                rows[place] |= table.get(key, point, UKRAINE_ALONE).columns(key + ADDED)
+            rows[place][PAIRS] = table.get(HOLDS, point, UKRAINE_ALONE).runs
     empty = dict.fromkeys(names, math.nan)
     return pd.DataFrame([rows.get(place, empty) for place in headline.index], headline.index, names)
 
@@ -277,7 +277,7 @@ def differences_view(table: EstimateTable, study: Study, gains: Mapping[int, Gai
     points, rows = table.points, []
     for point, other in pairwise(points) if len(points) > MOST_COMPARED else combinations(points, 2):
         for key in LEVELS:
-            between = table.between(key, point, other)
+            between = difference(key, points[point].arms[OWN], points[other].arms[OWN])
             found = between.monte_carlo
             if between.is_known and not any(
                 QUANTITIES[key].amount(points[k].arms[OWN]).any() for k in (point, other)
@@ -324,7 +324,7 @@ def likely_view(table: EstimateTable) -> pd.DataFrame:
         (point, name, row.value, row.p05, row.p95, len({*at.arms[OWN].runs[PARAMETER_SET]}))
         for point, at in table.points.items()
         for name, (key, baseline, arm) in LIKELY_ROWS.items()
-        for row in [table.row(key, point, baseline, arm)]
+        for row in [table.get(key, point, baseline, arm)]
     ]
     return pd.DataFrame(rows, columns=[*posterior_table({})])
 

@@ -12,10 +12,13 @@ from experiments.storage.store import load
 from experiments.study import Study
 
 
-def pool_sample(stored: ResultsFolder) -> tuple[Study, pd.DataFrame, pd.DataFrame | None]:
-    """Return the study's grid without its sample, the runs of that grid, and the runs of Ukraine alone."""
+def pool_sample(stored: ResultsFolder, *more: str) -> tuple[Study, pd.DataFrame, pd.DataFrame | None]:
+    """Return the study's grid without its sample, the runs of that grid, and the runs of Ukraine alone.
+
+    The runs have the columns of `run_columns` and `more`.
+    """
     grid = stored.study.model_copy(update={"sample": None, "violators": ()})
-    size, runs = len(grid.grid()), load(stored.folder, run_columns(grid))
+    size, runs = len(grid.grid()), load(stored.folder, run_columns(grid, *more))
     own = runs[runs["arm"] != OBSERVE_ONLY].assign(point=lambda rows: rows["point"] % size)
     used = {point: tuple(sorted({*rows})) for point, rows in own.groupby("point")["baseline"]}
     numbers = {baselines: number for number, baselines in enumerate(dict.fromkeys(used.values()))}
@@ -24,11 +27,13 @@ def pool_sample(stored: ResultsFolder) -> tuple[Study, pd.DataFrame, pd.DataFram
     parts.append(
         own.assign(baseline=own["point"].map({point: numbers[each] for point, each in used.items()}))
     )
-    acts = stored.without_partners()
-    if acts is not None:
-        acts["points"] = acts["points"].map(lambda text: " ".join(str(int(k) % size) for k in text.split()))
-        acts = _by_draw(acts, grid.runs)
-    return grid, _by_draw(pd.concat(parts, ignore_index=True), grid.runs), acts
+    ukraine_alone = stored.without_partners(*more)
+    if ukraine_alone is not None:
+        ukraine_alone["points"] = ukraine_alone["points"].map(
+            lambda text: " ".join(str(int(k) % size) for k in text.split())
+        )
+        ukraine_alone = _by_draw(ukraine_alone, grid.runs)
+    return grid, _by_draw(pd.concat(parts, ignore_index=True), grid.runs), ukraine_alone
 
 
 def _by_draw(runs: pd.DataFrame, each: int) -> pd.DataFrame:

@@ -63,6 +63,8 @@ class Uncertainty(Result):
         The varied parameters, indexed by the number of the set.
     deployment_days : float, optional
         Days until half of the partners' force is deployed, for the sentence on renunciation.
+    origin : str, optional
+        A note on the model version, if this version does not reproduce the runs.
 
     Attributes
     ----------
@@ -80,13 +82,20 @@ class Uncertainty(Result):
     ['contribution', 'gain', 'war']
     """
 
-    def __init__(self, wording: StudyAnswer, parameters: pd.DataFrame, deployment_days: float = 0.0) -> None:
+    def __init__(
+        self, wording: StudyAnswer, parameters: pd.DataFrame, deployment_days: float = 0.0, origin: str = ""
+    ) -> None:
+        self._origin = origin
         self._wording, self._parameters, self._deployment_days = wording, parameters, deployment_days
         arms = wording.table.points[0].arms
         common = common_replications([arm.runs for arm in arms.values()])
         self._arms: dict[str, Arm] = {
             name: replace(arm, runs=runs) for (name, arm), runs in zip(arms.items(), common, strict=True)
         }
+
+    @property
+    def _origin_note(self) -> str:
+        return self._origin
 
     @cached_property
     def _draws(self) -> pd.DataFrame:

@@ -252,6 +252,14 @@ class TalksResults(Result):
         runs, failed = stored_talks(self.folder)
         return study, with_cells(talks_rows(runs, study.varied())), failed
 
+    @property
+    def _origin_note(self) -> str:
+        from experiments.identity import describe_other_version
+        from experiments.storage.folder import read_provenance
+
+        provenance = read_provenance(self.folder)
+        return describe_other_version(provenance) if provenance else ""
+
     @cached_property
     def runs(self) -> pd.DataFrame:
         """The stored negotiations, one per row."""

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 import click
 
 import ceasefire
-from analysis.quantities import QUANTITIES
+from analysis.quantities import QUANTITIES, RELATIVE_QUANTITIES
 from environment import frameworks, parameters
 from environment.framework_text import describe
 from environment.measures import load_measures
@@ -102,9 +102,17 @@ def studies() -> Iterator[str]:
 
 
 def quantities() -> Iterator[str]:
-    """Yield a table of the quantities that are estimated for an arm."""
-    rows = ((f"`{key}`", each.words.format(year="a year")) for key, each in QUANTITIES.items())
-    yield table(["Quantity", "Meaning"], rows)
+    """Yield tables of the quantities that are estimated for an arm, and of those that compare two arms."""
+    rows = (
+        (f"`{key}`", each.words.format(year="a year"), each.unit, ", ".join(f"`{x}`" for x in each.columns))
+        for key, each in QUANTITIES.items()
+    )
+    yield table(["Quantity", "Meaning", "Printed in", "Columns of the runs"], rows)
+    yield "These quantities exist only in comparison with a baseline:"
+    relative = (
+        (f"`{key}`", each.words, each.unit, f"`{each.of}`") for key, each in RELATIVE_QUANTITIES.items()
+    )
+    yield table(["Quantity", "Meaning", "Printed in", "Needs"], relative)
 
 
 LISTINGS: dict[str, Callable[[], Iterable[str]]] = {

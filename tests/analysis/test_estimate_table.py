@@ -174,7 +174,7 @@ def test_a_difference_between_points_allows_for_baselines_that_differ() -> None:
     assert table.between("holds", 2, 1, MONITORING_ONLY) == table.between("holds", 2, 1)
 
 
-def test_relative_changes_are_clustered_by_block_and_listed_only_on_request() -> None:
+def test_relative_changes_are_clustered_by_block() -> None:
     results = synthetic({0.5: 0.0}, runs=400)
     runs, ratio = results.runs, np.random.default_rng(2).uniform(0.2, 0.8, 100)
     yearly = np.where(runs["arm"] == "full", 10 * ratio[runs["parameter_set"]], 10)
@@ -183,7 +183,7 @@ def test_relative_changes_are_clustered_by_block_and_listed_only_on_request() ->
     assert (row.value, row.p05, row.p95) == pytest.approx((-0.5, -0.77, -0.23), abs=0.05)
     assert row.low < row.value < row.high
     assert row.error == pytest.approx(ratio.std() / 10, rel=0.15)  # by run, it would be half as large
-    assert not results.estimates["quantity"].str.startswith("strikes").any()
+    assert results.estimates.query("quantity == 'strikes-change'")["estimate"].tolist() == [row.value]
 
 
 def test_a_relative_change_is_never_below_minus_one_hundred_per_cent() -> None:
@@ -192,3 +192,17 @@ def test_a_relative_change_is_never_below_minus_one_hundred_per_cent() -> None:
     results.runs[["violations_5", "attacks_residual"]] = np.column_stack([np.ones(80), 1 - rates])
     row = results.table.row("attacks-change", 0, MONITORING_ONLY)
     assert row.value - 2 * row.error < -1 == row.low
+
+
+def test_an_effect_on_days_survived_is_labelled_as_a_reduction() -> None:
+    results = synthetic(RISING, runs=40)
+    for table in (
+        results.effects("days_survived"),
+        results.contrasts(outcome="days_survived"),
+        results.front("days_survived"),
+    ):
+        assert (table["effect"] < 0).all()
+        assert {*table["effect_label"]} == {
+            "relative reduction in days survived (negative is an increase, which is better)"
+        }
+    assert {*results.effects()["effect_label"]} == {"relative reduction in violence"}

@@ -150,7 +150,22 @@ def check_party(printed: list[str]) -> None:
     assert compiled["recorded_per_day"] < without["recorded_per_day"]
 
 
-RECIPES = {1: check_rule, 2: check_framework, 3: check_decision_rule, 4: check_outcome, 5: check_party}
+def check_quantity(printed: list[str]) -> None:
+    results, tested = printed
+    rows = [row for row in json.loads(results)["estimates"] if row["quantity"] == "cases"]
+    assert [row["framework"] for row in rows] == ["monitoring only", "Ukraine alone", "multi-tier"]
+    assert all(row["estimate"] >= 0 and row["runs"] == 4 for row in rows) and rows[0]["estimate"] > 0
+    assert re.search(r"\b1 passed", tested), tested
+
+
+RECIPES = {
+    1: check_rule,
+    2: check_framework,
+    3: check_decision_rule,
+    4: check_outcome,
+    5: check_party,
+    6: check_quantity,
+}
 
 
 @pytest.mark.slow

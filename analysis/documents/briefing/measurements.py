@@ -54,8 +54,6 @@ HALF, HALF_WORDS = 0.5, "half"
 BASELINES = {OBSERVE_ONLY: MONITORING_ONLY, UKRAINE_ACTS: UKRAINE_ALONE}
 """Maps the name that each baseline has in a briefing's numbers to its label in the table of estimates."""
 OF_BASELINES = {OBSERVE_ONLY: (HOLDS, ATTACKS, WAR, "confirmed"), UKRAINE_ACTS: (HOLDS, ATTACKS, WAR)}
-OF_CALLS = ("comes", "calls")
-"""The quantities that count requests to partners, and so depend on which tiers involve partners."""
 GAINS = {
     (GAINED, AGREED): (HOLDS, MONITORING_ONLY, OWN),
     (ADDED, AGREED): (HOLDS, UKRAINE_ALONE, OWN),
@@ -237,7 +235,7 @@ def _select(study: Study, framework: Framework, table: EstimateTable) -> Selecte
         arms = {case: table.points[point].arms[OWN] for case, point in points.items()}
         yield from _shares(arms, measures_of(framework))
     elif len({settings.get("scenario.days") for settings in cases.values()}) > 1:
-        yield from ((name, case, table.row(name, point)) for case, point in points.items() for name in TERM)
+        yield from ((name, case, table.get(name, point)) for case, point in points.items() for name in TERM)
     else:
         called = partner_tiers(framework)
         arms = {case: replace(table.points[k].arms[OWN], partners=called) for case, k in points.items()}
@@ -251,12 +249,12 @@ def _select(study: Study, framework: Framework, table: EstimateTable) -> Selecte
 def _as_agreed(table: EstimateTable, point: int, arm: Arm) -> Selected:
     """Yield the levels under the framework and its baselines, and the gains over the baselines."""
     for name in YEARLY:
-        needs_tiers = name in OF_CALLS or (QUANTITIES[name].of_partners and not arm.partners)
-        yield name, AGREED, level(name, arm) if needs_tiers else table.row(name, point)
+        needs_tiers = QUANTITIES[name].by_tier or (QUANTITIES[name].of_partners and not arm.partners)
+        yield name, AGREED, level(name, arm) if needs_tiers else table.get(name, point)
     for case, baseline in BASELINES.items():
-        yield from ((name, case, table.row(name, point, arm=baseline)) for name in OF_BASELINES[case])
+        yield from ((name, case, table.get(name, point, arm=baseline)) for name in OF_BASELINES[case])
     for (name, case), (quantity, baseline, own) in GAINS.items():
-        yield name, case, table.row(quantity, point, baseline, own)
+        yield name, case, table.get(quantity, point, baseline, own)
 
 
 def _changes(arms: Mapping[str, Arm], changes: Sequence[str]) -> Selected:
@@ -272,7 +270,7 @@ def _over_reliability(table: EstimateTable, points: Mapping[str, int]) -> Select
     arms = {case: table.points[point].arms for case, point in points.items()}
     arms = {case: own for case, own in arms.items() if len(own[MONITORING_ONLY])}
     for case in arms:  # the curve and its crossing are shown with the same kind of interval
-        yield SPARED, case, table.row(SPARED, points[case], MONITORING_ONLY).monte_carlo
+        yield SPARED, case, table.get(SPARED, points[case], MONITORING_ONLY).monte_carlo
     if len(arms) < 2:
         return
     tested = [(RELIABLE[case], own[OWN].runs, own[MONITORING_ONLY].runs) for case, own in arms.items()]

@@ -65,7 +65,7 @@ def main_tables(data: ReportContext) -> list[Table]:
 def recalculate(results: Results, number: NamedEstimate) -> NamedEstimate:
     """Recompute a number of the main table, with its interval, from `results` and return it."""
     key = dict(Selector.parse(number.source).row)
-    row = results.table.row(key["quantity"], int(key["point"]), key["baseline"], key["arm"])
+    row = results.table.get(key["quantity"], int(key["point"]), key["baseline"], key["arm"])
     value, low, high = map(round_significant, (row.value, *results.wording.interval(row)))
     return replace(number, value=value, low=low, high=high)
 
@@ -78,7 +78,7 @@ def _record(results: Results, point: int, arm: str, quantity: str, baseline: str
         **place_cells(at.values),
         "quantity": quantity,
         "baseline": baseline,
-        **results.table.row(quantity, point, baseline, arm).as_row(),
+        **results.table.get(quantity, point, baseline, arm).as_row(),
         "basis": results.basis,
         "days": min(at.days, YEAR) if quantity == HOLDS else at.days,
         "point": point,
@@ -90,7 +90,7 @@ def _number(data: ReportContext, record: dict[str, Any], shared: bool, digits: i
     """Name a row of the table of estimates; `shared` marks a baseline that is the same at all design points."""
     point, arm, quantity, baseline = (record[name] for name in KEY)
     naming, wording = data.naming, data.results.wording
-    row = wording.table.row(quantity, point, baseline, arm)
+    row = wording.table.get(quantity, point, baseline, arm)
     name = "_".join(filter(None, (quantity, arm, baseline and f"over {baseline}"))).replace(" ", "_")
     what = DECLARED[ESTIMATES]["war" if quantity == WAR else "survival"].format(days=record["days"])
     what += f" with {arm}" if arm else f" under “{naming.title_at(point)}”"

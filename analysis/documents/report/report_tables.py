@@ -217,7 +217,7 @@ def _calibrated_means(data: ReportContext) -> Means:
     table, keys = data.results.table, [LIKELY_ROWS[name] for name in GUESSES.values()]
     for point, at in table.points.items():
         if UKRAINE_ALONE in at.arms:
-            rows = [table.row(key, point, baseline, arm) for key, baseline, arm in keys]
+            rows = [table.get(key, point, baseline, arm) for key, baseline, arm in keys]
             yield point, (min(row.runs for row in rows), [(row.value, row.p05, row.p95) for row in rows])
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import doctest
 import math
+from dataclasses import replace
 from itertools import combinations
 from typing import Any
 
@@ -309,6 +310,17 @@ def test_front_probabilities_are_certain_for_distant_points_and_uncertain_for_si
     assert 0.05 < found["chance"][1] < 0.999 or 0.05 < found["chance"][2] < 0.999
     assert found["beaten_by"][3] == "0; 1; 2"
     assert found.equals(pareto_front(table, "violence"))
+
+
+def test_the_front_prefers_more_of_an_outcome_for_which_more_is_better():
+    control = np.full((40, 2), 100.0)
+    table = panel_of(control * [1.1, 1.3], control)
+    treated, control = (
+        {**each, "days_survived": each["violence"]} for each in (table.treated, table.control)
+    )
+    found = pareto_front(replace(table, treated=treated, control=control), "days_survived")
+    assert found["effect"].tolist() == pytest.approx([-0.1, -0.3])
+    assert found[["on_front", "chance", "beaten_by"]].values.tolist() == [[False, 0, "1"], [True, 1, ""]]
 
 
 def test_a_point_without_an_effect_is_on_no_front():
