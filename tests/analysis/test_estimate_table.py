@@ -205,4 +205,4 @@ def test_an_effect_on_days_survived_is_labelled_as_a_reduction() -> None:
         assert {*table["effect_label"]} == {
             "relative reduction in days survived (negative is an increase, which is better)"
         }
-    assert {*results.effects()["effect_label"]} == {"relative reduction in violence"}
+    assert {*results.effects("violence")["effect_label"]} == {"relative reduction in violence"}

@@ -9,6 +9,7 @@ from matplotlib.figure import Figure
 
 import ceasefire
 from environment.log import TALKS_ENDINGS
+from experiments.identity import SEMANTICS
 from experiments.talks.course import Course
 from tests.commands.test_talks_command import SMALL, talks, tiny
 from tests.support.command_line import printed
@@ -61,7 +62,9 @@ def test_an_error_names_the_argument(given, message):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("unrendered")
-def test_a_study_gives_the_same_numbers_in_python_from_its_folder_and_in_the_command(tmp_path, capsys):
+def test_a_study_gives_the_same_numbers_in_python_from_its_folder_and_in_the_command(
+    tmp_path, capsys, monkeypatch
+):
     study, out = tiny(tmp_path), tmp_path / "out"
     results = ceasefire.sweep(study, out, workers=1)
     assert capsys.readouterr().out == "" and (results.folder, results.failed) == (out, 0)
@@ -78,3 +81,7 @@ def test_a_study_gives_the_same_numbers_in_python_from_its_folder_and_in_the_com
     assert ax.containers[0].lines[0].get_ydata().tolist() == pytest.approx(stored["agreed"].tolist())
     with pytest.raises(ceasefire.BadInput, match="missing"):
         ceasefire.TalksResults(tmp_path / "missing")
+    note = f"Made by model version {SEMANTICS}"
+    assert note not in repr(opened)
+    monkeypatch.setattr("experiments.identity.SEMANTICS", SEMANTICS + 1)
+    assert note in repr(opened) and note in opened._repr_html_()

@@ -21,7 +21,7 @@ from analysis.effects.front import dominates, pareto_front
 from analysis.effects.heterogeneity import effect_slopes, homogeneity_test, interactions, wald_test
 from analysis.effects.panel import Panel, build_panel, paired_estimates
 from analysis.effects.precision import detectable_difference, precision_table, runs_needed
-from analysis.estimates import Paired, corrected_interval
+from analysis.estimates import Estimate, Paired, corrected_interval
 from environment.errors import BadInput
 
 CASES = {"mild": (0.35, 0.30, 0.15), "skewed": (0.12, 0.45, 0.02)}
@@ -149,7 +149,7 @@ def test_intervals_of_the_parts_of_the_effect_have_nominal_coverage():
         part = effect_part(levels[1], levels[2], levels[0])
         inside += part.low <= 0.6 / 2.5 <= part.high
     assert 0.93 <= inside / trials <= 0.97
-    assert vars(effect_part(levels[0], levels[0], levels[3])) == {"value": 0, "low": 0, "high": 0, "error": 0}
+    assert effect_part(levels[0], levels[0], levels[3]) == Estimate(0, 0, 0, 0)
 
 
 @pytest.mark.slow

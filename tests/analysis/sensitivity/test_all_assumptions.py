@@ -14,6 +14,7 @@ from analysis.results import Results
 from analysis.sensitivity.uncertainty import Uncertainty
 from environment.errors import BadInput
 from experiments import priors, sampling
+from experiments.identity import SEMANTICS
 from experiments.posterior import draws
 from experiments.storage.integrity import inspect_folder
 from experiments.study import load_study, override, parse_study
@@ -100,7 +101,7 @@ def test_too_few_runs_give_means_and_say_what_is_needed(sets: int, each: int) ->
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("svg_only")
-def test_the_command_stores_what_it_prints_and_results_opens_the_folder(tmp_path: Path) -> None:
+def test_the_command_stores_what_it_prints_and_results_opens_the_folder(tmp_path: Path, monkeypatch) -> None:
     study, folder = tmp_path / "small.toml", tmp_path / "out"
     study.write_text('runs = 4\ndays = 60\n[sample]\nmethod = "assumptions"\nsize = 20\n', encoding="utf-8")
     said = json.loads(
@@ -112,3 +113,8 @@ def test_the_command_stores_what_it_prints_and_results_opens_the_folder(tmp_path
     assert [row["mean"] for row in said["uncertainty"]] == pytest.approx([*stored["mean"]], abs=1e-6)
     assert "20 parameter sets, 80 runs per arm" in repr(results)
     assert {*results.estimates["basis"]} == {"all assumptions"}
+    assert results.estimate("strikes", baseline="Ukraine alone").runs == 80
+    monkeypatch.setattr("experiments.identity.SEMANTICS", SEMANTICS + 1)
+    for older in (Results(folder), Results(folder).uncertainty):
+        assert f"Made by model version {SEMANTICS}" in repr(older)
+        assert f"Made by model version {SEMANTICS}" in older._repr_html_()
