@@ -70,6 +70,10 @@ COLUMNS = (
 )
 
 
+class NotRecorded(BadInput):
+    """Raised for a quantity that needs something that the runs did not record."""
+
+
 @dataclass(frozen=True)
 class PointArms:
     """The completed runs of one design point and of its baselines.
@@ -160,13 +164,8 @@ class EstimateTable:
         BadInput
             If there is no such quantity or baseline, or the runs did not record what the quantity needs.
         """
-        self._require(quantity, point, baseline, arm)
-        return self.get(quantity, point, baseline, arm)
-
-    def get(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:
-        """Select an estimate as `row` does, but leave it unknown if the runs did not record what it needs."""
-        arms = self._arms(quantity, point, baseline, arm)
-        if arm not in arms or (baseline and baseline not in arms) or _unrecorded(quantity, arms):
+        arms = self._recorded(quantity, point, baseline, arm)
+        if arm not in arms or (baseline and baseline not in arms):
             return NOTHING
         key = quantity, arms[arm].days, id(arms[arm].runs), id(arms[baseline].runs) if baseline else None
         if key not in self._rows:  # points that share a baseline share its runs, and so its rows
@@ -182,14 +181,19 @@ class EstimateTable:
                 self._rows[key] = level(quantity, arms[arm])
         return self._rows[key]
 
+    def get(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:
+        """Select an estimate as `row` does, but leave it unknown if the runs did not record what it needs."""
+        try:
+            return self.row(quantity, point, baseline, arm)
+        except NotRecorded:
+            return NOTHING
+
     def between(self, quantity: str, point: int, other: int, baseline: str = "", arm: str = OWN) -> Estimate:
         """Estimate a quantity at one design point minus the same quantity at another; raise errors as `row` does.
 
         With a baseline, this is the difference between the two points' differences from it.
         """
-        for each in (point, other):
-            self._require(quantity, each, baseline, arm)
-        first, second = (self._arms(quantity, each, baseline, arm) for each in (point, other))
+        first, second = (self._recorded(quantity, each, baseline, arm) for each in (point, other))
         if baseline and first[baseline].runs is not second[baseline].runs:
             return linear_combination(
                 quantity, [first[arm], second[baseline]], [first[baseline], second[arm]]
@@ -223,9 +227,11 @@ class EstimateTable:
         if self._reread:
             self._complete, self._reread = dict(self._read(*self._reread())), None
 
-    def _require(self, quantity: str, point: int, baseline: str, arm: str) -> None:
-        if unrecorded := _unrecorded(quantity, self._arms(quantity, point, baseline, arm)):
-            raise BadInput("quantity", quantity, f"a quantity that these runs allow; {unrecorded}")
+    def _recorded(self, quantity: str, point: int, baseline: str, arm: str) -> dict[str, Arm]:
+        arms = self._arms(quantity, point, baseline, arm)
+        if unrecorded := _unrecorded(quantity, arms):
+            raise NotRecorded("quantity", quantity, f"a quantity that these runs allow; {unrecorded}")
+        return arms
 
     def _arms(self, quantity: str, point: int, baseline: str, arm: str) -> dict[str, Arm]:
         """Return those of the arm and the baseline that were run, with all that is known of what a quantity needs."""
