@@ -20,7 +20,7 @@ from analysis.likely import ADDED
 from analysis.quantities import HOLDS, Arm
 from analysis.results import Results
 from analysis.study_answer import CONTRIBUTION, capital, format_value
-from environment.formatting import format_percent, format_points
+from environment.formatting import format_percent, format_points, told_apart
 from experiments.parameter_sets import BLOCK
 
 if TYPE_CHECKING:
@@ -190,14 +190,21 @@ class ChangeResults(Result):
     def _single(self) -> Answer:
         wording, table = self.results.wording, self.results.table
         key, point, moved = table.survival, self._answer_arms[1][0], self._moves[0]
-        before, after = (format_percent(row.value) for row in self._levels(key, point))
+        levels = self._levels(key, point)
+        before, after = told_apart(levels[0].value, levels[1].value)
         days = {table.points[point].days, self.after.points[self._changed(point, 0)].days}
         name = wording.survival_name if len(days) == 1 else "survival to the horizon"
         old, new = (format_points(self._before.value + shift, 1) for shift in (0, moved.value))
+        subject = f"{name} under {wording.subject(point)}"
+        effect = (
+            f"leaves {subject} at {before}"
+            if before == after
+            else f"changes {subject} from {before} to {after}"
+        )
+        course = f"stays at about {old}" if old == new else f"goes from {old} to {new}"
         sentences = [
-            f"In the model{'' if wording.calibrated else ' at fixed parameters'}, this changes {name} under "
-            f"{wording.subject(point)} from {before} to {after}.",
-            f"{capital(self._name)} goes from {old} to {new} percentage points, a change of {self._signed(0)}"
+            f"In the model{'' if wording.calibrated else ' at fixed parameters'}, this {effect}.",
+            f"{capital(self._name)} {course} percentage points, a change of {self._signed(0)}"
             f"{wording.brackets(moved, 1, named=True)}.",
         ]
         rows = [
@@ -237,7 +244,9 @@ class ChangeResults(Result):
         sentences = [
             f"In the model, {self._name} is {wording.in_points(self._before)}.",
             f"The assumption that moves it most is “{CANDIDATES[key][0]}”: at {format_value(key, value)} it changes by "
-            f"{self._signed(largest)} points.",
+            f"{self._signed(largest)} points."
+            if float(self._signed(largest))
+            else "None of the assumptions moves it by as much as 0.1 points.",
         ]
         notes = [
             f"{len(by_key)} uncalibrated assumptions were each set to a low and a high value.",

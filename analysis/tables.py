@@ -11,11 +11,11 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 import pandas as pd
-from tabulate import tabulate
 
 from analysis.named_numbers import NamedEstimate, finite
 from analysis.point_columns import Row, joined
 from analysis.table_files import csv_text
+from environment.formatting import aligned
 from packaging_support.names import former_names
 
 MOST_ROWS = 120
@@ -106,7 +106,7 @@ class Table:
     @property
     def note(self) -> str:
         """The caption, with a remark if the table shows only its first rows."""
-        if len(self.frame) <= len(self.rows):
+        if len(self.rows) < MOST_ROWS or len(self.frame) <= len(self.rows):
             return self.caption
         return (
             f"{self.caption} The first {len(self.rows)} of {len(self.frame)} rows; {self.name}.csv has all."
@@ -132,10 +132,7 @@ class Table:
         widths
             The width in characters at which each column wraps.
         """
-        sides = ["right" if letter == "r" else "left" for letter in self.align] if self.rows else None
-        return tabulate(
-            self.body, self.heads, style, disable_numparse=True, colalign=sides, maxcolwidths=widths
-        )
+        return aligned(self.heads, self.body, self.align, style, widths)
 
     def csv(self) -> str:
         """Return all rows of the table as CSV text."""
@@ -185,8 +182,7 @@ def markdown_table(heads: Sequence[str], rows: Sequence[Sequence[str]], align: s
         One letter per column; ``r`` aligns it to the right.
     """
     head, *body = [[MARKS.sub(r"\\\g<0>", " ".join(text.split())) for text in row] for row in (heads, *rows)]
-    sides = ["right" if letter == "r" else "left" for letter in align]
-    return tabulate(body, head, "pipe", disable_numparse=True, colalign=sides) + "\n"
+    return aligned(head, body, align, "pipe") + "\n"
 
 
 def escape_latex(text: str) -> str:

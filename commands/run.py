@@ -6,13 +6,12 @@ import json
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from tabulate import tabulate
-
 from analysis.one_run.explanation import chance_of_holding
 from analysis.one_run.summary import describe_parameters, outcome_lines, summary_lines
 from analysis.quantities import HEADLINE, describe_period, format_quantity, single_run_values
 from api.single import run
 from commands.options import offered
+from environment.formatting import aligned
 from environment.frameworks import caveats
 from environment.log import write
 from environment.outcomes import Outcome
@@ -119,7 +118,7 @@ def headline_lines(scenario: Scenario, arms: Mapping[str, Mapping[str, Outcome]]
                 for each, outcomes in zip(values, arms.values(), strict=True)
             ]
         body.append(["  " + words, *cells])
-    table = tabulate(body, ["", *arms], disable_numparse=True, tablefmt="plain")
+    table = aligned(["", *arms], body)
     return (
         f"What happened, with {describe_parameters(scenario)}\n{table}\n"
         f"  This is a single cease-fire. For probabilities with intervals, run `{chances}`."

@@ -118,6 +118,30 @@ def percent_digits(share: float, other: float | None = None, least: int = 0, mos
     return max(least, most)
 
 
+def format_tail_percent(share: float) -> str:
+    """Format a share in per cent. Within a point of 0 or 100, it shows the first digit of the distance.
+
+    >>> format_tail_percent(0.874), format_tail_percent(0.0007), format_tail_percent(0.993)
+    ('87%', '0.07%', '99.3%')
+    """
+    gap = min(share, 1.0 - share)
+    return f"{share:.{0 if gap == 0.0 or gap >= 0.01 else -math.floor(math.log10(100.0 * gap))}%}"
+
+
+def told_apart(
+    first: float, second: float, digits: int = 0, style: Style = format_percent
+) -> tuple[str, str]:
+    """Format two numbers that a sentence compares, with up to two more decimals if they would read the same.
+
+    If they still read the same, they get no extra decimals, and the sentence must not claim a difference.
+
+    >>> told_apart(0.75, 0.87), told_apart(0.996, 0.998), told_apart(0.5, 0.5)
+    (('75%', '87%'), ('99.6%', '99.8%'), ('50%', '50%'))
+    """
+    pairs = [(style(first, places), style(second, places)) for places in range(digits, digits + 3)]
+    return next((pair for pair in pairs if pair[0] != pair[1]), pairs[0])
+
+
 def between(low: float, high: float, digits: int, form: str = BRACKETS, style: Style = fixed) -> str:
     """Format an interval, or return an empty string if either end is NaN.
 
@@ -162,6 +186,51 @@ def exact_digits(values: Iterable[float], most: int = 6) -> int:
     known = [value for value in values if math.isfinite(value)]
     fitting = (d for d in range(most) if all(abs(round(value, d) - value) < 1e-9 for value in known))
     return next(fitting, most)
+
+
+def counted(count: float, noun: str, plural: str = "", spec: str = ",") -> str:
+    """Format a count, with the format specification `spec`, and its noun in the singular or the plural.
+
+    >>> counted(1, "day"), counted(1200, "run"), counted(2, "party", "parties")
+    ('1 day', '1,200 runs', '2 parties')
+    """
+    return f"{count:{spec}} {noun if count == 1 else plural or noun + 's'}"
+
+
+def format_duration(seconds: float) -> str:
+    """Format a waiting time, rounded up.
+
+    >>> format_duration(23), format_duration(170), format_duration(7000)
+    ('30 seconds', '3 minutes', '2 hours')
+    """
+    for unit, size in (("hour", 3600), ("minute", 60)):
+        if seconds > 1.5 * size:
+            return counted(math.ceil(seconds / size), unit, spec="d")
+    return f"{max(10, 10 * math.ceil(seconds / 10))} seconds"
+
+
+def aligned(
+    heads: Sequence[str],
+    rows: Sequence[Sequence[str]],
+    align: str = "",
+    layout: str = "plain",
+    widths: Sequence[int | None] | None = None,
+) -> str:
+    """Lay out formatted cells in columns, and return the table as text.
+
+    Parameters
+    ----------
+    align
+        One letter per column; ``r`` aligns it to the right. By default, all columns are aligned to the left.
+    layout
+        A ``tabulate`` format, such as "plain", "simple", "github" or "pipe".
+    widths
+        The width in characters at which each column wraps.
+    """
+    from tabulate import tabulate
+
+    sides = ["right" if letter == "r" else "left" for letter in align] if align and rows else None
+    return tabulate(rows, heads, layout, disable_numparse=True, colalign=sides, maxcolwidths=widths)
 
 
 ARTICLE = {"United Kingdom", "United States", "Netherlands"}

@@ -8,7 +8,7 @@ import textwrap
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from environment.formatting import listed
+from environment.formatting import counted, exact, listed
 from environment.frameworks import TIER_KEYS, Framework, Sourced, Tier, caveats, leaves, load_measures, schema
 
 WIDTH = 100
@@ -137,7 +137,7 @@ def _monitoring(framework: Framework) -> str:
         return "Nobody monitors the cease-fire."
     if coverage == 1:
         return "Monitors observe the contact line at the reference coverage."
-    return f"Monitors observe the contact line at {_number(coverage)} times the reference coverage."
+    return f"Monitors observe the contact line at {exact(coverage)} times the reference coverage."
 
 
 def _attribution(framework: Framework) -> str:
@@ -152,7 +152,7 @@ def _attribution(framework: Framework) -> str:
 
 def _breach(framework: Framework) -> str:
     breach = framework.breach
-    severity = _number(breach.materiality.value)
+    severity = exact(breach.materiality.value)
     event = f"severity in one sector over 24 hours is assessed at {severity} or more on a scale from 0 to 1"
     if breach.counts.value == "any":
         return f"Any event whose {event} is a breach."
@@ -170,7 +170,7 @@ def _case(framework: Framework) -> str:
     case = framework.case
     scope = {"sector": "one sector", "line": "the whole contact line"}[case.scope.value]
     record = "is kept" if case.record_survives.value else "is cleared"
-    hours = _number(case.quiet_hours.value)
+    hours = exact(case.quiet_hours.value)
     unit = "hour" if case.quiet_hours.value == 1 else "hours"
     return f"A case covers {scope} and closes after {hours} quiet {unit}, after which its record {record}."
 
@@ -182,7 +182,7 @@ def _entry(framework: Framework) -> str:
         return f"{force} with the cease-fire."
     if condition == "quiet-days":
         unit = "day" if days == 1 else "days"
-        return f"{force} after {_number(days)} consecutive quiet {unit}."
+        return f"{force} after {exact(days)} consecutive quiet {unit}."
     event = {"signature": "signature of the agreement", "peace-deal": "conclusion of a peace deal"}[condition]
     when = f"{_counted(days, 'day')} after the cease-fire" if days else "on the day of the cease-fire"
     return f"{force} with the {event}, {when}."
@@ -196,7 +196,7 @@ def _deployment(framework: Framework) -> str:
     if half_life == 0:
         return f"Partner forces are in place from the start, {place}."
     unit = "day" if half_life == 1 else "days"
-    ramp = f"with half of the remainder arriving every {_number(half_life)} {unit}"
+    ramp = f"with half of the remainder arriving every {exact(half_life)} {unit}"
     return f"Partner forces build up after the cease-fire, {ramp}, and are stationed {place}."
 
 
@@ -280,16 +280,12 @@ def _measure_names(names: Iterable[str]) -> list[str]:
     return [load_measures()[name].words for name in names]
 
 
-def _number(value: float) -> str:
-    return f"{value:.10g}"
-
-
 def _percent(share: float) -> str:
-    return f"{_number(100 * share)}%"
+    return f"{exact(100 * share)}%"
 
 
 def _counted(value: float, unit: str) -> str:
-    return f"{_number(value)} {unit}" if value == 1 else f"{_number(value)} {unit}s"
+    return counted(value, unit, spec=".10g")
 
 
 def _is_unbound(key: str, leaf: Sourced[Any]) -> bool:
@@ -307,7 +303,7 @@ def _format_leaf(leaf: Sourced[Any] | None) -> str:
         return ", ".join(value) or "none"
     if isinstance(value, str):
         return value
-    return f"{_number(value)} {leaf.unit}"
+    return f"{exact(value)} {leaf.unit}"
 
 
 def _filled(text: str, first: str = "", rest: str = "") -> str:

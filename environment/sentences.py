@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING
 
 from environment.choice_words import CHOICES, reason_phrases
-from environment.formatting import who
+from environment.formatting import format_points, who
 from environment.log import Row, record
 from environment.parameters import level_names
 from environment.talks.sentences import (
@@ -26,10 +26,6 @@ def _level(number: int | None) -> str:
         return "nothing"
     name = level_names()[number - 1].replace("expanded", "major").replace("_", " ")
     return f"a {name}" if number in (3, 4, 5) else name
-
-
-def _percent(share: float) -> str:
-    return f"{100 * share:.0f}%"
 
 
 def _accused(e: EventRecord) -> str:
@@ -75,7 +71,7 @@ def _revalued(e: EventRecord) -> str:
 
 def _delivered(e: EventRecord) -> str:
     late = ", after its deadline" if e["late"] == "yes" else ""
-    detail = f"{_percent(e['strength'])} of the requested strength has arrived"
+    detail = f"{format_points(e['strength'])}% of the requested strength has arrived"
     return f"tier {e['tier']} is delivered: {detail}{late}"
 
 
@@ -130,7 +126,8 @@ def _reply(e: EventRecord) -> str:
 
 
 def _missed(e: EventRecord) -> str:
-    return f"tier {e['tier']} has missed its deadline, with {_percent(e['strength'])} of requested strength in place"
+    strength = format_points(e["strength"])
+    return f"tier {e['tier']} has missed its deadline, with {strength}% of requested strength in place"
 
 
 def _strategic(e: EventRecord) -> str:
@@ -147,7 +144,7 @@ def _withdraws(e: EventRecord) -> str:
 def _reliability_changes(e: EventRecord) -> str:
     whose = who(e["actor"]) if e["actor"] else "every coalition state"
     hidden = "" if e["public"] == "yes" else ", unknown to Russia and Ukraine"
-    return f"the reliability of {whose} changes to {_percent(e['reliability'])}{hidden}"
+    return f"the reliability of {whose} changes to {format_points(e['reliability'])}%{hidden}"
 
 
 def _exchange(e: EventRecord) -> str:
@@ -159,7 +156,7 @@ def _exchange(e: EventRecord) -> str:
 def _war_answered(e: EventRecord) -> str:
     comes = "responds" if e["comes"] == "yes" else "is offered, which is not enough"
     war = ", and it becomes direct war" if e["war"] == "yes" else ""
-    strength = f"{_percent(e['strength'])} of the requested strength {comes}"
+    strength = f"{format_points(e['strength'])}% of the requested strength {comes}"
     return f"{e['actor']} has returned to war, and tier {e['tier']} is activated: {strength}{war}"
 
 

@@ -12,7 +12,7 @@ from analysis.estimate_table import WAR, EstimateTable
 from analysis.estimates import Estimate
 from analysis.estimators import difference
 from analysis.quantities import HOLDS
-from environment.formatting import format_points
+from environment.formatting import format_points, percent_digits
 from page.estimates import RUNS, arms_of, compared, row_as_json
 from page.explainer import SHORT_TITLES, survival_text
 from page.request import CeasefireRequest
@@ -70,6 +70,8 @@ def verdict(survival: Estimate, war: Estimate) -> str:
 
 
 def _change(row: Estimate, digits: int) -> str:
+    if row.low > 0 or row.high < 0:  # the title names this difference, so it must not read as zero
+        digits = percent_digits(abs(row.value), least=digits, most=digits + 2)
     value, low, high = (format_points(each, digits, signed=True) for each in (row.value, row.low, row.high))
     return f"{value} percentage points" + (
         f" (95% Monte Carlo interval {low} to {high})" if low != high else ""

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from environment import frameworks
-from environment.formatting import fixed
+from environment.formatting import PARENTHESES, between, fixed, format_percent, format_points, told_apart
 from page import labels
 from page.first_section import ARM_LABELS, DAYS, YEAR, Stored
 from page.texts import in_hundred, more, risk
@@ -58,9 +58,9 @@ def options_chart(values: Stored) -> dict[str, Any]:
     elif error is None or abs(removed) <= Z * error:
         title = "In the model, the plan does not clearly change what a major attack is worth"
     elif share < 0:
-        title = f"In the model, the plan makes a major attack worth {-share:.0%} more"
+        title = f"In the model, the plan makes a major attack worth {format_percent(-share)} more"
     else:
-        worth = "cost more than it gains" if share > 1 else f"worth {share:.0%} less"
+        worth = "cost more than it gains" if share > 1 else f"worth {format_percent(share)} less"
         title = f"In the model, the plan deters by making a major attack {worth}"
     low, high = (end([*means["monitors"], *means["plan"]]) for end in (min, max))
     comply, *smaller, attack = values["best"]
@@ -144,7 +144,8 @@ def frameworks_chart(estimates: Stored) -> dict[str, Any]:
     ) + " the plan"
     if plan["war"][0] and (riskiest["war"][3] or 0) > (plan["war"][4] or 1):
         ratio = riskiest["war"][0] / plan["war"][0]
-        title += f", and the riskiest has {fixed(ratio, int(ratio < 3))} times its risk of direct war"
+        times, _ = told_apart(ratio, 1, int(ratio < 3), fixed)
+        title += f", and the riskiest has {times} times its risk of direct war"
     ends = ("", "_p05", "_p95", "_monte_carlo_low", "_monte_carlo_high")
     return {
         "title": title,
@@ -177,7 +178,7 @@ def _dot(name: str, estimates: Stored) -> dict[str, Any]:
 def survival_text(estimate: Sequence[Any]) -> str:
     """Format survival, given with the ends of its 90% interval, as ``89% (64 to 100)``."""
     value, low, high = estimate[:3]
-    interval = "" if low == high else f" ({fixed(100 * low, 0)} to {fixed(100 * high, 0)})"
+    interval = "" if low == high else f" {between(low, high, 0, PARENTHESES, format_points)}"
     return f"{in_hundred(value)}%{interval}"
 
 

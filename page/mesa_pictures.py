@@ -12,6 +12,7 @@ import numpy as np
 from agents.doing import COMPLIES, VIOLATES, Activity, Snapshot
 from analysis.one_run.history import DEEP_STRIKES, EXPANDED_ATTACK
 from environment.compiled_scenario import SIDES
+from environment.formatting import counted
 from environment.frameworks import caveats
 from environment.log import OPTIONS, Event, record
 from environment.measures import load_measures
@@ -35,7 +36,7 @@ def _hour(model: CeasefireModel) -> float:
 
 
 def _hours(count: float) -> str:
-    return "1 hour" if round(count) == 1 else f"{count:.0f} hours"
+    return counted(round(count), "hour", spec="d")
 
 
 def everybody(model: CeasefireModel) -> str:

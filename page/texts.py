@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from environment.formatting import fixed
+from environment.formatting import format_points, percent_digits
 from page.map import PLACES as PLACES
 from page.map import at as at
 from page.map import label as label
@@ -38,13 +38,7 @@ type Answer = Mapping[str, Any]
 
 def in_hundred(share: float, other: float | None = None) -> str:
     """Format a share as a count out of 100, adding decimals if it would round to 0, to 100 or to `other`."""
-    digits = 0
-    while digits < 2 and (
-        (0 < share < 1 and fixed(100 * share, digits) in (fixed(0, digits), fixed(100, digits)))
-        or (other not in (None, share) and fixed(100 * share, digits) == fixed(100 * (other or 0), digits))
-    ):
-        digits += 1
-    return fixed(100 * share, digits)
+    return format_points(share, percent_digits(share, other))
 
 
 def between(ends: Sequence[float]) -> str:
@@ -58,18 +52,20 @@ def more(guess: Sequence[float | None], of: str = "", name: str = "") -> str:
     if not value:
         return f"no more{of}"
     digits = int(abs(value) < SMALL)
-    text = f"{fixed(100 * abs(value), digits)} {'more' if value > 0 else 'fewer'}{of}"
+    if not float(format_points(value, digits)):  # "0.0 fewer" would claim a loss
+        value = abs(value)
+    text = f"{format_points(abs(value), digits)} {'more' if value > 0 else 'fewer'}{of}"
     if low is None or high is None:
         return text
-    least, most = (fixed(100 * end, digits) for end in ((low, high) if value > 0 else (-high, -low)))
+    least, most = (format_points(end, digits) for end in ((low, high) if value > 0 else (-high, -low)))
     if float(least) < 0:
-        return f"{text} ({name}{fixed(-100 * low, digits)} fewer to {fixed(100 * high, digits)} more)"
+        return f"{text} ({name}{format_points(-low, digits)} fewer to {format_points(high, digits)} more)"
     return f"{text} ({name}{least} to {most})"
 
 
 def risk(estimate: Sequence[float | None]) -> str:
     """Return a risk, given with the ends of its 90% interval, as ``0.7% (0.5 to 2.0)``."""
-    value, low, high = (None if each is None else fixed(100 * each, 1) for each in estimate)
+    value, low, high = (None if each is None else format_points(each, 1) for each in estimate)
     shown = "<0.1" if estimate[0] and not float(value or 0) else value
     return f"{shown}%" + (f" ({low} to {high})" if low != high else "")
 
@@ -80,7 +76,7 @@ def moved(name: str, answer: Answer, usual: Answer, period: str = "a year") -> s
     _, low, high = answer[name]["more"]
     if now == before:
         return f"{ARMS[name]}, {in_hundred(now)} in 100 last {period}, the same as by default."
-    if low is None or low <= 0 <= high:
+    if low is None or low <= 0 <= high or in_hundred(now, before) == in_hundred(before, now):
         usually = f"no clear difference from the default of {in_hundred(before)}"
         return f"{ARMS[name]}, about {in_hundred(now)} in 100 last {period}: {usually}."
     return (

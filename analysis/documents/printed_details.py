@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 import textwrap
 from collections.abc import Iterator, Sequence
 
@@ -13,7 +12,7 @@ from analysis.sensitivity.harm import ENDINGS
 from analysis.sensitivity.uncertainty import Uncertainty
 from analysis.study_answer import Line, StudyAnswer
 from analysis.tables import text_table
-from environment.formatting import format_percent, format_points
+from environment.formatting import between, fixed, format_percent, format_points
 
 type Column = tuple[str, str, str]
 """A table column: its heading, the quantity shown, and the baseline subtracted (empty for none)."""
@@ -68,7 +67,7 @@ def harm_tables(uncertainty: Uncertainty) -> Iterator[str]:
                 format_percent(row["plan"]),
                 format_percent(row["ukraine_alone"]),
                 format_points(row["difference"], signed=True) + _brackets(row["low"], row["high"], 0),
-                "-" if math.isnan(row["median_day"]) else f"{row['median_day']:.0f}",
+                fixed(row["median_day"], 0),
             ]
             for row in uncertainty.endings.to_dict("records")
         ]
@@ -104,4 +103,4 @@ def _cell(answer: StudyAnswer, line: Line, column: Column) -> str:
 
 
 def _brackets(low: float, high: float, digits: int) -> str:
-    return f" [{format_points(low, digits)}, {format_points(high, digits)}]" if low < high else ""
+    return f" {between(low, high, digits, style=format_points)}" if low < high else ""

@@ -37,6 +37,7 @@ from analysis.named_numbers import ENDINGS, JSON, NamedEstimate, Selector, macro
 from analysis.results_folder import ResultsFolder, group_of, open_unchecked
 from analysis.tables import Table
 from environment.errors import BadInput, CeasefireError, nearest
+from environment.formatting import BRACKETS, exact
 from experiments.identity import SEMANTICS, describe_model_version, is_reproducible
 from experiments.storage.checksums import LedgerEntry, describe_damage, read_ledger
 from experiments.storage.folder import read_provenance
@@ -292,8 +293,8 @@ def _function(stored: ResultsFolder, selector: Selector) -> str:
 
 def full(number: NamedEstimate) -> str:
     """Format a number with all its stored digits, its interval and its unit."""
-    span = "" if math.isnan(number.low) else f" [{number.low:.10g}, {number.high:.10g}]"
-    return f"{number.value:.10g}{span}" + (f" {number.unit}" if number.unit else "")
+    interval = "" if math.isnan(number.low) else BRACKETS.format(exact(number.low), exact(number.high))
+    return " ".join(filter(None, (exact(number.value), interval, number.unit)))
 
 
 def as_json(traced: Traced) -> dict[str, Any]:

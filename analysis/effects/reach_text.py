@@ -11,6 +11,7 @@ import pandas as pd
 from analysis.effects.reach import ATTACKS, EVERYWHERE, NOWHERE, TOO_FEW
 from analysis.labels import RELIABILITY, describe_incentive, describe_key, format_parameter, improvement_sign
 from analysis.quantities import ENDS, KEPT
+from environment.formatting import estimated, format_points
 from environment.parameters import schema
 
 PROBABILITY = "probability"
@@ -50,7 +51,7 @@ def reach_sentence(row: Mapping[Any, Any]) -> str:
         end = row["last"] if row["rising"] else row["first"]
         return (
             f"{subject} {'do' if many else 'does'} not {change} {by} within the range tested: the {change} at its end, "
-            f"{_place(parameter, end)}, is {100 * row['best']:.0f}%{_span(row)}{at}."
+            f"{_place(parameter, end)}, is {_best(row)}{at}."
         )
     bound = "at least" if row["rising"] else "at most"
     value = _value(parameter, row["value"])
@@ -101,6 +102,7 @@ def _unit(parameter: str) -> str:
     return "" if spec is None or spec.unit in (PROBABILITY, "share", "ratio") else f" {spec.unit}"
 
 
-def _span(row: Mapping[Any, Any]) -> str:
-    low, high = float(row["best_low"]), float(row["best_high"])
-    return "" if math.isnan(low) else f" [{100 * low:.0f}, {100 * min(high, 1.0):.0f}]"
+def _best(row: Mapping[Any, Any]) -> str:
+    return estimated(
+        row["best"], row["best_low"], min(row["best_high"], 1.0), 0, style=format_points, unit="%"
+    )

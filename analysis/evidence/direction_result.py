@@ -15,7 +15,7 @@ from analysis.evidence.direction_text import signs_text
 from analysis.evidence.signs import ABSENT, AGAIN, DIVIDED, NOTHING, RIGHT, UNCLEAR, WRONG
 from analysis.table_files import csv_text, with_copies
 from analysis.tables import json_rows
-from environment.formatting import fixed, listed
+from environment.formatting import PARENTHESES, estimated, listed
 from environment.user_files import write_files
 
 if TYPE_CHECKING:
@@ -191,5 +191,4 @@ def _difference(row: Mapping[Any, Any]) -> str:
     if row["verdict"] == ABSENT:
         return ""
     digits = 2 if abs(row["difference"]) < 100 else 0
-    value, low, high = (fixed(row[name], digits) for name in ("difference", "low", "high"))
-    return f"{value} ({low} to {high})"
+    return estimated(row["difference"], row["low"], row["high"], digits, PARENTHESES)

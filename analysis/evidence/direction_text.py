@@ -22,7 +22,7 @@ from analysis.evidence.signs import (
     WRONG,
 )
 from analysis.tables import text_table
-from environment.formatting import fixed
+from environment.formatting import estimated
 
 
 def signs_text(table: pd.DataFrame, pairs: int, seed: int, file: str | None = None) -> str:
@@ -74,5 +74,4 @@ def _sign_cell(row: Mapping[Any, Any]) -> str:
     if row["verdict"] == ABSENT:
         return ABSENT
     digits = 2 if abs(row["difference"]) < 100 else 0
-    value, low, high = (fixed(row[name], digits) for name in ("difference", "low", "high"))
-    return f"{value} [{low}, {high}] {row['verdict']}"
+    return f"{estimated(row['difference'], row['low'], row['high'], digits)} {row['verdict']}"

@@ -16,7 +16,7 @@ from analysis.colours import GREY, Colour
 from analysis.evidence.other_ceasefires import wars_fit
 from analysis.table_files import csv_text, with_copies
 from analysis.tables import Table, json_rows
-from environment.formatting import estimated, listed
+from environment.formatting import PARENTHESES, estimated, listed
 from environment.user_files import write_files
 from experiments.identity import SEMANTICS
 from experiments.posterior import POSTERIOR
@@ -251,8 +251,7 @@ def _inside(verdicts: pd.Series[str]) -> str:
 def _interval(value: float, low: float, high: float) -> str:
     if math.isnan(value):
         return "too few runs"
-    digits = 0 if abs(value) >= 10 else 2
-    return f"{value:.{digits}f}" + ("" if math.isnan(low) else f" ({low:.{digits}f} to {high:.{digits}f})")
+    return estimated(float(value), float(low), float(high), 0 if abs(value) >= 10 else 2, PARENTHESES)
 
 
 def _patterns_text(table: pd.DataFrame) -> str:

@@ -31,7 +31,7 @@ from analysis.figures.sweep import (
 from analysis.labels import RELIABILITY, describe_key, format_parameter
 from analysis.point_columns import varied
 from analysis.quantities import HOLDS, describe_period
-from environment.formatting import fixed
+from environment.formatting import format_percent, format_points
 from experiments.design import FULL
 from packaging_support.names import former_names
 
@@ -191,7 +191,7 @@ def _span(shares: Floats) -> str:
 
 def _of_100(share: float) -> str:
     """Format a share as a whole percentage, with ">99" where rounding would wrongly give 100."""
-    return ">99" if share < 1 and round(100 * share) == 100 else fixed(100 * share, 0)
+    return format_percent(share, symbol="") if share > 0.5 else format_points(share)
 
 
 def _tick(key: str, value: float) -> str:

@@ -15,6 +15,7 @@ from analysis.one_run.history import (
     Violation,
 )
 from environment import tables
+from environment.formatting import format_points, told_apart
 from environment.frameworks import Tier
 from experiments.scenario import partner_tiers
 
@@ -89,8 +90,8 @@ def subject(state: str) -> str:
 
 
 def share_below(share: float, required: float) -> str:
-    """Format a share in per cent, adding a decimal if rounding would make it equal to the required share."""
-    return f"{share:.{0 if round(share, 2) != required else 1}%}"
+    """Format a share in per cent, adding decimals if rounding would make it equal to the required share."""
+    return f"{told_apart(share, required, style=format_points)[0]}%"
 
 
 def _renounced(ceasefire: CeasefireHistory) -> Shortfall:

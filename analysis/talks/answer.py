@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
@@ -12,6 +11,7 @@ from numpy.typing import NDArray
 
 from agents.talks.bargaining import zone
 from agents.talks.preferences import Preferences
+from environment.formatting import counted, format_tail_percent
 from environment.frameworks import caveats
 from environment.log import TALKS_ENDINGS
 from environment.rules.draws import DAY
@@ -167,8 +167,8 @@ def assumption_notes(setting: Setting) -> list[str]:
         ruled_out = np.any([space.has(line.when) for line in refused], axis=0)
         notes.insert(
             0,
-            f"Russia's red lines rule out {_percent(float(ruled_out.mean()))} of the packages by assumption; "
-            "talks.red_lines=cost makes them negotiable.",
+            f"Russia's red lines rule out {format_tail_percent(float(ruled_out.mean()))} of the packages by "
+            "assumption; talks.red_lines=cost makes them negotiable.",
         )
     return [" ".join(notes)] if notes else []
 
@@ -263,7 +263,7 @@ def _agreement(space: Space, course: Course, talks: Meeting, given: bool) -> str
     words = package_words(int(space.codes[talks.agreed]))
     security = _label("deployment", words["deployment"]) if given else _guarantee(words)
     number = _number(course, talks)
-    rounds = _count(sum(each.rounds for each in course.meetings[:number]), "round")
+    rounds = counted(sum(each.rounds for each in course.meetings[:number]), "round", spec="d")
     again = f" in {number} attempts" if number > 1 else ""
     return (
         f"In this simulated negotiation Russia and Ukraine agree after {rounds}{again} on "
@@ -303,7 +303,7 @@ def _concessions(space: Space, talks: Meeting) -> str:
 def _failure(course: Course) -> str:
     first, attempts = course.meetings[0], len(course.meetings)
     total = sum(each.rounds for each in course.meetings)
-    rounds = f" in {_count(total, 'round')}" if total else ""
+    rounds = f" in {counted(total, 'round', spec='d')}" if total else ""
     reason = (
         obstacle(first)
         or f"some packages were better than war for both, but {REASONS[TALKS_ENDINGS[first.outcome]]}"
@@ -314,9 +314,10 @@ def _failure(course: Course) -> str:
 
 def _distance(talks: Meeting) -> str:
     whole = acceptance(talks, np.ones(len(talks.open), np.bool_))
+    ukraine, russia, both = (format_tail_percent(whole[side]) for side in ("Ukraine", "Russia", "both"))
     return (
-        f"Neither side gives up anything: at the start Ukraine prefers {_percent(whole['Ukraine'])} of all packages to "
-        f"war and Russia {_percent(whole['Russia'])}, and {_percent(whole['both'])} suit both and meet no veto."
+        f"Neither side gives up anything: at the start Ukraine prefers {ukraine} of all packages to "
+        f"war and Russia {russia}, and {both} suit both and meet no veto."
     )
 
 
@@ -344,29 +345,18 @@ def _given_effect(space: Space, talks: Meeting, control: Meeting) -> str:
 
 def _comparison(lead: str, after: Mapping[str, float], before: Mapping[str, float]) -> str:
     def change(side: str, of: str = "") -> str:
-        new, old = _percent(after[side]), _percent(before[side])
+        new, old = format_tail_percent(after[side]), format_tail_percent(before[side])
         return f"{new}{of} either way" if new == old else f"{new}{of} instead of {old}"
 
     return f"{lead}, Ukraine prefers {change('Ukraine', ' of the packages to war')}, and Russia {change('Russia')}."
-
-
-def _percent(part: float) -> str:
-    """Format a share in per cent, with enough decimals that it is never rounded to 0% or 100%."""
-    gap = min(part, 1.0 - part)
-    digits = 0 if gap == 0.0 or gap >= 0.01 else -math.floor(math.log10(100.0 * gap))
-    return f"{part:.{digits}%}"
 
 
 def _number(course: Course, talks: Meeting) -> int:
     return next(number for number, each in enumerate(course.meetings, 1) if each is talks)
 
 
-def _count(number: int, noun: str) -> str:
-    return f"{number} {noun}{'' if number == 1 else 's'}"
-
-
 def format_days(days: float) -> str:
-    return _count(round(days), "day") if days >= 1 else "less than a day"
+    return counted(round(days), "day", spec="d") if days >= 1 else "less than a day"
 
 
 def _label(issue: str, option: str) -> str:

@@ -27,6 +27,7 @@ from analysis.talks.answer import (
     troop_groups,
     without_given_guarantee,
 )
+from environment.formatting import MISSING, fixed, format_percent
 from environment.log import TALKS_ENDINGS, Event, Row
 from environment.parameters import Value
 from environment.rules.draws import DAY
@@ -161,14 +162,11 @@ def _zone_line(name: str, outcomes: Mapping[str, Any], key: str) -> str:
 
 def _table_share(part: float) -> str:
     """Format a share with one decimal, without rounding it to none or all; a dash if it is undefined."""
-    if math.isnan(part):
-        return "-"
-    text = f"{part:.1%}"
-    return {"0.0%": "<0.1%", "100.0%": ">99.9%"}.get(text, text) if 0.0 < part < 1.0 else text
+    return MISSING if math.isnan(part) else format_percent(float(part), 1)
 
 
 def _room(value: float) -> str:
-    return f"{'-':>8}" if math.isnan(value) or value <= REFUSED / 2.0 else f"{value:>8.2f}"
+    return (MISSING if value <= REFUSED / 2.0 else fixed(float(value), 2)).rjust(8)
 
 
 def _solution_lines(setting: Setting, course: Course) -> Iterator[str]:

@@ -36,7 +36,7 @@ from analysis.documents.report.report_files import place_report
 from analysis.figures.frame import VIOLATOR_LINES, house_style, label_ends, rendered
 from analysis.named_numbers import NamedEstimate, number_files
 from analysis.results_folder import ResultsFolder, open_unchecked
-from environment.formatting import between, fixed, format_percent
+from environment.formatting import PARENTHESES, between, fixed, format_percent
 from experiments.identity import SEMANTICS
 from experiments.storage.layout import ASSESSMENT
 from experiments.storage.manifest import REPORT
@@ -208,7 +208,7 @@ def _printed(mark: re.Match[str], numbers: Mapping[str, NamedEstimate]) -> str:
     digits, percent = number.digits, number.unit == "%"
     interval = between(low, high, digits)
     if name.split(".")[1].startswith(POSTERIOR):
-        interval = "" if low == high else f"({fixed(low, digits)} to {fixed(high, digits)})"
+        interval = "" if low == high else between(low, high, digits, PARENTHESES)
     text = format_percent(value / 100, digits) if percent else fixed(value, digits)
     if form == "+":  # its column gives the unit
         return f"{'+' * (value > 0)}{fixed(value, digits)} {_joined(interval)}".rstrip()
@@ -286,4 +286,4 @@ def _finding(half: float, most: float) -> str:
         return "How many attacks are prevented, by how reliable partners are"
     if most <= 0:
         return "Even fully reliable partners prevented no attacks in these runs"
-    return f"Fully reliable partners prevent {100 * most:.0f}% of the attacks"
+    return f"Fully reliable partners prevent {format_percent(most)} of the attacks"

@@ -15,6 +15,7 @@ import numpy as np
 from analysis.solvers.design.space import digest
 from environment import frameworks
 from environment.errors import BadInput, nearest
+from environment.formatting import fixed
 from environment.frameworks import Framework
 from packaging_support.names import former_names
 
@@ -100,7 +101,7 @@ def matrix(objectives: Sequence[Objectives], names: Sequence[str] = NAMES) -> Fl
 
 def format_objective(name: str, value: float) -> str:
     """Format an objective for printing."""
-    return f"{value:.{settings()['objectives'][name]['digits']}f}"
+    return fixed(float(value), settings()["objectives"][name]["digits"])
 
 
 type Task = tuple[Evaluate, Mapping[str, Any], Mapping[str, Any]]

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from analysis.solvers.design.objectives import format_objective
 from analysis.solvers.design.space import DesignSpace, plain_values
 from analysis.solvers.design.variables import Point, Value, called_options, data
-from environment.formatting import listed
+from environment.formatting import exact, listed
 from environment.framework_text import clauses
 from environment.frameworks import TIER_KEYS, Framework, load_measures
 
@@ -80,9 +80,9 @@ def gains(names: Sequence[str], before: object, after: object, short: Mapping[st
     for name in names:
         old, new = getattr(before, name), getattr(after, name)
         moved = f" ({100 * (new - old) / abs(old):+.0f}%)" if old else ""
-        parts.append(
-            f"{short[name]} from {format_objective(name, old)} to {format_objective(name, new)}{moved}"
-        )
+        first, second = format_objective(name, old), format_objective(name, new)
+        change = f"hardly at all ({first})" if first == second else f"from {first} to {second}{moved}"
+        parts.append(f"{short[name]} {change}")
     return ", ".join(parts)
 
 
@@ -163,4 +163,4 @@ def _format_value(value: Value, unit: str) -> str:
         return "yes" if value else "no"
     if isinstance(value, str):
         return value
-    return f"{value:.10g} {unit}" if unit in ("h", "d") else f"{value:.10g}"
+    return f"{exact(value)} {unit}" if unit in ("h", "d") else exact(value)

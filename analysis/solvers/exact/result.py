@@ -19,7 +19,7 @@ from analysis.solvers.exact.solution import as_arrays
 from analysis.solvers.exact.solution_text import SolvedFramework, as_json, as_text
 from analysis.solvers.exact.state_tables import moves_csv, states_csv
 from analysis.table_files import with_copies
-from environment.formatting import fixed, listed
+from environment.formatting import PARENTHESES, estimated, fixed, format_points, listed
 from environment.frameworks import caveats
 from environment.user_files import output_folder, write_files
 
@@ -183,22 +183,20 @@ class SolveResult(Result):
 
 
 def _reduction(solved: SolvedFramework) -> str:
-    return f"{fixed(100 * (1 - solved.solution.exploitability / solved.observed.exploitability), 0)}%"
+    return f"{format_points(1 - solved.solution.exploitability / solved.observed.exploitability)}%"
 
 
 def _cells(solved: SolvedFramework) -> list[str]:
-    def interval(value: float, low: float, high: float) -> str:
-        return f"{fixed(value, 1)} ({fixed(low, 1)} to {fixed(high, 1)})"
 
     cells = [
         solved.framework,
-        interval(solved.solution.exploitability, *solved.solution.bound),
+        estimated(solved.solution.exploitability, *solved.solution.bound, digits=1, form=PARENTHESES),
         fixed(solved.observed.exploitability, 1),
         _reduction(solved),
     ]
     if solved.simulated:
         check = solved.simulated.solved
-        cells.append(interval(check.value, check.low, check.high))
+        cells.append(estimated(check.value, check.low, check.high, 1, PARENTHESES))
     return cells
 
 

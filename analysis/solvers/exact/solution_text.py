@@ -10,6 +10,7 @@ from analysis.solvers.exact.policy_text import policy_sentences
 from analysis.solvers.exact.responses import shared_reliability
 from analysis.solvers.exact.solution import Solution
 from environment import tables
+from environment.formatting import counted
 from environment.frameworks import caveats
 from experiments.reduced import SELF_DEFENCE
 from packaging_support.names import former_names
@@ -142,8 +143,8 @@ def as_text(solved: SolvedFramework) -> str:
     lines += [
         "",
         "Assumptions of the reduced scenario (ceasefire run --scenario reduced)",
-        f"  {' and '.join(_sectors(solution))}, steps of {p.time_tick_hours:g} h, {_values(joint.points)} of an "
-        f"opportunity, one violation at a time; {joint.size:,} states, "
+        f"  {' and '.join(_sectors(solution))}, steps of {p.time_tick_hours:g} h, "
+        f"{counted(joint.points, 'value')} of an opportunity, one violation at a time; {joint.size:,} states, "
         f"{solution.result.ticks} rounds of value iteration",
         f"  probability that a substantial force arrives in time: {odds}; the states decide together",
         f"  discount rate {solution.rate:g} per year; a collapse pays {p.payoff_collapse:g} times the opportunity's "
@@ -186,10 +187,6 @@ def _start(solution: Solution) -> str:
     stance, fatigue, ready = solution.joint.slow.states()[solution.joint.slow.first]
     stances = ("disengaged", "conditional", "committed")
     return f"readiness {ready:.0%}, fatigue {fatigue:g}, the US {stances[stance]}, the other sector quiet"
-
-
-def _values(points: int) -> str:
-    return f"{points} value{'s' if points > 1 else ''}"
 
 
 def _row(name: str, e: Estimate, form: str = ".1f") -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from environment.formatting import fixed
+from environment.formatting import fixed, told_apart
 
 CREDIBLE = {
     "always": "is credible: the coalition always prefers to respond when asked",
@@ -52,7 +52,8 @@ def _tier_text(tier: dict[str, Any], now: float) -> str:
         return text
     if tier["credible_from"] is None:
         return f"{text} No audience cost in the range searched makes it fully credible."
-    return f"{text} An audience cost of {tier['credible_from']:.2f} instead of {now:g} would make it fully credible."
+    needed, _ = told_apart(tier["credible_from"], now, 2, fixed)
+    return f"{text} An audience cost of {needed} instead of {now:g} would make it fully credible."
 
 
 def _describe_outcome(outcome: dict[str, Any]) -> str:

@@ -26,7 +26,7 @@ from analysis.solvers.learning.pipeline import (
 )
 from analysis.table_files import csv_text
 from analysis.tables import json_rows
-from environment.formatting import between, fixed, listed
+from environment.formatting import estimated, listed
 from environment.frameworks import caveats
 
 if TYPE_CHECKING:
@@ -315,5 +315,4 @@ class LearningResult(Result):
 
 
 def _text(row: Estimate, scale: float, digits: int, unit: str) -> str:
-    interval = between(scale * row.low, scale * row.high, digits)
-    return f"{fixed(scale * row.value, digits)}{unit} {interval}".rstrip()
+    return estimated(scale * row.value, scale * row.low, scale * row.high, digits, unit=unit)
