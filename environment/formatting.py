@@ -64,7 +64,16 @@ def short(value: float) -> str:
     >>> short(0.70312), short(1450.2)
     ('0.703', '1,450')
     """
-    return f"{value:,.0f}" if abs(value) >= 100 else f"{value:.3g}"
+    return f"{value:,.0f}" if abs(value) >= 100 else significant(value, 3)
+
+
+def significant(value: float, digits: int, signed: bool = False) -> str:
+    """Format a number with the given significant digits, without trailing zeros.
+
+    >>> significant(0.70312, 3), significant(12.0, 3, signed=True)
+    ('0.703', '+12')
+    """
+    return f"{value:{'+' * signed}.{digits}g}"
 
 
 def exact(value: float) -> str:
@@ -73,7 +82,7 @@ def exact(value: float) -> str:
     >>> exact(0.1 + 0.2), exact(24.0)
     ('0.3', '24')
     """
-    return f"{value:.{SIGNIFICANT}g}"
+    return significant(value, SIGNIFICANT)
 
 
 def format_points(share: float, digits: int = 0, signed: bool = False) -> str:

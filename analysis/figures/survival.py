@@ -16,7 +16,7 @@ from analysis.colours import GREEN, GREY, PURPLE, Colour
 from analysis.figures.frame import arm_lines, captioned, house_style, in_percent, label_ends, panels, plain
 from analysis.figures.sweep import ACROSS, MOST_PANELS
 from analysis.survival.curves import CAUSES, TITLES
-from environment.formatting import estimated, fixed
+from environment.formatting import estimated, fixed, format_points
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -146,8 +146,8 @@ def _curve(axes: Axes, curve: Curve, colour: str, dashes: Any, label: str, band:
 def _most_and_least(what: str, shares: Mapping[str, float]) -> str:
     """Return a title that names the arms with the largest and the smallest share."""
     most, least = max(shares, key=shares.__getitem__), min(shares, key=shares.__getitem__)
-    text = f"{what}: {shares[most]:.0%} ({most})"
-    return text if most == least else f"{text}, {shares[least]:.0%} ({least})"
+    text = f"{what}: {format_points(shares[most])}% ({most})"
+    return text if most == least else f"{text}, {format_points(shares[least])}% ({least})"
 
 
 def draw_hazards(table: pd.DataFrame, caption: str) -> dict[str, bytes]:

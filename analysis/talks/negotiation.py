@@ -188,7 +188,7 @@ def _solution_lines(setting: Setting, course: Course) -> Iterator[str]:
 
 
 def _solution(name: str, russia: float, ukraine: float, package: Mapping[str, str]) -> str:
-    return f"  {name:<20} {russia:5.2f} {ukraine:5.2f}  {package_sentence(package)}"
+    return f"  {name:<20} {fixed(float(russia), 2):>5} {fixed(float(ukraine), 2):>5}  {package_sentence(package)}"
 
 
 def about(setting: Setting) -> str:

@@ -213,7 +213,7 @@ def _printed(mark: re.Match[str], numbers: Mapping[str, NamedEstimate]) -> str:
     if form == "+":  # its column gives the unit
         return f"{'+' * (value > 0)}{fixed(value, digits)} {_joined(interval)}".rstrip()
     if form is None and value != 0 and not text.strip("0."):
-        text = f"<{10**-digits:.{digits}f}"
+        text = f"<{fixed(10**-digits, digits)}"
     if form != "=":
         text = text.replace("<", "less than ").replace(">", "more than ")
     return " ".join(

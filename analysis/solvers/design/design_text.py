@@ -11,7 +11,7 @@ from analysis.solvers.design.pipeline import SearchResult
 from analysis.solvers.design.robustness import ALL
 from analysis.solvers.design.wording import changed_clauses, describe_changes, gains
 from analysis.tables import text_table
-from environment.formatting import listed
+from environment.formatting import estimated, listed
 from environment.framework_text import describe
 
 WIDTH = 100
@@ -152,7 +152,7 @@ def _robustness(result: SearchResult) -> str:
     rows = []
     for who, every in result.robustness.items():
         for each in every:
-            share = f"{each.share:.2f} [{each.low:.2f}, {each.high:.2f}]"
+            share = estimated(float(each.share), float(each.low), float(each.high), 2)
             rows.append([who, each.source, SHORT.get(each.name, each.name), share, each.equal, each.draws])
     return _table(rows, ["", "sample", "objective", "better", "ties", "sets"])
 
