@@ -9,6 +9,7 @@ import shutil
 import signal
 from collections.abc import Generator, Iterator
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
@@ -143,6 +144,25 @@ def _no_waiting_for_the_disk() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(os, "fsync", lambda handle: None)
         yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _git_asked_once() -> Iterator[None]:
+    """Ask Git about this checkout only once. In a fresh clone, that takes longer than a small sweep."""
+    from experiments import plan
+
+    checkout, ask = plan.ROOT, plan._git
+    answer = cache(ask)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(plan, "_git", lambda: answer() if checkout == plan.ROOT else ask())
+        yield
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _libraries_not_collected() -> None:
+    """Exempt what earlier modules loaded from garbage collection, which statsmodels runs at each Holm correction."""
+    gc.collect()
+    gc.freeze()
 
 
 @pytest.fixture(scope="session")
