@@ -15,7 +15,7 @@ from agents.ladder import ATTACK, EXPANDED
 from environment import frameworks
 from environment.compiled_scenario import RUSSIA
 from environment.parameters import level_names
-from environment.parties import Situation
+from environment.parties import CAME, COMING, WILL_NOT, Situation
 from experiments.compiled import delivery_probabilities, simulate_many
 from experiments.compose import compose
 from experiments.scenario import resolve
@@ -94,6 +94,13 @@ def test_russia_uses_a_separate_delivery_probability_for_each_level():
     believed = russia.record["kinds"][0]["plan"]["belief"][:3, : ATTACK + 1]
     np.testing.assert_allclose(believed, delivery_probabilities(scenario)[RUSSIA].by_level)
     assert np.ptp(believed[1]) > 0.05
+
+
+def test_russia_plans_for_exactly_the_tiers_that_can_still_be_delivered():
+    russia = compose(resolve("multi-tier", settings={"rules.russia": "rational"})).parties.leaderships[RUSSIA]
+    tiers = (CAME, COMING, WILL_NOT, WILL_NOT)
+    russia.prospects(Situation(0.0, 3, ATTACK, 1.0, 0.0, 0.0, False, tiers, 1.0, True, 1.0, 1.0, 0.5))
+    assert russia.record["kinds"][0]["plan"]["status"][:3].tolist() == [CAME, COMING, WILL_NOT]
 
 
 def test_the_comparison_detects_a_wrong_reliability():

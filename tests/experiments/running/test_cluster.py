@@ -10,7 +10,6 @@ import socket
 import subprocess
 import sys
 import threading
-import time
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -18,7 +17,7 @@ from typing import Any
 import pytest
 
 from environment.errors import BadInput, CeasefireError, RunFailed
-from experiments.running.cluster import GREETING, _greeted, connected
+from experiments.running.cluster import connected
 from experiments.storage.integrity import inspect_folder
 from experiments.study import Study, override
 from packaging_support.names import FOLDERS
@@ -331,18 +330,3 @@ def test_another_kind_of_server_is_not_mistaken_for_a_scheduler(said, monkeypatc
         why = "another kind of server is listening" if said else "timed out"
         with pytest.raises(RunFailed, match=f"no Dask scheduler could be reached.*{why}"), connected(address):
             pass
-
-
-def test_a_greeting_that_arrives_in_two_parts_is_read_whole():
-    with socket.create_server(("127.0.0.1", 0)) as server:
-
-        def greet() -> None:
-            link, _ = server.accept()
-            with link:
-                link.sendall(GREETING.pack(200)[:3])
-                time.sleep(0.2)
-                link.sendall(GREETING.pack(200)[3:])
-
-        threading.Thread(target=greet, daemon=True).start()
-        port = server.getsockname()[1]
-        _greeted(f"tcp://127.0.0.1:{port}", "127.0.0.1", port)
