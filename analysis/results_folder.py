@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from analysis.quantities import CHOICES, COURSES, HEADLINE_COLUMNS, KEPT, columns_needed
 from analysis.residuals import RESIDUAL_COLUMNS as RESIDUALS
 from analysis.residuals import YEAR_RESIDUAL
-from environment.errors import BadInput, CeasefireError, FolderInUse
+from environment.errors import CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
 from experiments.identity import is_reproducible
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
@@ -21,7 +21,15 @@ from experiments.running.progress import say
 from experiments.running.shards import read_shard
 from experiments.storage.checksums import LedgerEntry, describe_damage, scan_ledger
 from experiments.storage.folder import read_provenance
-from experiments.storage.integrity import MOVE, TORN, Fault, Report, folder_advice, inspect_folder
+from experiments.storage.integrity import (
+    MOVE,
+    TORN,
+    Fault,
+    Report,
+    folder_advice,
+    folder_error,
+    inspect_folder,
+)
 from experiments.storage.layout import BASELINES, LEDGER, RUNS, UKRAINE_ACTS_RUNS, is_derived
 from experiments.storage.lock import describe_holder
 from experiments.storage.manifest import REPORT
@@ -284,7 +292,7 @@ def open_unchecked(folder: Path, missing: str = "") -> ResultsFolder:
     """
     entries = scan_ledger(folder).entries
     if not any(name.startswith(RUNS + "/") for name in entries):
-        raise BadInput("DIR", str(folder), "a results folder with at least one complete file of runs")
+        raise folder_error(folder, "a results folder with at least one complete file of runs")
     for name in (STUDY_FILE, PROVENANCE):
         fault = describe_damage(folder, entries[name]) if name in entries else "has no recorded checksum"
         if fault:

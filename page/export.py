@@ -54,7 +54,7 @@ def write_page(out: str, url: str = "") -> Path:
     target = Path(out)
     known = target / MARK
     names = known.read_text("utf-8").splitlines() if known.is_file() else None
-    refuse_others(target, names, "a new folder, or one that contains an exported page")
+    refuse_others(target, names, "a new folder, or one that contains an exported page", "--export")
     warm()
     with tempfile.TemporaryDirectory() as aside:
         folder = Path(aside) / "page"

@@ -78,6 +78,13 @@ def _advice(folder: Path, entries: Mapping[str, LedgerEntry]) -> Advice:
     return advice_for(folder, set(filter(is_unusable, (STUDY_FILE, PROVENANCE))))
 
 
+def folder_error(folder: Path, allowed: str) -> BadInput:
+    """Return the error for a results folder that cannot be opened, which Python calls ``folder`` and commands DIR."""
+    error = BadInput("folder", str(folder), allowed)
+    error.for_command = BadInput("DIR", str(folder), allowed)
+    return error
+
+
 def inspect_folder(folder: Path) -> Report:
     """Check every file of a results folder and return a `Report`.
 
@@ -87,7 +94,7 @@ def inspect_folder(folder: Path) -> Report:
         If the folder is not a results folder.
     """
     if not folder.is_dir() or not is_ours(folder):
-        raise BadInput("DIR", str(folder), "a results folder (one written by ceasefire sweep or compare)")
+        raise folder_error(folder, "a results folder (one written by ceasefire sweep or compare)")
     report = Report(being_written=is_locked(folder))
     scan = scan_ledger(folder) if (folder / LEDGER).is_file() else Scan()
     advice = _advice(folder, scan.entries)
