@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import itertools
 import json
 import pickle
 import re
@@ -20,6 +21,7 @@ from agents.russia import Russia
 from agents.ukraine import Ukraine
 from ceasefire import BadInput, CeasefireModel
 from environment.compiler.kernel import ROOT
+from environment.log import Event
 from environment.parties import Parties, Situation
 from experiments.compose import Composition
 from experiments.parameter_sets import replication_scenario, set_index
@@ -240,6 +242,21 @@ def test_reset_rng_in_mid_run_changes_what_is_drawn_from_then_on(whole: Ceasefir
         assert model.log[:past] == whole.log[:past]
         futures.append(model.log)
     assert futures[0] == whole.log != futures[1] == futures[2]
+
+
+@pytest.mark.slow
+def test_reset_rng_in_mid_run_keeps_the_rate_of_opportunities() -> None:
+    """About 370 opportunities with and without new seeds detect a fall by a third in their rate."""
+    counts = {False: 0, True: 0}
+    for seed, resets in itertools.product(range(20), counts):
+        model = CeasefireModel(
+            seed=seed, days=40, fixed_parameters=True, **{"ladder.expanded_attack.gain": 0}
+        )
+        for day in range(1, 41, 4):
+            model.run_until(24 * day)
+            model.reset_rng(1000 * day + seed if resets else None)
+        counts[resets] += sum(row.event == Event.OPPORTUNITY for row in model.log)
+    assert counts[False] > 300 and counts[True] == pytest.approx(counts[False], rel=0.2)
 
 
 BATCH = """

@@ -351,6 +351,14 @@ def test_assigning_to_a_setting_warns_and_names_the_keyword(name, value, words):
     assert [warning.filename for warning in caught] == [__file__]
 
 
+def test_a_function_that_takes_the_model_first_is_warned_too():
+    def shock(model):
+        model.reliability = 0
+
+    with pytest.warns(UserWarning, match="does not change the simulation"):
+        shock(CeasefireModel(days=2))
+
+
 def test_removing_states_warns_once_and_names_the_setting():
     model = CeasefireModel(days=2)
     with pytest.warns(UserWarning, match=re.escape("'state.DEU.takes_part': 0")) as caught:
