@@ -16,6 +16,7 @@ from api.running import Execution, Sweep
 from environment.errors import BadInput, RunFailed
 from environment.parameters import expanded, schema
 from experiments.design import MOST_WITH_UKRAINE_ALONE
+from experiments.keys import overridden, refuse_two_names
 from experiments.scenario import Scenario
 from experiments.study import Study, parse_study
 from experiments.sweep import scenario_at
@@ -44,6 +45,7 @@ def changed_study(
     """
     if changes and assumptions:
         raise BadInput("--assumptions", "given", "either --assumptions or --change")
+    refuse_two_names(changes or {}, where="--change")
     tried = [dict(changes)] if changes else [*candidates(scenario_at(study, 0))]
     if (most := MOST_WITH_UKRAINE_ALONE // len(tried)) < study.size():
         allowed = f"a comparison of at most {most} of the {study.size()} frameworks"
@@ -51,7 +53,9 @@ def changed_study(
     named = {}
     for number, own in enumerate(tried):
         # A shorthand key such as `reliability` overrides all the settings that it expands to.
-        named[str(number)] = {key: x for key, x in study.settings.items() if key not in expanded(own)} | own
+        named[str(number)] = overridden(
+            {key: x for key, x in study.settings.items() if key not in expanded(own)}, own
+        )
     fields = study.model_dump(exclude={"precision"}, exclude_none=True, mode="json")
     fields |= {"named": {CHANGE: named}, "settings": {}, "violators": [], "arms": ["full"]}
     fields["runs"] = min(study.runs, SCREENING_RUNS) if assumptions else study.runs

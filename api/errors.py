@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
+import difflib
 import functools
+import inspect
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
+from typing import Any
 
 from environment.errors import BadInput
 
 ARGUMENTS = {"--set": "settings", "--change": "changes", "--from": "start", "--to": "end", "DIR": "folder"}
 """The arguments that are not named after their flags."""
+ALIKE = 0.75
+"""Minimum similarity for suggesting an argument or a setting in place of an unknown keyword."""
+UNKNOWN_KEY = "a parameter of"
+"""How the message about an unknown setting describes the allowed keys."""
 FLAG = re.compile(r"(?<![\w/.-])--[a-z][a-z-]*")
 COMMAND = re.compile(r"(`[^`]*`|ceasefire [^\n]*)")
 """A command that a message suggests, which keeps its flags."""
@@ -26,9 +33,36 @@ def names_arguments[**P, R](function: Callable[P, R]) -> Callable[P, R]:
         try:
             return function(*args, **kwargs)
         except BadInput as fault:
-            raise _reworded(fault).with_traceback(fault.__traceback__) from None
+            error = _unknown_keyword(function, kwargs, fault) or _reworded(fault)
+            raise error.with_traceback(fault.__traceback__) from None
 
     return public
+
+
+def _unknown_keyword(
+    function: Callable[..., Any], keywords: Mapping[str, Any], fault: BadInput
+) -> BadInput | None:
+    """Return the error for a keyword that was rejected as a setting and is no argument either, or else None."""
+    parameters = inspect.signature(function).parameters
+    name = fault.field.removeprefix("settings.").partition(".")[0]
+    starred = (inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD)
+    named = [key for key, each in parameters.items() if key != "self" and each.kind not in starred]
+    is_unknown = fault.allowed.startswith(UNKNOWN_KEY) or fault.field.startswith("settings.")
+    if not (is_unknown and named and name in keywords) or name in named:
+        return None
+    from environment.parameters import COMBINED
+    from experiments.keys import schema, setting_of
+
+    keys = [*COMBINED, *schema()]
+    is_table = isinstance(keywords[name], Mapping) and any(key.startswith(f"{name}.") for key in keys)
+    if is_table or setting_of(name) in keys:
+        return None
+    close = difflib.get_close_matches(name, [*named, *COMBINED], n=1, cutoff=ALIKE)
+    close += [key for key in named if key.startswith(name) or name.startswith(key)]
+    close += [key for key in keys if key.replace(".", "_") == name or key.endswith(f".{name}")]
+    title = function.__qualname__.removesuffix(".__init__")
+    allowed = f"an argument that help(ceasefire.{title}) lists, or a setting such as reliability"
+    return BadInput(name, keywords[name], allowed, nearest=next(iter(close), None))
 
 
 def _reworded(fault: BadInput) -> BadInput:

@@ -85,6 +85,8 @@ def compare_events(
     >>> result.summary().set_index("measure")["observed"]["start"].item()
     0.25
     """
+    if mapped is not map and workers != 1:
+        raise BadInput("mapped", mapped, "either workers or mapped, which is another name for it")
     model = (
         framework_source(framework),
         name_or_path("scenario", scenario),

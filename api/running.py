@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from functools import cache, partial
 from pathlib import Path
@@ -10,7 +10,9 @@ from typing import TYPE_CHECKING, Any
 
 from environment.errors import BadInput, CeasefireError, nearest
 from environment.user_files import output_folder, user_path
-from experiments.study import DEFAULT_SEED, NESTED, Study, override, stored_study
+from experiments.keys import refuse_two_names
+from experiments.study import DEFAULT_SEED, NESTED, Study, flatten, override, stored_study
+from experiments.study_checks import check_names, horizon_key
 from experiments.study_files import with_stored_files
 
 if TYPE_CHECKING:
@@ -50,8 +52,13 @@ def configured(
     posterior: int | None = None,
     split: bool = False,
     fixed_parameters: bool | None = None,
+    typed: Mapping[str, Any] | None = None,
 ) -> Study:
-    """Return a study with the caller's choices applied and checked; None keeps the study's own value."""
+    """Return a study with the caller's choices applied and checked; None keeps the study's own value.
+
+    `typed` are those of the study's settings that the caller gave, which `days` may not contradict.
+    """
+    refuse_two_names(flatten(typed or {}), days, horizon_key(study))
     if posterior is not None:
         if study.sample or fixed_parameters:
             allowed = "a study that does not already sample parameters, and no --fixed-parameters"
@@ -67,6 +74,7 @@ def configured(
         study, "command line", runs=runs, seed=seed, days=days, fixed_parameters=fixed_parameters,
         arms=NESTED if split else None,
     )  # fmt: skip
+    check_names(study, study.name)
     return override(study, "--precision", precision=precision)
 
 

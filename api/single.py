@@ -229,7 +229,7 @@ def run(
     fixed_parameters : bool
         Hold the calibrated parameters at their defaults instead of drawing a set.
     **keywords
-        Further settings, such as ``reliability=0.9``; they take precedence over `settings`. ``russia`` and
+        Further settings, such as ``reliability=0.9``; they replace the same key in `settings`. ``russia`` and
         ``ukraine`` take the name of a decision rule or an agent class.
 
     Returns
@@ -255,7 +255,7 @@ def run(
     """
     if engine is not None and engine not in ENGINES:
         raise BadInput("engine", engine, " or ".join(ENGINES), nearest=nearest(str(engine), ENGINES))
-    given, classes = split_keywords(plain_settings(settings) | keywords)
+    given, classes = split_keywords(plain_settings(settings) | keywords, days)
     if classes and engine == "compiled":
         raise BadInput("engine", engine, "mesa, which runs agent classes written in Python")
     resolved = resolve(framework, scenario, given, days)
@@ -307,7 +307,7 @@ def build(
     from environment.model import CeasefireModel
     from experiments.compose import Composition
 
-    given, classes = split_keywords(plain_settings(settings) | keywords)
+    given, classes = split_keywords(plain_settings(settings) | keywords, days)
     composition = Composition(resolve(framework, scenario, given, days), classes, not fixed_parameters)
     return CeasefireModel(composition, "", whole_number("seed", seed, 64), replication)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
@@ -14,6 +15,7 @@ from environment.plain_values import plain
 from environment.user_files import refuse_overwriting, user_path, write_file
 from experiments import study_model
 from experiments.study import load_study, parse_study
+from experiments.study_checks import check_names, horizon_key
 from experiments.study_files import files_of, with_files
 
 DESIGN_KEYS = {"parameters", "points", "frameworks", "named", "together", "sample"}
@@ -74,6 +76,8 @@ class Study(study_model.Study):
         >>> ceasefire.Study.load("reliability").framework
         'multi-tier'
         """
+        if not isinstance(source, str | os.PathLike):
+            raise BadInput("source", source, "the name of a built-in study, or the path of a TOML file")
         return cls(**_fields(load_study(source)))
 
     def replace(self, **changes: Any) -> Study:
@@ -168,6 +172,8 @@ def replaced_fields(study: study_model.Study, changes: Mapping[str, Any]) -> dic
         outdated = {"parameters", "points", "named", "together", "question", "figure"}
         outdated |= {"framework"} if "frameworks" in changes else set()
         fields = {name: value for name, value in fields.items() if name not in outdated}
+    if "days" in changes and "settings" not in changes:
+        fields["settings"].pop(horizon_key(study), None)
     if "runs" in changes:
         fields.pop("precision", None)
     return {name: value for name, value in (fields | dict(changes)).items() if value is not None}
@@ -185,7 +191,9 @@ def study_from_fields(fields: Mapping[str, Any]) -> study_model.Study:
         return [*map(named, value)] if isinstance(value, list | tuple) else value
 
     raw = named(plain({key: value for key, value in fields.items() if key != "files"}))
-    return with_files(parse_study(raw | {"files": files}, WHERE), Path())
+    study = parse_study(raw | {"files": files}, WHERE)
+    check_names(study, WHERE)
+    return with_files(study, Path())
 
 
 def add_framework(framework: Framework, files: dict[str, Any]) -> str:

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from api.errors import names_arguments
+from api.inputs import name_or_path
 from api.running import Execution, Sweep, configured
 from api.studies import add_framework, as_study, replaced_fields, study_from_fields
 from environment.errors import BadInput, RunFailed
@@ -28,6 +29,7 @@ PLAN = "multi-tier"
 @plain_arguments
 def compare(
     *frameworks: str | Path | Framework,
+    framework: str | Path | Framework | None = None,
     scenario: str | Path = "baseline",
     runs: int | None = None,
     seed: int | None = None,
@@ -55,6 +57,8 @@ def compare(
     ----------
     *frameworks : str, Path or Framework
         Built-in names, TOML files or objects. The default is the plan, ``"multi-tier"``.
+    framework : str, Path or Framework, optional
+        One framework as a keyword, as `run` and `sweep` take it.
     scenario : str or Path, default "baseline"
         A built-in name or a TOML file.
     runs : int, default 400
@@ -85,17 +89,22 @@ def compare(
     >>> results.summary().index.tolist()
     ['monitoring only', 'Ukraine alone', 'multi-tier']
     """
-    study = comparison(frameworks, _settings(settings, keywords), str(scenario))
+    if framework is not None and frameworks:
+        raise BadInput("framework", framework, "frameworks either by position or by keyword, not both")
+    chosen = frameworks if framework is None else (framework,)
+    given = _settings(settings, keywords)
+    study = comparison(chosen, given, name_or_path("scenario", scenario))
     study = configured(
         study, runs=_count("runs", runs), seed=_seed(seed), days=days, precision=precision, split=split,
-        fixed_parameters=fixed_parameters,
+        fixed_parameters=fixed_parameters, typed=given,
     )  # fmt: skip
     execution = Execution(out, _count("workers", workers), engine, cluster, resume, progress=progress)
-    with blamed(study, "compare", study.settings):
+    with blamed(study, None, study.settings):
         if changes or assumptions:
             from api.changes import changed_study, run_changes
 
-            changed = changed_study(study, None if changes is None else _settings(changes, {}), assumptions)
+            wanted = None if changes is None else _settings(plain_settings(changes, "changes"), {})
+            changed = changed_study(study, wanted, assumptions)
         results = Sweep(study, execution, limited=runs is not None or precision is not None).run()
     check_complete(results.folder, results.failed)
     return run_changes(results, changed, execution) if changes or assumptions else results
@@ -188,9 +197,10 @@ def sweep(
     loaded = configured(
         override(loaded, "--set", settings=given), runs=_count("runs", runs), seed=_seed(seed), days=days,
         precision=precision, posterior=_count("posterior", posterior), split=split, fixed_parameters=fixed_parameters,
+        typed=given,
     )  # fmt: skip
     execution = Execution(out, _count("workers", workers), engine, cluster, resume, progress=progress)
-    with blamed(loaded, study if isinstance(study, str) else "study", given):
+    with blamed(loaded, study if isinstance(study, str) else "study", given | replaced):
         if loaded.kind == "talks":
             from api.talks import sweep_talks
 

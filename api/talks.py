@@ -12,9 +12,11 @@ import mesa  # noqa: F401 - first, since it searches all modules that are loaded
 
 from analysis.talks.results import Negotiation, TalksResults
 from api.errors import names_arguments
+from api.inputs import merged_settings, name_or_path
 from api.running import check_outcomes, results_folder
 from environment.errors import BadInput, nearest
-from environment.plain_values import plain_arguments, plain_settings, whole_number
+from environment.plain_values import plain_arguments, whole_number
+from experiments.keys import TALKS_DAYS, refuse_two_names
 from experiments.running.progress import bar
 from experiments.running.warmup import warm
 from experiments.talks import shipped
@@ -70,7 +72,7 @@ def talks(
     progress : bool
         Whether to show progress on standard error while package values are simulated.
     **keywords
-        Further settings, such as ``reliability=0.9``; they take precedence over `settings`.
+        Further settings, such as ``reliability=0.9``; they replace the same key in `settings`.
 
     Returns
     -------
@@ -93,7 +95,9 @@ def talks(
     engine = _checked_engine(engine)
     seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
     framework = WITHOUT_GUARANTEE if without_guarantees else "multi-tier"
-    setting = resolve_talks(framework, str(scenario), plain_settings(settings) | keywords, days)
+    given = merged_settings(settings, keywords)
+    refuse_two_names(given, days, TALKS_DAYS)
+    setting = resolve_talks(framework, name_or_path("scenario", scenario), given, days)
     warm()
     with progress_bar() if progress else nullcontext() as report_progress:
         worth = prepare(setting, report_progress)

@@ -58,14 +58,17 @@ class Seed(click.ParamType):  # type: ignore[type-arg]
 
 def parse_settings(pairs: tuple[str, ...], where: str = "--set") -> dict[str, str]:
     """Parse ``--set KEY=VALUE`` options into a dictionary."""
-    from environment.errors import BadInput
+    from environment.errors import BadInput, notice
 
     settings: dict[str, str] = {}
     for pair in pairs:
         key, sign, value = pair.partition("=")
         if not sign or not key.strip():
             raise BadInput(where, pair, "KEY=VALUE, e.g. reliability=0.5")
-        settings[key.strip()] = expand_home(value.strip())
+        key, value = key.strip(), expand_home(value.strip())
+        if settings.get(key, value) != value:
+            notice(f"{where} gives {key} twice; the later value, {value}, replaces {settings[key]}")
+        settings[key] = value
     return settings
 
 

@@ -3,6 +3,7 @@
 import itertools
 import re
 from collections.abc import Collection, Iterator, Mapping
+from difflib import get_close_matches
 
 from pydantic_core import PydanticCustomError
 
@@ -12,6 +13,8 @@ from environment.sourced import NOTHING, closest, refusal
 from environment.tables import state_called
 
 GROUP_OF_STATE = {"USA": "usa", "UKR": "ukraine"}  # every other state is called as part of the coalition
+ALIKE_GROUP = 0.8
+"""Minimum similarity for taking a name to be a misspelt group."""
 
 
 def cross_checks(
@@ -89,7 +92,7 @@ def _check_called(key: str, tier: Tier, known: Collection[str] | None) -> Iterat
         yield refusal(field, "RUS", "any state but Russia, because the tiers respond to Russia's breaches")
     for name in called:
         if name not in GROUPS and not _is_state(name, known):
-            yield refusal(field, name, CALLED.words(), _suggestion(name, [*GROUPS, *(known or ())]))
+            yield refusal(field, name, CALLED.words(), _suggestion(name))
     for name in called:
         group = GROUP_OF_STATE.get(name, "coalition")
         if name not in GROUPS and group in called:
@@ -99,10 +102,10 @@ def _check_called(key: str, tier: Tier, known: Collection[str] | None) -> Iterat
         yield refusal(field, "europe", allowed)
 
 
-def _suggestion(name: str, names: Collection[str]) -> str | None:
-    """Return the group or state code to suggest for an unknown name, or None if nothing is similar."""
-    exact = {item.casefold(): item for item in names}.get(name.casefold())
-    return exact or state_called(name) or closest(name, names)
+def _suggestion(name: str) -> str | None:
+    """Return the group or state code to suggest for an unknown name. Another country is never suggested."""
+    groups = get_close_matches(name.casefold()[:80], GROUPS, n=1, cutoff=ALIKE_GROUP)
+    return state_called(name) or next(iter(groups), None)
 
 
 def _is_state(name: str, known: Collection[str] | None) -> bool:

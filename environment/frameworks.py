@@ -34,7 +34,6 @@ from environment.framework_parts import (
 from environment.measures import Measure, load_measures
 from environment.parameters import DATA
 from environment.plain_values import plain
-from environment.platforms import move
 from environment.sourced import (
     Leaf,
     Line,
@@ -47,9 +46,10 @@ from environment.sourced import (
     table_of,
     with_others,
 )
-from environment.spellings import as_name
+from environment.spellings import as_name, one_value_each
 from environment.tables import states
-from environment.toml_files import is_toml, parse_toml, read_text, user_path
+from environment.toml_files import is_toml, parse_toml, read_text
+from environment.user_files import user_path, write_file
 from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
@@ -256,13 +256,7 @@ class Framework(Table):
         if self.name in shipped():
             own = as_name(target.stem)
             tables["name"] = own if own and own not in shipped() else f"{self.name}-copy"
-        temporary = target.with_name(f".{target.name}.{os.getpid()}.tmp")
-        try:
-            temporary.write_text("\n".join(_toml_lines(tables)) + "\n", encoding="utf-8", newline="\n")
-            move(temporary, target)
-        finally:
-            temporary.unlink(missing_ok=True)
-        return target
+        return write_file(target, "\n".join(_toml_lines(tables)) + "\n")
 
     def __repr__(self) -> str:
         lines = [
@@ -384,14 +378,15 @@ def _edited(original: Mapping[str, Any], changes: Mapping[str, Any]) -> Framewor
         tables = {key: table for key, table in tables.items() if key not in TIER_KEYS}
         for key, tier in zip(TIER_KEYS, tiers, strict=False):
             tables[key] = _new_tier(key, tier)
-    settings: dict[str, Any] = {}
+    pairs: list[tuple[str, Any]] = []
     for key, value in given.items():
         if key in TIER_KEYS and value is None:
             tables.pop(key, None)
         elif key in TIER_KEYS and (key not in tables or isinstance(value, Tier)):
             tables[key] = _new_tier(key, value)
         else:
-            settings |= _dotted(str(key), value)
+            pairs += _dotted(str(key), value).items()
+    settings = one_value_each(pairs, where="Framework")
     if original.keys().isdisjoint(TIER_KEYS) != tables.keys().isdisjoint(TIER_KEYS):
         tables.pop("binds", None)  # its default depends on whether there are tiers
     for key in ("name", "title", "summary", *(f"{tier}.name" for tier in TIER_KEYS if tier in tables)):
@@ -517,7 +512,7 @@ def load(
     if not is_toml(text):
         allowed = f"one of {', '.join(names)}, or the path of a .toml file"
         raise BadInput("framework", text, allowed, nearest=closest(text, names))
-    path = user_path(text)
+    path = user_path(text, "framework")
     framework = from_text(read_text(path, text), text, settings, known_states)
     if framework.name in names and path.resolve().parent != (DATA / "frameworks").resolve():
         raise BadInput("name", framework.name, "a name that no built-in framework has", where=text)

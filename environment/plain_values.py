@@ -6,41 +6,47 @@ types. Neither NumPy nor pandas is imported: a value can only come from a librar
 
 from __future__ import annotations
 
+import io
 import math
 import os
 import sys
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import wraps
+from itertools import islice
 from typing import Any
 
 from environment.errors import BadInput
 from environment.spellings import as_kind
 
 BUILT_IN = frozenset({bool, int, float, str, type(None)})
+MOST_VALUES = 1_000_000
+"""Longest sequence that is converted. It exceeds every design, and keeps a mistyped range from filling the memory."""
 EXACT_FLOATS = 2**53
 """From this size on, a float may be the rounded form of more than one integer."""
 
 
-def plain(value: Any) -> Any:
+def plain(value: Any, name: str = "argument") -> Any:
     """Return a value with its NumPy, pandas and path objects replaced by built-in ones.
 
     Parameters
     ----------
     value
         Any object. Mappings, lists and tuples are converted item by item.
+    name
+        Name of the value, for error messages.
 
     Returns
     -------
     object
-        A scalar for a NumPy scalar or 0-d array; a list for an array, an index or a range; a dict for a record or a
-        Series with text labels (a row), and a list for any other Series (a column); a list of dicts for a
+        A scalar for a NumPy scalar or 0-d array; a list for an array, index, range or iterator; a dict for a record
+        or a Series with text labels (a row), and a list for any other Series (a column); a list of dicts for a
         DataFrame; a string for a path. A float32 becomes the number that it prints as. Missing values become NaN
         rather than None, which would select a default. Other objects are returned unchanged.
 
     Raises
     ------
     BadInput
-        If a row has the same label twice.
+        If a row has the same label twice, or a range, array or iterator has more than `MOST_VALUES` values.
 
     Examples
     --------
@@ -53,15 +59,18 @@ def plain(value: Any) -> Any:
     if type(value) in BUILT_IN:
         return value
     if isinstance(value, Mapping):
-        return {plain(key): plain(item) for key, item in value.items()}
+        return {plain(key): plain(item, str(key)) for key, item in value.items()}
     if type(value) in (list, tuple):
-        return type(value)(map(plain, value))
-    if isinstance(value, range):
-        return list(value)
+        return type(value)(plain(item, name) for item in value)
+    if isinstance(value, range | Iterator) and not isinstance(value, io.IOBase):
+        items = list(islice(value, MOST_VALUES + 1))
+        _check_length(name, value, len(items))
+        return plain(items, name)
     if isinstance(value, os.PathLike):
         return os.fsdecode(value)
     np, pd = sys.modules.get("numpy"), sys.modules.get("pandas")
     if np and isinstance(value, np.generic | np.ndarray):
+        _check_length(name, value, value.size)
         return _from_numpy(value, np)
     return _from_pandas(value, pd) if pd else value
 
@@ -76,8 +85,8 @@ def plain_arguments[**P, R](function: Callable[P, R]) -> Callable[P, R]:
     return converted
 
 
-def plain_settings(settings: Any) -> dict[str, Any]:
-    """Return settings as a new dict of built-in values; None gives an empty one.
+def plain_settings(settings: Any, name: str = "settings") -> dict[str, Any]:
+    """Return settings as a new dict of built-in values; None gives an empty one. Errors name the argument `name`.
 
     Raises
     ------
@@ -85,15 +94,15 @@ def plain_settings(settings: Any) -> dict[str, Any]:
         If the settings are not a mapping, a row or a sequence of pairs, with text as keys.
     """
     allowed = "values by key, such as {'reliability': 0.9} or one row of a DataFrame (frame.iloc[0])"
-    given = {} if settings is None else plain(settings)
+    given = {} if settings is None else plain(settings, name)
     if isinstance(given, list) and any(isinstance(item, dict) for item in given):
-        raise BadInput("settings", given, allowed)  # dict() would read a row's two keys as a key and a value
+        raise BadInput(name, given, allowed)  # dict() would read a row's two keys as a key and a value
     try:
         converted = given if isinstance(given, dict) else plain(dict(given))
     except (TypeError, ValueError):
-        raise BadInput("settings", given, allowed) from None
+        raise BadInput(name, given, allowed) from None
     if not all(isinstance(key, str) for key in converted):
-        raise BadInput("settings", converted, allowed)
+        raise BadInput(name, converted, allowed)
     return converted
 
 
@@ -119,7 +128,7 @@ def whole_number(name: str, value: Any, bits: int = 32, least: int = 0) -> int:
     >>> whole_number("runs", 20.0)
     20
     """
-    given = plain(value)
+    given = plain(value, name)
     number = as_kind(int, given)
     allowed = f"a whole number from {least} to 2**{bits} - 1"
     if isinstance(number, bool) or not isinstance(number, int) or not least <= number < 2**bits:
@@ -129,6 +138,11 @@ def whole_number(name: str, value: Any, bits: int = 32, least: int = 0) -> int:
             name, given, f"{allowed}, given as an integer: a float this large may have lost digits"
         )
     return number
+
+
+def _check_length(name: str, value: Any, length: int) -> None:
+    if length > MOST_VALUES:
+        raise BadInput(name, value, f"at most {MOST_VALUES:,} values")
 
 
 def _from_numpy(value: Any, np: Any) -> Any:

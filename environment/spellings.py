@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Iterable
 from typing import Any
 from unicodedata import normalize
+
+from environment.errors import BadInput
 
 SWITCHES = {"true": True, "yes": True, "on": True, "false": False, "no": False, "off": False}
 SHARE = re.compile(r"([+-]?\d+(?:[.,]\d+)?)\s*%")
@@ -32,6 +35,29 @@ def as_kind(kind: type, value: Any) -> Any:
         return int(float(value)) if float(value).is_integer() else value
     except (ValueError, OverflowError):
         return value
+
+
+def same_value(first: Any, second: Any) -> bool:
+    """Return whether two values are equal, counting a number in text as that number."""
+    return bool(as_kind(float, first) == as_kind(float, second))
+
+
+def one_value_each(
+    pairs: Iterable[tuple[str, Any]], meaning: Callable[[str], str] = str, where: str | None = None
+) -> dict[str, Any]:
+    """Return pairs of keys and values as a dictionary; raise `BadInput` if a setting has two different values.
+
+    `meaning` converts every name of a setting to the same text.
+    """
+    values: dict[str, Any] = {}
+    names: dict[str, str] = {}
+    for key, value in pairs:
+        other = names.setdefault(meaning(key), key)
+        if other in values and not same_value(values[other], value):
+            again = "it is also" if other == key else f"{other} is the same setting and is"
+            raise BadInput(key, value, f"one value, but {again} given as {values[other]!r}", where=where)
+        values[key] = value
+    return values
 
 
 def meant(value: Any, unit: str = "") -> str | None:

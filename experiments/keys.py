@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from environment import frameworks, parameters
 from environment.errors import BadInput, nearest
 from environment.parameters import Spec, Value
-from environment.spellings import as_kind, meant
+from environment.spellings import as_kind, meant, one_value_each, same_value
 from environment.user_files import note_input, user_path
 from experiments import what_ifs
 from packaging_support.names import former_names
@@ -17,6 +17,8 @@ from packaging_support.names import former_names
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)
 
+DAYS, TALKS_DAYS = "scenario.days", "talks.horizon_days"
+"""The settings for which ``days`` stands in a cease-fire and in talks."""
 RULE_FILE = re.compile(r"(.+\.py):\w+|(.+\.npz)", re.IGNORECASE)
 """Matches a user-defined decision rule: ``FILE.py:CLASS``, or a solved policy in an ``.npz`` file."""
 
@@ -46,6 +48,38 @@ def patched(base: Mapping[str, Value], changes: Mapping[str, Any], where: str | 
         raise BadInput(fault.field, fault.received, fault.allowed, where=fault.where, nearest=guess) from None
 
 
+def setting_of(key: str, horizon: str = DAYS) -> str:
+    """Return the one key to which all names of a setting lead. `horizon` is the setting that ``days`` stands for.
+
+    >>> setting_of("state.UK.strength"), setting_of("russia"), setting_of("days")
+    ('state.GBR.strength', 'rules.russia', 'scenario.days')
+    """
+    if key in ("days", "--days"):
+        return horizon
+    return what_ifs.with_code(key) if "." in key or key in parameters.COMBINED else f"rules.{key}"
+
+
+def refuse_two_names(
+    settings: Mapping[str, Any], days: object = None, horizon: str = DAYS, where: str | None = None
+) -> None:
+    """Raise `BadInput` if settings, together with the argument `days`, give one setting two values by two names.
+
+    It is applied to what users enter, not to stored results and games, which must open as they were made.
+    """
+    pairs = [(key, value) for key, value in (*settings.items(), ("--days", days)) if value is not None]
+    one_value_each(pairs, lambda key: setting_of(key, horizon), where)
+
+
+def overridden(settings: Mapping[str, Any], changes: Mapping[str, Any]) -> dict[str, Any]:
+    """Return settings updated with changes, which replace a setting under whichever name it has."""
+    new = {setting_of(key): value for key, value in changes.items()}
+    return {
+        key: value
+        for key, value in settings.items()
+        if key in changes or same_value(value, new.get(setting_of(key), value))
+    } | dict(changes)
+
+
 def rule_file(value: object) -> str | None:
     """Return the file that a user-defined decision rule names, or None for any other value."""
     rule = RULE_FILE.fullmatch(value) if isinstance(value, str) else None
@@ -59,6 +93,9 @@ def nearest_key(key: str) -> str | None:
         return f"framework.{key}"
     if what_ifs.spec_of(f"state.{key}"):
         return f"state.{key}"
+    field, _, state = key.partition(".")
+    if key not in parameters.schema() and what_ifs.spec_of(turned := f"state.{state}.{field}"):
+        return turned
     if key.startswith("states.") and what_ifs.spec_of(single := key.replace("states.", "state.", 1)):
         return single
     names = ["reliability", *parameters.schema(), *framework_keys]

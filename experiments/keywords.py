@@ -8,6 +8,7 @@ from typing import Any
 
 from agents.cast import CAST
 from environment.parameters import schema
+from experiments.keys import refuse_two_names
 from experiments.own_party import field_of
 
 RULES = {role: field_of(role) for role in CAST if field_of(role) in schema()}
@@ -16,14 +17,22 @@ CALIBRATED = "calibrated"
 """Value of the keyword ``violator`` that leaves Russia's incentive to the parameter set, as omitting it does."""
 
 
-def split_keywords(keywords: Mapping[str, Any]) -> tuple[dict[str, Any], dict[int | str, type]]:
+def split_keywords(
+    keywords: Mapping[str, Any], days: object = None
+) -> tuple[dict[str, Any], dict[int | str, type]]:
     """Return the settings for `experiments.scenario.resolve`, and the agent classes by role.
+
+    Raises
+    ------
+    BadInput
+        If the keywords, together with the caller's argument `days`, give one setting two values.
 
     Examples
     --------
     >>> split_keywords({"russia": "prospect", "reliability": 0.9})
     ({'rules.russia': 'prospect', 'reliability': 0.9}, {})
     """
+    refuse_two_names(keywords, days)
     settings = {RULES.get(key, key): value for key, value in keywords.items()}
     if isinstance(violator := settings.get("violator"), str) and violator == CALIBRATED:
         del settings["violator"]

@@ -8,7 +8,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, lru_cache
 from pathlib import Path
@@ -23,10 +23,11 @@ from environment.framework_text import describe_key
 from environment.frameworks import Framework
 from environment.parameters import COMBINED, PARTNERS, Value, defaults, expanded, schema
 from environment.plain_values import plain, plain_settings
+from environment.spellings import one_value_each
 from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
 from experiments import what_ifs
-from experiments.keys import nearest_key, patched
+from experiments.keys import nearest_key, patched, refuse_two_names
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -348,15 +349,16 @@ def read_patch(scenario: str | Path | Mapping[str, Any]) -> tuple[str, dict[str,
             raise BadInput(key, value, ", ".join(KEYS), where=where, nearest=nearest(key, KEYS))
         if key != "set" and not isinstance(value, str):
             raise BadInput(key, value, f'a text in quotes: {key} = "{value}"', where=where)
-    flat: dict[str, Any] = {}
-    _flatten(table.get("set", {}), "", flat, where)
+    flat = one_value_each(_dotted(table.get("set", {}), where), where=where)
+    refuse_two_names(flat, where=where)
     return table.get("name", path.stem), flat, where
 
 
-def _flatten(table: Any, prefix: str, flat: dict[str, Any], where: str) -> None:
+def _dotted(table: Any, where: str) -> Iterator[tuple[str, Any]]:
+    """Yield the dotted key and the value of every setting in a scenario's nested tables."""
     if not isinstance(table, dict):
         raise BadInput("set", table, "a table of dotted keys and values", where=where)
-    stack = [(prefix, table)]
+    stack = [("", table)]
     while stack:
         before, inner = stack.pop()
         for key, value in inner.items():
@@ -364,7 +366,7 @@ def _flatten(table: Any, prefix: str, flat: dict[str, Any], where: str) -> None:
             if isinstance(value, dict):
                 stack.append((name, value))
             else:
-                flat[name] = value
+                yield name, value
 
 
 def explain(key: str) -> str:

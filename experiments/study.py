@@ -17,12 +17,12 @@ from pydantic_core import ErrorDetails
 from environment.errors import BadInput, nearest, notice
 from environment.plain_values import plain_arguments, plain_settings
 from environment.sourced import NOTHING
-from environment.spellings import as_kind, as_name, meant
+from environment.spellings import as_kind, as_name, meant, one_value_each, same_value
 from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
-from experiments.keys import unquote_number
+from experiments.keys import overridden, unquote_number
 from experiments.sampling import Sample, read_sample
-from experiments.study_checks import check_study
+from experiments.study_checks import check_names, check_study, horizon_key
 from experiments.study_files import (
     with_files,
 )
@@ -99,6 +99,7 @@ def load_study(source: str | Path) -> Study:
         raw["fixed_parameters"] = True
     with commas_noticed(path, str(source)):
         study = parse_study(raw, str(source))
+    check_names(study, str(source))
     return with_files(study, path.parent)
 
 
@@ -177,8 +178,13 @@ def override(study: Study, where: str, **changes: Any) -> Study:
         New values by field name; None keeps a field. Giving ``runs`` or ``sample`` removes the target precision.
     """
     fields = {key: value for key, value in changes.items() if value is not None}
-    fields["settings"] = {**study.settings, **flatten(plain_settings(fields.get("settings")))}
+    given, horizon = flatten(plain_settings(fields.get("settings"))), horizon_key(study)
+    fields["settings"] = settings = overridden(study.settings, given)
     own = study.model_dump(exclude_none=True, mode="json")
+    if horizon in settings and "days" in fields and not same_value(settings[horizon], fields["days"]):
+        del settings[horizon]
+    elif horizon in given and not same_value(given[horizon], study.days):
+        own.pop("days", None)
     if {"runs", "sample"} & fields.keys():
         own.pop("precision", None)
     return parse_study({**own, **fields}, where)
@@ -186,13 +192,11 @@ def override(study: Study, where: str, **changes: Any) -> Study:
 
 def flatten(table: Mapping[str, Any], prefix: str = "") -> dict[str, Any]:
     """Flatten nested tables into one dictionary with dotted keys. TOML nests dotted keys unless they are quoted."""
-    flat: dict[str, Any] = {}
+    pairs: list[tuple[str, Any]] = []
     for key, value in table.items():
-        if isinstance(value, Mapping):
-            flat.update(flatten(value, f"{prefix}{key}."))
-        else:
-            flat[f"{prefix}{key}"] = value
-    return flat
+        name = f"{prefix}{key}"
+        pairs += flatten(value, f"{name}.").items() if isinstance(value, Mapping) else [(name, value)]
+    return one_value_each(pairs)
 
 
 def _check_keys(values: Any, path: tuple[str, ...], where: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from environment.errors import BadInput, nearest
+from experiments.keys import DAYS, TALKS_DAYS, refuse_two_names, setting_of
 from experiments.sampling import ASSUMPTIONS, Sample, within
 from experiments.study_model import Study
 
@@ -45,6 +46,43 @@ def check_study(study: Study, where: str) -> None:
         if key in varied or key in ("ladder.arm", "framework"):
             allowed = "a key that the study does not itself set; it varies " + ", ".join(varied)
             raise BadInput(f"settings.{key}", study.settings[key], allowed, where=where)
+
+
+def horizon_key(study: Study) -> str:
+    """Return the setting for which a study's field ``days`` stands."""
+    return TALKS_DAYS if study.kind == "talks" else DAYS
+
+
+def check_names(study: Study, where: str) -> None:
+    """Raise `BadInput` if a study sets or varies one setting under two names.
+
+    This is not part of `check_study`, because the results of such a study must still open.
+    """
+    horizon = horizon_key(study)
+    fixed = study.settings if study.days is None else {**study.settings, "days": study.days}
+    bundles = [bundle for names in study.named.values() for bundle in names.values()]
+    for settings in (fixed, *bundles):
+        refuse_two_names(settings, horizon=horizon, where=where)
+    varied = (
+        *study.parameters,
+        *(study.points[0] if study.points else ()),
+        *(study.sample.keys if study.sample else ()),
+    )
+    plain = [key for key in varied if key not in study.named and key not in study.together]
+    groups: list[Iterable[str]] = [
+        fixed,
+        *([key] for key in plain),
+        *([key] for lists in study.together.values() for key in lists),
+        *([key for bundle in names.values() for key in bundle] for names in study.named.values()),
+    ]
+    seen: dict[str, str] = {}
+    for keys in groups:
+        own = {setting_of(key, horizon): key for key in keys}
+        for setting, key in own.items():
+            if seen.get(setting, key) != key:
+                allowed = "a setting that is set in one place only; these are two names of one setting"
+                raise BadInput(key, [seen[setting], key], allowed, where=where)
+        seen |= own
 
 
 def check_named(study: Study, where: str) -> None:

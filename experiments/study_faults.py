@@ -28,6 +28,8 @@ def locate_errors(study: Study, point: int, values: Mapping[str, Any]) -> Iterat
     except BadInput as fault:
         if study.sample is not None:  # sampled values do not appear in the study's file
             raise _moved(fault, fault.field, f"sampled point {point} of {study.name}") from None
+        if (fault.where or "").startswith("scenario "):  # the scenario's own file is at fault
+            raise
         place = next(
             (
                 location
@@ -42,8 +44,11 @@ def locate_errors(study: Study, point: int, values: Mapping[str, Any]) -> Iterat
 
 
 @contextmanager
-def blamed(study: Study, source: str, typed: Mapping[str, Any]) -> Iterator[None]:
-    """Rewrite a study's `BadInput` so that it names the user's file, or ``--set`` for a command-line setting."""
+def blamed(study: Study, source: str | None, typed: Mapping[str, Any]) -> Iterator[None]:
+    """Rewrite a study's `BadInput` so that it names the user's file, or ``--set`` for a command-line setting.
+
+    `source` is None for a comparison, whose study the user has not written.
+    """
     try:
         yield
     except BadInput as fault:
@@ -52,7 +57,8 @@ def blamed(study: Study, source: str, typed: Mapping[str, Any]) -> Iterator[None
         key = fault.field.removeprefix("settings.")
         if key in typed:
             raise _moved(fault, key, "--set") from None
-        raise _moved(fault, fault.field, source) from None
+        field = fault.field if source else fault.field.removeprefix("parameters.")
+        raise _moved(fault, field, source) from None
 
 
 def _place(study: Study, values: Mapping[str, Any], key: str) -> str | None:
@@ -60,15 +66,20 @@ def _place(study: Study, values: Mapping[str, Any], key: str) -> str | None:
     for varied in values:
         if varied in study.named:
             name = str(values[varied])
-            if any(within(key, [own]) for own in study.named[varied].get(name, {})):
+            if any(_sets(own, key) for own in study.named[varied].get(name, {})):
                 return f"named.{varied}.{name}.{key}"
         elif varied in study.together:
-            if any(within(key, [own]) for own in study.together[varied]):
+            if any(_sets(own, key) for own in study.together[varied]):
                 return f"together.{varied}.{key}"
-        elif within(key, [varied]):
+        elif _sets(varied, key):
             return f"points.{varied}" if study.points else f"parameters.{varied}"
     return next((f"settings.{own}" for own in study.settings if within(key, [own])), None)
 
 
-def _moved(fault: BadInput, field: str, where: str) -> BadInput:
+def _sets(own: str, key: str) -> bool:
+    """Return whether a study's key sets a parameter. Naming a framework sets none of its clauses."""
+    return key == own if own == "framework" else within(key, [own])
+
+
+def _moved(fault: BadInput, field: str, where: str | None) -> BadInput:
     return BadInput(field, fault.received, fault.allowed, where=where, nearest=fault.nearest)

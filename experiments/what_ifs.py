@@ -81,6 +81,14 @@ def spec_of(key: str) -> Spec | None:
         return None
 
 
+def with_code(key: str) -> str:
+    """Return a what-if key with the state's code in place of its name; return any other key unchanged."""
+    try:
+        return _parsed(key, None, None)[0] if key.startswith(PREFIXES) else key
+    except BadInput:
+        return key
+
+
 def checked(settings: Mapping[str, Any], where: str | None = None) -> dict[str, Value]:
     """Return what-if settings with checked values, and with states named by their codes.
 
@@ -105,10 +113,12 @@ def checked(settings: Mapping[str, Any], where: str | None = None) -> dict[str, 
 def _parsed(key: str, given: Any, where: str | None) -> tuple[str, Spec]:
     """Return a key with the state's code in place of its name, and the specification of its form."""
     parts = key.split(".")
+    at = 1 if key.startswith(STATE) else 3 if parts[2:3] == ["state"] and len(parts) > 3 else 0
+    if at and len(parts) > at + 2 and (name := ".".join(parts[at:-1])) and tables.state_code(name):
+        parts[at:-1] = [name]  # a name with full stops, such as U.S.
     form, canonical = [*parts], [*parts]
     if key.startswith(SCHEDULE):
         form[1] = "NAME"
-    at = 1 if key.startswith(STATE) else 3 if parts[2:3] == ["state"] and len(parts) > 3 else 0
     if at:
         form[at] = "STATE"
     if (spec := PATTERNS.get(".".join(form))) is None:
@@ -127,22 +137,19 @@ def _parsed(key: str, given: Any, where: str | None) -> tuple[str, Spec]:
 
 def _code(key: str, name: str, where: str | None) -> str:
     """Return the code of a partner that is given by its code or its name."""
-    states = tables.states()
-    codes = {text.casefold(): state.iso3 for state in states for text in (state.iso3, state.name)}
-    codes |= tables.OTHER_NAMES | {"turkiye": "TUR"}
-    folded = re.sub("[-_]", " ", name).casefold()
-    code = codes.get(folded)
+    code = tables.state_code(name)
+    if code is not None and code != "UKR":
+        return code
+    partners = {state.iso3: state.name for state in tables.states() if state.group != "ukraine"}
+    guess = partners.get(tables.state_called(name) or "")
     if code == "UKR":
-        raise BadInput(
-            key, name, "one of Ukraine's partners; for its own forces set reliability.ukraine", where=where
-        )
-    if code is None:
-        partners = {state.iso3: state.name for state in states if state.group != "ukraine"}
-        guess = partners.get(codes.get(nearest(folded, codes) or "", ""))
-        raise BadInput(
-            key, name, f"the name or code of a partner: {', '.join(partners)}", where=where, nearest=guess
-        )
-    return code
+        allowed = "one of Ukraine's partners; for its own forces set reliability.ukraine"
+    elif name.casefold() in ("coalition", "europe", "eu", "nato", "partners"):
+        allowed = "one state, not a group; for the whole coalition there is reliability.coalition"
+    else:
+        verdict = "" if guess else f" ({name[:80]} is not one of Ukraine's partners in the model)"
+        allowed = f"the name or code of a partner{verdict}: {', '.join(partners)}"
+    raise BadInput(key, name, allowed, where=where, nearest=guess)
 
 
 def check_together(values: Mapping[str, Value]) -> None:

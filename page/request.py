@@ -22,6 +22,7 @@ from environment.log import record
 from environment.parameters import Value, schema
 from experiments.compiled import run, simulate_many
 from experiments.design import OBSERVE_ONLY
+from experiments.keys import refuse_two_names
 from experiments.parameter_sets import conditional_draws, ordered_draws, over_sets, replication_scenario
 from experiments.scenario import Scenario, resolve, shipped
 from experiments.study import Study, override
@@ -86,6 +87,7 @@ class CeasefireRequest:
         settings, text = data.get("settings", {}), data.get("text", "")
         if not isinstance(settings, dict) or not isinstance(text, str):
             raise BadInput("settings", settings, "an object that maps setting names to values")
+        refuse_two_names(settings)
         for key, value in settings.items():
             choices = schema()[key].choices if key in schema() else ()
             if choices and value not in choices:  # a rule could also be the name of a file

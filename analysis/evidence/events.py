@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from difflib import get_close_matches
 from typing import Any
 
 import numpy as np
@@ -16,8 +17,9 @@ from analysis.evidence.event_cells import MISSING, parse_counts, parse_dates, un
 from analysis.evidence.event_columns import OTHER, PAGE, plain_name
 from analysis.evidence.measures import KINDS, WEEK, Ints, Tally
 from analysis.evidence.simulated_events import YEAR
-from environment.errors import BadInput, nearest
+from environment.errors import BadInput
 from environment.formatting import listed
+from environment.tables import ALIKE
 
 SMALL_ARMS, SHELLING, STRIKES, GROUND = range(len(KINDS))
 UNKNOWN, NONE = -1, -2
@@ -474,13 +476,18 @@ def _country(
         return "", np.ones(len(columns), bool)
     names = pd.Series(unified_names(columns["country"]), dtype=object)
     counts = names[violation].value_counts()
-    known = {plain_name(name): name for name in counts.index}
+    # UCDP adds a former name in brackets, as in "Russia (Soviet Union)".
+    known = {
+        plain_name(part): name for name in counts.index for part in re.split("[()]", name) if part.strip()
+    }
+    known |= {plain_name(name): name for name in counts.index}
     for name in chosen:
         if plain_name(name) not in known:
-            allowed, near = ", ".join(counts.index[:MOST_NAMES]), nearest(name, counts.index)
-            raise BadInput("country", name, allowed, nearest=near)
+            near = get_close_matches(plain_name(name), known, n=1, cutoff=ALIKE)
+            allowed = "a country with violations in the data: " + ", ".join(counts.index[:MOST_NAMES])
+            raise BadInput("country", name, allowed, nearest=known[near[0]] if near else None)
     home = [known[plain_name(HOME)]] if plain_name(HOME) in known else [*counts.index]
-    included = [known[plain_name(name)] for name in chosen] or home
+    included = [*dict.fromkeys(known[plain_name(name)] for name in chosen)] or home
     if len(included) > 1 and not chosen:
         several = ", ".join(f"{name} {count:,}" for name, count in counts.iloc[:MOST_NAMES].items())
         raise BadInput("country", f"several ({several})", "one or more of them, e.g. --country NAME")

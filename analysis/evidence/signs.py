@@ -33,6 +33,7 @@ from environment.parameters import COMBINED, schema
 from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
 from experiments.engines import ENGINES, load_engine
+from experiments.keys import refuse_two_names
 from experiments.scenario import Scenario, resolve
 from experiments.violators import LOSS
 from packaging_support.names import former_names
@@ -205,6 +206,7 @@ def load_signs(file: str) -> tuple[Sign, ...]:
         if is_toml(framework) and (path.parent / framework).is_file():
             framework = str(path.parent / framework)
         try:
+            refuse_two_names(settings)
             resolve(framework, settings=settings)
         except BadInput as fault:
             where = f"{file}: {name}" + ("" if fault.where in (None, "--set") else f": {fault.where}")

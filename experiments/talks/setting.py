@@ -174,6 +174,7 @@ def resolve_talks(
     """
     given = plain_settings(settings)
     if days is not None:
+        values({"talks.horizon_days": days}, "--days")
         given["talks.horizon_days"] = days
     ours = {key: _as_text(key, value) for key, value in given.items() if key in schema()}
     theirs = {key: value for key, value in given.items() if key not in schema()}

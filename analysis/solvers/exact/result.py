@@ -21,7 +21,7 @@ from analysis.solvers.exact.state_tables import moves_csv, states_csv
 from analysis.table_files import with_copies
 from environment.formatting import PARENTHESES, estimated, fixed, format_points, listed
 from environment.frameworks import caveats
-from environment.user_files import user_path, write_files
+from environment.user_files import output_folder, write_files
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -163,7 +163,7 @@ class SolveResult(Result):
         OSError
             If the folder cannot be written.
         """
-        target = user_path(folder, "folder")
+        target = output_folder(folder)
         for each in self.solved:
             write_framework(target, each)
         write_comparison(target, self.solved)

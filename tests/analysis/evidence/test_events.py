@@ -325,6 +325,16 @@ def test_countries_are_chosen():
     assert given(TWO.replace({"country": {"Varnia": "Ukraine"}})).country == "Ukraine"
 
 
+def test_a_country_matches_without_the_former_name_that_ucdp_adds():
+    events = TWO.replace({"country": {"Varnia": "Russia (Soviet Union)"}})
+    for names in (["Russia"], ["russia", "Russia (Soviet Union)"]):
+        found = given(events, names)
+        assert (found.country, found.violations) == ("Russia (Soviet Union)", len(EXPORT))
+    with pytest.raises(BadInput, match="a country with violations") as caught:
+        given(events, ["Austria"])
+    assert caught.value.nearest is None
+
+
 FAULTY = {
     "nothing": ("", "column of dates"),
     "no dates": ("place,count\na,1\n", "event_date"),
