@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from analysis.quantities import CHOICES, COURSES, HEADLINE_COLUMNS, KEPT, columns_needed
 from analysis.residuals import RESIDUAL_COLUMNS as RESIDUALS
 from analysis.residuals import YEAR_RESIDUAL
-from environment.errors import CeasefireError, FolderInUse
+from environment.errors import BadInput, CeasefireError, FolderInUse
 from experiments.design import OBSERVE_ONLY
 from experiments.identity import is_reproducible
 from experiments.parameter_sets import COLUMN as PARAMETER_SET

@@ -92,7 +92,7 @@ def _check_called(key: str, tier: Tier, known: Collection[str] | None) -> Iterat
         yield refusal(field, "RUS", "any state but Russia, because the tiers respond to Russia's breaches")
     for name in called:
         if name not in GROUPS and not _is_state(name, known):
-            yield refusal(field, name, CALLED.words(), _suggestion(name))
+            yield refusal(field, name, CALLED.words(), _suggestion(name, GROUPS))
     for name in called:
         group = GROUP_OF_STATE.get(name, "coalition")
         if name not in GROUPS and group in called:
@@ -102,10 +102,11 @@ def _check_called(key: str, tier: Tier, known: Collection[str] | None) -> Iterat
         yield refusal(field, "europe", allowed)
 
 
-def _suggestion(name: str) -> str | None:
-    """Return the group or state code to suggest for an unknown name. Another country is never suggested."""
-    groups = get_close_matches(name.casefold()[:80], GROUPS, n=1, cutoff=ALIKE_GROUP)
-    return state_called(name) or next(iter(groups), None)
+def _suggestion(name: str, groups: Collection[str] = ()) -> str | None:
+    """Return the state code or group to suggest for an unknown name. Another country is never suggested."""
+    close = get_close_matches(name.casefold()[:80], groups, n=1, cutoff=ALIKE_GROUP)
+    code = state_called(name)
+    return code if code and code != name else next(iter(close), None)
 
 
 def _is_state(name: str, known: Collection[str] | None) -> bool:
@@ -125,8 +126,7 @@ def _check_decision(key: str, tier: Tier, known: Collection[str] | None) -> Iter
         groups = {GROUP_OF_STATE[lead]} if lead in GROUP_OF_STATE else {"coalition", "europe"}
         if not _is_state(lead, known) or not ({lead} | groups) & set(called):
             allowed = f"the three-letter code of a state among those called: {', '.join(called)}"
-            others = [state for state in known or GROUP_OF_STATE if state != lead]
-            yield refusal(f"{key}.lead", lead, allowed, _suggestion(lead, others))
+            yield refusal(f"{key}.lead", lead, allowed, _suggestion(lead))
 
 
 def _check_measures(key: str, tier: Tier, bound: tuple[str, ...]) -> Iterator[PydanticCustomError]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import os
 import shutil
-import uuid
+import time
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
@@ -44,8 +44,11 @@ def tracking_files() -> Iterator[None]:
 
 def user_path(given: object, argument: str = "path") -> Path:
     """Convert user input to a path, expanding ``~``; raise `BadInput`, naming `argument`, if it cannot be a path."""
-    if not isinstance(given, str | os.PathLike) or "\0" in (text := os.fsdecode(given)):
+    if not isinstance(given, str | os.PathLike):
         raise BadInput(argument, given, "a path, as a string or a pathlib.Path")
+    text = os.fsdecode(given)
+    if "\0" in text:
+        raise BadInput(argument, text, "a path that can be read or written (this one has a null character)")
     path = Path(text)
     with suppress(RuntimeError):  # ~name with an unknown user
         path = path.expanduser()
@@ -200,7 +203,7 @@ def _replace(path: Path, content: str | bytes) -> None:
     if _is_device(path) or not is_writable(target.parent):  # nothing can be renamed there
         path.write_bytes(data)
         return
-    aside = target.with_name(f".{uuid.uuid4().hex[:12]}.part")
+    aside = target.with_name(f".{os.getpid()}-{time.time_ns()}.part")
     try:
         aside.write_bytes(data)
         with suppress(OSError):

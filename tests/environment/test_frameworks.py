@@ -314,7 +314,7 @@ BAD_SETTINGS = [
     ("tier_2.called", "USA,usa", "USA is named twice, because usa includes it", None),
     ("tier_2.called", "coalition,europe", "because coalition includes europe", None),
     ("tier_2.called", "RUS", "any state but Russia", None),
-    ("tier_2.called", "GBR,FRN", "or three-letter codes of states", "FRA"),
+    ("tier_2.called", "GBR,Frnace", "or three-letter codes of states", "FRA"),
     ("tier_2.called", "gbr", "or three-letter codes of states", "GBR"),
     ("tier_2.called", "colition", "coalition, europe, usa, ukraine", "coalition"),
     ("tier_2.decision", "quorum", "a value, since tier_2.decision is quorum", None),

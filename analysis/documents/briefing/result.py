@@ -24,7 +24,6 @@ from analysis.one_run.summary import wrapped
 from analysis.quantities import HOLDS
 from analysis.study_answer import capital
 from analysis.tables import text_table
-from environment.user_files import write_files
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -216,6 +215,10 @@ class BriefingResult(Result, BriefingFiles):
         >>> (briefing.save("my-briefing") / "numbers.csv").is_file()
         True
         """
+        target = Path(folder)
+        target.mkdir(parents=True, exist_ok=True)
         files = {name: self.files[name] for name in (HTML, PDF) if name in self.files}
         files |= {JSON: numbers_json(self.numbers).encode(), "numbers.csv": brief_csv(self.numbers).encode()}
-        return write_files(folder, files)
+        for name, data in files.items():
+            (target / name).write_bytes(data)
+        return target
