@@ -5,13 +5,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+import numpy as np
 from gymnasium import spaces
+from numpy.typing import NDArray
 from pettingzoo import AECEnv
 from pettingzoo.utils.wrappers import OrderEnforcingWrapper
 
 from environment.errors import BadInput
-from game.episodes import RENDER_MODES, Episodes
-from game.spaces import ACTIONS, Observation, observation_space, observe, option_of
+from game.decision import Decision
+from game.episodes import RENDER_MODES, Episodes, identity, rendered, started
+from game.spaces import ACTIONS, Observation, bounds, observation_space, observe, option_of
 
 
 def env(
@@ -26,10 +29,10 @@ def env(
     ----------
     seats : sequence of str
         Seats, as for `Game`.
-    render_mode : {None, "ansi"}
-        With ``"ansi"``, ``render`` returns the pending decision in words.
+    render_mode : {None, "ansi", "human"}
+        With ``"ansi"``, ``render`` returns the pending decision in words. With ``"human"``, every decision is printed.
     **settings
-        As for `Game`.
+        As for `Game`. If no seed is given here or to ``reset``, one is drawn and reported in ``info``.
 
     Examples
     --------
@@ -51,7 +54,12 @@ class SeatsEnv(AECEnv):  # type: ignore[misc]  # PettingZoo ships no types
         super().__init__()
         self._episodes, self.render_mode = Episodes(seats, render_mode, **settings), render_mode
         self.possible_agents = list(self._episodes.setup.seats)
-        self.observation_spaces = {seat: observation_space() for seat in self.possible_agents}
+        days = self._episodes.days
+        self.observation_spaces = {seat: observation_space(days) for seat in self.possible_agents}
+        lowest, highest = (np.append(end, turn) for end, turn in zip(bounds(days), (0, 1), strict=True))
+        self.state_space = spaces.Box(
+            *(np.tile(end, len(self.possible_agents)).astype(np.float32) for end in (lowest, highest))
+        )
         self.action_spaces: dict[str, Any] = {seat: spaces.Discrete(ACTIONS) for seat in self.possible_agents}
 
     def observation_space(self, agent: str) -> spaces.Dict:
@@ -68,17 +76,29 @@ class SeatsEnv(AECEnv):  # type: ignore[misc]  # PettingZoo ships no types
         self.agents = seats = list(self.possible_agents)
         self.rewards, self._cumulative_rewards, self._paid = (dict.fromkeys(seats, 0.0) for _ in range(3))
         self.terminations, self.truncations = (dict.fromkeys(seats, False) for _ in range(2))
-        self.infos: dict[str, dict[str, Any]] = {seat: {} for seat in seats}
+        self.infos: dict[str, dict[str, Any]] = {seat: identity(self.game) for seat in seats}
+        self._last: dict[str, Decision] = {}
         self._select()
 
     def observe(self, agent: str) -> Observation:
         """Return a seat's observation, which is zero unless it is that seat's turn."""
-        decision = self.game.decision
-        return observe(decision if decision and decision.seat == agent else None)
+        decision = started(self).decision
+        return observe(decision if decision and decision.seat == agent else None, self._episodes.days)
+
+    def state(self) -> NDArray[np.float32]:
+        """Return what all seats together have seen, for centralised training.
+
+        For each seat in turn, the vector has its latest observation, followed by 1 if it must decide now.
+        """
+        pending, parts = started(self).decision, []
+        for seat in self.possible_agents:
+            seen = observe(self._last.get(seat), self._episodes.days)["observation"]
+            parts += [seen, np.array([pending is not None and pending.seat == seat], np.float32)]
+        return np.concatenate(parts)
 
     def step(self, action: Any) -> None:
         """Take the selected seat's action, and run to the next decision of any seat."""
-        decision = self.game.decision
+        decision = started(self).decision
         if decision is None:
             self._was_dead_step(action)
             return
@@ -98,11 +118,15 @@ class SeatsEnv(AECEnv):  # type: ignore[misc]  # PettingZoo ships no types
         self.agent_selection = decision.seat if decision else self.agents[0]
         if decision is None:
             self.terminations = dict.fromkeys(self.agents, True)
-            self.infos = {seat: {"outcomes": self.game.outcomes} for seat in self.agents}
+            self.infos = {seat: self.infos[seat] | {"outcomes": self.game.outcomes} for seat in self.agents}
+        else:
+            self._last[decision.seat] = decision
+        if self.render_mode == "human":
+            self.render()
 
     def render(self) -> str | None:
-        """Return the pending decision in words if the render mode is ``"ansi"``."""
-        return str(self.game.decision or "The cease-fire is over.") if self.render_mode else None
+        """Return the pending decision in words, or print it, according to the render mode."""
+        return rendered(started(self), self.render_mode)
 
     def close(self) -> None:
         """Do nothing; the environment holds no resources."""

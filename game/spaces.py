@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from numbers import Integral
 from typing import Any
 
@@ -9,8 +10,13 @@ import numpy as np
 from gymnasium import spaces
 from numpy.typing import NDArray
 
+from environment import tables
 from environment.compiled_scenario import MAX_TIERS
 from environment.errors import BadInput
+from environment.framework_parts import ENTRY_DAYS
+from environment.parameters import schema
+from environment.parties import AT_START, CALLED
+from environment.state import ATTACK
 from game.decision import Decision
 from game.seats import OPTIONS
 
@@ -25,20 +31,56 @@ FEATURES = (
     "risk", "force", "leads", "again",
 )  # fmt: skip
 """Names of the entries of an observation. Those that a kind of decision lacks are 0."""
-LOWEST, HIGHEST = -1.0, 1e6
+NEVER = -1.0
+"""The entry ``left`` of a framework that does not lapse."""
+CAPS = {"value": 50.0, "record": 50.0, "at_stake": 10.0}
+"""Values at which the entries that have no upper limit in the model are capped."""
+YEAR = 365.0
 PLACES = {name: place for place, name in enumerate(FEATURES)}
 
 type Observation = dict[str, NDArray[Any]]
 
 
-def observation_space() -> spaces.Dict:
-    """Return the space of an ``observation`` vector with its ``action_mask``."""
-    vector = spaces.Box(LOWEST, HIGHEST, (len(FEATURES),), np.float32)
+@cache
+def bounds(days: float | None = None) -> tuple[NDArray[np.float32], NDArray[np.float32]]:
+    """Return the lowest and the highest value of each of `FEATURES` in cease-fires of some length, by default any.
+
+    They hold for every seat, framework and setting, and are equal for all horizons up to a year. An agent that was
+    trained in one environment can therefore be evaluated in another.
+    """
+
+    def most(key: str) -> float:
+        return float(schema()[key].max or 0.0)
+
+    days = most("scenario.days") if days is None else max(days, YEAR)
+    highest = {
+        **dict.fromkeys(("hours", "age", "attack", "clock"), 24 * days),
+        **dict.fromkeys(("level", "assessed_level", "own_level"), ATTACK),
+        **{f"tier_{k + 1}": CALLED for k in range(MAX_TIERS)},
+        "sector": len(tables.sectors()) - 1,
+        "stance": AT_START,
+        "left": most("entry.signature_day") + ENTRY_DAYS.high + most("entry.term_days"),
+        "attention": 1 + most("truce.attention"),
+        "unanswered": days,
+        "tier": MAX_TIERS - 1,
+        "fatigue": most("cohesion.fatigue_highest"),
+        **CAPS,
+    }
+    lowest = {"sector": -1, "left": NEVER}
+    return (  # all other entries are switches, shares and probabilities
+        np.array([lowest.get(name, 0) for name in FEATURES], np.float32),
+        np.array([highest.get(name, 1) for name in FEATURES], np.float32),
+    )
+
+
+def observation_space(days: float | None = None) -> spaces.Dict:
+    """Return the space of an ``observation`` vector with its ``action_mask``, for a horizon in days."""
+    vector = spaces.Box(*bounds(days), dtype=np.float32)
     return spaces.Dict(observation=vector, action_mask=spaces.Box(0, 1, (ACTIONS,), np.int8))
 
 
-def observe(decision: Decision | None) -> Observation:
-    """Return a decision as arrays; without a decision, both are zero."""
+def observe(decision: Decision | None, days: float | None = None) -> Observation:
+    """Return a decision as arrays within ``observation_space(days)``; without a decision, both are zero."""
     values, mask = [0.0] * len(FEATURES), np.zeros(ACTIONS, np.int8)
     if decision is not None:
         values[PLACES[f"is_{decision.kind}"]] = 1.0
@@ -46,9 +88,10 @@ def observe(decision: Decision | None) -> Observation:
             if name == "tiers":
                 values[PLACES["tier_1"] : PLACES["tier_1"] + len(value)] = value
             elif name in PLACES:
-                values[PLACES[name]] = LOWEST if value is None else value
+                values[PLACES[name]] = NEVER if value is None else value
         mask[[OPTIONS[decision.kind].index(option) for option in decision.options]] = 1
-    vector = np.minimum(np.maximum(values, LOWEST), HIGHEST).astype(np.float32)
+    lowest, highest = bounds(days)
+    vector = np.minimum(np.maximum(values, lowest), highest).astype(np.float32)
     return {"observation": vector, "action_mask": mask}
 
 
