@@ -23,7 +23,7 @@ from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
-from scipy import optimize, special
+from scipy import special
 
 from packaging_support.names import former_names
 
@@ -447,6 +447,8 @@ def _mid_p_gamma_interval(
     Fay and Kim (2017), Confidence intervals for directly standardized rates using mid-p gamma intervals, Biometrical
     Journal 59: 377-387.
     """
+    from scipy import optimize  # slow to import
+
     total_then, square_then = total + largest, square + largest**2
 
     def below(x: float) -> float:

@@ -88,7 +88,7 @@ class Table:
     name: str = ""
     title: str = ""
     caption: str = ""
-    frame: pd.DataFrame = field(default_factory=pd.DataFrame)
+    frame: pd.DataFrame = field(default_factory=lambda: pd.DataFrame())  # `talks` defers pandas
     numbers: tuple[NamedEstimate, ...] = ()
     groups: tuple[str, ...] = ()
 

@@ -19,8 +19,6 @@ from typing import TYPE_CHECKING, Any
 
 import numpy as np
 import pandas as pd
-from scipy import stats
-from statsmodels.duration.hazard_regression import PHReg
 
 from analysis.estimates import CONFIDENCE, Blocks, Floats, too_few_blocks
 from analysis.quantities import blocks_of
@@ -156,6 +154,9 @@ def _same(data: SurvivalRecords, k: int) -> bool:
 
 def _fit(data: SurvivalRecords, arms: Sequence[int]) -> dict[int, dict[str, float]]:
     """Fit a Cox model, and return each arm's hazard ratio against arm 0 with its interval and p-values."""
+    from scipy import stats  # the two take a second to import
+    from statsmodels.duration.hazard_regression import PHReg
+
     records = data.some(np.isin(data.arm, [0, *arms]))
     design = (records.arm[:, None] == np.array(arms)).astype(float)
     model = PHReg(records.days, design, status=records.ended.astype(int), ties="breslow")
@@ -230,6 +231,8 @@ def _clustered_proportional(data: SurvivalRecords, design: Floats, params: Float
     It is the test of `_proportional` with the variance taken over blocks. Ranks are centred, which removes the error
     of the fitted ratio as far as the arms' shares of the runs at risk are constant.
     """
+    from scipy import stats
+
     if np.count_nonzero(data.ended) < 3:
         return [math.nan] * design.shape[1]
     rank = np.zeros(len(data.days))
@@ -244,6 +247,8 @@ def _proportional(result: Any, data: SurvivalRecords) -> list[float]:
     The returned p-values are approximate, because arms share random numbers. A small one means that the hazard ratio is
     an average over time.
     """
+    from scipy import stats
+
     residuals = np.asarray(result.schoenfeld_residuals, float)
     complete = np.isfinite(residuals).all(axis=1) & data.ended
     if np.count_nonzero(complete) < 3:

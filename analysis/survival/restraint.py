@@ -15,7 +15,6 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 import numpy as np
-from scipy.optimize import curve_fit
 
 from analysis.estimates import CONFIDENCE, NOTHING, Blocks, Estimate, Floats, too_few_blocks
 from environment.log import Event, Row
@@ -146,6 +145,8 @@ def expected_count(day: Floats, level: float, share: float, half_life: float) ->
 
 def _fit(mean: Floats, number: Floats, start: Floats | None) -> Floats:
     """Fit the restraint curve to daily mean counts, and return its level, suppressed share and half-life."""
+    from scipy.optimize import curve_fit  # slow to import
+
     watched = np.isfinite(mean) & (number > 0)
     days, counts, errors = np.flatnonzero(watched).astype(float), mean[watched], 1 / np.sqrt(number[watched])
     if start is None:

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
-from scipy import optimize, special
+from scipy import special
 
 from analysis.estimates import (
     CONFIDENCE,
@@ -77,6 +77,7 @@ def fit_weibull(ended: Floats, alive: Floats) -> tuple[float, float]:
     ended, alive
         Days to the endings, above 0, and days for which those still alive were followed.
     """
+    from scipy import optimize  # slow to import
 
     def minimised(scipy_objective: Any, start: Any, args: Any, disp: int) -> Any:
         def negative_log_likelihood(parameters: Floats) -> Any:

@@ -2,7 +2,8 @@
 
 Numba optimises each function and generates machine code for it. Nearly all of the model's functions are internal:
 only compiled code calls them, so that work is repeated when they are linked into their callers. Numba also formats
-long record types and dozens of options at every function lookup. `patch_numba` avoids both costs.
+long record types and dozens of options at every function lookup. `patch_numba` avoids both costs. It also loads
+the model from the cache without first importing the rest of the compiler.
 
 The patches use private parts of Numba. If a version lacks them, nothing is patched, compilation is slower and a test
 fails.
@@ -12,6 +13,7 @@ from __future__ import annotations
 
 import inspect
 from functools import cache
+from importlib import import_module
 from types import SimpleNamespace
 from typing import Any
 
@@ -24,11 +26,15 @@ def patch_numba() -> bool:
     """Patch Numba to skip code generation for internal functions. Return whether this version could be patched."""
     try:
         from numba import _dynfunc  # type: ignore[attr-defined]  # its stubs leave it out
+        from numba.core.caching import Cache
         from numba.core.codegen import CPUCodeLibrary as Library
         from numba.core.cpu import CPUContext
         from numba.core.environment import lookup_environment
+        from numba.core.runtime import rtsys
         from numba.core.targetconfig import ConfigStack, TargetConfig
         from numba.core.types import Record
+
+        from environment.compiler.code_locator import SharedCacheLocator
 
         finalize: Any = Library.finalize
         executable: Any = CPUContext.get_executable
@@ -37,7 +43,14 @@ def patch_numba() -> bool:
         make: Any = _dynfunc.make_function
         flags_now: Any = ConfigStack.top_or_none
         environment_of: Any = lookup_environment
-        _ = TargetConfig.values, Library._finalized  # replaced or set below
+        load: Any = Cache.load_overload
+        start_runtime: Any = rtsys.initialize
+        _ = (
+            TargetConfig.values,
+            Library._finalized,
+            Cache._load_overload,
+            Cache._guard_against_spurious_io_errors,
+        )
     except (ImportError, AttributeError):
         return False
     if list(inspect.signature(executable).parameters) != NEEDED:
@@ -91,7 +104,17 @@ def patch_numba() -> bool:
             self.__dict__.setdefault("cached_repr", original_repr(self))
         )
 
+    def load_overload(self: Any, signature: Any, context: Any) -> Any:
+        """Load a function of the model from the cache. Numba would first import all that it can compile, and SciPy."""
+        if not isinstance(getattr(getattr(self, "_impl", None), "locator", None), SharedCacheLocator):
+            return load(self, signature, context)
+        start_runtime(context)
+        import_module("numba.cpython.hashing")  # the only other part that defines symbols for machine code
+        with self._guard_against_spurious_io_errors():
+            return self._load_overload(signature, context)
+
     replaced: Any = (
+        (Cache, "load_overload", load_overload),
         (Library, "_optimize_functions", optimize_definitions),
         (Library, "finalize", finalize_once),
         (CPUContext, "get_executable", get_executable),

@@ -17,6 +17,7 @@ from environment.events import days
 from environment.layout import blank_state
 from environment.rules.draws import poisson
 from experiments.compiled import packed
+from experiments.running.warmup import warm
 from experiments.scenario import resolve
 from tests.support.command_line import python
 
@@ -121,3 +122,19 @@ assert entrance(3.0) == 7.0
 
 def test_a_freshly_compiled_inner_function_can_call_python():
     python("-c", ASKS)
+
+
+LOADS = """
+import sys
+from experiments import compiled, scenario
+compiled.run(scenario.resolve(days=2), 1, 0)
+assert not {"numba.np.arraymath", "scipy.linalg"} & sys.modules.keys()
+import numba, numpy
+assert numba.njit(lambda x: numpy.median(x))(numpy.arange(3.0)) == 1
+"""
+
+
+@pytest.mark.slow
+def test_loading_the_cached_model_leaves_the_compiler_for_later():
+    warm(quiet=True)
+    python("-c", LOADS)
