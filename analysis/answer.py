@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from html import escape
 from typing import TYPE_CHECKING
 
-from tabulate import tabulate
+from environment.formatting import aligned
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -42,7 +42,7 @@ class Answer:
 
     def text(self) -> str:
         """Return the answer as plain text."""
-        table = tabulate(self.rows, self.heads, "plain", disable_numparse=True) if self.rows else ""
+        table = aligned(self.heads, self.rows) if self.rows else ""
         parts = [
             _fill(self.question),
             _fill(" ".join(self.sentences)),

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import math
 from typing import TYPE_CHECKING, NamedTuple
 
+from environment.formatting import fixed
 from experiments.what_ifs import is_what_if
 
 if TYPE_CHECKING:
@@ -68,7 +70,11 @@ def effect_label(outcome: str) -> str:
 
 def format_outcome(value: object) -> str:
     """Format an outcome for printing: floats with two decimals, and names with spaces for underscores."""
-    return f"{value:.2f}" if isinstance(value, float) else str(value).replace("_", " ")
+    return (
+        fixed(float(value), 2)
+        if isinstance(value, float) and math.isfinite(value)
+        else str(value).replace("_", " ")
+    )
 
 
 VIOLATION_NAMES = (

@@ -19,7 +19,7 @@ NEUTRAL = {
 }
 """The light and dark colours of backgrounds, text, notes (``q``), rules, and the map's land and water."""
 TINTS = {
-    "ualand": "color-mix(in srgb, var(--ua) 9%, var(--page))",
+    "ualand": f"color-mix(in srgb, {Colour.UKRAINE.dark} 20%, var(--page))",
     "ruland": "color-mix(in srgb, var(--ru) 20%, var(--page))",
 }
 """The territory of Ukraine and of Russia on the map, in pale shades of their colours."""

@@ -30,7 +30,7 @@ from analysis.quantities import ENDS, HEADLINE, HOLDS, QUANTITIES, describe_peri
 from analysis.survival.hazards import MOST_ROWS as MOST_FITTED
 from analysis.table_files import cell
 from analysis.tables import Columns, Table, json_rows, narrow_head
-from environment.formatting import fixed, format_points
+from environment.formatting import MISSING, fixed, format_points, typeset
 from packaging_support.names import former_names
 
 if TYPE_CHECKING:
@@ -224,4 +224,4 @@ def rounded(value: float, digits: int) -> str:
 
 
 def _count(value: float) -> str:
-    return f"{value:,.0f}" if math.isfinite(value) else "-" if math.isnan(value) else "unknown"
+    return typeset(value, 0) if math.isfinite(value) else MISSING if math.isnan(value) else "unknown"

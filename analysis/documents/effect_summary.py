@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import math
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -17,7 +16,7 @@ from analysis.labels import RELIABILITY, describe_key, improvement_sign
 from analysis.quantities import VIOLENCE
 from analysis.residuals import NO_RESIDUALS
 from analysis.study_answer import capital
-from environment.formatting import format_percent
+from environment.formatting import between, format_percent, format_points
 
 if TYPE_CHECKING:
     from analysis.results import Results
@@ -75,8 +74,8 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
 def _cell(row: Estimate, digits: int) -> str:
     if not row.is_known:
         return "-"
-    ends = "" if math.isnan(row.low) else f" [{100 * row.low:z.{digits}f}, {100 * row.high:z.{digits}f}]"
-    return format_percent(row.value, digits) + ends
+    interval = between(float(row.low), float(row.high), digits, style=format_points)
+    return f"{format_percent(row.value, digits)} {interval}".rstrip()
 
 
 def _notes(results: Results, table: pd.DataFrame, outcome: str | None, width: float) -> list[str]:
@@ -104,11 +103,12 @@ def _effect_sentence(results: Results, table: pd.DataFrame, outcome: str) -> str
     sign = 1 if best["effect"] > 0 else -1
     size = percent(sign * best["effect"], *sorted((sign * best["low"], sign * best["high"])))
     verb = "falls" if sign * improvement_sign(outcome) > 0 else "rises"
+    change = "changes by about" if size.startswith("0%") else f"{verb} by"
     counted = " (a cease-fire that has ended counts as open war)" if outcome == VIOLENCE else ""
     place = results.wording.at(point) if len(table) > 1 else f"under {results.wording.subject(point)}"
     unclear = ", which cannot be distinguished from zero" if best["low"] <= 0 <= best["high"] else ""
     return capital(
-        f"compared with monitoring only, {name}{counted} {verb} by {size} {place}"
+        f"compared with monitoring only, {name}{counted} {change} {size} {place}"
         f"{', the best setting' * (len(table) > 1)}{unclear}."
     )
 

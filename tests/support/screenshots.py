@@ -6,9 +6,11 @@ import sys
 import tempfile
 from pathlib import Path
 
+from playwright.sync_api import Browser, expect
+
 from page.document import single_file, stored
-from tests.support.browsers import hosted, launched, open_page
-from tests.support.page_server import ROOT
+from tests.support.browsers import PATIENCE, hosted, launched, open_page
+from tests.support.page_server import ROOT, running
 
 FOLDER = ROOT / "docs" / "page"
 PICTURES = {
@@ -21,7 +23,7 @@ PICTURES = {
     "printed": (720, {"media": "print", "color_scheme": "dark"}),
 }
 FIRST = "first-screen.png"  # for the README
-COLOURS = 160
+COLOURS = 256
 
 
 def smaller(path: Path) -> None:
@@ -33,8 +35,24 @@ def smaller(path: Path) -> None:
         flat.quantize(COLOURS, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE).save(path, optimize=True)
 
 
+def dashboard(browser: Browser, path: Path) -> None:
+    """Save a screenshot of the Mesa dashboard on the third day of the opening run's major attack."""
+    with tempfile.TemporaryDirectory() as own, running(Path(own), "--dashboard") as server:
+        page = browser.new_page(viewport={"width": 1280, "height": 1700})
+        page.set_default_timeout(PATIENCE)
+        page.goto(server.address)
+        latest = page.locator(".latest")
+        while "tier 3 opens" not in (text := latest.inner_text()):
+            page.get_by_role("button", name="Next event").click()
+            expect(latest).not_to_have_text(text, timeout=PATIENCE, use_inner_text=True)
+        page.mouse.move(0, 0)
+        page.wait_for_timeout(2000)  # the other panels follow
+        page.screenshot(path=path, animations="disabled")
+    smaller(path)
+
+
 def main(folder: Path = FOLDER) -> None:
-    """Save screenshots at both widths in light and dark mode, in forced colours, and as printed."""
+    """Save screenshots at both widths in light and dark mode, in forced colours, as printed, and of the dashboard."""
     folder.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory() as own, hosted(Path(own)) as address, launched() as browser:
         Path(own, "index.html").write_text(single_file(stored(), documents=True), "utf-8", newline="\n")
@@ -54,6 +72,7 @@ def main(folder: Path = FOLDER) -> None:
                 smaller(folder / FIRST)
             context.close()
             print(path, flush=True)
+        dashboard(browser, folder / "mesa.png")
 
 
 if __name__ == "__main__":

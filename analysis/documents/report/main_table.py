@@ -26,15 +26,6 @@ KEY = ("point", "arm", "quantity", "baseline")
 """The columns that identify a row of ``estimates.csv``. ``arm`` is empty unless the row describes a baseline."""
 
 
-class MainTable(Table):
-    """A report's main table. Its exported data files have one row per displayed number."""
-
-    @property
-    def note(self) -> str:
-        """The caption, without the usual notice about omitted rows."""
-        return self.caption
-
-
 def main_tables(data: ReportContext) -> list[Table]:
     """Return the table of `Results.answer` in a list, which is empty for talks and for sampled studies."""
     if not data.has_estimates:
@@ -55,7 +46,7 @@ def main_tables(data: ReportContext) -> list[Table]:
     heads = tuple(" ".join(head.split()) for head in answer.heads)
     notes = " ".join(answer.notes)
     return [
-        MainTable(
+        Table(
             heads, tuple(rows), "l".ljust(len(heads), "r"), ESTIMATES, capital(wording.finding()),
             notes, joined(pd.DataFrame(records)), tuple(numbers),
         )
