@@ -12,14 +12,14 @@ import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.colours import GREY, Colour
-from analysis.estimate_table import ATTACKS, OWN, UKRAINE_ALONE, WAR, EstimateTable
+from analysis.estimate_table import ATTACKS, CONTRIBUTION, OWN, UKRAINE_ALONE, WAR, EstimateTable
 from analysis.estimates import Estimate
 from analysis.estimators import linear_combination
 from analysis.figures.frame import plain
-from analysis.likely import ADDED
 from analysis.quantities import HOLDS, Arm
+from analysis.released_keys import CONTRIBUTION_KEY, LIKELY_ROWS
 from analysis.results import Results
-from analysis.study_answer import CONTRIBUTION, capital, format_value
+from analysis.study_answer import capital, format_value
 from environment.formatting import format_percent, format_points, told_apart
 from experiments.parameter_sets import BLOCK
 
@@ -130,8 +130,8 @@ class ChangeResults(Result):
         rows = []
         for change in self._ranked:
             for point in self.results.table.points:
-                for name in (HOLDS, ATTACKS, WAR, ADDED):
-                    key, baseline = (HOLDS, UKRAINE_ALONE) if name == ADDED else (name, "")
+                for name in (HOLDS, ATTACKS, WAR, CONTRIBUTION_KEY):
+                    key, baseline, _ = LIKELY_ROWS[name]
                     after = self.after.row(key, self._changed(point, change), baseline)
                     moved = self._move(key, change, [(point, OWN), *[(point, baseline)] * bool(baseline)])
                     rows.append(

@@ -12,13 +12,14 @@ import pandas as pd
 from analysis.effects.deterrence import effect_file, replications_text
 from analysis.effects.panel import build_panel
 from analysis.effects.robustness import compare_alternatives, named_pair
-from analysis.effects.study_tables import as_parquet, gains_json
+from analysis.effects.study_tables import as_parquet
 from analysis.estimate_table import CALIBRATED
 from analysis.estimates import CONFIDENCE
 from analysis.figures.alternatives import draw_alternatives
 from analysis.figures.estimates import draw_estimates
 from analysis.figures.maps import draw_study_maps
 from analysis.figures.sweep import draw_study
+from analysis.likely import gains_json
 from analysis.point_columns import with_cells
 from analysis.results import Results
 from analysis.results_folder import open_unchecked

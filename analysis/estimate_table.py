@@ -43,6 +43,8 @@ if TYPE_CHECKING:
 
 OWN, MONITORING_ONLY, UKRAINE_ALONE = "", "monitoring only", "Ukraine alone"
 """The three arms of a design point: its own framework, and the two baselines as the table names them."""
+CONTRIBUTION = "partners' contribution"
+"""The name of the difference in survival between a framework and `UKRAINE_ALONE`."""
 CALIBRATED, FIXED = "calibrated", "fixed"
 """Values of the column ``basis``: runs over the calibrated parameter sets, or at fixed parameters."""
 COMPARED = (HOLDS, LASTS, QUIET, ATTACKS, WAR, VIOLENCE)

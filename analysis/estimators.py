@@ -17,12 +17,10 @@ import numpy as np
 from analysis.between_sets import DRAWS, intraclass_correlation, posterior_means
 from analysis.effects.deterrence import effect_on
 from analysis.estimates import NOTHING, Estimate, Floats, Paired
-from analysis.likely import ENDS, LEVELS, SOME, VIOLENCE, ArmDraws
 from analysis.quantities import (
-    HOLDS,
-    KEPT,
     LASTS,
     QUANTITIES,
+    VIOLENCE,
     Arm,
     common_replications,
     estimate,
@@ -37,6 +35,10 @@ if TYPE_CHECKING:
 FEWEST_SETS = 20
 """Number of parameter sets below which their 5th and 95th percentiles are not estimated."""
 FEWEST_RUNS = FEWEST_SETS * BLOCK
+PERCENTILES = (0.05, 0.95)
+"""The ends of the 90% interval."""
+FEWEST_ATTACKS = 0.2
+"""Baseline rate of major attacks per year below which a parameter set's share prevented is not estimated."""
 
 
 def has_quantity(key: str, arm: Arm) -> bool:
@@ -127,7 +129,7 @@ def _prevented_draws(key: str, arm: Arm, baseline: Arm) -> Floats:
     if key != VIOLENCE:
         after, before = _by_set(key, arm, sets), _by_set(key, baseline, sets)
         fall = (before - after) / before
-        return _draws(sets, np.where(before.value > SOME, fall.value + fall.influence, math.nan))
+        return _draws(sets, np.where(before.value > FEWEST_ATTACKS, fall.value + fall.influence, math.nan))
     # A set's own mean violence is too noisy to divide by, so the means of both arms are drawn together.
     several = np.bincount(sets)[sets] > 1
     columns = np.array([QUANTITIES[key].amount(each)[several] for each in (arm, baseline)])
@@ -178,18 +180,6 @@ def split_gain(arm: Arm, baseline: Arm) -> GainSplit:
 def relative_change(key: str, arm: Arm, baseline: Arm) -> Estimate:
     """Estimate a yearly rate in one arm divided by the same rate in a baseline, minus 1. It is at least -1."""
     return share_prevented(key, arm, baseline).times(-1)
-
-
-def arm_draws(arm: Arm) -> ArmDraws:
-    """Return the means of each parameter set of an arm, in the form that ``likely.json`` stores."""
-    means = {}
-    for key in (*LEVELS, KEPT, VIOLENCE):
-        amount, over = QUANTITIES[key].sums(arm)
-        if key in (HOLDS, "war", VIOLENCE):
-            means[key] = _halves(arm, amount / over)
-        else:
-            means[key], means[f"{key}_over"] = _halves(arm, amount), _halves(arm, over)
-    return ArmDraws(means)
 
 
 def _paired(key: str, arms: Sequence[Arm]) -> list[Arm]:
@@ -244,24 +234,11 @@ def _draws(sets: NDArray[np.int64], values: Floats, least: int = DRAWS) -> Float
     return draws
 
 
-def _halves(arm: Arm, values: Floats) -> Floats:
-    """Return the means of each set's odd and even runs, of shape (2, sets). Sets with a single run are left out."""
-    _, sets, sizes = np.unique(np.asarray(arm.runs[COLUMN]), return_inverse=True, return_counts=True)
-    ranks = np.empty(len(sets), np.int64)
-    ranks[np.argsort(sets, kind="stable")] = np.arange(len(sets)) - np.repeat(np.cumsum(sizes) - sizes, sizes)
-    cells = 2 * sets + ranks % 2
-    sums, counts = (
-        np.bincount(cells, each, 2 * len(sizes)).reshape(-1, 2)[sizes > 1] for each in (values, None)
-    )
-    means: Floats = (sums / counts).T
-    return means
-
-
 def _with_sets(found: Estimate, draws: Floats, bounds: tuple[float, float], runs: int) -> Estimate:
     """Return an estimate with its 90% interval, which is widened to the mean if a few sets pull that outside."""
     known, p05, p95 = draws[np.isfinite(draws)], math.nan, math.nan
     if len(known) and not math.isnan(found.value):
-        low, high = np.quantile(known, ENDS)
+        low, high = np.quantile(known, PERCENTILES)
         p05, p95 = np.clip([min(low, found.value), max(high, found.value)], *bounds).tolist()
     return replace(found, p05=p05, p95=p95, runs=runs)
 

@@ -13,6 +13,7 @@ import pandas as pd
 from analysis.answer import Answer
 from analysis.estimate_table import (
     CALIBRATED,
+    CONTRIBUTION,
     MONITORING_ONLY,
     OWN,
     UKRAINE_ALONE,
@@ -25,6 +26,7 @@ from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
 from analysis.labels import RELIABILITY, describe_key, framework_title, is_reliability
 from analysis.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, YEAR
 from environment.formatting import format_percent, format_points
+from environment.framework_names import PLAN
 from environment.parameters import defaults, expanded
 from environment.plain_values import plain
 from experiments.parameter_sets import COLUMN
@@ -32,12 +34,10 @@ from experiments.parameter_sets import COLUMN
 if TYPE_CHECKING:
     from experiments.study import Study
 
-PLAN = "multi-tier"
 MOST_ROWS = 12
 """Maximum number of design points in the table. Larger studies show those with the highest and lowest survival."""
 CLEAR = 2.0
 """Number of Monte Carlo standard errors that a difference must exceed to be stated as a rise or a fall."""
-CONTRIBUTION = "partners' contribution"
 CALIBRATED_SETS = "calibrated parameter sets"
 
 

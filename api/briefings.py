@@ -5,7 +5,6 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Mapping
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -13,17 +12,17 @@ from analysis.documents.briefing import shipped
 from analysis.documents.briefing.annexes import annex_studies
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.briefing_files import write_briefing
-from analysis.documents.briefing.cases import AGREED, CASE, PLAN, brief_study
+from analysis.documents.briefing.cases import AGREED, CASE, brief_study
 from analysis.documents.briefing.measurements import scenario_of, stored_results
 from analysis.documents.briefing.result import BriefingResult
 from analysis.effects.deterrence import effect_csv, effect_rows
-from analysis.effects.study_tables import LIKELY_ROWS, gains_view
 from analysis.estimate_table import CALIBRATED
-from analysis.likely import PosteriorDraws
+from analysis.likely import estimates_by_set
 from analysis.results_folder import open_unchecked, run_columns
 from api.errors import names_arguments
 from api.inputs import merged_settings, name_or_path
 from environment.errors import BadInput, RunFailed
+from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
 from experiments.engines import DEFAULT_ENGINE, custom_parties, engine_path, engine_rules_digest
 from experiments.identity import SEMANTICS
@@ -166,15 +165,12 @@ def simulated(study: Study, workers: int | None = None, progress: bool = True) -
     return folder
 
 
-def _by_set(folder: Path) -> PosteriorDraws | None:
+def _by_set(folder: Path) -> dict[str, Any] | None:
     """Return the estimates of each parameter set for the framework as agreed; None at fixed parameters."""
     stored = open_unchecked(folder)
     point = stored.study.rows().index({CASE: AGREED})
     table = stored_results(stored, point).table
-    if table.basis != CALIBRATED:
-        return None
-    means = {name: table.row(key, point, *arms).value for name, (key, *arms) in LIKELY_ROWS.items()}
-    return replace(gains_view(table)[point].draws(), pooled=means)
+    return estimates_by_set(table, point) if table.basis == CALIBRATED else None
 
 
 def known_loopholes(scenario: Scenario) -> list[str] | None:

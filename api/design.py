@@ -16,6 +16,7 @@ from api.extras import check_installed
 from api.inputs import merged_settings, name_or_path
 from api.pool import Workers, worker_map
 from environment.errors import BadInput
+from environment.framework_names import PLAN
 from environment.frameworks import TIER_KEYS
 from environment.plain_values import plain_arguments, whole_number
 from experiments.running.progress import stage
@@ -118,7 +119,7 @@ def design(
         values,
         parse_excluded(_with_commas(without)),
     )
-    resolve("multi-tier", scenario, values)  # rejects bad settings before any work
+    resolve(PLAN, scenario, values)  # rejects bad settings before any work
     evaluation: SimulatedEvaluation | ExactEvaluation
     with worker_map(workers) as mapped:
         if simulated:

@@ -6,8 +6,8 @@ from collections.abc import MutableMapping
 
 from analysis.results import Results
 from analysis.results_folder import ukraine_alone_frame
+from environment.framework_names import UKRAINE_ACTS
 from experiments.running.in_memory import group_records, simulate_groups
-from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import DEFAULT_SEED, Study
 from experiments.sweep import design_of
 
@@ -24,6 +24,10 @@ def results_in_memory(study: Study, known: MutableMapping[str, bytes] | None = N
     study = study.model_copy(update={"seed": DEFAULT_SEED if study.seed is None else study.seed})
     design = design_of(study)
     runs = simulate_groups(design, design.groups, known)
-    alone = runs["arm"] == UKRAINE_ALONE
-    acts = ukraine_alone_frame(runs[alone], study, group_records(design)) if alone.any() else None
-    return Results.from_runs(study, runs[~alone].reset_index(drop=True), acts)
+    is_ukraine_alone = runs["arm"] == UKRAINE_ACTS
+    ukraine_alone = (
+        ukraine_alone_frame(runs[is_ukraine_alone], study, group_records(design))
+        if is_ukraine_alone.any()
+        else None
+    )
+    return Results.from_runs(study, runs[~is_ukraine_alone].reset_index(drop=True), ukraine_alone)

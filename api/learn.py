@@ -11,6 +11,7 @@ from api.extras import check_installed
 from api.inputs import FrameworkLike, framework_source, merged_settings, name_or_path
 from api.pool import Workers, worker_map
 from environment.errors import BadInput
+from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
 from experiments.engines import custom_parties
 from experiments.running.warmup import warm
@@ -25,7 +26,7 @@ NEEDS = "the search for a policy needs cma", "design", "cma"
 @names_arguments
 @plain_arguments
 def learn(
-    framework: FrameworkLike = "multi-tier",
+    framework: FrameworkLike = PLAN,
     *,
     generations: int = 36,
     runs: int = 2000,

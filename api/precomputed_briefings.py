@@ -13,11 +13,11 @@ from analysis.results import Results
 from analysis.results_folder import ukraine_alone_frame
 from api.briefings import loopholes
 from environment import frameworks
+from environment.framework_names import UKRAINE_ACTS
 from experiments.design import FULL, Design, Group
 from experiments.running.in_memory import group_records, simulate_groups
 from experiments.running.progress import say
 from experiments.storage.journal import journal, write_whole
-from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import DEFAULT_SEED, Study
 from experiments.sweep import design_of
 
@@ -30,7 +30,7 @@ def cited_groups(design: Design) -> Iterator[Group]:
     agreed = [point for point in design.points if point.values[CASE] == AGREED]
     compared = [point for point in design.points if point.values[CASE] in (AGREED, *RELIABLE)]
     for group in design.groups:
-        if group.arm == FULL or group.serves(agreed if group.arm == UKRAINE_ALONE else compared):
+        if group.arm == FULL or group.serves(agreed if group.arm == UKRAINE_ACTS else compared):
             yield group
 
 
@@ -56,9 +56,11 @@ def simulate(study: Study, known: MutableMapping[str, bytes] | None = None) -> S
     """
     design = design_of(study)
     runs = simulate_groups(design, [*cited_groups(design)], known)
-    alone = runs["arm"] == UKRAINE_ALONE
-    acts = ukraine_alone_frame(runs[alone], study, group_records(design))
-    return Selection.from_results(Results.from_runs(study, runs[~alone].reset_index(drop=True), acts))
+    is_ukraine_alone = runs["arm"] == UKRAINE_ACTS
+    ukraine_alone = ukraine_alone_frame(runs[is_ukraine_alone], study, group_records(design))
+    return Selection.from_results(
+        Results.from_runs(study, runs[~is_ukraine_alone].reset_index(drop=True), ukraine_alone)
+    )
 
 
 def main(*names: str) -> None:

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from api.errors import names_arguments
 from api.inputs import FrameworkLike, framework_source, merged_settings
 from environment.errors import BadInput
+from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
 from experiments.reduced import reduced, unreduced
 from experiments.running.warmup import warm
@@ -24,7 +25,7 @@ if TYPE_CHECKING:
 @names_arguments
 @plain_arguments
 def solve(
-    framework: FrameworkLike | Sequence[FrameworkLike] = "multi-tier",
+    framework: FrameworkLike | Sequence[FrameworkLike] = PLAN,
     *,
     runs: int = 500,
     seed: int = 1,

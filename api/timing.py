@@ -5,6 +5,7 @@ from __future__ import annotations
 import pickle
 import time
 
+from environment.framework_names import PLAN
 from experiments.design import Shard
 
 PROBED, PROBE_RUNS = 6, 20
@@ -36,7 +37,7 @@ def slowness(usual: float) -> float:
     from experiments.compiled import simulate_many
     from experiments.scenario import resolve
 
-    scenario = resolve("multi-tier")
+    scenario = resolve(PLAN)
     simulate_many(scenario, 1, range(USUAL_RUNS))  # loads the compiled code
     begun = time.perf_counter()
     simulate_many(scenario, 1, range(USUAL_RUNS))

@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import Any
 
 from analysis.documents.briefing.briefing_files import HTML, PDF
-from analysis.documents.briefing.cases import PLAN
 from analysis.documents.briefing.measurements import FILE
 from api.briefings import briefing as briefing
 from api.briefings import briefing_studies
@@ -19,6 +18,7 @@ from commands.options import check_out
 from commands.report import announce_missing_pdf
 from commands.workers import announce
 from environment.errors import BadInput
+from environment.framework_names import PLAN
 from experiments.running.warmup import warm
 from experiments.sweep import design_of
 

@@ -11,6 +11,7 @@ from api.solve import solve
 from commands.options import check_out, figure_names, table_names
 from commands.stopping import stoppable
 from environment import frameworks
+from environment.framework_names import PLAN
 
 
 def solve_command(
@@ -27,7 +28,7 @@ def solve_command(
     details: bool = False,
 ) -> None:
     """Solve frameworks and print the result. The parameters are the options of ``ceasefire solve``."""
-    chosen = list(frameworks.shipped()) if everything else list(names) or ["multi-tier"]
+    chosen = list(frameworks.shipped()) if everything else list(names) or [PLAN]
     folder = check_out(out, names=_file_names(chosen) if out else ())
     details = details or game or elsewhere  # only the full report shows these two
     done: list[str] = []

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import pandas as pd
@@ -11,9 +11,9 @@ from analysis.documents.briefing import assessment_file
 from analysis.documents.briefing.answers import PosteriorMean
 from analysis.documents.briefing.measurements import Key, Selection
 from analysis.estimates import Estimate
-from analysis.likely import ADDED, PosteriorDraws
 from analysis.results import Results
 from api.briefings import known_loopholes, loopholes
+from compat.posterior import ADDED, PosteriorDraws
 from experiments.engines import custom_parties
 from experiments.scenario import Scenario
 from experiments.study import Study
@@ -46,6 +46,11 @@ def estimates_of(study: Study, runs: pd.DataFrame) -> Estimates:
 
 class Assessment(assessment_file.Assessment):
     """The posterior draws and the loopholes of a scenario. A briefing now takes its estimates from its own runs."""
+
+    def __init__(
+        self, draws: PosteriorDraws | Mapping[str, Any] | None = None, loopholes: Sequence[str] | None = None
+    ) -> None:
+        super().__init__(draws.as_json() if isinstance(draws, PosteriorDraws) else draws, loopholes)
 
     @property
     def guesses(self) -> dict[str, PosteriorMean]:

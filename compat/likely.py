@@ -10,9 +10,11 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
-from analysis.likely import ArmDraws, Gain, PosteriorDraws
+from analysis.likely import ArmDraws, Gain
 from analysis.quantities import Arm
+from compat.posterior import PosteriorDraws
 from environment import frameworks
+from environment.framework_names import PLAN
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
 from experiments.parameter_sets import BLOCK, fixed_keys, ordered_draws, replication_scenario
@@ -21,7 +23,7 @@ from experiments.study import DEFAULT_SEED, FRAMEWORK_SETTINGS, load_study
 from experiments.study_model import DEFAULT_RUNS
 
 DRAWS, RUNS = DEFAULT_RUNS // BLOCK, BLOCK
-PLAN, EUROPE = "multi-tier", "multi-tier-europe"
+EUROPE = "multi-tier-europe"
 STRONGLY = {"violator": "strongly"}
 SHARING = "halting.local_in_attack"
 """The assumption that decides how the gain is shared between Ukraine and its partners."""

@@ -18,11 +18,23 @@ from analysis.effects.reach_text import reach_sentence
 from analysis.effects.study_tables import own_violator, rows_of_own_violator
 from analysis.estimates import CONFIDENCE
 from analysis.labels import RELIABILITY, describe_key, format_parameter, is_reliability, varies_reliability
-from analysis.likely import ACTS, ADDED, ALONE, GAINED, LEVELS, PREVENTED, VIOLENCE, Gain
-from analysis.quantities import ENDS, HOLDS, KEPT, TAKEN_HOLD, YEAR, describe_ceasefires, describe_period
+from analysis.likely import Gain
+from analysis.quantities import (
+    ENDS,
+    HOLDS,
+    KEPT,
+    PREVENTED,
+    TAKEN_HOLD,
+    VIOLENCE,
+    YEAR,
+    describe_ceasefires,
+    describe_period,
+)
+from analysis.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
 from analysis.table_files import cell
 from analysis.tables import text_table
-from compat.likely import EUROPE, PLAN
+from compat.likely import EUROPE
+from compat.posterior import ACTS, ADDED, ALONE, GAINED
 from compat.shown import (
     LIKELY,
     OFTEN,
@@ -41,6 +53,7 @@ from compat.shown import (
     signed,
     whole_sentence,
 )
+from environment.framework_names import PLAN
 from environment.parameters import PARTNERS, defaults
 from experiments.design import FULL, OBSERVE_ONLY
 from experiments.parameter_sets import fixed_keys, ordered_draws
@@ -453,8 +466,8 @@ class Summary:
 def _of_runs(row: Mapping[Any, Any]) -> Numbers:
     """Convert a row of `Summary.rows` into estimates for display."""
     columns = {key: key for key in (*LEVELS, KEPT)} | {key + ALONE: f"{key}_alone" for key in LEVELS}
-    columns |= {key + ACTS: key + study_tables.ACTS for key in LEVELS}
-    columns |= {HOLDS + ALONE: "alone", ADDED: HOLDS + study_tables.ADDED}
+    columns |= {key + ACTS: key + UKRAINE_ALONE_COLUMN for key in LEVELS}
+    columns |= {HOLDS + ALONE: "alone", ADDED: HOLDS + CONTRIBUTION_COLUMN}
     ends = {key: [row.get(column + end, math.nan) for end in ENDS] for key, column in columns.items()}
     return {key: Shown(value, (low, high)) for key, (value, low, high) in ends.items()} | {
         GAINED: Shown(row[HOLDS] - row["alone"]),

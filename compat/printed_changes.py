@@ -9,11 +9,13 @@ from typing import Any
 from analysis.changes import CANDIDATES
 from analysis.documents.printed_sweep import wrapped
 from analysis.estimates import CONFIDENCE
-from analysis.likely import ADDED, LEVELS, ArmDraws, Gain, PosteriorEstimate
+from analysis.likely import ArmDraws, Gain
 from analysis.named_numbers import finite
 from analysis.quantities import HOLDS
+from analysis.released_keys import LEVELS
 from analysis.table_files import cell
 from analysis.tables import text_table
+from compat.posterior import ADDED, PosteriorEstimate
 from compat.printed_answer import Summary
 from compat.shown import ANYWAY, WAR, Shown, capital, from_to, guessed, signed
 from environment import frameworks

@@ -7,8 +7,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from analysis.effects.reach import ATTACKS
-from analysis.likely import ADDED, ALONE, GAINED, Gain, PosteriorDraws, PosteriorEstimate
+from analysis.likely import Gain
 from analysis.quantities import HOLDS, QUANTITIES, format_quantity
+from compat.posterior import ADDED, ALONE, GAINED, PosteriorDraws, PosteriorEstimate
 from environment.formatting import between, fixed
 from experiments.scenario import Scenario, ukraine_acts_first
 

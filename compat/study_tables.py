@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -11,13 +11,14 @@ import pandas as pd
 
 from analysis.conclusion import Draft
 from analysis.effects.study_tables import differences_view
-from analysis.estimate_table import MONITORING_ONLY, OWN
+from analysis.estimate_table import MONITORING_ONLY, OWN, EstimateTable
+from analysis.likely import stored_difference
 from analysis.results import Results
 from analysis.results_folder import ukraine_alone_frame
+from environment.framework_names import UKRAINE_ACTS
 from experiments.design import OBSERVE_ONLY
 from experiments.running.in_memory import group_records, simulate_groups
 from experiments.scenario import Scenario, has_same_baselines
-from experiments.storage.layout import UKRAINE_ALONE
 from experiments.sweep import design_of
 
 if TYPE_CHECKING:
@@ -56,7 +57,9 @@ class StudyTables:
 
     def differences(self, gains: Mapping[int, Gain] | None = None) -> pd.DataFrame:
         """Return the differences between every two design points."""
-        return differences_view(self.results.table, self.results.study, gains or {})
+        return differences_view(
+            self.results.table, self.results.study, partial(stored_difference, gains or {})
+        )
 
 
 class Estimates(Draft, StudyTables):
@@ -83,8 +86,16 @@ def runs_without_partners(study: Study, runs: pd.DataFrame) -> pd.DataFrame | No
     design = design_of(
         study.model_copy(update={"runs": int(runs["replication"].max()) + 1, "precision": None})
     )
-    groups = [group for group in design.groups if group.arm == UKRAINE_ALONE]
+    groups = [group for group in design.groups if group.arm == UKRAINE_ACTS]
     if not groups:
         return None
     made = simulate_groups(design, groups)
     return ukraine_alone_frame(made[made.columns.intersection(runs.columns)], study, group_records(design))
+
+
+def difference_table(
+    runs: pd.DataFrame, study: Study, headline: pd.DataFrame, gains: Mapping[int, Gain]
+) -> pd.DataFrame:
+    """Return the differences between every two design points of a study, with intervals. `headline` is not used."""
+    table = EstimateTable(runs, study.varied(), None, study.days)
+    return differences_view(table, study, partial(stored_difference, gains))

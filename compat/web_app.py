@@ -10,9 +10,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from analysis.estimates import Floats, Paired
-from analysis.likely import ACTS, ADDED, ALONE, GAINED, Gain, PosteriorEstimate
+from analysis.likely import Gain
 from analysis.quantities import HOLDS, KEPT, QUANTITIES, YEAR, Arm, estimate, estimate_change
 from compat.likely import RUNS, Simulator, three_arms
+from compat.posterior import ACTS, ADDED, ALONE, GAINED, PosteriorEstimate
 from environment.formatting import format_points
 from experiments.compiled import simulate_many
 from experiments.parameter_sets import BLOCK

@@ -1,4 +1,6 @@
-"""The name of the default framework, in a module that is quick to import."""
+"""The names of the built-in frameworks that the code refers to, in a module that is quick to import."""
 
 PLAN = "multi-tier"
-"""The built-in framework that describes the agreed plan."""
+"""The agreed plan, which is the default framework."""
+OBSERVE_ONLY, UKRAINE_ACTS = "observe-only", "ukraine-acts"
+"""The frameworks of the baselines "monitoring only" and "Ukraine alone". Stored runs use the same names for arms."""

@@ -17,12 +17,13 @@ from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from environment.errors import CeasefireError
+from environment.framework_names import OBSERVE_ONLY as OBSERVE_ONLY
+from environment.framework_names import UKRAINE_ACTS
 from environment.platforms import shell_join
 from experiments import what_ifs
 from experiments.parameter_sets import calibrated_digest
 from experiments.running.progress import if_long
 from experiments.sampling import OVER_SETS, check_digest
-from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import NESTED, Study, Value
 from experiments.study_faults import locate_errors
 
@@ -33,9 +34,9 @@ SHARD_RUNS = 2000  # most runs per shard; changing this or FIRST_ROUND changes t
 FIRST_ROUND = 200  # replications in the first round of a sweep that stops by precision
 MOST_KEPT = 400  # design points whose scenarios stay in memory, at some 65 kB each
 MOST_WITH_UKRAINE_ALONE = 400  # points of a grid up to which the baseline of Ukraine alone is run
-OBSERVE_ONLY, FULL = "observe-only", "full"
-"""Names of the monitoring-only arm and of the arm with the full framework."""
-OWN_ARMS = (OBSERVE_ONLY, *NESTED, UKRAINE_ALONE)
+FULL = "full"
+"""Name of the arm with the full framework."""
+OWN_ARMS = (OBSERVE_ONLY, *NESTED, UKRAINE_ACTS)
 """The arms that use the study's own incentive to attack. They give the main result, so they are run first."""
 FRAMEWORK = "framework."  # prefix of the settings that change the framework
 
@@ -323,10 +324,10 @@ def _ukraine_alone_groups(
     for point in if_long(points, "checking design points (Ukraine alone)", "point"):
         given = study.settings_at(point.values)[1]
         settings = settings_without_partners(point.scenario, given, own_clauses)
-        recipe, first = _recipe(study, resolve, UKRAINE_ALONE, settings), study.first_replication(point.index)
+        recipe, first = _recipe(study, resolve, UKRAINE_ACTS, settings), study.first_replication(point.index)
         shared = {key: value for key, value in point.values.items() if settings.get(key) == value}
         group = groups.get((recipe.digest, first)) or Group(
-            place + len(groups), UKRAINE_ALONE, point.index, point.baseline, shared, UKRAINE_ALONE, settings, recipe,
+            place + len(groups), UKRAINE_ACTS, point.index, point.baseline, shared, UKRAINE_ACTS, settings, recipe,
             first,
         )  # fmt: skip
         groups[recipe.digest, first] = replace(group, points=(*group.points, point.index))

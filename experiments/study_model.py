@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, StringConstraints
 from pydantic_core import PydanticCustomError
 
+from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from environment.parameters import BESIDE, VIOLATORS, expanded
 from environment.spellings import NAME
@@ -135,7 +136,7 @@ class Study(_Strict):
     title: Text
     question: Text
     kind: Kind = "ceasefire"
-    framework: Text = "multi-tier"
+    framework: Text = PLAN
     scenario: Text = "baseline"
     days: Annotated[float, Field(strict=True, gt=0, le=36525, allow_inf_nan=False)] | None = None
     runs: Annotated[int, Field(strict=True, ge=1, le=MOST_RUNS)] = DEFAULT_RUNS

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from environment import frameworks
+from environment.framework_names import PLAN
 
 HOURS = (0, 6, 12, 24, 36, 48, 72, 96, 120, 168)
 STEP = (
@@ -71,7 +72,7 @@ AGAINST_UKRAINE = "support_suspension"
 
 def design_form() -> dict[str, Any]:
     """Return the sentences and choices of the form, and the plan's values with their sources, by dotted key."""
-    leaves = frameworks.leaves(frameworks.load("multi-tier"))
+    leaves = frameworks.leaves(frameworks.load(PLAN))
     measures = [
         (name, each.words) for name, each in frameworks.load_measures().items() if name != AGAINST_UKRAINE
     ]

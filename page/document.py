@@ -13,6 +13,7 @@ from typing import Any
 import jinja2
 
 from environment import frameworks, tables
+from environment.framework_names import PLAN
 from experiments.identity import SEMANTICS
 from packaging_support.names import VERSION
 from page import explainer
@@ -103,7 +104,7 @@ def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> 
         dashboard=dashboard,
         versions=sorted(versions, key=lambda each: (each["monitors"], each["plan"])),
         verdict=verdict(versions),
-        tiers=frameworks.load("multi-tier").tiers,
+        tiers=frameworks.load(PLAN).tiers,
         sources=_sources(),
         reports=_reports(),
         version=f"Ceasefire {VERSION}, model version {SEMANTICS}",
@@ -113,7 +114,7 @@ def _render(data: Mapping[str, Any], dashboard: bool = False, **values: Any) -> 
 
 def _sources() -> list[str]:
     """Return the sources cited by the plan's clauses, leaving out clauses that are assumptions."""
-    clauses = frameworks.leaves(frameworks.load("multi-tier")).values()
+    clauses = frameworks.leaves(frameworks.load(PLAN)).values()
     return [*dict.fromkeys(clause.source for clause in clauses if clause.status != "assumed")]
 
 

@@ -11,6 +11,7 @@ from typing import Any
 
 from environment import frameworks
 from environment.formatting import PARENTHESES, between, fixed, format_percent, format_points, told_apart
+from environment.framework_names import PLAN
 from page import labels
 from page.first_section import ARM_LABELS, DAYS, YEAR, Stored
 from page.texts import in_hundred, more, risk
@@ -29,7 +30,6 @@ OPTIONS = (
 )
 COLOURS = {"monitors": "mo", "acts": "ua", "plan": "pa"}
 """CSS class of each arm."""
-PLAN = "multi-tier"
 MAIN_FRAMEWORKS = {PLAN: "plan", "ukraine-acts": "acts", "observe-only": "monitors"}
 SHORT_TITLES = {
     **{name: ARM_LABELS[arm] for name, arm in MAIN_FRAMEWORKS.items()},

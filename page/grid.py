@@ -21,13 +21,13 @@ from scipy import optimize, stats
 from analysis.estimate_table import WAR
 from analysis.estimates import CONFIDENCE, Floats, Paired
 from analysis.quantities import HOLDS, KEPT, LASTS, QUANTITIES, YEAR, Arm, estimate, estimate_change
+from environment.framework_names import UKRAINE_ACTS
 from environment.log import ENDINGS
 from experiments.compiled import simulate_many
 from experiments.design import OBSERVE_ONLY
 from experiments.parameter_sets import BLOCK, COLUMN, conditional_draws
 from experiments.running.workers import processors
 from experiments.scenario import Scenario
-from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import DEFAULT_SEED
 from packaging_support.names import former_names
 from page.estimates import ARMS, Known, arms_of, as_json, compared, intervals
@@ -61,7 +61,7 @@ def positions() -> dict[str, CeasefireRequest]:
 
 def arm_requests(request: CeasefireRequest) -> dict[str, CeasefireRequest]:
     """Return the same cease-fire in each arm of its comparison, by the keys of `ARMS`."""
-    baselines = (baseline_request(request, arm) for arm in (UKRAINE_ALONE, OBSERVE_ONLY))
+    baselines = (baseline_request(request, arm) for arm in (UKRAINE_ACTS, OBSERVE_ONLY))
     return dict(zip(ARMS, (request, *baselines), strict=True))
 
 
@@ -122,10 +122,12 @@ def _squares(followed: Sequence[Arm], shares: Floats) -> list[list[int]]:
     days = np.array([each.column("days_survived") for each in followed])
     endings = np.array([[*map(ENDINGS.index, each.runs["ending"])] for each in followed])
     holds = days[:, None] >= np.array(DAYS)[:, None]
-    plan, acts, monitors = holds
+    plan, ukraine_alone, monitoring_only = holds
     # Rare outcomes keep their frequencies: ending sooner despite a stronger response, and direct war.
     war = ~plan & (endings[0] == ENDINGS.index("direct_war"))
-    rare = np.concatenate([acts & ~plan, monitors & ~plan, monitors & ~acts, war])
+    rare = np.concatenate(
+        [ukraine_alone & ~plan, monitoring_only & ~plan, monitoring_only & ~ukraine_alone, war]
+    )
     times = [WEIGHTS["year" if day == YEAR else "other times"] for day in DAYS]
     picked = pick(
         np.concatenate([*holds, rare]),

@@ -16,6 +16,7 @@ from mesa.visualization.utils import force_update, update_counter
 
 from environment import frameworks
 from environment.errors import BadInput
+from environment.framework_names import PLAN
 from environment.log import STANCES
 from environment.model import CeasefireModel
 from environment.parameters import VIOLATORS
@@ -34,7 +35,7 @@ STYLE = (
 )
 
 OPENING: dict[str, Any] = {
-    "framework": "multi-tier",
+    "framework": PLAN,
     "violator": CALIBRATED,
     "reliability": 0.41,
     "us.initial_stance": "conditional",

@@ -6,9 +6,8 @@ Older results folders give only the quantities that their columns allow.
 from __future__ import annotations
 
 import io
-import json
 import math
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import combinations, pairwise
 from pathlib import Path
@@ -16,7 +15,6 @@ from typing import TYPE_CHECKING, Any
 
 import pandas as pd
 
-from analysis import likely
 from analysis.effects.deterrence import arms_by_point, as_improvements, effect_on
 from analysis.estimate_table import (
     CALIBRATED,
@@ -26,10 +24,9 @@ from analysis.estimate_table import (
     EstimateTable,
     ukraine_alone_by_point,
 )
-from analysis.estimates import NOTHING
-from analysis.estimators import arm_draws, difference, has_quantity
+from analysis.estimates import NOTHING, Estimate
+from analysis.estimators import difference, has_quantity
 from analysis.labels import improvement_sign
-from analysis.likely import LEVELS, ArmDraws, Gain
 from analysis.point_columns import place_cells
 from analysis.quantities import (
     HEADLINE,
@@ -37,17 +34,18 @@ from analysis.quantities import (
     KEPT,
     QUANTITIES,
     UNMEANT,
-    Arm,
     common_replications,
     describe_ceasefires,
 )
+from analysis.released_keys import CONTRIBUTION_COLUMN, LEVELS, UKRAINE_ALONE_COLUMN
+from analysis.released_keys import LIKELY_ROWS as LIKELY_ROWS
 from analysis.table_files import cell
 from environment.parameters import VIOLATORS
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.parameter_sets import COLUMN as PARAMETER_SET
 from experiments.running.progress import if_long
 from experiments.running.shards import read_shard
-from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
+from experiments.storage.layout import UKRAINE_ACTS_RUNS
 from experiments.violators import LOSS, violator_at
 from packaging_support.names import former_names
 
@@ -159,8 +157,6 @@ def _levels(table: EstimateTable, point: int, arm: str) -> dict[str, float]:
     return row
 
 
-ACTS, ADDED = "_ukraine_acts", "_added"
-"""Column suffixes for a quantity with Ukraine alone, and for the partners' contribution to it."""
 PAIRS = "runs_ukraine_acts"
 """Name of the column with the number of runs that are paired with Ukraine alone."""
 COMPARED = (HOLDS, "attacks")
@@ -201,10 +197,10 @@ def effect_columns(effects: pd.DataFrame, runs: pd.DataFrame, acts: pd.DataFrame
     for point, outcome in zip(effects["point"], effects["outcome"], strict=True):
         found = dict.fromkeys(("partners", "ukraine_acts"), NOTHING)
         if point in paired and all(outcome in arm for arm in paired[point]):
-            full, own, alone = paired[point]
+            full, ukraine_alone, monitoring_only = paired[point]
             found = {
-                "partners": effect_on(outcome, full, own),
-                "ukraine_acts": effect_on(outcome, own, alone),
+                "partners": effect_on(outcome, full, ukraine_alone),
+                "ukraine_acts": effect_on(outcome, ukraine_alone, monitoring_only),
             }
         sign = improvement_sign(outcome)
         rows.append(
@@ -228,7 +224,12 @@ def headline_columns(
 
 def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) -> pd.DataFrame:
     """Return the columns for Ukraine alone and the partners' contribution from an existing table of estimates."""
-    names = [column for key in COMPARED for end in (ACTS, ADDED) for column in NOTHING.columns(key + end)]
+    names = [
+        column
+        for key in COMPARED
+        for end in (UKRAINE_ALONE_COLUMN, CONTRIBUTION_COLUMN)
+        for column in NOTHING.columns(key + end)
+    ]
     names.append(PAIRS)
     rows: dict[Any, dict[str, float]] = {}
     own = headline if headline.empty else rows_of_own_violator(headline, study)
@@ -237,8 +238,8 @@ def partner_columns(headline: pd.DataFrame, study: Study, table: EstimateTable) 
         if row["arm"] == FULL and point in table.points and UKRAINE_ALONE in table.points[point].arms:
             rows[place] = {}
             for key in COMPARED:
-                rows[place] |= table.get(key, point, arm=UKRAINE_ALONE).columns(key + ACTS)
-                rows[place] |= table.get(key, point, UKRAINE_ALONE).columns(key + ADDED)
+                rows[place] |= table.get(key, point, arm=UKRAINE_ALONE).columns(key + UKRAINE_ALONE_COLUMN)
+                rows[place] |= table.get(key, point, UKRAINE_ALONE).columns(key + CONTRIBUTION_COLUMN)
             rows[place][PAIRS] = table.get(HOLDS, point, UKRAINE_ALONE).runs
     empty = dict.fromkeys(names, math.nan)
     return pd.DataFrame([rows.get(place, empty) for place in headline.index], headline.index, names)
@@ -259,19 +260,14 @@ COLUMNS = (
 )  # fmt: skip
 
 
-def difference_table(
-    runs: pd.DataFrame, study: Study, headline: pd.DataFrame, gains: Mapping[int, Gain]
+def differences_view(
+    table: EstimateTable, study: Study, stored: Callable[[str, int, int], Estimate]
 ) -> pd.DataFrame:
-    """Return the differences between every two design points of a study, with intervals. `headline` is not used."""
-    return differences_view(EstimateTable(runs, study.varied(), None, study.days), study, gains)
-
-
-def differences_view(table: EstimateTable, study: Study, gains: Mapping[int, Gain]) -> pd.DataFrame:
     """Return one row for each pair of design points and each quantity: the first point minus the second.
 
     ``difference`` is the estimate from the runs, with its Monte Carlo interval. ``best`` is the posterior mean, and
     ``likely_low`` and ``likely_high`` are its 90% interval. For calibrated runs ``best`` equals ``difference``. For
-    runs at fixed parameters it is empty, unless model version 7 stored `gains` beside them.
+    runs at fixed parameters it comes from `stored`, given the quantity and the two points.
     """
     labels = [", ".join(map(cell, row.values())) for row in study.rows()]
     points, rows = table.points, []
@@ -292,89 +288,25 @@ def differences_view(table: EstimateTable, study: Study, gains: Mapping[int, Gai
                 "other": other,
             }
             row |= {"quantity": key, **found.columns("difference")}
-            if table.basis == CALIBRATED:
-                row |= found.columns("best") | {"likely_low": between.p05, "likely_high": between.p95}
-            elif point in gains and other in gains:
-                gap = gains[point].full.posterior(key) - gains[other].full.posterior(key)
-                row |= gap.interval.columns("best") | dict(zip(COLUMNS[-2:], gap.range(), strict=True))
+            best = replace(found, p05=between.p05, p95=between.p95)
+            best = best if table.basis == CALIBRATED else stored(key, point, other)
+            row |= best.columns("best") | {"likely_low": best.p05, "likely_high": best.p95}
             rows.append(row)
     return pd.DataFrame(rows, columns=COLUMNS)
 
 
-LIKELY_ROWS = {
-    **{
-        key + end: (key, "", arm)
-        for end, arm in (("", OWN), (likely.ACTS, UKRAINE_ALONE), (likely.ALONE, MONITORING_ONLY))
-        for key in LEVELS
-    },
-    KEPT: (KEPT, "", OWN),
-    likely.GAINED: (HOLDS, MONITORING_ONLY, OWN),
-    likely.ADDED: (HOLDS, UKRAINE_ALONE, OWN),
-    likely.OWN: (HOLDS, MONITORING_ONLY, UKRAINE_ALONE),
-    likely.PREVENTED: (likely.PREVENTED, MONITORING_ONLY, OWN),
-    likely.PREVENTED + likely.ACTS: (likely.PREVENTED, MONITORING_ONLY, UKRAINE_ALONE),
-    likely.SPARED: (likely.SPARED, MONITORING_ONLY, OWN),
-}
-"""The released names of posterior means, each with its quantity, baseline and arm in the table of estimates."""
-
-
 def likely_view(table: EstimateTable) -> pd.DataFrame:
-    """Return the rows of `posterior_table` from a table of estimates over the calibrated parameter sets."""
-    rows = [
-        (point, name, row.value, row.p05, row.p95, len({*at.arms[OWN].runs[PARAMETER_SET]}))
+    """Return `likely_table` for a table of estimates over the calibrated parameter sets."""
+    return likely_table(
+        (point, name, table.get(key, point, baseline, arm), len({*at.arms[OWN].runs[PARAMETER_SET]}))
         for point, at in table.points.items()
         for name, (key, baseline, arm) in LIKELY_ROWS.items()
-        for row in [table.get(key, point, baseline, arm)]
-    ]
-    return pd.DataFrame(rows, columns=[*posterior_table({})])
+    )
 
 
-def gains_view(table: EstimateTable) -> dict[int, Gain]:
-    """Return the means of each calibrated parameter set in the three arms of every design point."""
-    gains = {}
-    for point, at in table.points.items():
-        if UKRAINE_ALONE in at.arms and all(
-            has_quantity(key, at.arms[OWN]) for key in (*LEVELS, KEPT, "violence")
-        ):
-            common = common_replications([at.arms[arm].runs for arm in (OWN, UKRAINE_ALONE, MONITORING_ONLY)])
-            gain = Gain(*(arm_draws(Arm(runs, at.days)) for runs in common))
-            if len(gain):
-                gains[point] = gain
-    return gains
-
-
-def gains_json(gains: Mapping[int, Gain]) -> bytes:
-    """Return the contents of likely.json: the means per parameter set, with shared arms stored once."""
-    arms: dict[str, int] = {}
-    points = {
-        point: [
-            arms.setdefault(_text(arm.as_json()), len(arms)) for arm in (gain.full, gain.acts, gain.alone)
-        ]
-        for point, gain in sorted(gains.items())
-    }
-    return (_text({"points": points, "arms": [*map(json.loads, arms)]}) + "\n").encode()
-
-
-def _text(values: object) -> str:
-    return json.dumps(values, separators=(",", ":"))
-
-
-def stored_gains(folder: Path) -> dict[int, Gain]:
-    """Read likely.json from a verified results folder, by design point; empty if the file is missing."""
-    if not (folder / LIKELY).is_file():
-        return {}
-    data = json.loads((folder / LIKELY).read_text("utf-8"))
-    arms = [*map(ArmDraws.read, data["arms"])]
-    return {int(point): Gain(*(arms[k] for k in own)) for point, own in data["points"].items()}
-
-
-def posterior_table(gains: Mapping[int, Gain]) -> pd.DataFrame:
-    """Return one row per design point and quantity: posterior mean, 90% interval and number of parameter sets."""
-    rows = [
-        (point, key, draws.best(key), *draws.range(key), len(draws))
-        for point, draws in ((point, gain.draws()) for point, gain in sorted(gains.items()))
-        for key in draws.values
-    ]
+def likely_table(means: Iterable[tuple[int, str, Estimate, int]]) -> pd.DataFrame:
+    """Return a table of posterior means, given each one's design point, key, estimate and number of parameter sets."""
+    rows = [(point, key, each.value, each.p05, each.p95, sets) for point, key, each, sets in means]
     return pd.DataFrame(rows, columns=["point", "quantity", "best", "likely_low", "likely_high", "draws"])
 
 

@@ -11,6 +11,7 @@ from numpy.typing import NDArray
 from scipy import stats
 
 from environment.compiled_scenario import COUNTED_KM
+from environment.framework_names import PLAN
 from environment.parameters import schema
 from experiments.posterior import draws as posterior
 from experiments.sampling import scaled
@@ -70,7 +71,7 @@ LOOSE = {"truce.restraint": 0.0, "truce.recommitments_per_year": 0.0}
 """Settings under which the truce restrains nobody; the baseline for measuring the effect of its terms."""
 UNANSWERED = {"halting.protected_hours": 72.0, "endings.collapse_hours": 72.0, "scenario.days": 30.0}
 """Settings under which a major attack continues for 72 hours without a response."""
-POPULATIONS = ("none", "observe-only", "multi-tier")
+POPULATIONS = ("none", "observe-only", PLAN)
 """Frameworks that are run over scenarios drawn from the prior."""
 TEN_YEARS = {"scenario.days": 3650.0}
 """Setting for a ten-year horizon, used for the long-run Weibull shape and five-year survival."""
@@ -99,7 +100,7 @@ def tasks(runs: int, seed: int) -> dict[str, list[Task]]:
             (f"r {r}", partners | {"reliability.ukraine": r}),
             (f"partners {r}", partners),
         ):
-            scenario = resolve("multi-tier", settings=settings)
+            scenario = resolve(PLAN, settings=settings)
             groups[name] = [(scenario, seed, i) for i in range(runs)]
     return groups
 

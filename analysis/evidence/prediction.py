@@ -23,6 +23,7 @@ from analysis.evidence.measures import FIRST_DAYS, WEEK, Tally, effective_places
 from analysis.evidence.simulated_events import written
 from environment.compiled_scenario import RUSSIA
 from environment.errors import BadInput
+from environment.framework_names import PLAN
 from environment.log import Event
 from environment.rules.draws import DAY
 from environment.sources import rules_digest
@@ -36,7 +37,7 @@ REGISTERED = {7: FILE, 9: FILE.with_name("prediction-9.json")}
 LATEST = REGISTERED[max(REGISTERED)]
 LOOKS = (21, 90)
 """Days on which the prediction is evaluated. A cease-fire signed in bad faith seldom lasts until the second."""
-FRAMEWORKS = {"observe-only": "monitoring only", "multi-tier": "the plan"}
+FRAMEWORKS = {"observe-only": "monitoring only", PLAN: "the plan"}
 INTENTS = {"taken hold": 0.0, "not meant": 1.0}
 """The value of ``truce.unmeant`` for signing in good faith and in bad faith, keyed as in the prediction files."""
 SIZES = (30, 100, 300)

@@ -12,8 +12,9 @@ from analysis.colours import GREY, Colour
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.figures.frame import house_style, in_percent, label_ends, plain, rendered
 from analysis.labels import is_reliability
-from analysis.study_answer import PLAN, Line, StudyAnswer, capital
+from analysis.study_answer import Line, StudyAnswer, capital
 from environment.formatting import format_percent
+from environment.framework_names import PLAN
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

@@ -16,7 +16,7 @@ from matplotlib.figure import Figure
 from matplotlib.patches import Rectangle
 
 from analysis.colours import PURPLE
-from analysis.effects.study_tables import ACTS, ADDED, rows_of_own_violator
+from analysis.effects.study_tables import rows_of_own_violator
 from analysis.figures.frame import ExactPercent, caption_below, headline, house_style, panels, plain, rendered
 from analysis.figures.sweep import (
     StudyFrames,
@@ -31,6 +31,7 @@ from analysis.figures.sweep import (
 from analysis.labels import RELIABILITY, describe_key, format_parameter
 from analysis.point_columns import varied
 from analysis.quantities import HOLDS, describe_period
+from analysis.released_keys import CONTRIBUTION_COLUMN, UKRAINE_ALONE_COLUMN
 from environment.formatting import format_percent, format_points
 from experiments.design import FULL
 from packaging_support.names import former_names
@@ -156,10 +157,16 @@ def held_table(headline: pd.DataFrame, study: Study) -> pd.DataFrame | None:
         return None
     own = rows_of_own_violator(headline, study)
     rows, controls = own[own["arm"] == FULL], own[own["arm"] != FULL].drop_duplicates("baseline")
-    unknown = rows[HOLDS + ADDED].notna() & rows[f"{HOLDS}{ADDED}_low"].isna()
-    ends = {end: rows[f"{HOLDS}{ADDED}_{end}"].mask(unknown, 0.0) for end in ("low", "high")}
-    alone = rows["baseline"].map(controls.set_index("baseline")[HOLDS])
-    return rows.assign(outcome=HOLDS, effect=rows[HOLDS], alone=alone, acts=rows[HOLDS + ACTS], **ends)
+    unknown = rows[HOLDS + CONTRIBUTION_COLUMN].notna() & rows[f"{HOLDS}{CONTRIBUTION_COLUMN}_low"].isna()
+    ends = {end: rows[f"{HOLDS}{CONTRIBUTION_COLUMN}_{end}"].mask(unknown, 0.0) for end in ("low", "high")}
+    monitoring_only = rows["baseline"].map(controls.set_index("baseline")[HOLDS])
+    return rows.assign(
+        outcome=HOLDS,
+        effect=rows[HOLDS],
+        monitoring_only=monitoring_only,
+        ukraine_alone=rows[HOLDS + UKRAINE_ALONE_COLUMN],
+        **ends,
+    )
 
 
 def held_finding(charts: Sequence[Map], period: str) -> str:
@@ -211,8 +218,8 @@ def _held_words(held: pd.DataFrame, charts: Sequence[Map]) -> tuple[str, str, st
     period = periods.pop() if len(periods) == 1 else "to the horizon"
     arms = {
         "effect": "under the framework",
-        "alone": "with monitoring only",
-        "acts": "with Ukraine alone",
+        "monitoring_only": "with monitoring only",
+        "ukraine_alone": "with Ukraine alone",
     }
     spans = [
         f"{_span(held[key].to_numpy(float))}% {arm}" for key, arm in arms.items() if held[key].notna().any()

@@ -14,6 +14,7 @@ from matplotlib.figure import Figure
 
 from analysis.colours import BLACK, GREEN, GREY, PURPLE, Colour
 from analysis.effects.deterrence import PARTS, as_improvements, has_parts, missing_interval_note
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.figures.frame import headline, house_style, note_below, note_lines, plain, rendered
 from analysis.labels import (
     RELIABILITY,
@@ -41,9 +42,8 @@ LABEL = 34  # characters per line of a tick label
 ACROSS = 4  # panels side by side
 MOST_DOTS = 60
 EFFECT, RISK = ("effect", "low", "high"), ("direct_war_risk", "direct_war_low", "direct_war_high")
-ACTS = ("ukraine_acts", "ukraine_acts_low", "ukraine_acts_high")
+UKRAINE_EFFECT = ("ukraine_acts", "ukraine_acts_low", "ukraine_acts_high")
 """The columns with the effect of Ukraine alone and its interval."""
-MONITORS_ALONE, UKRAINE_ALONE = "monitoring only", "Ukraine alone"
 BASELINE_NOTE = (
     f"{UKRAINE_ALONE}: Ukraine halts violations without partners. Any further effect is due to the partners."
 )
@@ -190,18 +190,18 @@ def with_titles(table: pd.DataFrame, study: Study | None) -> pd.DataFrame:
 
 
 def _has_ukraine_alone(rows: pd.DataFrame) -> bool:
-    return ACTS[0] in rows and bool(rows[ACTS[0]].notna().any())
+    return UKRAINE_EFFECT[0] in rows and bool(rows[UKRAINE_EFFECT[0]].notna().any())
 
 
 def _shares_ukraine_alone(rows: pd.DataFrame) -> bool:
     """Return whether the effect of Ukraine alone is the same at all design points."""
-    return _has_ukraine_alone(rows) and bool(np.ptp(rows[ACTS[0]].to_numpy(float)) == 0)
+    return _has_ukraine_alone(rows) and bool(np.ptp(rows[UKRAINE_EFFECT[0]].to_numpy(float)) == 0)
 
 
 def _plot_ukraine_alone(axes: Axes, x: NDArray[np.float64], rows: pd.DataFrame, named: bool = True) -> None:
     """Plot the effect of Ukraine alone as a dashed line, if it was estimated."""
     if _has_ukraine_alone(rows):
-        axes.plot(x, rows[ACTS[0]], "--", color=Colour.UKRAINE, lw=1.1, label=UKRAINE_ALONE)
+        axes.plot(x, rows[UKRAINE_EFFECT[0]], "--", color=Colour.UKRAINE, lw=1.1, label=UKRAINE_ALONE)
         if named:
             axes.legend(loc="best")
 
@@ -212,8 +212,10 @@ def _with_references(rows: pd.DataFrame) -> pd.DataFrame:
     if not _shares_ukraine_alone(rows):
         return rows
     nothing = dict.fromkeys((*EFFECT, *RISK), 0.0)  # only partners can be drawn into direct war
-    acts = nothing | {name: rows[own].iloc[0] for name, own in zip(EFFECT, ACTS, strict=True)}
-    first = pd.DataFrame([nothing | {"label": MONITORS_ALONE}, acts | {"label": UKRAINE_ALONE}])
+    ukraine_alone = nothing | {
+        name: rows[own].iloc[0] for name, own in zip(EFFECT, UKRAINE_EFFECT, strict=True)
+    }
+    first = pd.DataFrame([nothing | {"label": MONITORING_ONLY}, ukraine_alone | {"label": UKRAINE_ALONE}])
     same = rows["label"].isin([framework_title(OBSERVE_ONLY), framework_title(UKRAINE_ACTS)])
     return pd.concat([first, rows.loc[~same, [*first]]], ignore_index=True)
 
@@ -277,9 +279,11 @@ def _by_category(points: pd.DataFrame) -> Figure:
         axes.set_xlabel(label)
         axes.grid(axis="y", lw=0.3)
     if _shares_ukraine_alone(points):
-        left.axvline(points[ACTS[0]].iloc[0], color=Colour.UKRAINE, lw=0.9, ls="--", zorder=0)
+        left.axvline(points[UKRAINE_EFFECT[0]].iloc[0], color=Colour.UKRAINE, lw=0.9, ls="--", zorder=0)
     elif _has_ukraine_alone(points):
-        left.plot(points[ACTS[0]], place, "|", color=Colour.UKRAINE, ms=11, mew=1.4, label=UKRAINE_ALONE)
+        left.plot(
+            points[UKRAINE_EFFECT[0]], place, "|", color=Colour.UKRAINE, ms=11, mew=1.4, label=UKRAINE_ALONE
+        )
         left.legend(loc="lower right", bbox_to_anchor=(1, 1), borderaxespad=0, frameon=False)
     left.set_yticks(place, labels)
     left.set_ylim(-0.6, len(rows) - 0.4)
@@ -407,7 +411,7 @@ def at_words(row: Mapping[Any, Any]) -> str:
 def in_percent(table: pd.DataFrame) -> pd.DataFrame:
     """Return the primary outcome's rows scaled for plotting: improvements in per cent, and wars per 1,000."""
     rows = as_improvements(table[table["outcome"] == table["outcome"].iloc[0]]).reset_index(drop=True)
-    scales = dict.fromkeys((*EFFECT, *PARTS, *ACTS), 100) | dict.fromkeys(RISK, 1000)
+    scales = dict.fromkeys((*EFFECT, *PARTS, *UKRAINE_EFFECT), 100) | dict.fromkeys(RISK, 1000)
     return rows.assign(**{name: scale * rows[name] for name, scale in scales.items() if name in rows})
 
 
@@ -438,7 +442,7 @@ def finding(rows: pd.DataFrame) -> str:
     least, most = ordered[0], ordered[-1]
     text = f"{what[0].upper()}{what[1:]}: {most['effect']:.0f}% {at(most)}"
     if _shares_ukraine_alone(rows):
-        return f"{text}, {fixed(most[ACTS[0]], 0)}% with Ukraine alone"
+        return f"{text}, {fixed(most[UKRAINE_EFFECT[0]], 0)}% with Ukraine alone"
     return text if len(ordered) == 1 else f"{text}, {least['effect']:.0f}% {at(least)}"
 
 

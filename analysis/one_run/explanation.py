@@ -22,6 +22,7 @@ from analysis.one_run.history import (
 from analysis.one_run.shortfall import shortfall
 from analysis.quantities import HOLDS, QUANTITIES, format_quantity
 from environment.compiler.kernel import PLAIN
+from environment.framework_names import PLAN
 from experiments.compiled import run, simulate_many
 from experiments.engines import custom_parties
 from experiments.scenario import Scenario, partner_tiers, resolve
@@ -67,7 +68,7 @@ class Counterfactual(NamedTuple):
         )
 
 
-AGREED_PLAN = Counterfactual("plan", "there had been the agreed plan", {}, "the agreed plan", "multi-tier")
+AGREED_PLAN = Counterfactual("plan", "there had been the agreed plan", {}, "the agreed plan", PLAN)
 """The counterfactual that introduces the plan, for frameworks that bind no partner."""
 
 

@@ -29,14 +29,14 @@ ENDINGS = {
 """A readable label for each ending that `harm_endings` reports."""
 
 
-def contribution_draws(plan: Arm, alone: Arm) -> pd.DataFrame:
+def contribution_draws(plan: Arm, ukraine_alone: Arm) -> pd.DataFrame:
     """Return posterior draws of the partners' true contribution, with a column for each set that has enough runs."""
     sets = np.unique(np.asarray(plan.runs[COLUMN]))
-    draws = set_draws(HOLDS, [plan], [alone], DRAWS_PER_SET * len(sets))
+    draws = set_draws(HOLDS, [plan], [ukraine_alone], DRAWS_PER_SET * len(sets))
     return pd.DataFrame(draws, columns=sets).dropna(axis=1) if draws.size else pd.DataFrame()
 
 
-def harm_endings(plan: Arm, alone: Arm) -> pd.DataFrame:
+def harm_endings(plan: Arm, ukraine_alone: Arm) -> pd.DataFrame:
     """Return how cease-fires end in the harmful parameter sets, under the plan and with Ukraine alone.
 
     The runs that mark a set as harmful would exaggerate its harm. So each half of a set's runs is counted only if the
@@ -51,9 +51,15 @@ def harm_endings(plan: Arm, alone: Arm) -> pd.DataFrame:
     sets, odd = np.asarray(plan.runs[COLUMN]), np.asarray(plan.runs["replication"]) % 2 == 1
     chosen = np.zeros(len(plan), bool)
     for half in (odd, ~odd):
-        draws = contribution_draws(*(replace(arm, runs=select_runs(arm.runs, half)) for arm in (plan, alone)))
+        draws = contribution_draws(
+            *(replace(arm, runs=select_runs(arm.runs, half)) for arm in (plan, ukraine_alone))
+        )
         chosen |= ~half & np.isin(sets, draws.columns[(draws < -MARGIN).mean() > 0.5])
-    own, other, days = _endings(plan)[chosen], _endings(alone)[chosen], plan.column("days_survived")[chosen]
+    own, other, days = (
+        _endings(plan)[chosen],
+        _endings(ukraine_alone)[chosen],
+        plan.column("days_survived")[chosen],
+    )
     rows = []
     for ending in ENDINGS if chosen.any() else ():
         first, second = (np.asarray(each == ending, np.float64) for each in (own, other))

@@ -14,7 +14,7 @@ from matplotlib.figure import Figure
 
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.colours import GREY, Colour
-from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
+from analysis.estimate_table import CONTRIBUTION, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.estimates import rate
 from analysis.estimators import FEWEST_SETS, difference, level, set_draws
 from analysis.figures.frame import house_style, plain, rendered
@@ -27,7 +27,7 @@ from analysis.sensitivity.harm import (
     harm_endings,
     harm_markers,
 )
-from analysis.study_answer import CONTRIBUTION, StudyAnswer, capital
+from analysis.study_answer import StudyAnswer, capital
 from analysis.table_files import csv_text
 from environment.formatting import format_percent, format_points
 from experiments.parameter_sets import COLUMN

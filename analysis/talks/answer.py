@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 from agents.talks.bargaining import zone
 from agents.talks.preferences import Preferences
 from environment.formatting import counted, format_tail_percent
+from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from environment.log import TALKS_ENDINGS
 from environment.rules.draws import DAY
@@ -39,7 +40,6 @@ type Bools = NDArray[np.bool_]
 type Group = tuple[Meeting, Bools]
 """A meeting, and a mask that selects some of its packages."""
 
-PLAN = "multi-tier"
 REASONS = {
     "deadline": "the deadline passed before the parties had conceded far enough",
     "walkout": "a party later preferred the war to every package that was not vetoed",

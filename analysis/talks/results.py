@@ -14,7 +14,6 @@ import pandas as pd
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.talks.agreement import PAIRED, talks_rows
 from analysis.talks.answer import (
-    PLAN,
     acceptance,
     answer_sentences,
     assumption_notes,
@@ -26,6 +25,7 @@ from analysis.talks.answer import (
 from analysis.talks.negotiation import course_json, course_lines, zone_error
 from environment.errors import BadInput
 from environment.formatting import estimated
+from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from environment.log import record
 from environment.outcomes import Outcome

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 
+from environment.framework_names import UKRAINE_ACTS
+
 LEDGER = "ledger"
 TABLES = (
     "points", "headline", "effect", "talks", "sensitivity", "interactions", "regions", "reversals", "over-sample",
@@ -27,8 +29,8 @@ EARLIER = "earlier"
 """Subfolder that keeps existing shards while a sweep is extended with more runs or points."""
 PARTS = "parts"
 """Subfolder for the results of a job array's parts, until they are merged."""
-BASELINES, UKRAINE_ALONE = "baselines", "ukraine-acts"
-"""The folder and the arm of the runs in which Ukraine acts alone.
+BASELINES = "baselines"
+"""The folder with the runs of Ukraine alone.
 
 They are kept out of ``runs/`` because scripts assume that every arm there, except observe-only, is the framework.
 """
@@ -38,7 +40,7 @@ SUBFOLDERS = (TEMPORARY, *SHARD_FOLDERS, FAILURES, QUARANTINE, EARLIER, PARTS, "
 
 def run_file(shard: str) -> str:
     """Return the path of a shard's file within a results folder."""
-    return f"{BASELINES if f'-{UKRAINE_ALONE}-' in shard else RUNS}/{shard}.parquet"
+    return f"{BASELINES if f'-{UKRAINE_ACTS}-' in shard else RUNS}/{shard}.parquet"
 
 
 def is_shard(name: str) -> bool:

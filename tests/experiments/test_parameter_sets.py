@@ -7,6 +7,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 
+from environment.framework_names import UKRAINE_ACTS
 from environment.parameters import defaults
 from experiments.design import FULL, OBSERVE_ONLY, replay
 from experiments.parameter_sets import (
@@ -18,7 +19,6 @@ from experiments.parameter_sets import (
     set_index,
 )
 from experiments.scenario import resolve, without_partners
-from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import load_study, parse_study, stored_study
 from experiments.sweep import compare_study, design_of
 from experiments.toml_text import study_toml
@@ -64,7 +64,7 @@ def test_compare_and_the_main_study_have_the_same_baselines() -> None:
     def baselines(study: object) -> dict[str, list[str]]:
         groups = design_of(study).groups
         return {
-            arm: [g.recipe.digest for g in groups if g.arm == arm] for arm in (OBSERVE_ONLY, UKRAINE_ALONE)
+            arm: [g.recipe.digest for g in groups if g.arm == arm] for arm in (OBSERVE_ONLY, UKRAINE_ACTS)
         }
 
     expected = baselines(load_study("reliability"))
@@ -77,7 +77,7 @@ def test_a_parameter_that_reaches_the_baselines_gives_each_point_its_own() -> No
     study = parse_study(
         {"parameters": {"verification.delay_hours": [6, 24], "reliability": [0.2, 0.8]}}, "test"
     )
-    alone = [group for group in design_of(study).groups if group.arm == UKRAINE_ALONE]
+    alone = [group for group in design_of(study).groups if group.arm == UKRAINE_ACTS]
     assert [(group.points, group.settings) for group in alone] == [
         ((0, 1), {"verification.delay_hours": 6}),
         ((2, 3), {"verification.delay_hours": 24}),

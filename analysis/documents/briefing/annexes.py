@@ -19,11 +19,12 @@ from analysis.documents.briefing.answers import (
     effect_on_holding,
     side,
 )
-from analysis.documents.briefing.cases import AGREED, CASE, PLAN, VARIATIONS, Cases, measures_of, study_of
+from analysis.documents.briefing.cases import AGREED, CASE, VARIATIONS, Cases, measures_of, study_of
 from analysis.documents.briefing.measurements import CHANGE, SHARE, Selection
 from analysis.documents.briefing.shapley_values import coalitions
 from analysis.quantities import HOLDS
 from environment import frameworks
+from environment.framework_names import PLAN
 from environment.frameworks import Framework
 from environment.measures import load_measures
 from environment.parameters import schema

@@ -16,25 +16,29 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from analysis.documents.briefing.assessment_file import Assessment
-from analysis.documents.briefing.cases import AGREED, PLAN, RELIABILITIES, changes_of, reliable
+from analysis.documents.briefing.cases import AGREED, RELIABILITIES, changes_of, reliable
 from analysis.documents.briefing.measurements import (
-    ADDED,
     BASELINES,
     CHANGE,
-    GAINED,
-    PREVENTED,
     REACH,
     REACH_KEPT,
-    SPARED,
     Selection,
     scenario_of,
 )
 from analysis.estimate_table import ATTACKS, WAR
 from analysis.estimates import Estimate
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
-from analysis.quantities import HOLDS, KEPT, QUANTITIES, UNMEANT, YEARLY
+from analysis.quantities import HOLDS, KEPT, PREVENTED, QUANTITIES, SPARED, UNMEANT, YEARLY
+from analysis.released_keys import (
+    CONTRIBUTION_KEY,
+    GAIN_KEY,
+    MONITORING_ONLY_SUFFIX,
+    UKRAINE_ALONE_SUFFIX,
+    UKRAINE_GAIN_KEY,
+)
 from environment.compiled_scenario import RUSSIA
 from environment.formatting import format_points, listed
+from environment.framework_names import PLAN
 from environment.framework_text import STATES, clauses
 from environment.frameworks import Tier
 from environment.measures import load_measures
@@ -60,12 +64,16 @@ CASES = {
 POSTERIOR_MEANS = {
     **{
         name + end: (name, case)
-        for end, case in (("", AGREED), ("-ukraine-acts", UKRAINE_ACTS), ("-alone", OBSERVE_ONLY))
+        for end, case in (
+            ("", AGREED),
+            (UKRAINE_ALONE_SUFFIX, UKRAINE_ACTS),
+            (MONITORING_ONLY_SUFFIX, OBSERVE_ONLY),
+        )
         for name in (HOLDS, ATTACKS, WAR)
     },
-    **{name: (name, AGREED) for name in (KEPT, GAINED, ADDED, PREVENTED, SPARED)},
-    "own": (GAINED, UKRAINE_ACTS),
-    "prevented-ukraine-acts": (PREVENTED, UKRAINE_ACTS),
+    **{name: (name, AGREED) for name in (KEPT, GAIN_KEY, CONTRIBUTION_KEY, PREVENTED, SPARED)},
+    UKRAINE_GAIN_KEY: (GAIN_KEY, UKRAINE_ACTS),
+    PREVENTED + UKRAINE_ALONE_SUFFIX: (PREVENTED, UKRAINE_ACTS),
 }
 """The keys of ``best_guesses`` in the JSON output, each with its quantity and case."""
 MOST_CHANGES = 2
@@ -206,7 +214,7 @@ class Briefing:
             first = [words["achieves"], words["added"]] if both else [words["achieves_one_baseline"]]
             risks = words["no_risk" if WAR in self.ruled_out else "risks"]
             return [*map(self.filled, (*first, risks, words["rests"][self.needed_reliability()]))]
-        same = format_points(abs(self.measured.row(GAINED, self.main).value), 1) == "0.0"
+        same = format_points(abs(self.measured.row(GAIN_KEY, self.main).value), 1) == "0.0"
         first = words["without"]["watched" if same and self.framework.name == OBSERVE_ONLY else "achieves"]
         risks = words["without"]["risks"] if FIRE in self.ruled_out else words["risks"]  # forces on the line
         return [
@@ -217,7 +225,7 @@ class Briefing:
 
     def _is_baseline(self, case: str) -> bool:
         """Return whether the framework is itself one of the two baselines."""
-        gain = self.measured.row(GAINED if case == OBSERVE_ONLY else ADDED, self.main)
+        gain = self.measured.row(GAIN_KEY if case == OBSERVE_ONLY else CONTRIBUTION_KEY, self.main)
         return self.framework.name == case and gain.value == 0
 
     @property
@@ -241,12 +249,15 @@ class Briefing:
     def error_note(self) -> str:
         """A sentence on the Monte Carlo errors of the first table. At fixed parameters its brackets show them."""
         errors = [self.measured.row(HOLDS, self.main, case).error for case in self.arms.values()]
-        known, added = [error for error in errors if error > 0], self.measured.row(ADDED, self.main).error
+        known, contribution = (
+            [error for error in errors if error > 0],
+            self.measured.row(CONTRIBUTION_KEY, self.main).error,
+        )
         if not self.calibrated or not known:
             return ""
         more = (
-            f" and {format_points(added, 1)} in the partners' contribution"
-            if self.partners and added > 0
+            f" and {format_points(contribution, 1)} in the partners' contribution"
+            if self.partners and contribution > 0
             else ""
         )
         return f"Monte Carlo standard error: up to {format_points(max(known), 1)} points in survival{more}."
@@ -482,8 +493,8 @@ class Briefing:
     def best_table(self) -> NumberTable:
         """Return the summary table of survival and risk with monitoring only, Ukraine alone and the framework."""
         heads = dict(WORDS["first_table"])
-        if not self.partners or not self._is_known(ADDED):
-            del heads[ADDED]
+        if not self.partners or not self._is_known(CONTRIBUTION_KEY):
+            del heads[CONTRIBUTION_KEY]
         rows = [
             [label, *(self._cell(name, self.main, case) for name in heads)]
             for label, case in self.arms.items()
@@ -496,7 +507,7 @@ class Briefing:
             return "-"
         if quantity in self.ruled_out and case == AGREED:
             return "0"  # exactly, so without an interval
-        return self.measured.mark(quantity, violator, case, "+" if quantity == ADDED else "=")
+        return self.measured.mark(quantity, violator, case, "+" if quantity == CONTRIBUTION_KEY else "=")
 
     def table(self) -> NumberTable:
         """Return a table with one row per estimated quantity and one column per level of Russia's incentive."""

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Self
 
-from analysis.likely import PosteriorDraws
+from packaging_support.names import load_module
 
 
 @dataclass(frozen=True)
@@ -16,22 +16,27 @@ class Assessment:
 
     Parameters
     ----------
-    draws : PosteriorDraws, optional
-        The estimates of each parameter set, for scripts that read the file. The briefing does not use them. They come
-        from the stored runs; model version 7 and earlier simulated them separately.
+    by_set : mapping, optional
+        The result of `analysis.likely.estimates_by_set`, for scripts that read the file. The briefing does not use it.
+        It comes from the stored runs; model version 7 and earlier simulated it separately.
     loopholes : sequence of str, optional
         How an optimal violator evades the framework; None if the framework cannot be solved exactly.
     """
 
-    draws: PosteriorDraws | None = None
+    by_set: Mapping[str, Any] | None = None
     loopholes: Sequence[str] | None = None
+
+    @property
+    def draws(self) -> Any:
+        """`by_set` as the ``PosteriorDraws`` of earlier releases."""
+        return self.by_set and load_module("compat.posterior").PosteriorDraws.read(self.by_set)
 
     def as_json(self) -> dict[str, Any]:
         """Return the content of the file as plain values."""
-        return {"draws": self.draws and self.draws.as_json(), "loopholes": self.loopholes}
+        return {"draws": self.by_set, "loopholes": self.loopholes}
 
     @classmethod
     def read(cls, text: str) -> Self:
         """Parse the text of ``assessment.json`` and return the assessment."""
         values: Mapping[str, Any] = json.loads(text)
-        return cls(values["draws"] and PosteriorDraws.read(values["draws"]), values["loopholes"])
+        return cls(values["draws"], values["loopholes"])

@@ -19,7 +19,6 @@ from packaging_support.names import former_names
 CASE = "case"
 """The name of the swept parameter whose values are the briefing's cases."""
 AGREED = "as agreed"
-PLAN = "multi-tier"
 RELIABILITIES = (0.05, 0.15, 0.3, 0.45, 0.6, 0.8, 1.0)
 FURTHER = ("hardly", "strongly")
 """The low and high incentives to attack, which are simulated in addition to the calibrated one."""

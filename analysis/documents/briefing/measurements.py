@@ -25,7 +25,22 @@ from analysis.estimate_table import COMPARED, MONITORING_ONLY, OWN, UKRAINE_ALON
 from analysis.estimates import Estimate
 from analysis.estimators import level
 from analysis.named_numbers import NamedEstimate, Selector, name_of, number, registry
-from analysis.quantities import HOLDS, KEPT, QUANTITIES, QUANTITY_COLUMNS, TERM, YEARLY, Arm, estimate_change
+from analysis.quantities import (
+    HOLDS,
+    KEPT,
+    PREVENTED,
+    QUANTITIES,
+    QUANTITY_COLUMNS,
+    SPARED,
+    TERM,
+    YEARLY,
+    Arm,
+    estimate_change,
+)
+from analysis.released_keys import (
+    CONTRIBUTION_KEY,
+    GAIN_KEY,
+)
 from analysis.residuals import adjusted_outcome, war_risk
 from analysis.results import Results
 from analysis.table_files import csv_text
@@ -45,8 +60,7 @@ if TYPE_CHECKING:
 
 FILE = "tables/brief.csv"
 """The table of numbers in the report folder of a briefing."""
-CHANGE, GAINED, ADDED, PREVENTED, SPARED = "change", "gained", "added", "prevented", "spared"
-REACH, SHARE = "reach", "share"
+CHANGE, REACH, SHARE = "change", "reach", "share"
 REACH_KEPT = f"{REACH}-kept"
 POSTERIOR = "posterior-"
 """Prefix of the numbers whose interval is the 90% interval over parameter sets. Others have the Monte Carlo one."""
@@ -55,9 +69,9 @@ BASELINES = {OBSERVE_ONLY: MONITORING_ONLY, UKRAINE_ACTS: UKRAINE_ALONE}
 """Maps the name that each baseline has in a briefing's numbers to its label in the table of estimates."""
 OF_BASELINES = {OBSERVE_ONLY: (HOLDS, ATTACKS, WAR, "confirmed"), UKRAINE_ACTS: (HOLDS, ATTACKS, WAR)}
 GAINS = {
-    (GAINED, AGREED): (HOLDS, MONITORING_ONLY, OWN),
-    (ADDED, AGREED): (HOLDS, UKRAINE_ALONE, OWN),
-    (GAINED, UKRAINE_ACTS): (HOLDS, MONITORING_ONLY, UKRAINE_ALONE),
+    (GAIN_KEY, AGREED): (HOLDS, MONITORING_ONLY, OWN),
+    (CONTRIBUTION_KEY, AGREED): (HOLDS, UKRAINE_ALONE, OWN),
+    (GAIN_KEY, UKRAINE_ACTS): (HOLDS, MONITORING_ONLY, UKRAINE_ALONE),
     (PREVENTED, AGREED): (PREVENTED, MONITORING_ONLY, OWN),
     (PREVENTED, UKRAINE_ACTS): (PREVENTED, MONITORING_ONLY, UKRAINE_ALONE),
     (SPARED, AGREED): (SPARED, MONITORING_ONLY, OWN),
@@ -70,8 +84,8 @@ MEANINGS = {
     REACH_KEPT: "Share of their commitments that partners keep at that reliability, in per cent",
     SPARED: "Share of major attacks that are prevented, compared with monitoring only, {case}",
     PREVENTED: "Share of violence that is prevented, compared with monitoring only, {case}",
-    GAINED: "Gain in one-year survival over monitoring only, {case}",
-    ADDED: "Partners' contribution: gain in one-year survival over Ukraine alone",
+    GAIN_KEY: "Gain in one-year survival over monitoring only, {case}",
+    CONTRIBUTION_KEY: "Partners' contribution: gain in one-year survival over Ukraine alone",
     f"{SHARE}-violence": "Shapley value of {case} in the fall in violence, share of that without any measure",
     f"{SHARE}-war": "Shapley value of {case} in the risk of direct war",
 }
@@ -187,7 +201,7 @@ class Selection:
         percent = measured is None or measured.percent
         ends = (row.value, row.p05, row.p95) if prefix else (row.value, row.low, row.high)
         value, low, high = (end * (100 if percent else 1) for end in ends)
-        unit = "percentage points" if quantity.startswith((CHANGE, GAINED, ADDED)) else "%"
+        unit = "percentage points" if quantity.startswith((CHANGE, GAIN_KEY, CONTRIBUTION_KEY)) else "%"
         column = "setting" if quantity.startswith((CHANGE, REACH, SHARE)) else "case"
         place = (("quantity", prefix + quantity), ("violator", violator), (column, case))
         what = f"{_meaning(quantity, case)}, {self.incentive(violator)}, "
@@ -203,7 +217,7 @@ class Selection:
 
 def _digits(quantity: str, row: Estimate) -> int:
     """Return how many decimals to print for an estimate, matching ``ceasefire compare`` for the main results."""
-    if quantity in (GAINED, ADDED):
+    if quantity in (GAIN_KEY, CONTRIBUTION_KEY):
         return int(0 < abs(row.value) < SMALL)
     if quantity == WAR:
         return 1

@@ -17,11 +17,14 @@ from analysis.documents.briefing.briefing_files import (
     plot_reliability,
     with_numbers,
 )
-from analysis.documents.briefing.measurements import ADDED, brief_csv
+from analysis.documents.briefing.measurements import brief_csv
 from analysis.estimate_table import ATTACKS, WAR
 from analysis.named_numbers import JSON, finite, numbers_json
 from analysis.one_run.summary import wrapped
 from analysis.quantities import HOLDS
+from analysis.released_keys import (
+    CONTRIBUTION_KEY,
+)
 from analysis.study_answer import capital
 from analysis.tables import text_table
 
@@ -91,12 +94,13 @@ class BriefingResult(Result, BriefingFiles):
         """
         briefing, rows = self.briefing, {}
         for label, case in briefing.arms.items():
-            survival, added, attacks, war = (
-                briefing.measured.row(name, briefing.main, case) for name in (HOLDS, ADDED, ATTACKS, WAR)
+            survival, contribution, attacks, war = (
+                briefing.measured.row(name, briefing.main, case)
+                for name in (HOLDS, CONTRIBUTION_KEY, ATTACKS, WAR)
             )
             ends = ("p05", "p95") if briefing.calibrated else ("low", "high")
             rows[label] = {"survival": survival.value, **{end: getattr(survival, end) for end in ends}}
-            rows[label] |= {"contribution": added.value, ATTACKS: attacks.value, WAR: war.value}
+            rows[label] |= {"contribution": contribution.value, ATTACKS: attacks.value, WAR: war.value}
         return pd.DataFrame.from_dict(rows, orient="index")
 
     def plot(self, ax: Axes | None = None) -> Axes:

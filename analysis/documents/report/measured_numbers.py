@@ -16,7 +16,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import pandas as pd
 
-from analysis.figures.sweep import MONITORS_ALONE, point_titles
+from analysis.estimate_table import MONITORING_ONLY
+from analysis.figures.sweep import point_titles
 from analysis.labels import describe_incentive, describe_key
 from analysis.named_numbers import NamedEstimate, Selector, name_of, number, part_of
 from analysis.point_columns import place_columns, places
@@ -35,7 +36,7 @@ OWN = "report/tables/"
 DECLARED = tomllib.loads(Path(__file__).with_name("report_tables.toml").read_text("utf-8"))
 BEFORE = "_before"
 """The suffix of columns that describe the monitoring-only baseline."""
-SIDES = {"": "framework", BEFORE: MONITORS_ALONE}
+SIDES = {"": "framework", BEFORE: MONITORING_ONLY}
 """The heading for the framework's columns and for the baseline's, by column suffix."""
 UNITS = {"attacks": "1/year", "intensity": "share of open war"}
 
@@ -144,8 +145,8 @@ def beside_observe_only(rows: pd.DataFrame, more: Sequence[str] = ()) -> pd.Data
     """
     full = rows[rows["arm"] != OBSERVE_ONLY]
     names = {each.key + end: each.key + BEFORE + end for each in HEADLINE if each.key in rows for end in ENDS}
-    alone = rows[rows["arm"] == OBSERVE_ONLY].set_index("baseline")[[*names]].rename(columns=names)
-    beside = alone.reindex(full["baseline"]).set_axis(full.index)
+    monitoring_only = rows[rows["arm"] == OBSERVE_ONLY].set_index("baseline")[[*names]].rename(columns=names)
+    beside = monitoring_only.reindex(full["baseline"]).set_axis(full.index)
     further = [key + end for key in more for end in ENDS]
     place = ["violator", "framework", *place_columns(full), "point", "runs"]
     return pd.concat([full[[*place, *names, *further]], beside], axis=1).reset_index(drop=True)
@@ -153,7 +154,7 @@ def beside_observe_only(rows: pd.DataFrame, more: Sequence[str] = ()) -> pd.Data
 
 def _headline_column(measure: Quantity, side: str, year: str) -> Column:
     text, key = measure.words.format(year=year).removeprefix("the "), measure.key + side
-    arm = MONITORS_ALONE if side else "{framework}"
+    arm = MONITORING_ONLY if side else "{framework}"
     what = f"{text[0].upper()}{text[1:]}, under {arm} ({{at}})"
     head = DECLARED["headline"][measure.key].format(year=year, arm=SIDES[side])
     digits = max(measure.digits, 1 if measure.key == "war" else 0) + (2 if measure.percent else 0)
@@ -264,8 +265,8 @@ class Naming:
                     further, own = f"{violator}-" * bool(violator) + column.key, [row]
                     parts.insert(1, row["violator"])
                     if self._is_shared(column):
-                        alone = [column.key.removesuffix(BEFORE), row["violator"], OBSERVE_ONLY]
-                        parts, at, own = parts[:2] if taken else alone, [], rows
+                        monitoring_only = [column.key.removesuffix(BEFORE), row["violator"], OBSERVE_ONLY]
+                        parts, at, own = parts[:2] if taken else monitoring_only, [], rows
                     at.append(self.incentive(row["violator"]))
                     former = tuple(name_of(self.name, further, *self.place(each)) for each in own)
                 yield self.number(

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import groupby
 
-from analysis.figures.sweep import MONITORS_ALONE
+from analysis.estimate_table import MONITORING_ONLY
 from analysis.named_numbers import SCOPE
 from analysis.table_files import exported
 from analysis.tables import Cell, Table, latex_text
@@ -22,7 +22,7 @@ PAGE, GAP = 340.0, 8.0
 """The text width of LaTeX's article class and the gap between columns, in points."""
 LABELS = (160.0, 130.0, 110.0, 90.0)
 """Candidate widths for row labels, in points. The widest that gives the fewest blocks is used."""
-ALONE, OWN = f", {MONITORS_ALONE}", ", framework"
+OF_BASELINE, OWN = f", {MONITORING_ONLY}", ", framework"
 """The suffixes of column headings for the monitoring-only baseline and for the framework."""
 LONG = 40
 """Tables with more rows than this use LaTeX's ``longtable``."""
@@ -96,13 +96,15 @@ def blocks(table: Table, page: float = PAGE) -> list[Block]:
 
 def _alone_as_row(table: Table) -> Table:
     """Move the monitoring-only columns into a first row, if their values are the same in every row."""
-    alone = {head.removesuffix(ALONE): k for k, head in enumerate(table.heads) if head.endswith(ALONE)}
-    own = {head.removesuffix(OWN): k for k, head in enumerate(table.heads) if not head.endswith(ALONE)}
-    shared = all(len({row[k].text for row in table.rows}) == 1 for k in alone.values())
-    if not (alone and shared and table.texts and {*alone} <= {*own}):
+    baseline = {
+        head.removesuffix(OF_BASELINE): k for k, head in enumerate(table.heads) if head.endswith(OF_BASELINE)
+    }
+    own = {head.removesuffix(OWN): k for k, head in enumerate(table.heads) if not head.endswith(OF_BASELINE)}
+    shared = all(len({row[k].text for row in table.rows}) == 1 for k in baseline.values())
+    if not (baseline and shared and table.texts and {*baseline} <= {*own}):
         return table
-    first = [table.rows[0][alone[head]] if head in alone else Cell("") for head in own]
-    rows = ((Cell(MONITORS_ALONE), *first[1:]), *(tuple(row[k] for k in own.values()) for row in table.rows))
+    first = [table.rows[0][baseline[head]] if head in baseline else Cell("") for head in own]
+    rows = ((Cell(MONITORING_ONLY), *first[1:]), *(tuple(row[k] for k in own.values()) for row in table.rows))
     align = "".join(table.align[k] for k in own.values())
     return replace(table, heads=tuple(own), rows=rows, align=align, groups=())
 

@@ -8,10 +8,10 @@ from typing import Any
 
 from analysis.results_folder import ResultsFolder
 from environment.errors import CeasefireError
+from environment.framework_names import UKRAINE_ACTS
 from environment.platforms import shell_join
 from experiments.design import OBSERVE_ONLY, Design, build_design, replay, run_again
 from experiments.identity import is_reproducible
-from experiments.storage.layout import UKRAINE_ALONE
 from experiments.study import Study, load_study, override, shipped_studies
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
@@ -102,7 +102,7 @@ def _from_study(stored: ResultsFolder) -> Iterator[tuple[int, str]]:
     """Yield each scenario's number and replay command without rebuilding the design. Baselines are skipped."""
     study, rows = stored.study, stored.study.rows()
     for group in stored.groups:
-        if group["arm"].startswith((OBSERVE_ONLY, UKRAINE_ALONE)) or group["point"] >= len(rows):
+        if group["arm"].startswith((OBSERVE_ONLY, UKRAINE_ACTS)) or group["point"] >= len(rows):
             continue
         framework, settings = study.settings_at(rows[group["point"]])
         arm, _, violator = group["arm"].partition("-")

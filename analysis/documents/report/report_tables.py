@@ -25,16 +25,23 @@ from analysis.documents.report.measured_numbers import (
     talks_columns,
 )
 from analysis.documents.report.report_data import ReportContext, groups_of, typical_points
-from analysis.effects import study_tables
 from analysis.effects.deterrence import arms_by_point, as_improvements, has_parts, missing_interval_note
 from analysis.effects.spread import notable_runs
-from analysis.effects.study_tables import LIKELY_ROWS, rows_of_own_violator
-from analysis.figures.sweep import MONITORS_ALONE, UKRAINE_ALONE
+from analysis.effects.study_tables import rows_of_own_violator
+from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.labels import describe_key, improvement_sign
-from analysis.likely import ACTS, ADDED, ALONE, GAINED
 from analysis.named_numbers import NUMERAL, NamedEstimate, Selector, part_of
 from analysis.point_columns import joined, own_name, place_cells, place_columns
 from analysis.quantities import ENDS, HOLDS, describe_period
+from analysis.released_keys import (
+    CONTRIBUTION_COLUMN,
+    CONTRIBUTION_KEY,
+    GAIN_KEY,
+    LIKELY_ROWS,
+    MONITORING_ONLY_SUFFIX,
+    UKRAINE_ALONE_COLUMN,
+    UKRAINE_ALONE_SUFFIX,
+)
 from analysis.survival.curves import CAUSES, TITLES, ending_shares
 from analysis.tables import MOST_ROWS, Cell, Table, text_table
 from environment.formatting import fixed
@@ -172,13 +179,17 @@ GUESSED, GAIN = "likely", "gain"
 """Names of the tables with 90% intervals over parameter sets and with Monte Carlo intervals."""
 RESTS_ON = {f"{OWN}{GUESSED}.csv": LIKELY, f"{OWN}{GAIN}.csv": UKRAINE_ACTS_RUNS}
 """The additional input file that each survival table needs in a results folder of model version 7."""
-REFERENCES = {HOLDS + BEFORE: MONITORS_ALONE, HOLDS + study_tables.ACTS: UKRAINE_ALONE}
+REFERENCES = {HOLDS + BEFORE: MONITORING_ONLY, HOLDS + UKRAINE_ALONE_COLUMN: UKRAINE_ALONE}
 """The baselines' survival columns, which are shown as rows if all design points share their values."""
 GUESSES = {
-    HOLDS + BEFORE: HOLDS + ALONE, HOLDS + study_tables.ACTS: HOLDS + ACTS, HOLDS: HOLDS,
-    HOLDS + study_tables.ADDED: ADDED, GAINED: GAINED, "war": "war",
-}  # fmt: skip
-"""Maps each column of the table of posterior means to its key in `analysis.effects.study_tables.LIKELY_ROWS`."""
+    HOLDS + BEFORE: HOLDS + MONITORING_ONLY_SUFFIX,
+    HOLDS + UKRAINE_ALONE_COLUMN: HOLDS + UKRAINE_ALONE_SUFFIX,
+    HOLDS: HOLDS,
+    HOLDS + CONTRIBUTION_COLUMN: CONTRIBUTION_KEY,
+    GAIN_KEY: GAIN_KEY,
+    "war": "war",
+}
+"""Maps each column of the table of posterior means to its key in `analysis.released_keys.LIKELY_ROWS`."""
 
 
 def likely_tables(data: ReportContext) -> list[Table]:
@@ -223,8 +234,8 @@ def _calibrated_means(data: ReportContext) -> Means:
 
 def _stored_means(data: ReportContext) -> Means:
     for point, gain in sorted(data.results.gains.items()):
-        draws = gain.draws()
-        yield point, (len(gain), [(draws.best(key), *draws.range(key)) for key in GUESSES.values()])
+        rows = map(gain.estimate, GUESSES.values())
+        yield point, (len(gain), [(row.value, row.p05, row.p95) for row in rows])
 
 
 def gain_tables(data: ReportContext) -> list[Table]:
@@ -234,7 +245,7 @@ def gain_tables(data: ReportContext) -> list[Table]:
         return []
     rows = beside_observe_only(
         rows_of_own_violator(results.who_earns, data.study),
-        (HOLDS + study_tables.ACTS, HOLDS + study_tables.ADDED),
+        (HOLDS + UKRAINE_ALONE_COLUMN, HOLDS + CONTRIBUTION_COLUMN),
     )
     about = DECLARED["tables"][GAIN]
     texts = {
@@ -324,7 +335,7 @@ def effect_tables(data: ReportContext) -> list[Table]:
 def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Table]:
     """Yield one table of relative effects for each of the given outcomes."""
     effects = data.results.all_effects
-    control = MONITORS_ALONE if data.talks is None else "the same talks without any guarantee"
+    control = MONITORING_ONLY if data.talks is None else "the same talks without any guarantee"
     for outcome in outcomes:
         rows, change = effects[effects["outcome"] == outcome].reset_index(drop=True), "fall"
         if rows["effect"].isna().all():
@@ -344,7 +355,7 @@ def _other_effects(data: ReportContext, outcomes: Sequence[str]) -> Iterator[Tab
 def endings_table(data: ReportContext) -> Table:
     """Return the table of how cease-fires end, under the framework and with monitoring only."""
     columns = []
-    for side, arm in (("", "{framework}"), (BEFORE, MONITORS_ALONE)):
+    for side, arm in (("", "{framework}"), (BEFORE, MONITORING_ONLY)):
         for ending, title in ENDINGS.items():
             verb = "lasted to the horizon" if ending == "survived" else f"ended in {title}"
             what = f"Share of cease-fires that {verb} under {arm} ({{at}})"

@@ -13,6 +13,7 @@ from analysis.effects.deterrence import DIRECT_WAR
 from analysis.solvers.design.objectives import Objectives
 from environment import frameworks
 from environment.errors import BadInput
+from environment.framework_names import PLAN
 from environment.frameworks import Framework
 
 NONE: Mapping[str, Any] = {}
@@ -171,7 +172,7 @@ class SimulatedEvaluation:
         from experiments.compiled import simulate_many
         from experiments.scenario import resolve
 
-        simulate_many(resolve("multi-tier", self.scenario, self.fixed), self.seed, range(1))
+        simulate_many(resolve(PLAN, self.scenario, self.fixed), self.seed, range(1))
 
     def options(self) -> tuple[str, ...]:
         """Return the command-line options that select this simulated evaluation."""

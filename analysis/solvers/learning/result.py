@@ -27,6 +27,7 @@ from analysis.solvers.learning.pipeline import (
 from analysis.table_files import csv_text
 from analysis.tables import json_rows
 from environment.formatting import estimated, listed
+from environment.framework_names import PLAN
 from environment.frameworks import caveats
 
 if TYPE_CHECKING:
@@ -274,7 +275,7 @@ class LearningResult(Result):
     def _label(self, arm: str) -> str:
         if arm != FRAMEWORK:
             return arm
-        return "the plan" if self.framework == "multi-tier" else self.framework
+        return "the plan" if self.framework == PLAN else self.framework
 
     def _finding(self) -> str:
         """Return the partners' contribution against each Russia whose searches succeeded in both arms."""

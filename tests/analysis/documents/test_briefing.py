@@ -19,12 +19,13 @@ from analysis.documents.briefing.answers import ABOVE, BELOW, UNCLEAR, UNKNOWN, 
 from analysis.documents.briefing.assessment_file import Assessment
 from analysis.documents.briefing.briefing_files import briefing_files, page, with_numbers
 from analysis.documents.briefing.cases import AGREED, CHANGES, brief_study, reliable
-from analysis.documents.briefing.measurements import ADDED, CHANGE, REACH, SPARED, Key, Selection
+from analysis.documents.briefing.measurements import CHANGE, REACH, Key, Selection
 from analysis.documents.briefing.shapley_values import coalition, coalitions, orders, shapley
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimates import Estimate
 from analysis.likely import PosteriorDraws
-from analysis.quantities import HOLDS, QUANTITIES, Arm, estimate, estimate_change
+from analysis.quantities import HOLDS, QUANTITIES, SPARED, Arm, estimate, estimate_change
+from analysis.released_keys import CONTRIBUTION_KEY
 from api.briefings import loopholes
 from api.in_memory import results_in_memory
 from api.precomputed_briefings import cited_groups, simulate
@@ -171,7 +172,7 @@ def test_a_precomputed_briefing_has_the_headline_of_compare():
         "holds": table.row(HOLDS, 0),
         "holds-alone": table.row(HOLDS, 0, arm=MONITORING_ONLY),
         "holds-ukraine-acts": table.row(HOLDS, 0, arm=UKRAINE_ALONE),
-        ADDED: table.row(HOLDS, 0, UKRAINE_ALONE),
+        CONTRIBUTION_KEY: table.row(HOLDS, 0, UKRAINE_ALONE),
         "war": table.row("war", 0),
     }
     for key, row in expected.items():
@@ -197,7 +198,7 @@ def test_an_unsolvable_scenario_has_no_list_of_loopholes():
 
 
 def test_an_assessment_reads_back():
-    made = Assessment(PosteriorDraws({HOLDS: np.array([0.5, math.nan])}, {HOLDS: 0.01}), ["One."])
+    made = Assessment(PosteriorDraws({HOLDS: np.array([0.5, math.nan])}, {HOLDS: 0.01}).as_json(), ["One."])
     again = Assessment.read(json.dumps(made.as_json()))
     assert again.loopholes == ["One."]
     assert np.array_equal(again.draws.values[HOLDS], [0.5, math.nan], equal_nan=True)
@@ -574,11 +575,14 @@ def test_the_released_classes_and_functions_still_work(monkeypatch):
     expected = estimate(QUANTITIES[HOLDS], Arm(runs[runs["arm"] == "full"]))
     assert measurements.estimates_of(study, runs)[key] == expected
 
-    draws = PosteriorDraws(dict.fromkeys((HOLDS, ADDED), np.linspace(0, 0.2, 101)), {HOLDS: 0.0, ADDED: 0.0})
+    draws = PosteriorDraws(
+        dict.fromkeys((HOLDS, CONTRIBUTION_KEY), np.linspace(0, 0.2, 101)),
+        {HOLDS: 0.0, CONTRIBUTION_KEY: 0.0},
+    )
     monkeypatch.setattr("compat.briefing.known_draws", lambda _: draws)
     assessment = shipped.assessed(resolve("multi-tier"))
     assert assessment.loopholes == shipped.load("multi-tier").assessment.loopholes
-    assert assessment.guesses[ADDED].value == pytest.approx(0.1) and shipped.simulate is simulate
+    assert assessment.guesses[CONTRIBUTION_KEY].value == pytest.approx(0.1) and shipped.simulate is simulate
 
 
 @pytest.mark.usefixtures("unrendered")
