@@ -12,6 +12,7 @@ from typing import Any
 
 from analysis.likely import ArmDraws, Gain
 from analysis.quantities import Arm
+from compat import posterior
 from compat.posterior import PosteriorDraws
 from environment import frameworks
 from environment.framework_names import PLAN
@@ -128,7 +129,9 @@ def simulate_draws(
     controls: dict[str, ArmDraws] | None = None,
 ) -> PosteriorDraws:
     """Return the posterior means of a scenario. The parameters are those of `Simulator`; `controls` is `arms`."""
-    return Simulator(size, runs, {} if controls is None else controls, progress).gain(scenario).draws()
+    return posterior.draws(
+        Simulator(size, runs, {} if controls is None else controls, progress).gain(scenario)
+    )
 
 
 _SIMULATED: dict[str, ArmDraws] = {}
@@ -141,7 +144,7 @@ def stored_gain(scenario: Scenario, own_clauses: bool = True) -> Gain | None:
 
 def stored_draws(scenario: Scenario) -> PosteriorDraws | None:
     """Return the posterior means of a scenario, simulating them at the first call."""
-    return Simulator(arms=_SIMULATED).gain(scenario).draws()
+    return posterior.draws(Simulator(arms=_SIMULATED).gain(scenario))
 
 
 def cases() -> dict[str, Scenario]:

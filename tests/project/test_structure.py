@@ -128,6 +128,13 @@ def test_commands_import_no_engine_and_no_estimator() -> None:
     assert {name: modules for name, modules in files.items() if modules} == {}
 
 
+def test_only_readers_and_writers_of_released_files_import_the_means_per_parameter_set() -> None:
+    importers = {
+        name for name in import_graph().predecessors("analysis.likely") if not name.startswith("compat")
+    }
+    assert importers == {"analysis.conclusion", "analysis.results", "api.briefings"}
+
+
 def test_nothing_below_the_documents_imports_them() -> None:
     edges = [edge for edge in import_graph().edges if edge[1].startswith("analysis.documents")]
     assert [edge for edge in edges if edge[0].startswith("analysis") and "documents" not in edge[0]] == []

@@ -25,7 +25,6 @@ from analysis.documents.briefing.measurements import (
     HALF_WORDS,
     POSTERIOR,
     REACH,
-    SPARED,
     Selection,
     brief_csv,
     measured,
@@ -35,6 +34,7 @@ from analysis.documents.rendering import Drawing, has_typst, html_page, pdf_docu
 from analysis.documents.report.report_files import place_report
 from analysis.figures.frame import VIOLATOR_LINES, house_style, label_ends, rendered
 from analysis.named_numbers import NamedEstimate, number_files
+from analysis.quantities import SPARED
 from analysis.results_folder import ResultsFolder, open_unchecked
 from environment.formatting import PARENTHESES, between, fixed, format_percent
 from experiments.identity import SEMANTICS
