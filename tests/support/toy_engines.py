@@ -1,4 +1,7 @@
-"""Toy engines for testing sweeps. This module imports little, because every worker process loads it."""
+"""Toy engines for testing sweeps.
+
+Every worker process loads its engine's module, so this one imports little. A test module would take seconds to load.
+"""
 
 from __future__ import annotations
 
@@ -81,6 +84,22 @@ def simulate_many(scenario: Scenario, seed: int, replications: range) -> dict[st
     """Call `simulate` for several replications. An error in one fails the whole batch."""
     rows = [simulate(scenario, seed, replication) for replication in replications]
     return {name: [row[name] for row in rows] for name in rows[0]}
+
+
+def mixed_types(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
+    """Simulate a toy run with one integer outcome and one that is an integer only in early replications."""
+    row = simulate_at_once(scenario, seed, replication)
+    return row | {"cases": int(row["violence"]), "odd": 0 if replication < 60 else 0.5}
+
+
+def clash(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
+    """An outcome with the name of a parameter."""
+    return {"reliability": 1.0}
+
+
+def broken(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
+    """Every run fails."""
+    raise ArithmeticError("luck never came")
 
 
 def constant_share(scenario: Any, seed: int, replications: range) -> dict[str, Any]:

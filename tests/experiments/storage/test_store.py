@@ -31,14 +31,7 @@ from experiments.study import NESTED, Study, parse_study
 from experiments.sweep import compare_study, run_sweep
 from tests.support.command_line import printed
 from tests.support.stored_sweeps import digests, stored
-from tests.support.toy_engines import Scenario, resolve, simulate_at_once
-
-
-def simulate(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
-    """Simulate a toy run with one integer outcome and one that is an integer only in early replications."""
-    row = simulate_at_once(scenario, seed, replication)
-    return row | {"cases": int(row["violence"]), "odd": 0 if replication < 60 else 0.5}
-
+from tests.support.toy_engines import broken, clash, mixed_types, resolve
 
 PARAMETERS = {"reliability": [0, 0.5], "stance": ["firm", "loose"]}
 STUDY = parse_study({"name": "small", "runs": 70, "arms": NESTED, "parameters": PARAMETERS}, "test")
@@ -46,7 +39,7 @@ STUDY = parse_study({"name": "small", "runs": 70, "arms": NESTED, "parameters": 
 
 def sweep(out: Path, study: Study = STUDY, **options: Any) -> Path:
     return run_sweep(
-        study, out, progress=False, **{"simulate": simulate, "resolve": resolve, "seed": 3, **options}
+        study, out, progress=False, **{"simulate": mixed_types, "resolve": resolve, "seed": 3, **options}
     )
 
 
@@ -242,11 +235,6 @@ def test_an_outcome_named_like_a_column_is_refused(tmp_path):
         sweep(tmp_path / "out", simulate=clash, workers=1)
 
 
-def clash(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
-    """An outcome with the name of a parameter."""
-    return {"reliability": 1.0}
-
-
 @pytest.mark.usefixtures("unrendered")
 def test_effect_csv_has_a_row_for_each_point_and_outcome(copy):
     study, table, failed = write_outputs(copy)
@@ -281,11 +269,6 @@ def test_frameworks_are_compared_side_by_side(tmp_path):
     _, table, _ = write_outputs(folder)
     assert list(table["framework"][:2]) == list(table["value"][:2]) == ["multi-tier", "article-5"]
     assert set(table["parameter"]) == {"framework"}
-
-
-def broken(scenario: Scenario, seed: int, replication: int) -> dict[str, Any]:
-    """Every run fails."""
-    raise ArithmeticError("luck never came")
 
 
 def test_a_sweep_of_which_every_run_failed_names_the_first(tmp_path):
