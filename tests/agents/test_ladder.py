@@ -168,6 +168,17 @@ def by_formula(case: Case) -> list[float]:
         )
 
     def value(j: int, level: int, known: int, delivered: frozenset[int]) -> float:
+        """Return the value of continuing; a tier that hostilities trigger now acts before the next decision."""
+        k = ends[j][1] if j < len(ends) else None
+        if k is None or ends[j][0] > case.age or not case.confirmed or case.triggers[k] == BREACH:
+            return stage(j, level, known, delivered)
+        without = value(j + 1, level, known, delivered)
+        if not called(k, level):
+            return without
+        with_it = struck(k, level, value(j + 1, level, known, delivered | {k}))
+        return case.belief[k] * with_it + (1 - case.belief[k]) * without
+
+    def stage(j: int, level: int, known: int, delivered: frozenset[int]) -> float:
         rate = eta(level, delivered)
         kind = min(level, 5)
         flow = case.m * case.gain[kind] - case.loss[kind]
@@ -194,7 +205,7 @@ def by_formula(case: Case) -> list[float]:
         total = flow * hold(rate, span)
         for after, chance in ((1, seen), (0, 1 - seen)):
             if chance > 0:
-                overdue = [k for _, k in ends[:j] if k is not None] if after and not known else []
+                overdue = sorted(k for _, k in ends[:j] if k is not None) if after and not known else []
                 owed = sum(case.belief[k] * case.cost[k] for k in overdue if case.triggers[k] == BREACH)
                 total += chance * on * confirmed_late(j, level, after, delivered, overdue)
                 total += chance * (1 - on) * (stop(j, after, delivered) - owed)
@@ -203,7 +214,7 @@ def by_formula(case: Case) -> list[float]:
     def confirmed_late(
         j: int, level: int, known: int, delivered: frozenset[int], overdue: list[int]
     ) -> float:
-        """Return the value of continuing when a late confirmation calls the overdue tiers."""
+        """Return the value of continuing when a late confirmation calls the overdue tiers, lowest first."""
         if not overdue:
             return boundary(j, level, known, delivered)
         k, *others = overdue
@@ -238,21 +249,10 @@ def by_formula(case: Case) -> list[float]:
             best = max(best, falls_due(j, onto, known, delivered) - climb(level))
         return best
 
-    def ordered(j: int, level: int, delivered: frozenset[int]) -> float:
-        """Return the value of ordering a level; a tier that is due now acts before the next decision."""
-        k = ends[j][1] if j < len(ends) else None
-        if k is None or ends[j][0] > case.age or not case.confirmed or case.triggers[k] == BREACH:
-            return value(j, level, case.confirmed, delivered)
-        without = ordered(j + 1, level, delivered)
-        if not called(k, level):
-            return without
-        with_it = struck(k, level, ordered(j + 1, level, delivered | {k}))
-        return case.belief[k] * with_it + (1 - case.belief[k]) * without
-
     came = frozenset(k for k, s in enumerate(case.status) if s == DELIVERED)
     in_time = end_of(case) - case.age + case.attack >= case.success
     lanes = [late if level == 5 and not in_time else level for level in range(1, case.top + 1)]
-    values = [ordered(0, lane, came) for lane in lanes]
+    values = [value(0, lane, case.confirmed, came) for lane in lanes]
     return [stop(0, case.confirmed, came), *values, *([-math.inf] * (5 - case.top))]
 
 
@@ -296,8 +296,12 @@ def random_case(rng: random.Random) -> Case:
     )
 
 
+RARE = (1369, 3245)
+"""Cases in which overdue tiers fell due out of order, and in which two kinds of tier are due at once."""
+
+
 @pytest.mark.parametrize(
-    "numbers", [range(300), pytest.param(range(1000, 5000), marks=pytest.mark.verification)]
+    "numbers", [(*range(300), *RARE), pytest.param(range(1000, 5000), marks=pytest.mark.verification)]
 )
 def test_backward_induction_matches_the_recursive_formula(numbers):
     for number in numbers:
