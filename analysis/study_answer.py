@@ -25,7 +25,7 @@ from analysis.estimates import Estimate
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
 from analysis.labels import RELIABILITY, describe_key, framework_title, is_reliability
 from analysis.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, YEAR
-from environment.formatting import format_percent, format_points
+from environment.formatting import BARE, between, format_percent, format_points, significant, told_apart
 from environment.framework_names import PLAN
 from environment.parameters import defaults, expanded
 from environment.plain_values import plain
@@ -210,7 +210,7 @@ class StudyAnswer:
         if math.isnan(low) or low == high:
             return ""
         name = f"{self.interval_name} " * named
-        return f" ({name}{format_points(low, digits)} to {format_points(high, digits)})"
+        return f" ({name}{between(low, high, digits, BARE, format_points)})"
 
     @cached_property
     def axis(self) -> str | None:
@@ -288,26 +288,28 @@ class StudyAnswer:
                 return f"{lasting} and {self._share(others[0])} under {self.subject(others[0])}"
             return f"{lasting}, the best of {len(points)} frameworks"
         worst, best = min(points, key=self._survival), max(points, key=self._survival)
+        lowest, highest = told_apart(self._survival(worst), self._survival(best))
         if self.axis:
             first, *_, last = sorted(
                 points, key=lambda point: self.table.points[point].values[str(self.axis)]
             )
             along = f"as {self.parameter_name(self.axis)} goes from {self.label(first)} to {self.label(last)}"
             low, high = sorted((first, last), key=self._survival)
+            start, end = told_apart(self._survival(first), self._survival(last))
             if (
-                self._is_clear(high, low)
+                start != end
+                and self._is_clear(high, low)
                 and not self._is_clear(best, high)
                 and not self._is_clear(low, worst)
             ):
                 verb = "rises" if high == last else "falls"
-                return f"{self.survival_name} {verb} from {self._share(first)} to {self._share(last)} {along}"
+                return f"{self.survival_name} {verb} from {start} to {end} {along}"
         if not self._is_clear(best, worst):
             span = " to ".join(dict.fromkeys((self._share(worst), self._share(best))))
             return f"{self.survival_name} is {span}, and these runs show no clear difference between the settings"
-        return (
-            f"{self.survival_name} ranges from {self._share(worst)} {self.at(worst)} "
-            f"to {self._share(best)} {self.at(best)}"
-        )
+        if lowest == highest:
+            return f"{self.survival_name} is {lowest} at all settings"
+        return f"{self.survival_name} ranges from {lowest} {self.at(worst)} to {highest} {self.at(best)}"
 
     def _is_clear(self, higher: int, lower: int) -> bool:
         """Return whether survival at one design point exceeds that at another by more than Monte Carlo error."""
@@ -431,7 +433,9 @@ def format_value(key: str, value: object) -> str:
     if pd.api.types.is_bool(value):
         return str(value).lower()
     if isinstance(value, int | float):
-        return f"{100 * value:.4g}%" if is_reliability(key) and value >= 0 else f"{value:.6g}"
+        return (
+            f"{significant(100 * value, 4)}%" if is_reliability(key) and value >= 0 else significant(value, 6)
+        )
     return str(value)
 
 

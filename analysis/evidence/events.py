@@ -18,7 +18,7 @@ from analysis.evidence.event_columns import OTHER, PAGE, plain_name
 from analysis.evidence.measures import KINDS, WEEK, Ints, Tally
 from analysis.evidence.simulated_events import YEAR
 from environment.errors import BadInput
-from environment.formatting import listed
+from environment.formatting import counted, listed
 from environment.tables import ALIKE
 
 SMALL_ARMS, SHELLING, STRIKES, GROUND = range(len(KINDS))
@@ -196,10 +196,10 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
         raise BadInput("date", next(iter(lost), "no row with a date"), "dates like 2021-07-05 or 5 July 2021")
     if len(lost):
         events.notes.append(
-            f"left out {_some(len(lost), 'row')} whose date cannot be read ({lost.iloc[0]!r})"
+            f"left out {counted(len(lost), 'row')} whose date cannot be read ({lost.iloc[0]!r})"
         )
     if undated := _undated_rows(columns):
-        events.notes.append(f"left out {_some(undated, 'row')} without a date")
+        events.notes.append(f"left out {counted(undated, 'row')} without a date")
     usable = ~np.isnat(day)
     full_pages = usable.sum() % PAGE == 0 and not columns.attrs.get("pages_checked")
     columns, day = _with_counts(columns[usable], day[usable], events.notes), day[usable]
@@ -214,7 +214,7 @@ def _interpret(columns: pd.DataFrame, start: date, countries: Sequence[str]) -> 
     events.last = np.where(end > day.max() + np.timedelta64(YEAR, "D"), day, end).max().item()  # a wrong year
     length = np.where(_vague(columns, events.notes), LONGEST + 1, length)
     if (length > LONGEST).any():
-        long = _some(int((length > LONGEST).sum()), "event")
+        long = counted(int((length > LONGEST).sum()), "event")
         events.notes.append(f"the daily counts omit {long} lasting over a week or dated only to the month")
     events.source, kind, label = _kinds(columns)
     if full_pages and events.source == "ACLED":
@@ -284,7 +284,7 @@ def _without_duplicates(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.b
     ids = columns["id"].rank(method="dense").to_numpy()  # sorting takes less memory than hashing the texts
     doubled[order] = pd.Index(ids[order]).duplicated(keep="last")
     doubled[doubled] = ~_missing(columns["id"][doubled])
-    notes.extend([f"removed {_some(int(doubled.sum()), 'duplicate')}"] if doubled.any() else [])
+    notes.extend([f"removed {counted(int(doubled.sum()), 'duplicate')}"] if doubled.any() else [])
     return ~doubled
 
 
@@ -315,7 +315,7 @@ def _plausible_dates(
             )
     if not right.all():
         notes.append(
-            f"left out {_some(int((~right).sum()), 'row')} whose year seems wrong ({texts[~right].iloc[0]!r})"
+            f"left out {counted(int((~right).sum()), 'row')} whose year seems wrong ({texts[~right].iloc[0]!r})"
         )
     return right
 
@@ -388,7 +388,7 @@ def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
         notes.append(f"took {texts[several].iloc[0]!r} as one violation")
         number[several] = 1.0
     if missing.any():
-        notes.append(f"no count in {_some(int(missing.sum()), 'row')}, taken as no violation")
+        notes.append(f"no count in {counted(int(missing.sum()), 'row')}, taken as no violation")
         number[missing] = 0.0
     wrong = ~((number >= 0) & (number <= MOST))
     if wrong.any():
@@ -396,7 +396,7 @@ def _numbers(columns: pd.DataFrame, notes: list[str]) -> Ints:
         allowed = f"a number of events from 0 to {MOST:,}{more}"
         raise BadInput(f"count of {columns['date'][wrong].iloc[0]}", texts[wrong].iloc[0], allowed)
     if (fractions := number[number % 1 > 0]).size:
-        notes.append(f"rounded {_some(len(fractions), 'count')} such as {fractions[0]:g}")
+        notes.append(f"rounded {counted(len(fractions), 'count')} such as {fractions[0]:g}")
     return number.round().astype(np.int64)
 
 
@@ -412,7 +412,7 @@ def _is_weekly(day: NDArray[Any], notes: list[str]) -> bool:
         notes.append("the dates lie whole weeks apart, so these are weekly counts")
         return True
     if absent := int((steps - 1).sum()):
-        notes.append(f"no row for {_some(absent, 'day')}, taken as no violation")
+        notes.append(f"no row for {counted(absent, 'day')}, taken as no violation")
     return False
 
 
@@ -431,12 +431,12 @@ def _vague(columns: pd.DataFrame, notes: list[str]) -> NDArray[np.bool_]:
     precision = _floats(columns["precision"])
     if len(unread := columns["precision"][np.isnan(precision) & ~_missing(columns["precision"])]):
         notes.append(
-            f"took the date of {_some(len(unread), 'event')} as exact, "
+            f"took the date of {counted(len(unread), 'event')} as exact, "
             f"because the precision is not a numeric code ({unread.iloc[0]!r})"
         )
     week = 3 if "violence" in columns else 2
     if week in precision:
-        notes.append(f"{_some(int((precision == week).sum()), 'event')} dated to the week only")
+        notes.append(f"{counted(int((precision == week).sum()), 'event')} dated to the week only")
     return precision > week
 
 
@@ -492,7 +492,7 @@ def _country(
         several = ", ".join(f"{name} {count:,}" for name, count in counts.iloc[:MOST_NAMES].items())
         raise BadInput("country", f"several ({several})", "one or more of them, e.g. --country NAME")
     if len(counts) > len(included):
-        notes.append(f"left out {_some(len(counts) - len(included), 'other country', 'other countries')}")
+        notes.append(f"left out {counted(len(counts) - len(included), 'other country', 'other countries')}")
     return listed(included), names.isin(included).to_numpy()
 
 
@@ -518,7 +518,9 @@ def _accused(columns: pd.DataFrame, notes: list[str]) -> Ints:
         return np.full(len(columns), -1)
     side = _mapped(columns["accused"], lambda text: ACCUSED.get(plain_name(text), -1), np.int64)
     if len(unread := columns["accused"][(side < 0) & ~_missing(columns["accused"])]):
-        notes.append(f"{_some(len(unread), 'row')} accusing neither Russia nor Ukraine ({unread.iloc[0]!r})")
+        notes.append(
+            f"{counted(len(unread), 'row')} accusing neither Russia nor Ukraine ({unread.iloc[0]!r})"
+        )
     return side
 
 
@@ -535,7 +537,3 @@ def _counted(names: NDArray[Any], number: Ints, rows: NDArray[np.bool_]) -> dict
 
 def _quoted(names: Sequence[str]) -> str:
     return listed([repr(name) for name in names[:MOST_NAMES]])
-
-
-def _some(number: int, one: str, more: str | None = None) -> str:
-    return f"{number:,} {one if number == 1 else more or one + 's'}"

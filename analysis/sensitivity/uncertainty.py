@@ -29,7 +29,7 @@ from analysis.sensitivity.harm import (
 )
 from analysis.study_answer import StudyAnswer, capital
 from analysis.table_files import csv_text
-from environment.formatting import format_percent, format_points
+from environment.formatting import format_percent, format_points, told_apart
 from experiments.parameter_sets import COLUMN
 
 if TYPE_CHECKING:
@@ -227,10 +227,8 @@ class Uncertainty(Result):
         parts, worse = [], self.endings.query("ending != 'survived' and low > 0")
         if len(worse):
             row = worse.sort_values("difference").iloc[-1]
-            text = (
-                f"{ENDINGS[row['ending']]} rises most, from {format_percent(row['ukraine_alone'])} to "
-                f"{format_percent(row['plan'])} of cease-fires"
-            )
+            before, after = told_apart(row["ukraine_alone"], row["plan"])
+            text = f"{ENDINGS[row['ending']]} rises most, from {before} to {after} of cease-fires"
             if row["ending"] == RENOUNCED and row["median_day"] < self._deployment_days:
                 text += f", typically on day {row['median_day']:.0f}, before half of the force has arrived"
             parts.append(text)

@@ -24,7 +24,7 @@ from analysis.talks.answer import (
 )
 from analysis.talks.negotiation import course_json, course_lines, zone_error
 from environment.errors import BadInput
-from environment.formatting import estimated
+from environment.formatting import estimated, format_points
 from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from environment.log import record
@@ -294,7 +294,9 @@ class TalksResults(Result):
 
     def _span(self, name: str) -> str:
         """Return the range of a share over the design points, in words."""
-        return " to ".join(dict.fromkeys(f"{share:.0%}" for share in self.table[name].agg(["min", "max"])))
+        return " to ".join(
+            dict.fromkeys(f"{format_points(share)}%" for share in self.table[name].agg(["min", "max"]))
+        )
 
     @property
     def _finding(self) -> str:
@@ -348,5 +350,4 @@ class TalksResults(Result):
 
 
 def _in_percent(row: Mapping[Any, Any], name: str) -> str:
-    value, low, high = (100 * row[key] for key in (name, f"{name}_low", f"{name}_high"))
-    return estimated(value, low, high, 0)
+    return estimated(row[name], row[f"{name}_low"], row[f"{name}_high"], 0, style=format_points)
