@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Mapping
+from contextlib import suppress
 from itertools import count
 from pathlib import Path
 from typing import Any
@@ -12,9 +13,11 @@ import click
 from click.core import ParameterSource
 
 from environment.errors import BadInput
+from environment.formatting import listed
 from environment.log import write
 from environment.platforms import shell_join
 from environment.user_files import note_input, output_file, same_file
+from game import orders, wording
 from game.core import Game
 from game.decision import Decision, wrapped
 from game.seats import canonical_seat
@@ -35,27 +38,34 @@ def play_command(
     runs: int,
     log_file: str | None,
     settings: Mapping[str, Any],
+    standing_order: str | None = None,
     **arguments: Any,
 ) -> None:
     """Play a game from standard input and print its debrief; parameters as the options of ``ceasefire play``."""
     if resume is not None:
         _refuse_other_options()
         note_input(Path(resume))
-        game = Game.load(resume)
+        game = _resumed(resume)
     elif not seats:
         raise BadInput("--seat", "nothing", "russia, ukraine, usa, coalition or one state, such as Germany")
+    elif every_decision and standing_order:
+        raise BadInput("--standing-order", standing_order, "nothing with --every-decision")
     else:
-        rarely_asked = [*map(canonical_seat, seats)] == ["usa"]
-        crisis = start == "crisis" or (start is None and rarely_asked)
-        game = Game(seats, standing_orders=not every_decision, crisis=crisis, settings=settings, **arguments)
+        _check_input()
+        names = [*map(canonical_seat, seats)]
+        if standing_order:
+            orders.checked_orders(standing_order, names, 0, "--standing-order")
+        crisis = start == "crisis" or (start is None and names == ["usa"])  # which is rarely asked
+        standing = standing_order or not every_decision
+        game = Game(seats, standing_orders=standing, crisis=crisis, settings=settings, **arguments)
     path = _save_file(game, save, resume)
     game.save(path)
     kept = f"The game is saved. Continue with: {shell_join(['ceasefire', 'play', '--resume', path])}"
     try:
         print(wrapped([*game.briefing.splitlines(), "", HELP]))
         while game.decision is not None:
-            print(f"\n{'-' * 40}\n{game.decision}\n")
-            if not _take_turn(game, game.decision):
+            print(f"\n{'-' * 40}\n{game.decision}\n{_order_hint(game, game.decision.seat)}")
+            if not _take_turn(game, game.decision, path):
                 print(f"\n{kept}")
                 return
             game.save(path)
@@ -75,6 +85,37 @@ def play_command(
     except KeyboardInterrupt:
         game.save(path)
         raise KeyboardInterrupt(kept) from None
+
+
+def _resumed(path: str) -> Game:
+    """Load a saved game. If it cannot be replayed, print what its record says before the error."""
+    try:
+        game = Game.load(path)
+    except BadInput:
+        with suppress(BadInput):
+            print(Game.describe(path), flush=True)
+        raise
+    if game.decision:
+        _check_input()
+    return game
+
+
+def _check_input() -> None:
+    if sys.stdin is None or sys.stdin.closed:
+        raise _no_input()
+
+
+def _no_input() -> BadInput:
+    return BadInput("standard input", "closed", "a terminal, pipe or file from which to read your choices")
+
+
+def _order_hint(game: Game, seat: str) -> str:
+    """Return a paragraph on a seat's standing order and how to change it; empty without standing orders."""
+    if not (current := game.standing_orders.get(seat)):
+        return ""
+    others = listed([f"`order {order}`" for order in orders.offered(seat) if order != current], "or")
+    hint = f"Standing order for routine decisions: {wording.ORDERS[current]}. To change it, type {others}."
+    return f"\n{wrapped([hint])}\n"
 
 
 def _refuse_other_options() -> None:
@@ -99,7 +140,7 @@ def _save_file(game: Game, save: str | None, resume: str | None) -> Path:
     return output_file(save, "--save")
 
 
-def _take_turn(game: Game, decision: Decision) -> bool:
+def _take_turn(game: Game, decision: Decision, path: Path) -> bool:
     """Ask until the answer is legal, and play it. Return False if the player stops or the input ends."""
     choices = {str(number): option for number, option in enumerate(decision.options, 1)}
     choices |= {option: option for option in decision.options}
@@ -108,6 +149,8 @@ def _take_turn(game: Game, decision: Decision) -> bool:
             answer = input(f"Your choice (1 to {len(decision.options)}): ").strip().lower().replace(" ", "_")
         except EOFError:
             return False
+        except OSError:  # as under nohup, which leaves an input that cannot be read
+            raise _no_input() from None
         except UnicodeDecodeError:
             answer = ""
         if answer in ("quit", "q"):
@@ -115,8 +158,21 @@ def _take_turn(game: Game, decision: Decision) -> bool:
         if answer == "delegate":
             print(f"The model chooses: {game.delegate()}.")
             return True
+        if answer.startswith("order_"):
+            _change_order(game, answer.removeprefix("order_"), path)
+            continue
         if answer in choices:
             game.choose(choices[answer])
             print(f"You choose: {choices[answer]}.")
             return True
         print(wrapped([f"That is not one of the options. {HELP}"]))
+
+
+def _change_order(game: Game, order: str, path: Path) -> None:
+    try:
+        game.set_standing_order(order)
+    except BadInput as error:
+        print(wrapped([f"That order cannot be given ({error})."]))
+    else:
+        game.save(path)
+        print(wrapped([f"After this decision, your standing order is to {wording.ORDERS[order]}."]))

@@ -508,6 +508,9 @@ class StateRecord(Protocol):
     outlook: Array1[OutlookRecord]
     reply: Array1[ReplyRecord]
     call: Array1[CallRecord]
+    seated: Array1[int]
+    answers: Array1[int]
+    uniforms: Array1[float]
 
 
 class LeaderRecord(Protocol):

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -14,16 +14,15 @@ from environment.formatting import listed
 from environment.log import Row
 from environment.outcomes import Outcome
 from environment.plain_values import plain_arguments, whole_number
-from environment.platforms import move
-from environment.toml_files import user_path
-from experiments.identity import SEMANTICS
-from game import orders, wording
-from game.debrief import Debrief, debrief
-from game.decision import Decision
+from environment.user_files import write_file
+from experiments.scenario import Scenario
+from game import orders, records, wording
+from game.debrief import Course, Debrief, debrief
+from game.decision import Decision, wrapped
 from game.news import known_events, news_lines
 from game.seated_run import Checkpoint, SeatedRun
 from game.seats import SIDES, Question
-from game.setup import FORMAT, Setup, make_setup, read_record
+from game.setup import Setup, make_setup
 
 SEARCHED = 500
 """Replications that are searched for one in which the seats have something to decide."""
@@ -38,8 +37,10 @@ class Game:
         ``"russia"``, ``"ukraine"``, ``"usa"``, ``"coalition"``, or one coalition state such as ``"Germany"``.
     seed, replication : int
         They choose the random numbers and the calibrated parameter set, as in `ceasefire.run`.
-    standing_orders : bool
-        Leave routine decisions to the built-in agent.
+    standing_orders : bool, str or mapping
+        Ask only the notable decisions, and answer the routine ones by a standing order: ``"comply"`` for Russia and
+        Ukraine; ``"decline"``, ``"support"`` or ``"force"`` for partners; or ``"model"`` (also True), which leaves them
+        to the built-in agent. A mapping gives each seat its own order.
     crisis : bool
         Start at a seat's first crisis, in the first replication from `replication` on that has one.
     **settings
@@ -84,12 +85,31 @@ class Game:
         *,
         seed: int = 1,
         replication: int = 0,
-        standing_orders: bool = False,
+        standing_orders: bool | str | Mapping[str, str] = False,
         crisis: bool = False,
         **settings: Any,
     ) -> None:
         setup = make_setup(seats, standing_orders=standing_orders, crisis=crisis, **settings)
         self._search(setup, seed, replication, SEARCHED if crisis else 0)
+
+    @classmethod
+    def start(cls, setup: Setup, seed: int, replication: int) -> Game:
+        """Return a new game of a setup.
+
+        Parameters
+        ----------
+        setup : Setup
+            The seats and settings, from ``game.setup.make_setup``.
+        seed, replication : int
+            As for `Game`.
+
+        Returns
+        -------
+        Game
+        """
+        game = cls.__new__(cls)
+        game._search(setup, seed, replication, SEARCHED if setup.crisis else 0)
+        return game
 
     @classmethod
     def first_with_a_decision(cls, setup: Setup, seed: int, replication: int) -> Game:
@@ -126,11 +146,14 @@ class Game:
             "seats", list(setup.seats), f"a seat that {what}; none does in {tries} such cease-fires"
         )
 
-    def _begin(self, setup: Setup, seed: int, replication: int, choices: Sequence[str]) -> None:
+    def _begin(
+        self, setup: Setup, seed: int, replication: int, choices: Sequence[str], drawn: Scenario | None = None
+    ) -> None:
         self._setup, self.seats, self.seed, self.replication = setup, setup.seats, seed, replication
-        self._run = SeatedRun(setup.scenario_of(seed, replication), seed, replication, setup.seats)
+        self._run = SeatedRun(drawn or setup.scenario_of(seed, replication), seed, replication, setup.seats)
         self._checkpoint: tuple[Checkpoint, int] = self._run.save(), 0
         self._asked: list[Question] = []
+        self._tape: dict[int, str] = {}
         self._play(tuple(choices))
 
     def choose(self, option: str) -> None:
@@ -179,6 +202,42 @@ class Game:
         self.choose(option)
         return option
 
+    def set_standing_order(self, order: str | Mapping[str, str]) -> None:
+        """Change how routine decisions are answered after the pending decision.
+
+        Parameters
+        ----------
+        order : str or mapping
+            The order of the seat that is deciding, as for `standing_orders`, or a mapping from seats to orders.
+
+        Raises
+        ------
+        BadInput
+            If the seat cannot give the order, the game has no standing orders, or it is over.
+
+        Examples
+        --------
+        >>> game = Game("russia", standing_orders=True)
+        >>> game.set_standing_order("comply")
+        >>> game.standing_orders
+        {'russia': 'comply'}
+        """
+        if self.decision is None or not self._setup.standing_orders:
+            reason = "you take every decision" if self.decision else "the cease-fire is over"
+            raise BadInput("order", order, f"none, because {reason}")
+        seats = self.seats if isinstance(order, Mapping) else [self.decision.seat]
+        given = orders.checked_orders(order, seats, self.decision.number, "order")
+        kept = [each for each in self._setup.orders if each[:2] not in {new[:2] for new in given}]
+        changes = [new for new in given if new.order != orders.in_force(kept, new.seat, new.after)]
+        self._setup = replace(self._setup, orders=(*kept, *changes))
+
+    @property
+    def standing_orders(self) -> dict[str, str]:
+        """The current standing order of each seat; empty if the players take every decision."""
+        setup = self._setup
+        seats = self.seats if setup.standing_orders else ()
+        return {seat: orders.in_force(setup.orders, seat, len(self._asked)) for seat in seats}
+
     def _pending(self, option: object) -> Question:
         if self.decision is None:
             raise BadInput("option", option, "none, because the cease-fire is over")
@@ -190,18 +249,20 @@ class Game:
         The game changes only at the end, so an error or an interruption loses nothing.
         """
         run, checkpoint = self._run, self._checkpoint
-        asked = self._asked[: checkpoint[1]]
+        asked, tape = self._asked[: checkpoint[1]], dict(self._tape)
 
         def decide(question: Question) -> str | None:
-            if len(asked) > len(choices) or not self._is_asked(question, asked):
+            if len(asked) > len(choices):
                 return None
+            if (answer := self._routine_answer(question, asked)) != orders.ASK:
+                return None if answer is None else tape.setdefault(question.place, answer)
             asked.append(question)
             if len(asked) >= len(choices):
                 run.pause()
             if len(asked) > len(choices):
                 return None  # a look ahead, which the next choice replaces
             _check_choice(question, choices[len(asked) - 1], f"choice {len(asked)}")
-            question.choice = choices[len(asked) - 1]
+            question.choice = tape[question.place] = choices[len(asked) - 1]
             return question.choice
 
         run.restore(checkpoint[0])
@@ -211,30 +272,41 @@ class Game:
             raise BadInput(
                 "choices", len(choices), f"at most {len(asked)}, after which the cease-fire is over"
             )
-        decision = None
-        if len(asked) > len(choices):
-            now = asked[-1]
-            last = next(
-                (asked[k] for k in range(len(choices) - 1, -1, -1) if asked[k].seat == now.seat), None
-            )
-            rows = run.rows[last.place if last else 0 : now.place].copy()
-            decision = Decision(len(asked), now, last, rows, run.scenario.world)
-        self._checkpoint, self._asked, self._choices, self.decision = checkpoint, asked, choices, decision
+        decision = self._decision(asked, len(asked)) if len(asked) > len(choices) else None
+        self._checkpoint, self._asked, self._tape = checkpoint, asked, tape
+        self._choices, self.decision = choices, decision
 
-    def _is_asked(self, question: Question, asked: Sequence[Question]) -> bool:
+    def _routine_answer(self, question: Question, asked: Sequence[Question]) -> str | None:
+        """Return `orders.ASK` if a question goes to a player; otherwise its answer, as `orders.routine` gives it."""
         setup = self._setup
         if setup.crisis and not asked:
-            return orders.is_crisis(question)
+            return orders.ASK if orders.is_crisis(question) else None
         if not setup.standing_orders:
-            return True
+            return orders.ASK
+        question.order = orders.in_force(setup.orders, question.seat, len(asked))
         own = [earlier for earlier in asked if earlier.seat == question.seat]
-        return orders.is_asked(question, own, setup.scenario.world.horizon)
+        return orders.answer(question, own, question.order, setup.scenario.world.horizon, setup.version)
+
+    def _decision(self, asked: Sequence[Question], number: int) -> Decision:
+        now = asked[number - 1]
+        last = next((asked[k] for k in range(number - 2, -1, -1) if asked[k].seat == now.seat), None)
+        rows = self._run.rows[last.place if last else 0 : now.place].copy()
+        return Decision(number, now, last, rows, self._run.scenario.world)
+
+    @property
+    def earlier_decisions(self) -> list[Decision]:
+        """The decisions taken so far, as the players saw them."""
+        return [self._decision(self._asked, k + 1) for k in range(len(self._choices))]
+
+    @property
+    def course(self) -> Course:
+        """The game's internal state, from which `game.debrief` simulates. It includes what players cannot know."""
+        return Course(self._run, self._setup, self._asked, self._tape)
 
     @property
     def briefing(self) -> str:
         """What the players are told at the start: their role, the framework and the parameter set."""
-        setup = self._setup
-        return wording.briefing(self.seats, self._run.scenario, setup.standing_orders, setup.crisis)
+        return wording.briefing(self.seats, self._run.scenario, self.standing_orders, self._setup.crisis)
 
     @property
     def choices(self) -> tuple[str, ...]:
@@ -323,14 +395,13 @@ class Game:
         """
         if self.decision is not None:
             raise BadInput("game", f"decision {self.decision.number} pending", "a game that is over")
-        played = list(zip(self._asked, self._choices, strict=True))
-        numbers = range(1, len(played) + 1)
+        numbers = range(1, len(self._choices) + 1)
         if decisions is not None and (
             not isinstance(decisions, Sequence) or any(n not in numbers for n in decisions)
         ):
-            raise BadInput("decisions", decisions, f"a list of numbers from 1 to {len(played)}")
+            raise BadInput("decisions", decisions, f"a list of numbers from 1 to {len(numbers)}")
         wanted = [n for n in numbers if decisions is None or n in decisions]
-        return debrief(self._run, self._setup, played, wanted, whole_number("runs", runs, 17, least=2))
+        return debrief(self.course, wanted, whole_number("runs", runs, 17, least=2))
 
     def copy(self) -> Game:
         """Copy the game, for example to try another option.
@@ -347,8 +418,25 @@ class Game:
         >>> game.choices
         ()
         """
-        twin = type(self).__new__(type(self))
-        twin._begin(self._setup, self.seed, self.replication, self._choices)
+        return self.replayed(self._choices, self._setup.orders)
+
+    def replayed(self, choices: Sequence[str], given: Sequence[orders.Order] = ()) -> Game:
+        """Play the same cease-fire again from its start.
+
+        Parameters
+        ----------
+        choices : sequence of str
+            The options to choose.
+        given : sequence of Order
+            The standing orders, with the decisions after which they apply.
+
+        Returns
+        -------
+        Game
+            An independent game after the choices.
+        """
+        twin, setup = type(self).__new__(type(self)), replace(self._setup, orders=tuple(given))
+        twin._begin(setup, self.seed, self.replication, choices, self._run.scenario)
         return twin
 
     def __copy__(self) -> Game:
@@ -366,27 +454,26 @@ class Game:
         Returns
         -------
         dict
-            The settings, seed, replication and choices, as plain values for JSON.
+            The version, settings, seed, replication, standing orders and choices, with what was asked and how the
+            cease-fire ended, as plain values for JSON.
 
         Examples
         --------
         >>> Game("russia", days=30).record()["seats"]
         ['russia']
         """
+        setup = self._setup
         head = {
-            "format": FORMAT,
-            "model_version": SEMANTICS,
+            "format": records.FORMAT,
+            "version": setup.version,
+            "model_version": records.MODELS[setup.version],
             "seed": self.seed,
             "replication": self.replication,
         }
-        tail = {"choices": self._choices, "checksum": self._checksum()}
-        record: dict[str, Any] = json.loads(json.dumps(head | self._setup.arguments | tail))
-        return record
-
-    def _checksum(self) -> str:
-        course = [(question.seat, question.kind, question.time) for question in self._asked]
-        text = json.dumps([self._run.scenario.digest(), self.seed, self.replication, course, self._choices])
-        return hashlib.sha256(text.encode()).hexdigest()[:16]
+        play = {"orders": [order._asdict() for order in setup.orders], "choices": self._choices}
+        course = records.course(self._asked, self.outcomes)
+        record: dict[str, Any] = json.loads(json.dumps(head | setup.arguments | play | course))
+        return record | {"checksum": records.checksum(record)}
 
     def save(self, path: str | Path) -> None:
         """Write the game's `record` to a JSON file. An interrupted save leaves the earlier file intact.
@@ -409,16 +496,7 @@ class Game:
         ...     Game.load(f"{folder}/game.json").seats
         ('russia',)
         """
-        target = user_path(str(path))
-        partial = target.with_name(f"{target.name}.partial")
-        try:
-            partial.write_text(json.dumps(self.record()) + "\n", encoding="utf-8", newline="\n")
-            move(partial, target)
-        except OSError as error:
-            raise BadInput("file", str(path), f"a file that can be written ({error.strerror})") from None
-        finally:
-            if partial.is_file():
-                partial.unlink()
+        write_file(path, json.dumps(self.record()) + "\n")
 
     @classmethod
     @names_arguments
@@ -437,23 +515,52 @@ class Game:
         Raises
         ------
         BadInput
-            If the record is damaged, is of another model version, or does not replay as it was played.
+            If the record is damaged, is of a later release, or does not replay as it was played. `describe` can still
+            read it.
 
         Examples
         --------
         >>> Game.load(Game("russia", seed=7, days=30).record()).seed
         7
         """
-        record = read_record(source)
-        seed = whole_number("seed", record.pop("seed"), 64)
-        replication = whole_number("replication", record.pop("replication"))
-        choices, checksum = record.pop("choices"), record.pop("checksum")
+        record = records.read_record(source)
+        version = records.check_fields(record)
+        seed, replication = (
+            whole_number("seed", record["seed"], 64),
+            whole_number("replication", record["replication"]),
+        )
+        setup = make_setup(**{key: record[key] for key in records.SETUP})
+        setup = replace(setup, version=version, orders=records.read_orders(record, setup.seats))
         game = cls.__new__(cls)
-        game._begin(make_setup(**record), seed, replication, choices)
-        if game._checksum() != checksum:
-            allowed = "that of the replay; the record was edited, or was made with other parameters or rules"
-            raise BadInput("checksum", checksum, allowed, where="record")
+        game._begin(setup, seed, replication, record["choices"])
+        records.check_replay(record, game._asked, game.outcomes, game._run.scenario)
         return game
+
+    @staticmethod
+    def describe(source: Mapping[str, Any] | str | Path) -> str:
+        """Tell a saved game from its record alone, even one that this release cannot replay.
+
+        Parameters
+        ----------
+        source : mapping, str or Path
+            The result of `record`, or a file written by `save`.
+
+        Returns
+        -------
+        str
+            The settings, each decision with its options and the choice, and the ending.
+
+        Raises
+        ------
+        BadInput
+            If it is not the record of a game.
+
+        Examples
+        --------
+        >>> Game.describe(Game("usa", days=2).record()).splitlines()[-1]
+        'The cease-fire lasted all 2 days.'
+        """
+        return wrapped(records.account(records.read_record(source)))
 
     def __repr__(self) -> str:
         status = f"decision {self.decision.number} pending" if self.decision else "over"

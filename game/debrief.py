@@ -6,17 +6,20 @@ import copy
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
 from analysis.answer import Answer
+from environment import questions
 from environment.events.endings import SURVIVED
 from environment.formatting import listed
 from environment.rules.draws import DAY, HOUR
-from game import wording
+from environment.state import ATTACK
+from game import orders, wording
 from game.hidden import FIXED, REDRAWN, Futures, Weighed
+from game.news import delegated
 from game.seated_run import SeatedRun
 from game.seats import SIDES, Question
 from game.setup import Setup
@@ -39,10 +42,11 @@ class Debrief:
     ----------
     played, built_in : dict
         Main outcomes and a sentence (``text``) for the players' cease-fire, and for the built-in agents' cease-fire on
-        the same random numbers.
+        the same random numbers. ``played["delegated"]`` says for each seat what was done under its standing order.
     decisions : list of dict
         For each decision: ``number``, ``seat``, ``kind``, ``hours``, ``text``, the option ``chosen``, the ``built_in``
-        agent's choice, and ``options``, with the estimates that `summary` describes.
+        agent's choice, ``later`` (sentences on how later decisions were taken, if not by the built-in agents), and
+        ``options``, with the estimates that `summary` describes.
     runs : int
         Continuations simulated for each option.
     days : float
@@ -88,8 +92,10 @@ class Debrief:
             f"Your cease-fire {self.played['text']}.",
             f"With the built-in agents deciding, on the same random numbers, it {self.built_in['text']}.",
         ]
+        routine = [text for text in self.played.get("delegated", {}).values() if text]
         if not self.decisions:
-            return Answer("Debrief", [*sentences, "There is no decision of yours to examine."])
+            return Answer("Debrief", [*sentences, "There is no decision of yours to examine."], notes=routine)
+        exceptions = dict.fromkeys(text for each in self.decisions for text in each.get("later", ()))
         sentences.append(
             "One cease-fire owes much to chance, so the table shows what each option offered at the time."
         )
@@ -101,8 +107,10 @@ class Debrief:
             "Direct war",
         ]
         notes = [
-            f"Each option was simulated {self.runs} times, with the built-in agents taking all later decisions. "
-            "* marks the built-in agent's choice. ± is the 95% Monte Carlo margin, and differences are paired. Where "
+            *routine,
+            f"Each option was simulated {self.runs} times, with the built-in agents taking all later decisions"
+            + (f", except as follows. {' '.join(exceptions)} " if exceptions else ". ")
+            + "* marks the built-in agent's choice. ± is the 95% Monte Carlo margin, and differences are paired. Where "
             f"no run differed, the margin is 0 but the error may be up to {min(300 / self.runs, 100):.1f} points.",
             f"What you could not know was drawn again, except {listed(FIXED)}.",
             "The estimates hold for this model and its assumptions, not for the real war."
@@ -138,40 +146,99 @@ def _rows(decision: Mapping[str, Any]) -> list[list[str]]:
     ]
 
 
-def debrief(
-    finished: SeatedRun,
-    setup: Setup,
-    played: Sequence[tuple[Question, str]],
-    numbers: Sequence[int],
-    runs: int,
-) -> Debrief:
-    """Return the debrief of a finished run, examining the decisions with the given numbers."""
-    identity = finished.scenario, finished.seed, finished.replication
-    ordinary = SeatedRun(*identity, seats=())
+class Course(NamedTuple):
+    """A game so far.
+
+    Attributes
+    ----------
+    asked : sequence of Question
+        The players' decisions, of which the last may be pending.
+    tape : mapping
+        By the place of a question: the answer of a player or of a standing order.
+    """
+
+    run: SeatedRun
+    setup: Setup
+    asked: Sequence[Question]
+    tape: Mapping[int, str]
+
+
+class Samples(NamedTuple):
+    """The built-in agent's choice and, by option, an array of `QUANTITIES` with a row for each continuation."""
+
+    built_in: str
+    by_option: dict[str, NDArray[np.float64]]
+
+
+def debrief(course: Course, numbers: Sequence[int], runs: int) -> Debrief:
+    """Return the debrief of a finished game, examining the decisions with the given numbers."""
+    finished, setup, asked, _ = course
+    ordinary = SeatedRun(finished.scenario, finished.seed, finished.replication, seats=())
     ordinary.advance(lambda _: None)
-    tape = {question.place: choice for question, choice in played}
-    history = _history(SeatedRun(*identity, seats=list({*setup.seats, *SIDES})), tape)
-    run, decisions = SeatedRun(*identity, seats=setup.seats), []
-    for number in numbers:
-        question, chosen = played[number - 1]
-        run.advance(lambda asked: tape.get(asked.place), until=question.time)
-        built_in, samples = _continuations(run, question, tape, history, runs)
-        decisions.append(
-            {
-                "number": number,
-                "seat": question.seat,
-                "kind": question.kind,
-                "hours": question.time / HOUR,
-                "text": wording.headline(question),
-                "chosen": chosen,
-                "built_in": built_in,
-                "options": [
-                    {"option": key, **_estimates(samples[key], samples[chosen])} for key in question.options
-                ],
-            }
-        )
+    decisions = [
+        examined(course, number, samples, str(asked[number - 1].choice))
+        for number, samples in zip(numbers, sample(course, numbers, runs, range(runs)), strict=True)
+    ]
+    played = _main_outcomes(finished) | {"delegated": under_orders(course)}
     days = finished.scenario.world.horizon / DAY
-    return Debrief(_main_outcomes(finished), _main_outcomes(ordinary), decisions, runs, days, setup.crisis)
+    return Debrief(played, _main_outcomes(ordinary), decisions, runs, days, setup.crisis)
+
+
+def under_orders(course: Course) -> dict[str, str]:
+    """Return sentences on what was done under each seat's standing orders in a whole game."""
+    run, setup, asked, _ = course
+    rows, opening = run.rows[asked[0].place if setup.crisis and asked else 0 :], "Under your standing orders"
+    return {
+        seat: delegated(
+            rows, seat, asked, opening + f" for {wording.seat_name(seat)}" * (len(setup.seats) > 1)
+        )
+        for seat in setup.seats
+        if setup.standing_orders
+    }
+
+
+def examined(course: Course, number: int, samples: Samples, chosen: str) -> dict[str, Any]:
+    """Return an entry of `Debrief.decisions`, with differences from the option `chosen`."""
+    question, by_option = course.asked[number - 1], samples.by_option
+    later = [
+        f"From decision {order.after or 1}, {wording.seat_name(order.seat)} follows the standing order to "
+        f"{wording.ORDERS[order.order]}."
+        for place, order in enumerate(course.setup.orders)
+        if order.after <= number and (order.order != orders.MODEL or place)
+    ]
+    return {
+        "number": number,
+        "seat": question.seat,
+        "kind": question.kind,
+        "hours": question.time / HOUR,
+        "text": wording.headline(question),
+        "chosen": chosen,
+        "built_in": samples.built_in,
+        "later": later + [wording.PURSUED] * _may_attack(question, course.setup.version),
+        "options": [{"option": key, **_estimates(by_option[key], by_option[chosen])} for key in by_option],
+    }
+
+
+def sample(course: Course, numbers: Sequence[int], runs: int, draws: range) -> list[Samples]:
+    """Simulate the continuations `draws`, out of `runs`, of each option of the decisions with the given numbers."""
+    played, setup, asked, tape = course
+    identity = played.scenario, played.seed, played.replication
+    last = max((asked[number - 1].time for number in numbers), default=0)
+    history = _history(SeatedRun(*identity, seats=list({*setup.seats, *SIDES})), tape, last + 1)
+    run, found = SeatedRun(*identity, seats=setup.seats), []
+    for number in numbers:
+        run.advance(lambda question: tape.get(question.place), until=asked[number - 1].time)
+        found.append(_continuations(run, course, number, history, runs, draws))
+    return found
+
+
+def _may_attack(question: Question, version: int) -> bool:
+    """Return whether an option begins or continues a major attack that only the player could then call off."""
+    if version == 1 or question.kind not in ("opportunity", "review"):
+        return False
+    if question.kind == "opportunity":
+        return len(question.options) > ATTACK
+    return bool(question.seen["level"] + ("escalate" in question.options) >= ATTACK)
 
 
 def _main_outcomes(run: SeatedRun) -> dict[str, Any]:
@@ -179,8 +246,8 @@ def _main_outcomes(run: SeatedRun) -> dict[str, Any]:
     return {name: outcomes[name] for name in OUTCOMES} | {"text": wording.ending(outcomes)}
 
 
-def _history(run: SeatedRun, tape: Mapping[int, str]) -> list[Weighed]:
-    """Replay a game and return the choices by which either side began or reviewed a violation."""
+def _history(run: SeatedRun, tape: Mapping[int, str], until: int) -> list[Weighed]:
+    """Replay a game up to an instant, and return the choices by which either side began or reviewed a violation."""
     history = []
 
     def decide(question: Question) -> str | None:
@@ -192,22 +259,24 @@ def _history(run: SeatedRun, tape: Mapping[int, str]) -> list[Weighed]:
             )
         return tape.get(question.place)
 
-    run.advance(decide)
+    run.advance(decide, until)
     return history
 
 
 def _continuations(
-    run: SeatedRun, question: Question, tape: Mapping[int, str], history: Sequence[Weighed], runs: int
-) -> tuple[str, dict[str, NDArray[np.float64]]]:
-    """Return the built-in agent's choice and, by option, an array of `QUANTITIES` with a row for each continuation.
-
-    `run` stands just before the instant of the question, and is left there.
-    """
+    run: SeatedRun, course: Course, number: int, history: Sequence[Weighed], runs: int, draws: range
+) -> Samples:
+    """Simulate each option of a decision. `run` stands just before the instant of the question, and is left there."""
+    question, setup = course.asked[number - 1], course.setup
+    standing = {seat: orders.in_force(setup.orders, seat, number) for seat in setup.seats}
+    may_attack = _may_attack(question, setup.version)
     checkpoint, state = run.save(), run.record
     probed: list[tuple[Question, Futures, float]] = []
 
     def replayed(asked: Question) -> str | None:
-        return tape.get(asked.place) if asked.place < question.place else None
+        if asked.place > question.place:
+            return orders.routine(asked, standing[asked.seat])
+        return course.tape.get(asked.place) if asked.place < question.place else None
 
     def probe(asked: Question) -> str | None:
         if asked.place == question.place:
@@ -230,17 +299,36 @@ def _continuations(
         run.restore(checkpoint)
         run.advance(decide)
         futures.finish_event()
-        state["own"], state["logs"] = 0, 0  # the compiled agents take over
+        if may_attack:
+            _pursue(run, question, standing)
+        run.hand_over(standing)
         run.advance(replayed)
         lasts = state["ending"] == SURVIVED
         # The summed probabilities of the exchanges have the same mean as the count of wars, and far less variance.
         return lasts, lasts or state["now"] > question.time + MONTH, state["t_war_risk"] - earlier_risk
 
-    samples = {
-        key: np.array([simulate(key, draw) for draw in range(runs)], float) for key in question.options
-    }
+    samples = {key: np.array([simulate(key, draw) for draw in draws], float) for key in question.options}
     run.restore(checkpoint)
-    return asked.default, samples
+    return Samples(asked.default, samples)
+
+
+def _pursue(run: SeatedRun, question: Question, standing: Mapping[str, str]) -> None:
+    """If a decision has left a major attack under way, go on with it at every review until it must have ended."""
+    state, side, sector = run.record, SIDES[question.seat], question.seen["sector"]
+    slot = side * run.scenario.world.sectors + sector
+    if state["v_level"][slot] != ATTACK:
+        return
+    mark = state["v_mark"][slot]
+
+    def decide(asked: Question) -> str | None:
+        if asked.kind == "review" and asked.seen["sector"] == sector and state["v_mark"][slot] == mark:
+            return "persist"
+        return orders.routine(asked, standing[asked.seat])
+
+    run.hand_over(standing)
+    state["own"][side] = questions.SEATED
+    # A review at the very time of the collapse comes first.
+    run.advance(decide, until=min(run.collapse_time(slot) + 1, run.scenario.world.horizon))
 
 
 def _estimates(samples: NDArray[np.float64], chosen: NDArray[np.float64]) -> dict[str, float]:

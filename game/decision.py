@@ -13,7 +13,7 @@ from numpy.typing import NDArray
 from analysis.answer import WIDTH
 from environment.compiled_scenario import World
 from game import wording
-from game.news import known_events, news_lines, when
+from game.news import RECENT_HOURS, delegated, known_events, news_lines, when
 from game.seats import Question
 
 
@@ -56,8 +56,22 @@ class Decision:
 
     @property
     def news(self) -> list[str]:
-        """A summary of `events` in a few lines."""
-        return list(news_lines(self.events, self._last, self._question))
+        """A summary of `events` in a few lines, with `delegated`."""
+        return list(news_lines(self.events, self._last, self._question, self.delegated))
+
+    @property
+    def delegated(self) -> str:
+        """What was done in the seat's name since its last decision, without the player being asked; may be empty."""
+        now, last = self._question, self._last
+        since = last.seen["hours"] if last else 0.0
+        opening = (
+            f"Under your standing order since day {int(since // 24)}" if now.order else "Before this decision"
+        )
+        text = delegated(self._rows, self.seat, [last] if last else [], opening)
+        is_uneventful = text.endswith("no violation.") and (
+            not now.order or now.seen["hours"] - since < RECENT_HOURS
+        )
+        return "" if is_uneventful or (last and not now.order) else text
 
     @property
     def text(self) -> str:
@@ -76,7 +90,18 @@ class Decision:
 
     def to_dict(self) -> dict[str, Any]:
         """Return every public attribute as plain data for JSON."""
-        names = ("number", "seat", "kind", "situation", "text", "facts", "news", "events", "labels")
+        names = (
+            "number",
+            "seat",
+            "kind",
+            "situation",
+            "text",
+            "facts",
+            "news",
+            "delegated",
+            "events",
+            "labels",
+        )
         return {name: copy.deepcopy(getattr(self, name)) for name in names} | {"options": list(self.options)}
 
     def __repr__(self) -> str:

@@ -193,7 +193,7 @@ class Futures:
 
         States either share one number or each have their own. The answers so far bound the shared number.
         """
-        answers, rng = self._run.roll_call.answers, self._rng(5)
+        answers, rng = self._run.answers_so_far(), self._rng(5)
         low = max((chance for chance, responds in answers if not responds), default=0.0)
         high = min((chance for chance, responds in answers if responds), default=1.0)
         prior = self._world.in_step[self._question.seen["tier"]]
@@ -365,7 +365,8 @@ class Futures:
             state[name] = values[draw]
         run.members["mood"] = self._moods[draw]
         if self._uniforms is not None:
-            run.roll_call.uniforms = self._uniforms[draw]
+            state["uniforms"] = self._uniforms[draw]
+            state["uniforms"][self._world.ukraine_state] = 0.0  # its number is that of its self-defence
         for pending, places in zip(run.agenda, self._void, strict=True):
             pending["order"][places] |= VOID
         new = int(state["new"])

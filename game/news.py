@@ -6,20 +6,22 @@ and Ukraine also know what their own forces do. False reports are worded like tr
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import Any
 
+import numpy as np
 from numpy.typing import NDArray
 
 from environment import tables
 from environment.choice_words import CHOICES
-from environment.formatting import who
-from environment.log import STANCES, Event, Row, actor_name
-from environment.parties import DECLINE, FORCE
+from environment.formatting import listed, who
+from environment.log import FIRST_STATE, STANCES, Event, Reason, Row, actor_name
+from environment.parties import DECLINE, FORCE, SUPPORT
 from environment.rules.draws import HOUR
 from environment.state import UNAUTHORISED
-from game.seats import NAMED, OPTIONS, SIDES, Question
+from game.seats import NAMED, OPTIONS, SIDES, Question, members
 
 LEVELS = (
     "no hostilities",
@@ -61,8 +63,8 @@ def known_events(
 
     Each has ``hours``, ``sector``, ``topic`` and ``text``.
     """
-    log = [row for row in map(Row._make, rows.tolist()) if row.event != Event.RESPONSE_DECIDED]
-    found = []
+    log = [Row._make(row) for row in rows[rows["event"] != Event.RESPONSE_DECIDED].tolist()]
+    own, found = {FIRST_STATE + index for index in members(seat)}, []
     for (event, time, sector, _), group in groupby(
         log, lambda row: (row.event, row.time, row.sector, row.tier)
     ):
@@ -73,10 +75,16 @@ def known_events(
                 _own(row, last) if row.actor == SIDES.get(seat) and event in OWN else _told(row, seat)
                 for row in same
             ]
-        elif now and now.kind == "call" and same[-1] is log[-1]:
+        elif same[0].z == Reason.WEAK_EVIDENCE:
+            told = [
+                ("response", f"At tier {same[0].tier}, the evidence is too weak for any state to respond.")
+            ]
+        elif _is_call(same[0], now) and same[-1] is log[-1]:
             told = [_roll_call(same, "the {} states asked before you")]
+        elif not _is_call(same[0], last) and any(row.actor in own for row in same):
+            told = [_delegated_call(same)]
         else:  # a single state's decision splits the call in two
-            is_rest = last is not None and seat not in NAMED and same[0] is log[0]
+            is_rest = _is_call(same[0], last) and seat not in NAMED and same[0] is log[0]
             told = [_roll_call(same, "the remaining {} states" if is_rest else "the {} states asked")]
         name = tables.sectors()[sector].name if sector >= 0 else None
         found += [
@@ -84,6 +92,18 @@ def known_events(
             for topic, text in filter(None, told)
         ]
     return found
+
+
+def _is_call(row: Row, question: Question | None) -> bool:
+    """Return whether a state's logged choice belongs to the call of a question."""
+    if question is None or question.kind != "call":
+        return False
+    return (row.time, row.sector, row.tier - 1) == _address(question)
+
+
+def _address(question: Question) -> tuple[int, int, int]:
+    """Return the time, sector and tier of a question, with -1 for what it lacks."""
+    return question.time, question.seen.get("sector", -1), question.seen.get("tier", -1)
 
 
 def _own(row: Row, last: Question | None) -> tuple[str, str] | None:
@@ -141,14 +161,73 @@ def _roll_call(rows: Sequence[Row], among: str) -> tuple[str, str]:
     return "response", f"At tier {rows[0].tier}, {responding} of {among.format(len(rows))} respond{force}."
 
 
+def _delegated_call(rows: Sequence[Row]) -> tuple[str, str]:
+    """Describe a call of the seat's own states that the player was not asked about."""
+    responding, fighting = sum(row.x != DECLINE for row in rows), sum(row.x == FORCE for row in rows)
+    if len(rows) == 1:
+        result = (
+            f"{who(actor_name(rows[0].actor))} {('declined', 'gave support', 'used force')[int(rows[0].x)]}"
+        )
+    else:
+        result = f"{responding or 'none'} of the {len(rows)} states responded"
+        result += f", {fighting or 'none'} of them with force" if responding else ""
+    return "response", f"An earlier call of tier {rows[0].tier} was decided without you: {result}."
+
+
+def delegated(rows: NDArray[Any], seat: str, asked: Sequence[Question], opening: str) -> str:
+    """Return sentences on what was done in a seat's name in some log rows, apart from the decisions `asked`.
+
+    `opening` begins the first sentence. The result is empty for a partner that had no other call.
+    """
+    chosen = {_address(question) for question in asked if question.seat == seat}
+    if seat in SIDES:
+        return _delegated_violations(rows[rows["actor"] == SIDES[seat]], chosen, opening)
+    is_own = (rows["event"] == Event.OPTION_CHOSEN) & np.isin(rows["actor"] - FIRST_STATE, members(seat))
+    calls: dict[tuple[int, int, int], float] = {}
+    for row in map(Row._make, rows[is_own & (rows["z"] != Reason.WEAK_EVIDENCE)].tolist()):
+        if (call := (row.time, row.sector, row.tier - 1)) not in chosen:
+            calls[call] = max(calls.get(call, DECLINE), row.x)
+    if not calls:
+        return ""
+    counts = Counter(calls.values())
+    words = {DECLINE: "no response", SUPPORT: "support without combat", FORCE: "force"}
+    parts = [f"{text} {_times(counts[option])}" for option, text in words.items() if counts[option]]
+    by_some = " (from at least one state)" if seat == "coalition" and set(counts) != {DECLINE} else ""
+    return f"{opening}, you were called on {_times(len(calls))}. The answer{by_some} was {listed(parts)}."
+
+
+def _delegated_violations(rows: NDArray[Any], chosen: set[tuple[int, int, int]], opening: str) -> str:
+    steps = rows[np.isin(rows["event"], [Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES])]
+    others = [row for row in map(Row._make, steps.tolist()) if (row.time, row.sector, -1) not in chosen]
+    begun = [row for row in others if row.event == Event.VIOLATION_BEGINS]
+    levels = Counter(row.level for row in begun if row.x != UNAUTHORISED)
+    deeds = [f"began {LEVELS[level]} {_times(count)}" for level, count in sorted(levels.items())]
+    deeds[1:] = [deed.removeprefix("began ") for deed in deeds[1:]]
+    text = f"{opening}, your forces {listed(deeds) if deeds else 'began no violation'}."
+    if escalated := len(others) - len(begun):
+        text += f" They escalated {_times(escalated)}."
+    if unordered := len(begun) - levels.total():
+        text += f" Your units opened fire without orders {_times(unordered)}."
+    return text
+
+
+def _times(count: int) -> str:
+    return {1: "once", 2: "twice"}.get(count, f"{count} times")
+
+
 def when(hours: float) -> str:
     """Return an instant as its day and time of day, such as "day 12, 06:30"."""
     minutes = int(hours * 60)
     return f"day {minutes // 1440}, {minutes // 60 % 24:02d}:{minutes % 60:02d}"
 
 
-def news_lines(events: Sequence[News], last: Question | None, now: Question | None) -> Iterator[str]:
-    """Summarise the events between two decisions: what followed the last, the period, and what led to this one."""
+def news_lines(
+    events: Sequence[News], last: Question | None, now: Question | None, routine: str = ""
+) -> Iterator[str]:
+    """Summarise the events between two decisions: what followed the last, the period, and what led to this one.
+
+    `routine` says what was done in the seat's name in that period.
+    """
     before, after = _near(events, now), _near(events, last)
     if any(event in before for event in after):
         before, after = [event for event in events if event in before or event in after], []
@@ -159,6 +238,7 @@ def news_lines(events: Sequence[News], last: Question | None, now: Question | No
             sum(e["topic"] == f"breach by {side}" for e in events) for side in ("Russia", "Ukraine")
         )
         yield f"Breaches confirmed since day {int(start // 24)}: {russia} by Russia, {ukraine} by Ukraine."
+    yield from filter(None, [routine])
     yield from (f"On day {int(e['hours'] // 24)}: {e['text']}" for e in events if e["topic"] == "politics")
     yield from _listed("Recently", before)
 

@@ -8,7 +8,7 @@ out the loop's scratch buffers and the log, which is only ever appended to.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
@@ -21,10 +21,10 @@ from environment.compiled_scenario import LEAD, RUSSIA, UKRAINE
 from environment.errors import RunFailed
 from environment.layout import result_dtype
 from environment.live import LiveRun
-from environment.log import Event
+from environment.log import FIRST_STATE, Event
 from environment.outcomes import Outcome, outcome_columns
 from environment.parties import DECLINE, Call, Outlook, Reply, Situation
-from environment.rules.draws import HOUR
+from environment.rules.draws import HOUR, milliseconds
 from environment.state import ATTACK
 from experiments.compiled import NO_ROOM, TOTALS, packed
 from experiments.scenario import Scenario
@@ -33,6 +33,7 @@ from game.seats import EACH, OPTIONS, SIDES, Question, members
 PAUSED = -1
 """Value of ``state.fault`` that asks the loop to return after the current event."""
 OPENED, CALLED_AGAIN = int(Event.TIER_OPENED), int(Event.TIER_CALLED_AGAIN)
+CHOSEN = int(Event.OPTION_CHOSEN)
 LEADERS: tuple[Any, Any] = CAST["russia"], CAST["ukraine"]
 STATE: Any = CAST["states"]
 LEADER_QUESTIONS = {
@@ -57,18 +58,14 @@ class RollCall:
 
     Attributes
     ----------
+    key : tuple of int
+        The number of the event, the tier, and the number of the case (-1 in open war).
     choices : dict
         By seat: the question, and the player's answer or None.
-    answers : list of (float, bool)
-        For each state that the built-in rule decided for: its probability of responding, and whether it did.
-    uniforms : ndarray or None
-        By state: random numbers that replace the engine's for the rest of the call.
     """
 
     key: tuple[int, ...]
     choices: dict[str, tuple[Question, str | None]] = field(default_factory=dict)
-    answers: list[tuple[float, bool]] = field(default_factory=list)
-    uniforms: NDArray[np.float64] | None = None
 
 
 def _changing_words(states: NDArray[Any], has_schedule: bool) -> list[NDArray[np.int64]]:
@@ -90,7 +87,8 @@ def _changing_words(states: NDArray[Any], has_schedule: bool) -> list[NDArray[np
 class SeatedRun(LiveRun):
     """A cease-fire in which `decide` answers for the seats.
 
-    The built-in agents are consulted at every question, so their beliefs are the same whoever decides.
+    The built-in agents are consulted at every question, so their beliefs are the same whoever decides. Only the seats'
+    decisions reach Python, and a coalition's call only once (`environment.questions.seat_fields`).
 
     Parameters
     ----------
@@ -111,8 +109,12 @@ class SeatedRun(LiveRun):
         self._shown = {name: state[name][0] for name in ("situation", "reply", "outlook", "call")}
         self._side_seats = {SIDES[seat]: seat for seat in seats if seat in SIDES}
         self._state_seats = {index: seat for seat in seats for index in members(seat)}
+        self._coalition = np.array(members("coalition"))
         self._decide: Callable[[Question], str | None] = lambda _: None
-        state["own"][:3] = RUSSIA in self._side_seats, UKRAINE in self._side_seats, bool(self._state_seats)
+        state["own"][list(self._side_seats)] = questions.SEATED
+        state["own"][questions.STATES] = questions.SEATED if self._state_seats else 0
+        state["seated"] = questions.BUILT_IN
+        state["seated"][list(self._state_seats)] = questions.ASK
         self.advance(self._decide, until=0)  # moves the first events into the agenda
 
     @property
@@ -174,31 +176,42 @@ class SeatedRun(LiveRun):
         for part, saved in checkpoint.parts:
             part[:] = saved
 
+    def hand_over(self, orders: Mapping[str, str]) -> None:
+        """Leave the rest of the run to compiled code, without a log. `orders` has each seat's standing order."""
+        state = self.record
+        state["own"], state["logs"], state["seated"] = 0, 0, questions.BUILT_IN
+        for seat, order in orders.items():
+            if order == "comply":
+                state["own"][SIDES[seat]] = questions.COMPLIES
+            elif order in OPTIONS["call"]:
+                state["own"][questions.STATES] = questions.SEATED
+                state["seated"][list(members(seat))] = OPTIONS["call"].index(order)
+
+    def collapse_time(self, slot: int) -> int:
+        """Return the time at which the major attack in a slot of the violations would end the cease-fire (R28)."""
+        state, p = self.record, self.scenario.world.p
+        lasted = int(state["v_reached"][slot, ATTACK]) + milliseconds(float(p.endings_collapse_hours))
+        return max(lasted, int(state["v_began"][slot]) + milliseconds(float(p.halting_protected_hours)))
+
+    def answers_so_far(self) -> list[tuple[float, bool]]:
+        """Return the probability and the answer of each partner for which the built-in rule has decided this call."""
+        _, tier, case = self.roll_call.key
+        chosen = {seat for seat, (_, choice) in self.roll_call.choices.items() if choice not in (None, EACH)}
+        rows = self.record["rows"][: int(self.record["noted"])]
+        rows = rows[(rows["event"] == CHOSEN) & (rows["tier"] == tier + 1) & (rows["case"] == case)]
+        return [
+            (chance, option != DECLINE)
+            for actor, option, chance in rows[["actor", "x", "y"]].tolist()
+            if self._state_seats.get(actor - FIRST_STATE) not in chosen
+        ]
+
     def answer(self, question: int, who: int, x: float, y: float) -> float:
-        """Answer a question of the loop, or pass its news to the built-in agent (`environment.questions.ask`)."""
-        if question in LEADER_QUESTIONS:
-            return self._leader_decides(question, who)
-        hours = int(self.record["now"]) / HOUR
-        match question:
-            case questions.MOOD_CHANGES:
-                STATE.mood_changes.compiled(self.members[who], x, y)
-            case questions.HONOURS:
-                return self._responds(who)
-            case questions.FIGHTS:
-                return self._fights(who)
-            case questions.EFFORT:
-                return float(STATE.effort.compiled(self.members[who], hours))
-            case questions.TIRES:
-                STATE.tires.compiled(self.members[who], x, hours)
-            case questions.LEARNS:
-                LEADERS[who].learns.compiled(self.leaders[who], int(x), bool(y), hours)
-            case questions.LEARNS_DELAY:
-                LEADERS[who].learns_delay.compiled(self.leaders[who], int(x), y, hours)
-            case questions.WATCHES:
-                LEADERS[who].watches.compiled(self.leaders[who], int(x), bool(y), hours)
-            case _:
-                raise RunFailed(f"a game cannot answer the engine's question {question}")
-        return 0.0
+        """Answer a question of the loop (`environment.questions.ask`)."""
+        if question == questions.HONOURS:
+            return self._responds(who)
+        if question == questions.FIGHTS:
+            return self._fights(who)
+        return self._leader_decides(question, who)
 
     def _question(
         self, seat: str, kind: str, seen: dict[str, Any], options: tuple[str, ...], default: str
@@ -221,39 +234,36 @@ class SeatedRun(LiveRun):
             options = options[: top + 1 if kind == "opportunity" else 3 if seen["level"] < top else 2]
         if seen.get("left") == math.inf:
             seen["left"] = None
-        choice = self._decide(self._question(self._side_seats[side], kind, seen, options, options[default]))
+        asked = self._question(self._side_seats[side], kind, seen, options, options[default])
+        if kind == "review" and seen["level"] == ATTACK:
+            asked.hours_left = (self.collapse_time(side * world.sectors + seen["sector"]) - asked.time) / HOUR
+        choice = self._decide(asked)
         return default if choice is None else options.index(choice)
 
     def _responds(self, index: int) -> bool:
-        call, member, seat = self._shown["call"], self.members[index], self._state_seats.get(index)
+        state, call, seat = self.record, self._shown["call"], self._state_seats[index]
         opened = None if call["at_war"] else self._tier_opened()
-        key = int(self.record["events"]), int(call["tier"]), -1 if opened is None else int(opened["case"])
+        key = int(state["events"]), int(call["tier"]), -1 if opened is None else int(opened["case"])
         if self.roll_call.key != key:
             self.roll_call = RollCall(key)
-        roll = self.roll_call
-        if seat and seat not in roll.choices:
-            asked = self._call(seat, index, opened)
-            roll.choices[seat] = asked, self._decide(asked)
-        choice = roll.choices[seat][1] if seat else None
+        asked = self._call(seat, index, opened)
+        choice = self._decide(asked)
+        self.roll_call.choices[seat] = asked, choice
+        if seat == "coalition":  # compiled code answers for its other states
+            answer = questions.BUILT_IN if choice in (None, EACH) else OPTIONS["call"].index(choice)
+            state["answers"][self._coalition] = answer
         if choice not in (None, EACH):
             return choice != "decline"
-        is_partner = index != self.scenario.world.ukraine_state
-        if roll.uniforms is not None and is_partner:
-            call["u"] = roll.uniforms[index]
-        responds = bool(STATE.honours.compiled(member, call))
-        if is_partner:
-            roll.answers.append((STATE.probability.compiled(member, call), responds))
-        return responds
+        call["u"] = state["uniforms"][index] or call["u"]
+        return bool(STATE.honours.compiled(self.members[index], call))
 
     def _fights(self, index: int) -> bool:
-        member, seat = self.members[index], self._state_seats.get(index)
+        member = self.members[index]
         fights = bool(STATE.fights.compiled(member, self._shown["call"]))
-        if seat is None:
-            return fights
-        asked, choice = self.roll_call.choices[seat]
+        asked, choice = self.roll_call.choices[self._state_seats[index]]
         if fights and asked.default == "support":
             asked.default = "force"
-        return fights if choice in (None, EACH) else choice == "force" and bool(member["base_leaning"] > 0.0)
+        return fights if choice is None else choice == "force" and bool(member["base_leaning"] > 0.0)
 
     def _tier_opened(self) -> Any:
         """Return the log row that opened the current call."""
@@ -267,6 +277,7 @@ class SeatedRun(LiveRun):
         seen = dict(zip(Call._fields, call.item(), strict=True))
         tier, undecided = seen["tier"], self.members["takes_part"] != 0
         seen["leads"] = world.tiers.decision[tier] == LEAD and world.tiers.lead[tier] == index
+        hours_left = None
         if opened is None:
             seen |= {
                 "accused": self._war_maker(),
@@ -281,14 +292,36 @@ class SeatedRun(LiveRun):
             seen |= {"level": int(opened["level"]), "clock": int(opened["clock"]) / HOUR}
             seen["again"] = bool(opened["event"] == CALLED_AGAIN)
             undecided &= state["sent"][case, tier] == DECLINE
+            hours_left = self._hours_left(case) if seen["level"] == ATTACK else None
         called = world.tiers.called[seen["accused"]][tier]
         own = [i for i in called if self._state_seats.get(i) == seat and undecided[i]]
         may_fight = seen["force"] and bool((self.members["base_leaning"][own] > 0.0).any())
         options = OPTIONS["call"][: 3 if may_fight else 2]
         if seat == "coalition":
-            return self._question(seat, "call", seen, (*options, EACH), EACH)
-        responds = STATE.honours.compiled(self.members[index], call)
-        return self._question(seat, "call", seen, options, options[int(responds)])
+            asked = self._question(seat, "call", seen, (*options, EACH), EACH)
+        else:
+            responds = STATE.honours.compiled(self.members[index], call)
+            asked = self._question(seat, "call", seen, options, options[int(responds)])
+        asked.hours_left = hours_left
+        return asked
+
+    def _hours_left(self, case: int) -> float | None:
+        """Return the hours until a major attack that monitors see in a case would end the cease-fire.
+
+        The answer must not reveal that the attack has just ended, or that the report is false. Without a real attack,
+        the hours are therefore counted from the report. None means that the time has passed without a collapse.
+        """
+        state, world = self.record, self.scenario.world
+        side, place = divmod(case, world.sectors + 1)
+        sectors = range(world.sectors) if place == world.sectors else [place]
+        times = [
+            self.collapse_time(slot)
+            for slot in (side * world.sectors + sector for sector in sectors)
+            if state["i_level"][slot] == ATTACK and state["v_reached"][slot, ATTACK] >= 0
+        ]
+        now, reported = int(state["now"]), int(state["c_attack_at"][case])
+        times = times or [(now if reported < 0 else reported) + world.p.endings_collapse_hours * HOUR]
+        return min(((time - now) / HOUR for time in times if time > now), default=None)
 
     def _war_maker(self) -> int:
         """Return the side that has just ended the cease-fire: by renouncing it, or by the oldest major attack."""

@@ -10,6 +10,7 @@ from environment import tables
 from environment.compiled_scenario import RUSSIA, UKRAINE, World
 from environment.errors import BadInput, nearest
 from environment.parameters import level_names
+from environment.rules.draws import HOUR
 
 SIDES = {"russia": RUSSIA, "ukraine": UKRAINE}
 NAMED = (*SIDES, "usa", "coalition")
@@ -44,6 +45,10 @@ class Question:
         Russia's and Ukraine's utility so far.
     choice : str or None
         The player's answer, once there is one.
+    hours_left : float or None
+        During a major attack, the hours for which it must still go on to end the cease-fire.
+    order : str or None
+        The standing order that answered the seat's routine questions up to this one, if there was one.
     """
 
     seat: str
@@ -55,6 +60,13 @@ class Question:
     place: int
     utility: list[float]
     choice: str | None = None
+    hours_left: float | None = None
+    order: str | None = None
+
+    @property
+    def began(self) -> int:
+        """In a review, the time at which the violation began."""
+        return self.time - round(float(self.seen["age"]) * HOUR)
 
 
 def members(seat: str) -> tuple[int, ...]:

@@ -1,40 +1,21 @@
-"""The seats and settings of a game, and the JSON record from which a game is replayed."""
+"""The seats and settings of a game."""
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any
 
 from agents.policy import SUFFIX
 from environment import frameworks
 from environment.errors import BadInput
 from environment.plain_values import plain_settings
-from environment.toml_files import user_path
 from experiments import scenario as scenarios
-from experiments.identity import SEMANTICS
 from experiments.keywords import split_keywords
 from experiments.parameter_sets import replication_scenario
+from game.orders import Order, checked_orders
+from game.records import SWITCHES, VERSION
 from game.seats import checked_seats
-
-FORMAT = "ceasefire-game"
-SWITCHES = ("standing_orders", "crisis", "fixed_parameters")
-FIELDS: dict[str, type | tuple[type, ...]] = {
-    "seats": list,
-    "seed": int,
-    "replication": int,
-    "framework": (str, dict),
-    "scenario": (str, dict),
-    "settings": dict,
-    **dict.fromkeys(SWITCHES, bool),
-    "choices": list,
-    "checksum": str,
-}
-"""The keys of a record besides ``format`` and ``model_version``, with their types."""
-LARGEST_RECORD = 2**22
-"""Maximum size of a saved game, in bytes."""
 
 
 @dataclass(frozen=True)
@@ -45,6 +26,10 @@ class Setup:
     ----------
     arguments : dict
         The part of a record that gives this setup. Files are included by their content.
+    orders : tuple of Order
+        The standing orders given so far.
+    version : int
+        The version of the game, which fixes the questions that are asked and the model (`game.records.MODELS`).
     """
 
     seats: tuple[str, ...]
@@ -53,6 +38,8 @@ class Setup:
     crisis: bool
     fixed_parameters: bool
     arguments: dict[str, Any]
+    orders: tuple[Order, ...] = ()
+    version: int = VERSION
 
     def scenario_of(self, seed: int, replication: int) -> scenarios.Scenario:
         """Return the scenario with the parameters that ``ceasefire run`` uses for a replication."""
@@ -67,13 +54,15 @@ def make_setup(
     scenario: Any = "baseline",
     settings: Mapping[str, Any] | None = None,
     *,
-    standing_orders: bool = False,
+    standing_orders: bool | str | Mapping[str, str] = False,
     crisis: bool = False,
     fixed_parameters: bool = False,
     **keywords: Any,
 ) -> Setup:
     """Check the arguments of a `Game` and resolve its scenario."""
-    switches = dict(zip(SWITCHES, (standing_orders, crisis, fixed_parameters), strict=True))
+    named = standing_orders if isinstance(standing_orders, str | Mapping) else None
+    has_orders = standing_orders if named is None else True
+    switches = dict(zip(SWITCHES, (has_orders, crisis, fixed_parameters), strict=True))
     for name, value in switches.items():
         if not isinstance(value, bool):
             raise BadInput(name, value, "True or False")
@@ -95,7 +84,8 @@ def make_setup(
         "scenario": scenario,
         "settings": dict(resolved.settings),
     }
-    return Setup(names, resolved, standing_orders, crisis, fixed_parameters, arguments | switches)
+    orders = () if named is None else checked_orders(named, names, 0, "standing_orders")
+    return Setup(names, resolved, bool(has_orders), crisis, fixed_parameters, arguments | switches, orders)
 
 
 def _refuse_own_agents(settings: Mapping[str, Any]) -> None:
@@ -104,38 +94,3 @@ def _refuse_own_agents(settings: Mapping[str, Any]) -> None:
         if key.startswith("rules.") and (".py:" in str(rule) or str(rule).endswith(SUFFIX)):
             allowed = "a built-in decision rule; to use your own agent in a game, give it a seat"
             raise BadInput(key, str(rule).removesuffix(".py:"), allowed)
-
-
-def read_record(source: Mapping[str, Any] | str | Path) -> dict[str, Any]:
-    """Return the checked fields of a game's record, given as a mapping or as the path of a JSON file.
-
-    Raises
-    ------
-    BadInput
-        If it is not a complete record of this model version.
-    """
-    record: Any = _read_json(source) if isinstance(source, str | Path) else source
-    if not isinstance(record, Mapping) or record.get("format") != FORMAT:
-        raise BadInput("record", source, "a game as saved by Game.save or `ceasefire play`")
-    if record.get("model_version") != SEMANTICS:
-        allowed = f"{SEMANTICS}; only the model version that recorded a game replays it"
-        raise BadInput("model_version", record.get("model_version"), allowed, where="record")
-    for key, kind in FIELDS.items():
-        if not isinstance(record.get(key), kind):
-            raise BadInput(
-                key, record.get(key), "the value that was saved; the record is damaged", where="record"
-            )
-    for key, built_in in (("framework", frameworks.shipped()), ("scenario", scenarios.shipped())):
-        if isinstance(record[key], str) and record[key] not in built_in:  # a record never refers to a file
-            raise BadInput(key, record[key], f"one of {', '.join(built_in)}, or a table", where="record")
-    return {key: record[key] for key in FIELDS}
-
-
-def _read_json(source: str | Path) -> Any:
-    try:
-        with user_path(str(source)).open("rb") as file:
-            return json.loads(file.read(LARGEST_RECORD))
-    except OSError as error:
-        raise BadInput("record", str(source), f"a file that can be read ({error.strerror})") from None
-    except (ValueError, RecursionError):
-        raise BadInput("record", str(source), "a saved game; this file is not complete JSON") from None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from analysis.one_run.summary import describe_parameters
@@ -15,6 +15,7 @@ from environment.parties import AT_START, CALLED, CAME, COMING, WILL_NOT
 from environment.state import ATTACK
 from experiments.scenario import Scenario
 from game.news import LEVELS
+from game.orders import MODEL
 from game.seats import EACH, OPTIONS, Question, members
 
 NAMES = {"russia": "Russia", "ukraine": "Ukraine", "coalition": "the coalition"}
@@ -25,6 +26,15 @@ TIER_STATES = {
     WILL_NOT: "did not arrive in time",
 }
 PICKED = "This cease-fire was picked because it reaches a crisis, so it is not typical."
+ORDERS = {
+    MODEL: "let the model decide",
+    "comply": "always comply",
+    "decline": "always decline",
+    "support": "always support without combat",
+    "force": "use force wherever possible",
+}
+"""Each standing order in words."""
+PURSUED = "A major attack that you order or continue goes on until it is halted or the cease-fire ends."
 
 
 def seat_name(seat: str) -> str:
@@ -32,15 +42,20 @@ def seat_name(seat: str) -> str:
     return NAMES.get(seat) or who(tables.states()[members(seat)[0]].name)
 
 
-def briefing(seats: Sequence[str], scenario: Scenario, standing_orders: bool, crisis: bool) -> str:
-    """Return what the players are told before their first decision."""
+def briefing(seats: Sequence[str], scenario: Scenario, orders: Mapping[str, str], crisis: bool) -> str:
+    """Return what the players are told at the start. `orders` has the seats' standing orders, if they give any."""
     days, framework = scenario.values["scenario.days"], scenario.framework
     role = [
         f"You decide for {listed([*map(seat_name, seats)])} in one simulated cease-fire of {days:g} days.",
         "The model decides for everyone else.",
     ]
-    if standing_orders:
+    if set(orders.values()) == {MODEL}:
         role.append("Standing orders leave your routine decisions to the model too.")
+    else:
+        role += [
+            f"The standing order for the routine decisions of {seat_name(seat)} is to {ORDERS[order]}."
+            for seat, order in orders.items()
+        ]
     if crisis:
         role += [PICKED, "The model has decided for you until then."]
     return "\n\n".join(
@@ -86,8 +101,6 @@ def _own_situation(question: Question, world: World) -> dict[str, list[str]]:
             opening = f"You have an opportunity to violate the cease-fire in the {_sector(seen)} sector."
             return {"The opportunity": [opening, _value(seen)], "The response": _case(seen)}
         case "review":
-            left = world.p.endings_collapse_hours - seen["attack"]
-            danger = f"If the attack goes on for {left:.0f} more hours, the cease-fire collapses."
             return {
                 "Your violation": [
                     f"Your violation in the {_sector(seen)} sector has lasted {seen['age']:.0f} hours.",
@@ -95,7 +108,7 @@ def _own_situation(question: Question, world: World) -> dict[str, list[str]]:
                     _value(seen),
                 ],
                 "The response": _case(seen) or ["No case is open against you there."],
-                "The danger": [danger] if seen["level"] == ATTACK else [],
+                "The danger": _collapse(question),
             }
         case "reply":
             return {
@@ -160,6 +173,14 @@ def _bare(level: int) -> str:
     return LEVELS[level].removeprefix("a ")
 
 
+def _collapse(question: Question) -> list[str]:
+    if question.hours_left is None:
+        return []
+    hours = round(question.hours_left)
+    period = f"for {hours} more hours" if hours > 1 else "for another hour" if question.hours_left else "now"
+    return [f"If the attack goes on {period}, the cease-fire collapses."]
+
+
 def _value(seen: dict[str, Any]) -> str:
     return f"The military value of the opportunity is {seen['value']:.1f}, where about 1 is typical."
 
@@ -214,7 +235,7 @@ def _call(question: Question, world: World) -> dict[str, list[str]]:
         found.append("The framework makes this response automatic, so declining breaks it.")
     if question.seat != "usa":
         found.append(_stance(seen))
-    danger = []
+    danger = _collapse(question)
     if "force" in question.options and seen["risk"] > 0.0 and seen["accused"] == RUSSIA:
         risk = f"{seen['risk']:.1%}" if seen["risk"] >= 0.001 else "below 0.1%"
         danger.append(

@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
+
+import numpy as np
 
 from analysis.one_run.history import History
 from environment import tables
 from environment.compiled_scenario import SIDES
 from environment.formatting import listed
-from environment.log import record
-from game import wording
+from environment.log import Event, record
+from environment.log import Row as LogRow
+from environment.state import ATTACK
+from game import orders, wording
 from game.core import Game
-from game.debrief import Debrief, Z
+from game.debrief import Z, under_orders
 from game.decision import Decision
 from game.hidden import FIXED
 from game.news import LEVELS, RECENT_HOURS, when
@@ -36,27 +40,43 @@ OPTION_NAMES = {
     "each": "Let each state decide",
 }
 COLOURS = {"russia": "ru", "ukraine": "ua"}
+STEPS = (Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES, Event.VIOLATION_ENDS, Event.HALTED, Event.ENDING)
+"""The events from which the major attacks of a cease-fire are told."""
+
+
+class Summary(NamedTuple):
+    """The choices and outcomes of a finished game, and its timeline row without a name."""
+
+    choices: tuple[str, ...]
+    outcomes: dict[str, Any]
+    row: dict[str, Any]
 
 
 def introduction(game: Game) -> dict[str, Any]:
-    """Return the game's identity, the choices so far and the player's briefing."""
+    """Return the game's identity, the choices so far, the standing order and the player's briefing."""
+    setup, [seat] = game.course.setup, game.seats
     return {
+        "version": setup.version,
         "game": f"{game.seed}-{game.replication}",
-        "party": wording.seat_name(game.seats[0]),
+        "party": wording.seat_name(seat),
         "choices": list(game.choices),
-        "picked": wording.PICKED if game.record()["crisis"] else "",
+        "picked": wording.PICKED if setup.crisis else "",
+        "order": game.standing_orders[seat],
+        "orders": [(order, wording.ORDERS[order]) for order in orders.offered(seat)],
         "briefing": game.briefing.split("\n\n"),
     }
 
 
 def decision_screen(decision: Decision, earlier: Sequence[Decision]) -> dict[str, Any]:
     """Return the title, facts, timeline and options of a decision. They contain only what the seat knows."""
+    delegated = decision.delegated
     return {
         "when": when(decision.situation["hours"]),
         "title": _title(decision),
         "sector": _sector(decision),
         "facts": list(decision.facts.items()),
-        "news": decision.news,
+        "news": [line for line in decision.news if line != delegated],
+        "delegated": delegated,
         "timeline": _known_timeline(decision, earlier),
         "options": [
             {"key": key, "name": OPTION_NAMES[key], "text": _option_detail(OPTION_NAMES[key], label)}
@@ -97,7 +117,8 @@ def _known_timeline(decision: Decision, earlier: Sequence[Decision]) -> dict[str
     seen, sector, now = decision.situation, _sector(decision), decision.situation["hours"]
     age = seen["clock"] if decision.kind == "call" else seen.get("age")
     start = now - (age or RECENT_HOURS)
-    known = (event for each in (*earlier, decision) for event in each.events)
+    recent = (each for each in (*earlier, decision) if each.situation["hours"] >= start - 0.01)
+    known = (event for each in recent for event in each.events)
     events = [event for event in known if event["sector"] == sector and event["hours"] >= start - 0.01]
     if sector is None or not events:
         return None
@@ -118,29 +139,35 @@ def _known_timeline(decision: Decision, earlier: Sequence[Decision]) -> dict[str
     }
 
 
-def ending_screen(game: Game, built_in: Game, decisions: Sequence[Decision]) -> dict[str, Any]:
+def ending_screen(game: Game, built_in: Summary) -> dict[str, Any]:
     """Return the player's finished cease-fire beside the built-in agent's, and a list of the player's decisions."""
-    own, other = game.outcomes or {}, built_in.outcomes or {}
+    played = summary(game)
+    own, other = played.outcomes, built_in.outcomes
     return {
         "title": f"Your cease-fire {wording.ending(own)}.",
         "kind": own["ending"],
         "comparison": "The model’s own agent would have made the same choices."
-        if game.choices == built_in.choices
+        if played == built_in
         else f"With the model’s own agent in your seat, on the same random numbers, it {wording.ending(other)}.",
         "hours": 24 * max(float(each["days_survived"]) for each in (own, other)),
-        "rows": [_attacks_row("Yours", game), _attacks_row("The model’s", built_in)],
+        "rows": [played.row | {"name": "Yours"}, built_in.row | {"name": "The model’s"}],
+        "delegated": " ".join(under_orders(game.course).values()),
         "news": game.closing_news,
         "decisions": [
             {"when": when(each.situation["hours"]), "title": _title(each), "chosen": OPTION_NAMES[choice]}
-            for each, choice in zip(decisions, game.choices, strict=True)
+            for each, choice in zip(game.earlier_decisions, game.choices, strict=True)
         ],
         "hindsight": f"What you could not know is drawn again, except {listed(FIXED)}.",
     }
 
 
-def _attacks_row(name: str, game: Game) -> dict[str, Any]:
-    """Return a timeline row with the duration of a finished game and Russia's major attacks in it."""
-    history, row = History(map(record, game.rows or ())), Row(name, "ru")
+def summary(game: Game) -> Summary:
+    """Summarise a finished game. Its timeline row shows its duration and Russia's major attacks."""
+    rows, outcomes = game.course.run.rows, game.outcomes or {}
+    steps = rows[np.isin(rows["event"], STEPS)]
+    attacked = steps["sector"][steps["level"] == ATTACK]
+    steps = steps[np.isin(steps["sector"], attacked) | (steps["event"] == Event.ENDING)]
+    history, row = History(record(LogRow._make(step)) for step in steps.tolist()), Row("", "ru")
     for attack in history.violations:
         began, level = attack.steps[-1]
         if level == len(LEVELS) - 1:
@@ -148,28 +175,36 @@ def _attacks_row(name: str, game: Game) -> dict[str, Any]:
             fate = "halted" if attack.halted else "called off" if attack.called_off else "still under way"
             row.bar(began, end)
             row.note(began, f"Major attack {at(attack.sector)}, {fate} after {end - began:.0f} hours.")
-    row.note(history.end, f"The cease-fire {wording.ending(game.outcomes or {})}.")
-    return vars(row) | {"until": history.end}
+    row.note(history.end, f"The cease-fire {wording.ending(outcomes)}.")
+    return Summary(game.choices, outcomes, vars(row) | {"until": history.end})
 
 
-def option_estimates(debrief: Debrief) -> dict[str, Any]:
-    """Return the estimates of a debrief of one decision, with sentences that give their 95% Monte Carlo margins."""
-    [decision] = debrief.decisions
-    first = decision["options"][0]
+def option_estimates(decision: Mapping[str, Any], runs: int, days: Any) -> dict[str, Any]:
+    """Return the estimates for one decision of a debrief, with sentences that give their 95% Monte Carlo margins.
+
+    All numbers are rounded here and none in the browser, so that equal probabilities are shown as equal.
+    """
+    first, has_month = decision["options"][0], decision["hours"] / 24.0 + 30.0 < days
     options = [
         row
         | {
             "name": OPTION_NAMES[row["option"]],
+            "lasting": round(100 * row["survival"]),
             "margin": f"±{100 * Z * row['survival_error']:.0f}",
             "lines": [
-                f"Lasts the next 30 days: {row['month']:.0%} ±{100 * Z * row['month_error']:.0f}.",
+                *([_month(row)] if has_month else []),
                 f"Risk of direct war: {row['war']:.1%} ±{100 * Z * row['war_error']:.1f}.",
                 *([] if row is first else [_difference(row, OPTION_NAMES[first["option"]])]),
             ],
         }
         for row in decision["options"]
     ]
-    return {"runs": debrief.runs, "days": debrief.days, "built_in": decision["built_in"], "options": options}
+    told = {key: decision[key] for key in ("built_in", "later")}
+    return {"runs": runs, "days": float(days), **told, "options": options}
+
+
+def _month(row: Mapping[str, Any]) -> str:
+    return f"Lasts the next 30 days: {round(100 * row['month'])}% ±{100 * Z * row['month_error']:.0f}."
 
 
 def _difference(row: Mapping[str, Any], reference: str) -> str:

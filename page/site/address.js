@@ -10,7 +10,7 @@ export const CONTROLS = all("#beliefs select");
 export const positionKey = (view) => CONTROLS.map((each) => view[each.name]).join(" ");
 const SECTIONS = all("main > section:not(#guess)").map((each) => each.id);
 export const OPENING = { seed: "1", replication: stories[0].run.split("-")[1] };
-const PLAIN = { ...Object.fromEntries(CONTROLS.map((each) => [each.name, each.dataset.usual])), day: 365, square: null, q: "plan", part: "", design: "", talks: null, seat: "", game: "", choices: "" };
+const PLAIN = { ...Object.fromEntries(CONTROLS.map((each) => [each.name, each.dataset.usual])), day: 365, square: null, q: "plan", part: "", design: "", talks: null, seat: "", v: "", game: "", choices: "", orders: "" };
 
 /** Return the framework, scenario and settings of a cease-fire, with defaults for whatever is missing. */
 export const one = (choice) => ({ ...Object.fromEntries(Object.keys(USUAL).map((key) => [key, choice[key] ?? USUAL[key]])), settings: { ...choice.settings } });
@@ -100,7 +100,7 @@ export async function read(address) {
     hour: within("hour", given.get("hour"), 0, null, null),
     q: among("q", given.get("q"), [...Object.keys(questions), "own"], PLAIN.q),
     part: among("part", given.get("part"), ["", "sure", "talks", ...all("[data-part]").map((each) => each.dataset.part)], ""),
-    ...Object.fromEntries(["seat", "game", "choices"].map((key) => [key, given.get(key) ?? ""])), // seat.js checks them
+    ...Object.fromEntries(["seat", "v", "game", "choices", "orders"].map((key) => [key, given.get(key) ?? ""])), // seat.js checks them
     design: kept("design", given.get("design"), encode(decode(given.get("design")))),
     talks: given.get("talks") ? Math.floor(within("talks", given.get("talks"), 0, 2 ** 32 - 1, 0)) : null,
     own: await choice("own") ?? watched,

@@ -28,7 +28,7 @@ const view = {};
 function remember(way, at) {
   if (at) { Object.assign(view, { at, part: "" }); $("#notice").textContent = ""; }
   if (location.hash === "#guess") return;
-  optional(() => history[`${way}State`](null, "", `${location.href.split("#")[0]}${write(view) && "#"}${write(view)}`));
+  optional(() => history[`${way}State`]("visited", "", `${location.href.split("#")[0]}${write(view) && "#"}${write(view)}`));
 }
 
 /** Return the visitor's assumptions as the plan's framework and settings. */
@@ -96,7 +96,8 @@ for (const each of all(':is(nav, #beliefs) a[href^="#"]')) { // following these 
 $("#reveal").onclick = () => { $("#guessed").textContent = $("#guess input").value && `You guessed ${$("#guess input").value}.`; };
 $("#guess input").onkeydown = ({ key }) => { if (key === "Enter") $("#reveal").click(); };
 
-async function begin(address, first = false) {
+/** Show the view of an address. A new link scrolls to its section; for Back and Forward the browser restores the position. */
+async function begin(address, isNew) {
   const { view: found, mended } = await read(address);
   Object.assign(view, found);
   screens.show();
@@ -104,7 +105,7 @@ async function begin(address, first = false) {
   if (view.square !== found.square) mended.push("square");
   $("#notice").textContent = mended.length ? `This link had unknown or out-of-range values, which were corrected: ${mended.join(", ")}.` : "";
   if (view.part === "sure") $("#sure").open = true;
-  const arrive = () => first && address && address !== "guess" && $(`#${found.at}`).scrollIntoView();
+  const arrive = () => isNew && address && address !== "guess" && $(`#${found.at}`).scrollIntoView();
   arrive();
   reply();
   talks.show();
@@ -114,6 +115,6 @@ async function begin(address, first = false) {
   if (view.part === "sure") $("#sure").scrollIntoView();
   else if (view.part) await tools.show(view.part, view.beside);
 }
-addEventListener("popstate", () => begin(location.hash.slice(1)));
+addEventListener("popstate", ({ state }) => begin(location.hash.slice(1), !state));
 await begin(location.hash.slice(1) || (sent?.address ?? ""), true);
 document.documentElement.dataset.ready = Math.round(performance.now()); // milliseconds until the page is interactive

@@ -1,4 +1,5 @@
-// "Take a seat": choose a party, make its decisions and read the debrief. The address holds the seat and every choice.
+// "Take a seat": choose a party, make its decisions and read the debrief. The address holds the seat, the game's version,
+// every choice and every standing order.
 
 import { isUsual } from "./address.js";
 import { $, all, api, files, json, link, make } from "./dom.js";
@@ -6,7 +7,11 @@ import { capital, lanes } from "./lanes.js";
 import { map, sectorLabel } from "./map.js";
 
 const stored = await json("data/seat.json");
-const FIRST_GAME = stored.screens[""].game;
+const { game: FIRST_GAME, version: VERSION } = stored.screens[""];
+/** The version of the game in links that name a cease-fire or choices but no version, and their default cease-fire. */
+const UNVERSIONED = { v: "1", game: "1-8" };
+const NO_SEAT = { seat: "", v: "", choices: "", orders: "" };
+const FRESH = { v: String(VERSION), choices: "", orders: "" };
 const PICKED = "This cease-fire is not typical. It was picked because, with the default assumptions, it reaches a crisis in which the choices of the United States change the outcome.";
 const INVITATION = $("#seat-title").textContent;
 const paragraph = (text, className = "") => make("p", { className }, text);
@@ -14,11 +19,12 @@ const folded = (title, lines) => (lines.length ? make("details", {}, make("summa
 
 /** Return the elements of a decision: what the seat knows, and a button for each option. */
 function decisionView({ decision, briefing }, choose) {
-  const { sector, timeline, facts, options, news } = decision;
+  const { sector, timeline, facts, options, news, delegated } = decision;
   const [figure, rows] = [make("figure", { id: "seat-map" }), make("div")];
   map(figure)(sector ? [{ place: sector, colour: "ink", size: 12, ring: true, text: `Your decision concerns the ${sectorLabel(sector)} sector` }] : []);
   if (timeline) lanes(rows, timeline.rows, { ...timeline, to: Math.max(timeline.now, timeline.from + 1), most: 4 })(timeline.now);
-  const known = make("dl", {}, ...facts.flatMap(([heading, text]) => [make("dt", {}, heading), make("dd", {}, text)]));
+  const told = delegated ? [...facts, ["In your name", delegated]] : facts;
+  const known = make("dl", {}, ...told.flatMap(([heading, text]) => [make("dt", {}, heading), make("dd", {}, text)]));
   const buttons = options.map(({ key, name, text }) => make("button", { value: key, onclick: () => choose(key) }, make("b", {}, name), " ", make("span", {}, text)));
   return [
     make("div", { className: "seat-scene" }, make("div", {}, rows, known), make("div", {}, figure, paragraph(briefing[2], "note"))),
@@ -28,9 +34,8 @@ function decisionView({ decision, briefing }, choose) {
 }
 
 /** Return a block of 100 squares for each option of a decision. */
-function optionsView({ options, days, runs, built_in: builtIn }, chosen, precomputed) {
-  const blocks = options.map(({ option, name, survival, margin, lines }) => {
-    const lasting = Math.round(100 * survival);
+function optionsView({ options, days, runs, later, built_in: builtIn }, chosen, precomputed) {
+  const blocks = options.map(({ option, name, lasting, margin, lines }) => {
     const tags = [option === chosen && "Your choice", option === builtIn && "The model’s choice"].filter(Boolean);
     return make("div", { className: option === chosen ? "seat-chosen" : "" },
       make("h4", {}, name), paragraph(tags.join(" · "), "seat-tags"),
@@ -38,7 +43,7 @@ function optionsView({ options, days, runs, built_in: builtIn }, chosen, precomp
       make("div", { className: "seat-squares" }, ...Array.from({ length: 100 }, (_, k) => make("i", { className: k < lasting ? "seat-lasts" : "" }))),
       ...lines.map((line) => paragraph(line)));
   });
-  return [make("div", { className: "seat-options" }, ...blocks),
+  return [make("div", { className: "seat-options" }, ...blocks), ...later.map((line) => paragraph(line, "note")),
     paragraph(`${precomputed ? "Precomputed from" : "Based on"} ${runs} runs for each option. ± is the 95% Monte Carlo margin, in percentage points. `
       + `Where no run differed, the margin is 0 but the error may be up to ${(300 / runs).toFixed(1)} points.`, "note")];
 }
@@ -54,8 +59,10 @@ function debriefView({ ending, choices, briefing }, { estimate, retake, precompu
     item.ontoggle = async () => {
       if (!item.open || $(":not(.error)", body)) return;
       body.replaceChildren(paragraph("Simulating each option …", "note"));
+      const view = async (preview) => optionsView(await estimate(choices.slice(0, k), preview), choices[k], precomputed);
       try {
-        body.replaceChildren(...optionsView(await estimate(choices.slice(0, k)), choices[k], precomputed));
+        if (!precomputed) body.replaceChildren(...await view(true), paragraph("These are first estimates. Simulating more runs …", "note seat-refining"));
+        body.replaceChildren(...await view(false));
       } catch (error) {
         body.replaceChildren(paragraph(`${error.message} Close and reopen this decision to try again.`, "error"));
       }
@@ -63,10 +70,10 @@ function debriefView({ ending, choices, briefing }, { estimate, retake, precompu
     item.open = precomputed || k === 0;
     return item;
   });
-  if (!decisions.length) return [paragraph("You were never asked to decide."), rows];
+  if (!decisions.length) return [paragraph("You were never asked to decide."), paragraph(ending.delegated), rows];
   return [
-    paragraph(ending.comparison), rows, make("h3", {}, "Was it your decision, or chance?"),
-    paragraph("One cease-fire proves little. So we return to each decision and simulate every option many times, with the model making all later decisions."),
+    paragraph(ending.comparison), paragraph(ending.delegated), rows, make("h3", {}, "Was it your decision, or chance?"),
+    paragraph("One cease-fire proves little. So we return to each decision and simulate every option many times, with the model or your standing order making the later decisions."),
     ...decisions,
     paragraph(`${ending.hindsight} The estimates hold for this model and its assumptions, not for the real war.`, "note"),
     folded("What followed your last decision", ending.news), folded("Your briefing", briefing),
@@ -76,18 +83,23 @@ function debriefView({ ending, choices, briefing }, { estimate, retake, precompu
 export function seat(view, { remember, assumptions }) {
   let [turn, assumed, queue] = [0, "", Promise.resolve()];
   const choices = () => view.choices.split(".").filter(Boolean);
-  const isStored = () => view.seat === "usa" && view.game === FIRST_GAME && (files || isUsual(assumptions()));
+  const isStored = () => view.seat === "usa" && view.game === FIRST_GAME && stored.versions.includes(Number(view.v))
+    && !view.orders && (files || isUsual(assumptions()));
+  /** Return the standing orders that apply up to a decision, as pairs of the decision after which each was given and the order. */
+  const orders = (last = Infinity) => view.orders.split(".").filter(Boolean).map((each) => each.split("-")).filter(([after]) => !(after > last));
+  const joined = (pairs) => pairs.map((pair) => pair.join("-")).join(".");
   const status = (textContent, className = "") => Object.assign($("#seat-status"), { textContent, className });
 
-  function request(more) {
+  function request(made, more) {
     const [seed, replication] = view.game.split("-");
     const { framework, settings } = assumptions();
-    return { seat: view.seat, seed, replication, framework, settings, ...more };
+    const given = Object.fromEntries(orders(made.length + 1));
+    return { seat: view.seat, game_version: Number(view.v), seed, replication, framework, settings, choices: made, orders: given, ...more };
   }
 
-  function estimate(earlier) {
+  function estimate(earlier, preview) {
     if (isStored()) return stored.estimates[earlier.join(".")];
-    const [asked, shown] = [request({ choices: earlier }), turn];
+    const [asked, shown] = [request(earlier, { preview }), turn];
     queue = queue.catch(() => {}).then(() => { // one at a time: the server limits each visitor's pending requests
       if (shown !== turn) throw new Error("The simulation was interrupted.");
       return api("debrief", asked);
@@ -96,8 +108,10 @@ export function seat(view, { remember, assumptions }) {
   }
 
   function load(finish) {
+    if (!view.v && (view.game || view.choices)) Object.assign(view, UNVERSIONED, view.game && { game: view.game });
+    view.v ||= FRESH.v;
     view.game ||= FIRST_GAME;
-    if (!isStored()) return api("seat", request({ choices: choices(), finish }));
+    if (!isStored()) return api("seat", request(choices(), { finish }));
     if (!Object.hasOwn(stored.screens, view.choices)) throw new Error("These choices are not possible in this cease-fire.");
     return stored.screens[view.choices];
   }
@@ -106,12 +120,14 @@ export function seat(view, { remember, assumptions }) {
     const { decision, ending, party } = screen ?? {};
     $("#seat-parties").hidden = Boolean(screen);
     $("#seat-actions").hidden = !screen;
+    $("#seat-standing").hidden = !decision || files;
+    $("#seat-order").replaceChildren(...(screen?.orders ?? []).map(([key, words]) => new Option(capital(words), key, false, key === screen.order)));
     $("#seat-finish").hidden = !decision || isStored();
     $("#seat-again").hidden = $("#seat-print").hidden = !ending;
     $("#seat-another").hidden = !ending || files;
     $("#seat-title").textContent = (decision ?? ending)?.title ?? INVITATION;
     $("#seat-step").textContent = screen ? `Simulation · You are ${party} · ${decision ? `Decision ${screen.choices.length + 1} · ${capital(decision.when)}` : "Debrief"}` : "A table-top exercise";
-    const retake = (made) => go({ choices: made.join(".") });
+    const retake = (made) => go({ choices: made.join("."), orders: joined(orders(made.length + 1)) });
     $("#seat-screen").replaceChildren(...(decision ? decisionView(screen, (key) => retake([...screen.choices, key]))
       : ending ? debriefView(screen, { estimate, retake, precomputed: isStored() }) : []));
     const absent = !files && assumptions().framework !== "multi-tier";
@@ -137,31 +153,42 @@ export function seat(view, { remember, assumptions }) {
       return true;
     } catch (error) {
       if (own !== turn) return false;
-      Object.assign(view, before ?? { seat: "", game: "", choices: "" });
+      Object.assign(view, before ?? { ...NO_SEAT, game: "" });
       if (!before) render(null);
       status(`${before ? "That step failed." : "This exercise cannot be opened."} ${error.message}`, "error");
       return false;
     }
   }
 
-  async function go(change, finish = false) {
-    const before = { seat: view.seat, game: view.game, choices: view.choices };
-    Object.assign(view, change);
-    if (!await show(finish, before)) return;
+  function change(changes, finish = false) {
+    const before = Object.fromEntries([...Object.keys(NO_SEAT), "game"].map((key) => [key, view[key]]));
+    Object.assign(view, changes);
+    return show(finish, before);
+  }
+
+  async function go(changes, finish = false) {
+    if (!await change(changes, finish)) return;
     remember("push", "seat");
     $("#seat-step").scrollIntoView();
     $("#seat-title").focus({ preventScroll: true });
   }
 
-  for (const button of all("[data-seat]")) button.onclick = () => go({ seat: button.dataset.seat, choices: "" });
+  for (const button of all("[data-seat]")) button.onclick = () => go({ seat: button.dataset.seat, ...FRESH });
   if (!files) {
     $("#seat-state").append(...stored.states.map(([code, name]) => new Option(name, code)));
-    $("#seat-as-state").onclick = () => go({ seat: $("#seat-state").value, choices: "" });
+    $("#seat-as-state").onclick = () => go({ seat: $("#seat-state").value, ...FRESH });
   }
   $("#seat-finish").onclick = () => go({}, true);
-  $("#seat-again").onclick = () => go({ choices: "" });
-  $("#seat-another").onclick = () => go({ game: view.game.replace(/\d+$/, (number) => Number(number) + 1), choices: "" });
-  $("#seat-leave").onclick = () => go({ seat: "", choices: "" });
+  $("#seat-order").onchange = async ({ target }) => {
+    const made = choices().length;
+    const after = made && made + 1; // an order given at the first decision applies from the start
+    const earlier = orders(after - 1);
+    const isChange = target.value !== (earlier.at(-1)?.[1] ?? "model");
+    if (await change({ orders: joined(isChange ? [...earlier, [after, target.value]] : earlier) })) remember("replace", "seat");
+  };
+  $("#seat-again").onclick = () => go({ choices: "", orders: joined(orders(0)) });
+  $("#seat-another").onclick = () => go({ game: view.game.replace(/\d+$/, (number) => Number(number) + 1), ...FRESH, orders: joined(orders(0)) });
+  $("#seat-leave").onclick = () => go(NO_SEAT);
   $("#seat-print").onclick = () => { document.body.classList.add("seat-only"); print(); };
   addEventListener("afterprint", () => document.body.classList.remove("seat-only"));
 
@@ -169,8 +196,8 @@ export function seat(view, { remember, assumptions }) {
     show: () => show(),
     async assume() {
       if (files || assumed === JSON.stringify(assumptions())) return;
-      view.choices = "";
-      if (view.seat === "usa" && assumptions().framework !== "multi-tier") view.seat = "";
+      const isAbsent = !view.seat || (view.seat === "usa" && assumptions().framework !== "multi-tier");
+      Object.assign(view, isAbsent ? NO_SEAT : { ...FRESH, orders: joined(orders(0)) });
       await show();
       remember("replace");
     },

@@ -67,6 +67,22 @@ def test_bad_options_get_one_message(words: tuple[str, ...], message: str, tmp_p
     assert [path.read_text("utf-8") for path in tmp_path.iterdir()] == ["mine"]
 
 
+def test_a_game_of_a_later_release_is_told_although_it_cannot_be_resumed(tmp_path: Path) -> None:
+    saved = json.dumps(Game("usa", days=2).record() | {"version": 99})
+    (tmp_path / "later.json").write_text(saved, "utf-8")
+    done = play(tmp_path, "", "--resume", "later.json")
+    assert done.exit_code == 2 and "lasted all 2 days" in done.stdout and "a later release" in done.stderr
+    assert (tmp_path / "later.json").read_text("utf-8") == saved
+
+
+def test_closed_input_gets_one_message_and_leaves_no_file(tmp_path: Path, monkeypatch, capsys) -> None:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sys, "stdin", None)  # as Python starts when the descriptor is closed
+    with pytest.raises(SystemExit, match="2"):
+        main(["play", *RUSSIA])
+    assert "standard input: got 'closed'" in capsys.readouterr().err and not [*tmp_path.iterdir()]
+
+
 @pytest.mark.slow
 @pytest.mark.skipif(sys.platform == "win32", reason="sends SIGINT")
 def test_ctrl_c_and_the_end_of_input_lose_nothing_in_a_real_process(tmp_path: Path) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import io
 import json
 import pickle
 import runpy
@@ -20,7 +21,7 @@ from environment.layout import ROW
 from environment.log import Event, Row, lines, record
 from experiments import scenario as scenarios
 from experiments.identity import SEMANTICS
-from game import orders
+from game import orders, records
 from game.news import known_events
 from game.seated_run import SeatedRun
 from tests.support.command_line import ROOT
@@ -350,10 +351,10 @@ def test_a_saved_game_is_small_and_replays_exactly(tmp_path: Path) -> None:
     game, path = under_way(reliability=np.float64(0.8)), tmp_path / "game.json"
     game.save(path)
     again = Game.load(path)
-    assert path.stat().st_size < 600 and [*tmp_path.iterdir()] == [path]
+    assert path.stat().st_size < 2500 and [*tmp_path.iterdir()] == [path]
     assert again.decision.to_dict() == game.decision.to_dict()
     assert delegated(again).rows == Game.load(delegated(game).record()).rows == game.rows
-    with pytest.raises(BadInput, match="can be written"):
+    with pytest.raises(BadInput, match="a folder that exists"):
         game.save(tmp_path / "missing" / "game.json")
 
 
@@ -374,6 +375,12 @@ def test_a_record_includes_the_files_that_it_was_played_with(tmp_path: Path) -> 
     [
         ({"format": "other"}, "a game as saved"),
         ({"model_version": SEMANTICS - 1}, "only the model version that recorded"),
+        ({"version": records.VERSION + 1}, "needs a later release"),
+        ({"version": 1}, "checksum"),
+        ({"orders": [{"seat": "russia"}]}, "damaged"),
+        ({"orders": [{"after": 0, "seat": "russia", "order": "force"}]}, "model or comply"),
+        ({"decisions": None}, "damaged"),
+        ({"ending": {"kind": "survived"}}, "checksum"),
         ({"choices": None}, "damaged"),
         ({"seed": "5"}, "damaged"),
         ({"seed": True}, "a whole number"),
@@ -395,6 +402,43 @@ def test_a_record_includes_the_files_that_it_was_played_with(tmp_path: Path) -> 
 def test_a_damaged_or_foreign_record_is_refused(change: dict[str, Any], message: str) -> None:
     with pytest.raises(BadInput, match=message):
         Game.load(under_way().record() | change)
+
+
+def test_a_record_tells_its_game_even_to_a_release_that_cannot_replay_it() -> None:
+    game = delegated(Game("ukraine", days=40))
+    later = game.record() | {"version": 99, "model_version": 99, "settings": {"new.parameter": 1}}
+    told = " ".join(Game.describe(later).split())
+    assert told.count("Chosen:") == len(game.choices) and told.endswith("The cease-fire lasted all 40 days.")
+    assert "Options: keep, renounce. Chosen: keep." in told and "new.parameter = 1" in told
+    assert "Not yet decided" in " ".join(Game.describe(under_way().record()).split())
+    with pytest.raises(BadInput, match="damaged"):
+        Game.describe(later | {"decisions": [3]})
+
+
+def test_a_checksum_ignores_the_scenarios_digest_and_the_layout_of_the_json(monkeypatch) -> None:
+    saved = under_way().record()
+    monkeypatch.setattr(scenarios.Scenario, "digest", lambda _: "that of a release with more parameters")
+    rewritten = json.dumps(saved, sort_keys=True, indent=2).replace('days": 40.0', 'days": 40')
+    assert Game.load(json.loads(rewritten)).record() == saved
+
+
+@pytest.mark.parametrize("part", ["decision 2", "ending"])
+def test_a_record_that_replays_differently_is_refused(part: str) -> None:
+    saved = delegated(under_way()).record()
+    changed, key = (saved["ending"], "days") if part == "ending" else (saved["decisions"][1], "hours")
+    changed["text"] = "as another release words it"
+    Game.load(saved | {"checksum": records.checksum(saved)})
+    changed[key] += 1
+    with pytest.raises(BadInput, match=f"(?s){part}.*other parameters or rules"):
+        Game.load(saved | {"checksum": records.checksum(saved)})
+
+
+@pytest.mark.parametrize("path", [None, io.StringIO(), ".", "", 3])
+def test_saving_to_what_is_no_file_writes_nothing(path: Any, tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    with pytest.raises(BadInput, match="path: got"):
+        Game("russia", days=2).save(path)
+    assert not [*tmp_path.iterdir()]
 
 
 @pytest.mark.parametrize(

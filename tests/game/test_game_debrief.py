@@ -80,7 +80,7 @@ def test_what_was_drawn_ahead_changes_no_estimate(seat: str, monkeypatch: pytest
 
     def with_other_luck(run: SeatedRun, *arguments: Any) -> Any:
         asked, state = ask(run, *arguments), run.record
-        if asked.place == question.place and state["own"][:2].sum() < 2:
+        if asked.place == question.place and not state["own"][:2].all():
             state["war_need"], state["v_need"], state["v_detect_need"] = 1e-9, 50.0, 50.0
             state["v_ground"][state["v_revalued"] == 0] = 3.0
             if seat in ("russia", "ukraine"):
@@ -121,7 +121,11 @@ def test_the_value_of_an_attack_is_inferred_from_the_attackers_choices(
 def test_later_states_answer_in_step_with_the_earlier_ones(monkeypatch: pytest.MonkeyPatch) -> None:
     game = delegated(Game("Malta", **ATTACK, **{"cohesion.in_step": 1}))
     futures = futures_of(game, 1, 200, monkeypatch)
-    answers, shared = futures._run.roll_call.answers[:34], futures._uniforms[:, 0]
+    earlier = [event for event in events(game, "option_chosen") if event["tier"] == 2]
+    earlier = earlier[: [event["actor"] for event in earlier].index("Malta")]
+    answers = [(event["probability"], event["option"] != "decline") for event in earlier]
+    shared = futures._uniforms[:, 0]
+    assert len(answers) > 20
     assert (futures._uniforms == shared[:, None]).all() and len(set(shared)) == 200
     assert all(((shared < chance) == responds).all() for chance, responds in answers)
 
@@ -175,14 +179,19 @@ def test_continuations_have_the_distribution_of_what_really_follows(
 
     def keep_outcomes(run: SeatedRun, *arguments: Any, **keywords: Any) -> bool:
         paused = advance(run, *arguments, **keywords)
-        if not run.record["logs"]:
+        if not run.record["logs"] and run.record["ending"] >= 0 and not run.record["own"].any():
             ended.append(run.outcomes())
         return paused
 
     monkeypatch.setattr(SeatedRun, "advance", keep_outcomes)
     setup, replication, gaps = Game(seat, crisis=True, standing_orders=True, **settings)._setup, 0, []
     for _ in range(GAMES):
-        game = delegated(Game.first_with_a_decision(setup, 1, replication))
+        game = Game.first_with_a_decision(setup, 1, replication)
+        first = game._asked[0]
+        while game.decision:  # a continuation pursues an attack that the player has chosen to continue
+            now = game._asked[-1]
+            is_pursued = now is not first and now.kind == first.kind == "review" and now.began == first.began
+            game.choose("persist") if is_pursued else game.delegate()
         ended.clear()
         game.debrief(2, [1])
         continued, real = ended[2 * game._asked[0].options.index(game.choices[0])], game.outcomes

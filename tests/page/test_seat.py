@@ -9,8 +9,10 @@ import pytest
 
 from environment.errors import BadInput
 from game.core import Game
-from page import seat
+from game.records import VERSION
+from page import seat, seat_screens
 from page.document import DATA
+from tests.game.test_game import delegated
 from tests.support.browsers import open_page
 from tests.support.page_server import Served
 
@@ -26,7 +28,7 @@ REPLICATION = int(STORED["screens"][""]["game"].split("-")[1])
 def test_a_seat_shows_the_decisions_of_the_game_with_the_same_settings(party: str) -> None:
     settings = {"reliability": 0.9, "scenario.days": 90}
     game = Game(party, standing_orders=True, crisis=party in ("coalition", "DEU"), settings=settings)
-    request = {"seat": party, "settings": settings}
+    request = {"seat": party, "settings": settings, "game_version": VERSION}
     while game.decision:
         shown = seat.play({**request, "choices": list(game.choices)})["decision"]
         assert " ".join(text for _, text in shown["facts"]) == game.decision.text
@@ -49,6 +51,26 @@ def test_the_estimates_are_those_of_the_games_debrief_whatever_was_chosen() -> N
         assert [row[key] for row in shown["options"]] == [row[key] for row in expected["options"]]
 
 
+def test_a_preview_simulates_the_first_continuations_and_the_rest_follow(monkeypatch) -> None:
+    exercise, simulated, sample = seat.Exercise("russia", settings='{"scenario.days": 20}'), [], seat.sample
+    monkeypatch.setattr(seat, "PREVIEW_RUNS", 3)
+    monkeypatch.setattr(seat, "sample", lambda *given: simulated.append(given[-1]) or sample(*given))
+    preview, full = (seat.estimates(exercise, (), 8, (), first) for first in (True, False))
+    assert (preview["runs"], full["runs"], simulated) == (3, 8, [range(3), range(3, 8)])
+    [expected] = delegated(exercise.start()).debrief(8, [1]).decisions
+    assert [row["war"] for row in full["options"]] == [row["war"] for row in expected["options"]]
+    assert "next 30 days" not in str(full)  # the cease-fire has only 20
+
+
+def test_equal_probabilities_are_shown_as_equal() -> None:
+    row = {"option": "decline", "war": 0.0, "survival_error": 0.0, "month_error": 0.0, "war_error": 0.0}
+    for lasting in range(201):
+        options = [row | {"survival": lasting / 200, "month": lasting / 200}]
+        decision = {"hours": 0.0, "built_in": "decline", "later": [], "options": options}
+        [shown] = seat_screens.option_estimates(decision, 200, 365)["options"]
+        assert shown["lines"][0].startswith(f"Lasts the next 30 days: {shown['lasting']}% ")
+
+
 @pytest.mark.slow
 def test_the_precomputed_crisis_is_complete_and_is_that_of_the_model() -> None:
     for key, screen in STORED["screens"].items():
@@ -68,6 +90,9 @@ def test_the_precomputed_crisis_is_complete_and_is_that_of_the_model() -> None:
     [
         ({"seat": "nobody"}, "coalition state"),
         ({"choices": "comply"}, "a list"),
+        ({"game_version": VERSION + 1}, "needs a later release"),
+        ({"orders": {"0": "force"}}, "model or comply"),
+        ({"orders": {"2": "comply"}}, "decisions from 0 to 1"),
         ({"choices": ["force"]}, "comply"),
         ({"framework": "own.toml"}, "multi-tier"),
         ({"settings": {"scenario.days": 4000}}, "at most 3653"),
@@ -93,7 +118,7 @@ def play_to_the_debrief(page: Page) -> None:
     page.wait_for_selector("#seat-step:has-text('Decision 1')")
     check_accessibility(page)
     while "Debrief" not in (step := page.inner_text("#seat-step")):
-        page.locator("#seat [value=decline]").press("Enter")
+        page.locator("#seat button[value=decline]").press("Enter")
         page.locator("#seat-step", has_not_text=step).wait_for()
     chosen = page.locator(".seat-chosen").first
     assert chosen.locator("h4").inner_text() == "Decline"
@@ -109,7 +134,9 @@ def test_a_served_seat_uses_the_assumptions_and_its_link_restores_the_debrief(
         play_to_the_debrief(page)
     assert asked.value.post_data_json["settings"] == {"violator": "strongly"}
     classmate = open_page(context.new_page(), page.url)
-    classmate.wait_for_selector(".seat-chosen")
+    for each in (page, classmate):
+        each.wait_for_selector(f"#seat :text('Based on {seat.RUNS} runs')")
+    assert asked.value.post_data_json["preview"] and f"v={VERSION}" in page.url
     assert classmate.inner_text("#seat") == page.inner_text("#seat")
     page.go_back()
     page.wait_for_selector("#seat-step:has-text('Decision')")
@@ -126,3 +153,32 @@ def test_an_exported_seat_plays_on_a_phone_without_a_server(context: BrowserCont
     assert "Precomputed from" in page.inner_text("#seat") and "choices=decline" in page.url
     page.get_by_role("button", name="Take this decision again").first.click()
     page.wait_for_selector("#seat-step:has-text('Decision 1')")
+
+
+def test_a_standing_order_is_kept_in_the_link_and_an_old_link_keeps_its_version(
+    context: BrowserContext, served: Served
+) -> None:
+    page = open_page(context.new_page(), f"{served.address}#seat=russia")
+    with page.expect_response("**/api/seat"):
+        page.select_option("#seat-order", "comply")
+    page.wait_for_url("**orders=0-comply*")
+    page.click("#seat button[value=comply]")
+    page.wait_for_selector("#seat dd:has-text('your forces began no violation')")
+    assert f"v={VERSION}" in page.url and page.input_value("#seat-order") == "comply"
+    check_accessibility(page)
+    with page.expect_request("**/api/seat") as asked:
+        page.goto(f"{served.address}#seat=russia&game=3-0&choices=expanded_attack")
+    page.wait_for_url("**v=1*")
+    assert asked.value.post_data_json["game_version"] == 1 and asked.value.post_data_json["orders"] == {}
+
+
+def test_a_link_that_is_pasted_into_an_open_tab_shows_its_section(
+    context: BrowserContext, exported: str
+) -> None:
+    page = open_page(context.new_page(), exported)
+    for link, section in (("seat=usa&choices=force", "seat"), ("talks=1", "talks"), ("seat=usa", "seat")):
+        page.goto(f"{exported}#{link}")
+        page.wait_for_function(
+            "id => Math.abs(document.getElementById(id).getBoundingClientRect().top) < 200", arg=section
+        )
+    assert "Decision 1" in page.inner_text("#seat-step")

@@ -1,0 +1,72 @@
+"""Games and web links that a release saved replay and continue as they did in that release."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from ceasefire import BadInput, Game
+from experiments.identity import SEMANTICS
+from experiments.scenario import Scenario
+from game import records
+from page import seat
+from tests.released.saved_games import EXPECTED, continued, outline, pick
+
+FOLDERS = sorted((Path(__file__).parent / "games").iterdir())
+QUICK = {
+    "coalition-finished",
+    "usa-unfinished",
+    "russia-attacks-unfinished",
+    "coalition-framework-unfinished",
+}
+
+
+def cases(kind, quick=()):
+    return [
+        pytest.param(
+            folder / f"{name}.json", expected, id=name, marks=() if name in quick else pytest.mark.slow
+        )
+        for folder in FOLDERS
+        for name, expected in json.loads((folder / EXPECTED).read_text("utf-8"))[kind].items()
+    ]
+
+
+@pytest.mark.parametrize(("path", "expected"), cases("games", QUICK))
+def test_a_saved_game_replays_and_continues_as_in_its_release(path, expected):
+    game = Game.load(path)
+    assert list(game.choices) == json.loads(path.read_text("utf-8"))["choices"]
+    assert continued(game) == expected
+
+
+@pytest.mark.parametrize("name", ["russia-attacks-unfinished", "coalition-framework-finished"])
+def test_a_saved_game_survives_new_parameters_and_being_saved_again(name, monkeypatch):
+    path = FOLDERS[0] / f"{name}.json"
+    expected = json.loads((FOLDERS[0] / EXPECTED).read_text("utf-8"))["games"][name]
+    game = Game.load(path)
+    if decision := game.decision:
+        game.choose(pick("mixed", decision.options, decision.number))
+    saved_again, canonical, digest = game.record(), Scenario.canonical, game.course.run.scenario.digest()
+    monkeypatch.setattr(Scenario, "canonical", lambda self: canonical(self) | {"a.new_parameter": 1})
+    assert game.course.run.scenario.digest() != digest and saved_again["version"] == 1
+    assert continued(Game.load(path)) == expected
+    assert continued(Game.load(saved_again)) == expected | {"decisions": expected["decisions"][1:]}
+
+
+@pytest.mark.parametrize(("_", "expected"), cases("links", {"usa"}))
+def test_a_link_without_a_version_shows_the_screens_of_its_release(_, expected):
+    request = expected["request"]
+    for count, screen in enumerate(expected["screens"]):
+        assert outline(seat.play(request | {"choices": request["choices"][:count]})) == screen
+
+
+def test_an_edited_record_without_a_version_is_refused_while_its_checksum_can_be_computed():
+    record = json.loads((FOLDERS[0] / "usa-unfinished.json").read_text("utf-8"))
+    with pytest.raises(BadInput, match="the record was edited"):
+        Game.load(record | {"choices": ["force"]})
+    assert "Choices: force, force." in Game.describe(record)
+
+
+def test_new_games_use_the_current_model():
+    assert records.MODELS[records.VERSION] == SEMANTICS, "add a version of the game for the new model"
