@@ -20,6 +20,7 @@ from analysis.one_run.summary import (
 )
 from api.errors import names_arguments
 from environment.errors import BadInput, nearest
+from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from environment.log import Row, record
 from environment.outcomes import Outcome
@@ -196,7 +197,7 @@ class Run(Result):
 @names_arguments
 @plain_arguments
 def run(
-    framework: str | Path | Framework = "multi-tier",
+    framework: str | Path | Framework = PLAN,
     scenario: str | Path = "baseline",
     settings: Mapping[str, Any] | pd.Series[Any] | None = None,
     *,
@@ -270,7 +271,7 @@ def run(
 @names_arguments
 @plain_arguments
 def build(
-    framework: str | Path | Framework = "multi-tier",
+    framework: str | Path | Framework = PLAN,
     scenario: str | Path = "baseline",
     settings: Mapping[str, Any] | pd.Series[Any] | None = None,
     *,

@@ -15,6 +15,7 @@ from api.errors import names_arguments
 from api.inputs import merged_settings, name_or_path
 from api.running import check_outcomes, results_folder
 from environment.errors import BadInput, nearest
+from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
 from experiments.keys import TALKS_DAYS, refuse_two_names
 from experiments.running.progress import bar
@@ -94,7 +95,7 @@ def talks(
     """
     engine = _checked_engine(engine)
     seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
-    framework = WITHOUT_GUARANTEE if without_guarantees else "multi-tier"
+    framework = WITHOUT_GUARANTEE if without_guarantees else PLAN
     given = merged_settings(settings, keywords)
     refuse_two_names(given, days, TALKS_DAYS)
     setting = resolve_talks(framework, name_or_path("scenario", scenario), given, days)

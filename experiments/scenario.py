@@ -19,6 +19,8 @@ from agents import cast  # noqa: F401 - the parties, which may bring parameters
 from environment import frameworks, tables
 from environment.compiled_scenario import World
 from environment.errors import BadInput, nearest
+from environment.framework_names import PLAN
+from environment.framework_names import UKRAINE_ACTS as UKRAINE_ACTS
 from environment.framework_text import describe_key
 from environment.frameworks import Framework
 from environment.parameters import COMBINED, PARTNERS, Value, defaults, expanded, schema
@@ -37,8 +39,6 @@ KEYS = ("name", "title", "summary", "set")
 """The top-level keys that a scenario file may have."""
 KEPT_IN_COMPARISON = ("monitoring", "attribution", "breach", "clock", "case")
 """Parts of a framework that stay the same in the observe-only arm it is compared with."""
-UKRAINE_ACTS = "ukraine-acts"
-"""Name of the Ukraine-alone framework, the baseline for the partners' contribution."""
 OF_UKRAINE = ("binds", "entry", "ukraine", "tier_1")
 """Clauses that the Ukraine-alone baseline also inherits from a framework whose first tier asks only Ukraine."""
 CHANCES = (*PARTNERS, "reliability.tier_2", "reliability.tier_3", "reliability.tier_4")
@@ -122,7 +122,7 @@ def title_and_summary(name: str) -> tuple[str, str]:
 
 
 def resolve(
-    framework: str | Path | Framework | Mapping[str, Any] = "multi-tier",
+    framework: str | Path | Framework | Mapping[str, Any] = PLAN,
     scenario: str | Path | Mapping[str, Any] = "baseline",
     settings: Mapping[str, Any] | pd.Series[Any] | None = None,
     days: float | None = None,

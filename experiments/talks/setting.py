@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 from environment import frameworks
 from environment.errors import BadInput, nearest
+from environment.framework_names import PLAN
 from environment.parameters import COMBINED, Value
 from environment.parameters import schema as ceasefire_schema
 from environment.plain_values import plain_arguments, plain_settings
@@ -95,7 +96,7 @@ class Setting:
 
     def canonical(self) -> dict[str, Any]:
         """Return all parameter values of the talks and their cease-fires as JSON-compatible data."""
-        base = resolve("multi-tier", self.scenario, self.settings)
+        base = resolve(PLAN, self.scenario, self.settings)
         return {
             "framework": {"name": self.framework.name},
             "ceasefire": base.canonical(),
@@ -149,7 +150,7 @@ class _Named:
 
 @plain_arguments
 def resolve_talks(
-    framework: str = "multi-tier",
+    framework: str = PLAN,
     scenario: str = "baseline",
     settings: Mapping[str, Any] | None = None,
     days: float | None = None,
@@ -198,7 +199,7 @@ def resolve_talks(
     for key, rule in custom_parties(theirs).items():
         allowed = "a built-in decision rule, because packages are valued with the compiled engine"
         raise BadInput(key, rule, allowed, where="--set")
-    resolve("multi-tier", scenario, theirs)
+    resolve(PLAN, scenario, theirs)
     found = values(ours, "--set")
     if float(found["worth.years"]) > LONGEST_WORTH:
         raise BadInput("worth.years", found["worth.years"], f"at most {LONGEST_WORTH:g} (y)", where="--set")
