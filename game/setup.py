@@ -9,6 +9,7 @@ from typing import Any
 from agents.policy import SUFFIX
 from environment import frameworks
 from environment.errors import BadInput
+from environment.framework_names import PLAN
 from environment.plain_values import plain_settings
 from experiments import scenario as scenarios
 from experiments.keywords import split_keywords
@@ -50,7 +51,7 @@ class Setup:
 
 def make_setup(
     seats: str | Sequence[str],
-    framework: Any = "multi-tier",
+    framework: Any = PLAN,
     scenario: Any = "baseline",
     settings: Mapping[str, Any] | None = None,
     *,

@@ -24,6 +24,7 @@ from analysis.quantities import (
 )
 from environment import frameworks
 from environment.errors import BadInput
+from environment.framework_names import PLAN
 from environment.framework_text import clauses
 from environment.log import lines
 from environment.parameters import COMBINED, VIOLATORS, Spec, devices_last, schema
@@ -36,7 +37,7 @@ from experiments.scenario import shipped, title_and_summary
 from experiments.violators import LOSS, violator_at
 from packaging_support.names import former_names
 from page.estimates import RUNS, compared
-from page.request import MOST_DAYS, PLAN, CeasefireRequest, baseline_request, own_framework
+from page.request import MOST_DAYS, CeasefireRequest, baseline_request, own_framework
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)

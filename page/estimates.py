@@ -15,11 +15,12 @@ from analysis.quantities import HOLDS, KEPT, Arm
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
 from environment.formatting import format_points
+from environment.framework_names import PLAN
 from environment.frameworks import caveats, shipped
 from experiments.parameter_sets import COLUMN
 from experiments.study import DEFAULT_SEED, override
 from experiments.sweep import COMPARE_RUNS
-from page.request import PLAN, CeasefireRequest
+from page.request import CeasefireRequest
 
 RUNS = COMPARE_RUNS
 """Runs per arm behind every estimate, as in ``ceasefire compare``."""

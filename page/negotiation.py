@@ -14,13 +14,14 @@ from analysis.talks.answer import (
     without_given_guarantee,
 )
 from analysis.talks.negotiation import course_lines
+from environment.framework_names import PLAN
 from environment.log import Event
 from environment.rules.draws import DAY
 from environment.talks.packages import PARTIES, PRINCIPALS, Space
 from experiments.talks.course import Course, Meeting
 from experiments.talks.engine import course, prepare
 from experiments.talks.setting import resolve_talks
-from page.request import PLAN, CeasefireRequest
+from page.request import CeasefireRequest
 
 
 def talks(data: Mapping[str, Any], progress: Callable[[int, int], None]) -> dict[str, Any]:

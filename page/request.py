@@ -17,6 +17,7 @@ from analysis.one_run.history import simulate_history
 from api.sweeps import comparison
 from environment import frameworks, tables
 from environment.errors import BadInput, nearest
+from environment.framework_names import PLAN
 from environment.frameworks import Framework
 from environment.log import record
 from environment.parameters import Value, schema
@@ -29,7 +30,7 @@ from experiments.study import Study, override
 from experiments.sweep import design_of
 from page.playback import Playback, idle
 
-PLAN, BASELINE = "multi-tier", "baseline"
+BASELINE = "baseline"
 MOST_DAYS = 3653.0
 """The longest horizon, in days, that the web app simulates."""
 LIMITS = {"seed": 2**64, "replication": 2**32, "version": len(ordered_draws())}

@@ -18,12 +18,13 @@ import numpy as np
 
 from environment import tables
 from environment.errors import BadInput, RunFailed
+from environment.framework_names import PLAN
 from game import orders, records
 from game.core import Game
 from game.debrief import Samples, examined, sample
 from game.seats import SIDES, canonical_seat, members
 from game.setup import make_setup
-from page.request import PLAN, CeasefireRequest
+from page.request import CeasefireRequest
 from page.seat_screens import Summary, decision_screen, ending_screen, introduction, option_estimates, summary
 
 type Orders = tuple[orders.Order, ...]

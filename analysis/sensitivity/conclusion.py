@@ -14,6 +14,7 @@ from analysis.effects.deterrence import effect_file
 from analysis.figures.drivers import draw_drivers, draw_screening
 from analysis.figures.over_sample import draw_over_sample
 from analysis.figures.sweep import marks_of
+from analysis.labels import MORE_IS_BETTER, effect_label
 from analysis.point_columns import with_cells
 from analysis.results import Results
 from analysis.results_folder import open_unchecked, run_columns
@@ -98,9 +99,11 @@ def _draw(folder: Path, figures: Mapping[str, bytes]) -> None:
 
 def _caption(study: Study, sample: Sample) -> str:
     size = f"{sample.points():,} points" if sample.method != "posterior" else f"{sample.size} posterior draws"
+    outcome = study.outcomes[0]
+    sign = f" The effect is the {effect_label(outcome)}." if outcome in MORE_IS_BETTER else ""
     return (
-        f"{study.title}: {study.question} Outcome: {study.outcomes[0]}; {sample.method} sample of {size}, {study.runs} "
-        f"paired replications per point; seed {study.seed}."
+        f"{study.title}: {study.question} Outcome: {outcome}; {sample.method} sample of {size}, {study.runs} "
+        f"paired replications per point; seed {study.seed}.{sign}"
     ) + "".join(f" {caveat}" for caveat in study.caveats())
 
 
