@@ -15,10 +15,6 @@ from analysis.effects.robustness import compare_alternatives, named_pair
 from analysis.effects.study_tables import as_parquet
 from analysis.estimate_table import CALIBRATED
 from analysis.estimates import CONFIDENCE
-from analysis.figures.alternatives import draw_alternatives
-from analysis.figures.estimates import draw_estimates
-from analysis.figures.maps import draw_study_maps
-from analysis.figures.sweep import draw_study
 from analysis.likely import gains_json
 from analysis.point_columns import with_cells
 from analysis.results import Results
@@ -51,6 +47,8 @@ class Draft:
         Names of the shards to read; all by default.
     closed_form
         Returns the closed forms to draw beside runs at fixed parameters.
+    figures
+        Whether to draw the figures; otherwise `files` is empty.
     """
 
     def __init__(
@@ -58,13 +56,20 @@ class Draft:
         folder: Path,
         shards: Collection[str] | None = None,
         closed_form: Callable[[], ClosedForms | None] = lambda: None,
+        figures: bool = True,
     ) -> None:
         self.results = Results.from_folder(open_unchecked(folder), shards)
-        self.is_whole, self._closed_form = shards is None, closed_form
+        self.is_whole, self._closed_form, self._figures = shards is None, closed_form, figures
 
     @cached_property
     def files(self) -> dict[str, bytes]:
         """The contents of the figures and their data files, by path in the results folder."""
+        if not self._figures:
+            return {}
+        from analysis.figures.estimates import draw_estimates  # Matplotlib loads after the answer is printed
+        from analysis.figures.maps import draw_study_maps
+        from analysis.figures.sweep import draw_study
+
         results, study = self.results, self.results.study
         calibrated = results.basis == CALIBRATED
         theory = self._closed_form() if len(study.varied()) == 2 or not calibrated else None
@@ -131,6 +136,8 @@ def write_outputs(
 
 def alternatives_files(study: Study, runs: pd.DataFrame, caption: str) -> dict[str, bytes]:
     """Return the table and figure of a study of alternative assumptions, by path; empty for other studies."""
+    from analysis.figures.alternatives import draw_alternatives
+
     if named_pair(study) is None:
         return {}
     table = compare_alternatives(build_panel(runs, study.varied(), study.outcomes), study.outcomes[0])

@@ -8,7 +8,7 @@ from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from environment.errors import BadInput, CeasefireError, nearest
+from environment.errors import BadInput, CeasefireError, RunFailed, nearest
 from environment.user_files import output_folder, user_path
 from experiments.keys import refuse_two_names
 from experiments.study import DEFAULT_SEED, NESTED, Study, flatten, override, stored_study
@@ -179,13 +179,17 @@ class Sweep:
             warm(meanwhile=self._load_ahead)
             self._load_ahead()
 
-    def run(self, on_answer: Callable[[Results], object] = lambda results: None) -> Results:
+    def run(
+        self, on_answer: Callable[[Results], object] = lambda results: None, figures: bool = True
+    ) -> Results:
         """Run a study over a grid, write its tables and figures, and return its results.
 
         Parameters
         ----------
         on_answer
             Called once, as soon as the runs behind the answer are stored. Other runs may still be going on.
+        figures
+            Whether to draw the figures.
         """
         self._warm()  # the imports below take a second, in which the workers load their libraries
         from analysis.conclusion import Draft, write_outputs
@@ -194,14 +198,14 @@ class Sweep:
         drafts: list[Draft] = []
 
         def begin(folder: Path, shards: Collection[str]) -> None:
-            early = Draft(folder, shards, self.closed_forms)
+            early = Draft(folder, shards, self.closed_forms, figures)
             if not early.results.failed:  # otherwise the answer follows the first error, at the end
                 on_answer(early.results)
                 drafts.append(early)
                 _ = early.results.all_effects, early.files
 
         def finish(folder: Path) -> None:
-            whole = Draft(folder, None, self.closed_forms)
+            whole = Draft(folder, None, self.closed_forms, figures)
             if drafts:
                 write_outputs(folder, self.closed_forms, early=drafts[0])
             else:
@@ -222,6 +226,13 @@ class Sweep:
         concluded: list[Concluded] = []
         self.simulate(finish=lambda folder: concluded.append(write_sampled_outputs(folder)))
         return SampledResults(self.folder, concluded[0])
+
+
+def check_complete(folder: Path, failed: int) -> Path:
+    """Return the folder of a sweep, or raise `RunFailed` if some of its runs failed."""
+    if failed:
+        raise RunFailed(f"{failed} runs failed; all other runs are stored in {folder}")
+    return folder
 
 
 def check_outcomes(study: Study, known: Collection[str]) -> None:

@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, Any
 from api.errors import names_arguments
 from api.inputs import name_or_path
 from api.running import Execution, Sweep, configured
+from api.running import check_complete as check_complete
 from api.studies import add_framework, as_study, replaced_fields, study_from_fields
-from environment.errors import BadInput, RunFailed
+from environment.errors import BadInput
 from environment.frameworks import Framework
 from environment.plain_values import plain_arguments, plain_settings, whole_number
 from experiments.study import Study, override
@@ -52,6 +53,9 @@ def compare(
 
     Each framework is compared with two baselines, monitoring only and Ukraine alone. All arms of a replication use the
     same calibrated parameter set and the same random numbers, so differences are paired.
+
+    Without `out`, only the runs behind the answer are simulated at first. The runs for Russia's other incentives to
+    attack and the figures are added to the results folder when you read ``folder``, ``runs`` or another analysis.
 
     Parameters
     ----------
@@ -105,8 +109,7 @@ def compare(
 
             wanted = None if changes is None else _settings(plain_settings(changes, "changes"), {})
             changed = changed_study(study, wanted, assumptions)
-        results = Sweep(study, execution, limited=runs is not None or precision is not None).run()
-    check_complete(results.folder, results.failed)
+        results = _compared(study, execution, limited=runs is not None or precision is not None)
     return run_changes(results, changed, execution) if changes or assumptions else results
 
 
@@ -236,11 +239,17 @@ def comparison(frameworks: tuple[Any, ...], settings: Mapping[str, Any], scenari
     return with_files(study.model_copy(update={"files": files}), Path())
 
 
-def check_complete(folder: Path, failed: int) -> Path:
-    """Return the folder of a sweep, or raise `RunFailed` if some of its runs failed."""
-    if failed:
-        raise RunFailed(f"{failed} runs failed; all other runs are stored in {folder}")
-    return folder
+def _compared(study: Study, execution: Execution, limited: bool) -> Results:
+    """Run a comparison: all of it if the caller wants its files, and otherwise only what its answer needs."""
+    is_whole = bool(execution.out or execution.resume or execution.cluster or study.precision)
+    first = study if is_whole else study.model_copy(update={"violators": ()})
+    results = Sweep(first, execution, limited).run(figures=is_whole)
+    check_complete(results.folder, results.failed)
+    if is_whole:
+        return results
+    from api.deferred_results import DeferredResults
+
+    return DeferredResults(results, study, execution)
 
 
 def _settings(settings: Mapping[str, Any] | None, keywords: Mapping[str, Any]) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""Measure the cost of runs over the calibrated parameter sets, against another checkout.
+"""Measure the cost of starting up and of runs over the calibrated parameter sets, against another checkout.
 
 Both checkouts run in this Python environment, in turn. Times are processor times, child processes included.
 """
@@ -11,6 +11,7 @@ import os
 import tempfile
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
+from dataclasses import replace
 from pathlib import Path
 
 from benchmarks.against import Checkout, Watched, checked_out, in_turn, usual_cache, watch
@@ -19,6 +20,13 @@ from environment.sources import ROOT
 
 ROUNDS, SETS = 3, 100
 OWN_SETTINGS = ("compare", "multi-tier", "--set", "verification.delay_hours=22.5")
+IN_PYTHON = """
+import os, sys
+import ceasefire
+os.chdir(sys.argv[1])
+print(ceasefire.compare("multi-tier", runs=int(sys.argv[2]) or None, **{"verification.delay_hours": 22.5}))
+"""
+"""The same comparison in Python, where its results are only printed."""
 SET_UP = """
 import sys, time
 from dataclasses import replace
@@ -99,6 +107,17 @@ def compare(checkout: Checkout) -> Figures:
         return {"compare_seconds": command(OWN_SETTINGS, checkout, Path(scratch, "results"))[0]}
 
 
+def in_python(checkout: Checkout) -> Figures:
+    """Return the processor time of a program that prints that comparison."""
+    with tempfile.TemporaryDirectory() as scratch:
+        return {"python_seconds": timed(["-c", IN_PYTHON, scratch, str(checkout.runs or 0)], checkout)[0]}
+
+
+def default_talks(checkout: Checkout) -> Figures:
+    """Return the processor time of ``ceasefire talks``, whose package values are precomputed."""
+    return {"default_talks_seconds": timed(["ceasefire.py", "talks"], checkout)[0]}
+
+
 def talks(checkout: Checkout) -> Figures:
     """Return the processor time of ``talks --seed 2``."""
     with tempfile.TemporaryDirectory() as empty:
@@ -128,6 +147,8 @@ def contribution_error(checkout: Checkout) -> float:
 PARTS: dict[str, Callable[[Checkout], Figures]] = {
     "set-up": set_up,
     "compare": compare,
+    "python": in_python,
+    "default-talks": default_talks,
     "talks": talks,
     "sweep": sweep,
 }
@@ -145,6 +166,10 @@ def benchmark(
         if set(parts) != {"set-up"}:  # compile first; the set-up part does so before it starts its clock
             for each in both:
                 timed(["-c", "from experiments.warmup import warm; warm()"], each)
+                if {"compare", "python"} & set(parts):  # writes bytecode and the cache of fonts
+                    compare(replace(each, runs=4))
+                if "default-talks" in parts:
+                    default_talks(each)
         for part in parts:
             for name, figure in in_turn(PARTS[part], both, rounds).items():
                 found[name] = figure

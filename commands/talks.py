@@ -7,23 +7,31 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-import mesa  # noqa: F401 - first, since it searches all modules that are loaded
-
-from analysis.tables import json_rows
-from analysis.talks.agreement import format_talks
-from analysis.talks.answer import assumption_notes
-from analysis.talks.negotiation import about
-from api.talks import Negotiation, TalksResults, sweep_talks, talks
-from commands.options import Options, check_out, figure_names
-from commands.stopping import resumable, stoppable
-from environment.frameworks import caveats
-from environment.log import write
-from environment.talks.parameters import schema
-from environment.user_files import write_files
-from experiments.explaining import explain_parameters, meanings_of
-from experiments.study import Study
-from experiments.talks.setting import explained, guarantees_of
+from packaging_support.deferred import deferred
 from packaging_support.names import former_names
+
+UNUSED = (
+    "pandas", "scipy.special", "mesa.space", "mesa.discrete_space", "mesa.experimental.continuous_space",
+)  # fmt: skip
+"""Modules that take two seconds to import, and that printing a negotiation does not need."""
+
+with deferred(*UNUSED):
+    import mesa  # noqa: F401 - first, since it searches all modules that are loaded
+
+    from analysis.tables import json_rows
+    from analysis.talks.agreement import format_talks
+    from analysis.talks.answer import assumption_notes
+    from analysis.talks.negotiation import about
+    from api.talks import Negotiation, TalksResults, sweep_talks, talks
+    from commands.options import Options, check_out, figure_names
+    from commands.stopping import resumable, stoppable
+    from environment.frameworks import caveats
+    from environment.log import write
+    from environment.talks.parameters import schema
+    from environment.user_files import write_files
+    from experiments.explaining import explain_parameters, meanings_of
+    from experiments.study import Study
+    from experiments.talks.setting import explained, guarantees_of
 
 if not TYPE_CHECKING:
     __getattr__ = former_names(__name__)

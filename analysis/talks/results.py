@@ -137,6 +137,10 @@ class Negotiation(Result):
             packages; those with the guarantee and with monitoring only, on the same other terms; and those with
             and without Western troops.
         """
+        return pd.DataFrame.from_dict(self._shares(), orient="index").rename_axis("packages")
+
+    def _shares(self) -> dict[str, dict[str, float]]:
+        """Return the rows of `summary`. The answer reads them here, so that printing it needs no pandas."""
         first, space = self.course.meetings[0], self.setting.space
         subject = "the plan" if space.has({"guarantee": (PLAN,)}).any() else "the guarantee"
         comparisons = {
@@ -146,16 +150,16 @@ class Negotiation(Result):
         shares = {"all": acceptance(first, np.ones(space.size, np.bool_))}
         for names, groups in comparisons.items():
             shares |= {name: acceptance(*group) for name, group in zip(names, groups or (), strict=False)}
-        return pd.DataFrame.from_dict(shares, orient="index").rename_axis("packages")
+        return shares
 
     def answer(self) -> Answer:
         """Return the outcome with the agreed terms or, without an agreement, with the table of `summary`."""
-        table = self.summary()
+        table = self._shares()
         rows: list[tuple[str, ...]] = [*terms_rows(self.setting.space, self.course)]
         heads = ["Issue", "Gave way", "Agreed"]
         if not rows:
             heads = ["Packages preferred to war", "By Russia", "By Ukraine", "By both, no veto"]
-            rows = [(str(name), *(f"{share:.1%}" for share in shares)) for name, shares in table.iterrows()]
+            rows = [(name, *(f"{share:.1%}" for share in row.values())) for name, row in table.items()]
         error = zone_error(self.setting, self.worth, self.course.values)
         return Answer(
             "Do Russia and Ukraine agree on a cease-fire, and on what terms?",
@@ -163,7 +167,7 @@ class Negotiation(Result):
             heads,
             rows,
             [
-                f"{table['both'].iloc[0]:.1%} of {self.setting.space.size:,} packages suit both sides "
+                f"{table['all']['both']:.1%} of {self.setting.space.size:,} packages suit both sides "
                 f"(Monte Carlo error {100 * error:.1f} percentage points).",
                 *assumption_notes(self.setting),
                 f"{self.basis} One simulated negotiation: {self.identity}.",

@@ -118,13 +118,13 @@ def _is_part(stored: Mapping[str, Any], requested: Mapping[str, Any]) -> bool:
 
 
 def _grows(difference: Difference) -> bool:
-    """Return whether a difference only extends a sweep (more runs, points, arms or precision) or rewords it."""
+    """Return whether a difference only extends a sweep (runs, points, arms, incentives, precision) or rewords it."""
     field, stored, requested = difference
     if field == "runs":
         return bool(requested > stored)
     if field == "precision":
         return stored is not None and (requested is None or requested < stored)
-    if field == "arms":
+    if field in ("arms", "violators"):
         return {*stored} < {*requested}
     return field.startswith(("parameters", "points", "named", "scenario")) or field in (
         "title",

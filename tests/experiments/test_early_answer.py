@@ -49,7 +49,7 @@ def pool(monkeypatch):
         "analysis.figures.sweep.draw", lambda table, *_, **__: {"effect.svg": table.to_csv().encode()}
     )
     monkeypatch.setattr(
-        "analysis.conclusion.draw_estimates",
+        "analysis.figures.estimates.draw_estimates",
         lambda wording: {"estimates.svg": wording.answer().text().encode()},
     )
     return pool

@@ -278,6 +278,18 @@ def test_the_set_up_of_parameter_sets_is_measured_in_runs(capsys):
     assert_positive(last_line(capsys.readouterr().out)["set_up_runs"], {"ratio", "this", "other"})
 
 
+def test_the_start_of_python_and_of_the_talks_is_measured(tmp_path):
+    pytest.importorskip("psutil")
+    from benchmarks import library
+
+    script = "def compare(name, runs, **settings):\n    assert (runs, len(settings)) == (None, 1)\n"
+    (tmp_path / "ceasefire.py").write_text(script, "utf-8")
+    with ExitStack() as ending:
+        checkout = library.Checkout(tmp_path, tmp_path, None, ending)
+        found = library.in_python(checkout) | library.default_talks(checkout)
+    assert_positive(found, {"python_seconds", "default_talks_seconds"})
+
+
 def test_studies_of_many_points_are_measured_command_by_command(monkeypatch, capsys):
     pytest.importorskip("psutil")
     from benchmarks import against, points
