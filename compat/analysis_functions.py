@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import wraps
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import numpy as np
@@ -15,7 +16,7 @@ from analysis.effects.study_tables import headline_rows
 from analysis.estimates import CONFIDENCE, FEW, Estimate, Floats, Paired
 from analysis.point_columns import joined, with_parameters
 from analysis.sensitivity.over_draws import band_rows, pooled_rows
-from analysis.table_files import csv_text
+from analysis.table_files import csv_text, with_copies
 from analysis.talks.agreement import talks_rows
 from compat.study_tables import StudyTables
 
@@ -102,3 +103,11 @@ def text_of(made: Briefing) -> str:
     from analysis.documents.briefing import shipped
 
     return shipped.text_of(made)
+
+
+def write_copies(tables: Iterable[Path]) -> None:
+    """Write an Excel and a Stata file beside each of these CSV files."""
+    for table in tables:
+        for name, content in with_copies({"table.csv": table.read_bytes()}).items():
+            if name != "table.csv" and isinstance(content, bytes):
+                table.with_suffix(Path(name).suffix).write_bytes(content)

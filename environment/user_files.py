@@ -42,11 +42,11 @@ def tracking_files() -> Iterator[None]:
         _TRACKED.reset(token)
 
 
-def user_path(given: object, argument: str = "path") -> Path:
+def user_path(text: object, argument: str = "path") -> Path:
     """Convert user input to a path, expanding ``~``; raise `BadInput`, naming `argument`, if it cannot be a path."""
-    if not isinstance(given, str | os.PathLike):
-        raise BadInput(argument, given, "a path, as a string or a pathlib.Path")
-    text = os.fsdecode(given)
+    if not isinstance(text, str | os.PathLike):
+        raise BadInput(argument, text, "a path, as a string or a pathlib.Path")
+    text = os.fsdecode(text)
     if "\0" in text:
         raise BadInput(argument, text, "a path that can be read or written (this one has a null character)")
     path = Path(text)

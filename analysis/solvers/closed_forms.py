@@ -57,9 +57,10 @@ class StandaloneRussia:
     """Russia's decision rules with its initial beliefs, usable without building a Mesa model."""
 
     table, place = Leadership.table, RUSSIA
-    record, shown = Leadership.record, Leadership.shown
-    cost, expected_delay, review_values, weighs_review = (
+    record, shown, _promptness = Leadership.record, Leadership.shown, Leadership._promptness
+    cost, expects, expected_delay, review_values, weighs_review = (
         Leadership.cost,
+        Leadership.expects,
         Leadership.expected_delay,
         Leadership.review_values,
         Leadership.weighs_review,

@@ -36,6 +36,7 @@ from experiments.study import parse_study
 from packaging_support.names import VERSION, former_places
 from tests.conftest import EVERYTHING, IN_CI
 from tests.released import inventory as today
+from tests.released.signatures import accepts, parsed, signature_of
 from tests.support.command_line import ceasefire
 
 HERE = Path(__file__).parent
@@ -284,6 +285,80 @@ def test_modules_that_were_joined_or_moved_keep_their_names(version: str) -> Non
             lost[module] = " ".join(name for name in names if not hasattr(loaded, name))
             gone[module] = " ".join(name for name in GONE.get(module, "").split() if name in names)
     assert {module: names for module, names in lost.items() if names != gone[module]} == {}
+
+
+OTHER_CALLS = {
+    # Steps of the event loop. They are compiled without a Python wrapper, so a call from Python crashed the process.
+    "agents.ukraine": "trust_in_partners",
+    "agents.weighing": "backing_lost retaliation value_levels",
+    "environment.events.commitments": "decide",
+    "environment.events.responses": "on_arrival",
+    "environment.loop": "push",
+    "environment.questions": "honours",
+    # Declarations of the engine's records, whose fields belong to a model version.
+    "environment.outcomes": "Totals",
+    "environment.state": "Cases State Violations",
+}
+"""Released names that are now called differently."""
+CHANGED_BEFORE_0_3 = {
+    "agents.russia": "Persisting.at_opportunity Russia.at_opportunity",  # only with the keyword `situation`
+    "agents.ukraine": "Holding.at_opportunity Ukraine.at_opportunity",
+    "environment.model": "CeasefireModel",  # only with the keywords `world` and `assemble`
+    "commands.sweep": "Options",  # only by position
+    "agents.ladder": "pass_known pass_unknown",  # inner workings of the model, the paper and printing
+    "analysis.documents.paper.claims": "Claim.numbers named",
+    "analysis.documents.paper.plan": "Contrast",
+    "analysis.documents.paper.study_estimates": "PairedEstimate PaperQuantity StudyRuns.mean level",
+    "analysis.documents.printed_sweep": "Summary Summary.lines",
+    "analysis.documents.report.content": "Content",
+    "analysis.documents.tables": "Table.files Table.latex",
+    "commands.run": "headline_lines",
+    "environment.compiled_scenario": "Packed",
+    "experiments.design": "Group Point",
+    "experiments.runner": "Progress",
+    "experiments.talks.additive_outcomes": "Brings Plan.features",
+    "page.texts": "doubts reply",
+}
+"""Undocumented calls of earlier releases that 0.3.0 already refused. Its own forms of these calls are checked."""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", RELEASES)
+def test_released_functions_classes_and_methods_still_take_their_arguments(version: str) -> None:
+    if not IN_CI:
+        pytest.importorskip("solara", reason=f"some modules need extras: {EVERYTHING}")
+    excused = [OTHER_CALLS, *[CHANGED_BEFORE_0_3] * (version in ("0.1.0", "dd537c1", "0.2.0"))]
+    changed = []
+    for line in (HERE / version / "signatures.txt").read_text("utf-8").splitlines():
+        module, name, old = line.split(" ", 2)
+        if name.partition(".")[0] in GONE.get(module, "").split():
+            continue
+        if not any(name in names.get(module, "").split() for names in excused):
+            try:
+                new = signature_of(attrgetter(name)(importlib.import_module(module)))
+            except AttributeError:
+                new = None
+            if new is None or not accepts(new, parsed(old)):
+                changed.append(f"{line} is now {new}")
+    assert changed == []
+
+
+@pytest.mark.parametrize(
+    ("new", "works"),
+    [
+        ("(a, b=..., *, c=...)", True),
+        ("(a=..., b=..., c=..., d=..., **more)", True),
+        ("(b, a=..., *, c=...)", False),
+        ("(a, x=..., *, c=..., **more)", False),
+        ("(a, b, *, c=...)", False),
+        ("(a, *, b=..., c=...)", False),
+        ("(a, /, b=..., *, c=...)", False),
+        ("(a, b=..., *, c=..., d)", False),
+        ("(a, b=...)", False),
+    ],
+)
+def test_a_signature_may_only_gain_optional_arguments(new: str, works: bool) -> None:
+    assert accepts(parsed(new), parsed("(a, b=..., *, c=...)")) is works
 
 
 def test_former_names_are_aliases_of_the_current_objects() -> None:
