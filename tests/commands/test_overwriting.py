@@ -9,6 +9,7 @@ import pandas as pd
 import pytest
 
 from analysis.figures.picture import Picture
+from analysis.solvers.learning.result import LearningResult
 from ceasefire import BadInput, Framework, Game, Results, Study, TalksResults, compare, compare_events
 from environment.user_files import output_file, tracking_files, write_file, write_files
 from experiments.storage.store import load
@@ -171,6 +172,8 @@ def test_a_study_is_not_saved_over_its_framework():
         (lambda path: compare_events(path, "2025-06-15"), "frame|file"),
         (Study.load, "source|study"),
         (Framework.load, "source|framework"),
+        (Results, "folder"),
+        (LearningResult.load, "folder"),
         (TalksResults, "folder"),
         (load, "folder"),
     ],

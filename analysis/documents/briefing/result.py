@@ -27,6 +27,7 @@ from analysis.released_keys import (
 )
 from analysis.study_answer import capital
 from analysis.tables import text_table
+from environment.user_files import write_files
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -219,10 +220,6 @@ class BriefingResult(Result, BriefingFiles):
         >>> (briefing.save("my-briefing") / "numbers.csv").is_file()
         True
         """
-        target = Path(folder)
-        target.mkdir(parents=True, exist_ok=True)
         files = {name: self.files[name] for name in (HTML, PDF) if name in self.files}
         files |= {JSON: numbers_json(self.numbers).encode(), "numbers.csv": brief_csv(self.numbers).encode()}
-        for name, data in files.items():
-            (target / name).write_bytes(data)
-        return target
+        return write_files(folder, files)

@@ -26,9 +26,11 @@ from analysis.solvers.learning.pipeline import (
 )
 from analysis.table_files import csv_text
 from analysis.tables import json_rows
+from environment.errors import BadInput
 from environment.formatting import estimated, listed
 from environment.framework_names import PLAN
 from environment.frameworks import caveats
+from environment.user_files import user_path, write_files
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -95,9 +97,12 @@ class LearningResult(Result):
         OSError
             If a file cannot be read.
         """
-        estimates = pd.read_csv(Path(folder) / ESTIMATES, dtype={"framework": str, "baseline": str})
+        place = user_path(folder, "folder")
+        if not all((place / name).is_file() for name in (ESTIMATES, POLICIES)):
+            raise BadInput("folder", str(place), f"a folder with {ESTIMATES} and {POLICIES}")
+        estimates = pd.read_csv(place / ESTIMATES, dtype={"framework": str, "baseline": str})
         framework, days = estimates.pop("framework").iloc[0], estimates.pop("days").iloc[0]
-        policies = pd.read_csv(Path(folder) / POLICIES)
+        policies = pd.read_csv(place / POLICIES)
         return cls(framework, float(days), estimates.fillna({"baseline": ""}), policies)
 
     def save(self, folder: str | Path) -> None:
@@ -113,10 +118,8 @@ class LearningResult(Result):
         OSError
             If the folder cannot be written.
         """
-        Path(folder).mkdir(parents=True, exist_ok=True)
         estimates = self.estimates.assign(framework=self.framework, days=self.days)
-        for name, table in ((POLICIES, self.policies), (ESTIMATES, estimates)):
-            (Path(folder) / name).write_text(csv_text(table), encoding="utf-8", newline="\n")
+        write_files(folder, {POLICIES: csv_text(self.policies), ESTIMATES: csv_text(estimates)})
 
     def as_json(self) -> dict[str, Any]:
         """Return both tables as plain values.

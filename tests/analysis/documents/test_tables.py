@@ -22,9 +22,8 @@ from analysis.documents.report.report_data import report_context
 from analysis.documents.report.report_tables import csv_table
 from analysis.named_numbers import Selector, macros, number, numbers_tex
 from analysis.results_folder import open_unchecked
-from analysis.table_files import exported, with_copies
+from analysis.table_files import exported, write_copies
 from analysis.tables import latex_text, markdown_table, text_table
-from environment.user_files import write_files
 from tests.conftest import IN_CI
 
 FRAME = pd.DataFrame(
@@ -57,7 +56,8 @@ def test_a_table_opens_in_spreadsheets_and_statistics_packages_and_text_stays_te
 
 
 def test_a_stored_table_gets_copies_for_excel_and_stata(tmp_path):
-    write_files(tmp_path, with_copies({"one.csv": "framework,effect,low\nnone,0.5,\n=1+1,1,0.25\n"}))
+    (tmp_path / "one.csv").write_text("framework,effect,low\nnone,0.5,\n=1+1,1,0.25\n", "utf-8")
+    write_copies([tmp_path / "one.csv"])
     stata = pd.read_stata(tmp_path / "one.dta")
     assert list(stata["framework"]) == ["none", "=1+1"] and list(stata["low"].isna()) == [True, False]
     with zipfile.ZipFile(tmp_path / "one.xlsx") as book:
