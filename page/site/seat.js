@@ -13,7 +13,7 @@ const UNVERSIONED = { v: "1", game: "1-8" };
 const NO_SEAT = { seat: "", v: "", choices: "", orders: "" };
 const FRESH = { v: String(VERSION), choices: "", orders: "" };
 const PICKED = "This cease-fire is not typical. It was picked because, with the default assumptions, it reaches a crisis in which the choices of the United States change the outcome.";
-const INVITATION = $("#seat-title").textContent;
+const INVITATION = $("#seat-title").dataset.invitation;
 const paragraph = (text, className = "") => make("p", { className }, text);
 const folded = (title, lines) => (lines.length ? make("details", {}, make("summary", {}, title), ...lines.map((line) => paragraph(line))) : "");
 
