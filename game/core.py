@@ -529,7 +529,7 @@ class Game:
             whole_number("seed", record["seed"], 64),
             whole_number("replication", record["replication"]),
         )
-        setup = make_setup(**{key: record[key] for key in records.SETUP})
+        setup = make_setup(**records.read_setup(record))
         setup = replace(setup, version=version, orders=records.read_orders(record, setup.seats))
         game = cls.__new__(cls)
         game._begin(setup, seed, replication, record["choices"])

@@ -12,10 +12,12 @@ from environment import frameworks
 from environment.errors import BadInput
 from environment.formatting import listed
 from environment.outcomes import Outcome
+from environment.plain_values import plain_settings
 from environment.rules.draws import HOUR
 from environment.user_files import user_path
 from experiments import scenario as scenarios
 from experiments.identity import SEMANTICS
+from experiments.keys import overridden
 from game import wording
 from game.news import when
 from game.orders import Order, checked_orders
@@ -136,6 +138,14 @@ def check_fields(record: Record) -> int:
 
 def _damaged(key: str, value: object) -> BadInput:
     return BadInput(key, value, "the value that was saved; the record is damaged", where="record")
+
+
+def read_setup(record: Record) -> Record:
+    """Return the arguments of a record's setup. If release 0.4.0 saved a setting under two names, the later counts."""
+    settings: dict[str, Any] = {}
+    for key, value in plain_settings(record["settings"]).items():
+        settings = overridden(settings, {key: value})
+    return {key: record[key] for key in SETUP} | {"settings": settings}
 
 
 def read_orders(record: Record, seats: Sequence[str]) -> tuple[Order, ...]:

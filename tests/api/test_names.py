@@ -123,6 +123,16 @@ def test_the_stored_study_of_a_sweep_with_two_names_still_opens():
     assert stored_study(Path()).size() == 4
 
 
+def test_a_game_that_was_saved_with_two_names_still_opens():
+    saved_by_0_4_0 = {
+        "format": "ceasefire-game", "model_version": 9, "seed": 1, "replication": 0, "seats": ["usa"],
+        "framework": "multi-tier", "scenario": "baseline", "settings": BOTH | {"scenario.days": 2},
+        "standing_orders": False, "crisis": False, "fixed_parameters": False, "choices": [],
+        "checksum": "4d0cda8370107e8b",
+    }  # fmt: skip
+    assert Game.load(saved_by_0_4_0).record()["settings"] == {GBR: 0.9, "scenario.days": 2}
+
+
 @pytest.mark.slow
 def test_no_built_in_study_names_a_setting_twice():
     assert all(configured(load_study(name)).name for name in shipped_studies())

@@ -167,6 +167,7 @@ def test_a_study_is_not_saved_over_its_framework():
     [
         (lambda path: Study(parameters={"reliability": [0]}).save(path), "path"),
         (lambda path: Framework.load("ad-hoc").save(path), "path"),
+        (lambda path: Game("usa", days=1).save(path), "path"),
         (lambda path: Picture({"a.svg": b""}).save(path), "folder"),
         (lambda path: compare(out=path or 0.5), "out"),
         (lambda path: compare_events(path, "2025-06-15"), "frame|file"),
