@@ -92,7 +92,9 @@ def test_the_effect_is_nan_without_a_positive_baseline():
     ("trials", "size", "seed", "least", "most"),
     [
         (1500, 100, 11, 0.93, 0.97),
-        *(pytest.param(20_000, size, 12, 0.94, 0.96, marks=pytest.mark.long) for size in (60, 100, 400)),
+        # With 60 pairs, Hall's interval covers 93.6% (200,000 trials); 20,000 trials have an error of 0.2 points.
+        pytest.param(20_000, 60, 12, 0.93, 0.96, marks=pytest.mark.long),
+        *(pytest.param(20_000, size, 12, 0.94, 0.96, marks=pytest.mark.long) for size in (100, 400)),
     ],
 )
 def test_intervals_have_nominal_coverage(trials, size, seed, least, most):
