@@ -84,9 +84,9 @@ def in_percent(*axes: Axis, symbol: str = "%") -> None:
 
 
 def arm_lines(labels: Iterable[str]) -> list[tuple[str, Any]]:
-    """Return a colour and a line style for each labelled arm. Baselines have their own, wherever they come."""
+    """Return a colour and a line style for each labelled arm. Baselines have their own, also if numbered."""
     frameworks = cycle(FRAMEWORK_LINES)
-    names = (re.split(r"[,(]", label)[0].strip().lower() for label in labels)
+    names = (re.split(r"[,(\d]", label)[0].strip().lower() for label in labels)
     return [BASELINE_LINES.get(name) or next(frameworks) for name in names]
 
 

@@ -12,7 +12,7 @@ import pandas as pd
 from matplotlib.figure import Figure
 from matplotlib.ticker import FuncFormatter, LogLocator, NullFormatter
 
-from analysis.colours import GREEN, GREY, PURPLE, Colour
+from analysis.colours import BLACK, GREY, PURPLE, Colour
 from analysis.figures.frame import arm_lines, captioned, house_style, in_percent, label_ends, panels, plain
 from analysis.figures.sweep import ACROSS, MOST_PANELS
 from analysis.survival.curves import CAUSES, TITLES
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from analysis.survival.curves import Curve
 
-ENDINGS = dict(zip(CAUSES, (GREEN, PURPLE, Colour.HARM), strict=True))
+ENDINGS = dict(zip(CAUSES, (PURPLE, BLACK, Colour.HARM), strict=True))
 """Colour of each ending."""
 HATCHES = dict(zip(CAUSES, ("", "....", "////"), strict=True))
 MOST_CURVES = 9

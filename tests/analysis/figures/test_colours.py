@@ -91,6 +91,6 @@ def test_no_style_sheet_script_or_figure_has_a_hue_of_its_own():
 
 
 def test_baselines_keep_their_colours_in_any_order():
-    labels = ["Ukraine alone", "The plan", "monitoring only, reliability 0.5", "Another framework"]
+    labels = ["Ukraine alone", "The plan", "monitoring only 1", "Another framework"]
     colours = [colour for colour, _ in arm_lines(labels)]
     assert colours[:3] == [Colour.UKRAINE, Colour.PLAN, Colour.MONITORING] and colours[3] in SPARE
