@@ -12,6 +12,7 @@ from api.running import Execution, Sweep, configured
 from api.running import check_complete as check_complete
 from api.studies import add_framework, as_study, replaced_fields, study_from_fields
 from environment.errors import BadInput
+from environment.framework_names import PLAN
 from environment.frameworks import Framework
 from environment.plain_values import plain_arguments, plain_settings, whole_number
 from experiments.study import Study, override
@@ -22,8 +23,6 @@ if TYPE_CHECKING:
     from analysis.answer import Result
     from analysis.changes import ChangeResults
     from analysis.results import Results
-
-PLAN = "multi-tier"
 
 
 @names_arguments
