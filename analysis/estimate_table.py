@@ -33,7 +33,7 @@ from analysis.quantities import (
     Quantity,
 )
 from analysis.quantities import WAR as WAR
-from environment.errors import BadInput, nearest
+from environment.errors import BadInput, CeasefireError, nearest
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.parameter_sets import COLUMN
 from experiments.running.progress import if_long
@@ -227,7 +227,12 @@ class EstimateTable:
     def read_all_columns(self) -> None:
         """Read the columns of all quantities now, so that the table no longer needs its results folder."""
         if self._reread:
-            self._complete, self._reread = dict(self._read(*self._reread())), None
+            complete = dict(self._read(*self._reread()))
+            if _outline(complete) != _outline(self.points):
+                raise CeasefireError(
+                    "the results folder now holds other runs; open it again with Results(folder)"
+                )
+            self._complete, self._reread = complete, None
 
     def _recorded(self, quantity: str, point: int, baseline: str, arm: str) -> dict[str, Arm]:
         arms = self._arms(quantity, point, baseline, arm)
@@ -318,6 +323,17 @@ def _unrecorded(quantity: str, arms: Mapping[str, Arm]) -> str:
         if measured.by_tier and arm.partners is None:
             return "it is not recorded which tiers of this framework ask the partners"
     return ""
+
+
+def _outline(points: Mapping[int, PointArms]) -> dict[tuple[int, str], list[bytes]]:
+    """Return enough of each arm's runs to tell them from those of another sweep."""
+    return {
+        (number, name): [
+            arm.column(column).tobytes() for column in ("replication", "days_survived", VIOLENCE)
+        ]
+        for number, point in points.items()
+        for name, arm in point.arms.items()
+    }
 
 
 def _with(arm: str) -> str:

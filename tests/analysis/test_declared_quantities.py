@@ -13,7 +13,7 @@ from analysis.quantities import QUANTITIES, RELATIVE_QUANTITIES, Arm, columns_ne
 from analysis.residuals import RESIDUAL_COLUMNS
 from analysis.results import Results
 from analysis.results_folder import tiers_of_partners
-from environment.errors import BadInput
+from environment.errors import BadInput, CeasefireError
 from experiments.identity import SEMANTICS
 from experiments.storage.store import load
 from experiments.study import parse_study
@@ -140,6 +140,19 @@ def test_the_answer_reads_no_further_columns_and_a_complete_table_needs_no_folde
     results.table.read_all_columns()
     shutil.rmtree(tmp_path / "copy")
     assert pickle.loads(pickle.dumps(results.table)).row("strikes", 0).is_known
+
+
+def test_further_columns_come_from_the_same_runs_wherever_the_program_has_moved(
+    folders, tmp_path, monkeypatch
+):
+    shutil.copytree(folders[9], tmp_path / "copy")
+    monkeypatch.chdir(tmp_path)
+    first, second = Results("copy").table, Results("copy").table
+    monkeypatch.chdir(tmp_path / "copy")
+    assert first.row("strikes", 0).is_known
+    shutil.copytree(folders[8], tmp_path / "copy", dirs_exist_ok=True)
+    with pytest.raises(CeasefireError, match="now holds other runs"):
+        second.row("strikes", 0)
 
 
 def test_the_partners_effect_on_any_outcome_is_read_from_the_folder(folders):
