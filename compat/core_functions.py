@@ -12,6 +12,7 @@ from agents.russia import Russia
 from agents.ukraine import Ukraine
 from environment import loop
 from environment.compiled_scenario import World
+from environment.events.changes import NO_CHANGES
 from environment.parties import CALLED, CAME, COMING, WILL_NOT
 from environment.state import DELIVERED, WAITING
 from experiments import engines
@@ -34,7 +35,7 @@ def work(
     low: int, high: int, todo: Any, where: Any, out: Any, until: int, order: int,
 ) -> int:  # fmt: skip
     """Call `environment.loop.run_task` for a scenario without scheduled changes, and return its status code."""
-    steps = loop.NO_CHANGES[np.newaxis]
+    steps = NO_CHANGES[np.newaxis]
     return loop.run_task(
         task, worlds, states, raw, blank, heap, later, days, steps, log, low, high, todo, where, out, until, order
     )  # fmt: skip

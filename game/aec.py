@@ -56,10 +56,11 @@ class SeatsEnv(AECEnv):  # type: ignore[misc]  # PettingZoo ships no types
         self.possible_agents = list(self._episodes.setup.seats)
         days = self._episodes.days
         self.observation_spaces = {seat: observation_space(days) for seat in self.possible_agents}
-        lowest, highest = (np.append(end, turn) for end, turn in zip(bounds(days), (0, 1), strict=True))
-        self.state_space = spaces.Box(
-            *(np.tile(end, len(self.possible_agents)).astype(np.float32) for end in (lowest, highest))
+        lowest, highest = (
+            np.tile(np.append(end, np.float32(turn)), len(self.possible_agents))
+            for end, turn in zip(bounds(days), (0, 1), strict=True)
         )
+        self.state_space = spaces.Box(lowest, highest)
         self.action_spaces: dict[str, Any] = {seat: spaces.Discrete(ACTIONS) for seat in self.possible_agents}
 
     def observation_space(self, agent: str) -> spaces.Dict:

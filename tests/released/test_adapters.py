@@ -10,6 +10,7 @@ import pandas as pd
 import pytest
 
 from analysis.results import Results
+from analysis.solvers.closed_forms import closed_forms
 from environment import loop
 from environment.errors import BadInput
 from environment.parties import CALLED, CAME, COMING, WILL_NOT
@@ -17,6 +18,7 @@ from environment.state import DELIVERED, OPENED, WAITING
 from experiments import compiled
 from experiments.scenario import resolve
 from experiments.study import parse_study
+from experiments.sweep import design_of
 from tests.support.command_line import ROOT
 
 
@@ -147,3 +149,30 @@ def test_arms_of_the_web_app_are_simulated_with_their_parameters_as_given():
     scenario = resolve(days=5)
     (arm,) = import_module("page.answers").simulate_arms([scenario], 2, 7)
     assert [*arm.runs["violence"]] == [*compiled.simulate_many(scenario, 7, range(2))["violence"]]
+
+
+def test_sections_on_drivers_and_patterns_list_the_rows_of_their_files(tmp_path):
+    files = {
+        "study.toml": "runs = 4\n",
+        "sensitivity.csv": "at,outcome,rank,parameter,variance,noise,total,total_low,total_high,first,first_low,"
+        "first_high\n,effect,1,measures.denial,1,0,0.5,0.4,0.6,0.3,0.2,0.4\n",
+        "patterns.csv": "what,target_low,target_high,unit,ours,low,high,median,post_low,post_high,use,verdict\n"
+        "first breach,1,3,days,2,1,4,5,4,inf,fitted,met\n",
+        "other-ceasefires.csv": "what,observed_low,observed_high,unit,ours,low,high,verdict\nA,7,7,days,8,6,9,met\n",
+    }
+    for name, text in files.items():
+        (tmp_path / name).write_text(text, "utf-8")
+    findings = import_module("analysis.documents.findings")
+    assert "0.50 [0.40, 0.60]" in findings.drivers_section(tmp_path)
+    patterns = findings.patterns_section(tmp_path)
+    assert all(text in patterns for text in ("1 to 3 days", "later]", "| 7 days"))
+
+
+@pytest.mark.slow
+def test_the_second_tier_is_more_likely_with_reliable_partners(stored_sweep):
+    study = Results(stored_sweep).study
+    theory = closed_forms(study, design_of(study).scenarios, stored_sweep)
+    reliabilities, chances = zip(
+        *import_module("analysis.effects.theory").second_tier(study, theory), strict=True
+    )
+    assert reliabilities == (0, 0.41, 1) and chances[0] < chances[1] < chances[2]
