@@ -318,7 +318,7 @@ def test_the_documented_iframe_embeds_an_export(
     line = re.search("<iframe .*</iframe>", (ROOT / "docs" / "console.md").read_text("utf-8"))
     assert line
     frame = re.sub('src="[^"]+"', f'src="{exported}" {sandbox}', line[0])
-    (tmp_path / "index.html").write_text(f'<link rel="icon" href="data:,">{frame}')
+    (tmp_path / "index.html").write_text(f'<link rel="icon" href="data:,">{frame}', "utf-8")
     with hosted(tmp_path) as address:
         page = context.new_page()
         page.set_default_timeout(PATIENCE)
