@@ -190,10 +190,11 @@ def delegated(rows: NDArray[Any], seat: str, asked: Sequence[Question], opening:
     if not calls:
         return ""
     counts = Counter(calls.values())
-    words = {DECLINE: "no response", SUPPORT: "support without combat", FORCE: "force"}
-    parts = [f"{text} {_times(counts[option])}" for option, text in words.items() if counts[option]]
-    by_some = " (from at least one state)" if seat == "coalition" and set(counts) != {DECLINE} else ""
-    return f"{opening}, you were called on {_times(len(calls))}. The answer{by_some} was {listed(parts)}."
+    words = {DECLINE: "declined", SUPPORT: "met with support", FORCE: "met with force"}
+    parts = [f"{counts[option]} {text}" for option, text in words.items() if counts[option]]
+    by_some = " by at least one state" if seat == "coalition" and set(counts) != {DECLINE} else ""
+    number = "1 call was" if len(calls) == 1 else f"{len(calls)} calls were"
+    return f"{opening}, {number} answered for you: {listed(parts)}{by_some}."
 
 
 def _delegated_violations(rows: NDArray[Any], chosen: set[tuple[int, int, int]], opening: str) -> str:

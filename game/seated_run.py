@@ -320,7 +320,9 @@ class SeatedRun(LiveRun):
             if state["i_level"][slot] == ATTACK and state["v_reached"][slot, ATTACK] >= 0
         ]
         now, reported = int(state["now"]), int(state["c_attack_at"][case])
-        times = times or [(now if reported < 0 else reported) + world.p.endings_collapse_hours * HOUR]
+        times = times or [
+            (now if reported < 0 else reported) + milliseconds(float(world.p.endings_collapse_hours))
+        ]
         return min(((time - now) / HOUR for time in times if time > now), default=None)
 
     def _war_maker(self) -> int:

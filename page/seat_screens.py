@@ -189,7 +189,7 @@ def option_estimates(decision: Mapping[str, Any], runs: int, days: Any) -> dict[
         row
         | {
             "name": OPTION_NAMES[row["option"]],
-            "lasting": round(100 * row["survival"]),
+            "lasting": _percent(row["survival"]),
             "margin": f"±{100 * Z * row['survival_error']:.0f}",
             "lines": [
                 *([_month(row)] if has_month else []),
@@ -203,8 +203,13 @@ def option_estimates(decision: Mapping[str, Any], runs: int, days: Any) -> dict[
     return {"runs": runs, "days": float(days), **told, "options": options}
 
 
+def _percent(share: float) -> int:
+    """Round a share to a whole percentage, with halves always up, so that differences between options are kept."""
+    return int(round(100 * share, 6) + 0.5)
+
+
 def _month(row: Mapping[str, Any]) -> str:
-    return f"Lasts the next 30 days: {round(100 * row['month'])}% ±{100 * Z * row['month_error']:.0f}."
+    return f"Lasts the next 30 days: {_percent(row['month'])}% ±{100 * Z * row['month_error']:.0f}."
 
 
 def _difference(row: Mapping[str, Any], reference: str) -> str:

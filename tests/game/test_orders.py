@@ -98,7 +98,7 @@ def test_partners_answer_routine_calls_as_ordered(order, options):
     chosen = [e for e in events(game, "option_chosen") if e["tier"] == 2 and "weak_evidence" not in str(e)]
     calls = {(event["t"], event["sector"]) for event in chosen}
     assert {event["option"] for event in chosen} == options and len(calls) > len(game.choices) + 2
-    assert "Under your standing orders, you were called on" in " ".join(str(game.debrief(2, [])).split())
+    assert "calls were answered for you" in " ".join(str(game.debrief(2, [])).split())
 
 
 @pytest.mark.parametrize(("seat", "order"), [("russia", "comply"), ("coalition", "decline")])
@@ -140,7 +140,10 @@ def test_an_order_that_a_seat_cannot_give_is_refused():
 def test_the_first_screen_tells_an_earlier_call_as_past_and_not_the_players():
     news = " ".join(Game("coalition", crisis=True, standing_orders=True, replication=8).decision.news)
     assert "An earlier call of tier 2 was decided without you: none of the 35 states responded." in news
-    assert "states asked" not in news and "Before this decision, you were called on" in news
+    assert (
+        "states asked" not in news
+        and "27 calls were answered for you: 7 declined and 20 met with force" in news
+    )
 
 
 def test_states_that_were_never_asked_are_not_said_to_decline():

@@ -71,6 +71,14 @@ def test_game(capsys):
     assert set(found["decisions"]) == set(game.SEATS)
 
 
+def test_seats(capsys):
+    from benchmarks import seats
+
+    seats.benchmark(str(seats.ROOT), rounds=1, runs=2, seats=["ukraine"])
+    found = last_line(capsys.readouterr().out)
+    assert all(found[name]["ratio"] > 0 for name in ("decision_ms", "first_estimates_ms", "all_estimates_ms"))
+
+
 def test_store(capsys):
     from benchmarks import store
 
