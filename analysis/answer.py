@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-import textwrap
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from html import escape
 from typing import TYPE_CHECKING
 
-from environment.formatting import aligned
+from environment.formatting import aligned, filled
 
 if TYPE_CHECKING:
     import pandas as pd
     from matplotlib.axes import Axes
-
-WIDTH = 100
 
 
 @dataclass(frozen=True)
@@ -44,10 +41,10 @@ class Answer:
         """Return the answer as plain text."""
         table = aligned(self.heads, self.rows) if self.rows else ""
         parts = [
-            _fill(self.question),
-            _fill(" ".join(self.sentences)),
+            filled(self.question),
+            filled(" ".join(self.sentences)),
             table,
-            "\n".join(map(_fill, self.notes)),
+            "\n".join(map(filled, self.notes)),
         ]
         return "\n\n".join(filter(None, parts))
 
@@ -61,10 +58,6 @@ class Answer:
         table = f"<table><thead><tr>{heads}</tr></thead><tbody>{body}</tbody></table>" if self.rows else ""
         notes = f"<p><small>{'<br>'.join(map(escape, self.notes))}</small></p>" if self.notes else ""
         return f"<p><strong>{escape(self.question)}</strong></p><p>{escape(' '.join(self.sentences))}</p>{table}{notes}"
-
-
-def _fill(text: str) -> str:
-    return textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False)
 
 
 class Result(ABC):

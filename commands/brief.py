@@ -19,6 +19,7 @@ from commands.report import announce_missing_pdf
 from commands.workers import announce
 from environment.errors import BadInput
 from environment.framework_names import PLAN
+from environment.platforms import prints_unicode
 from experiments.running.warmup import warm
 from experiments.sweep import design_of
 
@@ -56,7 +57,9 @@ def brief_command(
     if target:
         places = [result.save(target / name) for result, name in zip(results, own, strict=True)]
     if form == "json":
-        print(json.dumps([result.as_json() for result in results], indent=2, ensure_ascii=False))
+        print(
+            json.dumps([result.as_json() for result in results], indent=2, ensure_ascii=not prints_unicode())
+        )
         return
     for result, place in zip(results, places, strict=True):
         print(result, *([result.details()] if everything else []), sep="\n\n", end="\n\n")

@@ -7,6 +7,7 @@ from functools import partial
 
 from commands.options import check_installed, check_out
 from commands.workers import shared
+from environment.formatting import for_terminal
 from environment.user_files import write_files
 
 
@@ -41,5 +42,7 @@ def calibrate_command(
         print(f"{report_text(fit)}\n\n{sets} training and {unseen} test parameter sets, seed {seed}.{files}")
     else:
         print(
-            f"{calibration_answer(fit).text()}\n\nAdd --all for the fitted patterns and the diagnostics.{files}"
+            for_terminal(
+                f"{calibration_answer(fit).text()}\n\nAdd --all for the fitted patterns and the diagnostics.{files}"
+            )
         )

@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING
 from api.design import SearchInterrupted, design
 from commands.options import check_installed, check_out, figure_names, table_names
 from commands.workers import shared
+from environment.formatting import for_terminal
+from environment.platforms import prints_unicode
 from packaging_support.names import former_names
 
 
@@ -47,13 +49,13 @@ def design_command(
             result.save(folder)
     files = f" Files in {out}." if out else ""
     if form == "json":
-        print(json.dumps(result.as_json(), indent=2, ensure_ascii=False))
+        print(json.dumps(result.as_json(), indent=2, ensure_ascii=not prints_unicode()))
     elif everything:
         print(
             f"{result.details()}\n\n{len(result.search.everyone)} frameworks evaluated, seed {seed}.{files}"
         )
     else:
-        print(f"{result}\n\nAdd --all for the Pareto front and the proposed clauses.{files}")
+        print(for_terminal(f"{result}\n\nAdd --all for the Pareto front and the proposed clauses.{files}"))
 
 
 if not TYPE_CHECKING:

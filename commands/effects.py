@@ -14,6 +14,7 @@ from analysis.results import FIGURES, Results
 from analysis.table_files import exported, workbook
 from analysis.tables import json_rows
 from commands.options import SECTIONS, check_out, figure_names, table_names
+from environment.formatting import for_terminal
 from environment.platforms import shell_quote
 from environment.user_files import write_files
 
@@ -91,11 +92,15 @@ def effects_command(
         print(
             results.study.title, results.study.question, results.made_by, *results.study.caveats(), sep="\n"
         )
-        print(f"All numbers are from runs {results.wording.basis_words}.")
+        print(for_terminal(f"All numbers are from runs {results.wording.basis_words}."))
         if results.failed:
-            print(f"{results.failed} runs failed; comparisons leave their replications out at every point.")
+            print(
+                for_terminal(
+                    f"{results.failed} runs failed; comparisons leave their replications out at every point."
+                )
+            )
         if not results.compensated:
-            print(NO_RESIDUALS)
+            print(for_terminal(NO_RESIDUALS))
         print(*(f"\n{section.text()}" for section in sections if section.name in printed), sep="\n")
     if target is not None:
         files = {WORKBOOK: workbook(_sheets(results, sections))}

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import textwrap
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 from environment import tables
 from environment.errors import BadInput, ManyFaults
-from environment.framework_text import WIDTH, describe
+from environment.formatting import filled, for_terminal
+from environment.framework_text import describe
 from environment.frameworks import Framework, caveats, from_text, leaves, load, load_measures, schema, shipped
 from environment.sourced import table_of
 from environment.toml_files import is_toml
@@ -28,8 +28,8 @@ def _load(name: str, settings: Mapping[str, Any]) -> Framework:
 def list_command() -> None:
     """Print the name and title of each built-in framework."""
     for name in shipped():
-        print(f"{name:<20} {_load(name, {}).title}")
-    print("", *(textwrap.fill(caveat, WIDTH) for caveat in caveats(shipped())), sep="\n")
+        print(filled(_load(name, {}).title, first=f"{name:<20} ", rest=" " * 21))
+    print("", *(filled(caveat) for caveat in caveats(shipped())), sep="\n")
     print("ceasefire frameworks show NAME describes one in plain English, clause by clause.")
 
 
@@ -45,7 +45,11 @@ def check_command(file: str) -> None:
     except BadInput as fault:
         raise ManyFaults.of(fault) from None
     tiers = len(framework.tiers)
-    print(f"{file}: valid. Framework {framework.name!r} with {tiers} tier{'' if tiers == 1 else 's'}.\n")
+    print(
+        for_terminal(
+            f"{file}: valid. Framework {framework.name!r} with {tiers} tier{'' if tiers == 1 else 's'}.\n"
+        )
+    )
     print(describe(framework))
 
 
@@ -74,7 +78,7 @@ def new_command(name: str, source: str) -> None:
         raise BadInput("NAME", name, f"a new file ({path} exists; nothing was written)") from None
     print(f"{path}: written. Edit it, then run: ceasefire frameworks check {path}")
     for caveat in caveats([source]):
-        print(textwrap.fill(caveat, WIDTH))
+        print(filled(caveat))
 
 
 HEAD = """\

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from api.learn import NEEDS, learn
 from commands.options import check_installed, check_out
 from commands.workers import shared
+from environment.platforms import prints_unicode
 
 
 def learn_command(
@@ -32,6 +33,6 @@ def learn_command(
         if folder is not None:
             result.save(folder)
     if form == "json":
-        print(json.dumps(result.as_json(), indent=2, ensure_ascii=False))
+        print(json.dumps(result.as_json(), indent=2, ensure_ascii=not prints_unicode()))
     else:
         print(f"{result}\n\nEstimates and policies in {out}." if out else result)

@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from environment import frameworks
+from environment.platforms import text_width
 from environment.toml_files import read_toml
 from experiments import scenario, study
 
-WIDTH = 100
 KINDS = {
     "studies": (study.SHIPPED, "ceasefire sweep NAME"),
     "scenarios": (scenario.SHIPPED, "ceasefire run --scenario NAME"),
@@ -61,6 +61,6 @@ def _lines(kind: str, entries: Sequence[Entry], described: bool) -> Iterator[str
     for entry in entries:
         label = f"  {entry.name}"
         for text in (entry.title, entry.description if described else "", *entry.caveats):
-            for line in textwrap.wrap(text, WIDTH - indent, break_on_hyphens=False):
+            for line in textwrap.wrap(text, max(text_width() - indent, 20), break_on_hyphens=False):
                 yield label.ljust(indent) + line
                 label = ""

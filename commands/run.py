@@ -11,7 +11,7 @@ from analysis.one_run.summary import describe_parameters, outcome_lines, summary
 from analysis.quantities import HEADLINE, describe_period, format_quantity, single_run_values
 from api.single import run
 from commands.options import offered
-from environment.formatting import aligned
+from environment.formatting import aligned, for_terminal
 from environment.frameworks import caveats
 from environment.log import write
 from environment.outcomes import Outcome
@@ -43,7 +43,7 @@ def run_command(
 ) -> None:
     """Simulate one cease-fire and print it. The arguments are the options of ``ceasefire run``."""
     if explain is not None:
-        print(_explained(explain))
+        print(for_terminal(_explained(explain)))
         return
     result = run(
         framework, scenario, settings, days=days, seed=seed, replication=replication, engine=engine,

@@ -12,6 +12,7 @@ from commands.options import check_out, figure_names, table_names
 from commands.stopping import stoppable
 from environment import frameworks
 from environment.framework_names import PLAN
+from environment.platforms import prints_unicode
 
 
 def solve_command(
@@ -56,7 +57,7 @@ def solve_command(
     if folder is not None:
         write_comparison(folder, result.solved)
     if form == "json":
-        print(json.dumps(result.as_json(), indent=2, ensure_ascii=False))
+        print(json.dumps(result.as_json(), indent=2, ensure_ascii=not prints_unicode()))
         return
     if not details:
         print(f"{result}\n\nAdd --details for the policy, its loopholes and all checks.")

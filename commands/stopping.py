@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from commands.options import expand_home, parse_settings
+from environment.formatting import for_terminal
 from environment.platforms import shell_join, tolerant_output, wait_for_parent
 from packaging_support.names import former_names
 
@@ -145,7 +146,8 @@ def guarded(command: Callable[..., None]) -> Callable[..., None]:
                 command(*args, **options)
                 print(end="", flush=True)  # a full disk is reported like any other error
         except CeasefireError as error:
-            click.echo(f"ceasefire: {getattr(error, 'for_command', None) or error}", err=True)
+            message = f"ceasefire: {getattr(error, 'for_command', None) or error}"
+            click.echo(for_terminal(message) if sys.stderr.isatty() else message, err=True)
             sys.exit(error.exit_code)
         except KeyboardInterrupt as stopped:
             if PART not in os.environ:

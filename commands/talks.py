@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from environment.formatting import for_terminal
 from packaging_support.deferred import deferred
 from packaging_support.names import former_names
 
@@ -124,4 +125,4 @@ def print_talks_sweep(results: TalksResults, form: str, everything: bool) -> Non
         if everything:
             print(study.title, format_talks(results.table), sep="\n", end="\n\n")
         more = "" if everything else " Add --all to print every table."
-        print(f"Runs, tables and figures/zone.png are in {folder}.{more}")
+        print(for_terminal(f"Runs, tables and figures/zone.png are in {folder}.{more}"))

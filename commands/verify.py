@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from environment.errors import CeasefireError
+from environment.formatting import for_terminal
 from experiments.identity import describe_model_version
 from experiments.storage.folder import read_provenance
 from packaging_support.names import former_names
@@ -32,14 +33,16 @@ def verify_command(folder: str, form: str = "text") -> None:
         print(json.dumps(values, indent=2))
     else:
         for fault in report.faults:
-            print(f"{fault.file}: {fault.what}. What to do: {fault.do}.")
+            print(for_terminal(f"{fault.file}: {fault.what}. What to do: {fault.do}."))
         print(
-            f"{report.files} files match their checksums, with {report.rows} runs in {report.shards} shards."
+            for_terminal(
+                f"{report.files} files match their checksums, with {report.rows} runs in {report.shards} shards."
+            )
         )
         if not report.finished and (report.expected is not None or not report.faults):
-            print(_shortfall(report, folder_advice(Path(folder)).finish()))
+            print(for_terminal(_shortfall(report, folder_advice(Path(folder)).finish())))
         if origin:
-            print(origin)
+            print(for_terminal(origin))
     if report.faults or not report.complete:
         raise DamagedResults(f"{folder}: {_verdict(report)}")
 

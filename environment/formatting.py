@@ -6,9 +6,12 @@ No other module defines how a number is rounded or an interval is written; they 
 from __future__ import annotations
 
 import math
+import textwrap
 from collections.abc import Callable, Iterable, Sequence
+from itertools import zip_longest
 from typing import TYPE_CHECKING
 
+from environment.platforms import printable, terminal_width, text_width
 from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
@@ -218,6 +221,10 @@ def format_duration(seconds: float) -> str:
     return f"{max(10, 10 * math.ceil(seconds / 10))} seconds"
 
 
+GAP = 2
+"""Spaces between the columns of a printed table."""
+
+
 def aligned(
     heads: Sequence[str],
     rows: Sequence[Sequence[str]],
@@ -238,8 +245,59 @@ def aligned(
     """
     from tabulate import tabulate
 
+    if layout in ("plain", "simple"):  # the layouts that are printed
+        heads, *rows = _fitted([[printable(str(cell)) for cell in row] for row in (heads, *rows)])
     sides = ["right" if letter == "r" else "left" for letter in align] if align and rows else None
     return tabulate(rows, heads, layout, disable_numparse=True, colalign=sides, maxcolwidths=widths)
+
+
+def _fitted(table: list[list[str]]) -> list[list[str]]:
+    """Wrap the widest columns of a table, whose first row is its head, at spaces until it fits the terminal."""
+    limit, columns = terminal_width(), [*zip_longest(*table, fillvalue="")]
+    if limit is None:
+        return table
+
+    def longest(column: Sequence[str], split: Callable[[str], list[str]]) -> int:
+        head, *cells = (max(map(len, split(cell)), default=0) for cell in column)
+        return max([head + GAP * bool(table[0]), *cells])  # tabulate pads a heading
+
+    widths, least = ([longest(column, split) for column in columns] for split in (str.splitlines, str.split))
+    room = limit - GAP * (len(columns) - 1)
+    if sum(widths) <= room or sum(least) > room:
+        return table
+    while sum(widths) > room:
+        widths[max(range(len(widths)), key=lambda k: widths[k] - least[k])] -= 1
+    return [
+        [
+            "\n".join(filled(line, width - GAP * (row is table[0])) for line in cell.splitlines())
+            for cell, width in zip(row, widths, strict=False)
+        ]
+        for row in table
+    ]
+
+
+def filled(text: str, width: int | None = None, first: str = "", rest: str = "") -> str:
+    """Wrap a paragraph at spaces and return it, by default at the width of printed text.
+
+    `first` and `rest` begin its first line and its other lines.
+    """
+    return textwrap.fill(
+        printable(text),
+        width or text_width(),
+        initial_indent=first,
+        subsequent_indent=rest,
+        break_long_words=False,
+        break_on_hyphens=False,
+    )
+
+
+def for_terminal(text: str) -> str:
+    """Wrap the lines of a text that are wider than the terminal, except those with a command that can be pasted."""
+    width, lines = terminal_width(), text.split("\n")
+    for place, line in enumerate(lines):
+        if width and len(line) > width and "ceasefire " not in line:
+            lines[place] = filled(line, width, rest=line[: len(line) - len(line.lstrip())])
+    return "\n".join(lines)
 
 
 ARTICLE = {"United Kingdom", "United States", "Netherlands"}

@@ -4,14 +4,12 @@ Clause ids are stable, and the event log refers to them: monitoring, attribution
 entry, deployment, ukraine, us, binds, tier_1 ... tier_4.
 """
 
-import textwrap
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from environment.formatting import counted, exact, listed
+from environment.formatting import counted, exact, filled, listed
 from environment.frameworks import TIER_KEYS, Framework, Sourced, Tier, caveats, leaves, load_measures, schema
 
-WIDTH = 100
 STATES = {
     "coalition": "the states of the coalition",
     "europe": "the European states of the coalition",
@@ -98,19 +96,19 @@ def describe(framework: Framework) -> str:
     values = {key: leaf for key, leaf in leaves(framework).items() if not _is_unbound(key, leaf)}
     parts = [
         f"{framework.name}: {framework.title}",
-        *map(_filled, [framework.summary, *caveats([framework.name])]),
+        *map(filled, [framework.summary, *caveats([framework.name])]),
         "",
     ]
     for number, clause in enumerate(clauses(framework), start=1):
         head = f"{number:>2}. "
         text = f"[{clause.id}] {clause.sentence}"
-        parts.append(_filled(text, head, " " * 4))
+        parts.append(filled(text, first=head, rest=" " * 4))
         for key, leaf in values.items():
             if key == clause.id or key.startswith(f"{clause.id}."):
                 cited = sources.setdefault(leaf.source, len(sources) + 1)
                 note = f" - {leaf.note}" if leaf.note else ""
                 line = f"{key.removeprefix(f'{clause.id}.')}: {_format_leaf(leaf)} ({leaf.status} [{cited}]){note}"
-                parts.append(_filled(line, " " * 6, " " * 8))
+                parts.append(filled(line, first=" " * 6, rest=" " * 8))
     parts += ["", "Sources", *(f"{number:>3}. {source}" for source, number in sources.items())]
     return "\n".join(parts) + "\n"
 
@@ -304,7 +302,3 @@ def _format_leaf(leaf: Sourced[Any] | None) -> str:
     if isinstance(value, str):
         return value
     return f"{exact(value)} {leaf.unit}"
-
-
-def _filled(text: str, first: str = "", rest: str = "") -> str:
-    return textwrap.fill(text, WIDTH, initial_indent=first, subsequent_indent=rest, break_on_hyphens=False)

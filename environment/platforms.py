@@ -7,15 +7,18 @@ run only in such imitations.
 
 from __future__ import annotations
 
+import codecs
 import errno
 import io
 import math
 import os
 import re
 import shlex
+import shutil
 import signal
 import sys
 import time
+import unicodedata
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout, suppress
 from importlib import import_module
@@ -154,11 +157,61 @@ class _Output(io.FileIO):
         return super().write(data)
 
 
+WIDEST, NARROWEST = 100, 40
+"""Bounds on the width in characters at which printed text wraps."""
+ASCII_SIGNS = {
+    "±": "+/-", "−": "-", "–": "-", "—": "--", "×": "x", "≥": ">=", "≤": "<=", "≈": "~", "→": "->", "·": "-",
+    "‘": "'", "’": "'", "“": '"', "”": '"',
+}  # fmt: skip
+SPELL_OUT = "ceasefire-spell-out"
+"""Name of the codec error handler that replaces the characters which an encoding lacks."""
+
+
+def _spell_out(error: UnicodeError) -> tuple[str, int]:
+    """Replace a sign by its ASCII spelling and a letter by the one without accents; escape any other character."""
+    assert isinstance(error, UnicodeEncodeError)
+    character = error.object[error.start]
+    bare = "".join(
+        part for part in unicodedata.normalize("NFKD", character) if not unicodedata.combining(part)
+    )
+    escaped = character.encode("ascii", "backslashreplace").decode()
+    return ASCII_SIGNS.get(character, bare if bare.isascii() else escaped), error.start + 1
+
+
+codecs.register_error(SPELL_OUT, _spell_out)
+
+
+def printable(text: str) -> str:
+    """Return text as a command's standard output will show it, so that it can be measured before it is laid out."""
+    if text.isascii() or getattr(sys.stdout, "errors", None) != SPELL_OUT:
+        return text
+    return text.encode(sys.stdout.encoding, SPELL_OUT).decode(sys.stdout.encoding)
+
+
+def prints_unicode() -> bool:
+    """Return whether standard output can encode every character. If not, JSON must use its own escapes."""
+    return (getattr(sys.stdout, "encoding", None) or "utf").lower().startswith("utf")
+
+
+def terminal_width() -> int | None:
+    """Return the number of columns of the terminal that standard output goes to, or None if it goes elsewhere."""
+    with suppress(AttributeError, ValueError):  # standard output may be missing or closed
+        if sys.stdout.isatty():
+            return max(shutil.get_terminal_size((WIDEST, 0)).columns, NARROWEST)
+    return None
+
+
+def text_width() -> int:
+    """Return the width at which printed text wraps: `WIDEST`, or that of a narrower terminal."""
+    return min(terminal_width() or WIDEST, WIDEST)
+
+
 @contextmanager
 def tolerant_output() -> Iterator[None]:
     """Prevent encoding errors and closed pipes from stopping a command that prints.
 
-    Characters that the encoding lacks are escaped. If the reader of a pipe exits early, as ``head`` does, further
+    Characters that the encoding lacks are spelled out, as ``+/-`` for the plus-minus sign, or else escaped.
+    If the reader of a pipe exits early, as ``head`` does, further
     output is discarded and the command finishes its work. On Windows, redirected output is UTF-8 rather than the
     legacy code page, unless ``PYTHONIOENCODING`` is set.
     """
@@ -166,7 +219,7 @@ def tolerant_output() -> Iterator[None]:
     with ExitStack() as stack:
         for stream, original, redirect in streams:
             if isinstance(stream, io.TextIOWrapper):
-                stream.reconfigure(errors="backslashreplace")
+                stream.reconfigure(errors=SPELL_OUT)
                 if stream is original and not stream.isatty():
                     stack.enter_context(redirect(stack.enter_context(_reopened(stream))))
         yield

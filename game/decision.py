@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import copy
-import textwrap
 from collections.abc import Iterable
 from functools import cached_property
 from typing import Any
 
 from numpy.typing import NDArray
 
-from analysis.answer import WIDTH
 from environment.compiled_scenario import World
+from environment.formatting import filled
 from game import wording
 from game.news import RECENT_HOURS, delegated, known_events, news_lines, when
 from game.seats import Question
@@ -19,10 +18,7 @@ from game.seats import Question
 
 def wrapped(lines: Iterable[str]) -> str:
     """Join lines, wrapping long ones and indenting the rest of those that are indented."""
-    return "\n".join(
-        textwrap.fill(line, WIDTH, subsequent_indent="     " * line.startswith(" "), break_on_hyphens=False)
-        for line in lines
-    )
+    return "\n".join(filled(line, rest="     " * line.startswith(" ")) for line in lines)
 
 
 class Decision:

@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-import textwrap
 from collections.abc import Iterator, Sequence
 
-from analysis.answer import WIDTH
 from analysis.estimate_table import UKRAINE_ALONE
 from analysis.quantities import CHOICES, OPTIONS, QUIET, QUIET_BELOW
 from analysis.sensitivity.harm import ENDINGS
 from analysis.sensitivity.uncertainty import Uncertainty
 from analysis.study_answer import Line, StudyAnswer
 from analysis.tables import text_table
-from environment.formatting import between, fixed, format_percent, format_points
+from environment.formatting import between, filled, fixed, format_percent, format_points
 
 type Column = tuple[str, str, str]
 """A table column: its heading, the quantity shown, and the baseline subtracted (empty for none)."""
@@ -89,7 +87,7 @@ def _table(answer: StudyAnswer, title: str, note: str, columns: Sequence[Column]
     if lines:
         rows = [[line.label, *(_cell(answer, line, column) for column in known)] for line in lines]
         table = text_table([answer.first_heading, *(head for head, *_ in known)], "l", rows)
-        note = textwrap.fill(f"{note} Brackets: 95% Monte Carlo intervals.", WIDTH)
+        note = filled(f"{note} Brackets: 95% Monte Carlo intervals.")
         yield "\n".join([title, note, "", table.text()])
 
 

@@ -55,7 +55,7 @@ def test_a_game_is_resumed_where_it_stopped_and_no_other_is_overwritten(tmp_path
         (("--seat", "germny", "--seat", "coalition"), "each party once"),
         (("--seat", "usa", "--set", "reliabilty=1"), "did you mean 'reliability'"),
         ((*RUSSIA, "--save", "notes.txt"), "a new file"),
-        ((*RUSSIA, "--save", "missing/game.json"), "can be written"),
+        ((*RUSSIA, "--save", "missing/game.json"), "a folder that exists"),
         (("--resume", "notes.txt"), "not complete JSON"),
         (("--resume", "notes.txt", "--seed", "2"), "--seed: got 2; allowed: nothing with --resume"),
     ],

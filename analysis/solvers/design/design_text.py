@@ -11,10 +11,9 @@ from analysis.solvers.design.pipeline import SearchResult
 from analysis.solvers.design.robustness import ALL
 from analysis.solvers.design.wording import changed_clauses, describe_changes, gains
 from analysis.tables import text_table
-from environment.formatting import estimated, listed
+from environment.formatting import estimated, filled, listed
 from environment.framework_text import describe
 
-WIDTH = 100
 NOTE = (
     "The results reflect the model's assumptions: promises are taken to be equally reliable however harsh they are. "
     "The search compares frameworks, and is not advice on forces or rules of engagement."
@@ -162,4 +161,4 @@ def _table(rows: Sequence[Sequence[object]], heads: Sequence[str]) -> str:
 
 
 def _filled(text: str, indent: str = "") -> str:
-    return textwrap.fill(text, WIDTH, initial_indent=indent, subsequent_indent=indent, break_on_hyphens=False)
+    return filled(text, first=indent, rest=indent)

@@ -23,8 +23,9 @@ from analysis.one_run.history import (
     simulate_history,
 )
 from analysis.one_run.shortfall import shortfall
-from analysis.one_run.summary import LINES, WIDTH, outcome_lines, summary_lines
+from analysis.one_run.summary import LINES, outcome_lines, summary_lines
 from environment.choice_words import AGAINST
+from environment.platforms import WIDEST
 from experiments.compiled import run, simulate_many
 from experiments.scenario import resolve, without_response
 from page.request import CeasefireRequest, explanation, playback
@@ -94,7 +95,7 @@ def test_a_summary_begins_with_the_ending_and_fits_on_a_screen(framework):
         why = explain_ending(found)
         assert (why is None) == (found.ending == "survived")
         lines = summary_lines(found, alone, why)
-        assert len(lines) <= LINES and max(map(len, lines)) <= WIDTH
+        assert len(lines) <= LINES and max(map(len, lines)) <= WIDEST
         word = {"survived": "lasted", "collapse": "collapsed", "direct_war": "direct war"}
         assert word.get(found.ending, "renounced") in lines[0]
         assert any(line.startswith("Why: ") for line in lines)
