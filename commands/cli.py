@@ -35,7 +35,7 @@ COMMANDS = {
     "Solve and test the model": ("solve", "learn", "design", "validate", "predict"),
     "For maintainers": ("calibrate", "findings", "paper", "compile"),
 }
-YOUNG_OBJECTS = 20_000
+YOUNG_OBJECTS = 200_000
 """Number of allocations that triggers a garbage collection while a command runs."""
 
 
