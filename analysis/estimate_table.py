@@ -33,7 +33,7 @@ from analysis.quantities import (
     Quantity,
 )
 from analysis.quantities import WAR as WAR
-from environment.errors import BadInput, CeasefireError, nearest
+from environment.errors import BadInput, CeasefireError, nearest, notice
 from experiments.design import FULL, OBSERVE_ONLY, typed_arm
 from experiments.parameter_sets import COLUMN
 from experiments.running.progress import if_long
@@ -118,7 +118,8 @@ class EstimateTable:
         The key of another incentive that the study ran, such as "strongly". The default is the main one.
     reread : callable, optional
         Returns `runs` and `without_partners` with the columns of all quantities. It is called when a quantity first
-        needs a column that they lack, so that the main results do not wait for columns that they do not use.
+        needs a column that they lack, so that the main results do not wait for columns that they do not use. If it
+        fails, the quantities whose columns are in memory can still be estimated.
     partner_tiers : callable, optional
         Returns `Arm.partners` for the framework of a design point, or None if they are unknown.
     """
@@ -140,6 +141,7 @@ class EstimateTable:
         self.points = self._complete = dict(self._read(runs, without_partners))
         self._reread, self._partner_tiers = reread, partner_tiers
         self._rows: dict[tuple[object, ...], Estimate] = {}
+        self._why_unread = ""
 
     def row(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:
         """Select one estimate.
@@ -211,7 +213,7 @@ class EstimateTable:
         arms = self._arms(quantity, point, baseline, arm)
         if absent := [name for name in (arm, baseline) if name and not len(arms.get(name) or ())]:
             return f"there are no runs of {absent[0]}"
-        if unrecorded := _unrecorded(quantity, arms):
+        if unrecorded := _unrecorded(quantity, arms, self._why_unread):
             return unrecorded
         measured = _measured(quantity)
         words = measured.words.format(year="a year")
@@ -234,9 +236,17 @@ class EstimateTable:
                 )
             self._complete, self._reread = complete, None
 
+    def _try_reading_all_columns(self) -> None:
+        """Read the columns of all quantities, or warn once if the results folder has been removed or changed."""
+        try:
+            self.read_all_columns()
+        except (CeasefireError, OSError) as error:
+            self._reread, self._why_unread = None, f"the runs cannot be read again ({error})"
+            notice(f"some quantities are left out, because {self._why_unread}")
+
     def _recorded(self, quantity: str, point: int, baseline: str, arm: str) -> dict[str, Arm]:
         arms = self._arms(quantity, point, baseline, arm)
-        if unrecorded := _unrecorded(quantity, arms):
+        if unrecorded := _unrecorded(quantity, arms, self._why_unread):
             raise NotRecorded("quantity", quantity, f"a quantity that these runs allow; {unrecorded}")
         return arms
 
@@ -256,7 +266,7 @@ class EstimateTable:
         if measured.by_tier and OWN in arms and arms[OWN].partners is None and self._partner_tiers:
             arms[OWN] = replace(arms[OWN], partners=self._partner_tiers(point))
         if any(map(measured.lacking, arms.values())):
-            self.read_all_columns()
+            self._try_reading_all_columns()
             return {
                 name: replace(each, runs=self._complete[point].arms[name].runs) for name, each in arms.items()
             }
@@ -314,12 +324,12 @@ def _measured(key: str) -> Quantity:
     return QUANTITIES[RELATIVE_QUANTITIES[key].of if key in RELATIVE_QUANTITIES else key]
 
 
-def _unrecorded(quantity: str, arms: Mapping[str, Arm]) -> str:
+def _unrecorded(quantity: str, arms: Mapping[str, Arm], why_unread: str) -> str:
     """Say what a quantity needs that the runs of some arms did not record; empty if they recorded everything."""
     measured = _measured(quantity)
     for name, arm in arms.items():
         if lacking := measured.lacking(arm):
-            return f"the runs{_with(name)} have no column {', '.join(lacking)}"
+            return why_unread or f"the runs{_with(name)} have no column {', '.join(lacking)}"
         if measured.by_tier and arm.partners is None:
             return "it is not recorded which tiers of this framework ask the partners"
     return ""

@@ -155,6 +155,17 @@ def test_further_columns_come_from_the_same_runs_wherever_the_program_has_moved(
         second.row("strikes", 0)
 
 
+def test_results_in_memory_keep_their_main_estimates_when_the_folder_is_removed(folders, tmp_path, capsys):
+    results, whole = Results(shutil.copytree(folders[9], tmp_path / "copy")), Results(folders[9])
+    repr(results)
+    shutil.rmtree(tmp_path / "copy")
+    assert {"holds", "attacks", "war", "violence"} <= {*results.estimates["quantity"]}
+    assert results.estimate("attacks").value == whole.estimate("attacks").value
+    assert capsys.readouterr().err.count("some quantities are left out") == 1
+    with pytest.raises(BadInput, match="the runs cannot be read again"):
+        results.estimate("strikes")
+
+
 def test_the_partners_effect_on_any_outcome_is_read_from_the_folder(folders):
     assert Results(folders[9]).effects("violations_ordered")["partners"].notna().all()
 
