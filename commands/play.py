@@ -59,7 +59,8 @@ def play_command(
         standing = standing_order or not every_decision
         game = Game(seats, standing_orders=standing, crisis=crisis, settings=settings, **arguments)
     path = _save_file(game, save, resume)
-    game.save(path)
+    if game.decision is not None or not (resume and same_file(path, Path(resume))):
+        game.save(path)  # a finished game is only read, so its file may be read-only
     kept = f"The game is saved. Continue with: {shell_join(['ceasefire', 'play', '--resume', path])}"
     try:
         print(wrapped([*game.briefing.splitlines(), "", HELP]))
