@@ -19,9 +19,9 @@ KEYWORDS = {"days": "scenario.days", "russia": "rules.russia", "ukraine": "rules
 
 def merged_settings(settings: Mapping[str, Any] | None, keywords: Mapping[str, Any]) -> dict[str, Any]:
     """Return a mapping of settings updated with keyword settings, by dotted key."""
-    from experiments.keys import refuse_two_names
+    from experiments.keys import refuse_two_names, with_keywords
 
-    refuse_two_names(plain_settings(settings) | plain(keywords))
+    refuse_two_names(with_keywords(settings, plain(keywords)))
     return plain_settings(settings) | {
         KEYWORDS.get(key, key): plain(value) for key, value in keywords.items()
     }

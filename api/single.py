@@ -24,9 +24,10 @@ from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from environment.log import Row, record
 from environment.outcomes import Outcome
-from environment.plain_values import plain_arguments, plain_settings, whole_number
+from environment.plain_values import plain_arguments, whole_number
 from environment.sentences import story
 from experiments.engines import custom_parties, refuse_custom
+from experiments.keys import with_keywords
 from experiments.keywords import split_keywords
 from experiments.parameter_sets import replication_scenario
 from experiments.scenario import Scenario, resolve, without_response
@@ -230,7 +231,7 @@ def run(
     fixed_parameters : bool
         Hold the calibrated parameters at their defaults instead of drawing a set.
     **keywords
-        Further settings, such as ``reliability=0.9``; they replace the same key in `settings`. ``russia`` and
+        Further settings, such as ``reliability=0.9``; they take precedence over `settings`. ``russia`` and
         ``ukraine`` take the name of a decision rule or an agent class.
 
     Returns
@@ -256,7 +257,7 @@ def run(
     """
     if engine is not None and engine not in ENGINES:
         raise BadInput("engine", engine, " or ".join(ENGINES), nearest=nearest(str(engine), ENGINES))
-    given, classes = split_keywords(plain_settings(settings) | keywords, days)
+    given, classes = split_keywords(with_keywords(settings, keywords), days)
     if classes and engine == "compiled":
         raise BadInput("engine", engine, "mesa, which runs agent classes written in Python")
     resolved = resolve(framework, scenario, given, days)
@@ -308,7 +309,7 @@ def build(
     from environment.model import CeasefireModel
     from experiments.compose import Composition
 
-    given, classes = split_keywords(plain_settings(settings) | keywords, days)
+    given, classes = split_keywords(with_keywords(settings, keywords), days)
     composition = Composition(resolve(framework, scenario, given, days), classes, not fixed_parameters)
     return CeasefireModel(composition, "", whole_number("seed", seed, 64), replication)
 

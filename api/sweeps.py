@@ -15,6 +15,7 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.frameworks import Framework
 from environment.plain_values import plain_arguments, plain_settings, whole_number
+from experiments.keys import with_keywords
 from experiments.study import Study, override
 from experiments.study_faults import blamed
 from experiments.study_files import with_files
@@ -254,7 +255,7 @@ def _compared(study: Study, execution: Execution, limited: bool) -> Results:
 def _settings(settings: Mapping[str, Any] | None, keywords: Mapping[str, Any]) -> dict[str, Any]:
     from experiments.keywords import split_keywords
 
-    given, classes = split_keywords(plain_settings(settings) | dict(keywords))
+    given, classes = split_keywords(with_keywords(settings, keywords))
     for role, party in classes.items():
         allowed = (
             "a built-in rule, or 'FILE.py:CLASS' with engine=\"mesa\", because worker processes load the file"

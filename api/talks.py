@@ -73,7 +73,7 @@ def talks(
     progress : bool
         Whether to show progress on standard error while package values are simulated.
     **keywords
-        Further settings, such as ``reliability=0.9``; they replace the same key in `settings`.
+        Further settings, such as ``reliability=0.9``; they take precedence over `settings`.
 
     Returns
     -------

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from environment import frameworks, parameters
 from environment.errors import BadInput, nearest
 from environment.parameters import Spec, Value
+from environment.plain_values import plain_settings
 from environment.spellings import as_kind, meant, one_value_each, same_value
 from environment.user_files import note_input, user_path
 from experiments import what_ifs
@@ -78,6 +79,12 @@ def overridden(settings: Mapping[str, Any], changes: Mapping[str, Any]) -> dict[
         for key, value in settings.items()
         if key in changes or same_value(value, new.get(setting_of(key), value))
     } | dict(changes)
+
+
+def with_keywords(settings: object, keywords: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the argument `settings` of a call, updated with its keywords. ``russia`` replaces ``rules.russia``."""
+    replaced = {f"rules.{key}" for key in keywords}
+    return {key: x for key, x in plain_settings(settings).items() if key not in replaced} | dict(keywords)
 
 
 def rule_file(value: object) -> str | None:

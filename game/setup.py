@@ -12,6 +12,7 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.plain_values import plain_settings
 from experiments import scenario as scenarios
+from experiments.keys import with_keywords
 from experiments.keywords import split_keywords
 from experiments.parameter_sets import replication_scenario
 from game.orders import Order, checked_orders
@@ -67,7 +68,7 @@ def make_setup(
     for name, value in switches.items():
         if not isinstance(value, bool):
             raise BadInput(name, value, "True or False")
-    given, classes = split_keywords(plain_settings(settings) | plain_settings(keywords))
+    given, classes = split_keywords(with_keywords(settings, plain_settings(keywords)))
     name, patch, _ = scenarios.read_patch(scenario)
     _refuse_own_agents(
         {f"rules.{role}": f"{kind.__name__}.py:" for role, kind in classes.items()} | patch | given

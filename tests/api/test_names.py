@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from api.inputs import merged_settings
 from api.running import configured
 from ceasefire import (
     BadInput,
@@ -46,7 +47,7 @@ def in_a_new_folder(tmp_path, monkeypatch):
         lambda: run(**BOTH),
         lambda: build(settings={UK: 0.1}, **{GBR: 0.9}),
         lambda: run(settings={"scenario.days": 3}, days=4),
-        lambda: run(settings={"rules.russia": "prospect"}, russia="rational"),
+        lambda: run(**{"rules.russia": "prospect"}, russia="rational"),
         lambda: run(**{f"schedule.a.{key}": value for key, value in BOTH.items()}),
         lambda: CeasefireModel(days=4, **{"scenario.days": 3}),
         lambda: CeasefireModel(seed=3, rng=4),
@@ -63,7 +64,7 @@ def in_a_new_folder(tmp_path, monkeypatch):
         lambda: Study(named={"case": {"a": BOTH}}),
         lambda: Study(together={"both": {UK: [0, 1], GBR: [1, 0]}}),
         lambda: brief(settings={"scenario.days": 3}, days=4),
-        lambda: solve(settings={"rules.ukraine": "prospect"}, ukraine="rational"),
+        lambda: solve(**{"rules.ukraine": "prospect"}, ukraine="rational"),
         lambda: talks(settings={"talks.horizon_days": 30}, days=40),
         lambda: Framework.load("multi-tier").replace(
             {"tier_2.deadline_hours": 48}, tier_2={"deadline_hours": 60}
@@ -101,6 +102,13 @@ def test_commands_and_files_refuse_one_setting_with_two_values(command):
 def test_two_names_may_agree_and_rng_may_be_none():
     model = CeasefireModel(days=3, seed=5, rng=None, **{UK: 0.5, GBR: "0.5", "scenario.days": "3"})
     assert model.world.values[GBR] == 0.5 and model.live.seed == 5
+
+
+def test_the_keyword_for_a_party_replaces_its_rule_in_the_settings():
+    given = {"settings": {"rules.russia": "prospect"}, "russia": "cautious"}
+    assert build(days=3, **given).world.values["rules.russia"] == "cautious"
+    assert Game("usa", days=3, **given).record()["settings"]["rules.russia"] == "cautious"
+    assert merged_settings(given["settings"], {"russia": "cautious"}) == {"rules.russia": "cautious"}
 
 
 def test_a_key_that_is_set_twice_gets_a_notice():
