@@ -214,3 +214,12 @@ def test_a_file_is_written_through_a_symbolic_link():
     link(os.symlink, "real", "alias")
     write_file("alias", "later")
     assert Path("alias").is_symlink() and Path("real").read_bytes() == b"later"
+
+
+def test_a_finished_game_is_shown_without_writing_its_file():
+    Game("usa", days=2).save("over.json")
+    saved = Path("over.json").read_bytes() + b"\n"
+    Path("over.json").write_bytes(saved)
+    done = ceasefire("play", "--resume", "over.json")
+    assert done.exit_code == 0 and "lasted all 2 days" in done.stdout
+    assert Path("over.json").read_bytes() == saved

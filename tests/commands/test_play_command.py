@@ -101,11 +101,3 @@ def test_ctrl_c_and_the_end_of_input_lose_nothing_in_a_real_process(tmp_path: Pa
         [*command, "--resume", "game-russia-1.json"], input="2\n", timeout=300, check=True, **streams
     )
     assert "The game is saved" in done.stdout and len(choices(tmp_path / "game-russia-1.json")) == 2
-
-
-def test_a_finished_game_is_shown_without_writing_its_file(tmp_path):
-    saved = json.dumps(Game("usa", days=2).record(), indent=1).encode()
-    (tmp_path / "over.json").write_bytes(saved)
-    done = play(tmp_path, "", "--resume", "over.json")
-    assert done.exit_code == 0 and "lasted all 2 days" in done.stdout
-    assert (tmp_path / "over.json").read_bytes() == saved
