@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -9,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from analysis.results import Results
 from api.running import Execution, Sweep, check_complete
 from environment.errors import BadInput
+from experiments.storage.manifest import REPORT
 from experiments.study import Study
 
 if TYPE_CHECKING:
@@ -51,9 +53,11 @@ class DeferredResults(Results):
 
     def _complete(self) -> None:
         folder = self._main.folder if Path.cwd() == self._started_in else self._started_in / self._main.folder
-        try:
-            whole = Sweep(self.study, replace(self._execution, out=folder, resume=True)).run()
-        except BadInput:  # the folder has come to hold another sweep
+        whole = None
+        if not (folder / REPORT).exists():  # more runs would contradict a report on the folder
+            with suppress(BadInput):  # the folder has come to hold another sweep
+                whole = Sweep(self.study, replace(self._execution, out=folder, resume=True)).run()
+        if whole is None:
             whole = Sweep(self.study, self._execution).run()
         vars(self).update(vars(whole), _main=whole)
         check_complete(whole.folder, whole.failed)

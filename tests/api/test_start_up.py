@@ -93,3 +93,12 @@ def test_a_comparison_leaves_its_folder_alone_if_another_sweep_has_taken_it(tmp_
     ceasefire.compare(reliability=0.9, **SMALL)
     assert first.folder != Path("results", "compare-seed1") and len(first.runs) == 24
     assert stored_runs(Path("results", "compare-seed1")) == 12
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_a_comparison_adds_no_runs_to_a_folder_that_has_a_report(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    results, folder = ceasefire.compare(**SMALL), Path("results", "compare-seed1")
+    (folder / "report").mkdir()
+    assert (stored_runs(results.folder), stored_runs(folder)) == (28, 12)
