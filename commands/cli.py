@@ -27,6 +27,7 @@ from commands.options import (
     workers_option,
 )
 from commands.stopping import guarded
+from environment.framework_names import PLAN
 from packaging_support.names import VERSION
 
 COMMANDS = {
@@ -94,7 +95,7 @@ def main() -> None:
 
 
 @main.command()
-@option("--framework", help="Response framework: a built-in name or a TOML file.", default="multi-tier")
+@option("--framework", help="Response framework: a built-in name or a TOML file.", default=PLAN)
 @scenario_option
 @setting
 @seed_option
@@ -156,6 +157,12 @@ def run(**options: Any) -> None:
     is_flag=True,
 )
 @option(
+    "--standing-order",
+    help="How your routine decisions are answered: comply is for russia and ukraine, and decline, support and "
+    "force are for partners. [default: model]",
+    type=Choice(["model", "comply", "decline", "support", "force"]),
+)
+@option(
     "--save",
     help="File in which the game is saved after each choice. [default: game-SEAT-N.json]",
     metavar="FILE",
@@ -167,7 +174,7 @@ def run(**options: Any) -> None:
     type=IntRange(2, 100_000),
     default=400,
 )
-@option("--framework", help="Response framework: a built-in name or a TOML file.", default="multi-tier")
+@option("--framework", help="Response framework: a built-in name or a TOML file.", default=PLAN)
 @scenario_option
 @setting
 @seed_option
@@ -281,7 +288,7 @@ def frameworks_check(**options: Any) -> None:
     "--from",
     "source",
     help="Framework to copy as a starting point.",
-    default="multi-tier",
+    default=PLAN,
     metavar="NAME|FILE",
 )
 @guarded
@@ -472,13 +479,24 @@ def effects(**options: Any) -> None:
     "--all",
     "everything",
     help="Regenerate everything that is published: the page with all its tables, the working paper (paper.pdf) "
-    "and the precomputed numbers in the package.",
+    "and the precomputed numbers in the package. Only outdated steps are simulated.",
+    is_flag=True,
+)
+@option(
+    "--stored",
+    help="Write the whole page and the paper from the precomputed estimates, without simulating.",
+    is_flag=True,
+)
+@option(
+    "--check",
+    help="List the published results that are outdated; exit with 1 if there are any.",
     is_flag=True,
 )
 @option("--readme", help="Also update the marked block of headline figures in FILE.", metavar="FILE")
 @option(
     "--results",
-    help="Folder of the stored runs; missing ones are simulated. [default: results/findings-RUNS-seedSEED-MODEL]",
+    help="Folder of the runs from which to estimate every step, outdated or not; missing runs are simulated. "
+    "[default: results/findings-RUNS-seedSEED-MODEL]",
     metavar="DIR",
 )
 @option(
@@ -491,7 +509,10 @@ def effects(**options: Any) -> None:
 @seed_option
 @guarded
 def findings(**options: Any) -> None:
-    """Regenerate the page of current results, docs/findings.md."""
+    """Regenerate the page of current results, docs/findings.md.
+
+    By default, the four main studies are simulated and their findings are printed.
+    """
     from commands.findings import findings_command
 
     findings_command(**options)
@@ -780,7 +801,7 @@ def solve(**options: Any) -> None:
 
 
 @main.command()
-@option("--framework", help="Response framework: a built-in name or a TOML file.", default="multi-tier")
+@option("--framework", help="Response framework: a built-in name or a TOML file.", default=PLAN)
 @option(
     "--generations",
     help="Number of generations in each of the six policy searches. A generation simulates 768 cease-fires.",

@@ -56,6 +56,8 @@ def test_a_game_is_resumed_where_it_stopped_and_no_other_is_overwritten(tmp_path
         (("--seat", "usa", "--set", "reliabilty=1"), "did you mean 'reliability'"),
         ((*RUSSIA, "--save", "notes.txt"), "a new file"),
         ((*RUSSIA, "--save", "missing/game.json"), "a folder that exists"),
+        (("--seat", "usa", "--standing-order", "comply"), "--standing-order: got 'comply'"),
+        ((*RUSSIA, "--standing-order", "comply"), "nothing with --every-decision"),
         (("--resume", "notes.txt"), "not complete JSON"),
         (("--resume", "notes.txt", "--seed", "2"), "--seed: got 2; allowed: nothing with --resume"),
     ],
@@ -65,6 +67,17 @@ def test_bad_options_get_one_message(words: tuple[str, ...], message: str, tmp_p
     done = play(tmp_path, "", *words)
     assert done.exit_code == 2 and message in done.stderr and len(done.stderr.splitlines()) == 1
     assert [path.read_text("utf-8") for path in tmp_path.iterdir()] == ["mine"]
+
+
+def test_a_standing_order_is_given_at_the_start_and_changed_later(tmp_path: Path) -> None:
+    typed = "1\norder force\norder model\nquit\n"
+    done = play(tmp_path, typed, "--seat", "russia", "--days", "200", "--standing-order", "comply")
+    text, game = " ".join(done.stdout.split()), Game.load(tmp_path / "game-russia-1.json")
+    assert "your forces began no violation" in text and "That order cannot be given" in text
+    assert [(each["after"], each["order"]) for each in game.record()["orders"]] == [
+        (0, "comply"),
+        (2, "model"),
+    ]
 
 
 def test_a_game_of_a_later_release_is_told_although_it_cannot_be_resumed(tmp_path: Path) -> None:
