@@ -11,6 +11,8 @@ from collections.abc import Mapping
 from typing import Any
 
 SEMANTICS = 9
+ESTIMATOR = 1
+"""The version of the estimators. Increment it whenever the same runs can give other published estimates."""
 UKRAINE_APART = 6  # version from which `reliability` leaves out Ukraine's own
 LIBRARIES = ("numba", "numpy", "pyarrow")  # their versions affect the bytes of a shard
 SHORT = 16  # hexadecimal digits of a scenario's digest in a row

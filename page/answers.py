@@ -8,7 +8,6 @@ Every estimate is that of ``ceasefire compare`` with the same settings and its d
 
 from __future__ import annotations
 
-import hashlib
 import json
 import math
 import sys
@@ -29,10 +28,10 @@ from analysis.quantities import LASTS, YEAR, describe_period
 from environment.frameworks import caveats, shipped
 from environment.parameters import defaults
 from experiments.compiled import simulate_many
-from experiments.identity import SEMANTICS
+from experiments.model_record import digest_of
+from experiments.outdated import Key, current_key, describe
 from experiments.parameter_sets import (
     BLOCK,
-    calibrated_digest,
     ordered_draws,
     over_sets,
     replication_scenario,
@@ -71,8 +70,6 @@ LONG_YEARS = 7
 """Horizon of the Minsk scenario in years: the time from the first Minsk agreement to its collapse."""
 STORED = 4
 """Number of precomputed replays, which can be watched while the model is still loading."""
-PROBE = 60
-"""Number of runs that `fingerprint` simulates to detect a change in the model."""
 
 
 def questions() -> Mapping[str, Mapping[str, Any]]:
@@ -144,7 +141,13 @@ def answers(runs: int = RUNS, known: Known | None = None) -> dict[str, Any]:
         )
         for kind in TEMPTED
     }
-    numbers = {"model": fingerprint(), "runs": runs, "questions": stored, "tempted": tempted}
+    numbers = {
+        "model": fingerprint(),
+        "key": _key(runs)._asdict(),
+        "runs": runs,
+        "questions": stored,
+        "tempted": tempted,
+    }
     numbers |= {
         "date": date.today().isoformat(),
         "basis": usual.basis,
@@ -221,16 +224,17 @@ def _replications(runs: int, held: bool) -> list[int]:
     return [k for k, ending in enumerate(endings) if (ending == "survived") == held]
 
 
-def fingerprint() -> str:
-    """Return a digest of what precomputed answers depend on: scenarios, parameter sets, and how some runs end."""
-    digest = hashlib.sha256(f"{SEMANTICS} {DAYS} {SETS} {[*positions()]}".encode())
+def _key(runs: int) -> Key:
     asked = [*questions().values(), *({"framework": name} for name in shipped())]
-    for request in (*map(CeasefireRequest.parse, asked), *positions().values()):
-        digest.update(calibrated_digest(request.undrawn).encode())
-    runs = over_sets(simulate_many, CeasefireRequest.parse({}).undrawn, DEFAULT_SEED, range(PROBE))
-    for ending, days in zip(runs["ending"], runs["days_survived"], strict=True):
-        digest.update(f"{ending} {days:.3f}\n".encode())
-    return digest.hexdigest()[:16]
+    asked += [{"settings": {"violator": kind}} for kind in TEMPTED]
+    requests = (*map(CeasefireRequest.parse, asked), *positions().values())
+    scenarios = [describe(request.undrawn) for request in requests]
+    return current_key([DAYS, SETS, LONG_YEARS, STORED, [*questions()], [*positions()], scenarios], runs)
+
+
+def fingerprint() -> str:
+    """Return a digest of the key that precomputed answers would have now (`experiments.outdated`)."""
+    return digest_of(_key(RUNS))
 
 
 def write_stories(folder: Path, count: int, with_reruns: bool, runs: int = RUNS) -> None:
@@ -257,11 +261,16 @@ def write_json(path: Path, content: Any) -> None:
     path.write_text(text + "\n", encoding="utf-8", newline="\n")
 
 
-def stale() -> bool:
-    """Return whether the precomputed answers are missing, or come from another model or number of runs."""
+def why_outdated() -> str:
+    """Return why the precomputed answers are outdated; an empty string if they are current."""
     path = DATA / "answers.json"
     stored = json.loads(path.read_text("utf-8")) if path.is_file() else {}
-    return (stored.get("model"), stored.get("runs")) != (fingerprint(), RUNS)
+    return _key(RUNS).why_outdated(stored.get("key"))
+
+
+def stale() -> bool:
+    """Return whether the precomputed answers are outdated."""
+    return bool(why_outdated())
 
 
 def renew(folder: Path = DATA, runs: int = RUNS) -> None:

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import math
 import sys
@@ -20,9 +19,9 @@ from analysis.estimates import Estimate
 from analysis.named_numbers import round_significant
 from environment import frameworks
 from experiments.identity import SEMANTICS
-from experiments.study import Study
+from experiments.outdated import Key, current_key, describe_study
+from experiments.study import DEFAULT_SEED, Study
 from experiments.study_model import DEFAULT_RUNS
-from experiments.sweep import design_of
 from packaging_support.names import former_names
 
 FOLDER = Path(__file__).with_name("data")
@@ -61,7 +60,7 @@ def text_of(briefing: Briefing) -> str:
             numbers.setdefault(violator, {}).setdefault(quantity, {})[case] = stored
     data: dict[str, Any] = {
         "semantics": SEMANTICS,
-        "scenarios": scenarios_digest(selection.study),
+        "key": _key(selection.study)._asdict(),
         "runs": selection.study.runs,
         "seed": selection.seed,
         "loopholes": briefing.assessment.loopholes,
@@ -70,23 +69,20 @@ def text_of(briefing: Briefing) -> str:
     return json.dumps(data, separators=(",", ":")) + "\n"
 
 
-def scenarios_digest(study: Study) -> str:
-    """Return a SHA-256 digest of a study's scenarios. It changes with any clause, parameter, case or parameter set."""
-    digests = "".join(group.recipe.digest for group in design_of(study).groups)
-    return hashlib.sha256(digests.encode()).hexdigest()
+def _key(study: Study) -> Key:
+    return current_key(describe_study(study), study.runs, DEFAULT_SEED if study.seed is None else study.seed)
+
+
+def why_outdated(name: str) -> str:
+    """Return why the precomputed briefing on a built-in framework is outdated; an empty string if it is current."""
+    path = FOLDER / f"{name}.json"
+    stored = json.loads(path.read_text("utf-8")) if path.is_file() else {}
+    return _key(brief_study(name, {}, RUNS, DEFAULT_SEED)).why_outdated(stored.get("key"))
 
 
 def stale() -> list[str]:
-    """Return the built-in frameworks whose precomputed briefing is missing or out of date."""
-    return [name for name in frameworks.shipped() if not _is_current(name)]
-
-
-def _is_current(name: str) -> bool:
-    briefing = load(name)
-    if briefing is None or briefing.assessment.loopholes is None:
-        return False
-    data = json.loads((FOLDER / f"{name}.json").read_text("utf-8"))
-    return bool(data["scenarios"] == scenarios_digest(briefing.measured.study))
+    """Return the built-in frameworks whose precomputed briefing is outdated."""
+    return [*filter(why_outdated, frameworks.shipped())]
 
 
 __getattr__ = former_names("analysis.documents.briefing.shipped")  # not `__name__`, which may be "__main__"

@@ -534,8 +534,7 @@ def test_every_built_in_framework_has_a_current_precomputed_briefing(name):
     made = shipped.load(name)
     assert made is not None, again
     data = json.loads((shipped.FOLDER / f"{name}.json").read_text("utf-8"))
-    study = brief_study(name, {}, data["runs"], data["seed"])
-    assert (data["semantics"], data["scenarios"]) == (SEMANTICS, shipped.scenarios_digest(study)), again
+    assert data["key"]["scenarios"] == shipped.scenarios_digest(made.measured.study), again
     texts = str(with_numbers([*made.lead, made.sure, *map(vars, made.answers)], made.measured.numbers))
     assert len(made.answers) == 5 and "unknown number" not in texts and "[[" not in texts
     assert (data["runs"], data["seed"]) == (400, 1) and "precomputed" in made.sure

@@ -7,7 +7,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from experiments import compiled
+from experiments import identity, outdated
 from experiments.talks import engine, shipped
 from experiments.talks.run_cache import simulate_runs, simulated
 from experiments.talks.setting import resolve_talks
@@ -28,7 +28,7 @@ def refuse(scenario):
 def forget() -> None:
     """Clear the caches of the precomputed file, as in a new process."""
     shipped._read.cache_clear()
-    shipped._matches.cache_clear()
+    shipped._why_unusable.cache_clear()
 
 
 def stored(**settings) -> PackageValues:
@@ -45,7 +45,6 @@ def tiny_bytes(tmp_path_factory):
 
 def use_tiny(patch: pytest.MonkeyPatch, folder: Path) -> Path:
     patch.setattr(shipped, "FILE", folder / "worth.npz")
-    patch.setattr(shipped, "PROBED", 1)
     patch.setattr(shipped, "resolve_talks", lambda: resolve_talks(settings=TINY))
     forget()
     return shipped.FILE
@@ -115,16 +114,16 @@ def test_bargaining_settings_reuse_the_precomputed_values(tiny):
     assert np.array_equal(other.table(), stored().table())
 
 
-@pytest.mark.parametrize("change", ["semantics", "rule", "engine", "cut", "flipped", "missing"])
+@pytest.mark.parametrize("change", ["semantics", "estimator", "behaviour", "cut", "flipped", "missing"])
 def test_a_file_of_another_model_or_a_damaged_one_is_stale_and_unused(change, tiny, monkeypatch):
-    data, text, results = tiny.read_bytes(), shipped.source_text, compiled.results
+    data = tiny.read_bytes()
     match change:
         case "semantics":
-            monkeypatch.setattr(shipped, "SEMANTICS", 0)
-        case "rule":
-            monkeypatch.setattr(shipped, "source_text", lambda path: text(path).replace(b" < ", b" <= "))
-        case "engine":
-            monkeypatch.setattr(compiled, "results", lambda of, seed, *rest: results(of, seed + 1, *rest))
+            monkeypatch.setattr(identity, "SEMANTICS", 0)
+        case "estimator":
+            monkeypatch.setattr(identity, "ESTIMATOR", 0)
+        case "behaviour":
+            monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
         case "cut":
             tiny.write_bytes(data[:-100])
         case "flipped":
@@ -143,7 +142,16 @@ def test_a_changed_default_makes_the_file_stale(tiny, monkeypatch):
     assert shipped.stale()
 
 
-def test_the_rules_digest_ignores_comments_and_docstrings():
+def test_the_released_digest_and_probe_follow_the_model(monkeypatch):
+    monkeypatch.setattr(
+        "compat.precomputed.probe_outcomes", lambda: [{"violence": [1.0]}, {"violence": [2.0]}]
+    )
+    before = shipped.Contents(shipped.rules(), shipped.probe(), {})
+    monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
+    assert shipped.rules() != before.rules and before.probe.tolist() == [1.0, 2.0]
+
+
+def test_the_released_reader_of_code_ignores_comments_and_docstrings():
     code = shipped.code_of_source
     plain = code(b"def f(x):\n    if x:\n        x += 1\n    return x\n")
     assert plain == code(

@@ -1,0 +1,40 @@
+"""Compare the model with the record of its version, and write that record."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+from experiments import identity, model_record, probe
+
+
+def changed_behaviour() -> str:
+    """Return a message if the model differs from the record of its version, and otherwise an empty string."""
+    record, defaults = model_record.recorded(), model_record.current_defaults()
+    changes = [
+        f"the default of {key} was {then!r} and is {defaults[key]!r}"
+        for key, then in record.defaults.items()
+        if defaults.get(key, then) != then
+    ]
+    if record.probe and not changes and probe.outcomes_digest(probe.probe_outcomes()) != record.probe:
+        changes.append("the probe's runs have other outcomes")
+    if not changes:
+        return ""
+    return (
+        f"Model version {identity.SEMANTICS} has changed: {'; '.join(changes)}. If that is intended, increment "
+        "SEMANTICS in experiments/identity.py, then run `python -m tests.support.regolden`."
+    )
+
+
+def write_record() -> Path:
+    """Record the current model version. An existing record only gains the defaults of new parameters."""
+    record, file = model_record.recorded(), model_record.record_file()
+    if not record.probe:
+        outcomes = probe.probe_outcomes()
+        names = sorted({name for scenario in outcomes for name in scenario})
+        record = model_record.ModelRecord(probe.outcomes_digest(outcomes), tuple(names))
+    defaults = dict(sorted({**model_record.current_defaults(), **record.defaults}.items()))
+    file.parent.mkdir(exist_ok=True)
+    text = json.dumps(record._replace(defaults=defaults)._asdict(), indent=1)
+    file.write_text(text + "\n", encoding="utf-8", newline="\n")
+    return file
