@@ -1,58 +1,55 @@
 """``ceasefire findings``: write the findings page, and with ``--all`` regenerate every other published result.
 
-Each step stores its results, so repeating an interrupted command resumes it.
+Simulating and writing are separate. Each step's runs are reduced to small tables, and the documents are written from
+those alone. Each step stores its runs, so repeating an interrupted command resumes it.
 """
 
 from __future__ import annotations
 
-import hashlib
 import sys
-import time
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
-from functools import partial
+import tempfile
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
+from typing import TYPE_CHECKING
 from urllib.parse import quote
 
-from analysis.documents.briefing import shipped
 from analysis.documents.findings import (
     HEADLINE_BEGINS,
     HEADLINE_ENDS,
-    STUDIES,
     findings_page,
-    page_figures,
+    study_figures,
     with_headline,
 )
-from analysis.documents.findings_downloads import downloads, downloads_section
+from analysis.documents.findings_downloads import downloads, downloads_section, step_files
+from analysis.documents.paper import committed
 from analysis.documents.paper.archive import write_paper
-from analysis.documents.paper.plan import (
-    DRIVERS,
-    TALKS,
-    PaperPlan,
-    PaperResults,
-    load_plan,
-    study_file,
-    with_wording_of,
-)
+from analysis.documents.paper.claims import refuse_unsupported
+from analysis.documents.paper.committed import CommittedEstimates
+from analysis.documents.paper.plan import STUDIES, PaperResults, load_plan
 from analysis.documents.paper.working_paper import Paper, build_paper, build_parts
-from analysis.results_folder import open_results
-from api.sweeps import sweep
+from analysis.documents.rendering import has_typst
 from commands.options import check_out
-from commands.paper import make_results, unmade
-from commands.stopping import stoppable
-from commands.workers import announce, format_duration, slowness
+from commands.regeneration import basis, main_steps, outdated_steps, remaining_steps, run_steps
+from commands.step_folders import claim_folder, key_of_runs
+from commands.stopping import FAILED, stoppable
+from commands.workers import announce
 from environment.errors import BadInput, CeasefireError
-from environment.frameworks import shipped as frameworks
-from environment.sources import APART, ROOT, files_digest, rules_digest
-from experiments.identity import SEMANTICS
+from environment.extras import how_to_install
+from environment.user_files import output_file, write_file, write_files
+from experiments.model_record import recorded
+from experiments.running.progress import say
 from experiments.running.warmup import warm
-from experiments.running.workers import processors
-from experiments.scenario import resolve
-from experiments.study import NESTED, Study, override
 from experiments.sweep import design_of
+from packaging_support.names import former_names
 
 FIGURE, PAPER = "reliability.png", "paper.pdf"
 """The two files that are written next to the findings page instead of into its subfolder."""
+REGENERATE = "ceasefire findings --all --out docs/findings.md --readme README.md"
+
+type Readme = tuple[Path, str]
+"""The path and text of a README whose main result is to be updated."""
 
 
 def findings_command(
@@ -63,91 +60,153 @@ def findings_command(
     runs: int,
     seed: int,
     workers: int | None,
+    stored: bool = False,
+    check: bool = False,
 ) -> None:
     """Write the findings page. The parameters are the options of ``ceasefire findings``."""
-    page = _page(out)
-    front = _readme(readme)
     plan = load_plan()
-    full = plan.studies["frameworks"].runs
-    runs = min(runs, full)  # so that all studies use the same parameter sets
-    home = Path(results) if results else Path("results") / f"findings-{runs}-seed{seed}-{basis(plan)}"
-    stored = PaperResults(plan, home, runs if runs < full else None)
-    studies = {
-        name: override(plan.studies[name].load(), "command line", runs=runs, seed=seed) for name in STUDIES
-    }
-    studies["reliability"] = override(studies["reliability"], "command line", arms=NESTED)
-    studies = {name: study for name, study in studies.items() if not _is_simulated(stored, study)}
-    sweeps = {
-        name: partial(sweep, study, home / name, workers=workers, resume=True)
-        for name, study in studies.items()
-    }
+    full = plan.studies["frameworks"].runs  # no study has more, so that all use the same parameter sets
+    published = CommittedEstimates(plan, committed.FOLDER)
+    wanted = replace(published, runs=runs if runs < full else None, seed=seed)
+    if stored or check:
+        given = {"--results": results, "--runs": wanted.runs, "--seed": seed != published.seed}
+        given |= {"--stored": stored, "--out": out, "--readme": readme} if check else {"--all": everything}
+        if conflict := next((option for option, value in given.items() if value), None):
+            raise BadInput("--check" if check else "--stored", conflict, "only one of these two options")
+    if check:
+        return _check(published)
+    page, front = _page(out), _readme(readme)
+    if stored:
+        return _write_stored(published, page, front)
+    warm()
+    home = Path(results or f"results/findings-{min(runs, full)}-seed{seed}-{basis(plan)}")
+    folders = PaperResults(plan, home, wanted.runs, seed)
+    names = plan.steps if everything else STUDIES
+    current = {}
+    if everything and not results:
+        earlier = [replace(wanted, home=page.parent / _subfolder(page))] if page else []
+        current = _current_estimates(names, [*earlier, wanted])
     with stoppable(lambda: f"Finished runs are kept in {home}; the same command resumes"):
-        warm()
+        missing = [name for name in names if name not in current]
+        _simulate(folders, missing, everything, workers, movable=not results)
+        files = {path: data for name, source in current.items() for path, data in source.files(name).items()}
+        for name in filter(folders.is_stored, missing):  # a reduced paper has only the sweeps
+            files |= step_files(folders, name, key_of_runs(folders, name))
+    with _holding(files, wanted) as estimates:
+        paper = build_paper(estimates) if everything else build_parts(estimates, STUDIES, figures=False)
         if everything:
-            first = [
-                Step(f"ceasefire sweep {plan.studies[name].source}", stored.seconds(name), sweeps.pop(name))
-                for name in STUDIES
-                if not stored.is_stored(name)
-            ]
-            run_steps([*first, *remaining_steps(stored, workers)], plan.probe_ms, workers)
-        elif studies:
-            announce([(design_of(study), home / name) for name, study in studies.items()], seed, workers)
-        for simulate in sweeps.values():
-            simulate()
-    command = f"ceasefire findings{' --all' if everything else ''} --runs {runs} --seed {seed}"
-    paper = build_paper(stored) if everything else build_parts(stored, STUDIES, figures=False)
-    if everything:
-        write_paper(paper.files, home / "paper")
-    publish(paper, stored, command, page, front)
-    if page is not None:
+            write_paper(paper.files, home / "paper")
+        publish(paper, estimates, _command(estimates, everything), page, front)
+    unknown = [name for name in missing if folders.is_stored(name) and not key_of_runs(folders, name)]
+    if everything and unknown:
+        say(
+            f"These results in {home} do not record how the model behaved, so their estimates count as outdated: "
+            f"{', '.join(unknown)}. To simulate them again, leave out --results."
+        )
+    if page is not None and missing:
         print(f"Results folders: {home}")
+    return None
 
 
-def _is_simulated(results: PaperResults, study: Study) -> bool:
-    """Return whether a study's results are stored complete and intact, ignoring changes to its wording."""
-    if not results.is_stored(study.name):
-        return False
-    try:
-        stored = open_results(results.folder(study.name), strict=True)
-    except CeasefireError:  # resuming the sweep repairs the folder, or explains why it cannot
-        return False
-    return with_wording_of(study, stored.study) == study
+def _command(estimates: CommittedEstimates, everything: bool = True) -> str:
+    """Return the command that simulates the estimates, as the documents cite it."""
+    size = f"--runs {estimates.runs_of(STUDIES[0])} --seed {estimates.seed}"
+    return f"ceasefire findings {'--all ' * everything}{size}"
+
+
+def _check(published: CommittedEstimates) -> None:
+    """Print the outdated steps with their reasons, and exit with code 1 if there are any."""
+    warm()
+    outdated = outdated_steps(published)
+    if not outdated:
+        print("All published results are current.")
+        return
+    print("\n".join(f"{name}: {reason}" for name, reason in outdated.items()))
+    print(f"\n{len(outdated)} outdated. To regenerate only these, run:\n  {REGENERATE}")
+    sys.exit(FAILED)
+
+
+def _write_stored(published: CommittedEstimates, page: Path | None, front: Readme | None) -> None:
+    """Write the documents from the committed estimates. Only ``--check`` simulates the probe; here it is trusted."""
+    for name in published.plan.steps:
+        if reason := published.why_outdated(name, recorded().probe):
+            raise CeasefireError(
+                f"the estimates of {name} are outdated, because {reason}. Run:\n  {REGENERATE}"
+            )
+    if page is not None and has_typst():
+        paper = build_paper(published)
+    else:
+        paper = build_parts(published, [*published.plan.studies], figures=False)
+        refuse_unsupported(paper.verdicts, paper.numbers)
+    publish(paper, published, _command(published), page, front)
+    if page is not None and PAPER not in paper.files:
+        print(
+            f"The paper was not written, because it needs Typst: {how_to_install('report')}", file=sys.stderr
+        )
+
+
+def _current_estimates(
+    names: Sequence[str], sources: Sequence[CommittedEstimates]
+) -> dict[str, CommittedEstimates]:
+    """Return, for each step that any of the sources has current estimates of, the first such source."""
+    found = {name: next((each for each in sources if not each.why_outdated(name)), None) for name in names}
+    return {name: source for name, source in found.items() if source is not None}
+
+
+def _simulate(
+    folders: PaperResults, names: Sequence[str], everything: bool, workers: int | None, movable: bool
+) -> None:
+    """Simulate the runs that some steps lack and, with `everything`, the package's outdated precomputed files."""
+    for name in names:
+        claim_folder(folders, name, movable)
+    main = main_steps(folders, workers, names)
+    if everything:
+        run_steps([*main.values(), *remaining_steps(folders, workers, names)], folders.plan.probe_ms, workers)
+    elif main:
+        announce(
+            [(design_of(folders.study(name)), folders.folder(name)) for name in main], folders.seed, workers
+        )
+        for step in main.values():
+            step.do()
+
+
+@contextmanager
+def _holding(files: dict[str, bytes], like: CommittedEstimates) -> Iterator[CommittedEstimates]:
+    """Yield the estimates that some files hold, so that nothing is published before all documents are built."""
+    with tempfile.TemporaryDirectory(prefix="ceasefire-") as folder:
+        yield replace(like, home=write_files(folder, files))
 
 
 def publish(
-    paper: Paper, stored: PaperResults, command: str, page: Path | None, front: tuple[Path, str] | None
+    paper: Paper, estimates: CommittedEstimates, command: str, page: Path | None, front: Readme | None
 ) -> None:
-    """Write the findings page with its figures, CSV files and paper, or print the page if `page` is None.
-
-    Parameters
-    ----------
-    front
-        The path and text of a README whose main result is to be updated.
-    """
+    """Write the findings page with its figures, estimates and paper, or print the page if `page` is None."""
     if page is None:
         print(findings_page(paper, command), end="")
     else:
-        for name, data in _page_files(paper, stored, command, page).items():
-            (page.parent / name).parent.mkdir(parents=True, exist_ok=True)
-            (page.parent / name).write_bytes(data)
+        write_files(page.parent, _page_files(paper, estimates, command, page), "--out")
         print(f"Findings: {page}\nFigure: {page.parent / FIGURE}")
         if PAPER in paper.files:
             print(f"Paper: {page.parent / PAPER}")
     if front is not None:
-        front[0].write_text(with_headline(front[1], paper, command), encoding="utf-8", newline="\n")
+        write_file(front[0], with_headline(front[1], paper, command), "--readme")
         print(f"Main result: {front[0]}", file=sys.stderr)
 
 
-def _page_files(paper: Paper, stored: PaperResults, command: str, page: Path) -> dict[str, bytes]:
+def _subfolder(page: Path) -> str:
+    """Return the name of the folder, beside the page, that has its figures and estimates."""
+    return page.stem if page.suffix else f"{page.name}-files"
+
+
+def _page_files(paper: Paper, estimates: CommittedEstimates, command: str, page: Path) -> dict[str, bytes]:
     """Return the findings page and every file that goes with it, by path relative to the page's folder."""
-    folder = page.stem if page.suffix else f"{page.name}-files"
-    figures = page_figures(paper)
-    files = {f"{name}.png": data for name, data in figures.items()} | downloads(paper, stored)
+    figures = study_figures(paper.studies)
+    files = {f"{name}.png": data for name, data in figures.items()} | downloads(paper, estimates)
     files |= {PAPER: paper.files[PAPER]} if PAPER in paper.files else {}
-    paths = {name: name if name in (FIGURE, PAPER) else f"{folder}/{name}" for name in files}
+    paths = {name: name if name in (FIGURE, PAPER) else f"{_subfolder(page)}/{name}" for name in files}
     links = {name: quote(path) for name, path in paths.items()}
     images = {name: links[f"{name}.png"] for name in figures}
-    text = findings_page(paper, command, images, [downloads_section(paper, stored, links)])
+    text = findings_page(paper, command, images, [downloads_section(paper, estimates, links)])
     return {paths[name]: data for name, data in files.items()} | {page.name: text.encode()}
 
 
@@ -157,11 +216,11 @@ def _page(out: str | None) -> Path | None:
     page = Path(out)
     if page.is_dir():
         raise BadInput("--out", out, f"a file, for instance {page / 'findings.md'}")
-    check_out(str(page.parent))
+    check_out(str(page.parent), names=(page.name, FIGURE, PAPER, f"{_subfolder(page)}/numbers.csv"))
     return page
 
 
-def _readme(name: str | None) -> tuple[Path, str] | None:
+def _readme(name: str | None) -> Readme | None:
     """Return the path and text of the README to update. Raise `BadInput` if it lacks the two marker comments."""
     if name is None:
         return None
@@ -172,83 +231,8 @@ def _readme(name: str | None) -> tuple[Path, str] | None:
         raise BadInput("--readme", name, "a text file that exists") from None
     if not 0 <= text.find(HEADLINE_BEGINS) < text.find(HEADLINE_ENDS):
         raise BadInput("--readme", name, f"a file with the lines {HEADLINE_BEGINS} and {HEADLINE_ENDS}")
-    return path, text
+    return output_file(path, "--readme"), text
 
 
-TALKS_DATA = ("issues", "red_lines", "talks")
-"""The files in ``environment/data/`` that affect the results of talks."""
-TRUSTED = 60.0
-"""The weight of the initial speed estimate, in seconds of work. After that much work, measured times dominate."""
-
-
-@dataclass(frozen=True)
-class Step:
-    """One pending step in regenerating the published results.
-
-    Attributes
-    ----------
-    command
-        The equivalent shell command, shown to the user.
-    seconds
-        The expected processor time on the machine where the studies were timed.
-    do
-        A function that performs the step.
-    """
-
-    command: str
-    seconds: float
-    do: Callable[[], object]
-
-
-def basis(plan: PaperPlan) -> str:
-    """Return an eight-digit checksum of the model and studies, which gives each version its own results folder."""
-    names = [*(each.study for each in plan.studies.values()), f"{TALKS}.toml", DRIVERS]
-    files = [*map(study_file, names)]
-    files += [path for folder in APART for path in sorted((ROOT / folder).rglob("*.py"))]
-    files += [ROOT / "environment" / "data" / f"{name}.toml" for name in TALKS_DATA]
-    files += sorted((ROOT / "analysis" / "evidence").glob("*.toml"))
-    parts = [str(SEMANTICS), rules_digest(), files_digest(files)]
-    parts += [resolve(name).digest() for name in frameworks()]
-    return hashlib.sha256(" ".join(parts).encode()).hexdigest()[:8]
-
-
-def remaining_steps(results: PaperResults, workers: int | None) -> Iterator[Step]:
-    """Yield the steps that ``--all`` adds: outdated precomputed files and the paper's missing studies."""
-    from experiments.talks import shipped as worth
-    from page import answers
-
-    if names := shipped.stale():  # in one step, since they share runs
-        command = f"python -m analysis.documents.briefing.shipped {' '.join(names)}"
-        yield Step(command, 50 * len(names), partial(shipped.main, *names))
-    if answers.stale():
-        yield Step("python -m page.answers", 240, answers.renew)
-    if worth.stale():
-        yield Step("python -m experiments.talks.shipped", 160, partial(worth.renew, workers))
-    for name in unmade(results):
-        if name not in STUDIES:
-            do = partial(make_results, results, name, workers)
-            yield Step(results.command(name), results.seconds(name), do)
-
-
-def run_steps(todo: Sequence[Step], usual: float, workers: int | None) -> None:
-    """Run the steps in order, printing the estimated remaining time before each.
-
-    Parameters
-    ----------
-    usual
-        Milliseconds per simulated year on the machine where the steps were timed.
-    """
-    if not todo:
-        print("All studies are already stored, so nothing needs to be simulated.", file=sys.stderr)
-        return
-    workers = workers or processors()
-    planned, taken = TRUSTED, TRUSTED * slowness(usual) / workers
-    left = sum(step.seconds for step in todo)
-    for number, step in enumerate(todo, start=1):
-        rest = format_duration(left * taken / planned)
-        print(f"\n{number} of {len(todo)}, about {rest} left: {step.command}", file=sys.stderr, flush=True)
-        begun = time.monotonic()
-        step.do()
-        taken += time.monotonic() - begun
-        planned += step.seconds
-        left -= step.seconds
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__)

@@ -14,11 +14,13 @@ from analysis.documents.paper.claims import ABSENT, HOLDS, UNSUPPORTED
 from analysis.documents.paper.plan import SIGNS, PaperResults, load_plan
 from analysis.documents.paper.working_paper import Paper, build_paper
 from commands.options import check_out
+from commands.step_folders import claim_folder
 from commands.stopping import FAILED, PART, stoppable
 from commands.workers import format_cores, format_duration, slowness
 from environment.errors import BadInput, RunFailed
 from environment.platforms import shell_split
 from environment.sources import ROOT
+from environment.user_files import output_file
 from experiments.running.warmup import warm
 from experiments.running.workers import processors
 from packaging_support.names import PACKAGE, PREFIX
@@ -42,6 +44,8 @@ def paper_command(
     check_out(str(folder))
     check_paper_folder(folder)
     if archive:
+        if Path(archive).parent.is_dir():  # otherwise it is created
+            output_file(archive, "--archive")
         check_archive(Path(archive))
     with stoppable(lambda: f"Finished studies are kept in {stored.home}; the same command resumes"):
         if make:
@@ -57,9 +61,7 @@ def paper_command(
 def _make_missing(results: PaperResults, workers: int | None) -> None:
     """Simulate each missing or interrupted study in a subprocess, with progress on standard error."""
     missing, plan = unmade(results), results.plan
-    stored = sum(
-        results.is_stored(name) for name in (*plan.studies, *plan.other_results) if name not in missing
-    )
+    stored = sum(results.is_stored(name) for name in plan.steps if name not in missing)
     if not missing:
         print(f"All {stored} results are already stored, so nothing needs to be simulated.", file=sys.stderr)
         return
@@ -78,8 +80,10 @@ def _make_missing(results: PaperResults, workers: int | None) -> None:
 
 def unmade(results: PaperResults) -> list[str]:
     """Return the names of the paper's studies that are missing or were interrupted."""
-    missing, names = results.missing(optional=True), (*results.plan.studies, *results.plan.other_results)
-    return [name for name in names if name in missing or _unfinished_marker(results, name).exists()]
+    missing = results.missing(optional=True)
+    return [
+        name for name in results.plan.steps if name in missing or _unfinished_marker(results, name).exists()
+    ]
 
 
 def _unfinished_marker(results: PaperResults, name: str) -> Path:
@@ -93,6 +97,7 @@ def make_results(results: PaperResults, name: str, workers: int | None) -> None:
     words = shell_split(command)[1:]
     if words[1].endswith(".toml"):  # the path is relative to the repository's root
         words[1] = str(ROOT / words[1])
+    claim_folder(results, name)
     results.home.mkdir(parents=True, exist_ok=True)
     _unfinished_marker(results, name).touch()
     code = run_part(words, workers)

@@ -6,20 +6,21 @@
 
 from __future__ import annotations
 
+import copy
 import tomllib
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from analysis.documents.paper.claims import ABSENT, NUMBERS, as_markdown, studies_of
-from analysis.documents.paper.paper_numbers import UNITED_STATES
+from analysis.documents.paper.plan import STUDIES as STUDIES
 from analysis.documents.paper.selections import point_at
 from analysis.documents.paper.working_paper import Paper
 from analysis.figures.estimates import NAME, draw_estimates
 from analysis.results import Results
+from analysis.study_answer import StudyAnswer
 from analysis.tables import text_table
 from environment.framework_names import PLAN
-from experiments.design import FULL, OBSERVE_ONLY
 from experiments.identity import SEMANTICS
 from experiments.study import DEFAULT_SEED
 from experiments.study_model import DEFAULT_RUNS
@@ -27,8 +28,6 @@ from packaging_support.names import former_names
 
 HEADLINE_BEGINS, HEADLINE_ENDS = "<!-- headline figures -->", "<!-- end of headline figures -->"
 """The comments that enclose the generated part of a README."""
-STUDIES = ("frameworks", "reliability", "doubts", UNITED_STATES)
-"""The studies that ``ceasefire findings`` runs without ``--all``."""
 TEXTS: Mapping[str, Any] = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 PICTURE = "headline"
 """The name of the figure that compares the plan with its two baselines."""
@@ -97,20 +96,19 @@ def with_headline(readme: str, paper: Paper, command: str, verdict: str = "") ->
     return f"{before}{opening}\n{answer(paper, verdict)}\n\n{note}\n{closing}{after}"
 
 
-def page_figures(paper: Paper) -> dict[str, bytes]:
-    """Return the page's charts as PNG files by name. They are the charts that ``compare`` and ``sweep`` save."""
-    return {
-        PICTURE: headline_figure(paper.studies["frameworks"]),
-        "reliability": draw_estimates(paper.studies["reliability"].wording)[f"{NAME}.png"],
-    }
+def study_figures(studies: Mapping[str, Results]) -> dict[str, bytes]:
+    """Return the page's charts of some studies as PNG files by name. ``compare`` and ``sweep`` save the same charts."""
+    figures = {PICTURE: headline_figure(studies["frameworks"])} if "frameworks" in studies else {}
+    if "reliability" in studies:
+        figures["reliability"] = draw_estimates(studies["reliability"].wording)[f"{NAME}.png"]
+    return figures
 
 
 def headline_figure(frameworks: Results) -> bytes:
     """Return the main figure of ``compare multi-tier`` as a PNG, from the same runs in the study of all frameworks."""
-    runs, plan = frameworks.core_runs, point_at(frameworks, {"framework": PLAN}, PICTURE)
-    own = runs[(runs["arm"] == OBSERVE_ONLY) | ((runs["arm"] == FULL) & (runs["point"] == plan))]
-    results = Results.from_runs(frameworks.study, own, frameworks.without_partners)
-    return draw_estimates(results.wording)[f"{NAME}.png"]
+    table, plan = copy.copy(frameworks.table), point_at(frameworks, {"framework": PLAN}, PICTURE)
+    table.points = {plan: table.points[plan]}
+    return draw_estimates(StudyAnswer(frameworks.study, table))[f"{NAME}.png"]
 
 
 def table_rows(table: Mapping[str, Any]) -> list[list[str]]:

@@ -1,44 +1,91 @@
-"""Export the long tables behind the findings page as CSV files, and write the section that links to them."""
+"""Export the CSV files behind the findings page, and write the section that links to them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
+from typing import Any
 
 import pandas as pd
 
-from analysis.documents.findings import TEXTS, cited_numbers
-from analysis.documents.paper.claims import studies_of
-from analysis.documents.paper.paper_numbers import POSTERIOR
-from analysis.documents.paper.plan import VALIDATION, PaperResults
-from analysis.documents.paper.selections import INCENTIVES
-from analysis.documents.paper.table_numbers import validation_rows
-from analysis.documents.paper.working_paper import Paper
+from analysis.documents.findings import TEXTS, cited_numbers, study_figures
+from analysis.documents.paper.committed import CommittedEstimates, with_provenance
+from analysis.documents.paper.committed_study import CommittedStudy
+from analysis.documents.paper.figures import draw_figures
+from analysis.documents.paper.paper_numbers import POSTERIOR, study_numbers
+from analysis.documents.paper.plan import DRIVERS, PaperResults
+from analysis.documents.paper.step_keys import cited_digest
+from analysis.documents.paper.table_numbers import sampled_runs
+from analysis.documents.paper.working_paper import Paper, read_studies, refuse_other_model, theory_beside
 from analysis.effects.deterrence import PARTS
-from analysis.estimate_table import ATTACKS, MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.quantities import ENDS
 from analysis.results import Results
 from analysis.table_files import csv_text
 from analysis.tables import text_table
+from experiments.sweep import design_of
 
 DECIMALS = 5
-"""Decimals in the CSV files, which is well beyond the precision of any estimate."""
+"""Decimals in the files that no document is written from, which is well beyond the precision of any estimate."""
 
 
-def downloads(paper: Paper, results: PaperResults) -> dict[str, bytes]:
-    """Return the contents of the findings page's CSV files by name, for the studies that `paper` includes."""
-    tables = {
-        "numbers": _cited_table(paper, results),
-        **{name: pd.DataFrame(_estimates(stored)) for name, stored in paper.studies.items()},
-        "violence-prevented": _violence_prevented(paper.studies["reliability"]),
+def step_files(results: PaperResults, name: str, key: Mapping[str, Any] | None) -> dict[str, bytes]:
+    """Reduce a step's results folder to its committed tables and provenance, and return these by relative path.
+
+    Parameters
+    ----------
+    key
+        The key with which the results were simulated; None if it is unknown.
+
+    Raises
+    ------
+    BadInput, CeasefireError
+        If the folder is damaged, or comes from another model version or from other parameter values.
+    """
+    if name in results.plan.studies:
+        study = _cited_estimates(results, name)
+        tables, description = {f"{name}.csv": study.table_csv()}, study.description()
+    else:
+        refuse_other_model(results, name)
+        tables = _copied_tables(results, name)
+        description = {"runs_per_point": sampled_runs(results.folder(name))} if name == DRIVERS else {}
+    provenance = {
+        "key": key,
+        "cited": cited_digest(results, name),
+        "results": results.checksum(name),
+        "rules": results.provenance(name).get("rules", ""),
     }
-    for name, about in TEXTS["downloads"].items():
-        if about.get("study") in studies_of(paper.numbers):
-            folder, file = results.folder(about["study"]), about["file"]
-            is_validation = about["study"] == VALIDATION
-            tables[name] = (
-                validation_rows(folder, file) if is_validation else pd.read_csv(folder / f"{file}.csv")
-            )
-    return {f"{name}.csv": csv_text(table.round(DECIMALS)).encode() for name, table in tables.items()}
+    return with_provenance(name, tables, provenance | description)
+
+
+def _cited_estimates(results: PaperResults, name: str) -> CommittedStudy:
+    """Open a sweep, and read every estimate that the documents print or plot, so that its table has them all."""
+    stored = read_studies(results, [name])[name]
+    refuse_other_model(results, name, design_of(stored.study))
+    study = CommittedStudy.from_results(stored, theory_beside(stored) if name == "reliability" else None)
+    list(study_numbers(study, results))
+    draw_figures({name: study}, results)
+    study_figures({name: study})
+    return study
+
+
+def _copied_tables(results: PaperResults, name: str) -> dict[str, bytes]:
+    folder = results.folder(name)
+    files = {
+        f"{copy}.csv": about["file"]
+        for copy, about in TEXTS["downloads"].items()
+        if about.get("study") == name
+    }
+    return {copy: (folder / f"{file}.csv").read_bytes() for copy, file in files.items()}
+
+
+def downloads(paper: Paper, estimates: CommittedEstimates) -> dict[str, bytes]:
+    """Return the committed files of the steps that are stored, and two summaries of them, by relative path."""
+    summaries = {
+        "numbers.csv": _cited_table(paper, estimates),
+        "violence-prevented.csv": _violence_prevented(paper.studies["reliability"]),
+    }
+    steps = filter(estimates.is_stored, estimates.plan.steps)
+    files = {path: content for name in steps for path, content in estimates.files(name).items()}
+    return files | {name: csv_text(table.round(DECIMALS)).encode() for name, table in summaries.items()}
 
 
 def downloads_section(paper: Paper, results: PaperResults, links: Mapping[str, str]) -> str:
@@ -71,28 +118,6 @@ def downloads_section(paper: Paper, results: PaperResults, links: Mapping[str, s
         if summary := paper.text(*check["claims"]):
             parts += [f"### {check['title']}", f"{summary} See [validation](validation.md).", listed(name)]
     return "\n\n".join(parts)
-
-
-def _estimates(stored: Results) -> Iterator[dict[str, object]]:
-    """Yield a study's main estimates, one row per incentive, design point and quantity."""
-    for violator, table in stored.tables.items():
-        selected = {
-            "survival": (table.survival, "", OWN),
-            "survival with monitoring only": (table.survival, "", MONITORING_ONLY),
-            "partners' contribution": (table.survival, UKRAINE_ALONE, OWN),
-            "major attacks per year": (ATTACKS, "", OWN),
-            "direct war per year": (WAR, "", OWN),
-            "violence while in force": ("intensity", "", OWN),
-        }
-        for point, at in table.points.items():
-            place = {
-                "incentive": INCENTIVES[violator].removesuffix(" incentive"),
-                **at.values,
-                "days": at.days,
-            }
-            for label, (quantity, baseline, arm) in selected.items():
-                if (row := table.row(quantity, point, baseline, arm)).is_known:
-                    yield {**place, "quantity": label, **row.as_row()}
 
 
 def _violence_prevented(stored: Results) -> pd.DataFrame:

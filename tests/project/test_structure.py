@@ -142,7 +142,7 @@ def test_nothing_below_the_documents_imports_them() -> None:
 
 def test_only_entry_points_import_the_web_app() -> None:
     outside = {name for name in PRODUCT if "page" in libraries(name) and not name.startswith("page/")}
-    assert outside <= {"commands/app.py", "commands/findings.py", "app.py", "compat/web_app.py"}
+    assert outside <= {"commands/app.py", "commands/regeneration.py", "app.py", "compat/web_app.py"}
 
 
 def test_project_imports_are_absolute_from_imports_without_a_star() -> None:

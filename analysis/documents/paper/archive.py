@@ -18,7 +18,7 @@ from experiments.identity import describe_model_version
 from experiments.storage.checksums import DIGEST, read_ledger
 from experiments.storage.copied_files import contents
 from experiments.storage.folder import read_provenance
-from experiments.storage.layout import FAILURES, LEDGER, SHARD_FOLDERS, is_shard
+from experiments.storage.layout import FAILURES, LEDGER, SHARD_FOLDERS
 
 MANIFEST, MARK = "manifest.json", "ceasefire paper"
 NAME = re.compile(r"(?:\w[\w.-]*/)*\w[\w.-]*")
@@ -66,19 +66,9 @@ def files_of_paper(out: Path) -> set[str] | None:
         return None
 
 
-def digest_of_runs(folder: Path) -> str:
-    """Return one SHA-256 checksum for all runs in a results folder. It does not depend on the number of workers."""
-    entries = sorted(read_ledger(folder).items())
-    lines = [f"{name} {entry['sha256']}\n" for name, entry in entries if is_shard(name)]
-    return sha256("".join(lines).encode()).hexdigest()
-
-
 def manifest(files: Files, results: PaperResults) -> dict[str, Any]:
     """Return the paper's manifest: the checksums of its output files and of the results behind them."""
-    inputs = {name: digest_of_runs(results.folder(name)) for name in results.plan.studies}
-    for name in filter(results.is_stored, results.plan.other_results):
-        file = results.folder(name) / results.plan.other_results[name].file
-        inputs[name] = sha256(file.read_bytes()).hexdigest()
+    inputs = {name: results.checksum(name) for name in filter(results.is_stored, results.plan.steps)}
     digests = {name: sha256(data).hexdigest() for name, data in sorted(files.items())}
     return {"what": MARK, "plan": PLAN_FILE, "results": inputs, "files": digests}
 

@@ -12,7 +12,7 @@ import pandas as pd
 from analysis.documents.paper.claims import ABSENT, HOLDS, INTERVAL, Verdict, texts_of
 from analysis.documents.paper.earlier_results import compare_findings
 from analysis.documents.paper.learning import learning_table
-from analysis.documents.paper.paper_numbers import POSTERIOR, UNITED_STATES
+from analysis.documents.paper.paper_numbers import POSTERIOR
 from analysis.documents.paper.plan import (
     ALL_ASSUMPTIONS,
     DRIVERS,
@@ -20,11 +20,12 @@ from analysis.documents.paper.plan import (
     SIGNS,
     SOURCES,
     TALKS,
+    UNITED_STATES,
     VALIDATION,
     PaperResults,
 )
 from analysis.documents.paper.selections import INCENTIVES, TABLED
-from analysis.documents.paper.table_numbers import main_drivers, validation_rows
+from analysis.documents.paper.table_numbers import stored_drivers, validation_rows
 from analysis.documents.paper.wording import WORDING
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.named_numbers import NamedEstimate, name_of, printed
@@ -265,7 +266,7 @@ def _other_tables(results: PaperResults) -> Iterator[tuple[str, Table]]:
             text_table(("prediction", "expected", "violator", "difference", "verdict"), "lllll", rows),
         )
     if results.is_stored(DRIVERS):
-        found = main_drivers(results.folder(DRIVERS)).rows.head(MOST_DRIVERS).to_dict("records")
+        found = stored_drivers(results).rows.head(MOST_DRIVERS).to_dict("records")
         rows = [
             (r["parameter"], _between(r, "first"), _between(r, "total"), str(int(r["rank"]))) for r in found
         ]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import singledispatch
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -85,6 +86,7 @@ def pairs_of(stored: Results) -> int:
     return int(stored.primary["runs"].max())
 
 
+@singledispatch
 def runs_of(stored: Results) -> int:
     """Return the number of runs of a study, including those of Ukraine alone."""
     return len(stored.core_runs) + (0 if stored.without_partners is None else len(stored.without_partners))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import tomllib
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -37,12 +37,12 @@ from environment.sources import ROOT
 
 def other_numbers(results: PaperResults) -> Iterator[NamedEstimate]:
     """Yield the numbers from the stored validation, directional tests, talks, sensitivity and learning results."""
-    readers = {
+    readers: dict[str, Callable[[Path], Iterator[NamedEstimate]]] = {
         VALIDATION: _patterns,
         SIGNS: _signs,
         TALKS: _talks,
-        DRIVERS: _drivers,
-        ALL_ASSUMPTIONS: _all_assumptions,
+        DRIVERS: lambda folder: _drivers(stored_drivers(results)),
+        ALL_ASSUMPTIONS: lambda folder: _all_assumptions(results.file(ALL_ASSUMPTIONS)),
         LEARNING: learning_numbers,
     }
     for name in filter(results.is_stored, readers):
@@ -109,9 +109,8 @@ def _talks(folder: Path) -> Iterator[NamedEstimate]:
     yield replace(pairs, former=(f"{TALKS}.runs",))
 
 
-def _drivers(folder: Path) -> Iterator[NamedEstimate]:
+def _drivers(drivers: Drivers) -> Iterator[NamedEstimate]:
     """Yield the total-order Sobol indices by rank, and the share of variance that is not Monte Carlo noise."""
-    drivers = main_drivers(folder)
     yield number(f"{DRIVERS}.signal", drivers.signal, what=drivers.what, source="sensitivity.csv")
     for rank, row in enumerate(drivers.rows.to_dict("records"), start=1):
         about = {"what": row["parameter"], "source": f"sensitivity.csv: parameter={row['parameter']}"}
@@ -120,12 +119,12 @@ def _drivers(folder: Path) -> Iterator[NamedEstimate]:
         )
 
 
-def _all_assumptions(folder: Path) -> Iterator[NamedEstimate]:
+def _all_assumptions(file: Path) -> Iterator[NamedEstimate]:
     """Yield the results of the study that varies all assumptions, including why the partners sometimes do harm.
 
     ``mean.KEY`` has the Monte Carlo interval, and ``range.KEY`` is the same mean with the 90% interval over the sets.
     """
-    rows = pd.read_csv(folder / "uncertainty.csv").to_dict("records")
+    rows = pd.read_csv(file).to_dict("records")
     for row in rows:
         key = row["quantity"]
         what = f"{WORDING[ALL_ASSUMPTIONS].get(key, key)}, with all assumptions varied"
@@ -142,7 +141,9 @@ def _all_assumptions(folder: Path) -> Iterator[NamedEstimate]:
         yield record(name("median", key), row["median"], what=f"median of the {what}")
     yield number(f"{ALL_ASSUMPTIONS}.sets", rows[0]["sets"], digits=0, what="parameter sets")
     yield number(f"{ALL_ASSUMPTIONS}.margin", MARGIN, what="change in survival that counts as help or harm")
-    endings = pd.read_csv(folder / "harm-endings.csv", index_col="ending").reindex([*WORDING["endings"]])
+    endings = pd.read_csv(file.with_name("harm-endings.csv"), index_col="ending").reindex(
+        [*WORDING["endings"]]
+    )
     for ending, row in endings.to_dict("index").items():
         yield number(
             name_of(ALL_ASSUMPTIONS, "ending", ending), row["difference"], low=row["low"], high=row["high"],
@@ -168,12 +169,25 @@ class Drivers(NamedTuple):
     rows: pd.DataFrame
 
 
-def main_drivers(folder: Path) -> Drivers:
-    """Return the Sobol indices of a stored sensitivity study's main outcome, at its first grid value."""
+def sampled_runs(folder: Path) -> int:
+    """Return the number of runs per design point of a stored study."""
+    return int(tomllib.loads((folder / "study.toml").read_text("utf-8"))["runs"])
+
+
+def stored_drivers(results: PaperResults) -> Drivers:
+    """Return the sensitivity indices of results folders or of committed estimates."""
+    return main_drivers(results.folder(DRIVERS), results.provenance(DRIVERS).get("runs_per_point", 0))
+
+
+def main_drivers(folder: Path, runs: int = 0) -> Drivers:
+    """Return the Sobol indices of a stored sensitivity study's main outcome, at its first grid value.
+
+    `runs` is the number of runs per design point. By default it is read from the folder's ``study.toml``.
+    """
     every = pd.read_csv(folder / "sensitivity.csv", dtype={"at": str}).fillna({"at": ""})
     chosen = main_quantity(every)
     rows = every[(every["at"] == every["at"].iloc[0]) & (every["outcome"] == chosen)]
     rows = rows.sort_values(["rank", "parameter"])
-    pairs = float(tomllib.loads((folder / "study.toml").read_text("utf-8"))["runs"])
+    pairs = runs or sampled_runs(folder)
     variance, noise = max(0.0, float(rows["variance"].iloc[0])), float(rows["noise"].iloc[0]) / pairs
     return Drivers(WORDING["drivers"][chosen], variance / (variance + noise) if variance else 0.0, rows)

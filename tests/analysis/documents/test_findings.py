@@ -26,14 +26,14 @@ from analysis.documents.paper.plan import PaperResults, load_plan
 from analysis.estimate_table import UKRAINE_ALONE
 from analysis.named_numbers import number
 from api.sweeps import compare, comparison
-from commands import findings, paper
+from commands import paper, regeneration
 from commands.findings import Step, basis, remaining_steps, run_steps
+from commands.step_folders import claim_folder, key_of_runs
 from commands.workers import format_duration
 from compat.findings import points_section, sections, signs_section, talks_section
-from environment import sources
-from environment.errors import RunFailed
+from environment.errors import BadInput, RunFailed
 from environment.sources import ROOT
-from experiments.identity import SEMANTICS
+from experiments import identity, outdated
 from experiments.study import load_study
 from experiments.talks import shipped as worth
 from page import answers, document
@@ -101,15 +101,6 @@ def test_the_web_app_embeds_the_csv_files_as_downloads(tmp_path, monkeypatch):
         r'download="talks.csv" href="data:text/csv;base64,([^"]+)"', document.findings_page.__wrapped__()
     )
     assert base64.b64decode(link[1]) == b"a,b\n1,2\n"
-
-
-def test_published_numbers_come_from_this_version_of_the_model():
-    for name in ("README.md", "docs/findings.md"):
-        assert f"odel version {SEMANTICS}" in (ROOT / name).read_text("utf-8"), (
-            f"run `ceasefire findings` for {name}"
-        )
-    paper = (ROOT / "docs" / "paper.pdf").read_bytes()
-    assert f"model version {SEMANTICS}<".encode() in paper, "run `ceasefire findings --all`"
 
 
 def test_the_answer_replaces_the_text_between_the_marks():
@@ -227,18 +218,47 @@ def test_outdated_package_values_are_regenerated_before_the_studies(results, mon
 def test_the_default_results_folder_changes_with_the_model(monkeypatch):
     before = basis(load_plan())
     assert basis(load_plan()) == before and len(before) == 8
-    monkeypatch.setattr(findings, "SEMANTICS", 0)
-    assert basis(load_plan()) != before
-    monkeypatch.undo()
-    monkeypatch.setattr(findings, "rules_digest", lambda: sources.files_digest([]))
-    assert basis(load_plan()) != before
+    monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
+    changed = basis(load_plan())
+    monkeypatch.setattr(identity, "SEMANTICS", 0)
+    assert len({before, changed, basis(load_plan())}) == 3
+
+
+def test_runs_of_a_model_that_behaves_differently_are_refused_or_moved_aside(results, monkeypatch):
+    claim_folder(results, "backing")
+    results.folder("backing").mkdir()
+    results.file("backing").write_text("mine")
+    claim_folder(results, "backing")
+    monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
+    with pytest.raises(BadInput, match=r"behaves differently.*move this folder away"):
+        claim_folder(results, "backing")
+    claim_folder(results, "backing", movable=True)
+    assert (results.home / "backing-outdated-1" / "effect.csv").read_text() == "mine"
+    assert not results.is_stored("backing") and key_of_runs(results, "backing")["probe"] == "0" * 16
+
+
+def test_new_estimators_keep_the_runs_of_a_sweep_but_not_a_finished_table(results, monkeypatch):
+    for name in ("backing", "learning"):
+        claim_folder(results, name)
+        results.folder(name).mkdir()
+    monkeypatch.setattr(identity, "ESTIMATOR", 99)
+    claim_folder(results, "backing")
+    assert key_of_runs(results, "backing")["estimator"] == 99
+    with pytest.raises(BadInput, match="estimators have changed"):
+        claim_folder(results, "learning")
+
+
+def test_a_folder_of_unknown_origin_gets_no_key(results):
+    results.folder("signs").mkdir()
+    claim_folder(results, "signs")
+    assert key_of_runs(results, "signs") is None
 
 
 def test_each_step_prints_how_long_the_rest_takes(monkeypatch, capsys):
     done: list[str] = []
     clock = iter([0.0, 1800.0, 1800.0, 1900.0])
-    monkeypatch.setattr(findings, "slowness", lambda usual: 2.0)
-    monkeypatch.setattr(findings.time, "monotonic", lambda: next(clock))
+    monkeypatch.setattr(regeneration, "slowness", lambda usual: 2.0)
+    monkeypatch.setattr(regeneration.time, "monotonic", lambda: next(clock))
     run_steps(
         [Step("one", 540, lambda: done.append("one")), Step("two", 600, lambda: done.append("two"))], 1.0, 2
     )

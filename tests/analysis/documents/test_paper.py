@@ -41,13 +41,13 @@ from analysis.documents.report.report_data import report_data
 from analysis.documents.report.report_tables import design_table, effect_tables, headline_tables
 from analysis.documents.trace import CALCULATIONS
 from analysis.figures.estimates import draw_estimates
-from analysis.named_numbers import registry
+from analysis.named_numbers import read_numbers, registry
 from analysis.quantities import LASTS, QUANTITIES, estimate_change
 from analysis.results_folder import open_results
 from analysis.solvers.learning.result import LearningResult
 from api.in_memory import results_in_memory
 from api.sweeps import comparison
-from commands import findings
+from commands import findings, regeneration
 from environment import frameworks
 from environment.errors import BadInput, CeasefireError
 from experiments import sweep
@@ -473,7 +473,7 @@ def test_files_of_an_earlier_paper_are_removed(tmp_path):
 def without_doubts(home, tmp_path, monkeypatch):
     """Return a copy of the results without the study "doubts", which `findings` then simulates without figures."""
     monkeypatch.setattr(sweep, "run_rounds", run_here)
-    monkeypatch.setattr(findings, "sweep", rendering_nothing()(findings.sweep))
+    monkeypatch.setattr(regeneration, "sweep", rendering_nothing()(regeneration.sweep))
     return shutil.copytree(home, tmp_path / "results", ignore=shutil.ignore_patterns("doubts"))
 
 
@@ -483,7 +483,6 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     readme, docs = tmp_path / "README.md", tmp_path / "docs"
     readme.write_text(f"a\n{HEADLINE_BEGINS}\n{HEADLINE_ENDS}\nz\n", encoding="utf-8")
     monkeypatch.setattr(findings, "remaining_steps", lambda *_: [])  # tested in test_findings.py
-    monkeypatch.setattr(findings, "build_paper", lambda stored: stored.refuse_missing() or built)
     words = [
         "findings",
         "--all",
@@ -515,6 +514,39 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     ]
     assert listed == pytest.approx([built.numbers[name].value] * 2, abs=1e-5)
 
+    # The paper was written from those tables, and `built` from the runs.
+    from_tables = without_doubts / "paper"
+    for name in (name for name in built.files if name.startswith("tables/")):
+        assert (from_tables / name).read_bytes() == built.files[name], name
+    numbers = read_numbers(from_tables / "numbers.json")
+    assert [*numbers] == [*built.numbers]
+    for name, number in built.numbers.items():
+        ours, theirs = ((each.value, each.low, each.high) for each in (numbers[name], number))
+        assert ours == pytest.approx(theirs, abs=1e-8, nan_ok=True), name
+        assert (numbers[name].what, numbers[name].replay) == (number.what, number.replay), name
+    assert {*tables["us-withdrawal"]["case"]} == {*built.studies["us-withdrawal"].study.parameters["case"]}
+
+
+@pytest.mark.usefixtures("unrendered")
+def test_findings_all_with_few_runs_leaves_out_the_results_that_are_no_sweeps(home, tmp_path, monkeypatch):
+    class Built(Exception):
+        pass
+
+    def build(estimates):
+        raise Built(estimates.stored())
+
+    results = tmp_path / "results"
+    for name in load_plan().studies:
+        shutil.copytree(home / name, results / name)
+    monkeypatch.setattr(findings, "remaining_steps", lambda *_: [])
+    monkeypatch.setattr(
+        findings, "step_files", lambda folders, name, key: {f"{name}.csv": folders.file(name).read_bytes()}
+    )
+    monkeypatch.setattr(findings, "build_paper", build)
+    with pytest.raises(Built) as built:
+        findings.findings_command(None, None, str(results), True, RUNS, 1, 1)
+    assert built.value.args[0] == [*load_plan().studies]
+
 
 @pytest.mark.usefixtures("unrendered")
 def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(
@@ -527,7 +559,7 @@ def test_stored_runs_reproduce_the_findings_even_if_a_study_was_retitled(
             else built.studies[folder.name]
         )
 
-    monkeypatch.setattr(working_paper, "open_study", open_changed)
+    monkeypatch.setattr(paper_plan, "open_study", open_changed)
     study = (without_doubts / "united-states" / "study.toml").read_bytes()
     store_file(
         without_doubts / "united-states", "study.toml", study.replace(b'title = "', b'title = "Outdated ', 1)
