@@ -68,7 +68,9 @@ def test_the_log_may_not_be_the_resumed_game_under_any_name(kind):
         "talks --scenario world.toml --log world.toml",
         "play --seat usa --framework mine.toml --log mine.toml",
         "validate --events course.csv --from 2025-06-15 --out .",
-        "design --simulated --scenario best.toml --out .",
+        pytest.param(
+            "design --simulated --scenario best.toml --out .", marks=pytest.mark.slow
+        ),  # needs an extra
     ],
 )
 def test_an_output_may_not_be_a_file_that_is_read(command):

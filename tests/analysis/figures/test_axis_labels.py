@@ -6,7 +6,6 @@ import numpy as np
 import pytest
 from matplotlib.figure import Figure
 
-from analysis.evidence.calibration.figures import _label_prior_scale
 from analysis.figures.frame import in_percent
 from environment.sources import ROOT
 from experiments.priors import priors
@@ -36,7 +35,11 @@ def test_no_figure_sets_the_decimals_of_an_axis_itself():
     assert not [path.name for path in sources if any(mark in path.read_text("utf-8") for mark in marks)]
 
 
+@pytest.mark.slow  # the quick tests run without extras
 def test_the_scale_of_a_prior_is_labelled_at_the_labelled_values():
+    pytest.importorskip("emcee")
+    from analysis.evidence.calibration.figures import _label_prior_scale
+
     axes = Figure().subplots()
     for prior in priors():
         _label_prior_scale(axes, prior)
