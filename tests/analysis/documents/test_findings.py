@@ -227,13 +227,13 @@ def test_the_default_results_folder_changes_with_the_model(monkeypatch):
 def test_runs_of_a_model_that_behaves_differently_are_refused_or_moved_aside(results, monkeypatch):
     claim_folder(results, "backing")
     results.folder("backing").mkdir()
-    results.file("backing").write_text("mine")
+    results.file("backing").write_text("mine", "utf-8")
     claim_folder(results, "backing")
     monkeypatch.setattr(outdated, "probe_digest", lambda: "0" * 16)
     with pytest.raises(BadInput, match=r"behaves differently.*move this folder away"):
         claim_folder(results, "backing")
     claim_folder(results, "backing", movable=True)
-    assert (results.home / "backing-outdated-1" / "effect.csv").read_text() == "mine"
+    assert (results.home / "backing-outdated-1" / "effect.csv").read_text("utf-8") == "mine"
     assert not results.is_stored("backing") and key_of_runs(results, "backing")["probe"] == "0" * 16
 
 

@@ -24,6 +24,7 @@ from commands import findings, regeneration
 from environment.sources import ROOT
 from tests.project.test_recipes import needs_git, tree
 from tests.support.command_line import ceasefire, python
+from tests.support.stored_sweeps import rendering_nothing
 
 PUBLISHED = CommittedEstimates(load_plan(), committed.FOLDER)
 STORED = "run `ceasefire findings --stored --out docs/findings.md --readme README.md`"
@@ -149,11 +150,11 @@ def test_a_small_study_is_simulated_again_with_the_committed_estimates(tmp_path)
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("unrendered")
 def test_findings_all_simulates_only_the_outdated_step(copied, tmp_path, monkeypatch):
     def simulate(results, name, workers):
         simulated.append(name)
-        sweep(results.study(name), results.folder(name), workers=1, progress=False)
+        with rendering_nothing():
+            sweep(results.study(name), results.folder(name), workers=1, progress=False)
 
     simulated: list[str] = []
     monkeypatch.setattr(regeneration, "make_results", simulate)

@@ -182,7 +182,7 @@ def test_a_changed_assumption_is_compared_on_the_same_random_numbers(tmp_path):
     assert rows["added"]["after"] == 0 < rows["added"]["before"]
     assert rows["holds"]["change"] == pytest.approx(-rows["added"]["before"])
     text = " ".join(printed(*words, "response.preagreed_mean_hours=12", cwd=tmp_path).split())
-    assert re.search(r"goes from ([\d.]+) to \1 percentage points, a change of 0\.0\b", text), text
+    assert re.search(r"stays at about [\d.]+ percentage points, a change of 0\.0\b", text), text
 
 
 @pytest.mark.slow

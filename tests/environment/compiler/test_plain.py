@@ -30,6 +30,7 @@ def test_plain_python_gives_the_event_logs_of_the_compiled_model(frameworks):
 
 
 ELSEWHERE = (
+    "environment.questions._side_decides",  # only for games and custom agents: test_complying_side.py
     "agents.coalition.State.fatigue_at",  # explanations of a decision, for the web app
     "agents.coalition.State.probability",
     "agents.coalition.State.force_probability",
@@ -83,6 +84,7 @@ def test_every_function_matches_its_compiled_version_and_uses_no_negative_index(
 EXPECTED = (
     "tests/environment/test_protocol.py",
     "tests/environment/test_term.py",
+    "tests/environment/test_complying_side.py",
     "tests/agents/test_memory.py",
     "tests/experiments/test_what_ifs.py::test_r39_a_scheduled_stance_is_logged_on_its_day_in_every_run",
 )
@@ -126,7 +128,16 @@ PROTOCOL_CASES = (
 )
 def test_every_event_handler_runs_in_a_test_with_hand_written_expectations(protocol):
     """Agreement between the engines is not enough, because both could be wrong."""
-    words = ("-q", "-n", "0", "-p", "no:cacheprovider", *EXPECTED, "-k", f"{protocol} or lapse or stance")
+    words = (
+        "-q",
+        "-n",
+        "0",
+        "-p",
+        "no:cacheprovider",
+        *EXPECTED,
+        "-k",
+        f"{protocol} or lapse or stance or complying",
+    )
     unreached = json.loads(run_plainly("-m", "tests.support.functions_reached", *words))
     exempt = ("environment.rules.", "environment.loop.read_status")
     assert [
