@@ -146,9 +146,9 @@ def test_a_changed_rule_changes_the_results_of_both_engines_alike(tmp_path):
         "from experiments.compose import compose\n"
         "from experiments import compiled as engine\n"
         "s = resolve('multi-tier', days=120)\n"
-        "mesa, twin = compose(s, 1, 0).run(), engine.run(s, 1, 0)[1]\n"
-        "assert mesa == twin\n"
-        "print(sorted(twin.items()))"
+        "twins = [engine.run(s, 1, k)[1] for k in range(20)]\n"  # the edited rule need not affect every run
+        "assert twins == [compose(s, 1, k).run() for k in range(20)]\n"
+        "print([sorted(twin.items()) for twin in twins])"
     )
     folder = copied(tmp_path)
     before = output_of(folder, script)
@@ -157,4 +157,5 @@ def test_a_changed_rule_changes_the_results_of_both_engines_alike(tmp_path):
     path.write_text(path.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
     after = output_of(folder, script)
     assert after != before
-    assert before == str(sorted(engine.run(resolve("multi-tier", days=120), 1, 0)[1].items()))
+    scenario = resolve("multi-tier", days=120)
+    assert before == str([sorted(engine.run(scenario, 1, k)[1].items()) for k in range(20)])
