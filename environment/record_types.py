@@ -370,6 +370,7 @@ class StateRecord(Protocol):
     t_remembered_kept: Array2[float]
     t_remembered_failed: Array2[float]
     t_remembered_delay: Array2[float]
+    t_omitted: Array1[float]
     settled: int
     key0: int
     key1: int
@@ -607,6 +608,8 @@ class LeaderRecord(Protocol):
     tempting: float
     tempted_from: float
     succeeds: float
+    omitted_by_level: Array1[float]
+    omitted_if_yes: float
     adjusted: int
     response_odds: float
     value_factor: float
