@@ -140,6 +140,7 @@ def _plan(world: World, side: int, cost: Floats, risk: Floats, war: float) -> Pl
     plan["success"] = p.endings_collapse_hours
     fill_danger(plan[0])
     plan["confirm_delay"] = p.verification_delay_hours + world.dispute * world.dispute_hours
+    plan["attack_sooner"] = world.attack_sooner
     return plan
 
 

@@ -10,6 +10,7 @@ CHOICES = {"decline": "declines", "support": "supports without combat", "force":
 AGAINST = {
     "weak_evidence": "the evidence is too weak",
     "pledge": "its pledge rules out troops",
+    "neutrality": "it is neutral",
     "lead": "the lead state does not use force",
     "no_combat_measures": "the tier provides for no combat",
     "will": "its political will is low",

@@ -98,6 +98,7 @@ class Reason(IntFlag):
     WAR_RISK = auto()
     OPEN_WAR = auto()
     US_BACKING = auto()
+    NEUTRALITY = auto()
 
 
 ENDINGS = ("survived", "collapse", "abrogation", "direct_war")

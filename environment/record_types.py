@@ -34,6 +34,8 @@ class WorldRecord(Protocol):
     verification_quality: float
     verification_relook_hours: float
     verification_continues: int
+    verification_attack_evident: int
+    verification_attack_hours: float
     verification_attempts: int
     attribution_commission_dispute: float
     attribution_commission_dispute_hours: float
@@ -164,6 +166,7 @@ class WorldRecord(Protocol):
     response_asks_again: int
     response_fights: float
     response_fights_no_troops: float
+    response_neutrals_fight: int
     response_fights_usa: float
     response_posterior_to_act: float
     response_preagreed_minimum_hours: float
@@ -182,6 +185,7 @@ class WorldRecord(Protocol):
     us_conditional_backing: float
     us_standing_needed: float
     us_worth_to_ukraine: float
+    us_leads_disengaged: int
     us_stance_effect: float
     ground_sigma: float
     war_per_exchange: float
@@ -248,6 +252,8 @@ class WorldRecord(Protocol):
     posterior_threshold: float
     materiality: float
     confirm_rate: Array2[float]
+    attack_delay: float
+    attack_sooner: float
     confirmed_in_day: Array2[float]
     base_rate: Array1[float]
     repeated_count: int
@@ -641,6 +647,8 @@ class MemberRecord(Protocol):
     reliability: Array1[float]
     base_leaning: float
     rules_out_troops: int
+    neutral: int
+    leads_if_engaged: Array1[int]
     base_will: float
     base_exposure: float
     reference_backing: float
@@ -681,6 +689,7 @@ class PlanRecord(Protocol):
     base_rate: float
     defence: float
     confirm_delay: float
+    attack_sooner: float
     planning: float
     tail: float
     success: float
@@ -867,6 +876,8 @@ class Parameters(Protocol):
     verification_quality: float
     verification_relook_hours: float
     verification_continues: int
+    verification_attack_evident: int
+    verification_attack_hours: float
     verification_attempts: int
     attribution_commission_dispute: float
     attribution_commission_dispute_hours: float
@@ -999,6 +1010,7 @@ class Parameters(Protocol):
     response_asks_again: int
     response_fights: float
     response_fights_no_troops: float
+    response_neutrals_fight: int
     response_fights_usa: float
     response_posterior_to_act: float
     response_preagreed_minimum_hours: float
@@ -1017,6 +1029,7 @@ class Parameters(Protocol):
     us_conditional_backing: float
     us_standing_needed: float
     us_worth_to_ukraine: float
+    us_leads_disengaged: int
     us_stance_effect: float
     ground_sigma: float
     war_per_exchange: float

@@ -25,7 +25,7 @@ from environment.rules.incidents import RECOMMITMENT_MAJORANT_PER_YEAR, RUSSIA_M
 from environment.rules.monitoring import detection_wait, verification_delay
 from environment.rules.slow import restraint
 from environment.run_draws import SIDE_ACTOR
-from environment.state import ATTACK, FALSE, FREE, ORDERED, RETALIATION, VERIFYING
+from environment.state import ATTACK, BY_UKRAINE, FALSE, FREE, ORDERED, RETALIATION, VERIFYING
 from game.seated_run import LEADERS, SeatedRun
 from game.seats import SIDES, Question, members
 
@@ -344,6 +344,9 @@ class Futures:
         state, world, p = self._state, self._world, self._p
         slot = event.actor * world.sectors + event.sector
         if event.mark != state["i_mark"][slot] or state["i_status"][slot] != VERIFYING:
+            return
+        if world.attack_sooner > 0.0 and state["i_level"][slot] == ATTACK and event.actor <= BY_UKRAINE:
+            self._add(np.full(self._runs, (event.time - self._now) / HOUR), event)  # the time is not random
             return
 
         def delay(u: float, disputed: bool) -> float:

@@ -163,6 +163,7 @@ SWITCHES = {
     "response.fights_no_troops": "states whose pledges rule out troops also use force",
     "response.fights_usa": "the United States uses force whenever it responds",
     "response.asks_again": "each tier is asked only once per case",
+    "us.leads_disengaged": "a disengaged United States is reluctant to lead, but may do so",
     "verification.continues": "inquiries into incursions and major attacks can fail",
     "opportunities.opening": "an incursion that meets no response gains no value",
     "opportunities.surprise": "a major attack is worth what Russia expected",

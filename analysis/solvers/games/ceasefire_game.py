@@ -131,7 +131,8 @@ class _TreeBuilder:
         goes, russia, coalition = self._passed(state, case.times[j] - start)
         seen = 1.0
         if not state.confirmed:
-            seen = confirmed_by(case.confirm_rate[state.level], case.delay, start, case.times[j])
+            delay = case.delay - (case.attack_sooner if state.level == EXPANDED_LEVEL else 0.0)
+            seen = confirmed_by(case.confirm_rate[state.level], delay, start, case.times[j])
         hour = f"{case.times[j]:g} h"
         branches: dict[str, tuple[Number, Node]] = {}
         for confirmed, p in ((True, seen), (False, 1.0 - seen)):

@@ -98,6 +98,7 @@ class CaseParameters:
     base: float  # 1/h, hazard of halting without any tier at resistance 1
     war: float  # utility of direct war to Russia
     defence: float = 0.0  # 1/h, what Ukraine's self-defence adds to `base` against a major attack
+    attack_sooner: float = 0.0  # h by which `delay` is shorter for a major attack
 
     def due_hours(self, tier: int) -> float:
         """Return the hours after the breach at which a tier's response is due."""
@@ -180,6 +181,7 @@ def case_parameters(
         base=float(table.base[at] + table.tripwire_denial),
         war=float(world.p.payoff_direct_war),
         defence=expected_defence(world, RUSSIA),
+        attack_sooner=world.attack_sooner,
     )
 
 
