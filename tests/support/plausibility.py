@@ -9,6 +9,7 @@ from environment import tables
 
 INCURSION, ATTACK = 4, 5
 NO_TROOPS = {state.name for state in tables.states() if state.rules_out_troops}
+NEUTRAL = {state.name for state in tables.states() if state.neutral}
 CHECKS = []
 
 
