@@ -63,7 +63,7 @@ class Spec:
     low: float | None = None
     high: float | None = None
     unset: float | None = None
-    """A special value outside the bounds that means "not set", so that other parameters apply instead."""
+    """A special value outside the bounds that means "not set", so that other parameters apply or runs draw one."""
 
     @property
     def allowed(self) -> str:

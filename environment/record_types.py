@@ -194,6 +194,7 @@ class WorldRecord(Protocol):
     endings_collapse_intensity: float
     endings_abrogation_intensity: float
     endings_review_days: float
+    endings_review_phase: int
     abrogation_war_value: float
     abrogation_precision: float
     abrogation_grievance: float
@@ -367,6 +368,7 @@ class StateRecord(Protocol):
     t_responder_cost: float
     t_utility: Array1[float]
     t_abrogated_by: int
+    t_prefers_war: int
     t_answers: int
     t_war_after: int
     t_recommitments: int
@@ -558,6 +560,7 @@ class LeaderRecord(Protocol):
     peace_ends: float
     discount: float
     war_value: float
+    war_values: Array1[float]
     resolve: float
     answered_in_war: int
     entry_day: float
@@ -1038,6 +1041,7 @@ class Parameters(Protocol):
     endings_collapse_intensity: float
     endings_abrogation_intensity: float
     endings_review_days: float
+    endings_review_phase: int
     abrogation_war_value: float
     abrogation_precision: float
     abrogation_grievance: float

@@ -95,8 +95,15 @@ def is_range(span: Span) -> bool:
 
 
 def uncertain() -> list[str]:
-    """Return the keys of all numeric parameters that have a plausible range, except those in `SETTING`."""
-    return [key for key, spec in schema().items() if _has_range(spec) and key not in SETTING]
+    """Return the keys of all numeric parameters that have a plausible range, except those in `SETTING`.
+
+    A hidden trait is left out too, because every run already draws it from its range.
+    """
+    return [
+        key
+        for key, spec in schema().items()
+        if _has_range(spec) and key not in SETTING and spec.value != spec.unset
+    ]
 
 
 def _has_range(spec: Spec) -> bool:

@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 
 from analysis.answer import Answer
 from environment import questions
+from environment.compiled_scenario import RUSSIA
 from environment.events.endings import SURVIVED
 from environment.formatting import listed
 from environment.rules.draws import DAY, HOUR
@@ -247,16 +248,23 @@ def _main_outcomes(run: SeatedRun) -> dict[str, Any]:
 
 
 def _history(run: SeatedRun, tape: Mapping[int, str], until: int) -> list[Weighed]:
-    """Replay a game up to an instant, and return the choices by which either side began or reviewed a violation."""
+    """Replay a game up to an instant, and return the choices that reveal what a side values.
+
+    These are the choices by which either side began or reviewed a violation, and Russia's strategic reviews.
+    """
     history = []
 
     def decide(question: Question) -> str | None:
         choice = tape.get(question.place, question.default)
-        if question.kind == "review" or (question.kind == "opportunity" and choice != "comply"):
+        is_strategic = question.kind == "strategic_review" and SIDES[question.seat] == RUSSIA
+        if (
+            is_strategic
+            or question.kind == "review"
+            or (question.kind == "opportunity" and choice != "comply")
+        ):
             leader = run.record["leaders"][[SIDES[question.seat]]]
-            history.append(
-                Weighed(question, leader, run.record["situation"].copy(), question.options.index(choice))
-            )
+            seen = run.record["outlook" if is_strategic else "situation"].copy()
+            history.append(Weighed(question, leader, seen, question.options.index(choice)))
         return tape.get(question.place)
 
     run.advance(decide, until)

@@ -15,6 +15,7 @@ from numpy.typing import NDArray
 from scipy import special
 
 from agents.choice import subjective
+from agents.russia import Russia
 from environment.agenda import Entry, EventKind
 from environment.compiled_scenario import MAX_TIERS, RUSSIA, UKRAINE
 from environment.layout import ENTRY
@@ -36,13 +37,14 @@ REDRAWN = (
     "how long each violation resists being halted or detected",
     "how each attack will go",
     "what the other side's violations are worth to it",
+    "what a new war is worth to Russia, unless Russia is the seat",
     "when pending forces, reports and findings arrive, and what the findings are",
     "the other states' political will and their answers to the current call",
     "which exchange of fire would become direct war",
 )
 FIXED = (
     "the parameter set that the briefing names",
-    "each leadership's type",
+    "each leadership's type and the dates of its strategic reviews",
     "which violations are really under way",
     "the current background fire and jamming",
     "any scheduled changes",
@@ -68,7 +70,7 @@ LEAST_LIKELIHOOD = 1e-12
 
 
 class Weighed(NamedTuple):
-    """A side's choice about a violation, with copies of its record and of what it saw."""
+    """A side's choice about a violation or a renunciation, with copies of its record and of what it saw."""
 
     question: Question
     leader: NDArray[Any]
@@ -104,6 +106,7 @@ class Futures:
         }
         self._moods = self._draw_moods()
         self._uniforms = self._draw_roll_call() if question.kind == "call" else None
+        self._war_values = self._draw_war_values(history)
         self._draw_restraint()
         self._draw_arrivals()
         self._draw_violations(history)
@@ -205,6 +208,18 @@ class Futures:
         shared = low + (high - low) * rng.random((self._runs, 1))
         return np.where(in_step, shared, rng.random((self._runs, len(self._world.weight))))
 
+    def _draw_war_values(self, history: Sequence[Weighed]) -> Floats:
+        """Draw what a new war is worth to Russia, given that it has kept the cease-fire at every review so far."""
+        leader = self._state["leaders"][RUSSIA]
+        if self._p.abrogation_war_value >= 0.0 or SIDES.get(self._question.seat) == RUSSIA:
+            return np.full(self._runs, leader["war_value"])
+        values = np.linspace(*leader["war_values"], 221)
+        log_weight = np.zeros(len(values))
+        for weighed in history:
+            if weighed.question.kind == "strategic_review" and weighed.question.place < self._question.place:
+                log_weight += np.log(np.maximum(_keeps_peace(weighed, values), LEAST_LIKELIHOOD))
+        return self._rng(10).choice(values, self._runs, p=special.softmax(log_weight))
+
     def _draw_restraint(self) -> None:
         """Draw whether a truce holds back the small fire that is about to be ordered.
 
@@ -293,7 +308,7 @@ class Futures:
             asked, began = weighed.question, state["v_began"][slot]
             is_order = asked.time == began and state["v_source"][slot] == ORDERED
             is_review = asked.kind == "review" and asked.time > began
-            here = SIDES[asked.seat] == side and asked.seen["sector"] == sector
+            here = SIDES[asked.seat] == side and asked.seen.get("sector") == sector
             if here and asked.place < self._question.place and (is_order or is_review):
                 values = asked.seen["value"] * scale * (surprise if asked.seen["attack"] >= 24.0 else 1.0)
                 log_weight += np.log([max(_likelihood(weighed, value), LEAST_LIKELIHOOD) for value in values])
@@ -367,6 +382,7 @@ class Futures:
         for name, values in self._fields.items():
             state[name] = values[draw]
         run.members["mood"] = self._moods[draw]
+        state["leaders"]["war_value"][RUSSIA] = self._war_values[draw]
         if self._uniforms is not None:
             state["uniforms"] = self._uniforms[draw]
             state["uniforms"][self._world.ukraine_state] = 0.0  # its number is that of its self-defence
@@ -380,6 +396,16 @@ class Futures:
     def finish_event(self) -> None:
         """Undo what `apply` changed for the deciding event alone."""
         self._run.record["restraint"] = self._state["restraint"]
+
+
+def _keeps_peace(weighed: Weighed, war_values: Floats) -> Floats:
+    """Return the probability that the built-in Russia keeps the cease-fire at a review, for each value of war."""
+    leader, seen = weighed.leader[0], weighed.situation[0]
+    if leader["scripted"]:
+        return np.ones(len(war_values))
+    Russia.weighs_war.compiled(leader, seen)
+    more = (war_values - leader["war_value"]) * leader["gain_scale"] * seen["readiness"]
+    return np.asarray(special.expit(-leader["resolve"] * (leader["options"][1] + more)), float)
 
 
 def _likelihood(weighed: Weighed, value: float) -> float:

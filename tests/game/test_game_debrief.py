@@ -50,6 +50,23 @@ def test_the_debrief_sets_the_game_beside_the_ordinary_run() -> None:
     assert all(fixed in " ".join(str(debrief).split()) for fixed in hidden.FIXED)
 
 
+def test_the_value_of_war_is_drawn_again_given_that_russia_kept_the_peace(monkeypatch) -> None:
+    hidden_trait = {"abrogation.war_value": -1, "endings.review_phase": 1, "abrogation.precision": 2}
+    peace = {"abrogation.peace_russia": 30, "payoff.peace_at_start": 1, "readiness.initial": 1}
+    games = (
+        Game("ukraine", framework="observe-only", days=95, seed=seed, **hidden_trait, **peace)
+        for seed in range(30)
+    )
+    game = next(
+        game for game in map(delegated, games) if game._asked and game._asked[-1].time > 61 * draws.DAY
+    )
+    early, late = (
+        futures_of(game, number, 400, monkeypatch)._war_values for number in (1, len(game.choices))
+    )
+    assert early.min() < 10 and early.max() > 55  # nothing is known before Russia's first review
+    assert late.min() < 10 and 20 < late.max() < 45
+
+
 def test_differences_are_paired_and_only_force_risks_direct_war() -> None:
     game = played(Game("usa", crisis=True, **SHORT_ATTACK, **{"reliability.tier_2": 0}), "decline")
     debrief = game.debrief(150, [1])

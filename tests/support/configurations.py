@@ -68,7 +68,8 @@ PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
         "truce.relapse_share": (0.1, 0.5, 0.8), "framework.breach.materiality": (0.0, 0.1, 0.3),
     }),
     "grievance": (0.15, {
-        "endings.review_days": (1.0, 2.0, 5.0), "abrogation.war_value": (18.0, 40.0, 100.0),
+        "endings.review_days": (1.0, 2.0, 5.0), "abrogation.war_value": (-1.0, 40.0, 100.0),
+        "endings.review_phase": (0, 1),
         "abrogation.precision": (0.05, 0.2, 0.6, 5.0), "abrogation.grievance": (40.0, 1000.0),
         "abrogation.peace_russia": (5.0, 25.0), "abrogation.peace_ukraine": (1.0, 5.0, 15.0),
     }),

@@ -7,7 +7,6 @@ from typing import Any
 
 from analysis.documents.paper.plan import LEARNING, SIGNS, VALIDATION, PaperResults, study_file
 from analysis.evidence import other_ceasefires, pattern_runs, patterns, signs
-from environment.parameters import schema
 from environment.platforms import shell_split
 from environment.toml_files import read_toml
 from experiments.model_record import digest_of
@@ -46,15 +45,13 @@ def cited_digest(results: PaperResults, name: str) -> str:
 
 
 def _validation() -> Any:
-    """Describe the targets, the scenarios at the defaults, and the ranges from which other scenarios are drawn."""
+    """Describe the targets and the scenarios that are compared with them."""
     targets = [
         {name: {field: row[field] for field in row if field not in PROSE} for name, row in table.items()}
         for table in (read_toml(patterns.FILE), other_ceasefires.cases())
     ]
     groups = pattern_runs.tasks(1, DEFAULT_SEED).items()
-    scenarios = {name: describe(runs[0][0]) for name, runs in groups if not name.startswith("prior ")}
-    ranges = [[key, schema()[key].low, schema()[key].high] for key in pattern_runs.uncertain()]
-    return [targets, scenarios, ranges, pattern_runs.POPULATIONS, pattern_runs.TEN_YEARS]
+    return [targets, {name: describe(runs[0][0]) for name, runs in groups}]
 
 
 def _directional_tests() -> Any:

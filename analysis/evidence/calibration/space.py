@@ -13,7 +13,7 @@ import numpy as np
 from scipy import stats
 
 from analysis.evidence.pattern_estimators import EARLY_DAYS, MEASURES, STRONG_DAYS
-from analysis.evidence.pattern_runs import COUNTED, LOOSE, STRONG, Floats, Record, prior
+from analysis.evidence.pattern_runs import COUNTED, LOOSE, STRONG, Floats, Record
 from analysis.evidence.patterns import record_run, targets
 from environment.frameworks import Framework
 from environment.parameters import Value, defaults, patched
@@ -144,9 +144,6 @@ def recorded(chosen: Setting, seed: int, runs: int) -> list[Record]:
 
 
 def population(chosen: Setting, framework: str, seed: int, runs: int) -> list[Record]:
-    """Return how and when `runs` cease-fires end, with the parameters not in `chosen` sampled from the prior."""
-    records: list[Record] = []
-    for i, drawn in enumerate(prior(runs, seed)):
-        columns = simulate_many(scenario(framework, {**drawn, **chosen}), seed, range(i, i + 1))
-        records.append({name: columns[name][0] for name in ("ending", "days_survived")})
-    return records
+    """Return how and when `runs` cease-fires end, with the parameters not in `chosen` at their defaults."""
+    columns = simulate_many(scenario(framework, chosen), seed, range(runs))
+    return [{name: columns[name][i] for name in ("ending", "days_survived")} for i in range(runs)]

@@ -21,7 +21,7 @@ from analysis.evidence.pattern_estimators import (
     share_alive,
     weibull_shape,
 )
-from analysis.evidence.pattern_runs import LOOSE, at_draw, prior, tasks
+from analysis.evidence.pattern_runs import LOOSE, at_draw, tasks
 from analysis.evidence.patterns import (
     OUTCOMES,
     effects_at,
@@ -31,9 +31,11 @@ from analysis.evidence.patterns import (
     targets,
     verdict,
 )
+from compat.pattern_prior import prior
 from environment.log import Event
 from environment.parameters import level_names, schema
 from experiments.compiled import run
+from experiments.parameter_sets import replication_scenario
 from experiments.posterior import draws
 from experiments.sampling import ORDERED_FIELDS
 from experiments.scenario import resolve
@@ -144,7 +146,7 @@ def test_the_verdict_depends_on_the_estimate_and_its_interval():
     assert verdict(math.nan, math.nan, math.nan, 1.0, 2.0) == "unknown"
 
 
-def test_calibrated_parameters_come_from_the_draw_and_others_from_the_prior():
+def test_calibrated_parameters_come_from_the_draw_and_others_have_their_defaults():
     draw = draws(1)[0]
     sets = at_draw(draw, 1, 2, 1)
     for key, value in draw.items():
@@ -154,8 +156,17 @@ def test_calibrated_parameters_come_from_the_draw_and_others_from_the_prior():
             assert sets["loose"][0][0].values[key] == value
     free = "readiness.recovery_days"
     assert free not in draw
-    assert sets["prior none"][0][0].values[free] != sets["prior none"][1][0].values[free]
-    assert sets["observed"][0][0].values[free] == resolve().values[free]
+    assert (
+        sets["prior none"][1][0].values[free] == sets["observed"][0][0].values[free] == resolve().values[free]
+    )
+
+
+def test_survival_is_validated_on_the_runs_that_a_comparison_makes():
+    groups = tasks(1, 3)
+    for framework in ("none", "observe-only", "multi-tier"):
+        for scenario, seed, replication in groups[f"prior {framework}"]:
+            assert scenario.digest() == replication_scenario(resolve(framework), 3, replication).digest()
+            assert seed == 3
 
 
 @pytest.mark.slow
