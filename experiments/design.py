@@ -16,11 +16,12 @@ from functools import partial
 from itertools import chain
 from typing import TYPE_CHECKING, Any
 
-from environment.errors import CeasefireError
+from environment.errors import BadInput, CeasefireError
 from environment.framework_names import OBSERVE_ONLY as OBSERVE_ONLY
 from environment.framework_names import UKRAINE_ACTS
 from environment.platforms import shell_join
 from experiments import what_ifs
+from experiments.identity import version_of
 from experiments.parameter_sets import calibrated_digest
 from experiments.running.progress import if_long
 from experiments.sampling import OVER_SETS, check_digest
@@ -53,11 +54,12 @@ class Recipe:
         Whether its runs draw calibrated parameter sets. The digest then covers the sets too.
     """
 
-    __slots__ = ("_kept", "_make", "calibrated", "digest")
+    __slots__ = ("_kept", "_make", "calibrated", "digest", "model_version")
 
     def __init__(self, make: Callable[[], Scenario], keep: bool, calibrated: bool = False) -> None:
         scenario = make()
         self.calibrated = calibrated and _is_model_scenario(scenario)
+        self.model_version = version_of(scenario)
         self._make, self._kept, self.digest = make, scenario if keep else None, self._digest(scenario)
 
     def scenario(self) -> Scenario:
@@ -243,7 +245,7 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
         If a setting is invalid, or if a stored study's sample no longer gives the same points.
     """
     if study.sample:
-        check_digest(study.sample)
+        check_digest(study.sample, study.model_version())
     resolve = from_files(study, resolve)
     own_clauses = (
         study.comparison == "same-monitoring" or without_response is None or _share_baselines(study, resolve)
@@ -277,11 +279,22 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
         for (arm, own), scenario in zip(arms, scenarios, strict=True):
             groups.append(Group(len(groups), arm, index, number, values, framework, own, scenario, first))
         points.append(Point(index, values, groups[-1].recipe, number))
+    _check_one_version(study, points)
     for violator in study.further_violators():
         groups += _incentive_groups(study, violator, points, controls, resolve, len(groups))
     if without_response and has_ukraine_alone(study) and _is_model_scenario(points[0].scenario):
         groups += _ukraine_alone_groups(study, points, resolve, own_clauses, len(groups))
     return Design(study, points, groups)
+
+
+def _check_one_version(study: Study, points: list[Point]) -> None:
+    """Raise `BadInput` unless all design points, and the sample that gave them, are of one model version."""
+    versions = {point.recipe.model_version for point in points}
+    if len(versions | {study.model_version()} if study.sample else versions) > 1:
+        allowed = (
+            "one version in the study's [settings], because a results folder holds runs of one model version"
+        )
+        raise BadInput("model_version", "several versions", allowed)
 
 
 def _recipe(study: Study, resolve: Resolver, framework: str, settings: dict[str, Any]) -> Recipe:

@@ -11,6 +11,10 @@ from collections.abc import Mapping
 from typing import Any
 
 SEMANTICS = 9
+SELECTABLE = (9,)
+"""The versions that the setting ``model_version`` can select (`experiments.earlier_versions`)."""
+SELECTED = "model_version_selected"
+"""The key of provenance.json that says that the study selected an earlier version."""
 ESTIMATOR = 1
 """The version of the estimators. Increment it whenever the same runs can give other published estimates."""
 UKRAINE_APART = 6  # version from which `reliability` leaves out Ukraine's own
@@ -25,7 +29,11 @@ format 1, a shard has only the outcomes of its own runs, and the seed is unsigne
 
 
 def shard_metadata(
-    scenario: str, rules: str | None, seed: int, shard_format: int = SHARD_FORMAT
+    scenario: str,
+    rules: str | None,
+    seed: int,
+    shard_format: int = SHARD_FORMAT,
+    model_version: int | None = None,
 ) -> dict[str, str]:
     """Return the Parquet metadata that identifies a shard's scenario, rules, model version and seed.
 
@@ -33,25 +41,39 @@ def shard_metadata(
     ----------
     scenario, rules
         SHA-256 of the scenario, and of the rule sources (None where the simulation states none).
+    model_version
+        The earlier version that the scenario selects, if any.
     """
-    metadata = {"scenario": scenario, "rules": rules or "", "semantics": str(SEMANTICS), "seed": str(seed)}
+    version = str(model_version or SEMANTICS)
+    metadata = {"scenario": scenario, "rules": rules or "", "semantics": version, "seed": str(seed)}
     return metadata if shard_format == 1 else metadata | {"shard_format": str(shard_format)}
 
 
+def version_of(scenario: object) -> int | None:
+    """Return the earlier model version that a scenario selects, or None. A custom engine's scenarios select none."""
+    return getattr(scenario, "model_version", None)
+
+
+def version_provenance(model_version: int | None) -> dict[str, Any]:
+    """Return the entries of provenance.json that state the model version; None stands for the current one."""
+    return {"semantics": model_version, SELECTED: True} if model_version else {"semantics": SEMANTICS}
+
+
 def is_reproducible(provenance: Mapping[str, Any]) -> bool:
-    """Return whether this version of the model reproduces the runs of a results folder.
+    """Return whether this release reproduces the runs of a results folder from its study.
 
     Parameters
     ----------
     provenance
         Content of the folder's provenance.json.
     """
-    return bool(provenance.get("semantics") == SEMANTICS)
+    version = provenance.get("semantics")
+    return bool(version == SEMANTICS or (provenance.get(SELECTED) and version in SELECTABLE))
 
 
 def describe_other_version(provenance: Mapping[str, Any]) -> str:
-    """Describe the model version of a results folder if this version does not reproduce it; otherwise empty."""
-    return "" if is_reproducible(provenance) else describe_model_version(provenance)
+    """Describe the model version of a results folder unless it is the current one; otherwise empty."""
+    return "" if provenance.get("semantics") == SEMANTICS else describe_model_version(provenance)
 
 
 def describe_model_version(provenance: Mapping[str, Any]) -> str:
@@ -62,6 +84,9 @@ def describe_model_version(provenance: Mapping[str, Any]) -> str:
     details = [f"ceasefire {package}"] if package else []
     details += [f"commit {str(commit)[:12]}"] if commit else []
     text = f"Made by model version {version}" + (f" ({', '.join(details)})" if details else "")
-    if is_reproducible(provenance):
+    if version == SEMANTICS:
         return f"{text}, the current one."
-    return f"{text}. Only that version reproduces these runs; this is model version {SEMANTICS}."
+    if is_reproducible(provenance):
+        return f"{text}, which the study selects. The current model version is {SEMANTICS}."
+    option = f" (select it with --set model_version={version})" if version in SELECTABLE else ""
+    return f"{text}. Only that version reproduces these runs{option}; this is model version {SEMANTICS}."

@@ -12,7 +12,7 @@ from environment.parameters import Spec, Value
 from environment.plain_values import plain_settings
 from environment.spellings import as_kind, meant, one_value_each, same_value
 from environment.user_files import note_input, user_path
-from experiments import what_ifs
+from experiments import earlier_versions, what_ifs
 from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
@@ -57,7 +57,8 @@ def setting_of(key: str, horizon: str = DAYS) -> str:
     """
     if key in ("days", "--days"):
         return horizon
-    return what_ifs.with_code(key) if "." in key or key in parameters.COMBINED else f"rules.{key}"
+    is_setting = "." in key or key in (*parameters.COMBINED, earlier_versions.KEY)
+    return what_ifs.with_code(key) if is_setting else f"rules.{key}"
 
 
 def refuse_two_names(
@@ -105,7 +106,7 @@ def nearest_key(key: str) -> str | None:
         return turned
     if key.startswith("states.") and what_ifs.spec_of(single := key.replace("states.", "state.", 1)):
         return single
-    names = ["reliability", *parameters.schema(), *framework_keys]
+    names = ["reliability", earlier_versions.KEY, *parameters.schema(), *framework_keys]
     return next((name for name in names if name.endswith(f".{key}")), None) or nearest(key, names)
 
 
@@ -113,6 +114,8 @@ def unquote_number(key: str, value: Any) -> Any:
     """Convert a string to a number if `key` is a numeric parameter; return any other value unchanged."""
     if not isinstance(value, str):
         return value
+    if key == earlier_versions.KEY:
+        return as_kind(int, value)
     specs = parameters.schema()
     spec = what_ifs.spec_of(key) or specs.get(
         next(name for name in specs if name.startswith("reliability.")) if key == "reliability" else key

@@ -14,10 +14,9 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from experiments import identity
+from experiments.earlier_versions import FOLDER
 from experiments.scenario import Scenario, resolve
 from experiments.talks.setting import Setting, resolve_talks
-
-FOLDER = Path(__file__).with_name("model_versions")
 
 
 class ModelRecord(NamedTuple):
@@ -28,14 +27,14 @@ class ModelRecord(NamedTuple):
     defaults: Mapping[str, Any] = {}
 
 
-def record_file() -> Path:
-    """Return the path of the current model version's record."""
-    return FOLDER / f"{identity.SEMANTICS}.json"
+def record_file(model_version: int | None = None) -> Path:
+    """Return the path of a model version's record, by default the current one's."""
+    return FOLDER / f"{model_version or identity.SEMANTICS}.json"
 
 
-def recorded() -> ModelRecord:
-    """Return the record of the current model version."""
-    return _read(record_file())
+def recorded(model_version: int | None = None) -> ModelRecord:
+    """Return the record of a model version, by default the current one."""
+    return _read(record_file(model_version))
 
 
 @cache

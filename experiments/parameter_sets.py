@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 
 from environment.parameters import defaults, expanded
+from experiments.earlier_versions import earlier_version, version_defaults
 from experiments.posterior import draws as posterior_draws
 from experiments.priors import places, priors, values
 from experiments.violators import LOSS
@@ -47,8 +48,15 @@ _LAST: dict[str, Scenario] = {}
 
 
 @cache
-def ordered_draws() -> list[dict[str, float]]:
-    """Return the posterior draws, ordered so that neighbours are spread evenly over Russia's incentive to attack."""
+def ordered_draws(model_version: int | None = None) -> list[dict[str, float]]:
+    """Return the posterior draws, ordered so that neighbours are spread evenly over Russia's incentive to attack.
+
+    An earlier `model_version` has its own draws and order.
+    """
+    if model_version:
+        then = earlier_version(model_version)
+        every = posterior_draws(path=then.posterior)
+        return [every[line] for line in then.order]
     ranked = sorted(posterior_draws(), key=lambda draw: draw[LOSS])
     bits = len(ranked).bit_length()
     return [ranked[k] for k in sorted(range(len(ranked)), key=lambda k: f"{k:0{bits}b}"[::-1])]
@@ -61,9 +69,10 @@ def _median_set() -> int:
     return int(np.flatnonzero(losses == np.sort(losses)[len(losses) // 2])[0])
 
 
-def set_index(seed: int, replication: int) -> int:
+def set_index(seed: int, replication: int, model_version: int | None = None) -> int:
     """Return the index in `ordered_draws` of the parameter set that a replication uses."""
-    return (_median_set() + SEED_STEP * (seed - 1) + replication // BLOCK) % len(ordered_draws())
+    first = earlier_version(model_version).first_set if model_version else _median_set()
+    return (first + SEED_STEP * (seed - 1) + replication // BLOCK) % len(ordered_draws(model_version))
 
 
 def blocks(replications: range) -> Iterator[range]:
@@ -74,8 +83,9 @@ def blocks(replications: range) -> Iterator[range]:
 
 def fixed_keys(scenario: Scenario) -> list[str]:
     """Return the calibrated parameters that a scenario sets itself, even to their default. They are not drawn."""
-    usual, named = defaults(), {*expanded(scenario.settings), *scenario.file_keys}
-    return [key for key in ordered_draws()[0] if key in named or scenario.values[key] != usual[key]]
+    version = scenario.model_version
+    usual, named = version_defaults(version, defaults()), {*expanded(scenario.settings), *scenario.file_keys}
+    return [key for key in ordered_draws(version)[0] if key in named or scenario.values[key] != usual[key]]
 
 
 def conditional_draws(scenario: Scenario) -> list[dict[str, float]]:
@@ -87,23 +97,26 @@ def conditional_draws(scenario: Scenario) -> list[dict[str, float]]:
     """
     if "draws" not in scenario.cached_results:
         given = tuple((key, float(scenario.values[key])) for key in fixed_keys(scenario))
-        scenario.cached_results["draws"] = _conditioned(given) if given else ordered_draws()
+        version = scenario.model_version
+        scenario.cached_results["draws"] = _conditioned(given, version) if given else ordered_draws(version)
     draws: list[dict[str, float]] = scenario.cached_results["draws"]
     return draws
 
 
 @lru_cache(maxsize=16)
-def _conditioned(given: tuple[tuple[str, float], ...]) -> list[dict[str, float]]:
+def _conditioned(given: tuple[tuple[str, float], ...], version: int | None) -> list[dict[str, float]]:
     from scipy import special  # slow to import, and most runs set no calibrated parameter
 
-    draws, known = ordered_draws(), dict(given)
-    own = [j for j, each in enumerate(priors()) if each.key in known]
-    wanted = {each.key: min(max(known.get(each.key, each.low), each.low), each.high) for each in priors()}
-    normal = special.ndtri(np.clip(places([*draws, wanted]), EDGE, 1 - EDGE))
+    draws, known = ordered_draws(version), dict(given)
+    own = [j for j, each in enumerate(priors(version)) if each.key in known]
+    wanted = {
+        each.key: min(max(known.get(each.key, each.low), each.low), each.high) for each in priors(version)
+    }
+    normal = special.ndtri(np.clip(places([*draws, wanted], version), EDGE, 1 - EDGE))
     normal, goal = normal[:-1], normal[-1, own]
     centred = normal - normal.mean(0)
     slopes = np.linalg.lstsq(centred[:, own], centred)[0]
-    moved = values(special.ndtr(normal + (goal - normal[:, own]) @ slopes))
+    moved = values(special.ndtr(normal + (goal - normal[:, own]) @ slopes), version)
     return [{key: float(f"{x:.{DIGITS}g}") for key, x in draw.items() if key not in known} for draw in moved]
 
 
@@ -130,7 +143,7 @@ def replication_scenario(scenario: Scenario, seed: int, replication: int) -> Sce
     >>> [index - drawn[0] for index in drawn]
     [0, 0, 0, 0, 1]
     """
-    index = set_index(seed, replication)
+    index = set_index(seed, replication, scenario.model_version)
     last, memo = _LAST.get("drawn"), {}
     if last is not None and last.cached_results["undrawn"] is scenario:
         if last.parameter_set == index:
@@ -166,10 +179,10 @@ def over_sets(simulate: Simulate, scenario: Scenario, seed: int, replications: r
 
 def calibrated_digest(scenario: Scenario) -> str:
     """Return a SHA-256 digest that identifies the runs of a scenario over the calibrated parameter sets."""
-    parts = [scenario.digest(), _posterior_digest(), *fixed_keys(scenario)]
+    parts = [scenario.digest(), _posterior_digest(scenario.model_version), *fixed_keys(scenario)]
     return hashlib.sha256(" ".join(parts).encode()).hexdigest()
 
 
 @cache
-def _posterior_digest() -> str:
-    return hashlib.sha256(repr(ordered_draws()).encode()).hexdigest()
+def _posterior_digest(version: int | None) -> str:
+    return hashlib.sha256(repr(ordered_draws(version)).encode()).hexdigest()

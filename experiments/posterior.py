@@ -8,6 +8,7 @@ from pathlib import Path
 
 from environment.errors import BadInput
 from environment.parameters import DATA, check
+from experiments.earlier_versions import earlier_version
 
 POSTERIOR = DATA / "posterior.csv"
 
@@ -49,9 +50,14 @@ def draws(size: int | None = None, path: Path | None = None) -> list[dict[str, f
     return parsed[:size]
 
 
-def spaced_draws(count: int) -> list[dict[str, float]]:
+def posterior_file(model_version: int | None) -> Path:
+    """Return the built-in posterior of an earlier model version, or of the current one for None."""
+    return earlier_version(model_version).posterior if model_version else POSTERIOR
+
+
+def spaced_draws(count: int, model_version: int | None = None) -> list[dict[str, float]]:
     """Return up to `count` evenly spaced draws from the built-in posterior."""
-    every = draws()
+    every = draws(path=posterior_file(model_version))
     count = min(count, len(every))
     return [every[i * len(every) // count] for i in range(count)]
 

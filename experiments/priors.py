@@ -11,6 +11,7 @@ from numpy.typing import NDArray
 
 from environment.parameters import DATA, schema
 from environment.toml_files import read_toml
+from experiments.earlier_versions import earlier_version
 
 type Floats = NDArray[np.float64]
 
@@ -38,8 +39,14 @@ class ParameterPrior:
 
 
 @cache
-def priors() -> tuple[ParameterPrior, ...]:
-    """Return the priors of the calibrated parameters, in the order of ``calibrated.toml``."""
+def priors(model_version: int | None = None) -> tuple[ParameterPrior, ...]:
+    """Return the priors of the calibrated parameters, in the order of ``calibrated.toml`` or of an earlier version."""
+    if model_version:
+        then = earlier_version(model_version)
+        return tuple(
+            ParameterPrior(key, then.ranges[key][0], then.ranges[key][1], scale)
+            for key, scale in then.calibrated.items()
+        )
     fitted = []
     for key, scale in read_toml(DATA / "calibrated.toml").items():
         spec = schema()[key]
@@ -49,21 +56,21 @@ def priors() -> tuple[ParameterPrior, ...]:
     return tuple(fitted)
 
 
-def keys() -> tuple[str, ...]:
+def keys(model_version: int | None = None) -> tuple[str, ...]:
     """Return the dotted keys of the calibrated parameters."""
-    return tuple(p.key for p in priors())
+    return tuple(p.key for p in priors(model_version))
 
 
-def values(cube: Floats) -> list[dict[str, float]]:
+def values(cube: Floats, model_version: int | None = None) -> list[dict[str, float]]:
     """Convert points of the unit cube, of shape (n, d), to n dictionaries of parameter values."""
-    columns = [p.value(cube[:, j]) for j, p in enumerate(priors())]
+    columns = [p.value(cube[:, j]) for j, p in enumerate(priors(model_version))]
     return [
-        {p.key: float(column[i]) for p, column in zip(priors(), columns, strict=True)}
+        {p.key: float(column[i]) for p, column in zip(priors(model_version), columns, strict=True)}
         for i in range(len(cube))
     ]
 
 
-def places(draws: Sequence[Mapping[str, float]]) -> Floats:
+def places(draws: Sequence[Mapping[str, float]], model_version: int | None = None) -> Floats:
     """Convert dictionaries of parameter values to points of the unit cube; the inverse of `values`."""
-    table = np.array([[draw[key] for key in keys()] for draw in draws], dtype=np.float64)
-    return np.column_stack([p.place(table[:, j]) for j, p in enumerate(priors())])
+    table = np.array([[draw[key] for key in keys(model_version)] for draw in draws], dtype=np.float64)
+    return np.column_stack([p.place(table[:, j]) for j, p in enumerate(priors(model_version))])

@@ -67,19 +67,20 @@ TALKS = {
 FLEXIBLE = {"talks.red_lines": "cost", "weight.russia.aims": 0.0, "worth.years": 5.0}
 
 
-def probe_outcomes() -> list[dict[str, Any]]:
+def probe_outcomes(model_version: int | None = None) -> list[dict[str, Any]]:
     """Simulate the probe, and return each scenario's outcomes with one value per run."""
-    scenarios = [resolve(name, settings=BUSY) for name in FRAMEWORKS]
-    scenarios += [resolve(settings=settings) for settings in VARIANTS]
-    scenarios.append(resolve(scenario="minsk"))
+    version = {"model_version": model_version} if model_version else {}
+    scenarios = [resolve(name, settings=BUSY | version) for name in FRAMEWORKS]
+    scenarios += [resolve(settings={**settings, **version}) for settings in VARIANTS]
+    scenarios.append(resolve(scenario="minsk", settings=version))
     ceasefires = (
         over_sets(compiled.simulate_many, scenario, SEED, range(BLOCK * number, BLOCK * (number + 1)))
         for number, scenario in enumerate(scenarios)
     )
-    return [*ceasefires, *_negotiations()]
+    return [*ceasefires, *_negotiations(version)]
 
 
-def _negotiations() -> Iterator[dict[str, Any]]:
+def _negotiations(version: Mapping[str, int]) -> Iterator[dict[str, Any]]:
     from experiments.talks.course import unfold  # imports Mesa, which takes a second
     from experiments.talks.outcomes import course_outcomes
 
@@ -87,16 +88,16 @@ def _negotiations() -> Iterator[dict[str, Any]]:
         return compiled.run(scenario, seed, replication)
 
     for settings in ({}, FLEXIBLE, FLEXIBLE | {"talks.protocol": "alternating"}):
-        setting = resolve_talks(settings=TALKS | settings)
+        setting = resolve_talks(settings={**TALKS, **settings, **version})
         worth = PackageValues(setting, lambda scenario: simulate_runs(scenario, SEED, range(2)))
         for replication in range(2):
             course = unfold(setting, worth, ceasefire, SEED, replication, keep_log=False)
             yield {name: [value] for name, value in course_outcomes(setting, worth, course).items()}
 
 
-def outcomes_digest(scenarios: Sequence[Mapping[str, Any]]) -> str:
+def outcomes_digest(scenarios: Sequence[Mapping[str, Any]], model_version: int | None = None) -> str:
     """Return the digest of the probe's rounded outcomes. Outcomes added since the version's record do not count."""
-    counted = recorded().outcomes or {name for outcomes in scenarios for name in outcomes}
+    counted = recorded(model_version).outcomes or {name for outcomes in scenarios for name in outcomes}
     return digest_of(
         [
             {

@@ -22,8 +22,9 @@ from pydantic import BaseModel, ConfigDict, Field
 from environment.errors import BadInput, nearest, notice
 from environment.parameters import Spec, check, expanded, level_names
 from experiments import what_ifs
+from experiments.earlier_versions import earlier_version
 from experiments.keys import schema
-from experiments.posterior import draws, spaced_draws
+from experiments.posterior import draws, posterior_file, spaced_draws
 from experiments.priors import keys as calibrated_keys
 from packaging_support.names import former_names
 
@@ -106,12 +107,36 @@ def uncertain() -> list[str]:
     ]
 
 
+def _ranges(model_version: int | None) -> Mapping[str, Sequence[Any]]:
+    """Return the plausible range of every uncertain parameter of a model version."""
+    if model_version:
+        return earlier_version(model_version).ranges
+    return {key: (schema()[key].low, schema()[key].high) for key in uncertain()}
+
+
+def with_ranges_of(model_version: int, spans: Mapping[str, Span]) -> dict[str, Span]:
+    """Replace the built-in ranges in a sample by those of an earlier model version. The user's own ranges stay.
+
+    Parameters that had no range in that version are dropped.
+    """
+    now, then = _ranges(None), _ranges(model_version)
+    built_in = {key for key, span in spans.items() if span == now.get(key)}
+    for left_out, left_out_then in (((), ()), (calibrated_keys(), calibrated_keys(model_version))):
+        if built_in == spans.keys() == now.keys() - left_out:  # the sample varies everything
+            return {key: tuple(span) for key, span in then.items() if key not in left_out_then}
+    return {
+        key: tuple(then[key]) if key in built_in else span
+        for key, span in spans.items()
+        if key in then or key not in built_in
+    }
+
+
 def _has_range(spec: Spec) -> bool:
     number = isinstance(spec.value, int | float) and not isinstance(spec.value, bool)
     return number and spec.low is not None and spec.high is not None and spec.low < spec.high
 
 
-def read_sample(raw: Mapping[str, Any], where: str) -> dict[str, Any]:
+def read_sample(raw: Mapping[str, Any], where: str, model_version: int | None = None) -> dict[str, Any]:
     """Validate a ``[sample]`` table and return it with explicit ranges for all its parameters.
 
     Parameters
@@ -119,22 +144,27 @@ def read_sample(raw: Mapping[str, Any], where: str) -> dict[str, Any]:
     raw
         The table as read from TOML. ``keys`` is ``"evidence"`` (all uncertain parameters), a list of keys (each over
         its plausible range), or a table that maps keys to ``[low, high]``, to choices or to ``"evidence"``.
+    model_version
+        The earlier model version whose ranges apply, if any.
 
     Raises
     ------
     BadInput
         If a key or range is invalid.
     """
-    ranges = raw.get("keys", {})
+    ranges, known = raw.get("keys", {}), _ranges(model_version)
     if raw.get("method") == ASSUMPTIONS and not ranges:
-        ranges = [key for key in uncertain() if key not in calibrated_keys()]
+        ranges = [key for key in known if key not in calibrated_keys(model_version)]
     if ranges == EVIDENCE:
-        ranges = dict.fromkeys(uncertain(), EVIDENCE)
+        ranges = dict.fromkeys(known, EVIDENCE)
     elif isinstance(ranges, list) and all(isinstance(key, str) for key in ranges):
         ranges = dict.fromkeys(ranges, EVIDENCE)
     if not isinstance(ranges, Mapping):
         raise BadInput("sample.keys", ranges, '"evidence", a list of keys or a table of ranges', where=where)
-    spans = {str(key): _span(str(key), span, where) for key, span in ranges.items()}
+    spans = {
+        str(key): _span(str(key), known.get(key, span) if span == EVIDENCE else span, where)
+        for key, span in ranges.items()
+    }
     if bool(spans) == (raw.get("method") == "posterior"):
         allowed = "at least one key; none for the posterior, which uses the calibrated parameters"
         raise BadInput("sample.keys", [*spans], allowed, where=where)
@@ -239,7 +269,7 @@ class Drawn:
         return hashlib.sha256(repr([[*point.items()] for point in self.points]).encode()).hexdigest()
 
 
-def draw(sample: Sample) -> Drawn:
+def draw(sample: Sample, model_version: int | None = None) -> Drawn:
     """Generate and return the points of a sample (cached).
 
     Raises
@@ -247,10 +277,10 @@ def draw(sample: Sample) -> Drawn:
     BadInput
         If the posterior cannot be read or has too few draws.
     """
-    return _drawn(sample.model_dump_json(exclude={"digest"}))
+    return _drawn(sample.model_dump_json(exclude={"digest"}), model_version)
 
 
-def check_digest(sample: Sample) -> None:
+def check_digest(sample: Sample, model_version: int | None = None) -> None:
     """Check that a stored study's sample still generates the points with which it was run.
 
     Raises
@@ -258,7 +288,7 @@ def check_digest(sample: Sample) -> None:
     BadInput
         If the points differ, because SALib or the posterior has changed.
     """
-    digest = draw(sample).digest()
+    digest = draw(sample, model_version).digest()
     if sample.digest not in ("", digest):
         allowed = (
             f"{sample.digest[:12]}..., the digest of the original sample, which is in the folder's points.csv"
@@ -266,22 +296,26 @@ def check_digest(sample: Sample) -> None:
         raise BadInput("sample.digest", f"{digest[:12]}... (points drawn now)", allowed)
 
 
-def signed(sample: Sample) -> Sample:
+def signed(sample: Sample, model_version: int | None = None) -> Sample:
     """Return the sample with the digest of its points recorded. An existing digest is kept."""
-    return sample if sample.digest else sample.model_copy(update={"digest": draw(sample).digest()})
+    return (
+        sample
+        if sample.digest
+        else sample.model_copy(update={"digest": draw(sample, model_version).digest()})
+    )
 
 
 @lru_cache(maxsize=8)
-def _drawn(text: str) -> Drawn:
+def _drawn(text: str, version: int | None) -> Drawn:
     sample = Sample.model_validate_json(text)
     if sample.method == "posterior":
-        points: list[dict[str, Any]] = [dict(each) for each in draws(sample.size)]
+        points: list[dict[str, Any]] = [dict(each) for each in draws(sample.size, posterior_file(version))]
         return Drawn(points, [*range(len(points))], [DRAW] * len(points))
     unit = unit_points(sample)
     rows = [index // sample.row_length() for index in range(len(unit))]
     points = scaled(unit, sample.keys)
     if sample.method == ASSUMPTIONS:
-        points = [fitted | point for fitted, point in zip(cycle(spaced_draws(sample.size)), points)]
+        points = [fitted | point for fitted, point in zip(cycle(spaced_draws(sample.size, version)), points)]
     return Drawn(points, rows, _moved(sample, unit))
 
 

@@ -23,12 +23,13 @@ from environment.framework_names import PLAN
 from environment.framework_names import UKRAINE_ACTS as UKRAINE_ACTS
 from environment.framework_text import describe_key
 from environment.frameworks import Framework
-from environment.parameters import COMBINED, PARTNERS, Value, defaults, expanded, schema
+from environment.parameters import ATTACK_LOSS, BESIDE, COMBINED, PARTNERS, Value, defaults, expanded, schema
 from environment.plain_values import plain, plain_settings
 from environment.spellings import one_value_each
 from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
-from experiments import what_ifs
+from experiments import earlier_versions, what_ifs
+from experiments.earlier_versions import earlier_version, selected_version, version_defaults
 from experiments.keys import nearest_key, patched, refuse_two_names
 
 if TYPE_CHECKING:
@@ -59,6 +60,8 @@ class Scenario:
         The parameters that the scenario's file sets.
     parameter_set
         Index of the calibrated parameter set in `values` (`experiments.parameter_sets`); None if none was drawn.
+    model_version
+        The earlier version of the model that the setting ``model_version`` selects; None for the current one.
     """
 
     name: str
@@ -67,6 +70,7 @@ class Scenario:
     values: Mapping[str, Value] = field(hash=False)
     file_keys: tuple[str, ...] = ()
     parameter_set: int | None = None
+    model_version: int | None = None
 
     @cached_property
     def world(self) -> World:
@@ -81,9 +85,11 @@ class Scenario:
     def canonical(self) -> dict[str, Any]:
         """Return all framework and parameter values as JSON-compatible data, sorted by key."""
         leaves = {k: v.value for k, v in frameworks.leaves(self.framework).items()}
+        version = self.model_version
+        values = earlier_version(version).without_later(self.values) if version else self.values
         return {
             "framework": {"name": self.framework.name} | dict(sorted(leaves.items())),
-            "parameters": dict(sorted(self.values.items())),
+            "parameters": dict(sorted(values.items())),
         }
 
     def digest(self) -> str:
@@ -97,6 +103,7 @@ class Scenario:
         # Generic pydantic models cannot be pickled by name; their plain mapping can.
         clauses = frameworks.to_mapping(self.framework)
         plain = {"name": self.name, "file_keys": self.file_keys, "parameter_set": self.parameter_set}
+        plain["model_version"] = self.model_version
         return plain | {"settings": dict(self.settings), "values": dict(self.values), "law": clauses}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
@@ -136,7 +143,8 @@ def resolve(
     scenario
         The name of a built-in scenario, the path of a scenario file, or a mapping with ``name`` and ``set``.
     settings
-        Values by dotted key. Keys that start with ``framework.`` change the framework.
+        Values by dotted key. Keys that start with ``framework.`` change the framework, and ``model_version``
+        selects an earlier version of the model.
     days
         Horizon in days; as the setting ``scenario.days``.
 
@@ -147,16 +155,34 @@ def resolve(
     """
     name, patch, where = read_patch(scenario)
     changes, days = plain_settings(settings), plain(days)
+    version = (
+        selected_version(changes, "--set")
+        if earlier_versions.KEY in changes
+        else selected_version(patch, where)
+    )
+    if version and isinstance(scenario, str):
+        patch = dict(earlier_version(version).scenarios.get(scenario, patch))
     own = _split(patch)
     requested = _split(changes)
-    values = patched(patched(defaults(), own[1], where), requested[1], "--set")
+    values = _patched(version_defaults(version, defaults()), own[1], where, version)
+    values = _patched(values, requested[1], "--set", version)
     if days is not None:
         values = patched(values, {"scenario.days": days}, "--days")
         changes["scenario.days"] = days
     clauses = _read_framework(plain(framework), own[0] | requested[0])
     _check_hours(clauses, values)
     what_ifs.check_together(values)
-    return Scenario(name, clauses, changes, values, tuple(expanded(own[1])))
+    return Scenario(name, clauses, changes, values, tuple(expanded(own[1])), model_version=version)
+
+
+def _patched(
+    base: Mapping[str, Value], changes: Mapping[str, Any], where: str, version: int | None
+) -> dict[str, Value]:
+    """Return parameter values with changes applied, using the levels of incentive of a model version."""
+    values = patched(base, changes, where)
+    if version and ATTACK_LOSS not in changes and changes.keys() & {"violator", BESIDE}:
+        values[ATTACK_LOSS] = earlier_version(version).attack_loss(base, changes, float(values[BESIDE]))
+    return values
 
 
 def _read_framework(framework: object, changes: Mapping[str, Any]) -> Framework:
@@ -232,7 +258,8 @@ def without_partners(scenario: Scenario, own_clauses: bool = True) -> Scenario:
     kept = {
         key: value for key, value in clauses.items() if own_clauses or f"framework.{key}" in scenario.settings
     }
-    usual = {key: value for key, value in defaults().items() if key.startswith(OF_PARTNERS)}
+    every = version_defaults(scenario.model_version, defaults())
+    usual = {key: value for key, value in every.items() if key.startswith(OF_PARTNERS)}
     framework = _builtin_framework(UKRAINE_ACTS, _Patch.from_changes(kept))
     return replace(
         scenario, framework=framework, values=what_ifs.for_baseline(_without_arm(scenario.values)) | usual
@@ -307,7 +334,9 @@ def _split(changes: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
     """Split settings into changes to the framework and changes to the parameters."""
     prefix = "framework."
     framework = {k.removeprefix(prefix): v for k, v in changes.items() if k.startswith(prefix)}
-    return framework, {k: v for k, v in changes.items() if not k.startswith(prefix)}
+    return framework, {
+        k: v for k, v in changes.items() if not k.startswith(prefix) and k != earlier_versions.KEY
+    }
 
 
 def _check_hours(clauses: Framework, values: Mapping[str, Value]) -> None:
@@ -380,6 +409,8 @@ def explain(key: str) -> str:
     specs = schema()
     if key in specs:
         return specs[key].sentence()
+    if key == earlier_versions.KEY:
+        return earlier_versions.explain()
     if what_ifs.is_what_if(f"{key}."):
         return what_ifs.explain(key)
     under = [k for k in specs if k.startswith(f"{key}.")]

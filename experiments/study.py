@@ -20,8 +20,9 @@ from environment.sourced import NOTHING
 from environment.spellings import as_kind, as_name, meant, one_value_each, same_value
 from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
+from experiments.earlier_versions import selected_version
 from experiments.keys import overridden, unquote_number
-from experiments.sampling import Sample, read_sample
+from experiments.sampling import Sample, read_sample, with_ranges_of
 from experiments.study_checks import check_names, check_study, horizon_key
 from experiments.study_files import (
     with_files,
@@ -145,7 +146,8 @@ def parse_study(raw: Mapping[str, Any], where: str) -> Study:
         table = dict(plain["sample"])
         if isinstance(table.get("keys"), Mapping):
             table["keys"] = flatten(table["keys"])
-        plain["sample"] = read_sample(table, where)
+        settings = plain["settings"] if isinstance(plain.get("settings"), Mapping) else {}
+        plain["sample"] = read_sample(table, where, selected_version(settings, where))
     if isinstance(plain.get("points"), list):
         plain["points"] = [flatten(p) if isinstance(p, Mapping) else p for p in plain["points"]]
     if "frameworks" in plain:
@@ -185,6 +187,8 @@ def override(study: Study, where: str, **changes: Any) -> Study:
         del settings[horizon]
     elif horizon in given and not same_value(given[horizon], study.days):
         own.pop("days", None)
+    if study.sample and not study.model_version() and (version := selected_version(given, where)):
+        own["sample"]["keys"] = with_ranges_of(version, study.sample.keys)
     if {"runs", "sample"} & fields.keys():
         own.pop("precision", None)
     return parse_study({**own, **fields}, where)

@@ -14,6 +14,7 @@ from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from environment.parameters import BESIDE, VIOLATORS, expanded
 from environment.spellings import NAME
+from experiments.earlier_versions import selected_version
 from experiments.sampling import ASSUMPTIONS, OVER_SETS, Sample, draw, within
 from experiments.study_toml import MOST_RUNS
 from experiments.violators import LOSS
@@ -157,6 +158,10 @@ class Study(_Strict):
     figure: Figure = Figure()
     files: dict[str, dict[str, Any]] = {}
 
+    def model_version(self) -> int | None:
+        """Return the earlier model version that the study's settings select, if any."""
+        return selected_version(self.settings)
+
     def varied(self) -> tuple[str, ...]:
         """Return the names of the varied parameters: the sampled ones, then those of the grid."""
         if self.points:
@@ -249,7 +254,7 @@ class Study(_Strict):
     def _sampled(self) -> list[dict[str, Value]]:
         """Return the sampled points. Keys that the study sets itself are removed from complete parameter sets."""
         assert self.sample is not None
-        points = draw(self.sample).points
+        points = draw(self.sample, self.model_version()).points
         if self.sample.method not in OVER_SETS:
             return points
         names = (*self.settings, *expanded(self.settings), *self.parameters)

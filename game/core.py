@@ -22,7 +22,7 @@ from game.decision import Decision, wrapped
 from game.news import known_events, news_lines
 from game.seated_run import Checkpoint, SeatedRun
 from game.seats import SIDES, Question
-from game.setup import Setup, make_setup
+from game.setup import Setup, make_setup, versioned_setup
 
 SEARCHED = 500
 """Replications that are searched for one in which the seats have something to decide."""
@@ -529,8 +529,8 @@ class Game:
             whole_number("seed", record["seed"], 64),
             whole_number("replication", record["replication"]),
         )
-        setup = make_setup(**records.read_setup(record))
-        setup = replace(setup, version=version, orders=records.read_orders(record, setup.seats))
+        setup = versioned_setup(version, **records.read_setup(record))
+        setup = replace(setup, orders=records.read_orders(record, setup.seats))
         game = cls.__new__(cls)
         game._begin(setup, seed, replication, record["choices"])
         records.check_replay(record, game._asked, game.outcomes, game._run.scenario)

@@ -16,7 +16,7 @@ from environment.plain_values import plain_settings
 from environment.rules.draws import HOUR
 from environment.user_files import user_path
 from experiments import scenario as scenarios
-from experiments.identity import SEMANTICS
+from experiments.identity import SELECTABLE, SEMANTICS
 from experiments.keys import overridden
 from game import wording
 from game.news import when
@@ -27,13 +27,15 @@ type Record = dict[str, Any]
 type Source = Mapping[str, Any] | str | Path
 
 FORMAT = "ceasefire-game"
-MODELS = {1: 9, 2: 9}
+MODELS = {1: 9, 2: 9, 3: 10}
 """The model version of each version of the game. Records and links that state no version are of version 1.
 
 A game keeps its version when it is continued. A new model version, or a change to the questions that are asked, needs a
 new entry.
 """
-VERSION = max(MODELS)
+LATEST = {model: version for version, model in MODELS.items()}
+"""The version of new games under each model version."""
+VERSION = LATEST[SEMANTICS]
 SWITCHES = ("standing_orders", "crisis", "fixed_parameters")
 SETUP: dict[str, type | tuple[type, ...]] = {
     "seats": list,
@@ -96,7 +98,7 @@ def _short_digest(text: str) -> str:
 
 def check_version(version: object, where: str | None = None) -> int:
     """Return a version of the game; raise `BadInput` if this release cannot play it."""
-    playable = [number for number, model in MODELS.items() if model == SEMANTICS]
+    playable = [number for number, model in MODELS.items() if model in (SEMANTICS, *SELECTABLE)]
     if type(version) is not int or version not in playable:
         allowed = f"{listed([*map(str, playable)], 'or')}; a later version of the game needs a later release"
         raise BadInput("version", version, allowed, where=where)
@@ -196,12 +198,12 @@ def _is_same(saved: object, found: Record | None) -> bool:
 
 
 def _check_unversioned(record: Record, asked: Sequence[Question], scenario: scenarios.Scenario) -> None:
-    """Check the checksum of a record of release 0.4.0, if that is still possible.
+    """Check the checksum of a record of release 0.4.0, if that is possible.
 
-    It covers the scenario's digest, which any new parameter changes. Such a record is then accepted if its choices are
-    legal, and saving it again gives it a checksum that lasts.
+    It covers the scenario's digest, which changes if a user adds a party with parameters. Such a record is then
+    accepted if its choices are legal, and saving it again gives it a checksum that lasts.
     """
-    if scenarios.resolve().digest() != DIGEST_OF_0_4_0:
+    if scenarios.resolve(settings={"model_version": MODELS[1]}).digest() != DIGEST_OF_0_4_0:
         return
     times = [(question.seat, question.kind, question.time) for question in asked]
     text = json.dumps([scenario.digest(), record["seed"], record["replication"], times, record["choices"]])

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from agents.policy import SUFFIX
@@ -12,11 +12,13 @@ from environment.errors import BadInput
 from environment.framework_names import PLAN
 from environment.plain_values import plain_settings
 from experiments import scenario as scenarios
+from experiments.earlier_versions import KEY as MODEL_VERSION
+from experiments.identity import SEMANTICS
 from experiments.keys import with_keywords
 from experiments.keywords import split_keywords
 from experiments.parameter_sets import replication_scenario
 from game.orders import Order, checked_orders
-from game.records import SWITCHES, VERSION
+from game.records import LATEST, MODELS, SWITCHES, VERSION
 from game.seats import checked_seats
 
 
@@ -84,10 +86,20 @@ def make_setup(
         "seats": names,
         "framework": framework,
         "scenario": scenario,
-        "settings": dict(resolved.settings),
+        "settings": {key: value for key, value in resolved.settings.items() if key != MODEL_VERSION},
     }
     orders = () if named is None else checked_orders(named, names, 0, "standing_orders")
-    return Setup(names, resolved, bool(has_orders), crisis, fixed_parameters, arguments | switches, orders)
+    version = LATEST[resolved.model_version or SEMANTICS]
+    return Setup(
+        names, resolved, bool(has_orders), crisis, fixed_parameters, arguments | switches, orders, version
+    )
+
+
+def versioned_setup(version: int, settings: Mapping[str, Any], **arguments: Any) -> Setup:
+    """Return the setup of a saved game or link, under the model of its version unless its settings name a model."""
+    earlier = {} if MODELS[version] == SEMANTICS else {MODEL_VERSION: MODELS[version]}
+    setup = make_setup(settings={**earlier, **settings}, **arguments)
+    return replace(setup, version=version) if MODELS[setup.version] == MODELS[version] else setup
 
 
 def _refuse_own_agents(settings: Mapping[str, Any]) -> None:

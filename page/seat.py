@@ -10,7 +10,6 @@ import json
 import os
 import threading
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from functools import lru_cache
 from typing import Any, NamedTuple
 
@@ -23,7 +22,7 @@ from game import orders, records
 from game.core import Game
 from game.debrief import Samples, examined, sample
 from game.seats import SIDES, canonical_seat, members
-from game.setup import make_setup
+from game.setup import versioned_setup
 from page.request import CeasefireRequest
 from page.seat_screens import Summary, decision_screen, ending_screen, introduction, option_estimates, summary
 
@@ -64,10 +63,15 @@ def _first_game(exercise: Exercise) -> Game:
     with _lock("start", exercise):
         if not (kept := _kept(exercise)):
             seat, seed, replication, framework, settings, version = exercise
-            setup = make_setup(
-                seat, framework, settings=json.loads(settings), standing_orders=True, crisis=seat not in SIDES
+            setup = versioned_setup(
+                version,
+                json.loads(settings),
+                seats=seat,
+                framework=framework,
+                standing_orders=True,
+                crisis=seat not in SIDES,
             )
-            kept.append(game := Game.start(replace(setup, version=version), seed, replication))
+            kept.append(game := Game.start(setup, seed, replication))
             _kept(exercise._replace(replication=game.replication))[:] = [game]
         return kept[0]
 

@@ -190,8 +190,9 @@ def with_settings(scenario: Scenario, settings: Mapping[str, Any]) -> Scenario:
     A scenario from `experiments.parameter_sets.replication_scenario` keeps its parameter set, and one that was not
     drawn can still be drawn.
     """
+    version = {"model_version": scenario.model_version} if scenario.model_version else {}
     changed = resolve(
-        scenario.framework, {"name": scenario.name, "set": dict(scenario.values)}, dict(settings)
+        scenario.framework, {"name": scenario.name, "set": {**scenario.values, **version}}, dict(settings)
     )
     return replace(
         scenario,

@@ -19,7 +19,7 @@ import numpy as np
 
 from environment.errors import CeasefireError
 from experiments.engines import Columns, Engine, Outcomes, RunResult, declared_outcomes, failure, load_engine
-from experiments.identity import SHARD_FORMAT, shard_metadata
+from experiments.identity import SHARD_FORMAT, shard_metadata, version_of
 from experiments.parameter_sets import COLUMN, over_sets, set_index
 
 if TYPE_CHECKING:
@@ -167,8 +167,9 @@ def run_shard(
     failed = [rows.failures[replication] for replication in sorted(rows.failures)]
     if task.shard_format > 1:
         rows.add_missing(declared_outcomes(task.engine))
-    metadata = shard_metadata(task.digest, task.rules, task.seed, task.shard_format)
-    data = rows.parquet(task.fixed, task.seed, task.command, metadata, task.calibrated)
+    version = version_of(work.scenario)
+    metadata = shard_metadata(task.digest, task.rules, task.seed, task.shard_format, version)
+    data = rows.parquet(task.fixed, task.seed, task.command, metadata, task.calibrated, version)
     digest = hashlib.sha256(data).hexdigest()
     return Receipt(task.name, task.count, len(failed), digest, failure_text(task.command, failed)), data
 
@@ -290,7 +291,13 @@ class Rows:
         return replications
 
     def parquet(
-        self, fixed: Fixed, seed: int, command: str, metadata: Mapping[str, str], calibrated: bool = False
+        self,
+        fixed: Fixed,
+        seed: int,
+        command: str,
+        metadata: Mapping[str, str],
+        calibrated: bool = False,
+        model_version: int | None = None,
     ) -> bytes:
         """Encode the collected rows as a Parquet file and return its bytes.
 
@@ -306,13 +313,17 @@ class Rows:
         import pyarrow as pa
         import pyarrow.parquet as pq
 
-        table = self._table(fixed, seed, command, calibrated).replace_schema_metadata(dict(metadata))
+        table = self._table(fixed, seed, command, calibrated, model_version).replace_schema_metadata(
+            dict(metadata)
+        )
         sink = pa.BufferOutputStream()
         pq.write_table(table, sink, compression="zstd", write_page_checksum=True)
         data: bytes = sink.getvalue().to_pybytes()
         return data
 
-    def _table(self, fixed: Fixed, seed: int, command: str, calibrated: bool) -> pa.Table:
+    def _table(
+        self, fixed: Fixed, seed: int, command: str, calibrated: bool, version: int | None
+    ) -> pa.Table:
         import pyarrow as pa
 
         size, replications = self._count, range(self._first, self._first + self._count)
@@ -321,7 +332,9 @@ class Rows:
             name: pa.array([value] * size, pa.type_for_alias(kind)) for name, kind, value in fixed
         }
         if calibrated:
-            columns[COLUMN] = pa.array([set_index(seed, number) for number in replications], pa.int64())
+            columns[COLUMN] = pa.array(
+                [set_index(seed, number, version) for number in replications], pa.int64()
+            )
         signed = self._format > 1 and seed < 2**63  # Tableau cannot read unsigned 64-bit integers
         columns |= {
             "replication": pa.array(replications, pa.int64()),

@@ -14,7 +14,7 @@ from typing import Any
 
 from environment.platforms import shell_join
 from experiments.engines import DEFAULT_ENGINE, ENGINES
-from experiments.identity import SEMANTICS
+from experiments.identity import SEMANTICS, is_reproducible
 from experiments.plan import PROVENANCE, STUDY_FILE, library_versions
 from experiments.storage.folder import part_folders, read_provenance
 from experiments.storage.layout import RUNS, is_derived
@@ -77,7 +77,7 @@ def _run(*words: str) -> str:
 
 def _version_obstacle(provenance: Mapping[str, Any]) -> str:
     """Return why the installed versions cannot resume a folder; empty if they can."""
-    if (version := provenance.get("semantics", SEMANTICS)) != SEMANTICS:
+    if (version := provenance.get("semantics", SEMANTICS)) != SEMANTICS and not is_reproducible(provenance):
         return f"only model version {version} can resume this folder, and this is version {SEMANTICS}"
     stored = provenance.get("versions")
     if not isinstance(stored, Mapping):

@@ -29,7 +29,7 @@ class StoredPoint:
 def points_csv(study: Study) -> str:
     """Return the text of points.csv, with the number, row, role and parameter values of each sampled point."""
     assert study.sample is not None
-    drawn = draw(study.sample)
+    drawn = draw(study.sample, study.model_version())
     sink = io.StringIO()
     writer = csv.writer(sink, lineterminator="\n")
     writer.writerow([*HEAD, *drawn.points[0]])

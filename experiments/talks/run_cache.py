@@ -19,6 +19,7 @@ from environment.compiler.kernel import files_digest, loop_digest, rules_digest
 from environment.parameters import DATA, defaults
 from environment.platforms import move
 from environment.rules.draws import DAY
+from experiments.earlier_versions import version_defaults
 from experiments.identity import SEMANTICS
 from experiments.scenario import CHANCES, Scenario
 
@@ -52,7 +53,11 @@ def simulated(seed: int, runs: int, threads: int) -> Simulated:
 
     def of(scenario: Scenario) -> Floats:
         if not scenario.framework.tiers:  # reliability has no effect without tiers, so share the runs
-            usual = {key: value for key, value in defaults().items() if key in CHANCES}
+            usual = {
+                key: value
+                for key, value in version_defaults(scenario.model_version, defaults()).items()
+                if key in CHANCES
+            }
             scenario = replace(scenario, values={**scenario.values, **usual})
         name = _name(scenario.digest(), seed, runs)
         found = _load_cached(name)

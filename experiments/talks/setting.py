@@ -29,6 +29,8 @@ from environment.talks.packages import (
     space,
 )
 from environment.talks.parameters import schema, values
+from experiments import earlier_versions
+from experiments.earlier_versions import earlier_version, version_defaults
 from experiments.engines import custom_parties
 from experiments.scenario import read_patch, resolve
 from experiments.what_ifs import refuse_what_ifs
@@ -66,6 +68,8 @@ class Setting:
         Keys of the talks' parameters that were set explicitly, and are therefore not sampled.
     guarantees
         Whether a guarantee with a response is given or on the table at all.
+    model_version
+        The earlier version of the model that the settings select; None for the current one.
     """
 
     scenario: str
@@ -73,6 +77,7 @@ class Setting:
     values: Mapping[str, Value] = field(hash=False)
     fixed: frozenset[str]
     guarantees: bool = True
+    model_version: int | None = None
 
     @property
     def name(self) -> str:
@@ -97,11 +102,13 @@ class Setting:
     def canonical(self) -> dict[str, Any]:
         """Return all parameter values of the talks and their cease-fires as JSON-compatible data."""
         base = resolve(PLAN, self.scenario, self.settings)
+        version = self.model_version
+        own = earlier_version(version).without_later(self.values) if version else self.values
         return {
             "framework": {"name": self.framework.name},
             "ceasefire": base.canonical(),
-            "talks": dict(sorted(self.values.items())),
-            "fixed": sorted(self.fixed),
+            "talks": dict(sorted(own.items())),
+            "fixed": sorted(self.fixed & own.keys()),
             "guarantees": self.guarantees,
         }
 
@@ -190,7 +197,7 @@ def resolve_talks(
                 "no framework.* settings, because in talks the terms agreed decide the framework",
                 where="--set",
             )
-        if key not in ceasefire_schema() and key not in COMBINED:
+        if key not in ceasefire_schema() and key not in (*COMBINED, earlier_versions.KEY):
             known = [*COMBINED, *schema(), *ceasefire_schema()]
             raise BadInput(
                 key, theirs[key], "a parameter of the talks or of a cease-fire", where="--set",
@@ -199,14 +206,19 @@ def resolve_talks(
     for key, rule in custom_parties(theirs).items():
         allowed = "a built-in decision rule, because packages are valued with the compiled engine"
         raise BadInput(key, rule, allowed, where="--set")
-    resolve(PLAN, scenario, theirs)
-    found = values(ours, "--set")
+    version = resolve(PLAN, scenario, theirs).model_version
+    found, usual = values(ours, "--set"), values({})
+    found |= {
+        key: then
+        for key, then in version_defaults(version, usual).items()
+        if key not in ours and then != usual[key]
+    }
     if float(found["worth.years"]) > LONGEST_WORTH:
         raise BadInput("worth.years", found["worth.years"], f"at most {LONGEST_WORTH:g} (y)", where="--set")
     space_of(found, framework != WITHOUT_GUARANTEE)
     _check_consistency(found)
     fixed = frozenset(schema()) if found["talks.uncertainty"] == "none" else frozenset(ours)
-    setting = Setting(scenario, theirs, found, fixed)
+    setting = Setting(scenario, theirs, found, fixed, model_version=version)
     return setting.without_guarantees() if framework == WITHOUT_GUARANTEE else setting
 
 

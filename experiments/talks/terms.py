@@ -8,7 +8,7 @@ from typing import Any
 
 from environment import frameworks
 from environment.frameworks import Framework
-from environment.parameters import Value, patched
+from environment.parameters import Value
 from environment.parameters import schema as ceasefire_schema
 from environment.talks.packages import Option, options_of
 from experiments.scenario import Scenario, resolve
@@ -44,7 +44,7 @@ def ceasefire(setting: Setting, code: int, extra: Mapping[str, Any] | None = Non
     options = options_of(code)
     name = framework_of(options)
     framework = _load_framework(name)
-    base = patched(_scenario_values(setting.scenario), setting.settings)
+    base = _scenario_values(setting.scenario, tuple(setting.settings.items()))
     found: dict[str, Any] = dict(setting.settings)
     for option in options:
         for key, factor in option.scale.items():
@@ -59,9 +59,9 @@ def ceasefire(setting: Setting, code: int, extra: Mapping[str, Any] | None = Non
 
 
 @lru_cache(maxsize=8)
-def _scenario_values(scenario: str) -> Mapping[str, Value]:
-    """Return the parameter values of a named scenario before any settings are applied (cached)."""
-    return resolve("observe-only", scenario).values
+def _scenario_values(scenario: str, settings: tuple[tuple[str, Any], ...]) -> Mapping[str, Value]:
+    """Return the parameter values of a scenario and settings before a package's terms are applied (cached)."""
+    return resolve("observe-only", scenario, dict(settings)).values
 
 
 def _scaled(key: str, value: float, factor: float) -> float:

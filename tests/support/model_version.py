@@ -29,6 +29,8 @@ def changed_behaviour() -> str:
 def write_record() -> Path:
     """Record the current model version. An existing record only gains the defaults of new parameters."""
     record, file = model_record.recorded(), model_record.record_file()
+    if file.with_suffix(".toml").exists():  # the version is frozen, and lists new parameters there
+        return file
     if not record.probe:
         outcomes = probe.probe_outcomes()
         names = sorted({name for scenario in outcomes for name in scenario})

@@ -25,7 +25,7 @@ from environment.errors import CeasefireError
 from environment.framework_text import clauses
 from environment.frameworks import Framework
 from environment.platforms import shell_join
-from experiments.identity import UKRAINE_APART, describe_model_version, is_reproducible
+from experiments.identity import UKRAINE_APART, describe_model_version, describe_other_version
 from experiments.study import Study
 from experiments.talks.setting import guarantees_of
 from packaging_support.names import former_names
@@ -126,7 +126,7 @@ def _warnings(data: ReportContext) -> Iterator[str]:
         yield NO_RESIDUALS
     if (provenance.get("git") or {}).get("dirty"):
         yield "The code had uncommitted changes when this study was run."
-    if not is_reproducible(provenance):
+    if describe_other_version(provenance):
         yield describe_model_version(provenance)
         if "reliability" in data.study.varied() and int(provenance.get("semantics") or 0) < UKRAINE_APART:
             yield WHO_EARLIER

@@ -52,7 +52,9 @@ def evaluate(task: Evaluation) -> Arm:
     """Simulate the runs of an evaluation, each with the calibrated parameter set that it has in a sweep."""
     runs = over_sets(partial(_simulate, task.policy), task.scenario, task.seed, range(task.runs))
     runs["replication"] = np.arange(task.runs)
-    runs[COLUMN] = np.array([set_index(task.seed, replication) for replication in range(task.runs)])
+    runs[COLUMN] = np.array(
+        [set_index(task.seed, replication, task.scenario.model_version) for replication in range(task.runs)]
+    )
     return Arm(runs, float(task.scenario.values["scenario.days"]), partner_tiers(task.scenario.framework))
 
 

@@ -211,7 +211,7 @@ def test_resume_rejects_another_sweep(copy, tmp_path, monkeypatch, change, said)
 
 
 def test_resume_rejects_another_semantics_version(copy, monkeypatch):
-    monkeypatch.setattr("experiments.plan.SEMANTICS", SEMANTICS + 1)
+    monkeypatch.setattr("experiments.identity.SEMANTICS", SEMANTICS + 1)
     with pytest.raises(
         BadInput, match=f"semantics: got {SEMANTICS + 1}; allowed: {SEMANTICS}.*another version"
     ):

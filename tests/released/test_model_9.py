@@ -1,0 +1,134 @@
+"""The setting ``model_version=9`` reproduces release 0.4.0, which wrote the files in ``model-9/``."""
+
+from __future__ import annotations
+
+import json
+import tarfile
+from pathlib import Path
+
+import pyarrow.parquet as pq
+import pytest
+
+import ceasefire
+from ceasefire import BadInput, Game, Results
+from experiments import identity, model_record, probe
+from experiments.earlier_versions import earlier_version
+from experiments.parameter_sets import calibrated_digest, replication_scenario
+from experiments.sampling import draw
+from experiments.scenario import resolve
+from experiments.study import load_study, override, parse_study
+from experiments.sweep import design_of
+from experiments.talks.setting import resolve_talks
+from tests.environment.test_golden import difference
+from tests.support.command_line import printed
+from tests.support.scripted_runs import simulate
+
+FOLDER = Path(__file__).parent / "model-9"
+EXPECTED = json.loads((FOLDER / "digests.json").read_text("utf-8"))
+NINE = {"model_version": 9}
+
+pytestmark = pytest.mark.skipif(identity.SEMANTICS == 9, reason="version 9 is the current model")
+
+
+def test_every_later_parameter_has_a_value_for_version_9():
+    nine = earlier_version(9)
+    later = model_record.current_defaults().keys() - nine.defaults.keys()
+    assert later == nine.later.keys(), "list them under [later] in experiments/model_versions/9.toml"
+
+
+def test_the_probe_has_its_digest():
+    assert probe.outcomes_digest(probe.probe_outcomes(9), 9) == "dd1df1f1058efdaf"
+
+
+def test_the_event_logs_match_the_golden_transcripts():
+    golden = EXPECTED["golden"]
+    with tarfile.open(FOLDER / "golden.tar.xz") as archive:
+        logs = {Path(each.name).stem: archive.extractfile(each).read().decode() for each in archive}
+    assert len(logs) == 11
+    for framework, log in logs.items():
+        now = simulate(framework, golden["settings"] | NINE, seed=golden["seed"]).text
+        assert difference(log.splitlines(), now) == "", framework
+
+
+def test_scenarios_presets_and_parameter_sets_have_their_digests():
+    for framework, name, settings, *digests in EXPECTED["scenarios"]:
+        scenario = resolve(framework, name, settings | NINE)
+        found = scenario.digest(), calibrated_digest(scenario), replication_scenario(scenario, 3, 9).digest()
+        assert [digest[:16] for digest in found] == digests, (framework, name, settings)
+    for settings, digest in EXPECTED["talks"]:
+        assert resolve_talks(settings=settings | NINE).digest()[:16] == digest
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", EXPECTED["samples"])
+def test_a_sampled_study_has_its_points(name):
+    study = override(load_study(name), "test", settings=NINE)
+    assert draw(study.sample, study.model_version()).digest()[:16] == EXPECTED["samples"][name]
+
+
+def test_a_later_parameter_that_the_user_sets_counts_in_the_digest():
+    key, off = next(
+        (key, off) for key, off in earlier_version(9).later.items() if resolve().values.get(key, off) != off
+    )
+    digests = [
+        resolve(settings=NINE | own).digest() for own in ({}, {key: off}, {key: resolve().values[key]})
+    ]
+    assert digests[0] == digests[1] != digests[2]
+
+
+def test_a_scenario_file_selects_the_version_and_a_setting_overrides_it(tmp_path):
+    (tmp_path / "old.toml").write_text("[set]\nmodel_version = 9\n", "utf-8")
+    assert resolve(scenario=tmp_path / "old.toml").digest() == resolve(settings=NINE).digest()
+    current = {"model_version": identity.SEMANTICS}
+    assert resolve(scenario=tmp_path / "old.toml", settings=current).digest() == resolve().digest()
+
+
+@pytest.mark.parametrize("version", [8, 99, 9.5, "nine", True, None])
+def test_a_version_that_is_not_included_is_refused(version):
+    with pytest.raises(BadInput, match=rf"model_version.*allowed: 9.* {identity.SEMANTICS}; other versions"):
+        resolve(settings={"model_version": version})
+
+
+def test_a_study_cannot_vary_the_version():
+    study = parse_study({"name": "both", "parameters": {"model_version": [9, identity.SEMANTICS]}}, "test")
+    with pytest.raises(BadInput, match="holds runs of one model version"):
+        design_of(study)
+
+
+def test_a_new_game_with_the_option_is_saved_as_a_game_of_that_model():
+    game = Game("russia", days=30, **NINE)
+    game.delegate()
+    record = game.record()
+    assert (record["version"], record["model_version"]) == (2, 9)
+    assert Game.load(record).rows == game.rows
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("unrendered")
+def test_a_stored_study_gives_the_same_runs_and_its_folder_says_how(tmp_path):
+    with tarfile.open(FOLDER.parent / "results" / "semantics-9.tar.xz") as archive:
+        archive.extractall(tmp_path, filter="data")
+    old, new = tmp_path / "semantics-9", tmp_path / "new"
+    assert "--set model_version=9" in Results(old).made_by
+    words = "sweep", str(old / "study.toml"), "--set", "model_version=9", "--out", str(new), "--workers", "1"
+    assert "Made by model version 9" in printed(*words)
+    then, now = Results(old).runs, Results(new).runs
+    columns = ["scenario", "parameter_set", "replication", "ending"]
+    assert now[columns].equals(then[columns])
+    assert [*now["violence"]] == pytest.approx([*then["violence"]], rel=1e-9)
+    assert "which the study selects" in printed("verify", str(new))
+
+    shard = next((new / "runs").glob("*.parquet"))
+    stored = shard.read_bytes()
+    assert pq.read_schema(shard).metadata[b"semantics"] == b"9"
+    shard.unlink()
+    printed(*words, "--resume")
+    assert shard.read_bytes() == stored
+
+    last = now[now["arm"] == "full"].iloc[-1]
+    assert "--set model_version=9" in last["command"]
+    replayed = ceasefire.run(
+        seed=int(last["seed"]), replication=int(last["replication"]), days=Results(new).study.days,
+        settings=Results(new).study.settings, reliability=last["reliability"],
+    )  # fmt: skip
+    assert replayed.outcomes["violence"] == last["violence"]
