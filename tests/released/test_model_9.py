@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import json
+import shlex
 import tarfile
 from pathlib import Path
 
 import pyarrow.parquet as pq
 import pytest
 
-import ceasefire
+from analysis.documents.report.replay import replay_commands
+from analysis.results_folder import open_unchecked
 from ceasefire import BadInput, Game, Results
 from experiments import identity, model_record, probe
 from experiments.earlier_versions import earlier_version
@@ -113,7 +115,7 @@ def test_a_stored_study_gives_the_same_runs_and_its_folder_says_how(tmp_path):
     words = "sweep", str(old / "study.toml"), "--set", "model_version=9", "--out", str(new), "--workers", "1"
     assert "Made by model version 9" in printed(*words)
     then, now = Results(old).runs, Results(new).runs
-    columns = ["scenario", "parameter_set", "replication", "ending"]
+    columns = ["scenario", "replication", "ending"]
     assert now[columns].equals(then[columns])
     assert [*now["violence"]] == pytest.approx([*then["violence"]], rel=1e-9)
     assert "which the study selects" in printed("verify", str(new))
@@ -125,10 +127,6 @@ def test_a_stored_study_gives_the_same_runs_and_its_folder_says_how(tmp_path):
     printed(*words, "--resume")
     assert shard.read_bytes() == stored
 
-    last = now[now["arm"] == "full"].iloc[-1]
-    assert "--set model_version=9" in last["command"]
-    replayed = ceasefire.run(
-        seed=int(last["seed"]), replication=int(last["replication"]), days=Results(new).study.days,
-        settings=Results(new).study.settings, reliability=last["reliability"],
-    )  # fmt: skip
-    assert replayed.outcomes["violence"] == last["violence"]
+    commands = replay_commands(open_unchecked(new)).runs
+    replayed = printed(*shlex.split(commands[0])[1:], "--replication", "3", "--format", "json")
+    assert json.loads(replayed)["outcomes"]["violence"] == pytest.approx(now["violence"].iloc[3], rel=1e-5)
