@@ -8,15 +8,19 @@ from __future__ import annotations
 import numpy as np
 from numpy.typing import NDArray
 
-from agents.coalition import base_leaning
+from agents.coalition import base_leaning, may_be_told_to_fight
 from agents.ladder import ATTACK
 from agents.reliability import TierProbabilities, foreseen_risk, initial_leaning, log_odds_shift
 from environment.compiled_scenario import AUTOMATIC, LEAD, MAX_TIERS, RUSSIA, World
+from environment.parties import DECLINE, FORCE, UNBOUND
 from environment.rules.tiers import commitment_probability, fighting_probability
 
 
-def fighting_shares(world: World, side: int) -> NDArray[np.float64]:
-    """Return, by tier, the approximate share of the arriving force that fights a major attack."""
+def fighting_shares(world: World, side: int, option: int = UNBOUND) -> NDArray[np.float64]:
+    """Return, by tier, the approximate share of the arriving force that fights a major attack.
+
+    `option` is the one taken by the states that a doctrine binds (R38); by default each state decides for itself.
+    """
     tiers, severity, shares = world.tiers, world.level["severity"][ATTACK], np.ones(MAX_TIERS)
     for k, called in enumerate(tiers.called[side]):
         if not tiers.kinetic[side][k]:
@@ -31,6 +35,11 @@ def fighting_shares(world: World, side: int) -> NDArray[np.float64]:
             commitment_probability(world.reliability[k][i], log_odds_shift(world, k, i, side, ATTACK))
             for i in called
         ]
+        for place, i in enumerate(called if option != UNBOUND else ()):
+            if world.is_bound(k, i):
+                goes[place] = float(option != DECLINE)
+                if option != FORCE or may_be_told_to_fight(world, i):
+                    fights[place] = float(option == FORCE)
         if tiers.decision[k] == LEAD:  # nobody responds or fights unless the lead does
             shares[k], fights[0], goes[0] = fights[0], 1.0, 1.0
         comes = [world.weight[i] * chance for i, chance in zip(called, goes, strict=True)]

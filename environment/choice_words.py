@@ -22,6 +22,7 @@ AGAINST = {
     "war_risk": "it fears direct war",
     "open_war": "it would join an open war",
     "us_backing": "the United States gives little backing",
+    "doctrine": "it follows the partners' policy",
 }
 """Words for the reasons of a state that declines or stops short of force."""
 IN_FAVOUR = {
@@ -31,6 +32,7 @@ IN_FAVOUR = {
     "severity": "the breach is severe",
     "record": "earlier breaches are on record",
     "us_backing": "the United States is committed",
+    "doctrine": "it follows the partners' policy",
 }
 """Words for the reasons of a state that uses force."""
 

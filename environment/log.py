@@ -99,6 +99,7 @@ class Reason(IntFlag):
     OPEN_WAR = auto()
     US_BACKING = auto()
     NEUTRALITY = auto()
+    DOCTRINE = auto()
 
 
 ENDINGS = ("survived", "collapse", "abrogation", "direct_war")

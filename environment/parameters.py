@@ -27,6 +27,8 @@ VIOLATORS = {"hardly": 6.2, "marginally": 3.36, "strongly": 2.4}
 BESIDE = "payoff.beside_attack"
 APART = {"hardly": 4.46, "marginally": 2.36, "strongly": 1.62}
 """Russia's hourly loss in a major attack for each level of incentive, if no other fire continues during the attack."""
+SCALE = "scale."
+"""Key prefix of the factors that multiply another parameter, whatever value a parameter set gives it."""
 NO_TIER = -1.0
 """Marks a tier's reliability as not set, so that each responding state uses its own."""
 DEVICES = (
@@ -300,6 +302,12 @@ def _attack_loss(given: Any, beside: Any, where: str | None) -> float:
         allowed = ", ".join(VIOLATORS)
         raise BadInput("violator", given, allowed, where=where, nearest=nearest(str(given), VIOLATORS))
     return attack_losses(float(beside))[given]
+
+
+def scaled(key: str, value: float, factor: float) -> float:
+    """Return a parameter's value multiplied by a factor, within the parameter's bounds."""
+    spec = schema()[key]
+    return min(spec.max, max(spec.min, value * factor))
 
 
 def defaults() -> dict[str, Value]:

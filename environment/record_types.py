@@ -178,6 +178,11 @@ class WorldRecord(Protocol):
     response_effort_fatigue: float
     response_without_us: float
     response_record_half_life_days: float
+    doctrine_lesser: int
+    doctrine_major: int
+    doctrine_credibility: float
+    conduct_lesser: int
+    conduct_major: int
     us_initial_stance: int
     us_changes_per_year: float
     us_returns_per_year: float
@@ -223,6 +228,12 @@ class WorldRecord(Protocol):
     script_window_hours: float
     scenario_days: float
     time_tick_hours: float
+    scale_halting_by_ukraine: float
+    scale_payoff_peace_russia: float
+    scale_payoff_peace_ukraine: float
+    scale_abrogation_peace_russia: float
+    scale_abrogation_peace_ukraine: float
+    scale_readiness_recovery_days: float
     line_length_km: float
     line_openings: float
     in_step: Array1[float]
@@ -230,6 +241,9 @@ class WorldRecord(Protocol):
     usa: int
     ukraine_state: int
     binds: Array1[int]
+    promise: Array1[int]
+    conduct: Array1[int]
+    has_doctrine: int
     horizon: int
     tick: int
     at_war: int
@@ -445,6 +459,7 @@ class StateRecord(Protocol):
     c_armed: Array2[int]
     c_opened_at: Array2[int]
     c_calls: Array2[int]
+    c_called_for: Array2[int]
     c_attack_at: Array1[int]
     c_arrived: Array2[float]
     c_force: Array2[float]
@@ -624,6 +639,22 @@ class LeaderRecord(Protocol):
     value_factor: float
     collapse_bias: float
     option_bias: Array2[float]
+    has_doctrine: int
+    attacks_apart: Array1[int]
+    force_prior: Array2[float]
+    response_strength: Array2[float]
+    force_seen: Array2[float]
+    responses_seen: Array2[float]
+    responses_since: Array2[float]
+    support_denial: Array1[float]
+    force_denial: Array1[float]
+    support_cost: Array1[float]
+    force_cost: Array1[float]
+    war_weight: Array2[float]
+    not_in_attack: Array1[float]
+    per_exchange: float
+    answered: int
+    facing: Array1[float]
 
 
 class LeaderTypeRecord(Protocol):
@@ -676,6 +707,8 @@ class MemberRecord(Protocol):
     response_doubt: float
     response_war_fear: float
     us_stance_effect: float
+    fights_if_told: int
+    conduct: int
     mood: float
     fatigue: float
     tired_at: float
@@ -717,6 +750,7 @@ class PlanRecord(Protocol):
     war: float
     belief: Array2[float]
     risk: Array2[float]
+    extra_cost: Array2[float]
     danger: Array2[float]
     net: Array2[float]
     values: Array1[float]
@@ -1025,6 +1059,11 @@ class Parameters(Protocol):
     response_effort_fatigue: float
     response_without_us: float
     response_record_half_life_days: float
+    doctrine_lesser: str
+    doctrine_major: str
+    doctrine_credibility: float
+    conduct_lesser: str
+    conduct_major: str
     us_initial_stance: str
     us_changes_per_year: float
     us_returns_per_year: float
@@ -1070,5 +1109,11 @@ class Parameters(Protocol):
     script_window_hours: float
     scenario_days: float
     time_tick_hours: float
+    scale_halting_by_ukraine: float
+    scale_payoff_peace_russia: float
+    scale_payoff_peace_ukraine: float
+    scale_abrogation_peace_russia: float
+    scale_abrogation_peace_ukraine: float
+    scale_readiness_recovery_days: float
     line_length_km: float
     line_openings: float

@@ -39,6 +39,7 @@ class CompiledLeadership(Protocol):
     learns: Callable[[LeaderRecord, int, bool, float], None]
     watches: Callable[[LeaderRecord, int, bool, float], None]
     learns_delay: Callable[[LeaderRecord, int, float, float], None]
+    learn_force: Callable[[LeaderRecord, int, int, float, float], None]
     revise: Callable[[LeaderRecord], None]
     solved_order: Callable[[WorldRecord, StateRecord, int, float], int]
     solved_answer: Callable[[WorldRecord, StateRecord, int, float], int]

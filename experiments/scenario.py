@@ -44,7 +44,7 @@ OF_UKRAINE = ("binds", "entry", "ukraine", "tier_1")
 """Clauses that the Ukraine-alone baseline also inherits from a framework whose first tier asks only Ukraine."""
 CHANCES = (*PARTNERS, "reliability.tier_2", "reliability.tier_3", "reliability.tier_4")
 """Keys of the partners' reliability. A tier's value is negative if it is not set."""
-OF_PARTNERS = (*CHANCES, "cohesion.")
+OF_PARTNERS = (*CHANCES, "cohesion.", "doctrine.", "conduct.")
 """Key prefixes of the parameters that have no effect if no partner is bound to respond."""
 
 

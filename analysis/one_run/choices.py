@@ -19,6 +19,7 @@ REASONS_TO_DECLINE = {
     "war_risk": "fear of direct war",
     "open_war": "fear of joining an open war",
     "us_backing": "little US backing",
+    "doctrine": "the partners' policy",
 }
 """Noun phrases for the reasons of states that decline, by their names in the event log."""
 

@@ -8,8 +8,7 @@ from typing import Any
 
 from environment import frameworks
 from environment.frameworks import Framework
-from environment.parameters import Value
-from environment.parameters import schema as ceasefire_schema
+from environment.parameters import SCALE, Value, scaled
 from environment.talks.packages import Option, options_of
 from experiments.scenario import Scenario, resolve
 from experiments.talks.setting import Setting
@@ -32,6 +31,8 @@ def _load_framework(framework: str) -> Framework:
 def ceasefire(setting: Setting, code: int, extra: Mapping[str, Any] | None = None) -> Scenario:
     """Return the scenario of the cease-fire that follows agreement on a package.
 
+    The package's factors become ``scale.*`` settings, so every calibrated parameter set keeps its own values.
+
     Parameters
     ----------
     setting
@@ -47,8 +48,10 @@ def ceasefire(setting: Setting, code: int, extra: Mapping[str, Any] | None = Non
     base = _scenario_values(setting.scenario, tuple(setting.settings.items()))
     found: dict[str, Any] = dict(setting.settings)
     for option in options:
-        for key, factor in option.scale.items():
-            found[key] = _scaled(key, float(found.get(key, base[key])), factor)
+        for parameter, factor in option.scale.items():
+            key = SCALE + parameter if setting.values["talks.terms"] == "scale" else parameter
+            if parameter not in (extra or {}):
+                found[key] = scaled(key, float(found.get(key, base[key])), factor)
         for key, value in option.set.items():
             if framework.tiers or not key.startswith(("entry.", "framework.deployment")):
                 found[key] = value
@@ -62,11 +65,6 @@ def ceasefire(setting: Setting, code: int, extra: Mapping[str, Any] | None = Non
 def _scenario_values(scenario: str, settings: tuple[tuple[str, Any], ...]) -> Mapping[str, Value]:
     """Return the parameter values of a scenario and settings before a package's terms are applied (cached)."""
     return resolve("observe-only", scenario, dict(settings)).values
-
-
-def _scaled(key: str, value: float, factor: float) -> float:
-    spec = ceasefire_schema()[key]
-    return min(spec.max, max(spec.min, value * factor))
 
 
 def _without(framework: Framework, option: Option) -> dict[str, Any]:

@@ -26,7 +26,9 @@ from tests.support.drawn_frameworks import Clauses, bounds, changed, generated, 
 
 MEMBERS = 4
 """Configurations that share a scenario."""
-GROUPS, SINGLES, WHAT_IFS = 1, 2, 39  # what an address is for
+GROUPS, SINGLES, POLICIES, WHAT_IFS = 1, 2, 38, 39  # what an address is for
+OF_POLICY = ("doctrine.", "conduct.", "scale.")
+"""Key prefixes of the settings that only some scenarios get, because a doctrine overrides the states' own rule."""
 
 PROFILES: dict[str, tuple[float, dict[str, tuple[Any, ...]]]] = {
     "busy": (0.5, {
@@ -156,14 +158,29 @@ def _group(index: int) -> _Group:
         settings |= {key: dice.pick(values) for key, values in PROFILES[name][1].items()}
     held = {k for k in settings if dice.chance(0.75)}
     for key, spec in schema().items():
-        if key not in held and key != "scenario.days" and dice.chance(share):
+        if (
+            key not in held
+            and key != "scenario.days"
+            and not key.startswith(OF_POLICY)
+            and dice.chance(share)
+        ):
             settings[key] = _setting(dice, spec)
     days = _days(dice, index)
     if days == schema()["scenario.days"].max and not dice.chance(0.0005):
         settings |= FLEETING
     scenario = dice.pick(["baseline", "baseline", "baseline", "certain", "minsk", "reduced"])
     framework, clauses = _framework(dice, index, settings, share)
-    return _Group(framework, clauses, scenario, settings | _what_ifs(index, days), days, profiles)
+    settings |= _policy(index) | _what_ifs(index, days)
+    return _Group(framework, clauses, scenario, settings, days, profiles)
+
+
+def _policy(index: int) -> dict[str, Any]:
+    """Return a doctrine, the partners' conduct and a treaty's factors, for every fifth scenario."""
+    if index % 5 != 3:
+        return {}
+    dice = Dice(POLICIES, index)
+    specs = (spec for key, spec in schema().items() if key.startswith(OF_POLICY))
+    return {spec.key: _setting(dice, spec) for spec in specs if dice.chance(0.7)}
 
 
 def _what_ifs(index: int, days: float) -> dict[str, Any]:

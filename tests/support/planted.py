@@ -204,7 +204,7 @@ LOGIC = (
     Fault("Ukraine gives nothing for the peace", "agents.ukraine:Ukraine.gives_up", "self.peace", "0.0"),
     Fault("tiers that came, off by one", "agents.weighing:foresee_tiers", "1 << k", "2 << k"),
     Fault("hopeless tiers are boundaries", "agents.weighing:foresee_tiers",
-          "COMING if believed > 0.0 else WILL_NOT", "COMING"),
+          "COMING if max(believed, against_attack) > 0.0 else WILL_NOT", "COMING"),
     Fault("a called tier can still be avoided", "agents.weighing:foresee_tiers",
           "called = status == CALLED", "called = False"),
     Fault("Ukraine's own beliefs for those in its partners", "agents.ukraine:Ukraine.watches",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from typing import Any
 
 import numpy as np
@@ -24,6 +25,7 @@ from environment.talks.packages import (
     red_lines,
     space,
 )
+from experiments.parameter_sets import fixed_keys, replication_scenario
 from experiments.scenario import Scenario, resolve
 from experiments.talks.setting import resolve_talks
 from experiments.talks.terms import SUSPENSION, WARNING, ceasefire
@@ -44,7 +46,7 @@ def test_every_option_has_a_source_and_valid_references(issue, option):
         assert key in ceasefire_schema() or key in framework_keys, key
     for key, factor in option.scale.items():
         assert key in ceasefire_schema() and isinstance(ceasefire_schema()[key].value, float), key
-        assert 0.0 < factor != 1.0
+        assert 0.0 < factor != 1.0 and f"scale.{key}" in ceasefire_schema()
     for other, allowed in option.needs.items():
         assert other != issue and other in NAMES
         assert set(allowed) <= {o.name for o in issues()[NAMES.index(other)].options} and allowed
@@ -214,20 +216,37 @@ def flat(scenario: Scenario) -> dict[str, Any]:
     return form["parameters"] | {f"framework.{key}": value for key, value in form["framework"].items()}
 
 
+SCALING = resolve_talks(settings={"talks.terms": "scale"})
 APART = {"guarantee", "deployment", "binding"}
 CHANGES = [(n, o) for n, o in OPTIONS if n not in APART and (n, o.name) != ("term", "0")]
 
 
 @pytest.mark.parametrize(("issue", "option"), CHANGES, ids=[f"{n}.{o.name}" for n, o in CHANGES])
 def test_an_option_changes_what_its_data_say_and_nothing_else(issue, option):
-    before, after = flat(scenario_of(**PLAN)), flat(scenario_of(**(PLAN | {issue: option.name})))
+    before, after = (flat(ceasefire(SCALING, code_of(each))) for each in (PLAN, PLAN | {issue: option.name}))
     changed = {key for key in before.keys() | after.keys() if before.get(key) != after.get(key)}
-    said = {key for key, value in option.set.items() if before[key] != value} | set(option.scale)
+    said = {key for key, value in option.set.items() if before[key] != value} | {
+        f"scale.{key}" for key in option.scale
+    }
     assert changed == said
     assert all(after[key] == value for key, value in option.set.items())
     for key, factor in option.scale.items():
-        spec = ceasefire_schema()[key]
-        assert after[key] == pytest.approx(min(spec.max, max(spec.min, before[key] * factor)), rel=1e-15)
+        assert after[f"scale.{key}"] == pytest.approx(before[f"scale.{key}"] * factor, rel=1e-15)
+
+
+def test_a_treaty_multiplies_each_parameter_set_and_leaves_the_other_parameters_as_calibrated():
+    code, key = code_of(PLAN | {"army": "600"}), "halting.by_ukraine"
+    factor = math.prod(option.scale.get(key, 1.0) for option in options_of(code))
+    treaty = ceasefire(SCALING, code)
+    assert factor < 1.0 and fixed_keys(treaty) == []
+    for replication in (0, 4):
+        usual, signed = (replication_scenario(each, 1, replication).world.p for each in (resolve(), treaty))
+        assert signed.halting_by_ukraine == pytest.approx(factor * usual.halting_by_ukraine)
+        assert signed.opportunities_russia_per_day == usual.opportunities_russia_per_day
+    overwritten = ceasefire(resolve_talks(settings={"talks.terms": "overwrite"}), code)
+    assert key in fixed_keys(overwritten)
+    assert overwritten.world.p.halting_by_ukraine == pytest.approx(treaty.world.p.halting_by_ukraine)
+    assert ceasefire(SCALING, code, {key: 0.02}).world.p.halting_by_ukraine == 0.02
 
 
 def test_no_forces_removes_every_measure_that_needs_deployed_forces():
