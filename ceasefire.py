@@ -53,6 +53,7 @@ if TYPE_CHECKING:
     from api.design import design
     from api.events import compare_events
     from api.learn import learn
+    from api.packages import evaluate_package
     from api.single import Run, build, run
     from api.solve import solve
     from api.studies import Study
@@ -64,10 +65,31 @@ if TYPE_CHECKING:
     from environment.frameworks import Framework
     from environment.model import CeasefireModel
     from game.core import Game
+    from game.talks_game import TalksGame
 
 __all__ = [
-    "BadInput", "CeasefireError", "CeasefireModel", "Framework", "Game", "Results", "Run", "Study", "TalksResults",
-    "brief", "build", "compare", "compare_events", "design", "learn", "main", "run", "solve", "sweep", "talks",
+    "BadInput",
+    "CeasefireError",
+    "CeasefireModel",
+    "Framework",
+    "Game",
+    "Results",
+    "Run",
+    "Study",
+    "TalksGame",
+    "TalksResults",
+    "brief",
+    "build",
+    "compare",
+    "compare_events",
+    "design",
+    "evaluate_package",
+    "learn",
+    "main",
+    "run",
+    "solve",
+    "sweep",
+    "talks",
     "validate",
 ]  # fmt: skip
 
@@ -93,6 +115,8 @@ _PLACES = {
     "Framework": "environment.frameworks",
     "CeasefireModel": "environment.model",
     "Game": "game.core",
+    "TalksGame": "game.talks_game",
+    "evaluate_package": "api.packages",
 }
 
 

@@ -167,6 +167,12 @@ def run(**options: Any) -> None:
     help="File in which the game is saved after each choice. [default: game-SEAT-N.json]",
     metavar="FILE",
 )
+@option(
+    "--exercise",
+    help="Mediate a treaty, announce a doctrine and live with both for three years, instead of taking a seat.",
+    is_flag=True,
+)
+@option("--firm", help="In the exercise, face a Russia that never crosses its red lines.", is_flag=True)
 @option("--resume", help="Continue a saved game, or repeat its debrief.", metavar="FILE")
 @option(
     "--runs",
@@ -184,13 +190,14 @@ def run(**options: Any) -> None:
 @log_option
 @guarded
 def play(**options: Any) -> None:
-    """Take one party's decisions in a simulated cease-fire.
+    """Negotiate a cease-fire, or take one party's decisions in it.
 
     This is a table-top exercise without a score. It ends with a debrief that estimates what each of your options
     offered, given what you could know at the time.
 
     \b
     Examples:
+      ceasefire play --exercise
       ceasefire play --seat usa
       ceasefire play --seat coalition --seed 7 --set reliability.usa=0.3
       ceasefire play --resume game-usa-1.json
@@ -369,6 +376,13 @@ def compare(**options: Any) -> None:
 
 
 @main.command()
+@option(
+    "--package",
+    help="Evaluate these terms instead of negotiating: who would sign, which term blocks, and whether the "
+    "cease-fire lasts. Omitted issues keep their defaults.",
+    metavar="ISSUE=OPTION,...",
+)
+@option("--runs", help="Number of simulations for --package. [default: 400]", type=IntRange(4, 1_000_000))
 @scenario_option
 @setting
 @seed_option
@@ -397,6 +411,11 @@ def talks(**options: Any) -> None:
 
     Russia and Ukraine bargain over packages of terms, which they value by simulated cease-fires. Prints whether they
     agree, on which terms, and who made concessions.
+
+    \b
+    Examples:
+      ceasefire talks --seed 3
+      ceasefire talks --package line=zone,deployment=rear,sanctions=phased
     """
     from commands.talks import talks_command
 

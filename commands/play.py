@@ -17,7 +17,7 @@ from environment.formatting import listed
 from environment.log import write
 from environment.platforms import shell_join
 from environment.user_files import note_input, output_file, same_file
-from game import orders, wording
+from game import orders, records, wording
 from game.core import Game
 from game.decision import Decision, wrapped
 from game.seats import canonical_seat
@@ -27,6 +27,7 @@ HELP = (
 )
 WITH_RESUME = ("resume", "save", "runs", "log_file")
 """Options that can be given with --resume. The saved game fixes all others."""
+WITH_EXERCISE = ("exercise", "firm", "seed", "save", "runs", "log_file")
 
 
 def play_command(
@@ -39,15 +40,29 @@ def play_command(
     log_file: str | None,
     settings: Mapping[str, Any],
     standing_order: str | None = None,
+    exercise: bool = False,
+    firm: bool = False,
     **arguments: Any,
 ) -> None:
     """Play a game from standard input and print its debrief; parameters as the options of ``ceasefire play``."""
     if resume is not None:
-        _refuse_other_options()
+        _refuse_other_options((*WITH_RESUME, "exercise"), "nothing with --resume: the saved game sets it")
         note_input(Path(resume))
+        exercise = records.read_record(resume, *records.OPENERS)["format"] == records.TALKS_FORMAT
+    elif exercise:
+        _refuse_other_options(
+            WITH_EXERCISE, "nothing with --exercise, in which your treaty and doctrine set it"
+        )
+    elif firm:
+        raise BadInput("--firm", "given", "--firm only with --exercise")
+    if exercise:
+        _play_exercise(arguments["seed"], firm, save, resume, runs, log_file)
+        return
+    if resume is not None:
         game = _resumed(resume)
     elif not seats:
-        raise BadInput("--seat", "nothing", "russia, ukraine, usa, coalition or one state, such as Germany")
+        allowed = "russia, ukraine, usa, coalition or one state, such as Germany; or --exercise to begin at the talks"
+        raise BadInput("--seat", "nothing", allowed)
     elif every_decision and standing_order:
         raise BadInput("--standing-order", standing_order, "nothing with --every-decision")
     else:
@@ -58,7 +73,7 @@ def play_command(
         crisis = start == "crisis" or (start is None and names == ["usa"])  # which is rarely asked
         standing = standing_order or not every_decision
         game = Game(seats, standing_orders=standing, crisis=crisis, settings=settings, **arguments)
-    path = _save_file(game, save, resume)
+    path = _save_file("-".join(game.seats), save, resume)
     if game.decision is not None or not (resume and same_file(path, Path(resume))):
         game.save(path)  # a finished game is only read, so its file may be read-only
     kept = f"The game is saved. Continue with: {shell_join(['ceasefire', 'play', '--resume', path])}"
@@ -86,6 +101,29 @@ def play_command(
     except KeyboardInterrupt:
         game.save(path)
         raise KeyboardInterrupt(kept) from None
+
+
+def _play_exercise(
+    seed: int, firm: bool, save: str | None, resume: str | None, runs: int, log_file: str | None
+) -> None:
+    """Play or resume the exercise. Without ``--seed``, it has the first of the precomputed stakes."""
+    from commands.exercise import Sitting
+    from game.exercise.precomputed import stakes
+    from game.talks_game import TalksGame
+
+    if runs < 8:
+        raise BadInput("--runs", runs, "at least 8 in the exercise")
+    if resume is None:
+        _check_input()
+        seed = seed if _is_given("seed") else next(iter(stakes()), seed)
+    talks = TalksGame(seed, firm=firm) if resume is None else TalksGame.load(resume)
+    path = _save_file("exercise", save, resume)
+    sitting = Sitting(talks, path, runs, _ask)
+    if not (resume and same_file(path, Path(resume))):
+        talks.save(path)
+    sitting.play()
+    if log_file and talks.game and talks.game.rows:
+        write(talks.game.rows, log_file)
 
 
 def _resumed(path: str) -> Game:
@@ -119,26 +157,42 @@ def _order_hint(game: Game, seat: str) -> str:
     return f"\n{wrapped([hint])}\n"
 
 
-def _refuse_other_options() -> None:
+def _is_given(name: str) -> bool:
+    return click.get_current_context().get_parameter_source(name) is ParameterSource.COMMANDLINE
+
+
+def _refuse_other_options(accepted: tuple[str, ...], allowed: str) -> None:
     context = click.get_current_context()
     for option in context.command.params:
         name = str(option.name)
-        if name not in WITH_RESUME and context.get_parameter_source(name) is ParameterSource.COMMANDLINE:
-            raise BadInput(
-                option.opts[0], context.params[name], "nothing with --resume: the saved game sets it"
-            )
+        if name not in accepted and _is_given(name):
+            raise BadInput(option.opts[0], context.params[name], allowed)
 
 
-def _save_file(game: Game, save: str | None, resume: str | None) -> Path:
+def _save_file(name: str, save: str | None, resume: str | None) -> Path:
     """Return the file to save to. No existing file is overwritten, except the game that is resumed."""
     if resume is not None and same_file(Path(save or resume), Path(resume)):
         return Path(save or resume)
     if save is None:
-        names = (f"game-{'-'.join(game.seats)}-{number}.json" for number in count(1))
-        save = next(name for name in names if not Path(name).exists())
+        names = (f"game-{name}-{number}.json" for number in count(1))
+        save = next(each for each in names if not Path(each).exists())
     elif Path(save).exists():
         raise BadInput("--save", save, "a new file; to continue the game in this one, use --resume")
     return output_file(save, "--save")
+
+
+def _ask(prompt: str) -> str | None:
+    """Return the player's answer in lower case, with underscores for spaces; None if they stop or the input ends."""
+    _check_input()
+    try:
+        answer = input(prompt).strip().lower().replace(" ", "_")
+    except EOFError:
+        return None
+    except OSError:  # as under nohup, which leaves an input that cannot be read
+        raise _no_input() from None
+    except UnicodeDecodeError:
+        return "?"
+    return None if answer in ("quit", "q") else answer
 
 
 def _take_turn(game: Game, decision: Decision, path: Path) -> bool:
@@ -146,15 +200,7 @@ def _take_turn(game: Game, decision: Decision, path: Path) -> bool:
     choices = {str(number): option for number, option in enumerate(decision.options, 1)}
     choices |= {option: option for option in decision.options}
     while True:
-        try:
-            answer = input(f"Your choice (1 to {len(decision.options)}): ").strip().lower().replace(" ", "_")
-        except EOFError:
-            return False
-        except OSError:  # as under nohup, which leaves an input that cannot be read
-            raise _no_input() from None
-        except UnicodeDecodeError:
-            answer = ""
-        if answer in ("quit", "q"):
+        if (answer := _ask(f"Your choice (1 to {len(decision.options)}): ")) is None:
             return False
         if answer == "delegate":
             print(f"The model chooses: {game.delegate()}.")

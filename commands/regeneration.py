@@ -22,6 +22,7 @@ from experiments.model_record import digest_of
 from experiments.outdated import current_key
 from experiments.running.workers import processors
 from experiments.talks import shipped as package_values
+from game.exercise import precomputed as exercise
 from page import answers
 
 TRUSTED = 60.0
@@ -57,6 +58,7 @@ def outdated_steps(estimates: CommittedEstimates) -> dict[str, str]:
     reasons = {name: estimates.why_outdated(name) for name in estimates.plan.steps}
     reasons |= {f"briefing on {name}": briefings.why_outdated(name) for name in frameworks.shipped()}
     reasons |= {"web answers": answers.why_outdated(), "package values": package_values.why_outdated()}
+    reasons["exercise"] = exercise.why_outdated()
     return {name: reason for name, reason in reasons.items() if reason}
 
 
@@ -98,6 +100,8 @@ def remaining_steps(
         yield Step(command, 50 * len(outdated), partial(briefings.main, *outdated))
     if answers.stale():
         yield Step("python -m page.answers", 240, answers.renew)
+    if exercise.why_outdated():
+        yield Step("python -m game.exercise.precomputed", 500, exercise.renew)
     for name in unmade(results):
         if name not in STUDIES and (names is None or name in names):
             do = partial(make_results, results, name, workers)

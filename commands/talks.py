@@ -26,6 +26,7 @@ with deferred(*UNUSED):
     from api.talks import Negotiation, TalksResults, sweep_talks, talks
     from commands.options import Options, check_out, figure_names
     from commands.stopping import resumable, stoppable
+    from environment.errors import BadInput
     from environment.frameworks import caveats
     from environment.log import write
     from environment.talks.parameters import schema
@@ -52,11 +53,26 @@ def talks_command(
     out: str | None,
     form: str,
     rounds: bool = False,
+    package: str | None = None,
+    runs: int | None = None,
 ) -> None:
     """Simulate one negotiation and print it. The arguments are the options of ``ceasefire talks``."""
     if explain is not None:
         print(_explained(explain))
         return
+    if package is not None:
+        others = {
+            "--replication": replication, "--engine": engine != "compiled", "--without-guarantees": without_guarantees,
+            "--days": days is not None, "--log": log_file, "--all": everything, "--rounds": rounds,
+        }  # fmt: skip
+        for flag in filter(others.get, others):
+            raise BadInput(flag, "given", "nothing with --package, which simulates no negotiation")
+        _print_package(package, scenario, settings, out, form, seed=seed, **{"runs": runs} if runs else {})
+        return
+    if runs is not None:
+        raise BadInput(
+            "--runs", runs, "--runs only with --package; for many negotiations, use ceasefire sweep"
+        )
     folder = check_out(out, names=figure_names("space"))
     with stoppable(lambda: "Cease-fires simulated so far are kept; the same command resumes"):
         result = talks(
@@ -74,6 +90,24 @@ def talks_command(
     else:
         place = "" if folder is None else f"The figure is in {folder}. "
         print(f"{result}\n\n{place}Add --rounds to print every round, or --all to print every event.")
+
+
+def _print_package(
+    package: str, scenario: str, settings: Mapping[str, Any], out: str | None, form: str, **sample: Any
+) -> None:
+    from api.packages import evaluate_package
+
+    folder = check_out(out, names=figure_names("package"))
+    with stoppable(lambda: "Cease-fires simulated so far are kept; the same command resumes"):
+        result = evaluate_package(package, scenario, settings, **sample)
+    if folder is not None:
+        write_files(folder, result.figure_files(), "--out")
+    if form == "json":
+        print(json.dumps(result.to_dict(), indent=2))
+    else:
+        print(
+            f"{result}\n\n{f'The figure is in {folder}.' if folder else 'Add --out DIR to write a figure.'}"
+        )
 
 
 def _write_figure(result: Negotiation, folder: Path) -> None:

@@ -1,7 +1,7 @@
 """The one rule that says whether a published result is outdated: it is, if its key differs from the current key.
 
-A key describes what the model does, and never its source text. The findings, the briefings, the web app's answers and
-the package values each store their key.
+A key describes what the model does, and never its source text. The findings, the briefings, the web app's answers, the
+package values and the exercise each store their key.
 """
 
 from __future__ import annotations

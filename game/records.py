@@ -59,6 +59,9 @@ TOLERANCE = 0.02
 """Hours or days by which a replay may differ from its record, which rounds them to two decimals."""
 DIGEST_OF_0_4_0 = "4268066b672b4275fc4151ff4d3bc0e55019ef75c1acad02028dc94c56f13003"
 """The digest of the default scenario in the release that wrote records without a version."""
+TALKS_FORMAT = "ceasefire-talks"
+OPENERS = {FORMAT: "Game", TALKS_FORMAT: "TalksGame"}
+"""The class that saves and loads each format."""
 EDITED = "that of the replay; the record was edited, or was made with other parameters or rules"
 
 
@@ -105,11 +108,17 @@ def check_version(version: object, where: str | None = None) -> int:
     return version
 
 
-def read_record(source: Source) -> Record:
-    """Return a game's record, given as a mapping or as the path of a JSON file, without checking its fields."""
+def read_record(source: Source, *formats: str) -> Record:
+    """Return a game's record, given as a mapping or as the path of a JSON file, without checking its fields.
+
+    It must have one of the `formats`; by default, that of a `Game`.
+    """
     record: Any = _read_json(source) if isinstance(source, str | Path) else source
-    if not isinstance(record, Mapping) or record.get("format") != FORMAT:
-        raise BadInput("record", source, "a game as saved by Game.save or `ceasefire play`")
+    found, formats = str(record.get("format")) if isinstance(record, Mapping) else "", formats or (FORMAT,)
+    if found not in formats:
+        allowed = f"a game as saved by {OPENERS[formats[0]]}.save or `ceasefire play`"
+        advice = f"; open this one with ceasefire.{OPENERS[found]}.load" if found in OPENERS else ""
+        raise BadInput("record", source, allowed + advice)
     return dict(record)
 
 
@@ -131,14 +140,15 @@ def check_fields(record: Record) -> int:
         raise BadInput("model_version", record.get("model_version"), allowed, where="record")
     for key, kind in (FIELDS | VERSIONED if "version" in record else FIELDS).items():
         if key not in record or not isinstance(record[key], kind):
-            raise _damaged(key, record.get(key))
+            raise damaged(key, record.get(key))
     for key, built_in in (("framework", frameworks.shipped()), ("scenario", scenarios.shipped())):
         if isinstance(record[key], str) and record[key] not in built_in:  # a record never refers to a file
             raise BadInput(key, record[key], f"one of {', '.join(built_in)}, or a table", where="record")
     return version
 
 
-def _damaged(key: str, value: object) -> BadInput:
+def damaged(key: str, value: object) -> BadInput:
+    """Return the error for a field of a record that does not hold what was saved."""
     return BadInput(key, value, "the value that was saved; the record is damaged", where="record")
 
 
@@ -158,7 +168,7 @@ def read_orders(record: Record, seats: Sequence[str]) -> tuple[Order, ...]:
             case {"after": int(after), "seat": str(seat), "order": order}:
                 found += checked_orders({seat: order}, seats, after, "orders")
             case _:
-                raise _damaged("orders", entry)
+                raise damaged("orders", entry)
     return tuple(found)
 
 

@@ -12,8 +12,10 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from ceasefire import Game, main
+from ceasefire import Game, TalksGame, main
 from environment.log import lines
+from game.exercise import precomputed
+from game.exercise.parts import Exercise
 from tests.support.command_line import ROOT
 
 RUSSIA = ("--seat", "russia", "--days", "20", "--every-decision", "--runs", "2")
@@ -54,6 +56,8 @@ def test_a_game_is_resumed_where_it_stopped_and_no_other_is_overwritten(tmp_path
         ((), "--seat: got 'nothing'"),
         (("--seat", "germny", "--seat", "coalition"), "each party once"),
         (("--seat", "usa", "--set", "reliabilty=1"), "did you mean 'reliability'"),
+        (("--exercise", "--seat", "usa"), "nothing with --exercise"),
+        (("--firm", "--seat", "usa"), "only with --exercise"),
         ((*RUSSIA, "--save", "notes.txt"), "a new file"),
         ((*RUSSIA, "--save", "missing/game.json"), "a folder that exists"),
         (("--seat", "usa", "--standing-order", "comply"), "--standing-order: got 'comply'"),
@@ -114,3 +118,27 @@ def test_ctrl_c_and_the_end_of_input_lose_nothing_in_a_real_process(tmp_path: Pa
         [*command, "--resume", "game-russia-1.json"], input="2\n", timeout=300, check=True, **streams
     )
     assert "The game is saved" in done.stdout and len(choices(tmp_path / "game-russia-1.json")) == 2
+
+
+def test_the_exercise_is_resumed_at_any_point_and_ends_with_lessons(tmp_path: Path) -> None:
+    seed = precomputed.stakes()[0]
+    replies = Exercise().part(f"talks/flexible/{seed}")["rounds"][1]["replies"]
+    draft = "".join(f"{int(digit) + 1}\n" for digit in next(key for key in replies if replies[key]["agreed"]))
+    first = play(tmp_path, "7\n1\n1\n1\n1\nquit\n", "--exercise").stdout
+    assert (
+        "not one of the options" in first
+        and "Russia objects" in first
+        and "assumes a flexible Russia" in first
+    )
+    resume = ("--resume", "game-exercise-1.json")
+    assert "Do you keep your word?" in play(tmp_path, f"{draft}sign\nsupport\nsupport\n", *resume).stdout
+    last = " ".join(play(tmp_path, "decline\n" * 3, *resume, "--log", "log.jsonl").stdout.split())
+    talks = TalksGame.load(tmp_path / resume[1])
+    assert talks.game.choices[0] == "decline" and talks.game.outcomes and (tmp_path / "log.jsonl").exists()
+    assert "You promised support, and in a crisis you stayed out" in last and f"--seed {seed} --firm" in last
+
+
+def test_talks_without_a_deal_end_with_a_debrief(tmp_path: Path) -> None:
+    done = play(tmp_path, "1\n" * 4 + "\n" * 12, "--exercise", "--firm", "--seed", "5")
+    assert done.exit_code == 0 and "The talks end without agreement" in done.stdout
+    assert TalksGame.load(tmp_path / "game-exercise-1.json").rounds_left == 0

@@ -12,7 +12,19 @@ from typing import Any
 import numpy as np
 import pytest
 
-from benchmarks import common, engines, events, game, horizon, pairing, peer, precision, profile, size
+from benchmarks import (
+    common,
+    engines,
+    events,
+    exercise,
+    game,
+    horizon,
+    pairing,
+    peer,
+    precision,
+    profile,
+    size,
+)
 from environment import tables
 from experiments.study import load_study
 
@@ -61,6 +73,11 @@ def test_precision(capsys):
     found = last_line(capsys.readouterr().out)
     assert_positive(found, {"runs_per_second_core", "share_of_bound", "time_ratio_effect"})
     assert "time_ratio_war" in found  # null where no run of so few ended in war
+
+
+def test_exercise(capsys):
+    exercise.benchmark(seeds=3, runs=8)
+    assert_positive(last_line(capsys.readouterr().out), {"deal_exists", "treaties", "undominated_treaties"})
 
 
 def test_game(capsys):

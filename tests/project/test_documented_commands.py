@@ -51,6 +51,8 @@ SMALL = {
 def run_small(words: list[str]) -> None:
     """Run a documented command at reduced size, and assert that it succeeds and prints something."""
     options = SMALL.get(words[0], "").split()
+    if "--package" in words:
+        options = ["--runs", "4"]
     if words[0] == "validate" and "--signs" not in words:
         options += ["--draws", "1"]
     done = ceasefire(*words, *options)

@@ -185,6 +185,7 @@ def results(tmp_path, monkeypatch):
     """Return an empty folder of results, and treat all precomputed files as up to date."""
     for stored in (shipped, answers, worth):
         monkeypatch.setattr(stored, "stale", list)
+    monkeypatch.setattr("game.exercise.precomputed.why_outdated", str)
     return PaperResults(load_plan(), tmp_path)
 
 

@@ -1,0 +1,250 @@
+"""The result of evaluating one package: who would sign it, and how its cease-fire would fare."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+from agents.talks.verdicts import Verdict
+from analysis.answer import Answer, Result
+from analysis.estimates import Estimate
+from environment.formatting import PARENTHESES, between, format_percent, format_points, listed
+from environment.talks.packages import issue_of
+from environment.talks.sentences import package_sentence
+
+if TYPE_CHECKING:
+    import pandas as pd
+    from matplotlib.axes import Axes
+
+FLEXIBLE_RUSSIA = "Russia, if flexible"
+TOPICS = {
+    "line": "the front line",
+    "guarantee": "the guarantee",
+    "term": "the guarantee's term",
+    "deployment": "Western troops",
+    "monitoring": "monitoring",
+    "army": "the size of Ukraine's army",
+    "reconstruction": "reconstruction",
+    "sanctions": "sanctions",
+    "sequence": "the timing of the settlement",
+    "binding": "whom the guarantee binds",
+}
+"""Each issue in words that follow "a red line on" or "a change on"."""
+
+
+@dataclass(frozen=True, repr=False)
+class PackageResults(Result):
+    """Who would sign a package, and what would follow. Printing it shows the answer.
+
+    Attributes
+    ----------
+    package : dict
+        The option of every issue, including those that were left at their defaults.
+    verdicts : dict of Verdict
+        By side, at its most likely stakes: ``accepts``, the issue of its ``objection``, whether a change to that issue
+        alone would do (``close``), and the issues on which the package crosses its ``red_lines``. A firm Russia is
+        followed by ``"Russia, if flexible"``.
+    acceptance : dict of Estimate
+        By side, the share of stakes drawn from their assumed ranges under which it prefers the package to war.
+    refusals : dict
+        By side, the issues on which the package crosses a red line that the side never crosses.
+    vetoes : list of str
+        Those of the United States and Europe that would withhold what the package needs of them.
+    survival, war_risk : Estimate
+        The chances that the cease-fire lasts a year, and of direct war within that year, if the package is signed.
+    changed : str
+        The settings that differ from the defaults, in words.
+    """
+
+    package: Mapping[str, str]
+    verdicts: Mapping[str, Verdict]
+    acceptance: Mapping[str, Estimate]
+    refusals: Mapping[str, Sequence[str]]
+    vetoes: Sequence[str]
+    survival: Estimate
+    war_risk: Estimate
+    changed: str
+
+    def _rows(self) -> dict[str, Estimate]:
+        signing = {
+            f"{side}{',' * (side == FLEXIBLE_RUSSIA)} signs": each for side, each in self.acceptance.items()
+        }
+        return signing | {"Lasts a year, if signed": self.survival, "Direct war in that year": self.war_risk}
+
+    def _blocking(self, side: str) -> str:
+        """Return the terms that block a side's signature, in words; empty if it accepts."""
+        objection = self.verdicts[side].objection
+        return listed([TOPICS[issue] for issue in self.refusals[side] or filter(None, [objection])])
+
+    def _verdict(self, side: str) -> str:
+        """Return a side's verdict as the predicate of a sentence."""
+        if self.verdicts[side].accepts:
+            return "prefers it to continued war"
+        if self.refusals[side]:
+            lines = "lines" if len(self.refusals[side]) > 1 else "line"
+            return f"rejects it because of its red {lines} on {self._blocking(side)}"
+        if not self.verdicts[side].objection:
+            return "rejects it"
+        if self.verdicts[side].close:
+            return f"rejects it, but would sign after a change on {self._blocking(side)} alone"
+        return f"rejects it even after any single change; one on {self._blocking(side)} would help most"
+
+    @property
+    def _finding(self) -> str:
+        refusing = [side for side in ("Russia", "Ukraine") if not self.verdicts[side].accepts]
+        if len(refusing) > 1:
+            return "Neither Russia nor Ukraine would sign this package"
+        if refusing:
+            return f"{refusing[0]} would not sign this package"
+        return (
+            "Russia and Ukraine would sign this package"
+            + f", but {listed(self.vetoes)} would veto it" * bool(self.vetoes)
+        )
+
+    def answer(self) -> Answer:
+        """Return the verdicts and the outlook in words, with a table.
+
+        Returns
+        -------
+        Answer
+        """
+        survival, risk = _with_interval(self.survival, 0, "90% interval "), _with_interval(self.war_risk, 1)
+        sentences = [
+            f"{self._finding}, according to the model.",
+            " ".join(f"{side} {self._verdict(side)}." for side in ("Russia", "Ukraine")),
+            f"If it were signed, {survival} of cease-fires would last a year, with a risk of direct war of {risk}.",
+        ]
+        blocking = [self._blocking(side) or "none" for side in self.verdicts] + ["", ""]
+        rows = [
+            [label, text, terms] for (label, text), terms in zip(self._texts().items(), blocking, strict=True)
+        ]
+        notes = [
+            f"The package: {package_sentence(self.package)}. "
+            + self._defaults()
+            + f" {self.changed}" * bool(self.changed),
+            f"The verdicts use each side's most likely stakes. The chance of signing is the share of "
+            f"{self._draws} draws from their ranges, which are judgement (± is the 95% Monte Carlo margin). "
+            + "Russia is assumed to be firm; a flexible Russia crosses its red lines at a price. "
+            * (FLEXIBLE_RUSSIA in self.verdicts)
+            + f"Brackets show 90% intervals over the calibrated parameters, from {self.survival.runs} runs.",
+        ]
+        return Answer(
+            "Would this package be signed, and would it last?",
+            sentences,
+            ["", "Chance", "Blocking term"],
+            rows,
+            notes,
+        )
+
+    @property
+    def _draws(self) -> int:
+        return self.acceptance["Russia"].runs
+
+    def _defaults(self) -> str:
+        """Return a sentence on the options that `package_sentence` leaves out."""
+        first = {
+            "army": "an army of 800,000",
+            "sanctions": "no sanctions relief",
+            "sequence": "the cease-fire first",
+        }
+        unsaid = [
+            first.get(name, issue_of(name).options[0].label)
+            for name in ("deployment", "army", "sanctions", "sequence")
+            if self.package[name] == issue_of(name).options[0].name
+        ]
+        return f"It also has {listed(unsaid)}." if unsaid else ""
+
+    def _texts(self) -> dict[str, str]:
+        shares = [
+            f"{format_percent(each.value)} ±{format_points(1.96 * each.error)}"
+            for each in self.acceptance.values()
+        ]
+        texts = [*shares, _with_interval(self.survival, 0), _with_interval(self.war_risk, 1)]
+        return dict(zip(self._rows(), texts, strict=True))
+
+    def summary(self) -> pd.DataFrame:
+        """Return the numbers of the printed table.
+
+        Returns
+        -------
+        DataFrame
+            ``estimate``, ``p05``, ``p95`` and ``mc_error`` for each row. The chances of signing have no 90% interval.
+        """
+        import pandas as pd
+
+        table = pd.DataFrame({label: each.as_row() for label, each in self._rows().items()}).T
+        return table[["estimate", "p05", "p95", "mc_error"]]
+
+    def to_dict(self) -> dict[str, Any]:
+        """Return the answer, the package, the verdicts and the estimates as plain data for JSON.
+
+        Returns
+        -------
+        dict
+        """
+
+        def numbers(found: Estimate) -> dict[str, float | None]:
+            return {key: None if math.isnan(value) else value for key, value in found.as_row().items()}
+
+        return {
+            "answer": " ".join(self.answer().sentences),
+            "package": dict(self.package),
+            "verdicts": {
+                side: each._asdict() | {"acceptance": numbers(self.acceptance[side])}
+                for side, each in self.verdicts.items()
+            },
+            "vetoes": list(self.vetoes),
+            "survival": numbers(self.survival),
+            "war_risk": numbers(self.war_risk),
+        }
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot the printed table: each side's chance of signing, survival and the risk of direct war.
+
+        Parameters
+        ----------
+        ax : Axes, optional
+            The default is a new figure.
+
+        Returns
+        -------
+        Axes
+        """
+        from analysis.colours import BLACK, Colour
+        from analysis.figures.frame import in_percent
+        from analysis.figures.result_axes import finish, label_row, row_axes
+
+        rows = self._rows()
+        axes = row_axes(ax, [*rows])
+        sides = [Colour.UKRAINE if side == "Ukraine" else Colour.RUSSIA for side in self.acceptance]
+        for row, (found, text, colour) in enumerate(
+            zip(rows.values(), self._texts().values(), [*sides, Colour.PLAN, BLACK], strict=True)
+        ):
+            axes.barh(row, found.value, 0.55, color=colour)
+            axes.plot([found.p05, found.p95], [row, row], color=BLACK, linewidth=1, marker="|")
+            label_row(axes, row, text, BLACK)
+        axes.set_xlim(0, 1)
+        in_percent(axes.xaxis)
+        survival = format_percent(self.survival.value)
+        finding = f"{self._finding}; if signed, its chance of lasting a year is {survival}"
+        return finish(axes, finding, "Chance in the model (lines show 90% intervals)")
+
+    def figure_files(self) -> dict[str, bytes]:
+        """Render the plot, with the package as its caption, and return the files by name."""
+        from matplotlib.figure import Figure
+
+        from analysis.figures.frame import captioned, house_style
+
+        with house_style():
+            figure, answer = Figure(figsize=(7.4, 3.6), layout="constrained"), self.answer()
+            axes = self.plot(figure.subplots())
+            finding = " ".join(axes.get_title("left").split())
+            axes.set_title("", loc="left")
+            return captioned(figure, "package", finding, " ".join(answer.sentences), " ".join(answer.notes))
+
+
+def _with_interval(found: Estimate, digits: int, name: str = "") -> str:
+    interval = between(found.p05, found.p95, digits, PARENTHESES, format_points).replace("(", f"({name}")
+    return f"{format_percent(found.value, digits)} {interval}".rstrip()

@@ -1,0 +1,40 @@
+"""Draw the parties' hidden stakes, and simulate the cease-fires of a single package."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any
+
+import numpy as np
+
+from agents.talks.preferences import Draw, Preferences, drawn
+from environment.rules.draws import uniforms
+from experiments.compiled import simulate_many
+from experiments.parameter_sets import COLUMN, over_sets, set_index
+from experiments.scenario import Scenario
+from experiments.talks.engine import worth_of
+from experiments.talks.setting import Setting
+
+FLEXIBLE = {"talks.red_lines": "cost", "weight.russia.aims": 0}
+"""The settings under which Russia crosses its red lines at a price."""
+
+
+def draws_of(seed: int, replication: int = 0) -> Draw:
+    """Return the random numbers of a negotiation, as a function of stream, actor and index."""
+    return partial(uniforms, seed & 0xFFFFFFFF, seed >> 32, replication)
+
+
+def drawn_preferences(setting: Setting, seed: int, replication: int = 0) -> Preferences:
+    """Return the parties' preferences at the start of the negotiation with this seed and replication."""
+    values = drawn(setting.values, setting.fixed, draws_of(seed, replication))
+    return Preferences(setting.space, values, worth_of(setting).table())
+
+
+def calibrated_runs(scenario: Scenario, seed: int, runs: int) -> dict[str, Any]:
+    """Return the outcomes of the runs that a comparison makes of a scenario, as arrays by column."""
+    columns = over_sets(simulate_many, scenario, seed, range(runs))
+    columns |= {
+        "replication": range(runs),
+        COLUMN: [set_index(seed, number, scenario.model_version) for number in range(runs)],
+    }
+    return {name: np.asarray(column) for name, column in columns.items()}

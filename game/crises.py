@@ -1,0 +1,101 @@
+"""Live with a treaty: follow the doctrine from one crisis to the next, and report what the player may know."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import Any
+
+import numpy as np
+
+from agents.doctrine import expected_answer
+from environment import tables
+from environment.compiled_scenario import RUSSIA
+from environment.errors import BadInput
+from environment.log import Event
+from environment.rules.draws import DAY, HOUR
+from environment.state import ATTACK
+from experiments.parameter_sets import BLOCK
+from game.core import SEARCHED, Game
+from game.orders import is_crisis
+from game.seats import Question
+from game.treaties import Doctrine, Regime, Treaty
+
+MOST_CRISES = 3
+"""Crises after which the player is no longer interrupted."""
+TRIED = (
+    Regime(Treaty("current", "none", "800", "phased"), Doctrine("decline", "decline")),
+    Regime(Treaty("current", "none", "800", "phased"), Doctrine("support", "force")),
+    Regime(Treaty("zone", "rear", "600", "lifted"), Doctrine("support", "support")),
+)
+"""The regimes under all of which a cease-fire must reach a crisis to be picked."""
+STARTS, STOPS = (Event.VIOLATION_BEGINS, Event.VIOLATION_ESCALATES), (Event.HALTED, Event.VIOLATION_ENDS)
+
+
+def start(regime: Regime, seed: int, replication: int) -> Game:
+    """Return a regime's cease-fire as a game in the seat of the United States."""
+    scenario = regime.scenario
+    name = scenario.framework.name
+    return Game("usa", seed=seed, replication=replication, framework=name, settings=scenario.settings)
+
+
+@cache
+def picked_replication(seed: int, number: int) -> int:
+    """Return the replication of a seed's first, second, ... cease-fire that reaches a crisis under the `TRIED` regimes.
+
+    Nothing after the first crisis is looked at, so the ending plays no part. Each has a parameter set of its own.
+    """
+    first = 0 if number == 1 else (picked_replication(seed, number - 1) // BLOCK + 1) * BLOCK
+    for replication in range(first, first + SEARCHED):
+        if all(run_to_crisis(start(regime, seed, replication)) for regime in TRIED):
+            return replication
+    raise BadInput("seed", seed, f"a seed with a crisis; none of {SEARCHED} cease-fires has one")
+
+
+def crises_decided(game: Game) -> list[Question]:
+    """Return the crises in which the player has given an order."""
+    return [each for each in game.course.asked if each.choice and is_crisis(each)][:MOST_CRISES]
+
+
+def run_to_crisis(game: Game) -> bool:
+    """Follow the doctrine until a crisis awaits the player's order; return False if the cease-fire is over first."""
+    while game.decision:
+        if is_crisis(game.course.asked[-1]) and len(crises_decided(game)) < MOST_CRISES:
+            return True
+        game.delegate()
+    return False
+
+
+def situation(game: Game) -> dict[str, Any]:
+    """Describe a game after `run_to_crisis` as plain data: the attacks so far, and the crisis or the ending."""
+    run, asked, outcomes = game.course.run, game.course.asked, game.outcomes
+    rows = run.rows if outcomes else run.rows[: asked[-1].place]
+    attacks = np.isin(rows["event"], STARTS) & (rows["level"] == ATTACK) & (rows["actor"] == RUSSIA)
+    found: dict[str, Any] = {"attacks": (rows["time"][attacks] // DAY).tolist()}
+    if decided := crises_decided(game):
+        found["aftermath"] = _aftermath(rows, decided[-1])
+    if outcomes:
+        ending = [outcomes["ending"], outcomes["abrogated_by"] or "", bool(outcomes["war_after"])]
+        return found | {"day": int(outcomes["days_survived"]), "ending": ending}
+    call = asked[-1]
+    responds, fights = expected_answer(run.leaders[RUSSIA], call.seen["tier"], True, call.time / HOUR)
+    hours_left = None if call.hours_left is None else round(call.hours_left)
+    odds = [round(float(chance), 3) for chance in (call.seen["risk"], responds, responds * fights)]
+    return found | {
+        "day": call.time // DAY,
+        "crisis": [tables.sectors()[call.seen["sector"]].name, hours_left, *odds],
+    }
+
+
+def _aftermath(rows: Any, call: Question) -> list[Any]:
+    """Return what became of the attack behind a call, and how many hours after the order."""
+    here = (rows["actor"] == RUSSIA) & (rows["sector"] == call.seen["sector"])
+    earlier = rows[: call.place][(here & np.isin(rows["event"], STARTS + STOPS))[: call.place]]
+    if not len(earlier) or earlier[-1]["event"] in STOPS or earlier[-1]["level"] != ATTACK:
+        return ["absent", 0]
+    later = rows[call.place :][
+        ((here & np.isin(rows["event"], STOPS)) | (rows["event"] == Event.ENDING))[call.place :]
+    ]
+    if not len(later):
+        return ["continues", 0]
+    fates: dict[int, str] = {Event.HALTED: "halted", Event.VIOLATION_ENDS: "stopped"}
+    return [fates.get(later[0]["event"], "ending"), round((later[0]["time"] - call.time) / HOUR)]

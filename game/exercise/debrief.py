@@ -1,0 +1,329 @@
+"""The exercise's debrief: the other treaties, doctrines and orders, and the lessons that their numbers support."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from typing import NamedTuple
+
+from environment.formatting import format_points
+from game.exercise.facts import Facts, Figure, Play, with_doctrine
+from game.exercise.screens import COST, LABELS, PROMISES, Part, cell, doctrine_label, figure_words, runs_note
+from game.treaties import RESPONSES, Regime
+
+SHOWN = {"survival": 1, "war_risk": -1, "cost": -1}
+"""The measures of a comparison, each with the sign that makes more of it better."""
+NOUNS = {
+    "survival": "three-year survival",
+    "war_risk": "the risk of direct war",
+    "cost": "the yearly cost",
+    "lesser_violations": "the yearly number of lesser violations",
+}
+NOTABLE = 0.03
+"""The smallest difference in survival from which a lesson is drawn."""
+MOST_LESSONS = 3
+NOTE = (
+    "The stakes, and what each term does to the defence, are judgement. The sides judged each draft by partners of "
+    "ordinary reliability, whereas yours follow your doctrine and arrive within days. Real partners may do neither."
+)
+
+
+class Lesson(NamedTuple):
+    """A lesson, weighted roughly by the difference in survival that it rests on."""
+
+    weight: float
+    title: str
+    text: str
+
+
+def debrief(facts: Facts, play: Play, firm: bool) -> Part:
+    """Return the debrief of a play that has reached its ending."""
+    own = play.regime
+    treaties = {
+        each.words: with_doctrine(each, own.doctrine) for each in facts.compared(play.seed, firm, own.treaty)
+    }
+    doctrines = {doctrine_label(each): Regime(own.treaty, each) for each in own.treaty.doctrines}
+    sections = [
+        _treaties(facts, own, treaties, len(facts.signable(play.seed, firm))),
+        _doctrines(facts, own, doctrines),
+        _luck(facts, play),
+        *([_orders(facts, play)] if play.orders else []),
+    ]
+    lessons = [
+        *_broken_promise(facts, play),
+        *_better_treaty(facts, own, [*treaties.values()]),
+        _price(facts, own),
+        *_early_response(facts, own),
+        *_surprise(facts, play),
+        _what_mattered(facts, [*treaties.values()], [*doctrines.values()]),
+    ]
+    chosen = sorted(lessons, key=lambda lesson: -lesson.weight)[:MOST_LESSONS]
+    return {
+        "sections": sections,
+        "lessons": [{"title": each.title, "text": each.text} for each in chosen],
+        "note": NOTE,
+    }
+
+
+def _survival(facts: Facts, regime: Regime) -> float:
+    return facts.measures(regime)["survival"].value
+
+
+def _said(facts: Facts, regime: Regime, measure: str = "survival") -> str:
+    return figure_words(measure, facts.measures(regime)[measure].value)
+
+
+def _points(change: Figure) -> str:
+    return f"{format_points(abs(change.value))} ±{format_points(change.margin)} percentage points"
+
+
+def _extremes(facts: Facts, regimes: Sequence[Regime]) -> tuple[Regime, Regime]:
+    """Return the least and the most durable of some regimes."""
+    ranked = sorted(regimes, key=lambda regime: _survival(facts, regime))
+    return ranked[0], ranked[-1]
+
+
+def _span(facts: Facts, regimes: Sequence[Regime]) -> str:
+    return " to ".join(dict.fromkeys(_said(facts, regime) for regime in _extremes(facts, regimes)))
+
+
+def dominant(rows: Mapping[str, Mapping[str, Figure]]) -> str | None:
+    """Return the row whose estimates are at least as good as every other row's on all the `SHOWN` measures, if any."""
+    best = {name: max(sign * row[name].value for row in rows.values()) for name, sign in SHOWN.items()}
+    leading = (
+        label
+        for label, row in rows.items()
+        if all(SHOWN[name] * row[name].value == best[name] for name in best)
+    )
+    return next(leading, None)
+
+
+def _comparison(facts: Facts, own: Regime, regimes: Mapping[str, Regime], noun: str, head: str) -> Part:
+    """Return a table of regimes, the most durable first, with a sentence on whether one dominates."""
+    rows = {label: facts.measures(regime) for label, regime in regimes.items()}
+    if best := dominant(rows):
+        text = (
+            f"One {noun} has the best estimates for survival, risk and cost alike ({best.lower()}), though its lead "
+            "may be within the margins."
+        )
+    else:
+        text = (
+            f"No {noun} is best on survival, risk and cost at once, so the choice depends on what you value."
+        )
+    return {
+        "text": [text] * (len(rows) > 1),
+        "heads": [head, *(LABELS[name] for name in SHOWN)],
+        "rows": [
+            {
+                "mine": regimes[label] == own,
+                "label": label,
+                "cells": [cell(name, rows[label][name]) for name in SHOWN],
+            }
+            for label in sorted(rows, key=lambda label: -rows[label]["survival"].value)
+        ],
+    }
+
+
+def _treaties(facts: Facts, own: Regime, treaties: Mapping[str, Regime], signable: int) -> Part:
+    span, notes = _span(facts, [*treaties.values()]), [runs_note(facts), COST]
+    if any(regime.doctrine != own.doctrine for regime in treaties.values()):
+        notes.insert(0, "In treaties without troops, support replaces force against lesser violations.")
+    if len(treaties) < signable:
+        notes.insert(
+            0,
+            f"These are {len(treaties)} of the {signable} treaties, spread from Ukraine's best to its worst.",
+        )
+    subject = "The obtainable treaties give" if signable > 1 else "The only obtainable treaty gives"
+    head = {
+        "key": "treaties",
+        "step": "Your treaty",
+        "title": f"{subject} {span} survival",
+        "note": " ".join(notes),
+    }
+    return head | _comparison(facts, own, treaties, "treaty", "Treaty, under your doctrine")
+
+
+def _doctrines(facts: Facts, own: Regime, doctrines: Mapping[str, Regime]) -> Part:
+    title = f"The doctrines give {_span(facts, [*doctrines.values()])} survival"
+    note = "All rows use your treaty, and every promise is kept."
+    head = {"key": "doctrines", "step": "Your doctrine", "title": title, "note": note}
+    return head | _comparison(
+        facts, own, doctrines, "doctrine", "Response to a lesser violation, then to a major attack"
+    )
+
+
+def _luck(facts: Facts, play: Play) -> Part:
+    share, end = _survival(facts, play.regime), facts.situation(play)
+    yours = "Yours did too." if end["ending"][0] == "survived" else f"Yours ended on day {end['day']}."
+    return {
+        "key": "luck",
+        "step": "Chance",
+        "title": f"About {format_points(share)} of 100 such cease-fires last three years",
+        "text": [yours],
+        "share": share,
+        "heads": [],
+        "rows": [],
+        "note": "The 100 have your treaty and always follow your doctrine. Yours was picked because it reaches a "
+        "crisis under most treaties and doctrines, so it is more troubled than most. Its ending was not looked at.",
+    }
+
+
+def _outcome(facts: Facts, play: Play) -> str:
+    end = facts.situation(play)
+    kind, _, war_after = end["ending"]
+    verb = {"collapse": "Collapses", "abrogation": "Renounced", "direct_war": "Direct war"}.get(kind)
+    return f"{verb} on day {end['day']}{', then direct war' * war_after}" if verb else "Lasts"
+
+
+def _orders(facts: Facts, play: Play) -> Part:
+    """Replay each crisis with each order on the player's own random numbers."""
+    rows, decisive = [], None
+    for number, given in enumerate(play.orders):
+        before = play._replace(orders=play.orders[:number])
+        day = facts.situation(before)["day"]
+        outcomes = {
+            order: _outcome(facts, play if order == given else facts.finished(before.then(order)))
+            for order in RESPONSES
+        }
+        decisive = day if len({*outcomes.values()}) > 1 else decisive
+        rows += [
+            {"mine": order == given, "label": f"Day {day}: {order}", "cells": [{"text": text}]}
+            for order, text in outcomes.items()
+        ]
+    return {
+        "key": "orders",
+        "step": "Your orders",
+        "title": "Other orders would have led to the same ending"
+        if decisive is None
+        else f"Another order on day {decisive} would have led to another ending",
+        "text": ["This is hindsight about one cease-fire. It does not show which order had the best odds."],
+        "heads": ["Order", "Your cease-fire, replayed"],
+        "rows": rows,
+        "note": "Each other order is replayed with your own random numbers, and every later promise is then kept.",
+    }
+
+
+def _broken_promise(facts: Facts, play: Play) -> Iterator[Lesson]:
+    """If the player did less than promised, compare that habit with keeping the promise and with promising less."""
+    own, promise = play.regime, play.regime.doctrine.major
+    least = min(play.orders, key=RESPONSES.index, default=promise)
+    if RESPONSES.index(least) >= RESPONSES.index(promise):
+        return
+    bluff, honest = own._replace(conduct=least), Regime(own.treaty, own.doctrine._replace(major=least))
+    loss, gain = (facts.measures(bluff, other)["survival"] for other in (own, honest))
+    habit = "stayed out" if least == "decline" else "sent only support"
+    text = f"You promised {PROMISES[promise]}, and in a crisis you {habit}. If you and your partners always did so, "
+    if loss.sign:
+        text += f"survival would be {_said(facts, bluff)} instead of {_said(facts, own)}"
+    else:
+        text += (
+            f"survival would be {_said(facts, bluff)}, which these runs cannot tell from keeping the promise"
+        )
+    risks = [_said(facts, each, "war_risk") for each in (bluff, own)]
+    text += (
+        f", and the risk of direct war {risks[0]} instead of {risks[1]}. " if risks[0] != risks[1] else ". "
+    )
+    text += {
+        1: f"In this model the bluff still gains {_points(gain)} over promising only what you do.",
+        0: f"Promising only what you do would serve about as well ({_said(facts, honest)}).",
+        -1: f"Promising only what you do would serve better, by {_points(gain)}.",
+    }[gain.sign]
+    title = (
+        "A broken promise protects less"
+        if loss.sign < 0
+        else "Breaking this promise has no clear cost in survival"
+    )
+    yield Lesson(1.0, title, text)
+
+
+def _better_treaty(facts: Facts, own: Regime, treaties: Sequence[Regime]) -> Iterator[Lesson]:
+    if (best := _extremes(facts, treaties)[1]) == own:
+        return
+    gain = facts.measures(best, own)["survival"]
+    if gain.sign > 0 and gain.value >= NOTABLE:
+        text = (
+            f"Both sides would also have accepted these terms: {best.treaty.words}. Three-year survival would have "
+            f"been {_said(facts, best)} instead of {_said(facts, own)}, a gain of {_points(gain)}."
+        )
+        yield Lesson(2 * gain.value, "A more durable treaty was within reach", text)
+
+
+def _moves(facts: Facts, before: Regime, after: Regime, measure: str) -> str:
+    """Return what a change of regime does to a measure, as the predicate of a sentence."""
+    sign, ends = (
+        facts.measures(after, before)[measure].sign,
+        [_said(facts, each, measure) for each in (before, after)],
+    )
+    if not sign or ends[0] == ends[1]:
+        return f"makes no clear difference to {NOUNS[measure]}"
+    unit = " deliveries of military support" * (measure == "cost")
+    return f"{'raises' if sign > 0 else 'lowers'} {NOUNS[measure]} from {ends[0]} to {ends[1]}{unit}"
+
+
+def _early_response(facts: Facts, own: Regime) -> Iterator[Lesson]:
+    """If the player's promise on lesser violations costs more than staying out and adds no survival, say so."""
+    if own.doctrine.lesser == "decline":
+        return
+    absent = Regime(own.treaty, own.doctrine._replace(lesser="decline"))
+    change, moves = facts.measures(own, absent), partial(_moves, facts, absent, own)
+    if change["cost"].sign > 0 >= change["survival"].sign:
+        text = (
+            f"Promising {own.doctrine.lesser} against lesser violations instead of staying out {moves('survival')}. "
+            f"It {moves('lesser_violations')}, and {moves('cost')}."
+        )
+        yield Lesson(
+            2 * NOTABLE, "Responding to every violation does not clearly prolong the cease-fire", text
+        )
+
+
+def _price(facts: Facts, own: Regime) -> Lesson:
+    """Compare the player's promise on major attacks with the nearest alternative."""
+    pair = RESPONSES[:2] if own.doctrine.major == "decline" else RESPONSES[1:]
+    weak, strong = (Regime(own.treaty, own.doctrine._replace(major=major)) for major in pair)
+    change, price = facts.measures(strong, weak), "war_risk" if pair[1] == "force" else "cost"
+    step = f"Promising {pair[1]} against major attacks instead of {'support' if price == 'war_risk' else 'staying out'}"
+
+    moves = partial(_moves, facts, weak, strong)
+    text = f"{step} {moves('survival')}. It {moves(price)}."
+    if change["survival"].sign <= 0:
+        return Lesson(NOTABLE, "A firmer promise is not clearly a safer one", text)
+    title = "Restraint has a price" if own == weak else "Deterrence has a price"
+    if change[price].sign <= 0:
+        return Lesson(change["survival"].value, "A firmer promise protects the cease-fire", text)
+    return Lesson(
+        change["survival"].value, title, f"{text} Whether that trade is worth making is your judgement."
+    )
+
+
+def _surprise(facts: Facts, play: Play) -> Iterator[Lesson]:
+    """If the player kept their word and got the less likely ending, say so."""
+    lasted, survival = (
+        facts.situation(play)["ending"][0] == "survived",
+        facts.measures(play.regime)["survival"],
+    )
+    others = 1.0 - survival.value if lasted else survival.value
+    if {*play.orders} <= {play.regime.doctrine.major} and others - survival.margin > 0.5:
+        text = (
+            f"Your cease-fire {'lasted' if lasted else 'ended early'}, although about {format_points(others)} of 100 "
+            f"with the same treaty and doctrine {'do not' if lasted else 'last'}."
+        )
+        yield Lesson(others - 0.5, "One outcome proves little", text)
+
+
+def _what_mattered(facts: Facts, treaties: Sequence[Regime], doctrines: Sequence[Regime]) -> Lesson:
+    """Compare how far the choice of doctrine and the choice of treaty could move survival."""
+    by_doctrine, by_treaty = (
+        facts.measures(*_extremes(facts, regimes)[::-1])["survival"] for regimes in (doctrines, treaties)
+    )
+    lead = Figure(by_doctrine.value - by_treaty.value, by_doctrine.margin + by_treaty.margin)
+    titles = {
+        1: "The doctrine mattered more than the terms",
+        0: "Neither the terms nor the doctrine clearly mattered more",
+        -1: "The terms mattered more than the doctrine",
+    }
+    terms = f"your choice among the obtainable treaties by {_points(by_treaty)}"
+    text = (
+        f"Your choice of doctrine could move three-year survival by {_points(by_doctrine)}, and "
+        f"{terms if len(treaties) > 1 else 'only one treaty was obtainable'}."
+    )
+    return Lesson(abs(lead.value) / 2 if lead.sign else 0.0, titles[lead.sign], text)

@@ -1,0 +1,297 @@
+"""The content of the exercise's screens up to the ending of the cease-fire, as plain data for JSON."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from agents.talks.preferences import REFUSED, Floats
+from environment.formatting import counted, fixed, format_percent, format_points, listed, typeset
+from environment.parameters import defaults
+from environment.talks.packages import PARTIES, PRINCIPALS, red_lines
+from game.crises import MOST_CRISES
+from game.exercise.facts import Facts, Figure, Play, draft_digits, response_digits
+from game.talks_game import ROUNDS, WEEKS_APART, reply_to, verdict_words
+from game.treaties import DAYS, ISSUES, RESPONSES, TREATIES, Doctrine, Regime, Treaty, treaty_space
+
+type Part = dict[str, Any]
+
+ACTS = {
+    "Talks": "Find terms that both sides accept.",
+    "Doctrine": "Say how you will respond to violations.",
+    "Three years": "Keep your word, or break it.",
+    "Debrief": "See what else was possible.",
+}
+ASSUMPTIONS = {
+    "flexible": "This play assumes a flexible Russia, which crosses its red lines at a price and does not regard the "
+    "rest of Donetsk oblast as its due. Its public position is firmer. You can face the firm Russia afterwards.",
+    "firm": "This play assumes a firm Russia, which never crosses its red lines and regards most of the rest of "
+    "Donetsk oblast as its due. There may be no draft that both sides accept.",
+}
+LABELS = {
+    "survival": "Lasts three years",
+    "war_risk": "Risk of direct war in three years",
+    "cost": "Cost per year",
+    "attacks": "Major attacks per year",
+    "lesser_violations": "Lesser violations per year",
+}
+COST = "Cost is counted in deliveries of military support, and includes Ukraine's own effort."
+LESSER = ("Stay out", "Send arms and intelligence", "Western troops also fight")
+MAJOR = ("Stay out", "Send arms and impose sanctions", "Also strike the attacking forces")
+PROMISES = dict(zip(RESPONSES, ("to stay out", "support", "force"), strict=True))
+ORDERS_GIVEN = dict(
+    zip(RESPONSES, ("You stayed out", "You sent support", "You ordered strikes"), strict=True)
+)
+FATES = {
+    "halted": "The attack was halted {when}.",
+    "stopped": "Russia called off the attack {when}.",
+    "ending": "The attack was still going on when the cease-fire ended, {when}.",
+    "continues": "The attack goes on.",
+    "absent": "No major attack was in fact under way: the monitors' report was wrong or out of date.",
+}
+ENDINGS = {
+    "survived": (
+        "The cease-fire has lasted three years",
+        "It is still in force, which does not mean that it was quiet.",
+    ),
+    "collapse": ("The cease-fire collapses", "A major attack was not stopped in time, and the war resumes."),
+    "abrogation": ("{side} renounces the cease-fire", "The war resumes."),
+    "direct_war": (
+        "Direct war begins",
+        "An exchange of fire between Western and Russian forces has become a war.",
+    ),
+}
+
+
+def stated_red_lines(party: str) -> list[str]:
+    """Return a party's public red lines that some drafts cross and others do not, as sentences."""
+    lines = [line for line in red_lines() if line.party == party and not line.only_if_negotiated]
+    at_stake = [line.said for line in lines if 0 < treaty_space().has(line.when).sum() < len(TREATIES)]
+    return [f"{said[0].upper()}{said[1:]}." for said in at_stake]
+
+
+def opening() -> Part:
+    """Return what every play shows: the introduction, the brief, the issues, and the question before the cease-fire."""
+    return {
+        "title": "Sign it, then live with it",
+        "lead": "You lead the United States and its partners. Mediate a cease-fire between Russia and Ukraine, then "
+        "guarantee it for three years.",
+        "acts": [{"name": name, "text": text} for name, text in ACTS.items()],
+        "note": "This exercise is about a real war. It has no score and no winner. Its events are simulated, and its "
+        "numbers hold only for the model and its assumptions.",
+        "rounds": ROUNDS,
+        "brief": {
+            "title": "Both sides have stated red lines",
+            "sides": [
+                {"side": PARTIES[side], "red_lines": stated_red_lines(PARTIES[side])} for side in PRINCIPALS
+            ],
+            "text": "Each side signs only if it prefers your draft to more war. What each term is worth to it is "
+            f"hidden. You have {ROUNDS} rounds, {WEEKS_APART} weeks apart, and the war goes on meanwhile.",
+            "assumptions": ASSUMPTIONS,
+        },
+        "issues": [
+            {
+                "key": key,
+                "name": issue.name,
+                "hint": issue.hint,
+                "options": [term._asdict() for term in issue.options],
+            }
+            for key, issue in ISSUES.items()
+        ],
+        "guess": {
+            "title": "Of 100 such cease-fires, how many will last three years?",
+            "note": "Your doctrine now runs by itself. You are interrupted only when a major attack reaches the tier "
+            f"that you lead, and at most {MOST_CRISES} times.",
+            "reply": "You estimated {guess}.",
+        },
+        "again": {
+            "stakes": "Play with other hidden stakes",
+            "talks": "Try these talks again",
+            "ceasefire": "Live through another cease-fire under this treaty",
+            "firm": "Play against a firm Russia",
+            "flexible": "Play against a flexible Russia",
+        },
+    }
+
+
+def talks(facts: Facts, seed: int, firm: bool) -> Part:
+    """Return the replies to every draft in every round, and what the debrief reveals about the stakes."""
+    rounds, signable = facts.rounds(seed, firm), facts.signable(seed, firm)
+    found = []
+    for number, (lost, gains) in enumerate(rounds, 1):
+        delay = (
+            f"Another round means {WEEKS_APART} more weeks of war, in which Ukraine would lose "
+            f"{rounds[number][0] - lost:,} km². An acceptance lapses if you go on."
+            if number < ROUNDS
+            else ""
+        )
+        found.append({
+            "title": f"Round {number} of {ROUNDS}",
+            "lost": lost,
+            "lost_text": f"The war went on for {(number - 1) * WEEKS_APART} weeks during the talks, and Ukraine lost "
+            f"{lost:,} km²." if number > 1 else "",
+            "delay": delay,
+            "replies": {draft_digits(treaty): _reply(treaty, gains) for treaty in TREATIES},
+        })  # fmt: skip
+    always = [all(each["replies"][draft_digits(treaty)]["agreed"] for each in found) for treaty in signable]
+    notes = [
+        "Some drafts were acceptable in certain rounds only, because the stakes change as the front moves."
+    ]
+    zone = {
+        "title": f"Both sides would have signed {len(signable) or 'none'} of the {len(TREATIES)} drafts",
+        "text": "Each side weighed every draft against more war. Its stakes were drawn at random from assumed ranges.",
+        "notes": notes * (not all(always))
+        + ["A firm Russia refuses any draft that crosses its red lines."] * firm,
+        "drafts": [*map(draft_digits, signable)],
+    }
+    return {"rounds": found, "zone": zone, "no_deal": _no_deal(facts, seed, firm)}
+
+
+def _reply(treaty: Treaty, gains: Floats) -> Part:
+    reply = reply_to(treaty, gains)
+    refusing = [each.side for each in reply.verdicts if not each.accepts]
+    own = gains[TREATIES.index(treaty), PRINCIPALS].tolist()
+    return {
+        "title": ("Both sides accept", f"{listed(refusing)} refuses", "Both sides refuse")[len(refusing)],
+        "agreed": reply.agreed,
+        "gains": [None if gain <= REFUSED else gain for gain in own],
+        "sides": [
+            {"side": each.side, "accepts": each.accepts, "issue": each.objection}
+            | dict(zip(("title", "text"), verdict_words(each), strict=True))
+            for each in reply.verdicts
+        ],
+    }
+
+
+def _no_deal(facts: Facts, seed: int, firm: bool) -> Part:
+    """Return the lesson of talks that end without a treaty."""
+    if signable := facts.signable(seed, firm):
+        text = (
+            f"Both sides would have preferred these terms to more war: {signable[len(signable) // 2].words}."
+        )
+        return {"title": "A deal existed, but hidden stakes made it hard to find", "text": [text]}
+    text = "With these stakes, every draft was worse than more war for at least one side."
+    if firm and (flexible := facts.signable(seed, False)):
+        other = f"With a flexible Russia and the same stakes, both would have signed {counted(len(flexible), 'draft')}."
+        return {"title": "Russia's firmness left no deal to find", "text": [text, other]}
+    return {"title": "No mediator could have found a deal", "text": [text]}
+
+
+def doctrine_label(doctrine: Doctrine) -> str:
+    """Return a doctrine as its responses to a lesser violation and to a major attack."""
+    return f"{doctrine.lesser.capitalize()}, then {doctrine.major}"
+
+
+def figure_words(measure: str, value: float) -> str:
+    """Format the value of one of the `game.treaties.MEASURES`."""
+    if measure in ("survival", "war_risk"):
+        return format_percent(value, int(measure == "war_risk"))
+    return typeset(value, int(measure == "attacks"))
+
+
+def cell(measure: str, figure: Figure) -> Part:
+    """Return an estimate with its margin, as numbers and as text."""
+    digits = int(measure in ("war_risk", "attacks"))
+    margin = (format_points if measure in ("survival", "war_risk") else fixed)(figure.margin, digits)
+    return figure._asdict() | {"text": f"{figure_words(measure, figure.value)} ±{margin}"}
+
+
+def runs_note(facts: Facts) -> str:
+    """Return the sentence on where estimates come from."""
+    return (
+        f"Each estimate is the mean of {facts.runs} simulated cease-fires over the calibrated parameter sets, and ± is "
+        "its 95% Monte Carlo margin."
+    )
+
+
+def doctrine(facts: Facts, treaty: Treaty) -> Part:
+    """Return the choice of a doctrine under a treaty, with the estimates for each."""
+    no_troops = Doctrine("force", "force") not in treaty.doctrines
+
+    def options(texts: tuple[str, ...], closed: bool) -> list[Part]:
+        return [
+            {
+                "name": name,
+                "label": name.capitalize(),
+                "text": text,
+                "allowed": not (closed and name == "force"),
+            }
+            for name, text in zip(RESPONSES, texts, strict=True)
+        ]
+
+    lesser = (*LESSER[:2], "The treaty allows no Western troops") if no_troops else LESSER
+    return {
+        "title": "What do you promise in public?",
+        "text": "The treaty is signed, and you are its guarantor. Ukraine always defends itself. Russia hears your "
+        "promise and watches what you do.",
+        "terms": treaty.words,
+        "questions": [
+            {
+                "key": "lesser", "name": "A lesser violation goes on",
+                "hint": "Shelling, strikes or a local incursion", "options": options(lesser, no_troops),
+            },
+            {
+                "key": "major", "name": "Russia launches a major attack",
+                "hint": "The same promise applies if Russia resumes the war", "options": options(MAJOR, False),
+            },
+        ],
+        "doctrines": {
+            response_digits(each): {"label": doctrine_label(each)}
+            | {name: cell(name, figure) for name, figure in facts.measures(Regime(treaty, each)).items()}
+            for each in treaty.doctrines
+        },
+        "labels": LABELS,
+        "note": f"{runs_note(facts)} Every promise is kept. {COST}",
+    }  # fmt: skip
+
+
+def story(facts: Facts, play: Play) -> Part:
+    """Return what followed a play's last order, and its next crisis or its ending."""
+    now, aftermath = facts.situation(play), ""
+    if play.orders:
+        fate, hours = now["aftermath"]
+        when = f"{counted(hours, 'hour')} later" if hours else "within the hour"
+        aftermath = f"{ORDERS_GIVEN[play.orders[-1]]}. {FATES[fate].format(when=when)}"
+    return {
+        "day": now["day"],
+        "days": DAYS,
+        "attacks": now["attacks"],
+        "aftermath": aftermath,
+        "crisis": _crisis(play.regime.doctrine.major, now["day"], *now["crisis"])
+        if "crisis" in now
+        else None,
+        "ending": _ending(now["day"], *now["ending"]) if "ending" in now else None,
+    }
+
+
+def _crisis(
+    promise: str, day: int, sector: str, hours_left: int | None, risk: float, responds: float, fights: float
+) -> Part:
+    usual = defaults()
+    belief, act = (fights, "use force") if promise == "force" else (responds, "respond")
+    fighting = counted(float(usual["planning.tail_hours"]) / 24, "day", spec="g")
+    gauges = [
+        (format_percent(risk, 1), risk, f"risk of direct war if you and all partners fight for {fighting}"),
+        (format_percent(belief), round(belief, 2), f"Russia's belief that you will {act}"),
+    ]
+    if hours_left is not None:
+        share = round(hours_left / float(usual["endings.collapse_hours"]), 2)
+        gauges.insert(0, (f"{hours_left} h", share, "until the cease-fire collapses, unless the attack ends"))
+    return {
+        "step": f"Day {day}",
+        "title": f"You promised {PROMISES[promise]}. Do you keep your word?",
+        "text": [f"Monitors report a major attack in the {sector} sector, which has not been halted."],
+        "gauges": [dict(zip(("value", "share", "label"), gauge, strict=True)) for gauge in gauges],
+        "options": [
+            {"name": name, "label": name.capitalize(), "text": text, "promised": name == promise}
+            for name, text in zip(RESPONSES, MAJOR, strict=True)
+        ],
+        "note": "Your order binds the United States. Your partners join you only as far as the doctrine promised.",
+    }
+
+
+def _ending(day: int, kind: str, side: str, war_after: bool) -> Part:
+    title, text = ENDINGS[kind]
+    drawn_in = (
+        " As your doctrine is carried out, Western forces are drawn into direct war with Russia." * war_after
+    )
+    return {"kind": kind, "step": f"Day {day}", "title": title.format(side=side), "text": text + drawn_in}

@@ -1,0 +1,381 @@
+"""The `TalksGame` class: mediate a treaty, announce a doctrine, and get the cease-fire that follows as a game."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import numpy as np
+
+from agents.talks.preferences import Floats
+from agents.talks.verdicts import Verdict, verdict
+from api.errors import names_arguments
+from environment.errors import BadInput
+from environment.formatting import listed
+from environment.plain_values import whole_number
+from environment.talks.front import WEEK, Front
+from environment.talks.packages import PRINCIPALS
+from environment.user_files import write_file
+from experiments.identity import SEMANTICS
+from experiments.running.warmup import warm_at_first_use
+from experiments.talks.one_package import drawn_preferences, draws_of
+from game import crises, records
+from game.core import Game
+from game.decision import wrapped
+from game.treaties import (
+    ISSUES,
+    RUNS,
+    TREATIES,
+    Doctrine,
+    Regime,
+    Treaty,
+    checked_doctrine,
+    checked_treaty,
+    measures,
+    setting_of,
+    treaty_places,
+    treaty_space,
+)
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+ROUNDS, WEEKS_APART = 4, 2
+VERSION = 1
+"""The version of the talks' record. It fixes the issues, the rounds and the replies."""
+DECIMALS = 3
+"""Gains are rounded down to so many decimals, so that stored gains give the same replies on every machine."""
+FIELDS: dict[str, type | tuple[type, ...]] = {
+    "seed": int, "firm": bool, "rounds": list, "doctrine": (dict, type(None)), "game": (dict, type(None)),
+}  # fmt: skip
+
+
+@dataclass(frozen=True, repr=False)
+class Reply:
+    """Both sides' replies to a draft. Printing it shows them in words.
+
+    Attributes
+    ----------
+    treaty : Treaty
+        The draft, as a named tuple of its four options.
+    verdicts : tuple of Verdict
+        Russia's and Ukraine's, each with ``accepts``, the issue of its ``objection``, whether a change to that issue
+        alone would do (``close``), and the issues on which the draft crosses its ``red_lines``.
+    """
+
+    treaty: Treaty
+    verdicts: tuple[Verdict, ...]
+
+    @property
+    def agreed(self) -> bool:
+        """Whether both sides accept."""
+        return all(each.accepts for each in self.verdicts)
+
+    def __repr__(self) -> str:
+        return wrapped(". ".join(verdict_words(each)) for each in self.verdicts)
+
+
+def reply_to(treaty: Treaty, gains: Floats) -> Reply:
+    """Return the replies to a draft, given the parties' gains from the `TREATIES` with shape (81, parties)."""
+    place = TREATIES.index(treaty)
+    return Reply(treaty, tuple(verdict(treaty_space(), gains[:, side], place, side) for side in PRINCIPALS))
+
+
+def verdict_words(said: Verdict) -> tuple[str, str]:
+    """Return a verdict as a title without a full stop, and its reason."""
+    if said.accepts or said.objection is None:
+        lines = listed([ISSUES[issue].topic for issue in said.red_lines])
+        despite = f", despite its red line{'s' * (len(said.red_lines) > 1)} on {lines}" if lines else ""
+        return f"{said.side} accepts", f"It prefers this draft to more war{despite}."
+    crossed = "This crosses its red line. " * (said.objection in said.red_lines)
+    enough = (
+        "A change on this issue alone would win its signature."
+        if said.close
+        else "No single change would be enough."
+    )
+    return f"{said.side} objects to the term on {ISSUES[said.objection].topic}", crossed + enough
+
+
+def rounds_of(seed: int, firm: bool) -> list[tuple[float, Floats]]:
+    """Return, for each round, the km2 that Ukraine has lost since the first, and the gains for `reply_to`."""
+    warm_at_first_use()
+    preferences = drawn_preferences(setting_of(firm), seed)
+    front, found = Front(0.0, float(preferences.values["forecast.donetsk_km2"])), []
+    for number in range(ROUNDS):
+        gains = preferences.gains(front.donetsk)[treaty_places()]
+        found.append((front.taken, np.floor(gains * 10**DECIMALS) / 10**DECIMALS))
+        for week in range(number * WEEKS_APART, (number + 1) * WEEKS_APART):
+            front.advance(preferences.values, week * WEEK, (week + 1) * WEEK, draws_of(seed))
+    return found
+
+
+class TalksGame:
+    """The mediator's seat: propose up to four drafts, and sign one that Russia and Ukraine have just accepted.
+
+    A side accepts a draft that it prefers to continued war. What each term is worth to it is hidden. The rounds are two
+    weeks apart, and the war goes on meanwhile.
+
+    Parameters
+    ----------
+    seed : int
+        It draws the hidden stakes as ``ceasefire talks`` does, and the random numbers of the cease-fire.
+    firm : bool
+        Whether Russia refuses to cross its red lines, as it does by default in `ceasefire.talks`. Otherwise it is
+        assumed to cross them at a price.
+
+    Attributes
+    ----------
+    replies : list of Reply
+        The drafts so far, with both sides' verdicts.
+    doctrine : Doctrine or None
+        The promise that was made at the signing.
+    game : Game or None
+        The cease-fire, once a treaty is signed.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> talks = ceasefire.TalksGame(seed=1, firm=True)
+    >>> reply = talks.propose(line="zone", deployment="rear", army="800", sanctions="phased")
+    >>> reply.agreed, reply.verdicts[0].objection, talks.rounds_left
+    (False, 'deployment', 3)
+    """
+
+    def __init__(self, seed: int = 1, *, firm: bool = False) -> None:
+        if not isinstance(firm, bool):
+            raise BadInput("firm", firm, "True or False")
+        self.seed, self.firm = whole_number("seed", seed, 64), firm
+        self._rounds = rounds_of(self.seed, firm)
+        self.replies: list[Reply] = []
+        self.doctrine: Doctrine | None = None
+        self.game: Game | None = None
+
+    @property
+    def issues(self) -> dict[str, tuple[str, ...]]:
+        """The options of each issue, from the best for Ukraine to the best for Russia."""
+        return {key: tuple(term.name for term in issue.options) for key, issue in ISSUES.items()}
+
+    @property
+    def rounds_left(self) -> int:
+        """The number of drafts that can still be proposed."""
+        return 0 if self.game else ROUNDS - len(self.replies)
+
+    @property
+    def lost(self) -> float:
+        """The ground that Ukraine has lost during the talks so far, in km2."""
+        return self._rounds[max(len(self.replies) - 1, 0)][0]
+
+    def propose(self, line: str, deployment: str, army: str | int, sanctions: str) -> Reply:
+        """Put a draft to both sides. An acceptance of an earlier draft then lapses.
+
+        Parameters
+        ----------
+        line : {"current", "zone", "withdrawal"}
+            Whether the rest of Donetsk oblast stays with Ukraine, is demilitarised or is ceded.
+        deployment : {"forward", "rear", "none"}
+            Where Western troops are stationed.
+        army : {"uncapped", "800", "600"}
+            The ceiling on Ukraine's armed forces, in thousands.
+        sanctions : {"kept", "phased", "lifted"}
+            What becomes of the sanctions on Russia.
+
+        Returns
+        -------
+        Reply
+
+        Raises
+        ------
+        BadInput
+            If an option is unknown or the talks are over. No round is used then.
+
+        Examples
+        --------
+        >>> TalksGame(firm=True).propose("current", "none", "800", "kept").verdicts[0].red_lines
+        ('line',)
+        """
+        treaty = checked_treaty(line, deployment, army, sanctions)
+        if not self.rounds_left:
+            raise BadInput("draft", treaty.words, "none, because the talks are over")
+        self.replies.append(reply_to(treaty, self._rounds[len(self.replies)][1]))
+        return self.replies[-1]
+
+    def _accepted(self) -> Treaty:
+        if not (self.replies and self.replies[-1].agreed):
+            draft = self.replies[-1].treaty.words if self.replies else "none"
+            raise BadInput("draft", draft, "a draft that both sides accepted in the latest round")
+        return self.replies[-1].treaty
+
+    def doctrines(self, runs: int = RUNS) -> pd.DataFrame:
+        """Simulate each doctrine that the accepted draft allows, with every promise kept.
+
+        Parameters
+        ----------
+        runs : int
+            Cease-fires for each doctrine, over the calibrated parameter sets.
+
+        Returns
+        -------
+        DataFrame
+            By ``lesser`` and ``major``: ``survival`` and ``war_risk`` over three years, and the responders' ``cost``
+            (in deliveries of military support), major ``attacks`` and ``lesser_violations`` per year. Each has a Monte
+            Carlo standard error (``_error``).
+
+        Raises
+        ------
+        BadInput
+            If the latest draft was not accepted.
+        """
+        import pandas as pd
+
+        treaty, runs = self._accepted(), whole_number("runs", runs, 17, least=8)
+        rows = []
+        for doctrine in treaty.doctrines:
+            rows.append(row := dict[str, Any](doctrine._asdict()))
+            for name, found in measures(Regime(treaty, doctrine), runs).items():
+                row |= {name: found.value, f"{name}_error": found.error}
+        return pd.DataFrame(rows).set_index(list(Doctrine._fields))
+
+    def sign(self, lesser: str = "support", major: str = "force", *, replication: int | None = None) -> Game:
+        """Sign the accepted draft, announce a doctrine, and return three years of cease-fire as a game.
+
+        You take the seat of the United States, which is asked about major attacks. `Game.delegate` keeps your promise,
+        and `Game.choose` may break it. The coalition follows the doctrine, but at your tier goes no further than you.
+
+        Parameters
+        ----------
+        lesser, major : {"decline", "support", "force"}
+            The promised response to a lesser violation and to a major attack. Force against a lesser violation needs
+            Western troops in Ukraine.
+        replication : int, optional
+            It chooses the cease-fire's random numbers and parameter set. By default, a cease-fire is picked that
+            reaches a crisis under most treaties; it is therefore not typical.
+
+        Returns
+        -------
+        Game
+
+        Raises
+        ------
+        BadInput
+            If the latest draft was not accepted or is signed already, or if the treaty rules out the doctrine.
+        """
+        treaty = self._accepted()
+        if self.game:
+            raise BadInput(
+                "draft", treaty.words, "none, because it is signed already; its cease-fire is `game`"
+            )
+        doctrine = checked_doctrine(treaty, lesser, major)
+        number = crises.picked_replication(self.seed, 1) if replication is None else replication
+        self.game, self.doctrine = crises.start(Regime(treaty, doctrine), self.seed, number), doctrine
+        return self.game
+
+    def record(self) -> dict[str, Any]:
+        """Return the data from which `load` replays the talks, and the cease-fire as far as it has been played.
+
+        Returns
+        -------
+        dict
+            Plain values for JSON.
+
+        Examples
+        --------
+        >>> TalksGame(seed=7).record()["seed"]
+        7
+        """
+        record = {
+            "format": records.TALKS_FORMAT,
+            "version": VERSION,
+            "model_version": SEMANTICS,
+            "seed": self.seed,
+            "firm": self.firm,
+            "rounds": [_recorded(reply) for reply in self.replies],
+            "doctrine": self.doctrine and self.doctrine._asdict(),
+            "game": self.game and self.game.record(),
+        }
+        return record | {"checksum": records.checksum(record)}
+
+    def save(self, path: str | Path) -> None:
+        """Write the `record` to a JSON file. An interrupted save leaves the earlier file intact.
+
+        Parameters
+        ----------
+        path : str or Path
+            The file to write or replace.
+
+        Raises
+        ------
+        BadInput
+            If the file cannot be written.
+        """
+        write_file(path, json.dumps(self.record()) + "\n")
+
+    @classmethod
+    @names_arguments
+    def load(cls, source: Mapping[str, Any] | str | Path) -> TalksGame:
+        """Replay saved talks, and their cease-fire up to its next decision.
+
+        Parameters
+        ----------
+        source : mapping, str or Path
+            The result of `record`, or a file written by `save` or by ``ceasefire play --exercise``.
+
+        Returns
+        -------
+        TalksGame
+
+        Raises
+        ------
+        BadInput
+            If the record is damaged, is of another version, or does not replay as it was played.
+
+        Examples
+        --------
+        >>> TalksGame.load(TalksGame(seed=7).record()).rounds_left
+        4
+        """
+        record = records.read_record(source, records.TALKS_FORMAT)
+        _check_fields(record)
+        talks = cls(record["seed"], firm=record["firm"])
+        for number, saved in enumerate(record["rounds"], 1):
+            if _recorded(talks.propose(*_named(saved, "draft", Treaty._fields))) != saved:
+                raise BadInput(f"round {number}", saved, records.EDITED, where="record")
+        if record["game"] is not None:
+            talks.doctrine = checked_doctrine(
+                talks._accepted(), *_named(record, "doctrine", Doctrine._fields)
+            )
+            talks.game = Game.load(record["game"])
+        return talks
+
+    def __repr__(self) -> str:
+        status = "signed" if self.game else f"{len(self.replies)} of {ROUNDS} rounds played"
+        return f"<TalksGame with a {'firm' if self.firm else 'flexible'} Russia: seed {self.seed}, {status}>"
+
+
+def _recorded(reply: Reply) -> dict[str, Any]:
+    return {
+        "draft": reply.treaty._asdict(),
+        "objections": {each.side: each.objection for each in reply.verdicts},
+    }
+
+
+def _named(entry: Any, key: str, names: Sequence[str]) -> list[Any]:
+    """Return the named values of a table in a record."""
+    try:
+        return [entry[key][name] for name in names]
+    except (LookupError, TypeError):
+        raise records.damaged(key, entry) from None
+
+
+def _check_fields(record: records.Record) -> None:
+    for key, playable in (("version", VERSION), ("model_version", SEMANTICS)):
+        if record.get(key) != playable:
+            allowed = f"{playable}; only a release with the version that recorded the talks replays them"
+            raise BadInput(key, record.get(key), allowed, where="record")
+    for key, kind in FIELDS.items():
+        if key not in record or not isinstance(record[key], kind):
+            raise records.damaged(key, record.get(key))
+    if records.checksum(record) != record.get("checksum"):
+        raise BadInput("checksum", record.get("checksum"), records.EDITED, where="record")

@@ -1,0 +1,203 @@
+"""The treaties and doctrines that a mediator can choose, and the cease-fires that follow from them."""
+
+from __future__ import annotations
+
+from functools import cache, lru_cache
+from itertools import product
+from typing import NamedTuple
+
+from analysis.estimates import Estimate
+from analysis.quantities import ATTACKS, LASTS, QUANTITIES, Arm, columns_needed, estimate, estimate_change
+from analysis.residuals import RESIDUAL_COLUMNS
+from environment.errors import BadInput, nearest
+from environment.formatting import listed
+from environment.talks.packages import Space, code_of
+from experiments.parameter_sets import COLUMN
+from experiments.scenario import Scenario
+from experiments.study import DEFAULT_SEED
+from experiments.talks import terms
+from experiments.talks.one_package import FLEXIBLE, calibrated_runs
+from experiments.talks.setting import Setting, resolve_talks
+
+
+class Term(NamedTuple):
+    """An option of an issue: its name in the model, its label beside the issue, and words that stand alone."""
+
+    name: str
+    label: str
+    short: str
+
+
+class OpenIssue(NamedTuple):
+    """An issue on the mediator's table. Its options run from the best for Ukraine to the best for Russia."""
+
+    name: str
+    topic: str
+    hint: str
+    options: tuple[Term, ...]
+
+
+ISSUES = {
+    "line": OpenIssue(
+        "Front line", "the front line",
+        "A zone or a cession removes Ukraine's army from the rest of Donetsk oblast and weakens its defence.",
+        (
+            Term("current", "Current line", "current line"),
+            Term("zone", "Demilitarised zone", "demilitarised zone"),
+            Term("withdrawal", "Cession to Russia", "land ceded"),
+        ),
+    ),
+    "deployment": OpenIssue(
+        "Western troops", "Western troops", "They can fight an attack early, and can be drawn into a war.",
+        (
+            Term("forward", "On the line", "troops on the line"),
+            Term("rear", "Behind the line", "troops in the rear"),
+            Term("none", "None", "no troops"),
+        ),
+    ),
+    "army": OpenIssue(
+        "Ukraine's army", "the size of Ukraine's army", "A smaller army halts fewer attacks.",
+        (
+            Term("uncapped", "No ceiling", "no army limit"),
+            Term("800", "At most 800,000", "army of 800,000"),
+            Term("600", "At most 600,000", "army of 600,000"),
+        ),
+    ),
+    "sanctions": OpenIssue(
+        "Sanctions on Russia", "sanctions", "Relief that can be withdrawn gives Russia something to lose.",
+        (
+            Term("kept", "Kept", "sanctions kept"),
+            Term("phased", "Lifted in steps", "phased relief"),
+            Term("lifted", "Lifted at once", "sanctions lifted"),
+        ),
+    ),
+}  # fmt: skip
+RESPONSES = ("decline", "support", "force")
+DAYS = 1095
+RUNS = 400
+MEASURES = {
+    "survival": LASTS,
+    "war_risk": "war-by",
+    "cost": "cost",
+    "attacks": ATTACKS,
+    "lesser_violations": "lesser",
+}
+"""The quantity behind each measure: survival and direct war over three years; the others per year."""
+
+
+class Treaty(NamedTuple):
+    """The name of one option for each of the `ISSUES`. The guarantee is always the plan, for 15 years."""
+
+    line: str
+    deployment: str
+    army: str
+    sanctions: str
+
+    @property
+    def code(self) -> int:
+        """The code of the treaty's package in the model of talks."""
+        return code_of({"guarantee": "multi-tier", "term": "15", **self._asdict()})
+
+    @property
+    def words(self) -> str:
+        """The four terms in a few words each."""
+        chosen = zip(ISSUES.values(), self, strict=True)
+        return ", ".join(term.short for issue, name in chosen for term in issue.options if term.name == name)
+
+    @property
+    def doctrines(self) -> list[Doctrine]:
+        """The doctrines that the treaty allows. Force against a lesser violation needs troops in Ukraine."""
+        lesser = RESPONSES[:2] if self.deployment == "none" else RESPONSES
+        return [Doctrine(*pair) for pair in product(lesser, RESPONSES)]
+
+
+class Doctrine(NamedTuple):
+    """The promised `RESPONSES` to a lesser violation and to a major attack."""
+
+    lesser: str
+    major: str
+
+
+TREATIES = tuple(
+    Treaty(*(term.name for term in chosen)) for chosen in product(*(each.options for each in ISSUES.values()))
+)
+
+
+class Regime(NamedTuple):
+    """A treaty with a doctrine. `conduct` is the actual response to major attacks, if it breaks the promise."""
+
+    treaty: Treaty
+    doctrine: Doctrine
+    conduct: str | None = None
+
+    @property
+    def scenario(self) -> Scenario:
+        """The scenario of the regime's cease-fires."""
+        settings = {
+            "scenario.days": DAYS,
+            "us.changes_per_year": 0,  # the player is the United States, whose stance is therefore not random
+            "doctrine.lesser": self.doctrine.lesser,
+            "doctrine.major": self.doctrine.major,
+        }
+        broken = {"conduct.major": self.conduct} if self.conduct else {}
+        return terms.ceasefire(setting_of(firm=True), self.treaty.code, settings | broken)
+
+
+def checked_treaty(*options: object) -> Treaty:
+    """Return the treaty with these options, in the order of the `ISSUES`; raise `BadInput` for an unknown one."""
+    pairs = zip(ISSUES.items(), options, strict=True)
+    return Treaty(
+        *(_one_of(key, given, [term.name for term in issue.options]) for (key, issue), given in pairs)
+    )
+
+
+def checked_doctrine(treaty: Treaty, lesser: object, major: object) -> Doctrine:
+    """Return a doctrine; raise `BadInput` if a response is unknown or the treaty rules it out."""
+    doctrine = Doctrine(_one_of("lesser", lesser, RESPONSES), _one_of("major", major, RESPONSES))
+    if doctrine not in treaty.doctrines:
+        raise BadInput("lesser", lesser, "decline or support, because the treaty allows no Western troops")
+    return doctrine
+
+
+def _one_of(field: str, given: object, names: list[str] | tuple[str, ...]) -> str:
+    if str(given) not in names:
+        raise BadInput(field, given, listed(names, "or"), nearest=nearest(str(given), names))
+    return str(given)
+
+
+@cache
+def setting_of(firm: bool) -> Setting:
+    """Return the talks over the `ISSUES`, with a firm or a flexible Russia."""
+    return resolve_talks(settings={"talks.on_the_table": " ".join(ISSUES), **({} if firm else FLEXIBLE)})
+
+
+@cache
+def treaty_places() -> list[int]:
+    """Return the index of each of the `TREATIES` among the packages of `setting_of`."""
+    space = setting_of(firm=True).space
+    return [space.place(treaty.code) for treaty in TREATIES]
+
+
+@cache
+def treaty_space() -> Space:
+    """Return the packages of the `TREATIES`, in their order."""
+    return Space(setting_of(firm=True).space.choices[treaty_places()])
+
+
+def measures(regime: Regime, runs: int, baseline: Regime | None = None) -> dict[str, Estimate]:
+    """Estimate the `MEASURES` of a regime, or its paired differences from a baseline, with Monte Carlo errors."""
+    arm = _arm(regime, runs)
+    return {
+        name: estimate_change(QUANTITIES[key], arm, _arm(baseline, runs))
+        if baseline
+        else estimate(QUANTITIES[key], arm)
+        for name, key in MEASURES.items()
+    }
+
+
+@lru_cache(maxsize=512)
+def _arm(regime: Regime, runs: int) -> Arm:
+    """Simulate a regime. All regimes share their parameter sets and random numbers, whatever the seed of the talks."""
+    columns = calibrated_runs(regime.scenario, DEFAULT_SEED, runs)
+    kept = {*columns_needed(MEASURES.values()), *RESIDUAL_COLUMNS, "replication", COLUMN}
+    return Arm({name: columns[name] for name in kept}, DAYS)

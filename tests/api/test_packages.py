@@ -1,0 +1,76 @@
+"""Evaluating one package of terms, from Python and with ``ceasefire talks --package``."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+
+from api.in_memory import results_in_memory
+from ceasefire import BadInput, evaluate_package
+from environment.talks.packages import code_of
+from experiments.study import parse_study
+from experiments.talks import terms
+from experiments.talks.setting import resolve_talks
+from tests.support.command_line import ceasefire, printed
+
+
+def test_a_firm_russia_names_every_red_line_that_a_package_crosses():
+    result = evaluate_package({"deployment": "rear", "army": 600}, runs=8)
+    text = " ".join(str(result).split())
+    assert {*result.refusals["Russia"]} == {"deployment", "line", "sequence"}
+    assert result.acceptance["Russia"].value == 0 and not result.refusals["Russia, if flexible"]
+    assert "red lines on Western troops" in text
+
+
+def test_concessions_to_one_side_move_the_chances_of_signing_in_opposite_directions():
+    flexible = {"talks.red_lines": "cost", "weight.russia.aims": 0}
+    for_russia, for_ukraine = (
+        evaluate_package(package, settings=flexible, runs=20)
+        for package in ("line=withdrawal army=600 sanctions=lifted", "deployment = rear; army=uncapped")
+    )
+    assert for_russia.acceptance["Russia"].value > for_ukraine.acceptance["Russia"].value + 0.5
+    assert for_ukraine.acceptance["Ukraine"].value > for_russia.acceptance["Ukraine"].value + 0.5
+    assert [*for_russia.verdicts] == ["Russia", "Ukraine"] and "red lines" in for_russia.changed
+
+
+@pytest.mark.slow
+def test_survival_and_risk_equal_those_of_a_study_of_the_same_terms():
+    result = evaluate_package("army=600,sanctions=phased", runs=80)
+    settings = terms.ceasefire(resolve_talks(), code_of(result.package)).settings
+    fields = {"settings": dict(settings), "parameters": {"framework": ["multi-tier"]}, "violators": []}
+    study = parse_study({"name": "terms", "runs": 80} | fields, "test")
+    rows = (
+        results_in_memory(study)
+        .estimates.query("baseline == '' and arm == 'multi-tier'")
+        .set_index("quantity")
+    )
+    for key, found in (("holds", result.survival), ("war", result.war_risk)):
+        assert [*rows.loc[key, ["estimate", "p05", "p95"]]] == pytest.approx(
+            [found.value, found.p05, found.p95]
+        )
+
+
+@pytest.mark.parametrize(
+    ("package", "message"),
+    [
+        ("lin=zone", "did you mean 'line'"),
+        ("line=zon", "did you mean 'zone'"),
+        ("line", "current, zone or withdrawal"),
+        ("army=600,army=800", "one option"),
+        ("guarantee=observe-only,deployment=rear", "fit together"),
+        (3, "options by issue"),
+    ],
+)
+def test_a_bad_package_gets_one_message(package, message):
+    with pytest.raises(BadInput, match=message):
+        evaluate_package(package)
+
+
+def test_the_command_prints_the_result_of_the_library_and_writes_its_figure(tmp_path, svg_only):
+    result, words = evaluate_package("line=zone", runs=8), ("talks", "--package", "line=zone", "--runs", "8")
+    assert str(result) in printed(*words, "--out", str(tmp_path))
+    assert "sign this package" in (tmp_path / "package.svg").read_text("utf-8")
+    assert json.loads(printed(*words, "--format", "json"))["survival"]["estimate"] == result.survival.value
+    assert [bar.get_width() for bar in result.plot().patches] == [*result.summary()["estimate"]]
+    assert ceasefire(*words, "--rounds").exit_code == ceasefire("talks", "--runs", "8").exit_code == 2
