@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from environment import tables
 from environment.compiled_scenario import CLAUSES
-from environment.talks.packages import issues, package_words
+from environment.talks.packages import issues, package_words, red_lines
 
 HOUR_MS = 3_600_000
 
@@ -78,6 +78,7 @@ class Event(IntEnum):
     STATE_WITHDRAWS = 54
     STANCE_FIXED = 55
     RELIABILITY_CHANGES = 56
+    RED_LINE_STATED = 57
     TIER_CALLED_AGAIN = 60
 
 
@@ -112,8 +113,8 @@ OUTCOMES = ("no", "yes")
 TALKS_ENDINGS = ("agreement", "deadline", "walkout", "breakdown", "horizon", "exhaustion")
 VENUES = ("Abu Dhabi", "Geneva", "Istanbul")
 """Cities that host the negotiating sessions, in rotation."""
-PACKAGE, ISSUE = "package", "objects_to"
-"""Names of the log fields that hold the code of a proposed agreement and the index of a disputed issue (-1: none)."""
+PACKAGE, ISSUE, RED_LINE = "package", "objects_to", "red_line"
+"""Names of the log fields for the code of a package and the indices of a disputed issue (-1: none) and a red line."""
 
 # Names of `x`, `y` and `z` for each event. If a tuple of labels is given, the value is an index into it.
 EXTRAS: dict[Event, tuple[tuple[str, tuple[str, ...] | None], ...]] = {
@@ -157,6 +158,7 @@ EXTRAS: dict[Event, tuple[tuple[str, tuple[str, ...] | None], ...]] = {
     Event.OFFER: ((PACKAGE, None), ("round", None)),
     Event.TEXT_TABLED: ((PACKAGE, None), ("round", None)),
     Event.ANSWER: ((PACKAGE, None), ("accepts", OUTCOMES), (ISSUE, None)),
+    Event.RED_LINE_STATED: ((RED_LINE, None),),
     Event.AGREEMENT: ((PACKAGE, None), ("round", None)),
     Event.TALKS_END: (("outcome", TALKS_ENDINGS), ("rounds", None)),
     Event.RETURN_CONSIDERED: (("returns", OUTCOMES), ("trust", None)),
@@ -242,6 +244,8 @@ def _field(name: str, value: float) -> Any:
         return [str(reason.name).lower() for reason in Reason(int(value))]
     if name == ISSUE:
         return issues()[int(value)].name if value >= 0.0 else None
+    if name == RED_LINE:
+        return red_lines()[int(value)].name
     return _number(value)
 
 

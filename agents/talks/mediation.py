@@ -116,6 +116,20 @@ def objection(own_gains: Floats, text: int, choices: Ints) -> int:
     return int(changed[gains == gains.max()].min())
 
 
+def joint_objection(own_gains: Floats, text: int, choices: Ints) -> int:
+    """Return an issue to which a party objects if only several changes together would help; -1 if none would.
+
+    It is the first issue that differs in the party's best package among the nearest ones that it prefers to the
+    proposal. The arguments are those of `objection`.
+    """
+    differs, changes = _differences(choices, text)
+    better = np.flatnonzero(own_gains > own_gains[text])
+    if not better.size:
+        return NONE
+    nearest = better[changes[better] == changes[better].min()]
+    return int(differs[nearest[own_gains[nearest].argmax()]].argmax())
+
+
 def _differences(choices: Ints, text: int) -> tuple[Bools, Ints]:
     """Return a mask of the issues in which each package differs from package `text`, and their count."""
     differs = np.asfortranarray(choices) != choices[text]  # NumPy is slow along short rows

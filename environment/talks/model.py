@@ -6,7 +6,7 @@ negotiation of the run began.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
 from enum import IntEnum
 from typing import TYPE_CHECKING
@@ -22,8 +22,8 @@ from environment.rules.draws import DAY, HOUR, exponential, milliseconds
 from environment.rules.talks import breakdown_chance
 from environment.talks.event_model import EventQueueModel
 from environment.talks.front import WEEK, Front
-from environment.talks.packages import RUSSIA, UKRAINE, Space
-from environment.talks.parties import Consulted, Mask, Table, Turn
+from environment.talks.packages import RUSSIA, UKRAINE, RedLine, Space, red_lines
+from environment.talks.parties import Consulted, HasRedLines, Mask, Table, Turn
 from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
@@ -59,6 +59,7 @@ class Progress:
     refused: set[int] = field(default_factory=set)
     speaker: int = 0  # who makes the next offer
     vetoes: dict[int, int] = field(default_factory=dict)  # number of packages ruled out, by actor
+    stated: set[str] = field(default_factory=set)  # names of the red lines that refusals have named
 
 
 class TalksModel(EventQueueModel):
@@ -80,6 +81,8 @@ class TalksModel(EventQueueModel):
         Index of this negotiation within the run, from 0.
     start, horizon, exhaustion
         Times in milliseconds at which the talks begin, the simulation ends, and the war would end in exhaustion.
+    stated
+        Names of the red lines that were stated in earlier talks.
     """
 
     def __init__(
@@ -96,6 +99,7 @@ class TalksModel(EventQueueModel):
         exhaustion: int = FAR,
         keep_log: bool = True,
         heartbeat: bool = False,
+        stated: Collection[str] = (),
     ) -> None:
         super().__init__(seed, replication, keep_log, heartbeat)
         values, number = plain_settings(values), whole_number("number", number)
@@ -108,7 +112,8 @@ class TalksModel(EventQueueModel):
         self.pace = milliseconds(float(values["talks.round_hours"]))
         self.rounds_a_session = int(values["talks.rounds"])
         self.rounds_in_all = self._rounds_in_all()
-        self.progress = Progress()
+        self.states_reasons = bool(values.get("talks.states_reasons"))
+        self.progress = Progress(stated=set(stated))
         self.outcome, self.agreed = -1, -1
         self.open: Mask = np.ones(space.size, np.bool_)
         self.first_open = self.open
@@ -178,7 +183,21 @@ class TalksModel(EventQueueModel):
             breakdown=breakdown_chance(float(self.values["talks.breakdown_per_year"]), years),
             opening=self.progress.place == 0,
             last=left == 1,
+            ruled_out=self._ruled_out() if self.states_reasons else None,
         )
+
+    def red_lines_of(self, side: int) -> list[RedLine]:
+        """Return the red lines that a side currently refuses to cross."""
+        delegation = self.table.principals[side]
+        return delegation.red_lines() if isinstance(delegation, HasRedLines) else []
+
+    def _ruled_out(self) -> Mask:
+        """Return a mask of the packages that cross a red line which has been stated and has not lapsed."""
+        crossing = np.zeros(self.space.size, np.bool_)
+        for line in (*self.red_lines_of(RUSSIA), *self.red_lines_of(UKRAINE)):
+            if line.name in self.progress.stated:
+                crossing |= self.space.has(line.when)
+        return crossing
 
     def turns_left(self) -> int:
         """Return the number of rounds remaining before the deadline, including the current one."""
@@ -257,10 +276,13 @@ def alternating(talks: TalksModel) -> None:
     answering = talks.table.principals[other]
     answering.hears(turn, package)
     accepts = answering.answers(turn, package)
-    talks.note(Event.ANSWER, other, x=code, y=float(accepts), z=-1.0)
+    objection = answering.objects(package) if talks.states_reasons and not accepts else -1
+    talks.note(Event.ANSWER, other, x=code, y=float(accepts), z=float(objection))
     if accepts:
         talks.agreed = package
         talks.end(AGREED)
+    else:
+        _state_red_lines(talks, other, package)
 
 
 def mediated(talks: TalksModel) -> None:
@@ -292,7 +314,19 @@ def _answer(talks: TalksModel, turn: Turn, side: int, text: int) -> None:
         talks.progress.objections[side] = delegation.objects(text)
     objection = float(talks.progress.objections.get(side, -1))
     talks.note(Event.ANSWER, side, x=float(talks.space.codes[text]), y=float(accepts), z=objection)
+    if not accepts:
+        _state_red_lines(talks, side, text)
     talks.table.mediator.hears(turn, side, text, accepts)
+
+
+def _state_red_lines(talks: TalksModel, side: int, package: int) -> None:
+    """Record and log each red line that a refused package crosses, unless the side has stated it before."""
+    if not talks.states_reasons:
+        return
+    for line in talks.red_lines_of(side):
+        if talks.space.has(line.when)[package] and line.name not in talks.progress.stated:
+            talks.progress.stated.add(line.name)
+            talks.note(Event.RED_LINE_STATED, side, x=float(red_lines().index(line)))
 
 
 PROTOCOLS: dict[str, Callable[[TalksModel], None]] = {"alternating": alternating, "mediated": mediated}

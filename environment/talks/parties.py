@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Protocol
+from typing import Protocol, runtime_checkable
 
 import numpy as np
 from numpy.typing import NDArray
+
+from environment.talks.packages import RedLine
 
 type Mask = NDArray[np.bool_]
 
@@ -30,6 +32,8 @@ class Turn:
         Probability that the talks break down before the next turn.
     opening, last
         Whether this is the first turn of a session, and whether it is the last before the deadline.
+    ruled_out
+        Mask of the packages that cross a red line which a side has stated; None if refusals state no reasons.
     """
 
     open: Mask
@@ -39,6 +43,7 @@ class Turn:
     breakdown: float
     opening: bool
     last: bool
+    ruled_out: Mask | None = None
 
 
 class Delegation(Protocol):
@@ -61,6 +66,14 @@ class Delegation(Protocol):
 
     def objects(self, package: int) -> int:
         """Return the index of the issue in a proposed package to which this side objects most."""
+
+
+@runtime_checkable
+class HasRedLines(Protocol):
+    """The optional interface of a delegation that can state red lines."""
+
+    def red_lines(self) -> list[RedLine]:
+        """Return the red lines that this side currently refuses to cross at any price."""
 
 
 class Consulted(Protocol):

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from environment.formatting import who
-from environment.talks.packages import issue_of, issues
+from environment.talks.packages import issue_of, issues, red_lines
 from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
@@ -82,9 +82,14 @@ def _answer(e: EventRecord) -> str:
     return f"{who(e['actor'])} declines{objection}"
 
 
+def _red_line(e: EventRecord) -> str:
+    said = next(line.said for line in red_lines() if line.name == e["red_line"])
+    return f"{who(e['actor'])} states a red line: {said}"
+
+
 def _issue(name: str) -> str:
     title = issue_of(name).title
-    return title[0].lower() + title[1:]
+    return title if title.startswith("Western") else title[0].lower() + title[1:]
 
 
 def _consulted(e: EventRecord) -> str:
@@ -122,6 +127,7 @@ TALKS_DESCRIPTIONS: dict[str, Callable[[EventRecord], str]] = {
     "offer": lambda e: f"{e['actor']} offers (round {e['round']}): {_told(e)}",
     "text_tabled": lambda e: f"{who(e['actor'])} proposes (round {e['round']}): {_told(e)}",
     "answer": _answer,
+    "red_line_stated": _red_line,
     "agreement": lambda e: f"the parties agree in round {e['round']}: {_package(e)}",
     "talks_end": _talks_end,
     "return_considered": _returns,

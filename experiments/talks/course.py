@@ -108,6 +108,7 @@ class _Run:
         self.horizon = milliseconds(24.0 * float(self.values["talks.horizon_days"]))
         self.course = Course(values=self.values, front=Front(0.0, float(self.values["forecast.donetsk_km2"])))
         self.memory = Memory()
+        self.stated: set[str] = set()  # red lines, which later talks remember
         self.trust = 1.0
         self.now = 0
         mean = float(self.values["forecast.years"]) * YEAR
@@ -164,9 +165,10 @@ class _Run:
         model = TalksModel(
             self.space, self.values, assemble, self.course.front, self.seed,
             self.replication, number=len(self.course.meetings), start=self.now, horizon=self.horizon,
-            exhaustion=self._exhaustion(), keep_log=self.keep_log,
+            exhaustion=self._exhaustion(), keep_log=self.keep_log, stated=self.stated,
         )  # fmt: skip
         model.run()
+        self.stated = model.progress.stated
         self.course.rows += model.log
         meeting = Meeting(
             model.outcome, model.progress.rounds, self.now, model.now, model.agreed,

@@ -31,7 +31,9 @@ class Fixed:
     def __init__(self, gains, rates=(0.08, 0.08), war_years=math.inf, known=None):
         self.made = np.column_stack([gains, np.ones_like(gains)])
         self.preferences = SimpleNamespace(
-            values=known or {}, waiting=lambda party, years: waiting(rates[party], years, war_years)
+            values=known or {},
+            waiting=lambda party, years: waiting(rates[party], years, war_years),
+            refused_lines=lambda party, donetsk_km2: [],
         )
 
     def gains(self, donetsk_km2):

@@ -147,7 +147,8 @@ def test_the_log_records_the_talks_in_order():
     assert told[-1]["outcome"] == "agreement" and told[-1]["rounds"] == model.progress.rounds
     assert told[-2]["package"] == package_words(int(model.space.codes[model.agreed]))
     for row in rows_of(model, Event.ANSWER):
-        assert record(row)["accepts"] in ("yes", "no") and record(row)["objects_to"] is None
+        named = record(row)["objects_to"] is not None
+        assert named == (record(row)["accepts"] == "no" and model.states_reasons)
     venues = [e["venue"] for e in told if e["event"] == "session_opens"]
     assert venues == ["Abu Dhabi", "Geneva", "Istanbul"]
 
