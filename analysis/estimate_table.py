@@ -22,8 +22,10 @@ from analysis.estimators import (
 )
 from analysis.quantities import ATTACKS as ATTACKS
 from analysis.quantities import (
+    BY_PREFERENCE,
     HOLDS,
     LASTS,
+    NO_ATTACK,
     QUANTITIES,
     QUIET,
     RELATIVE_QUANTITIES,
@@ -47,7 +49,7 @@ CONTRIBUTION = "partners' contribution"
 """The name of the difference in survival between a framework and `UKRAINE_ALONE`."""
 CALIBRATED, FIXED = "calibrated", "fixed"
 """Values of the column ``basis``: runs over the calibrated parameter sets, or at fixed parameters."""
-COMPARED = (HOLDS, LASTS, QUIET, ATTACKS, WAR, VIOLENCE)
+COMPARED = (HOLDS, LASTS, QUIET, ATTACKS, WAR, VIOLENCE, NO_ATTACK)
 """The quantities that are listed both as levels and as differences from the baselines."""
 SHARES, CHANGES, SPLIT = (
     {key: each.of for key, each in RELATIVE_QUANTITIES.items() if each.kind == kind}
@@ -288,7 +290,7 @@ class EstimateTable:
             place = {column: point.values[key] for key, column in swept.items()}
             for arm, quantity, baseline in self._listed():
                 if (row := self.get(quantity, number, baseline, arm)).is_known:
-                    days = min(point.days, YEAR) if quantity == HOLDS else point.days
+                    days = min(point.days, YEAR) if quantity in (HOLDS, *BY_PREFERENCE) else point.days
                     rows.append(
                         {
                             "framework": arm or point.framework,

@@ -24,7 +24,7 @@ from analysis.estimate_table import (
 from analysis.estimates import Estimate
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
 from analysis.labels import RELIABILITY, describe_key, framework_title, is_reliability
-from analysis.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, YEAR
+from analysis.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, VALUES_PEACE, YEAR
 from environment.formatting import BARE, between, format_percent, format_points, significant, told_apart
 from environment.framework_names import PLAN
 from environment.parameters import defaults, expanded
@@ -418,7 +418,7 @@ class StudyAnswer:
     def _assumption_note(self) -> str:
         usual = (self.defaults or {}).get(UNMEANT, 0)
         chances = {float(self.study.settings_at(row)[1].get(UNMEANT, usual)) for row in self._grid}
-        faith = "Both sides are assumed to sign in good faith."
+        faith = VALUES_PEACE
         if chances != {0}:
             faith = "Russia signs in bad faith." if chances == {1} else "Russia may sign in bad faith."
         if RELIABILITY in self.table.parameters:

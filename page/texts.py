@@ -173,8 +173,8 @@ def doubts(usual: Answer, tempted: Mapping[str, Answer]) -> Sequence[tuple[str, 
             "with monitoring only.",
         ),
         (
-            "Many cease-fires are not signed in good faith",
-            "These numbers assume that both sides sign in good faith. Many agreed cease-fires end within a month. "
-            "If Russia signs in bad faith, far fewer last.",
+            "Some cease-fires are signed only to gain a pause",
+            "These numbers assume that Russia values the peace, although it may value war more. Many agreed "
+            "cease-fires end within a month. If the peace is worth nothing to Russia, far fewer last.",
         ),
     ]

@@ -109,7 +109,7 @@ def headline_view(tables: Mapping[str, EstimateTable]) -> pd.DataFrame:
 
 
 def ceasefires_of(study: Study, first: Mapping[str, Any]) -> str:
-    """Return a phrase that says whether a study's cease-fires are signed in good faith."""
+    """Return a phrase that says whether a study's cease-fires are signed in bad faith."""
     unmeant = {study.settings_at(row)[1].get(UNMEANT) for row in study.rows()}
     return describe_ceasefires(first) if len(unmeant) == 1 else "cease-fires signed in good or bad faith"
 

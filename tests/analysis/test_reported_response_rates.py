@@ -1,4 +1,4 @@
-"""Reported response rates, and statements about good faith, match what is simulated."""
+"""Reported response rates, and statements about bad faith, match what is simulated."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ def test_motives_that_differ_make_the_hazard_fall():
 @pytest.mark.parametrize(
     ("unmeant", "words"),
     [
-        ([0.0], "cease-fires signed in good faith"),
+        ([0.0], "cease-fires that Russia does not sign merely to gain a pause"),
         ([1.0], "cease-fires that Russia signs in bad faith"),
         ([0.45], "cease-fires of which Russia signs 45% in bad faith"),
         ([0.0, 1.0], "cease-fires"),
@@ -85,4 +85,4 @@ def test_the_first_month_study_reports_30_days_and_bad_faith(tmp_path):
     done = ceasefire("sweep", "first-month", "--runs", "10", "--out", "out", "--workers", "1", cwd=tmp_path)
     said = " ".join(done.stdout.split())
     assert "last 30 days" in said and "Russia signs in bad faith." in said
-    assert "last a year" not in said and "good faith" not in said
+    assert "last a year" not in said and "value the peace" not in said

@@ -277,7 +277,7 @@ class Briefing:
 
     @property
     def assumptions(self) -> str:
-        """A sentence that says whether Russia is assumed to sign in good faith."""
+        """A sentence that says whether Russia is assumed to value the peace."""
         faith = WORDS["sure"]["faith"].get(f"{float(self.scenario.values[UNMEANT]):g}")
         return f"{faith or WORDS['sure']['faith']['other']} This is not a forecast."
 

@@ -8,10 +8,10 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from analysis.effects.deterrence import PARTS
-from analysis.estimate_table import ATTACKS, CHANGES, MONITORING_ONLY, OWN, EstimateTable
+from analysis.estimate_table import ATTACKS, CHANGES, MONITORING_ONLY, OWN, UKRAINE_ALONE, EstimateTable
 from analysis.estimates import Estimate
 from analysis.labels import describe_incentive
-from analysis.quantities import CHOICES, COURSES, LASTS, QUIET, Quantity
+from analysis.quantities import BY_PREFERENCE, CHOICES, COURSES, HOLDS, LASTS, NO_ATTACK, QUIET, Quantity
 from analysis.quantities import QUANTITIES as CATALOGUE
 from analysis.results import Results
 from analysis.results_folder import open_results, run_columns
@@ -47,6 +47,10 @@ SELECTIONS: Mapping[str, Selection] = {
     },
     **{key: Selection(key) for key in ("shelling", "strikes", "incursions", "lesser", "retaliations")},
     **{key: Selection(key, MONITORING_ONLY) for key in CHANGES},
+    **{key: Selection(key) for key in (NO_ATTACK, "collapsed", "renounced", "prefers-war", *BY_PREFERENCE)},
+    "contribution": Selection(HOLDS, UKRAINE_ALONE),
+    "renounced-added": Selection("renounced", UKRAINE_ALONE),
+    "lasts-ukraine-alone": Selection(LASTS, arm=UKRAINE_ALONE),
     "held": Selection(LASTS, MONITORING_ONLY),
     "lasts-watched": Selection(LASTS, arm=MONITORING_ONLY),
     "whole-risk": Selection("war-by"),
