@@ -29,6 +29,8 @@ class Answer:
         The headings and the cells of a table with at most five columns. A heading may contain a line break.
     notes : sequence of str
         At most three lines that help to read the table.
+    settings : str
+        The settings that the user changed, as clauses (`analysis.setting_words.describe_settings`).
     """
 
     question: str
@@ -36,13 +38,19 @@ class Answer:
     heads: Sequence[str] = ()
     rows: Sequence[Sequence[str]] = ()
     notes: Sequence[str] = ()
+    settings: str = ""
+
+    @property
+    def paragraph(self) -> str:
+        """The sentences of the answer, followed by the user's settings."""
+        return " ".join([*self.sentences, *assuming(self.settings)])
 
     def text(self) -> str:
         """Return the answer as plain text."""
         table = aligned(self.heads, self.rows) if self.rows else ""
         parts = [
             filled(self.question),
-            filled(" ".join(self.sentences)),
+            filled(self.paragraph),
             table,
             "\n".join(map(filled, self.notes)),
         ]
@@ -57,7 +65,12 @@ class Answer:
         )
         table = f"<table><thead><tr>{heads}</tr></thead><tbody>{body}</tbody></table>" if self.rows else ""
         notes = f"<p><small>{'<br>'.join(map(escape, self.notes))}</small></p>" if self.notes else ""
-        return f"<p><strong>{escape(self.question)}</strong></p><p>{escape(' '.join(self.sentences))}</p>{table}{notes}"
+        return f"<p><strong>{escape(self.question)}</strong></p><p>{escape(self.paragraph)}</p>{table}{notes}"
+
+
+def assuming(settings: str) -> list[str]:
+    """Return the sentence that states a user's settings, in a list that is empty if there are none."""
+    return [f"This assumes that {settings}."] if settings else []
 
 
 class Result(ABC):

@@ -19,9 +19,10 @@ from environment.plain_values import plain
 from environment.spellings import as_kind
 from environment.what_ifs import SCHEDULE
 from experiments import what_ifs
+from experiments.keys import DAYS
+from experiments.plain_names import INCENTIVE_KEYS, PLAIN_LEVELS
 
 WORDS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
-INCENTIVES = {"hardly": "low", "marginally": "medium", "strongly": "high"}
 GROUPS = {"coalition": "the coalition", "europe": "the European partners", "usa": "the United States"}
 SWITCHES, SHARES = ("yes/no", "1 = yes"), ("probability", "share")
 QUESTIONS = ("whether ", "how ", "what ")
@@ -49,6 +50,18 @@ def describe_settings(settings: Mapping[str, Any]) -> str:
         mark = ";" if any(", " in clause for clause in clauses) else ","
         return f"{mark} ".join([*clauses[:-1], f"and {clauses[-1]}"])
     return listed(clauses) if clauses else ""
+
+
+def describe_setup(settings: Mapping[str, Any], scenario: str = "baseline") -> str:
+    """Return a result's scenario and settings as clauses, without the horizon, which results state anyway.
+
+    Examples
+    --------
+    >>> describe_setup({"scenario.days": 30, "incentive": "high"}, "minsk")
+    "the scenario is “minsk” and Russia's incentive to attack is high"
+    """
+    named = {} if scenario == "baseline" else {"scenario": f"“{Path(scenario).name.removesuffix('.toml')}”"}
+    return describe_settings(named | {key: value for key, value in settings.items() if key != DAYS})
 
 
 def setting_name(key: str) -> str:
@@ -93,7 +106,7 @@ def value_words(key: str, value: object) -> str:
         return listed([_member(str(item).strip()) for item in items]) if items else "nobody"
     number = as_kind(float, value) if setting.unit else value
     if not isinstance(number, int | float):
-        return INCENTIVES.get(str(value), str(value)) if key == "violator" else str(value)
+        return PLAIN_LEVELS.get(str(value), str(value)) if key in INCENTIVE_KEYS else str(value)
     if (spec := schema().get(key)) and number == spec.unset:
         return "left to the model"
     if setting.unit.startswith(SHARES):

@@ -6,7 +6,7 @@ import math
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 import pandas as pd
 
@@ -25,14 +25,21 @@ from analysis.estimates import Estimate
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
 from analysis.labels import RELIABILITY, describe_key, framework_title, is_reliability
 from analysis.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, VALUES_PEACE, YEAR
-from environment.formatting import BARE, between, format_percent, format_points, significant, told_apart
+from analysis.setting_words import describe_settings, describe_setup, setting_name, value_words
+from environment.formatting import (
+    BARE,
+    between,
+    format_percent,
+    format_points,
+    listed,
+    significant,
+    told_apart,
+)
 from environment.framework_names import PLAN
 from environment.parameters import defaults, expanded
 from environment.plain_values import plain
 from experiments.parameter_sets import COLUMN
-
-if TYPE_CHECKING:
-    from experiments.study import Study
+from experiments.study import Study, default_question
 
 MOST_ROWS = 12
 """Maximum number of design points in the table. Larger studies show those with the highest and lowest survival."""
@@ -78,7 +85,20 @@ class StudyAnswer:
         rows = [
             [line.label, *(self._cell(line, *column[1:]) for column in self.columns)] for line in self.lines
         ]
-        return Answer(self.study.question, self.sentences(), heads, rows, self.notes())
+        return Answer(self.question, self.sentences(), heads, rows, self.notes(), self.settings)
+
+    @property
+    def question(self) -> str:
+        """The study's question. One that was generated from keys is put into words."""
+        keys = self.table.parameters
+        if self.study.question != default_question({"parameters": dict.fromkeys(keys)}):
+            return self.study.question
+        return f"How does cease-fire survival depend on {listed([*map(self._noun, keys)])}?"
+
+    @property
+    def settings(self) -> str:
+        """The scenario and the settings that apply at every design point, in words."""
+        return describe_setup(self.study.settings, self.study.scenario)
 
     def summary(self) -> pd.DataFrame:
         """Return the numbers of the main table, with a row for each of its lines and for every other design point."""
@@ -151,16 +171,39 @@ class StudyAnswer:
 
     def parameter_name(self, key: str) -> str:
         """Return a swept parameter in words."""
-        return "partners' reliability" if key == RELIABILITY else describe_key(key)
+        return self._noun(key).removeprefix("the ")
+
+    def _noun(self, key: str) -> str:
+        return describe_key(key) if self._is_label(key) else setting_name(key)
+
+    def _is_label(self, key: str) -> bool:
+        """Return whether a swept parameter is the user's own label for several settings."""
+        return key in self.study.named or key in self.study.together
+
+    def _value(self, key: str, value: object) -> str:
+        return format_value(key, value) if self._is_label(key) else value_words(key, value)
+
+    def title(self, line: Line) -> str:
+        """Return the label of a line for figures and memos, where a framework has its title instead of its name."""
+        if line.arm:
+            return line.label
+        framework = self.subject(line.point).removeprefix("“").removesuffix("”")
+        values = self.table.points[line.point].values
+        return (
+            ", ".join(framework if key == "framework" else self._value(key, x) for key, x in values.items())
+            or framework
+        )
 
     def label(self, point: int) -> str:
         """Return the values of a design point as the table shows them."""
         values = self.table.points[point].values
-        return ", ".join(format_value(key, value) for key, value in values.items()) or self.subject(point)
+        return ", ".join(self._value(key, value) for key, value in values.items()) or self.subject(point)
 
     def _key(self, point: int) -> Any:
-        values = [*self.table.points[point].values.values()]
-        return plain(values[0]) if len(values) == 1 else self.label(point)
+        values = self.table.points[point].values
+        if len(values) == 1:
+            return plain(*values.values())
+        return ", ".join(format_value(key, value) for key, value in values.items()) or self.subject(point)
 
     @cached_property
     def period(self) -> str:
@@ -293,7 +336,7 @@ class StudyAnswer:
             first, *_, last = sorted(
                 points, key=lambda point: self.table.points[point].values[str(self.axis)]
             )
-            along = f"as {self.parameter_name(self.axis)} goes from {self.label(first)} to {self.label(last)}"
+            along = f"as {self._noun(self.axis)} goes from {self.label(first)} to {self.label(last)}"
             low, high = sorted((first, last), key=self._survival)
             start, end = told_apart(self._survival(first), self._survival(last))
             if (
@@ -318,14 +361,19 @@ class StudyAnswer:
 
     def at(self, point: int) -> str:
         """Return a design point as a phrase: "at 50% reliability"."""
-        values = self.table.points[point].values
-        if self.table.parameters == ("framework",):
-            return f"under {self.subject(point)}"
-        if self.table.parameters == (RELIABILITY,) and self.axis:
-            return f"at {self.label(point)} reliability"
-        return "with " + " and ".join(
-            f"{describe_key(key)} = {format_value(key, x)}" for key, x in values.items()
-        )
+        phrases: list[str] = []
+        settings: dict[str, Any] = {}
+        for key, value in self.table.points[point].values.items():
+            if key == "framework":
+                phrases.append(f"under {self.subject(point)}")
+            elif key in self.study.named:
+                follows_label = bool(phrases) and phrases[-1].startswith(("for ", "and "))
+                phrases.append(f"{'and' if follows_label else 'for'} “{value}”")
+            elif key == RELIABILITY:
+                phrases.append(f"at {self._value(key, value)} reliability")
+            else:
+                settings |= self.study.meant(key, self._grid[point][key])
+        return " ".join([*phrases, *([f"if {describe_settings(settings)}"] if settings else [])])
 
     def _baselines(self, point: int, arms: tuple[str, ...] = (UKRAINE_ALONE, MONITORING_ONLY)) -> str:
         known = [

@@ -26,6 +26,7 @@ from environment.framework_names import PLAN
 from environment.plain_values import plain_arguments, whole_number
 from experiments.engines import DEFAULT_ENGINE, custom_parties, engine_path, engine_rules_digest
 from experiments.identity import SEMANTICS
+from experiments.plain_names import stored_framework, stored_settings
 from experiments.running.progress import say
 from experiments.running.warmup import warm
 from experiments.scenario import Scenario
@@ -113,6 +114,7 @@ def briefing_studies(
     framework: str, settings: Mapping[str, Any], runs: int, seed: int, fixed_parameters: bool, full: bool
 ) -> tuple[Study, dict[str, Study]]:
     """Check the arguments of `brief`, and return the briefing's study and those of its annexes by key."""
+    framework, settings = stored_framework(framework), stored_settings(settings, "--set")
     if Path(framework).is_dir():
         raise BadInput("FRAMEWORK", framework, "a framework; `ceasefire report` reads a results folder")
     study = brief_study(framework, settings, runs, seed, fixed_parameters)

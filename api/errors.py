@@ -57,7 +57,7 @@ def _unknown_keyword(
     is_table = isinstance(keywords[name], Mapping) and any(key.startswith(f"{name}.") for key in keys)
     if is_table or setting_of(name) in keys:
         return None
-    close = difflib.get_close_matches(name, [*named, *COMBINED], n=1, cutoff=ALIKE)
+    close = difflib.get_close_matches(name, [*named, *COMBINED, "incentive"], n=1, cutoff=ALIKE)
     close += [key for key in named if key.startswith(name) or name.startswith(key)]
     close += [key for key in keys if key.replace(".", "_") == name or key.endswith(f".{name}")]
     title = function.__qualname__.removesuffix(".__init__")

@@ -9,6 +9,7 @@ from typing import Any
 from environment.errors import BadInput
 from environment.frameworks import Framework
 from environment.plain_values import plain, plain_settings
+from experiments.plain_names import stored_framework, stored_settings, stored_value
 
 type FrameworkLike = str | os.PathLike[str] | Framework
 """The name of a built-in framework, the path of a TOML file, or a `Framework`."""
@@ -22,16 +23,16 @@ def merged_settings(settings: Mapping[str, Any] | None, keywords: Mapping[str, A
     from experiments.keys import refuse_two_names, with_keywords
 
     refuse_two_names(with_keywords(settings, plain(keywords)))
-    return plain_settings(settings) | {
-        KEYWORDS.get(key, key): plain(value) for key, value in keywords.items()
-    }
+    return stored_settings(
+        plain_settings(settings) | {KEYWORDS.get(key, key): plain(value) for key, value in keywords.items()}
+    )
 
 
 def name_or_path(name: str, value: object) -> str:
     """Return a built-in name or the path of a file as a string."""
     if not isinstance(value, str | os.PathLike):
         raise BadInput(name, value, "a built-in name or the path of a TOML file")
-    return os.fspath(value)
+    return str(stored_value(name, os.fspath(value)))
 
 
 def framework_source(framework: object) -> str | Framework:
@@ -40,4 +41,4 @@ def framework_source(framework: object) -> str | Framework:
         return framework
     if not isinstance(framework, str | os.PathLike):
         raise BadInput("framework", framework, "a built-in name, the path of a TOML file or a Framework")
-    return os.fspath(framework)
+    return str(stored_framework(os.fspath(framework)))

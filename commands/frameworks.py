@@ -13,6 +13,7 @@ from environment.framework_text import describe
 from environment.frameworks import Framework, caveats, from_text, leaves, load, load_measures, schema, shipped
 from environment.sourced import table_of
 from environment.toml_files import is_toml
+from experiments.plain_names import stored_framework
 from experiments.study import name_of
 from experiments.toml_text import toml_value
 
@@ -22,7 +23,7 @@ def _load(name: str, settings: Mapping[str, Any]) -> Framework:
     if unknown:
         raise BadInput("--set", unknown[0], "a key of the framework, e.g. framework.tier_2.deadline_hours=48")
     changes = {key.removeprefix("framework."): value for key, value in settings.items()}
-    return load(name, changes, known_states=[state.iso3 for state in tables.states()])
+    return load(stored_framework(name), changes, known_states=[state.iso3 for state in tables.states()])
 
 
 def list_command() -> None:

@@ -13,6 +13,7 @@ from commands.stopping import stoppable
 from environment import frameworks
 from environment.framework_names import PLAN
 from environment.platforms import prints_unicode
+from experiments.plain_names import stored_framework
 
 
 def solve_command(
@@ -29,7 +30,7 @@ def solve_command(
     details: bool = False,
 ) -> None:
     """Solve frameworks and print the result. The parameters are the options of ``ceasefire solve``."""
-    chosen = list(frameworks.shipped()) if everything else list(names) or [PLAN]
+    chosen = list(frameworks.shipped()) if everything else [*map(stored_framework, names)] or [PLAN]
     folder = check_out(out, names=_file_names(chosen) if out else ())
     details = details or game or elsewhere  # only the full report shows these two
     done: list[str] = []

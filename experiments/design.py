@@ -258,9 +258,9 @@ def build_design(study: Study, resolve: Resolver, without_response: Stripper | N
     groups: list[Group] = []
     baselines: dict[tuple[str, int], int] = {}
     for index, values in enumerate(if_long(study.rows(), "checking design points", "point")):
-        framework, settings = study.settings_at(values)
         first = study.first_replication(index)
         with locate_errors(study, index, values):
+            framework, settings = study.settings_at(values)
             control, own_settings = controls.for_framework(framework, settings)
             arms = [
                 (arm, settings if arm == "full" else {**settings, "ladder.arm": arm})

@@ -13,6 +13,7 @@ from environment.plain_values import plain_settings
 from environment.spellings import as_kind, meant, one_value_each, same_value
 from environment.user_files import note_input, user_path
 from experiments import earlier_versions, what_ifs
+from experiments.plain_names import INCENTIVE, VIOLATOR, stored_value
 from packaging_support.names import former_names
 
 if not TYPE_CHECKING:
@@ -57,6 +58,8 @@ def setting_of(key: str, horizon: str = DAYS) -> str:
     """
     if key in ("days", "--days"):
         return horizon
+    if key == INCENTIVE:
+        return VIOLATOR
     is_setting = "." in key or key in (*parameters.COMBINED, earlier_versions.KEY)
     return what_ifs.with_code(key) if is_setting else f"rules.{key}"
 
@@ -68,7 +71,11 @@ def refuse_two_names(
 
     It is applied to what users enter, not to stored results and games, which must open as they were made.
     """
-    pairs = [(key, value) for key, value in (*settings.items(), ("--days", days)) if value is not None]
+    pairs = [
+        (key, stored_value(key, value))
+        for key, value in (*settings.items(), ("--days", days))
+        if value is not None
+    ]
     one_value_each(pairs, lambda key: setting_of(key, horizon), where)
 
 
@@ -106,7 +113,7 @@ def nearest_key(key: str) -> str | None:
         return turned
     if key.startswith("states.") and what_ifs.spec_of(single := key.replace("states.", "state.", 1)):
         return single
-    names = ["reliability", earlier_versions.KEY, *parameters.schema(), *framework_keys]
+    names = ["reliability", INCENTIVE, earlier_versions.KEY, *parameters.schema(), *framework_keys]
     return next((name for name in names if name.endswith(f".{key}")), None) or nearest(key, names)
 
 

@@ -13,8 +13,6 @@ from experiments.own_party import field_of
 
 RULES = {role: field_of(role) for role in CAST if field_of(role) in schema()}
 """Maps keywords that name a party, such as ``russia``, to their settings, such as ``rules.russia``."""
-CALIBRATED = "calibrated"
-"""Value of the keyword ``violator`` that leaves Russia's incentive to the parameter set, as omitting it does."""
 
 
 def split_keywords(
@@ -34,8 +32,6 @@ def split_keywords(
     """
     refuse_two_names(keywords, days)
     settings = {RULES.get(key, key): value for key, value in keywords.items()}
-    if isinstance(violator := settings.get("violator"), str) and violator == CALIBRATED:
-        del settings["violator"]
     classes: dict[int | str, type] = {
         role: settings.pop(key) for role, key in RULES.items() if inspect.isclass(settings.get(key))
     }

@@ -24,6 +24,7 @@ from environment.parameters import Spec, check, expanded, level_names
 from experiments import what_ifs
 from experiments.earlier_versions import earlier_version
 from experiments.keys import schema
+from experiments.plain_names import stored_settings
 from experiments.posterior import draws, posterior_file, spaced_draws
 from experiments.priors import keys as calibrated_keys
 from packaging_support.names import former_names
@@ -199,7 +200,7 @@ def _span(key: str, span: Any, where: str) -> Span:
     if kinds == {float} and not (is_range(values) and values[0] < values[1]):
         raise BadInput(field, span, "a range [low, high] with low below high", where=where)
     for value in values if not key.startswith("framework.") else ():
-        for each, meant in expanded({key: value}).items():
+        for each, meant in expanded(stored_settings({key: value}, where)).items():
             if what_ifs.is_what_if(each):
                 what_ifs.checked({each: meant}, where)
             else:

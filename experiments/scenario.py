@@ -31,6 +31,7 @@ from environment.user_files import user_path
 from experiments import earlier_versions, what_ifs
 from experiments.earlier_versions import earlier_version, selected_version, version_defaults
 from experiments.keys import nearest_key, patched, refuse_two_names
+from experiments.plain_names import INCENTIVE, VIOLATOR, stored_framework, stored_settings
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -154,7 +155,7 @@ def resolve(
         If a name or key is unknown, or a value is not allowed.
     """
     name, patch, where = read_patch(scenario)
-    changes, days = plain_settings(settings), plain(days)
+    changes, days = stored_settings(plain_settings(settings), "--set"), plain(days)
     version = (
         selected_version(changes, "--set")
         if earlier_versions.KEY in changes
@@ -169,7 +170,7 @@ def resolve(
     if days is not None:
         values = patched(values, {"scenario.days": days}, "--days")
         changes["scenario.days"] = days
-    clauses = _read_framework(plain(framework), own[0] | requested[0])
+    clauses = _read_framework(stored_framework(plain(framework)), own[0] | requested[0])
     _check_hours(clauses, values)
     what_ifs.check_together(values)
     return Scenario(name, clauses, changes, values, tuple(expanded(own[1])), model_version=version)
@@ -354,7 +355,11 @@ def read_patch(scenario: str | Path | Mapping[str, Any]) -> tuple[str, dict[str,
     """Read a scenario and return its name, its settings by dotted key, and its origin for error messages."""
     scenario = plain(scenario)
     if isinstance(scenario, Mapping) and {"name", "set"} <= scenario.keys():
-        return scenario["name"], plain_settings(scenario["set"]), f"scenario {scenario['name']}"
+        return (
+            scenario["name"],
+            stored_settings(plain_settings(scenario["set"])),
+            f"scenario {scenario['name']}",
+        )
     if not isinstance(scenario, str):
         allowed = (
             f"one of {', '.join(shipped())}, or the path of a TOML file; pass parameter values as settings"
@@ -380,7 +385,7 @@ def read_patch(scenario: str | Path | Mapping[str, Any]) -> tuple[str, dict[str,
             raise BadInput(key, value, f'a text in quotes: {key} = "{value}"', where=where)
     flat = one_value_each(_dotted(table.get("set", {}), where), where=where)
     refuse_two_names(flat, where=where)
-    return table.get("name", path.stem), flat, where
+    return table.get("name", path.stem), stored_settings(flat, where), where
 
 
 def _dotted(table: Any, where: str) -> Iterator[tuple[str, Any]]:
@@ -409,6 +414,10 @@ def explain(key: str) -> str:
     specs = schema()
     if key in specs:
         return specs[key].sentence()
+    if key == INCENTIVE:
+        return (
+            f"{key}\n  low, medium, high or calibrated (the default); the plain name of\n{explain(VIOLATOR)}"
+        )
     if key == earlier_versions.KEY:
         return earlier_versions.explain()
     if what_ifs.is_what_if(f"{key}."):

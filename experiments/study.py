@@ -22,6 +22,7 @@ from environment.toml_files import is_toml, read_toml
 from environment.user_files import user_path
 from experiments.earlier_versions import selected_version
 from experiments.keys import overridden, unquote_number
+from experiments.plain_names import stored_fields
 from experiments.sampling import Sample, read_sample, with_ranges_of
 from experiments.study_checks import check_names, check_study, horizon_key
 from experiments.study_files import (
@@ -156,9 +157,9 @@ def parse_study(raw: Mapping[str, Any], where: str) -> Study:
         others = plain.get("parameters", {})
         if isinstance(others, Mapping):
             plain["parameters"] = {"framework": plain.pop("frameworks"), **others}
-    plain = _without_quotes(plain)
+    plain = stored_fields(_without_quotes(plain), where)
     plain.setdefault("title", plain.get("name", "study"))
-    plain.setdefault("question", _question(plain))
+    plain.setdefault("question", default_question(plain))
     try:
         study = Study.model_validate(plain)
     except ValidationError as error:
@@ -279,7 +280,7 @@ def _numbers(lists: Mapping[str, Any], known: Mapping[str, str] = MappingProxyTy
     }
 
 
-def _question(plain: Mapping[str, Any]) -> str:
+def default_question(plain: Mapping[str, Any]) -> str:
     """Generate a default question from the parameters that a study varies."""
     listed, points = plain.get("parameters"), plain.get("points")
     varied = listed or (points[0] if isinstance(points, list) and points else None)

@@ -15,6 +15,7 @@ from environment.frameworks import caveats
 from environment.parameters import BESIDE, VIOLATORS, expanded
 from environment.spellings import NAME
 from experiments.earlier_versions import selected_version
+from experiments.plain_names import INCENTIVE, INCENTIVE_KEYS, stored_settings
 from experiments.sampling import ASSUMPTIONS, OVER_SETS, Sample, draw, within
 from experiments.study_toml import MOST_RUNS
 from experiments.violators import LOSS
@@ -188,7 +189,7 @@ class Study(_Strict):
         settings: dict[str, Any] = {"framework": self.framework, **self.settings}
         for key, value in values.items():
             settings |= self.meant(key, value)
-        return str(settings.pop("framework")), settings
+        return str(settings.pop("framework")), stored_settings(settings)
 
     def caveats(self) -> list[str]:
         """Return the notes that outputs must carry about the frameworks of the design points."""
@@ -230,11 +231,11 @@ class Study(_Strict):
         """Return whether the study sets or varies Russia's incentive to attack."""
         chosen = (
             *self.settings,
-            *self.varied(),
+            *(key for key in self.varied() if key != INCENTIVE or key not in (*self.named, *self.together)),
             *(key for names in self.named.values() for own in names.values() for key in own),
             *(key for lists in self.together.values() for key in lists),
         )
-        return any(key == "violator" or within(LOSS, [key]) for key in chosen)
+        return any(key in INCENTIVE_KEYS or within(LOSS, [key]) for key in chosen)
 
     def further_violators(self) -> tuple[str, ...]:
         """Return the additional incentives to attack to run; none if the study samples or sets the incentive."""

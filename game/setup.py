@@ -17,6 +17,7 @@ from experiments.identity import SEMANTICS
 from experiments.keys import with_keywords
 from experiments.keywords import split_keywords
 from experiments.parameter_sets import replication_scenario
+from experiments.plain_names import stored_framework
 from game.orders import Order, checked_orders
 from game.records import LATEST, MODELS, SWITCHES, VERSION
 from game.seats import checked_seats
@@ -75,7 +76,7 @@ def make_setup(
     _refuse_own_agents(
         {f"rules.{role}": f"{kind.__name__}.py:" for role, kind in classes.items()} | patch | given
     )
-    days = given.pop("days", None)
+    days, framework = given.pop("days", None), stored_framework(framework)
     resolved = scenarios.resolve(framework, scenario, given, days)
     if not (isinstance(framework, str) and framework in frameworks.shipped()):
         framework = frameworks.to_mapping(resolved.framework)

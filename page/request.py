@@ -25,6 +25,7 @@ from experiments.compiled import run, simulate_many
 from experiments.design import OBSERVE_ONLY
 from experiments.keys import refuse_two_names
 from experiments.parameter_sets import conditional_draws, ordered_draws, over_sets, replication_scenario
+from experiments.plain_names import stored_framework
 from experiments.scenario import Scenario, resolve, shipped
 from experiments.study import Study, override
 from experiments.sweep import design_of
@@ -78,7 +79,10 @@ class CeasefireRequest:
         BadInput
             For a name, key or number that cannot be used.
         """
-        framework, scenario = data.get("framework") or PLAN, data.get("scenario") or BASELINE
+        framework, scenario = (
+            stored_framework(data.get("framework")) or PLAN,
+            data.get("scenario") or BASELINE,
+        )
         for field, value, names in (
             ("framework", framework, frameworks.shipped()),
             ("scenario", scenario, shipped()),

@@ -62,11 +62,12 @@ def summary_lines(results: Results, outcome: str | None = None, width: float = 0
         for point, row in zip(map(int, shown.index), shown.to_dict("records"), strict=True)
     ]
     answer = Answer(
-        results.study.question,
+        wording.question,
         [*filter(None, sentences)],
         heads,
         rows,
         _notes(results, table, outcome, width),
+        wording.settings,
     )
     return [*answer.text().splitlines(), *left_out.split("\n")[1:]]
 

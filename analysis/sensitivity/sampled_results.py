@@ -19,6 +19,7 @@ from analysis.results_folder import open_unchecked
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.drivers import main_quantity
 from analysis.sensitivity.outputs import QUANTITIES
+from analysis.setting_words import describe_setup
 from environment.formatting import fixed
 from experiments.sampling import OVER_SETS
 
@@ -142,7 +143,8 @@ class SampledResults(Result):
             *self.study.caveats(),
         ]
         heads = [str(table.index.name), self._measure, "low", "high"]
-        return Answer(self.study.question, [f"{self._finding()}."], heads, rows, notes)
+        settings = describe_setup(self.study.settings, self.study.scenario)
+        return Answer(self.study.question, [f"{self._finding()}."], heads, rows, notes, settings)
 
     def plot(self, ax: Axes | None = None) -> Axes:
         """Plot the rows of `summary` with their intervals.

@@ -165,7 +165,7 @@ class Uncertainty(Result):
         size = f"{sets:,} parameter sets, {runs:,} runs per arm, seed {study.seed}"
         if self._draws.empty:
             needed = f"These runs are too few for a spread: it takes {FEWEST_SETS} parameter sets with 2 runs each."
-            return Answer(study.question, [needed], heads, rows, [f"{size}."])
+            return Answer(study.question, [needed], heads, rows, [f"{size}."], self._wording.settings)
         notes = [
             f"{size}. Percentiles are over sets, with noise removed.",
             f"{self._parameters.shape[1]} parameters vary: calibrated ones by the posterior, others evenly over their "
@@ -173,7 +173,7 @@ class Uncertainty(Result):
             "The framework's clauses and the model's rules do not vary. This is not a forecast.",
         ]
         sentences = [f"In the model, {self._finding()}.", self._harm_sentence(), self._cause_sentence()]
-        return Answer(study.question, [*filter(None, sentences)], heads, rows, notes)
+        return Answer(study.question, [*filter(None, sentences)], heads, rows, notes, self._wording.settings)
 
     def _row(self, name: str) -> dict[str, float]:
         return {str(column): float(values[name]) for column, values in self.summary().items()}

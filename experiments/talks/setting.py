@@ -32,6 +32,7 @@ from environment.talks.parameters import schema, values
 from experiments import earlier_versions
 from experiments.earlier_versions import earlier_version, version_defaults
 from experiments.engines import custom_parties
+from experiments.plain_names import stored_settings
 from experiments.scenario import read_patch, resolve
 from experiments.what_ifs import refuse_what_ifs
 from packaging_support.names import former_names
@@ -180,7 +181,7 @@ def resolve_talks(
     BadInput
         If a key or value is invalid. Keys of the framework are rejected, because the agreed package sets them.
     """
-    given = plain_settings(settings)
+    given = stored_settings(plain_settings(settings), "--set")
     if days is not None:
         values({"talks.horizon_days": days}, "--days")
         given["talks.horizon_days"] = days

@@ -84,7 +84,7 @@ def content(data: ReportContext, tables: Sequence[Table], figures: Sequence[Draw
     lead, basis = usual, ""
     if data.has_estimates:
         lead, basis = (
-            " ".join(data.results.answer().sentences),
+            data.results.answer().paragraph,
             data.caption(interval=f"{data.results.wording.interval_name}s"),
         )
     return Content(
