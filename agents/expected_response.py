@@ -11,8 +11,8 @@ from numpy.typing import NDArray
 from agents.coalition import base_leaning, may_be_told_to_fight
 from agents.ladder import ATTACK
 from agents.reliability import TierProbabilities, foreseen_risk, initial_leaning, log_odds_shift
-from environment.compiled_scenario import AUTOMATIC, LEAD, MAX_TIERS, RUSSIA, World
-from environment.parties import DECLINE, FORCE, UNBOUND
+from environment.compiled_scenario import AUTOMATIC, LEAD, MAX_TIERS, RUSSIA, UNBOUND, World
+from environment.parties import DECLINE, FORCE
 from environment.rules.tiers import commitment_probability, fighting_probability
 
 

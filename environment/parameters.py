@@ -22,10 +22,10 @@ type Value = int | float | str | bool
 PARTNERS = ("reliability.coalition", "reliability.usa")
 """Keys of the two parameters that the shorthand setting ``reliability`` sets."""
 ATTACK_LOSS = "ladder.expanded_attack.loss"
-VIOLATORS = {"hardly": 6.2, "marginally": 3.36, "strongly": 2.4}
+VIOLATORS = {"hardly": 6.2, "marginally": 3.38, "strongly": 2.4}
 """Russia's hourly loss in a major attack whose hourly gain is 1, for a low, medium and high incentive to attack."""
 BESIDE = "payoff.beside_attack"
-APART = {"hardly": 4.46, "marginally": 2.36, "strongly": 1.62}
+APART = {"hardly": 4.46, "marginally": 2.37, "strongly": 1.62}
 """Russia's hourly loss in a major attack for each level of incentive, if no other fire continues during the attack."""
 SCALE = "scale."
 """Key prefix of the factors that multiply another parameter, whatever value a parameter set gives it."""

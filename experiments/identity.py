@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-SEMANTICS = 9
+SEMANTICS = 10
 SELECTABLE = (9,)
 """The versions that the setting ``model_version`` can select (`experiments.earlier_versions`)."""
 SELECTED = "model_version_selected"

@@ -7,11 +7,10 @@ from collections.abc import Callable, Mapping
 import numpy as np
 from scipy import stats
 
-from analysis.evidence.pattern_runs import Results, Runs
+from analysis.evidence.partner_record import force_share, prompt_share
+from analysis.evidence.pattern_runs import EARLY_DAYS, Results, Runs
 from analysis.survival.weibull import fit_weibull
 
-EARLY_DAYS = 3
-"""Length in days of the opening period of a truce, in which ordered violations are still rare."""
 STRONG_DAYS = 60
 """Number of days over which the initial effect of a strict truce is measured."""
 LATE_DAYS = (300, 365)
@@ -109,7 +108,7 @@ MEASURES: Mapping[str, tuple[Estimator, tuple[str, ...]]] = {
     "relapse": (median_truce, ("observed",)),
     "strong": (relative_change, ("strong", "loose")),
     "strong_late": (lambda terms, none: relative_change(terms, none, *LATE_DAYS), ("strong", "loose")),
-    "attributable": (early_strikes, ("observed", "observed")),
+    "attributable": (early_strikes, ("early", "observed")),
     "deniable": (early_fire, ("observed", "loose")),
     "observers": (ending_rate_ratio, ("prior observe-only", "prior none")),
     "forces": (ending_rate_ratio, ("prior multi-tier", "prior none")),
@@ -122,6 +121,9 @@ MEASURES: Mapping[str, tuple[Estimator, tuple[str, ...]]] = {
     "lifetime": (median_lifetime, ("prior none",)),
     "ground_median": (lambda runs: ground_taken(runs, 0.5), ("ground",)),
     "ground_high": (lambda runs: ground_taken(runs, 0.95), ("ground",)),
+    "prompt_response": (prompt_share, ("responses",)),
+    "force_lesser": (lambda runs: force_share(runs, is_major=False), ("responses",)),
+    "force_major": (lambda runs: force_share(runs, is_major=True), ("responses",)),
 }
 """For each pattern, its estimator and the names of the groups of runs that are passed to it."""
 

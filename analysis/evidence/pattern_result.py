@@ -14,6 +14,7 @@ import pandas as pd
 from analysis.answer import Answer, Result
 from analysis.colours import GREY, Colour
 from analysis.evidence.other_ceasefires import wars_fit
+from analysis.evidence.pattern_runs import SURVIVAL_RUNS
 from analysis.table_files import csv_text, with_copies
 from analysis.tables import Table, json_rows
 from environment.formatting import PARENTHESES, estimated, listed
@@ -44,6 +45,9 @@ LABELS = {
     "lifetime": "Median days until failure",
     "ground_median": "Ground taken, median (km2)",
     "ground_high": "Ground taken, 95th pct. (km2)",
+    "prompt_response": "Partners respond within 72 hours",
+    "force_lesser": "Force against a lesser breach",
+    "force_major": "Force against a major attack",
 }
 """Short names of the patterns in ``patterns.toml``."""
 REACH = 2.0
@@ -51,7 +55,7 @@ REACH = 2.0
 
 
 def sizes_per_draw(runs: int) -> tuple[int, int]:
-    """Return the runs and the scenarios simulated for each posterior draw, given the runs at the defaults."""
+    """Return the runs for counts and for survival at each posterior draw, given the number of ordinary runs."""
     return max(LEAST_RUNS, runs // 10), max(LEAST_SCENARIOS, runs // 4)
 
 
@@ -62,7 +66,7 @@ class PatternValidation(Result):
     Attributes
     ----------
     patterns : DataFrame
-        Each pattern's target, the estimate at the default parameters and over the posterior, and the verdict.
+        Each pattern's target, the estimate from ordinary runs and at single posterior draws, and the verdict.
     others : DataFrame
         Cease-fires that were not used in the calibration, beside the model's range for their terms.
     effects, partner_effects : DataFrame
@@ -75,7 +79,7 @@ class PatternValidation(Result):
     >>> import ceasefire
     >>> result = ceasefire.validate(runs=2, draws=0, workers=1)  # use the defaults for a real check
     >>> list(result.summary().query("use == 'held out'")["pattern"])
-    ['observers', 'forces', 'shape', 'alive_1826']
+    ['observers', 'forces', 'shape', 'alive_1826', 'prompt_response', 'force_lesser', 'force_major']
     """
 
     patterns: pd.DataFrame
@@ -130,8 +134,8 @@ class PatternValidation(Result):
             rows,
             [
                 'Only held-out patterns test the model. "Touches" means that only the interval reaches the target.',
-                f"Fixed parameters, {self.runs:,} runs, seed {self.seed}. Rows on survival and failure vary all "
-                "parameters.",
+                f"{self.runs:,} runs over the calibrated parameter sets ({SURVIVAL_RUNS * self.runs:,} for survival), "
+                f"seed {self.seed}.",
             ],
         )
 
@@ -181,8 +185,8 @@ class PatternValidation(Result):
                 _others_text(self.others),
                 "\nP5  Reduction in violence under the plan, at the reliabilities (r) reported in the literature",
                 _effects_text(self.effects, self.partner_effects),
-                f"\n{self.runs} runs per case at default parameters (95% intervals); {self.draws} posterior draws "
-                f"with {runs} runs and {scenarios} scenarios each (90% intervals, Monte Carlo error included); "
+                f"\n{self.runs} ordinary runs per case (95% intervals); {self.draws} posterior draws "
+                f"with {runs} runs each, {scenarios} for survival (90% intervals, Monte Carlo error included); "
                 f"seed {self.seed}.",
                 "Targets, errors and sources: analysis/evidence/patterns.toml.",
             ]
@@ -263,7 +267,7 @@ def _patterns_text(table: pd.DataFrame) -> str:
             f"{low:g} to {high:g} {unit}"
             for low, high, unit in table[["target_low", "target_high", "unit"]].itertuples(index=False)
         ],
-        "default [95%]": _intervals(table, "ours", "low", "high"),
+        "model [95%]": _intervals(table, "ours", "low", "high"),
         "posterior [90%]": [text.replace("nan [nan, nan]", "") for text in posterior],
         "use": table["use"],
         "verdict": table["verdict"],

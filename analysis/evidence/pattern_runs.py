@@ -35,6 +35,8 @@ LOOSE = {"truce.restraint": 0.0, "truce.recommitments_per_year": 0.0}
 """Settings under which the truce restrains nobody; the baseline for measuring the effect of its terms."""
 TRUCES: Mapping[str, Mapping[str, float]] = {"observed": {}, "strong": STRONG, "loose": LOOSE}
 """The terms of the truce in each group of runs whose violations are counted."""
+EARLY_DAYS = 3
+"""Length in days of the opening period of a truce, in which ordered violations are still rare."""
 UNANSWERED = {"halting.protected_hours": 72.0, "endings.collapse_hours": 72.0, "scenario.days": 30.0}
 """Settings under which a major attack continues for 72 hours without a response."""
 POPULATIONS = ("none", "observe-only", PLAN)
@@ -43,7 +45,7 @@ TEN_YEARS = {"scenario.days": 3650.0}
 """Setting for a ten-year horizon, used for the long-run Weibull shape and five-year survival."""
 RELIABILITIES = (0.22, 0.41, 0.50, 0.745)
 GROUND_RUNS = 20  # multiplier on the runs for territory taken, whose 95th percentile needs a large sample
-SURVIVAL_RUNS = 8  # multiplier on the runs for survival, which need no event log
+SURVIVAL_RUNS = 8  # multiplier on the runs for survival and for the first days, whose events are rare
 
 
 def tasks(runs: int, seed: int) -> dict[str, list[Task]]:
@@ -64,11 +66,15 @@ def tasks(runs: int, seed: int) -> dict[str, list[Task]]:
 
     watched = resolve("observe-only", settings=COUNTED)
     groups = {name: ordinary(watched, runs, terms) for name, terms in TRUCES.items()}
+    groups["early"] = ordinary(
+        resolve("observe-only", settings=COUNTED, days=EARLY_DAYS), SURVIVAL_RUNS * runs
+    )
     attack = resolve("none", "certain", UNANSWERED)
     groups["ground"] = [(attack, seed, i) for i in range(GROUND_RUNS * runs)]
     for framework in POPULATIONS:
         groups[f"prior {framework}"] = ordinary(resolve(framework), SURVIVAL_RUNS * runs)
     groups["prior none for ten years"] = ordinary(resolve("none", settings=TEN_YEARS), SURVIVAL_RUNS * runs)
+    groups["responses"] = groups[f"prior {PLAN}"][:runs]
     for r in RELIABILITIES:
         partners = {"reliability.coalition": r, "reliability.usa": r}
         groups[f"r {r}"] = ordinary(resolve(PLAN, settings=partners | {"reliability.ukraine": r}), runs)
@@ -104,9 +110,10 @@ def population(
 
 
 def at_draw(draw: Mapping[str, float], runs: int, scenarios: int, seed: int) -> dict[str, list[Task]]:
-    """Return the runs needed to estimate the patterns at one posterior draw, except territory and ten-year runs."""
+    """Return the runs needed to estimate the patterns at one posterior draw, for groups P1 to P4 over one year."""
     groups = {}
     for name, settings in TRUCES.items():
         scenario = resolve("observe-only", settings={**COUNTED, **draw, **settings})
         groups[name] = [(scenario, seed, i) for i in range(runs)]
+    groups["early"] = groups["observed"]
     return groups | population([draw], scenarios, seed)

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from scipy import stats
 
-from analysis.evidence.pattern_estimators import EARLY_DAYS, MEASURES, STRONG_DAYS
-from analysis.evidence.pattern_runs import COUNTED, LOOSE, STRONG, Floats, Record
+from analysis.evidence.pattern_estimators import MEASURES, STRONG_DAYS
+from analysis.evidence.pattern_runs import COUNTED, EARLY_DAYS, LOOSE, STRONG, Floats, Record
 from analysis.evidence.patterns import record_run, targets
 from environment.frameworks import Framework
 from environment.parameters import Value, defaults, patched

@@ -139,6 +139,27 @@ def test_every_target_is_measured_and_given_an_interval():
     assert at.iloc[1].tolist() == [0.41, right.value, right.low, right.high]
 
 
+def _responses(scenario, runs):
+    return record_set(("responses", [(scenario, 1, i) for i in range(runs)]))
+
+
+def test_the_speed_and_force_of_partners_are_read_from_a_scripted_attack():
+    def measured(**settings):
+        return estimate_patterns(
+            {"responses": _responses(resolve("multi-tier", "certain", settings, days=20), 3)}
+        )
+
+    prompt = measured()
+    assert prompt["prompt_response"] == prompt["force_major"] == 1.0 and math.isnan(prompt["force_lesser"])
+    assert measured(**{"response.preagreed_minimum_hours": 60.0})["prompt_response"] == 0.0
+    assert measured(**{"conduct.major": "support"})["force_major"] == 0.0
+
+
+def test_ukraine_is_not_counted_among_the_partners():
+    (record,) = _responses(resolve("ukraine-acts", "certain", days=20), 1)
+    assert record["responses"] == [(True, False, [])]
+
+
 def test_the_verdict_depends_on_the_estimate_and_its_interval():
     assert verdict(1.5, 0.0, 3.0, 1.0, 2.0) == "inside"
     assert verdict(2.5, 1.9, 3.0, 1.0, 2.0) == "touches"
