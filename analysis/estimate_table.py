@@ -33,6 +33,7 @@ from analysis.quantities import (
     YEAR,
     Arm,
     Quantity,
+    estimate_change,
 )
 from analysis.quantities import WAR as WAR
 from environment.errors import BadInput, CeasefireError, nearest, notice
@@ -45,6 +46,8 @@ if TYPE_CHECKING:
 
 OWN, MONITORING_ONLY, UKRAINE_ALONE = "", "monitoring only", "Ukraine alone"
 """The three arms of a design point: its own framework, and the two baselines as the table names them."""
+FIRST_CASE = "the first case"
+"""The baseline of a ranking: design point 0. The Monte Carlo intervals of all points hold simultaneously."""
 CONTRIBUTION = "partners' contribution"
 """The name of the difference in survival between a framework and `UKRAINE_ALONE`."""
 CALIBRATED, FIXED = "calibrated", "fixed"
@@ -170,6 +173,8 @@ class EstimateTable:
         BadInput
             If there is no such quantity or baseline, or the runs did not record what the quantity needs.
         """
+        if baseline == FIRST_CASE:
+            return self._against_first(quantity, point)
         arms = self._recorded(quantity, point, baseline, arm)
         if arm not in arms or (baseline and baseline not in arms):
             return NOTHING
@@ -185,6 +190,14 @@ class EstimateTable:
                 self._rows[key] = difference(quantity, arms[arm], arms[baseline])
             else:
                 self._rows[key] = level(quantity, arms[arm])
+        return self._rows[key]
+
+    def _against_first(self, quantity: str, point: int) -> Estimate:
+        key = quantity, point, FIRST_CASE
+        if key not in self._rows:
+            after, before = (self._recorded(quantity, each, "", OWN)[OWN] for each in (point, 0))
+            change = estimate_change(QUANTITIES[quantity], after, before, max(len(self.points) - 1, 1))
+            self._rows[key] = replace(change, runs=min(len(after), len(before)))
         return self._rows[key]
 
     def get(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:

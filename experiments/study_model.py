@@ -36,7 +36,7 @@ FRAMEWORK_SETTINGS = ("reliability", "cohesion", "response")
 
 LITERALS = (
     "opportunities", "reviews", "full", "same-monitoring", "shared", "observe-only", "ceasefire", "talks",
-    "latin-hypercube", "sobol", "morris", "posterior", ASSUMPTIONS, *VIOLATORS,
+    "latin-hypercube", "sobol", "morris", "posterior", "gains", "losses", ASSUMPTIONS, *VIOLATORS,
 )  # fmt: skip
 
 NUMBERS: dict[str, type] = {"days": float, "runs": int, "seed": int, "precision": float}
@@ -86,10 +86,14 @@ class Mark(_Strict):
 
 
 class Figure(_Strict):
-    """Options for a study's figure: the label of the horizontal axis and its reference lines."""
+    """Options for a study's figure: the label of the horizontal axis and its reference lines.
+
+    With ``ranking``, the figure and the answer rank the design points against the first (`analysis.ranking`).
+    """
 
     x_label: str = ""
     marks: tuple[Mark, ...] = ()
+    ranking: Literal["gains", "losses"] | None = None
 
 
 class Study(_Strict):

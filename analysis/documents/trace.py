@@ -211,7 +211,7 @@ def _point(stored: ResultsFolder, selector: Selector) -> int | None:
     """Return the design point that a number describes, or None if it depends on all runs."""
     row = dict(selector.row)
     if selector.file == ESTIMATES_FILE:
-        return int(row["point"])
+        return None if stored.study.figure.ranking else int(row["point"])
     return point_of(stored, row) if selector.file in POINTED or REPORT in selector.file else None
 
 

@@ -11,7 +11,9 @@ from matplotlib.figure import Figure
 from analysis.colours import GREY, Colour
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.figures.frame import house_style, in_percent, label_ends, plain, rendered
+from analysis.figures.ranking import plot_ranking, ranking_size
 from analysis.labels import is_reliability
+from analysis.ranking import Ranking
 from analysis.study_answer import Line, StudyAnswer, capital
 from environment.formatting import format_percent
 from environment.framework_names import PLAN
@@ -27,6 +29,8 @@ GRID = "#E8E8E8"
 
 def figure_size(answer: StudyAnswer) -> tuple[float, float]:
     """Return the width and height in inches that suit the figure."""
+    if isinstance(answer, Ranking):
+        return ranking_size(answer)
     return 7.4, 4.6 if answer.axis else 2.0 + 0.46 * len(answer.lines)
 
 
@@ -40,6 +44,8 @@ def draw_estimates(answer: StudyAnswer) -> dict[str, bytes]:
 
 def plot_estimates(answer: StudyAnswer, axes: Axes) -> Axes:
     """Plot survival with its interval: against the swept parameter if it is a number, otherwise line by line."""
+    if isinstance(answer, Ranking):
+        return plot_ranking(answer, axes)
     (_plot_curves if answer.axis else _plot_lines)(answer, axes)
     survival = axes.yaxis if answer.axis else axes.xaxis
     in_percent(survival)

@@ -18,6 +18,7 @@ from analysis.documents.paper.selections import INCENTIVES, TABLED, runs_of
 from analysis.estimate_table import (
     ATTACKS,
     CALIBRATED,
+    FIRST_CASE,
     MONITORING_ONLY,
     OWN,
     UKRAINE_ALONE,
@@ -85,7 +86,7 @@ class CommittedTable(EstimateTable):
 
     def row(self, quantity: str, point: int, baseline: str = "", arm: str = OWN) -> Estimate:
         """Select one estimate; see `EstimateTable.row`. Raise `NotCommitted` if the table lacks it."""
-        if point not in self.points or not {arm, baseline} <= self.points[point].arms.keys():
+        if point not in self.points or not {arm, baseline} <= {*self.points[point].arms, FIRST_CASE}:
             return Estimate()
         place = Place(quantity, arm, baseline, point)
         return self._look_up(place, lambda source: source.row(quantity, point, baseline, arm))

@@ -9,10 +9,10 @@ import pandas as pd
 
 from analysis.documents.report.measured_numbers import DECLARED, OWN
 from analysis.documents.report.report_data import ReportContext, groups_of, ukraine_alone_groups
-from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE, WAR
+from analysis.estimate_table import FIRST_CASE, MONITORING_ONLY, UKRAINE_ALONE
 from analysis.named_numbers import NamedEstimate, Selector, round_significant
 from analysis.point_columns import joined, place_cells
-from analysis.quantities import HOLDS, YEAR
+from analysis.quantities import HOLDS, QUANTITIES, YEAR
 from analysis.study_answer import capital
 from analysis.tables import Cell, Table
 
@@ -40,7 +40,9 @@ def main_tables(data: ReportContext) -> list[Table]:
                 continue
             records.append(_record(data.results, line.point, arm or line.arm, quantity, baseline))
             decimals = int("." in text.split()[0])
-            numbers.append(_number(data, records[-1], bool(line.arm), 2 + decimals))
+            numbers.append(
+                _number(data, records[-1], bool(line.arm), 2 * QUANTITIES[quantity].percent + decimals)
+            )
             cells.append(Cell(text, numbers[-1].name))
         rows.append(tuple(cells))
     heads = tuple(" ".join(head.split()) for head in answer.heads)
@@ -83,17 +85,21 @@ def _number(data: ReportContext, record: dict[str, Any], shared: bool, digits: i
     naming, wording = data.naming, data.results.wording
     row = wording.table.get(quantity, point, baseline, arm)
     name = "_".join(filter(None, (quantity, arm, baseline and f"over {baseline}"))).replace(" ", "_")
-    what = DECLARED[ESTIMATES]["war" if quantity == WAR else "survival"].format(days=record["days"])
+    what = DECLARED[ESTIMATES][quantity if quantity in DECLARED[ESTIMATES] else "survival"].format(
+        days=record["days"]
+    )
     what += f" with {arm}" if arm else f" under “{naming.title_at(point)}”"
     what += f", minus that with {baseline}" if baseline else ""
     what += "" if shared else f" ({naming.place_words(record)})"
     control, *own = groups_of(data, point)
     groups = {MONITORING_ONLY: [control], UKRAINE_ALONE: ukraine_alone_groups(data.stored, point), "": own}
+    if baseline == FIRST_CASE:
+        groups[baseline] = groups_of(data, 0)[1:]
     low, high = wording.interval(row)
     return data.number(
         [f"estimate-{name}", *([] if shared else naming.place(record))], row.value,
         Selector(ESTIMATES_FILE, tuple((key, str(record[key])) for key in KEY), "estimate"),
-        low=low, high=high, digits=digits, in_percent=True, runs=row.runs,
+        low=low, high=high, digits=digits, in_percent=QUANTITIES[quantity].percent, runs=row.runs,
         what=f"{what}; runs {wording.basis_words}, with the {wording.interval_name}",
         replay=data.commands.single_runs((groups[baseline] if baseline else []) + groups[arm]),
     )  # fmt: skip
