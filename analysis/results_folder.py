@@ -196,6 +196,7 @@ def run_columns(study: Study, *more: str) -> tuple[str, ...]:
         *FIXED,
         *HEADLINE_COLUMNS,
         *columns_needed((KEPT, *CHOICES, *COURSES)),
+        *columns_needed(["cost"] if study.figure.ranking else []),
         "abrogated_by",
         *RESIDUALS,
         YEAR_RESIDUAL,
