@@ -2,32 +2,62 @@
 
 from __future__ import annotations
 
-import textwrap
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import cached_property
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pandas as pd
+from matplotlib.figure import Figure
 
-from analysis.answer import Answer, Result, axes_or_new
+from analysis.answer import Answer, Result, assuming, axes_or_new
 from analysis.colours import GREY, Colour
-from analysis.estimate_table import ATTACKS, CONTRIBUTION, OWN, UKRAINE_ALONE, WAR, EstimateTable
-from analysis.estimates import Estimate
+from analysis.estimate_table import (
+    ATTACKS,
+    CONTRIBUTION,
+    MONITORING_ONLY,
+    OWN,
+    UKRAINE_ALONE,
+    WAR,
+    EstimateTable,
+)
+from analysis.estimates import NOTHING, Estimate
 from analysis.estimators import linear_combination
-from analysis.figures.frame import plain
-from analysis.quantities import HOLDS, Arm
+from analysis.figures.estimates import (
+    NOTE_LETTERS,
+    TITLE_LETTERS,
+    WIDTH,
+    Bar,
+    add_heading,
+    height_for,
+    plot_bars,
+    wrapped_label,
+)
+from analysis.figures.frame import house_style, rendered
+from analysis.quantities import HOLDS, LASTS, QUANTITIES, UNMEANT, Arm
 from analysis.released_keys import CONTRIBUTION_KEY, LIKELY_ROWS
 from analysis.results import Results
-from analysis.study_answer import capital, format_value
+from analysis.setting_words import describe_settings
+from analysis.stored_tables import first_failure
+from analysis.study_answer import CLEAR, Line, capital, format_value
+from analysis.tidy import MAIN, Selection, selections, tidy_frame
+from environment.errors import BadInput, RunFailed, notice
 from environment.formatting import format_percent, format_points, told_apart
+from environment.parameters import expanded
+from experiments.keys import setting_of
 from experiments.parameter_sets import BLOCK
+from experiments.plain_names import CALIBRATED, INCENTIVE, VIOLATOR, stored_settings
+from experiments.storage.integrity import has_changes, inspect_folder
+from experiments.storage.layout import CHANGED
+from experiments.study_commands import as_options, compare_again
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 CHANGE = "change"
-"""Name of the swept parameter that numbers the changes. It varies fastest among the design points."""
+"""Name of the chart, and of the swept parameter that numbers several changes. It varies fastest."""
+BEFORE, AFTER, DIFFERENCE = CASES = ("before", "after", "difference")
 MOST_SHOWN = 5
 CANDIDATES: Mapping[str, tuple[str, Sequence[Any]]] = {
     "reliability": ("partners' reliability", (0.22, 0.745)),
@@ -57,7 +87,8 @@ class ChangeResults(Result):
 
     The *answer* is the partners' contribution or, if two frameworks are compared, the difference in their survival.
 
-    `ceasefire.compare` returns this class when it is given `changes` or `assumptions`.
+    `ceasefire.compare` returns this class when it is given `changes` or `assumptions`. The changed runs are stored in
+    ``changed/`` in the results folder, and `load` opens them again.
 
     Attributes
     ----------
@@ -80,6 +111,87 @@ class ChangeResults(Result):
     after: EstimateTable
     changes: Sequence[Mapping[str, Any]]
 
+    @classmethod
+    def load(cls, folder: str | Path) -> ChangeResults:
+        """Open the results folder of a what-if.
+
+        Parameters
+        ----------
+        folder : str or Path
+            A folder that ``compare`` wrote with changes or assumptions.
+
+        Returns
+        -------
+        ChangeResults
+            The same results that ``compare`` returned.
+
+        Raises
+        ------
+        BadInput
+            If the folder holds no what-if.
+        """
+        if changed := stored_changes(Results(folder)):
+            return changed
+        raise BadInput(
+            "folder", str(folder), "the results of a comparison with changes; Results opens any other"
+        )
+
+    def tidy(self, *quantities: str) -> pd.DataFrame:
+        """Return the estimates before and after the change, and their paired difference, as a tidy table.
+
+        Parameters
+        ----------
+        *quantities : str
+            As for `Results.tidy`. Relative quantities, such as ``prevented``, have no difference.
+
+        Returns
+        -------
+        pandas.DataFrame
+            The columns of `Results.tidy`, and ``case``: "before", "after" or "difference". If assumptions are ranked,
+            ``change`` names each of them.
+
+        Examples
+        --------
+        >>> changed.tidy("survival")["case"].tolist()
+        ['before', 'after', 'difference']
+        """
+        return tidy_frame(self.selected(*quantities))
+
+    def selected(self, *quantities: str) -> Iterator[tuple[dict[str, str], str, Estimate]]:
+        """Yield the factors, the quantity and the estimate of each row of `tidy`."""
+        chosen = selections(quantities, self._survival)
+        for change, settings in enumerate(self.changes):
+            named = {} if self._is_single else {CHANGE: _describe(settings)}
+            for point, own in self.results.table.points.items():
+                for name, selection in chosen.items():
+                    for case, row in zip(CASES, self._cases(selection, point, change), strict=True):
+                        yield {"framework": own.framework, **named, "case": case}, name, row
+
+    def memo(self, path: str | Path = "memo.docx") -> Path:
+        """Write a one-page Word memo of the what-if, as `Results.memo` does.
+
+        Parameters
+        ----------
+        path : str or Path, default "memo.docx"
+            The file to write. An existing file is overwritten.
+
+        Returns
+        -------
+        pathlib.Path
+            The path of the file.
+        """
+        from analysis.memo import write_memo
+
+        answer = self.answer()
+        answer = replace(answer, notes=[*answer.notes, *self.results.failure_notes()])
+        return write_memo(path, answer, self.plot, self.results.source, self.command)
+
+    @property
+    def command(self) -> str:
+        """The shell command that repeats the runs before and after the change."""
+        more = as_options("--change", self.changes[0]) if self._is_single else ["--assumptions"]
+        return compare_again(self.results.study, *more)
+
     def summary(self) -> pd.DataFrame:
         """Return the effect of each changed assumption on the result, largest first.
 
@@ -95,10 +207,10 @@ class ChangeResults(Result):
 
     def answer(self) -> Answer:
         """Return the short answer: the effect of a single change, or the assumptions that matter most."""
-        return self._single() if len(self.changes) == 1 else self._ranking()
+        return self._single() if self._is_single else self._ranking()
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot the effect of each change on the result, with 95% Monte Carlo intervals.
+        """Plot survival before and after a change, or the effect of each assumption, with the printed intervals.
 
         Parameters
         ----------
@@ -110,20 +222,63 @@ class ChangeResults(Result):
         matplotlib.axes.Axes
             The axes with the plot.
         """
-        shown = self._ranked[: 2 * MOST_SHOWN]
-        axes = axes_or_new(ax, (7.4, 1.8 + 0.4 * len(shown)))
-        for y, row in enumerate(self._moves[k] for k in shown):
-            axes.hlines(y, 100 * row.low, 100 * row.high, color=Colour.PLAN, lw=5, alpha=0.3)
+        axes, wording = axes_or_new(ax, self._size()), self.results.wording
+        (self._plot_single if self._is_single else self._plot_ranking)(axes)
+        notes = [self._difference_sentence()] if self._is_single else []
+        notes += [
+            *assuming(self._settings),
+            self.basis_note().replace("Brackets", "Bars"),
+            *wording.study.caveats(),
+        ]
+        return add_heading(axes, self.finding(), notes)
+
+    def chart(self) -> dict[str, bytes]:
+        """Render `plot` and return its SVG, PNG and PDF files by name."""
+        with house_style():
+            figure = Figure(self._size(), layout="constrained")
+            self.plot(figure.subplots())
+            return rendered(figure, CHANGE, capital(self.finding()), self.answer().paragraph)
+
+    def _labels(self) -> list[str]:
+        if self._is_single:
+            return [
+                self._label(point, case) for point in self.results.table.points for case in (BEFORE, AFTER)
+            ]
+        return [describe_settings(self.changes[k]) for k in self._ranked[: 2 * MOST_SHOWN]]
+
+    def _size(self) -> tuple[float, float]:
+        heading = len(self.finding()) // TITLE_LETTERS + len(self._settings) // NOTE_LETTERS
+        return WIDTH, height_for([*map(wrapped_label, self._labels())]) + 0.2 * heading
+
+    def _plot_single(self, axes: Axes) -> None:
+        wording, bars = self.results.wording, []
+        for point in self.results.table.points:
+            for case, table, at in (
+                (BEFORE, self.results.table, point),
+                (AFTER, self.after, self._changed(point, 0)),
+            ):
+                row, war = table.row(self._survival, at), table.get(WAR, at)
+                baselines = {
+                    arm: table.row(self._survival, at, arm=arm).value
+                    for arm in (MONITORING_ONLY, UKRAINE_ALONE)
+                }
+                label, risk = self._label(point, case), self._level(war, 1)
+                bars.append(
+                    Bar(label, row.value, wording.interval(row), risk, Colour.PLAN, baselines, case == BEFORE)
+                )
+        plot_bars(axes, bars, self._survival_name)
+
+    def _plot_ranking(self, axes: Axes) -> None:
+        labels = self._labels()
+        for y, row in enumerate(self._moves[k] for k in self._ranked[: len(labels)]):
+            axes.hlines(
+                y, 100 * (row.value - row.error), 100 * (row.value + row.error), Colour.PLAN, lw=5, alpha=0.3
+            )
             axes.plot(100 * row.value, y, "o", color=Colour.PLAN)
         axes.axvline(0, color=GREY, lw=0.8)
-        axes.set_yticks(range(len(shown)), [plain(_describe(self.changes[k])) for k in shown])
-        axes.set(
-            ylim=(len(shown) - 0.5, -0.5), xlabel="Change in percentage points (95% Monte Carlo interval)"
-        )
-        title = f"{_describe(self.changes[shown[0]])} moves {self._name} by {self._signed(shown[0])} points"
-        axes.set_title(textwrap.fill(plain(title), 56), loc="left", fontweight="bold", fontsize=11)
+        axes.set_yticks(range(len(labels)), [*map(wrapped_label, labels)], fontsize=9)
+        axes.set(ylim=(len(labels) - 0.5, -0.5), xlabel="Change in percentage points")
         axes.spines[["top", "right"]].set_visible(False)
-        return axes
 
     def rows(self) -> list[dict[str, Any]]:
         """Return every quantity of every framework before and after each change, as ``--format json`` lists them."""
@@ -172,13 +327,11 @@ class ChangeResults(Result):
     @cached_property
     def _before(self) -> Estimate:
         first, second = (self.results.table.points[point].arms[arm] for point, arm in self._answer_arms)
-        return linear_combination(self.results.table.survival, [first], [second])
+        return linear_combination(self._survival, [first], [second])
 
     @cached_property
     def _moves(self) -> list[Estimate]:
-        return [
-            self._move(self.results.table.survival, k, self._answer_arms) for k in range(len(self.changes))
-        ]
+        return [self._move(self._survival, k, self._answer_arms) for k in range(len(self.changes))]
 
     @cached_property
     def _ranked(self) -> list[int]:
@@ -187,48 +340,136 @@ class ChangeResults(Result):
     def _signed(self, change: int) -> str:
         return format_points(self._moves[change].value, 1, signed=True)
 
-    def _single(self) -> Answer:
-        wording, table = self.results.wording, self.results.table
-        key, point, moved = table.survival, self._answer_arms[1][0], self._moves[0]
-        levels = self._levels(key, point)
-        before, after = told_apart(levels[0].value, levels[1].value)
-        days = {table.points[point].days, self.after.points[self._changed(point, 0)].days}
-        name = wording.survival_name if len(days) == 1 else "survival to the horizon"
-        old, new = (format_points(self._before.value + shift, 1) for shift in (0, moved.value))
-        subject = f"{name} under {wording.subject(point)}"
-        effect = (
-            f"leaves {subject} at {before}"
-            if before == after
-            else f"changes {subject} from {before} to {after}"
+    @property
+    def _is_single(self) -> bool:
+        return len(self.changes) == 1
+
+    @property
+    def _origin_note(self) -> str:
+        return self.results._origin_note
+
+    @property
+    def _survival(self) -> str:
+        return LASTS if LASTS in (self.results.table.survival, self.after.survival) else HOLDS
+
+    @property
+    def _survival_name(self) -> str:
+        days = {point.days for table in (self.results.table, self.after) for point in table.points.values()}
+        return self.results.wording.survival_name if len(days) == 1 else "survival to the horizon"
+
+    @property
+    def _settings(self) -> str:
+        """The settings of the comparison in words, with a remark if the change replaces any of them."""
+        words = self.results.wording.settings
+        own, new = (
+            {*map(setting_of, (*each, *expanded(stored_settings(each))))}
+            for each in (self.results.study.settings, self.changes[0])
         )
+        return f"{words} before the change" if words and self._is_single and own & new else words
+
+    def _cases(
+        self, selection: Selection, point: int, change: int = 0
+    ) -> tuple[Estimate, Estimate, Estimate]:
+        """Return a quantity before and after a change, and the paired difference."""
+        tables = (self.results.table, point), (self.after, self._changed(point, change))
+        before, after = (selection.estimate(*each) for each in tables)
+        if not (before.is_known and after.is_known and selection.key in QUANTITIES):
+            return before, after, NOTHING
+        old, new = (
+            [*table.recorded(selection.key, at, selection.baseline, selection.arm).values()]
+            for table, at in tables
+        )
+        return before, after, linear_combination(selection.key, [new[0], *old[1:]], [old[0], *new[1:]])
+
+    @cached_property
+    def _main(self) -> tuple[Estimate, Estimate, Estimate]:
+        """Survival before and after the change, and the difference, under the framework that the sentences describe."""
+        return self._cases(Selection(self._survival), self._answer_arms[1][0])
+
+    def _condition(self, change: int = 0) -> str:
+        return describe_settings(self.changes[change]) or "nothing changes"
+
+    def finding(self) -> str:
+        """Return the main finding as a clause; it is also the title of the chart."""
+        if not self._is_single:
+            largest = self._ranked[0]
+            return f"{self._name} changes by {self._signed(largest)} points if {self._condition(largest)}"
+        before, after, moved = self._main
+        old, new = told_apart(before.value, after.value)
+        subject = f"{self._survival_name} under {self.results.wording.subject(self._answer_arms[1][0])}"
+        if old == new:
+            return f"{subject} stays at {old} if {self._condition()}"
+        if not abs(moved.value) > CLEAR * moved.error:
+            return f"{subject} shows no clear change ({old} before, {new} after) if {self._condition()}"
+        return (
+            f"{subject} {'rises' if moved.value > 0 else 'falls'} from {old} to {new} if {self._condition()}"
+        )
+
+    def basis_note(self) -> str:
+        """Return a sentence on the runs and on the intervals that are shown."""
+        wording = self.results.wording
+        if self._is_single:
+            return wording.basis_note()
+        runs = f"{self._moves[self._ranked[0]].runs} runs {wording.basis_words}"
+        return f"Changes are in percentage points ± their Monte Carlo standard error ({runs})."
+
+    def _difference_sentence(self) -> str:
+        moved = self._main[2]
+        interval = self.results.wording.brackets(moved, 1, named=True)
+        return f"The difference is {format_points(moved.value, 1, signed=True)} percentage points{interval}."
+
+    def _single(self) -> Answer:
+        wording = self.results.wording
+        old, new = (format_points(self._before.value + shift, 1) for shift in (0, self._moves[0].value))
         course = f"stays at about {old}" if old == new else f"goes from {old} to {new}"
         sentences = [
-            f"In the model{'' if wording.calibrated else ' at fixed parameters'}, this {effect}.",
+            f"In the model{'' if wording.calibrated else ' at fixed parameters'}, {self.finding()}.",
+            self._difference_sentence(),
             f"{capital(self._name)} {course} percentage points, a change of {self._signed(0)}"
-            f"{wording.brackets(moved, 1, named=True)}.",
+            f"{wording.brackets(self._moves[0], 1)}.",
         ]
-        rows = [
-            [
-                wording.label(k) + label,
-                format_percent(lasts.value) + wording.brackets(lasts),
-                format_points(gain.value, signed=True) + wording.brackets(gain),
-                format_percent(war.value, 1) + wording.brackets(war, 1),
-            ]
-            for k in table.points
-            for label, lasts, gain, war in zip(
-                ("", ", changed"), self._levels(key, k), self._levels(key, k, UKRAINE_ALONE), self._levels(WAR, k),
-                strict=True,
-            )
-        ]  # fmt: skip
-        heads = ["framework", name, f"{CONTRIBUTION},\npercentage points", "risk of direct war\nper year"]
-        error = f"Monte Carlo standard error of the change: {format_points(moved.error, 1)} points."
-        notes = [wording.basis_note(), *[error] * (moved.error >= 0), *self.results.study.caveats()]
-        return Answer(f"What if {_describe(self.changes[0])}?", sentences, heads, rows, notes)
+        rows = []
+        for point in self.results.table.points:
+            columns = (self._cases(each, point) for each in selections(MAIN, self._survival).values())
+            for case, lasts, gain, war in zip(CASES, *columns, strict=True):
+                cells = (
+                    [self._points(lasts, " points"), self._points(gain), self._points(war, " points")]
+                    if case == DIFFERENCE
+                    else [self._level(lasts), self._points(gain), self._level(war, 1)]
+                )
+                rows.append([self._label(point, case), *cells])
+        heads = [
+            "case",
+            self._survival_name,
+            f"{CONTRIBUTION},\npercentage points",
+            "risk of direct war\nper year",
+        ]
+        error = self._main[2].error
+        notes = [
+            self.basis_note(),
+            *[f"Monte Carlo standard error of the difference in survival: {format_points(error, 1)} points."]
+            * bool(error >= 0),
+            f"The {CONTRIBUTION} is the gain over {UKRAINE_ALONE}. "
+            + ("This is not a forecast." if UNMEANT in self.changes[0] else wording.assumption_note()),
+            *self.results.study.caveats(),
+        ]
+        return Answer(f"What if {self._condition()}?", sentences, heads, rows, notes, self._settings)
 
-    def _levels(self, key: str, point: int, baseline: str = "") -> tuple[Estimate, Estimate]:
-        return self.results.table.row(key, point, baseline), self.after.row(
-            key, self._changed(point, 0), baseline
+    def _label(self, point: int, case: str) -> str:
+        if len(self.results.table.points) == 1:
+            return case if case == DIFFERENCE else f"{case} the change"
+        return case if case == DIFFERENCE else f"{self.results.wording.title(Line('', point))}, {case}"
+
+    def _level(self, row: Estimate, digits: int = 0) -> str:
+        return (
+            format_percent(row.value, digits) + self.results.wording.brackets(row, digits)
+            if row.is_known
+            else "-"
         )
+
+    def _points(self, row: Estimate, unit: str = "") -> str:
+        interval = self.results.wording.brackets(row, 1)
+        return f"{format_points(row.value, 1, signed=True)}{unit}{interval}" if row.is_known else "-"
 
     def _ranking(self) -> Answer:
         by_key: dict[str, list[int]] = {}
@@ -250,18 +491,61 @@ class ChangeResults(Result):
         ]
         notes = [
             f"{len(by_key)} uncalibrated assumptions were each set to a low and a high value.",
-            f"Changes are in percentage points ± their Monte Carlo standard error ({self._moves[largest].runs} runs "
-            f"{wording.basis_words}).",
+            self.basis_note(),
             *self.results.study.caveats(),
         ]
         heads = ["assumption", "key", "change at one value", "at the other"]
-        return Answer("Which assumptions move the answer most?", sentences, heads, rows, notes)
+        return Answer(
+            "Which assumptions move the answer most?", sentences, heads, rows, notes, wording.settings
+        )
 
     def _cell(self, key: str, change: int) -> str:
         value, error = self.changes[change][key], self._moves[change].error
         return f"{format_value(key, value)}: {self._signed(change)}" + f" ± {format_points(error, 1)}" * (
             error >= 0
         )
+
+
+def stored_changes(results: Results, partial: bool = False) -> ChangeResults | None:
+    """Return the what-if in the folder of a comparison, or None if it has none that belongs to its runs.
+
+    An unfinished what-if raises `CeasefireError`, as a damaged one does, unless `partial` allows leaving it out.
+    """
+    folder, study = results.source.folder, results.study
+    if not has_changes(folder):
+        return None
+    if partial and not inspect_folder(folder / CHANGED).finished:
+        notice(f"{folder / CHANGED} is unfinished, so the what-if is left out")
+        return None
+    after = Results(folder / CHANGED)
+    if after.failed:
+        raise RunFailed(
+            f"{after.failed} runs with the changed settings failed. {first_failure(after.folder)}"
+        )
+    bundles = after.study.named.get(CHANGE)
+    same = all(
+        getattr(study, name) == getattr(after.study, name)
+        for name in ("seed", "scenario", "fixed_parameters")
+    )
+    same &= study.parameters == {"framework": after.study.parameters.get("framework")}
+    if not (same and (bundles or after.study.runs >= most_runs(results))):
+        notice(
+            f"{folder / CHANGED} is left out, because the comparison has changed; repeat the what-if with --resume"
+        )
+        return None
+    changes = [
+        {key: value for key, value in settings.items() if study.settings.get(key) != value}
+        for settings in (bundles.values() if bundles else [after.study.settings])
+    ]
+    if not bundles and VIOLATOR in study.settings.keys() - after.study.settings.keys():
+        changes[0][INCENTIVE] = CALIBRATED
+    after.table.read_all_columns()
+    return ChangeResults(results, after.table, changes)
+
+
+def most_runs(results: Results) -> int:
+    """Return the largest number of runs of any framework. A target precision may have stopped them early."""
+    return max(len(point.arms[OWN]) for point in results.table.points.values())
 
 
 def _describe(settings: Mapping[str, Any]) -> str:

@@ -175,7 +175,7 @@ class EstimateTable:
         """
         if baseline == FIRST_CASE:
             return self._against_first(quantity, point)
-        arms = self._recorded(quantity, point, baseline, arm)
+        arms = self.recorded(quantity, point, baseline, arm)
         if arm not in arms or (baseline and baseline not in arms):
             return NOTHING
         key = quantity, arms[arm].days, id(arms[arm].runs), id(arms[baseline].runs) if baseline else None
@@ -195,7 +195,7 @@ class EstimateTable:
     def _against_first(self, quantity: str, point: int) -> Estimate:
         key = quantity, point, FIRST_CASE
         if key not in self._rows:
-            after, before = (self._recorded(quantity, each, "", OWN)[OWN] for each in (point, 0))
+            after, before = (self.recorded(quantity, each, "", OWN)[OWN] for each in (point, 0))
             change = estimate_change(QUANTITIES[quantity], after, before, max(len(self.points) - 1, 1))
             self._rows[key] = replace(change, runs=min(len(after), len(before)))
         return self._rows[key]
@@ -212,7 +212,7 @@ class EstimateTable:
 
         With a baseline, this is the difference between the two points' differences from it.
         """
-        first, second = (self._recorded(quantity, each, baseline, arm) for each in (point, other))
+        first, second = (self.recorded(quantity, each, baseline, arm) for each in (point, other))
         if baseline and first[baseline].runs is not second[baseline].runs:
             return linear_combination(
                 quantity, [first[arm], second[baseline]], [first[baseline], second[arm]]
@@ -259,7 +259,8 @@ class EstimateTable:
             self._reread, self._why_unread = None, f"the runs cannot be read again ({error})"
             notice(f"some quantities are left out, because {self._why_unread}")
 
-    def _recorded(self, quantity: str, point: int, baseline: str, arm: str) -> dict[str, Arm]:
+    def recorded(self, quantity: str, point: int, baseline: str, arm: str) -> dict[str, Arm]:
+        """Return the arm and then the baseline, with the columns that a quantity needs; raise errors as `row` does."""
         arms = self._arms(quantity, point, baseline, arm)
         if unrecorded := _unrecorded(quantity, arms, self._why_unread):
             raise NotRecorded("quantity", quantity, f"a quantity that these runs allow; {unrecorded}")

@@ -19,8 +19,9 @@ from environment.plain_values import plain
 from environment.spellings import as_kind
 from environment.what_ifs import SCHEDULE
 from experiments import what_ifs
-from experiments.keys import DAYS
+from experiments.keys import DAYS, TALKS_DAYS
 from experiments.plain_names import INCENTIVE_KEYS, PLAIN_LEVELS
+from experiments.study import Study, load_study, shipped_studies
 
 WORDS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
 GROUPS = {"coalition": "the coalition", "europe": "the European partners", "usa": "the United States"}
@@ -61,7 +62,18 @@ def describe_setup(settings: Mapping[str, Any], scenario: str = "baseline") -> s
     "the scenario is “minsk” and Russia's incentive to attack is high"
     """
     named = {} if scenario == "baseline" else {"scenario": f"“{Path(scenario).name.removesuffix('.toml')}”"}
-    return describe_settings(named | {key: value for key, value in settings.items() if key != DAYS})
+    return describe_settings(
+        named | {key: value for key, value in settings.items() if key not in (DAYS, TALKS_DAYS)}
+    )
+
+
+def describe_study(study: Study) -> str:
+    """Return a study's scenario and settings as clauses, without those that define a built-in study of talks."""
+    is_built_in = study.kind == "talks" and study.name in shipped_studies()
+    usual = load_study(study.name).settings if is_built_in else {}
+    return describe_setup(
+        {key: x for key, x in study.settings.items() if usual.get(key) != x}, study.scenario
+    )
 
 
 def setting_name(key: str) -> str:

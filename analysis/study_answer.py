@@ -25,7 +25,12 @@ from analysis.estimates import Estimate
 from analysis.estimators import FEWEST_RUNS, FEWEST_SETS
 from analysis.labels import RELIABILITY, describe_key, framework_title, is_reliability
 from analysis.quantities import BLOCK_COLUMN, HOLDS, LASTS, UNMEANT, VALUES_PEACE, YEAR
-from analysis.setting_words import describe_settings, describe_setup, setting_name, value_words
+from analysis.setting_words import (
+    describe_settings,
+    describe_study,
+    setting_name,
+    value_words,
+)
 from environment.formatting import (
     BARE,
     between,
@@ -98,7 +103,7 @@ class StudyAnswer:
     @property
     def settings(self) -> str:
         """The scenario and the settings that apply at every design point, in words."""
-        return describe_setup(self.study.settings, self.study.scenario)
+        return describe_study(self.study)
 
     def summary(self) -> pd.DataFrame:
         """Return the numbers of the main table, with a row for each of its lines and for every other design point."""
@@ -188,6 +193,13 @@ class StudyAnswer:
         if line.arm:
             return line.label
         framework = self.subject(line.point).removeprefix("“").removesuffix("”")
+        namesakes = {
+            self.table.points[each.point].framework
+            for each in self.lines
+            if self.subject(each.point) == f"“{framework}”"
+        }
+        if len(namesakes) > 1 or framework in (capital(MONITORING_ONLY), UKRAINE_ALONE):
+            framework += f" ({self.table.points[line.point].framework})"
         values = self.table.points[line.point].values
         return (
             ", ".join(framework if key == "framework" else self._value(key, x) for key, x in values.items())
@@ -279,8 +291,16 @@ class StudyAnswer:
 
     def subject(self, point: int) -> str:
         """Return the framework of a design point as a sentence names it."""
-        name = self.study.settings_at(self._grid[point])[0]
-        return "the plan" if name == PLAN else f"“{framework_title(name, self.study)}”"
+        return self._subjects[self.study.settings_at(self._grid[point])[0]]
+
+    @cached_property
+    def _subjects(self) -> dict[str, str]:
+        plan, subjects = framework_title(PLAN), {}
+        for name in {self.study.settings_at(row)[0] for row in self._grid}:
+            title = framework_title(name, self.study)
+            is_variant = name not in self.study.files and title.startswith(plan)
+            subjects[name] = f"the plan{title.removeprefix(plan)}" if is_variant else f"“{title}”"
+        return subjects
 
     @cached_property
     def _grid(self) -> list[dict[str, Any]]:
@@ -310,7 +330,9 @@ class StudyAnswer:
             place = "" if len(points) == 1 else "under that framework, "
         else:
             first = f"{opening}, {self.finding()}."
-            place = f"{self.at(self.named)}, {self._share(self.named)} of cease-fires last {self.period}"
+            case = self.at(self.named)
+            case = "in the best case" if not self.axis and first.endswith(f" {case}.") else case
+            place = f"{case}, {self._share(self.named)} of cease-fires last {self.period}"
             place += f"{self._baselines(self.named, (MONITORING_ONLY,))}, and "
         return [
             first,
@@ -424,7 +446,7 @@ class StudyAnswer:
 
     def notes(self) -> list[str]:
         """Return the notes below the table: intervals, Monte Carlo error, assumptions and framework caveats."""
-        notes = (self.basis_note(), self._error_note(), self._assumption_note())
+        notes = (self.basis_note(), self._error_note(), self.assumption_note())
         return [*filter(None, notes), *self.study.caveats()]
 
     def basis_note(self) -> str:
@@ -463,7 +485,8 @@ class StudyAnswer:
                 parts.append(f"{format_points(max(errors), 1)} {'points ' * (not parts)}in {name}")
         return f"Monte Carlo standard error: up to {' and '.join(parts)}." if parts else ""
 
-    def _assumption_note(self) -> str:
+    def assumption_note(self) -> str:
+        """Return the note on what is assumed about Russia."""
         usual = (self.defaults or {}).get(UNMEANT, 0)
         chances = {float(self.study.settings_at(row)[1].get(UNMEANT, usual)) for row in self._grid}
         faith = VALUES_PEACE

@@ -4,20 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any
 
-from analysis.changes import CANDIDATES, CHANGE, ChangeResults
+from analysis.changes import CANDIDATES, CHANGE, ChangeResults, most_runs
 from analysis.results import Results
-from analysis.results_folder import open_unchecked
 from analysis.stored_tables import first_failure
 from api.running import Execution, Sweep
-from environment.errors import BadInput, RunFailed
+from environment.errors import BadInput, RunFailed, notice
 from environment.parameters import expanded, schema
 from experiments.design import MOST_WITH_UKRAINE_ALONE
 from experiments.keys import overridden, refuse_two_names
+from experiments.plain_names import stored_settings
 from experiments.scenario import Scenario
+from experiments.storage.folder import store_files
+from experiments.storage.layout import CHANGED
+from experiments.storage.lock import FolderLock
+from experiments.storage.resume import quarantine
 from experiments.study import Study, parse_study
 from experiments.sweep import scenario_at
 
@@ -53,11 +55,13 @@ def changed_study(
     named = {}
     for number, own in enumerate(tried):
         # A shorthand key such as `reliability` overrides all the settings that it expands to.
+        replaced = expanded(stored_settings(own, "--change"))
         named[str(number)] = overridden(
-            {key: x for key, x in study.settings.items() if key not in expanded(own)}, own
+            {key: x for key, x in study.settings.items() if key not in replaced}, own
         )
     fields = study.model_dump(exclude={"precision"}, exclude_none=True, mode="json")
-    fields |= {"named": {CHANGE: named}, "settings": {}, "violators": [], "arms": ["full"]}
+    fields |= {"violators": [], "arms": ["full"]}
+    fields |= {"settings": named["0"]} if changes else {"named": {CHANGE: named}, "settings": {}}
     fields["runs"] = min(study.runs, SCREENING_RUNS) if assumptions else study.runs
     if changes and "scenario.days" in changes:
         fields.pop("days", None)
@@ -67,24 +71,38 @@ def changed_study(
             scenario_at(changed, point)
     except BadInput as fault:
         raise BadInput(
-            fault.field, fault.received, fault.allowed, where="--change", nearest=fault.nearest
+            fault.field.removeprefix("settings."),
+            fault.received,
+            fault.allowed,
+            where="--change",
+            nearest=fault.nearest,
         ) from None
     return changed, tried
 
 
 def run_changes(results: Results, changed: tuple[Study, list[Any]], execution: Execution) -> ChangeResults:
-    """Simulate the changes that `changed_study` returned and compare them with `results`. Their runs are not kept."""
+    """Simulate the changes that `changed_study` returned into ``changed/``, and compare them with `results`."""
     study, tried = changed
-    most = max(
-        len(point.arms[""]) for point in results.table.points.values()
-    )  # a target precision may have stopped the sweep early
-    study = study.model_copy(update={"runs": min(study.runs, most)})
-    with TemporaryDirectory(prefix="ceasefire-") as name:
-        temporary = replace(execution, out=Path(name, "changes"), resume=False, recheck=False)
-        after = Results.from_folder(open_unchecked(Sweep(study, temporary).simulate()))
-        if after.failed:
-            raise RunFailed(
-                f"{after.failed} runs with the changed settings failed. {first_failure(after.folder)}"
-            )
-        after.table.read_all_columns()
-        return ChangeResults(results, after.table, tried)
+    folder = results.source.folder
+    study = (
+        study.model_copy(update={"runs": min(study.runs, most_runs(results))})
+        if results.study.precision
+        else study
+    )
+    inside = replace(execution, out=folder / CHANGED)
+    try:
+        after = Sweep(study, inside).run(figures=False)
+    except BadInput as fault:
+        if fault.where != "--resume":
+            raise
+        notice(f"{folder / CHANGED} held another what-if, which is now in {quarantine(folder, CHANGED)}")
+        after = Sweep(study, inside).run(figures=False)
+    if after.failed:
+        raise RunFailed(
+            f"{after.failed} runs with the changed settings failed. {first_failure(after.folder)}"
+        )
+    after.table.read_all_columns()
+    what_if = ChangeResults(results, after.table, tried)
+    with FolderLock(after.folder):
+        store_files(after.folder, {f"figures/{name}": data for name, data in what_if.chart().items()})
+    return what_if

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from analysis.results import Results
+from analysis.results_folder import ResultsFolder
 from api.running import Execution, Sweep, check_complete
 from environment.errors import BadInput
 from experiments.storage.manifest import REPORT
@@ -41,6 +42,13 @@ class DeferredResults(Results):
     @property
     def basis(self) -> str:
         return self._main.basis
+
+    @property
+    def source(self) -> ResultsFolder:
+        return self._main.source
+
+    def failure_notes(self) -> list[str]:
+        return self._main.failure_notes()
 
     if not TYPE_CHECKING:
 

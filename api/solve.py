@@ -83,6 +83,7 @@ def solve(
     True
     """
     # The solver needs Numba, so it is not imported with the other public names.
+    from analysis.setting_words import describe_setup
     from analysis.solvers.exact.pipeline import simulated_check, solve_framework, with_game
     from analysis.solvers.exact.result import SolveResult
 
@@ -105,7 +106,7 @@ def solve(
         results.append(solved)
         if callback:
             callback(solved)
-    return SolveResult(results)
+    return SolveResult(results, describe_setup(values))
 
 
 def _scenarios(frameworks: Sequence[object], settings: Mapping[str, Any]) -> list[tuple[Scenario, Scenario]]:

@@ -60,7 +60,7 @@ def compare(
     Parameters
     ----------
     *frameworks : str, Path or Framework
-        Built-in names, TOML files or objects. The default is the plan, ``"multi-tier"``.
+        Built-in names, TOML files or objects. The default is ``"plan"``, which results call ``"multi-tier"``.
     framework : str, Path or Framework, optional
         One framework as a keyword, as `run` and `sweep` take it.
     scenario : str or Path, default "baseline"

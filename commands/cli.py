@@ -577,6 +577,20 @@ def brief(**options: Any) -> None:
 @main.command()
 @click.argument("folder", metavar="DIR")
 @option("--out", help="Folder for the report. [default: report/ in the results folder]", metavar="DIR")
+@option(
+    "--memo",
+    help="Write a one-page Word memo instead of the report. [default FILE: memo.docx]",
+    metavar="[FILE]",
+    is_flag=False,
+    flag_value="memo.docx",
+)
+@option(
+    "--tidy",
+    help="Write the estimates as a tidy CSV table instead of the report. [default FILE: tidy.csv]",
+    metavar="[FILE]",
+    is_flag=False,
+    flag_value="tidy.csv",
+)
 @option("--partial", help="Report an unfinished sweep from the runs available.", is_flag=True)
 @option(
     "--licence",

@@ -23,9 +23,9 @@ class DamagedResults(CeasefireError):
 
 def verify_command(folder: str, form: str = "text") -> None:
     """Check a results folder and print each problem with its remedy. Raise `DamagedResults` if there is any."""
-    from experiments.storage.integrity import folder_advice, inspect_folder
+    from experiments.storage.integrity import folder_advice, inspect_with_changes
 
-    report = inspect_folder(Path(folder))
+    report = inspect_with_changes(Path(folder))
     provenance = read_provenance(Path(folder))
     origin = describe_model_version(provenance) if provenance else None
     if form == "json":

@@ -452,7 +452,7 @@ def run_again(study: Study, framework: str, settings: Mapping[str, Any], seed: i
     if study.days is not None:
         parts += ["--days", repr(study.days).removesuffix(".0")]
     for key, value in settings.items():
-        parts += ["--set", f"{key}={_format_value(value)}"]
+        parts += ["--set", f"{key}={option_value(value)}"]
     if study.fixed_parameters and study.kind != "talks":
         parts.append("--fixed-parameters")
     return shell_join([*parts, "--seed", str(seed)])
@@ -463,9 +463,10 @@ def _nested_arms(study: Study) -> list[str]:
     return [arm for arm in NESTED if arm in study.arms]
 
 
-def _format_value(value: Any) -> str:
+def option_value(value: Any) -> str:
+    """Return the value of a setting as ``--set`` reads it."""
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, list | tuple):
-        return "[" + ",".join(_format_value(item) for item in value) + "]"
+        return "[" + ",".join(option_value(item) for item in value) + "]"
     return value if isinstance(value, str) else repr(value)

@@ -13,6 +13,7 @@ from typing import Any
 import numpy as np
 import pandas as pd
 
+from analysis.changes import stored_changes
 from analysis.documents.paper.archive import files_of_paper
 from analysis.documents.paper.earlier_results import EARLIER, count_verdicts
 from analysis.documents.paper.paper_numbers import closed_forms, likely_numbers, study_numbers
@@ -32,6 +33,7 @@ from analysis.documents.report.report_tables import (
     likely_tables,
     measured_tables,
 )
+from analysis.documents.report.what_if import CHANGE_FILE, change_table
 from analysis.effects.deterrence import PARTS
 from analysis.named_numbers import ENDINGS, JSON, NamedEstimate, Selector, macros, read_numbers, registry
 from analysis.results_folder import ResultsFolder, group_of, open_unchecked
@@ -41,7 +43,7 @@ from environment.formatting import BRACKETS, exact
 from experiments.identity import SEMANTICS, describe_model_version, is_reproducible
 from experiments.storage.checksums import LedgerEntry, describe_damage, read_ledger
 from experiments.storage.folder import read_provenance
-from experiments.storage.layout import LEDGER, RUNS, is_shard
+from experiments.storage.layout import CHANGED, LEDGER, RUNS, is_shard
 from experiments.storage.manifest import REPORT
 
 CALCULATIONS: Mapping[str, Mapping[str, str]] = tomllib.loads(
@@ -54,7 +56,7 @@ PAPER = "paper"
 """The name of the subfolder in which the working paper is built, next to its results."""
 POINTED = ("effect.csv", "talks.csv")
 """The CSV files of a results folder that have one row per design point."""
-WITH_UKRAINE_ALONE = (ESTIMATES_FILE, *RESTS_ON, f"{OWN}design.csv", f"{OWN}brief.csv")
+WITH_UKRAINE_ALONE = (ESTIMATES_FILE, CHANGE_FILE, *RESTS_ON, f"{OWN}design.csv", f"{OWN}brief.csv")
 """The report tables that also need the runs of the baseline "Ukraine alone"."""
 PACKAGED = (LIKELY, EARLIER)
 """The prefixes of the paper's numbers that have no results folder of their own."""
@@ -193,6 +195,9 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
         and not stored.has_intact(selector.file)
     ):
         shards += _shards(folder, stored.entries, [selector.file])
+    if selector.file == CHANGE_FILE:
+        changed, _ = _runs_behind(open_unchecked(folder / CHANGED), None, baselines=True)
+        shards += tuple(replace(shard, name=f"{CHANGED}/{shard.name}") for shard in changed)
     inputs = None
     if not any(shard.fault for shard in shards):
         inputs = (
@@ -200,9 +205,12 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
             if other_runs
             else report_context(stored, point, baselines=baselines)
         )
+    sweep = inputs.commands.sweep if inputs else ""
+    if selector.file == CHANGE_FILE:
+        sweep = number.replay[0]
     return Traced(
         number, macros(read_numbers(report / JSON))[number.name], _function(stored, selector), _cell(report, selector),
-        shards, scenarios, inputs.commands.sweep if inputs else "", describe_model_version(stored.provenance),
+        shards, scenarios, sweep, describe_model_version(stored.provenance),
         is_reproducible(stored.provenance), _recalculate(inputs, number) if inputs else None,
     )  # fmt: skip
 
@@ -210,6 +218,8 @@ def trace(report: Path, number: NamedEstimate) -> Traced:
 def _point(stored: ResultsFolder, selector: Selector) -> int | None:
     """Return the design point that a number describes, or None if it depends on all runs."""
     row = dict(selector.row)
+    if selector.file == CHANGE_FILE:
+        return None
     if selector.file == ESTIMATES_FILE:
         return None if stored.study.figure.ranking else int(row["point"])
     return point_of(stored, row) if selector.file in POINTED or REPORT in selector.file else None
@@ -255,6 +265,9 @@ def _recalculate(inputs: ReportContext, number: NamedEstimate) -> NamedEstimate 
         return recalculate(inputs.results, number)
     makers: dict[str, Callable[[ReportContext], list[Table]]] = {
         f"{OWN}design.csv": lambda data: [design_table(data)],
+        CHANGE_FILE: lambda data: [
+            change_table(data, each) for each in [stored_changes(data.results)] if each
+        ],
         f"{OWN}{GUESSED}.csv": likely_tables,
         f"{OWN}{GAIN}.csv": gain_tables,
     }

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import textwrap
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
 from matplotlib.figure import Figure
+from matplotlib.transforms import ScaledTranslation, blended_transform_factory
 
+from analysis.answer import assuming
 from analysis.colours import GREY, Colour
 from analysis.estimate_table import MONITORING_ONLY, OWN, UKRAINE_ALONE, WAR
 from analysis.figures.frame import house_style, in_percent, label_ends, plain, rendered
@@ -16,22 +19,49 @@ from analysis.labels import is_reliability
 from analysis.ranking import Ranking
 from analysis.study_answer import Line, StudyAnswer, capital
 from environment.formatting import format_percent
-from environment.framework_names import PLAN
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
+    from matplotlib.axis import Axis
 
 NAME = "estimates"
 COLOURS = {OWN: Colour.PLAN, UKRAINE_ALONE: Colour.UKRAINE, MONITORING_ONLY: Colour.MONITORING}
 STYLES = {OWN: "-o", UKRAINE_ALONE: "--", MONITORING_ONLY: ":"}
+MARKERS = {UKRAINE_ALONE: "|", MONITORING_ONLY: "x"}
 GRID = "#E8E8E8"
+WIDTH, TITLE_LETTERS, NOTE_LETTERS = 7.4, 74, 118
+"""The width of the figure in inches, and the letters of its title and of a note that fit on a line."""
+
+
+class Bar(NamedTuple):
+    """A line of the figure: survival with its interval, the risk of direct war as text, and baselines to mark."""
+
+    label: str
+    survival: float
+    interval: tuple[float, float]
+    war: str
+    colour: str
+    baselines: Mapping[str, float]
+    hollow: bool = False
 
 
 def figure_size(answer: StudyAnswer) -> tuple[float, float]:
     """Return the width and height in inches that suit the figure."""
     if isinstance(answer, Ranking):
         return ranking_size(answer)
-    return 7.4, 4.6 if answer.axis else 2.0 + 0.46 * len(answer.lines)
+    height = 4.6 if answer.axis else height_for([wrapped_label(answer.title(line)) for line in answer.lines])
+    return WIDTH, height + 0.14 * (len(answer.settings) // NOTE_LETTERS)
+
+
+def height_for(labels: Sequence[str], spacing: float = 0.42) -> float:
+    """Return the height in inches of a figure with a line for each wrapped label, at least `spacing` apart."""
+    tallest = max((label.count("\n") + 1 for label in labels), default=1)
+    return 2.2 + len(labels) * max(spacing, 0.04 + 0.15 * tallest)
+
+
+def wrapped_label(label: str) -> str:
+    """Return the label of a line, escaped and wrapped so that it leaves room for the plot."""
+    return textwrap.fill(plain(capital(label)), 38)
 
 
 def draw_estimates(answer: StudyAnswer) -> dict[str, bytes]:
@@ -46,23 +76,48 @@ def plot_estimates(answer: StudyAnswer, axes: Axes) -> Axes:
     """Plot survival with its interval: against the swept parameter if it is a number, otherwise line by line."""
     if isinstance(answer, Ranking):
         return plot_ranking(answer, axes)
-    (_plot_curves if answer.axis else _plot_lines)(answer, axes)
-    survival = axes.yaxis if answer.axis else axes.xaxis
-    in_percent(survival)
-    survival.set_label_text(capital(answer.survival_name))
-    survival.grid(True, color=GRID, linewidth=0.7)
+    if answer.axis:
+        _plot_curves(answer, axes)
+        _label_survival(axes, axes.yaxis, answer.survival_name)
+    else:
+        plot_bars(axes, [_bar(answer, line) for line in answer.lines], answer.survival_name)
+        if answer.table.parameters != ("framework",):
+            axes.set_ylabel(textwrap.fill(plain(capital(answer.first_heading)), 20 + 4 * len(answer.lines)))
+    notes = [
+        *assuming(answer.settings),
+        answer.basis_note().replace("Brackets", "Band" if answer.axis else "Bars"),
+    ]
+    if answer.interval(answer.table.row(answer.table.survival, answer.named))[0] >= 0:
+        notes.append("All cases use the same random numbers, so intervals can overlap despite a clear gain.")
+    return add_heading(axes, answer.finding(), [*notes, *answer.study.caveats()])
+
+
+def add_heading(axes: Axes, finding: str, notes: Sequence[str]) -> Axes:
+    """Put a finding and notes above a plot. They span the whole figure if it has no other plot."""
+    is_alone = len(axes.figure.axes) == 1
+    across = axes.figure.transSubfigure if is_alone else axes.transAxes
+    share = (axes.figure.bbox if is_alone else axes.bbox).width / axes.figure.dpi / WIDTH
+    above = blended_transform_factory(across, axes.transAxes)
+    lines = [
+        line for note in notes for line in textwrap.wrap(plain(note), max(30, int(NOTE_LETTERS * share)))
+    ]
+    axes.annotate(
+        "\n".join(lines), (0.01, 1), (0, 8), above, "offset points", fontsize=8, color=GREY, in_layout=False
+    )
+    pad = 14 + 10 * len(lines)
+    text = textwrap.fill(plain(capital(finding)), max(20, int(TITLE_LETTERS * share)))
+    title = axes.set_title(text, loc="left", x=0.01, y=1, fontweight="bold", fontsize=11)
+    title.set_transform(above + ScaledTranslation(0, pad / 72, axes.figure.dpi_scale_trans))
+    return axes
+
+
+def _label_survival(axes: Axes, axis: Axis, name: str) -> None:
+    in_percent(axis)
+    axis.set_label_text(capital(name))
+    axis.grid(True, color=GRID, linewidth=0.7)
     axes.set_axisbelow(True)
     axes.spines[["top", "right", "left"]].set_visible(False)
     axes.tick_params(axis="y", length=0)
-    basis = answer.basis_note().replace("Brackets", "Band" if answer.axis else "Bars")
-    note = textwrap.wrap(basis, 92)
-    if answer.interval(answer.table.row(answer.table.survival, answer.named))[0] >= 0:
-        note.append("All arms use the same random numbers, so intervals can overlap despite a clear gain.")
-    note += [line for caveat in answer.study.caveats() for line in textwrap.wrap(caveat, 72)]
-    axes.annotate("\n".join(note), (0, 1), (0, 8), "axes fraction", "offset points", fontsize=8, color=GREY)
-    title = textwrap.fill(plain(capital(answer.finding())), 64)
-    axes.set_title(title, loc="left", fontweight="bold", fontsize=11, pad=14 + 10 * len(note))
-    return axes
 
 
 def _plot_curves(answer: StudyAnswer, axes: Axes) -> None:
@@ -98,35 +153,48 @@ def _plot_curves(answer: StudyAnswer, axes: Axes) -> None:
         in_percent(axes.xaxis)
 
 
-def _plot_lines(answer: StudyAnswer, axes: Axes) -> None:
+def _bar(answer: StudyAnswer, line: Line) -> Bar:
     key = answer.table.survival
-    beside: dict[str, Any] = {"transform": axes.get_yaxis_transform(), "va": "center", "fontsize": 8.5}
-    for y, line in enumerate(answer.lines):
-        row, colour = answer.row(line, key), COLOURS[line.arm]
-        axes.hlines(y, *answer.interval(row), color=colour, lw=5, alpha=0.3)
-        axes.plot(row.value, y, "o", color=colour, markersize=7, clip_on=False, label=plain(line.label))
-        axes.text(row.value, y - 0.2, format_percent(row.value), ha="center", color=colour, weight="bold")
-        if not line.arm and (war := answer.row(line, WAR)).is_known:
-            axes.text(1.05, y, format_percent(war.value, 1) + answer.brackets(war, 1), color=colour, **beside)
-        for arm in () if line.arm else {MONITORING_ONLY, UKRAINE_ALONE} - {*answer.shared_baselines}:
-            _mark_baseline(answer, axes, line._replace(arm=arm), y)
-    axes.text(1.05, -0.6, "Risk of direct war\nper year", color=GREY, **beside)
-    labels = [f"the plan ({PLAN})" if line.label == PLAN else line.label for line in answer.lines]
-    axes.set_yticks(range(len(labels)), [textwrap.fill(plain(label), 30) for label in labels])
-    if answer.table.parameters != ("framework",):
-        axes.set_ylabel(plain(capital(answer.first_heading.replace("\n", " "))))
-    axes.set(xlim=(0, 1), ylim=(len(answer.lines) - 0.5, -0.9))
+    row, war = answer.row(line, key), answer.row(line, WAR)
+    risk = format_percent(war.value, 1) + answer.brackets(war, 1) if war.is_known and not line.arm else ""
+    own = [
+        arm for arm in (MONITORING_ONLY, UKRAINE_ALONE) if not line.arm and arm not in answer.shared_baselines
+    ]
+    baselines = {arm: answer.row(line._replace(arm=arm), key).value for arm in own}
+    return Bar(answer.title(line), row.value, answer.interval(row), risk, COLOURS[line.arm], baselines)
 
 
-def _mark_baseline(answer: StudyAnswer, axes: Axes, line: Line, y: int) -> None:
-    """Mark a baseline that differs between design points, and name it on the first line."""
-    row = answer.row(line, answer.table.survival)
-    if not row.is_known:
-        return
-    axes.plot(row.value, y, "|", color=COLOURS[line.arm], markersize=11, markeredgewidth=1.6)
-    if line.point == next(each.point for each in answer.lines if not each.arm):
-        side = "right" if line.arm == MONITORING_ONLY else "left"
-        axes.text(row.value, y + 0.42, line.arm, ha=side, color=COLOURS[line.arm], fontsize=7.5)
+def plot_bars(axes: Axes, bars: Sequence[Bar], survival_name: str) -> None:
+    """Plot survival line by line, with the risk of direct war beside it. A legend names the marked baselines."""
+    beside: dict[str, Any] = {
+        "xycoords": axes.get_yaxis_transform(),
+        "textcoords": "offset points",
+        "fontsize": 8.5,
+    }
+    marks = {}
+    for y, bar in enumerate(bars):
+        colour, face = bar.colour, "white" if bar.hollow else bar.colour
+        axes.hlines(y, *bar.interval, color=colour, lw=5, alpha=0.3)
+        axes.plot(
+            bar.survival, y, "o", color=colour, mfc=face, markersize=7, clip_on=False, label=plain(bar.label)
+        )
+        axes.annotate(
+            format_percent(bar.survival), (bar.survival, y), (0, 6), textcoords="offset points", ha="center",
+            color=colour, weight="bold", fontsize=9,
+        )  # fmt: skip
+        axes.annotate(bar.war, (1, y), (18, 0), color=colour, va="center", **beside)
+        for arm, value in bar.baselines.items():
+            if not np.isnan(value):
+                [marks[capital(arm)]] = axes.plot(value, y, MARKERS[arm], color=COLOURS[arm], ms=7, mew=1.6)
+    axes.annotate("Risk of direct war\nper year", (1, 0), (18, 9), color=GREY, **beside)
+    if marks:
+        axes.legend(
+            marks.values(), marks, loc="upper right", bbox_to_anchor=(-0.03, 0), frameon=False, fontsize=8,
+            borderaxespad=0, handletextpad=0,
+        )  # fmt: skip
+    axes.set_yticks(range(len(bars)), [wrapped_label(bar.label) for bar in bars], fontsize=9)
+    axes.set(xlim=(0, 1), ylim=(len(bars) - 0.5, -0.9))
+    _label_survival(axes, axes.xaxis, survival_name)
 
 
 def _short(name: str) -> str:

@@ -181,7 +181,7 @@ def rendered(
     kinds
         The formats to render.
     """
-    title, seen = _printable(title), _printable(seen)
+    title, seen = printable(title), printable(seen)
     files: dict[str, bytes] = {}
     for kind in if_long(kinds, f"drawing {stem}", "file", many=1 if len(figure.axes) > FEW_PANELS else MANY):
         if not files:
@@ -221,6 +221,6 @@ def words_in(svg: bytes) -> tuple[str, str]:
     return title, seen
 
 
-def _printable(text: str) -> str:
+def printable(text: str) -> str:
     """Collapse a text to one line and remove the characters that XML forbids."""
     return "".join(letter for letter in " ".join(text.split()) if letter.isprintable())

@@ -19,7 +19,7 @@ from analysis.results_folder import open_unchecked
 from analysis.sensitivity.conclusion import Concluded
 from analysis.sensitivity.drivers import main_quantity
 from analysis.sensitivity.outputs import QUANTITIES
-from analysis.setting_words import describe_setup
+from analysis.setting_words import describe_study
 from environment.formatting import fixed
 from experiments.sampling import OVER_SETS
 
@@ -143,7 +143,7 @@ class SampledResults(Result):
             *self.study.caveats(),
         ]
         heads = [str(table.index.name), self._measure, "low", "high"]
-        settings = describe_setup(self.study.settings, self.study.scenario)
+        settings = describe_study(self.study)
         return Answer(self.study.question, [f"{self._finding()}."], heads, rows, notes, settings)
 
     def plot(self, ax: Axes | None = None) -> Axes:

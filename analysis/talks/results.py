@@ -12,6 +12,7 @@ import numpy as np
 import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
+from analysis.setting_words import describe_setup, describe_study
 from analysis.talks.agreement import PAIRED, talks_rows
 from analysis.talks.answer import (
     acceptance,
@@ -172,6 +173,12 @@ class Negotiation(Result):
                 *assumption_notes(self.setting),
                 f"{self.basis} One simulated negotiation: {self.identity}.",
             ],
+            describe_setup(
+                {
+                    **self.setting.settings,
+                    **{key: self.setting.values[key] for key in sorted(self.setting.fixed)},
+                }
+            ),
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:
@@ -333,6 +340,7 @@ class TalksResults(Result):
                 "Red lines are assumed, and by default Russia refuses every package that crosses one of its own.",
                 "Package values are at fixed parameters and precomputed where available; intervals omit their error.",
             ],
+            describe_study(self.study),
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,7 @@ from experiments.storage.copied_files import contents
 from experiments.storage.folder import is_ours, read_provenance
 from experiments.storage.layout import (
     BESIDE,
+    CHANGED,
     FAILURES,
     LEDGER,
     SHARD_FOLDERS,
@@ -110,13 +112,43 @@ def inspect_folder(folder: Path) -> Report:
     return report
 
 
+def has_changes(folder: Path) -> bool:
+    """Return whether a results folder also holds the runs of a what-if."""
+    place = folder / CHANGED
+    return place.is_dir() and not place.is_symlink() and is_ours(place)
+
+
+def inspect_with_changes(folder: Path) -> Report:
+    """Check a results folder together with the runs of its what-if, if it has one; see `inspect_folder`."""
+    report = inspect_folder(folder)
+    if has_changes(folder):
+        inner = inspect_folder(folder / CHANGED)
+        report.files += inner.files
+        report.rows += inner.rows
+        report.shards += inner.shards
+        report.expected = report.expected and report.expected + (inner.expected or inner.shards)
+        report.complete &= inner.complete
+        report.faults += [replace(fault, file=f"{CHANGED}/{fault.file}") for fault in inner.faults]
+        if not inner.finished:
+            report.faults.append(Fault(CHANGED, "is incomplete", folder_advice(folder / CHANGED).finish()))
+    return report
+
+
+def reported_digest(folder: Path, entries: Mapping[str, LedgerEntry]) -> str:
+    """Return the digest of the runs that a folder's report describes, including those of a what-if."""
+    own = results_digest(entries)
+    if not (has_changes(folder) and (folder / CHANGED / LEDGER).is_file()):
+        return own
+    return hashlib.sha256((own + results_digest(scan_ledger(folder / CHANGED).entries)).encode()).hexdigest()
+
+
 def _check_report(folder: Path, entries: Mapping[str, LedgerEntry], report: Report, advice: Advice) -> None:
     """Check the folder's generated report, if there is one, against its manifest and the stored runs."""
     place = folder / REPORT
     if place.is_symlink() or place.is_file() or contents(place):
         again = f"move {place} elsewhere, then {advice.report(partial=not report.finished)}"
         report.faults += [
-            Fault(name, what, again) for name, what in manifest_flaws(place, results_digest(entries))
+            Fault(name, what, again) for name, what in manifest_flaws(place, reported_digest(folder, entries))
         ]
 
 
@@ -184,7 +216,7 @@ def _unknown(
             yield Fault(name, "is not a folder", MOVE)
         elif name in FILES and name not in entries and not being_written:
             yield Fault(name, "has no recorded checksum", advice.repair(LEDGER))
-        elif name not in FILES and name not in KNOWN:
+        elif name not in FILES and name not in KNOWN and not (name == CHANGED and has_changes(folder)):
             yield Fault(name, "was not written by a sweep", MOVE)
     unknown_design = not designed  # then any shard may be the sweep's own
     for subfolder in (*SHARD_FOLDERS, FAILURES, FIGURES):

@@ -34,6 +34,8 @@ BASELINES = "baselines"
 
 They are kept out of ``runs/`` because scripts assume that every arm there, except observe-only, is the framework.
 """
+CHANGED = "changed"
+"""Subfolder with the runs of a what-if. It is a results folder of its own."""
 SHARD_FOLDERS = (RUNS, BASELINES)
 SUBFOLDERS = (TEMPORARY, *SHARD_FOLDERS, FAILURES, QUARANTINE, EARLIER, PARTS, "figures")
 

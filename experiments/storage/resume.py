@@ -256,7 +256,7 @@ def keep_intact_files(folder: Path, shards: Iterable[str]) -> tuple[dict[str, in
     entries = {name: entry for name, entry in entries.items() if name not in ours or ours[name] in intact}
     notes = [f"{LEDGER}: line {number} is damaged and left out" for number in scan.damaged]
     for name, fault in faults.items():
-        moved = _quarantine(folder, name)
+        moved = quarantine(folder, name)
         notes.append(f"{name} {fault}" + (f"; moved to {moved}" if moved else ""))
     if scan.torn or scan.damaged or entries != scan.entries:
         write_atomically(folder, LEDGER, ledger_text(entries.values()))
@@ -287,13 +287,13 @@ def _clear_unknown_files(
                 path.unlink()
                 unfinished += subfolder in SHARD_FOLDERS
             else:
-                notes.append(f"{name} does not belong to this sweep; moved to {_quarantine(folder, name)}")
+                notes.append(f"{name} does not belong to this sweep; moved to {quarantine(folder, name)}")
     if unfinished:
         notes.append(f"{RUNS}/: {unfinished} shards had no recorded checksum; simulated again")
     return notes
 
 
-def _quarantine(folder: Path, name: str) -> str | None:
+def quarantine(folder: Path, name: str) -> str | None:
     """Move a file to the quarantine folder and return its new path, or None if it does not exist."""
     if not os.path.lexists(folder / name):
         return None

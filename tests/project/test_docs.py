@@ -84,7 +84,7 @@ def test_the_reference_matches_the_frameworks_parameters_and_study_keys() -> Non
 
 def test_the_main_parameters_are_listed_with_their_defaults() -> None:
     for key, shown, _ in rows("docs/reference/parameters.md", "The ten main parameters"):
-        if key != "`violator`":
+        if key != "`incentive`":
             default = schema()[key.strip("`").replace("reliability", "reliability.coalition")].value
             assert type(default)(shown) == default, key
 

@@ -17,6 +17,7 @@ from analysis.documents.briefing.briefing_files import (
     plot_reliability,
     with_numbers,
 )
+from analysis.documents.briefing.cases import AGREED, CASE
 from analysis.documents.briefing.measurements import brief_csv
 from analysis.estimate_table import ATTACKS, WAR
 from analysis.named_numbers import JSON, finite, numbers_json
@@ -25,6 +26,7 @@ from analysis.quantities import HOLDS
 from analysis.released_keys import (
     CONTRIBUTION_KEY,
 )
+from analysis.setting_words import describe_setup
 from analysis.study_answer import capital
 from analysis.tables import text_table
 from environment.user_files import write_files
@@ -76,6 +78,7 @@ class BriefingResult(Result, BriefingFiles):
                 briefing.assumptions,
                 *briefing.measured.study.caveats(),
             ],
+            describe_setup(briefing.measured.study.settings_at({CASE: AGREED})[1]),
         )
 
     def summary(self) -> pd.DataFrame:

@@ -71,9 +71,10 @@
 = Results
 #report.lead
 
-#for entry in report.tables { if entry.name == "estimates" { table-of(entry) } }
+#let main = if report.tables.any(entry => entry.name == "change") { "change" } else { "estimates" }
+#for entry in report.tables { if entry.name == main { table-of(entry) } }
 #for entry in report.figures.slice(0, calc.min(1, report.figures.len())) { figure-of(entry) }
-#for entry in report.tables { if entry.name not in ("estimates", "design", "failures", "single-runs") { table-of(entry) } }
+#for entry in report.tables { if entry.name not in (main, "design", "failures", "single-runs") { table-of(entry) } }
 #for entry in report.figures.slice(calc.min(1, report.figures.len())) { figure-of(entry) }
 #for entry in report.tables { if entry.name in ("failures", "single-runs") { table-of(entry) } }
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
-from typing import Any
 
 from analysis.results_folder import ResultsFolder
 from environment.errors import CeasefireError
@@ -12,14 +11,12 @@ from environment.framework_names import UKRAINE_ACTS
 from environment.platforms import shell_join
 from experiments.design import OBSERVE_ONLY, Design, build_design, replay, run_again
 from experiments.identity import is_reproducible
-from experiments.study import Study, load_study, override, shipped_studies
+from experiments.study_commands import FROM_FILE, sweep_again
 from experiments.sweep import design_of
 from experiments.talks.setting import resolve_talks
 
 MOST_RESOLVED = 1000
 """The maximum number of scenarios that are rebuilt to derive replay commands. Each takes about 10 ms."""
-FROM_FILE = "ceasefire sweep study.toml --out DIR"
-"""The command that repeats a user's own study from its stored file."""
 K = "K"
 """The placeholder for the replication number in a printed command."""
 
@@ -65,26 +62,6 @@ def replay_commands(stored: ResultsFolder) -> ReplayCommands:
     folder = "DIR" if sweep == FROM_FILE else f"results/{stored.study.name}-seed{stored.seed}"
     report = shell_join(["ceasefire", "report", folder])
     return ReplayCommands(sweep, report, runs, design, few and design is None)
-
-
-def sweep_again(study: Study) -> str:
-    """Return the command that repeats a study: by name if it is built in, otherwise from its ``study.toml``."""
-    if study.name not in shipped_studies():
-        return FROM_FILE
-    shipped = load_study(study.name)
-    changes: dict[str, Any] = {"seed": study.seed, "precision": study.precision, "runs": study.runs}
-    changes["violators"] = study.violators  # additional incentives do not affect the other runs
-    changes |= {"days": study.days, "fixed_parameters": study.fixed_parameters or None}
-    more = {key: value for key, value in study.settings.items() if shipped.settings.get(key) != value}
-    if override(shipped, "shipped study", **changes, settings=more) != study:
-        return FROM_FILE
-    words = ["ceasefire", "sweep", study.name, "--runs", str(study.runs), "--seed", str(study.seed)]
-    words += ["--precision", f"{study.precision:g}"] if study.precision else []
-    words += ["--days", repr(study.days).removesuffix(".0")] if study.days != shipped.days else []
-    words += ["--fixed-parameters"] if study.fixed_parameters != shipped.fixed_parameters else []
-    for key, value in more.items():
-        words += ["--set", f"{key}={value}"]
-    return shell_join(words)
 
 
 def _same_design(stored: ResultsFolder) -> Design | None:

@@ -13,13 +13,15 @@ from collections.abc import Mapping
 from pathlib import PurePosixPath
 from typing import Any
 
+from analysis.changes import CHANGE
 from analysis.documents.report.content import Content
 from analysis.documents.report.page_tables import BARE
 from analysis.documents.report.report_data import ReportContext
 from environment.errors import BadInput
 from experiments.identity import describe_model_version
 from experiments.plan import PROVENANCE, STUDY_FILE
-from experiments.storage.layout import LIKELY, UKRAINE_ACTS_RUNS
+from experiments.storage.checksums import scan_ledger
+from experiments.storage.layout import CHANGED, LIKELY, UKRAINE_ACTS_RUNS, is_shard
 
 CRATE = "ro-crate-metadata.json"
 VERSION = "1.2"
@@ -71,6 +73,10 @@ def crate_json(data: ReportContext, text: Content, files: Mapping[str, bytes]) -
     _add_software(crate, provenance)
     # The inputs lie outside the crate, so they are contextual entities rather than data entities.
     shards = [*data.stored.shards_of(None), *data.baseline_shards]
+    if any(table.name == CHANGE for table in text.tables):
+        inner = scan_ledger(data.stored.folder / CHANGED).entries
+        changed = {f"{CHANGED}/{name}": inner[name] for name in sorted(inner) if is_shard(name)}
+        entries, shards = {**entries, **changed}, [*shards, *changed]
     beside = [name for name in BESIDE if data.stored.has_intact(name) and not data.baseline_shards]
     sources = (STUDY_FILE, PROVENANCE, *shards, *beside)
     ids = {name: {"@id": by_content(entries[name]["sha256"])} for name in sources}
@@ -84,7 +90,7 @@ def crate_json(data: ReportContext, text: Content, files: Mapping[str, bytes]) -
         STORED,
         "Collection",
         name="The stored runs",
-        description=f"{data.simulated} runs",
+        description=f"{sum(entries[name]['rows'] for name in shards)} runs",
         hasPart=parts,
     )
     titles = {f"figures/{figure.name}": figure.title for figure in text.figures}

@@ -12,6 +12,7 @@ import pandas as pd
 
 from analysis.answer import Answer, Result, axes_or_new
 from analysis.colours import GREEN, GREY, Colour
+from analysis.setting_words import describe_setup
 from analysis.solvers.design import files
 from analysis.solvers.design.design_text import SHORT, as_text
 from analysis.solvers.design.evaluation import ExactEvaluation, SimulatedEvaluation
@@ -121,6 +122,7 @@ class DesignResult(Result):
             [*heads, *(["Better in calibrated\nparameter sets"] if checked else [])],
             rows,
             notes,
+            describe_setup(search.question.fixed),
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:

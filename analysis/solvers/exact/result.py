@@ -42,6 +42,7 @@ class SolveResult(Result):
     """
 
     solved: Sequence[SolvedFramework]
+    settings: str = ""
 
     def summary(self) -> pd.DataFrame:
         """Return one row for each framework, in utility a year.
@@ -90,6 +91,7 @@ class SolveResult(Result):
             heads,
             [_cells(each) for each in self.solved],
             [*notes, *caveats(each.framework for each in self.solved)],
+            self.settings,
         )
 
     def plot(self, ax: Axes | None = None) -> Axes:

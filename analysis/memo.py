@@ -1,0 +1,191 @@
+"""Lay out a result's printed answer and its chart as a one-page Word memo."""
+
+from __future__ import annotations
+
+import io
+import math
+import textwrap
+from collections.abc import Callable, Sequence
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from docx import Document
+from docx.enum.text import WD_ALIGN_PARAGRAPH
+from docx.oxml import OxmlElement
+from docx.oxml.ns import qn
+from docx.shared import Pt, RGBColor
+from matplotlib.figure import Figure
+
+from analysis.answer import Answer
+from analysis.figures.estimates import WIDTH, height_for
+from analysis.figures.frame import house_style, printable
+from analysis.results_folder import ResultsFolder
+from analysis.study_answer import capital
+from environment.errors import BadInput
+from environment.user_files import user_path, write_file
+from experiments.identity import describe_other_version, is_reproducible
+from experiments.study_commands import FROM_FILE
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+LIMITS = (
+    "These numbers come from a simulation. Do not use them as real odds of war, for military planning, or as evidence "
+    "that a commitment is safe. The partners' reliability, the effect of their forces and the risk of escalation are "
+    "assumed, and the intervals cover only what these runs vary. A cease-fire lasts if it is still in force, even "
+    "after strikes or halted attacks. The model leaves out casualties, troop numbers and nuclear escalation."
+)
+AUTHORS, TITLE = (
+    "The Ceasefire authors",
+    "Ceasefire: a laboratory for multi-tier responses to cease-fire violations",
+)
+PAGE_WIDTH, PAGE_HEIGHT, MARGIN = 595, 842, 48
+"""An A4 page. All lengths are in points."""
+TEXT_WIDTH = PAGE_WIDTH - 2 * MARGIN
+SIZES = {"Heading 1": 13, "Normal": 10, "Body Text 3": 8}
+HEADING, BODY, SMALL = SIZES
+LEADING, GAP, CELL_MARGINS = 1.2, 4, 12
+LETTER = 0.54
+"""The mean width of a letter as a share of the font size. It allows for a wider substitute for Arial."""
+SMALLEST_SCALE = 0.55
+"""The chart shrinks to fit the page, but no further than this. The memo then takes a second page."""
+
+
+def write_memo(
+    path: object, answer: Answer, plot: Callable[[Axes], object], stored: ResultsFolder, command: str
+) -> Path:
+    """Write a memo and return its path.
+
+    Parameters
+    ----------
+    answer, plot
+        The printed answer of a result, and the method that plots it.
+    stored, command
+        Its results folder, and the command that repeats its runs.
+    """
+    target = memo_path(path)
+    page = _Page(answer.question)
+    page.add_text(answer.question, HEADING)
+    page.add_text(answer.paragraph, BODY)
+    if answer.rows:
+        page.add_table([answer.heads, *answer.rows])
+    page.add_text(" ".join(answer.notes))
+    place = page.document.add_paragraph()
+    page.add_text(LIMITS, label="Limits")
+    page.add_text(_citation(stored), label="Cite as")
+    page.add_text(_reproduction(stored, command), label="To reproduce")
+    if answer.rows:
+        page.add_chart(place, plot)
+    content = io.BytesIO()
+    page.document.save(content)
+    return write_file(target, content.getvalue())
+
+
+def memo_path(path: object, argument: str = "path") -> Path:
+    """Return the path of a memo, or raise `BadInput` if Word would not recognise its name."""
+    target = user_path(path, argument)
+    if target.suffix.lower() != ".docx":
+        raise BadInput(argument, str(path), "a file name that ends in .docx")
+    return target
+
+
+def _citation(stored: ResultsFolder) -> str:
+    provenance = stored.provenance
+    release = (provenance.get("versions") or {}).get("ceasefire", "unknown")
+    day = str(provenance.get("created", ""))[:10]
+    return (
+        f"{AUTHORS}. {TITLE}. Software release {release}, model version {provenance['semantics']}."
+        + f" Simulated on {day}." * bool(day)
+    )
+
+
+def _reproduction(stored: ResultsFolder, command: str) -> str:
+    if not is_reproducible(stored.provenance):
+        return describe_other_version(stored.provenance)
+    if command == FROM_FILE:
+        return f"Take study.toml from the results folder “{stored.folder.absolute().name}” and run: {command}"
+    return command
+
+
+class _Page:
+    """A Word document that estimates how much of its first page is left, since only Word lays out the text."""
+
+    def __init__(self, title: str) -> None:
+        self.document: Any = Document()
+        self.room: float = PAGE_HEIGHT - 2 * MARGIN - 6 * GAP
+        section, about = self.document.sections[0], self.document.core_properties
+        section.page_width, section.page_height = Pt(PAGE_WIDTH), Pt(PAGE_HEIGHT)
+        section.left_margin = section.right_margin = section.top_margin = section.bottom_margin = Pt(MARGIN)
+        about.title, about.author, about.comments = printable(title)[:255], "", ""
+        about.created = about.modified = datetime.now(UTC)
+        for name, size in SIZES.items():
+            style = self.document.styles[name]
+            style.element.get_or_add_rPr().get_or_add_rFonts().attrib.clear()  # a theme's font would take precedence
+            style.font.name, style.font.size, style.font.color.rgb = "Arial", Pt(size), RGBColor(0, 0, 0)
+            spacing = style.paragraph_format
+            spacing.space_before, spacing.space_after, spacing.line_spacing = (
+                Pt(GAP),
+                Pt(GAP * (name == BODY)),
+                1.0,
+            )
+
+    def add_text(self, text: str, style: str = SMALL, label: str = "") -> None:
+        """Add a paragraph, which may begin with a bold label."""
+        paragraph = self.document.add_paragraph(style=style)
+        if label:
+            paragraph.add_run(f"{label}: ").bold = True
+        paragraph.add_run(printable(text))
+        self.room -= _height(paragraph.text, SIZES[style], TEXT_WIDTH) + GAP
+
+    def add_table(self, rows: Sequence[Sequence[str]]) -> None:
+        """Add a table whose first row is its head. The first column gets the width that the others leave."""
+        longest = (
+            max(len(line) for text in column for line in text.split("\n"))
+            for column in zip(*rows, strict=True)
+        )
+        needed = [1.15 * LETTER * SIZES[SMALL] * letters + CELL_MARGINS for letters in longest][1:]
+        widths = [width * min(1, 0.75 * TEXT_WIDTH / sum(needed)) for width in needed]
+        widths.insert(0, TEXT_WIDTH - sum(widths))
+        table = self.document.add_table(0, len(widths), "Light Shading")
+        table.autofit = False
+        for shading in table.style.element.xpath(".//w:shd"):
+            shading.attrib.clear()
+            shading.attrib.update({qn("w:val"): "clear", qn("w:fill"): "F2F2F2"})
+        for column, width in zip(table.columns, widths, strict=True):
+            column.width = Pt(width)
+        for number, texts in enumerate(rows):
+            for column, (cell, text) in enumerate(zip(table.add_row().cells, texts, strict=True)):
+                paragraph = cell.paragraphs[0]
+                paragraph.style = SMALL
+                paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Pt(1)
+                paragraph.alignment = WD_ALIGN_PARAGRAPH.RIGHT if column else WD_ALIGN_PARAGRAPH.LEFT
+                paragraph.add_run(printable(text if number and column else capital(text))).bold = not number
+            self.room -= 2 + max(
+                _height(text, SIZES[SMALL], width - CELL_MARGINS)
+                for text, width in zip(texts, widths, strict=True)
+            )
+        table.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))  # for screen readers
+
+    def add_chart(self, paragraph: Any, plot: Callable[[Axes], object]) -> None:
+        """Put a chart into a paragraph, as large as the rest of the page allows."""
+        image = io.BytesIO()
+        with house_style():
+            figure = Figure((WIDTH, 4.4), layout="constrained")
+            plot(axes := figure.subplots())
+            labels = [label.get_text() for label in axes.get_yticklabels()]
+            height = max(
+                height_for(labels, spacing=0.28), min(3.1 + 0.2 * len(labels), self.room / TEXT_WIDTH * WIDTH)
+            )
+            figure.set_size_inches(WIDTH, height)
+            figure.savefig(image, format="png", dpi=200)
+        full = TEXT_WIDTH * height / WIDTH
+        room = self.room if self.room >= SMALLEST_SCALE * full else PAGE_HEIGHT - 5 * MARGIN
+        picture = paragraph.add_run().add_picture(image, height=Pt(min(full, room)))
+        picture._inline.attrib.update({"distL": "0", "distR": "0"})
+        picture._inline.docPr.set("descr", printable(axes.get_title("left")))
+
+
+def _height(text: str, size: float, width: float) -> float:
+    """Estimate the height of a text that is wrapped at a width."""
+    return LEADING * size * len(textwrap.wrap(text, math.ceil(width / (LETTER * size))))
