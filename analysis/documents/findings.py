@@ -12,6 +12,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from analysis.documents.findings_map import response_map
 from analysis.documents.paper.claims import ABSENT, NUMBERS, as_markdown, studies_of
 from analysis.documents.paper.plan import STUDIES as STUDIES
 from analysis.documents.paper.selections import point_at
@@ -97,10 +98,13 @@ def with_headline(readme: str, paper: Paper, command: str, verdict: str = "") ->
 
 
 def study_figures(studies: Mapping[str, Results]) -> dict[str, bytes]:
-    """Return the page's charts of some studies as PNG files by name. ``compare`` and ``sweep`` save the same charts."""
+    """Return the page's charts of some studies as PNG files by name. All but the map are the sweeps' own."""
     figures = {PICTURE: headline_figure(studies["frameworks"])} if "frameworks" in studies else {}
-    if "reliability" in studies:
-        figures["reliability"] = draw_estimates(studies["reliability"].wording)[f"{NAME}.png"]
+    for name in ("reliability", "states", "levers"):
+        if name in studies:
+            figures[name] = draw_estimates(studies[name].wording)[f"{NAME}.png"]
+    if "response" in studies:
+        figures["response"] = response_map(studies["response"])
     return figures
 
 

@@ -1,11 +1,11 @@
-"""Format the extra tables that ``--all`` prints on quiet cease-fires, partners' choices, attacks and harm."""
+"""Format the extra tables that ``--all`` prints on endings, partners' choices, attacks and harm."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
 from analysis.estimate_table import UKRAINE_ALONE
-from analysis.quantities import CHOICES, OPTIONS, QUIET, QUIET_BELOW
+from analysis.quantities import CHOICES, NO_ATTACK, OPTIONS, QUIET, QUIET_BELOW
 from analysis.sensitivity.harm import ENDINGS
 from analysis.sensitivity.uncertainty import Uncertainty
 from analysis.study_answer import Line, StudyAnswer
@@ -18,15 +18,21 @@ MOST_MARKERS = 8
 
 
 def detail_tables(answer: StudyAnswer) -> Iterator[str]:
-    """Yield text tables on quiet cease-fires, partners' choices and major attacks, if the runs recorded them."""
+    """Yield text tables on endings, partners' choices and major attacks, if the runs recorded them."""
     if not answer.table.points:
         return
     survival = answer.table.survival
     yield from _table(
         answer,
-        f"Cease-fires that last {answer.period} and are quiet",
-        f"Quiet: violence averages less than {QUIET_BELOW:.0%} of open war.",
-        [("lasts", survival, ""), ("lasts and is quiet", QUIET, "")],
+        f"Cease-fires that last {answer.period}, and how the others end",
+        f"Quiet: violence averages less than {QUIET_BELOW:.0%} of open war, which still allows months of strikes.",
+        [
+            ("lasts", survival, ""),
+            ("lasts without\na major attack", NO_ATTACK, ""),
+            ("lasts and is quiet", QUIET, ""),
+            ("collapses", "collapsed", ""),
+            ("is renounced", "renounced", ""),
+        ],
     )
     heads = [f"{who}:\n{option}" for who in ("all partners", "United States") for option in OPTIONS]
     yield from _table(

@@ -7,12 +7,24 @@
 
 == How much of the gain comes from the partners?
 
-#lead[#claim("earns-lead")] #claim("earns") #claim("earns-how") #claim("holds") @tab-who-earns compares the three incentives.
+#lead[#claim("earns-lead")] #claim("earns") #claim("earns-how") #claim("earns-strict") #claim("holds") @tab-who-earns compares the three incentives.
 
 #tabled("who-earns", [One-year survival by Russia’s incentive to attack: means and #(data.interval)s over calibrated parameter sets, from
   #n("frameworks.pairs") paired runs. Differences are taken before rounding.]) <tab-who-earns>
 
 #change #claim("earns-change")
+
+== How do the cease-fires end?
+
+#lead[#claim("endings-lead")] #claim("endings")
+
+#change #claim("endings-change")
+
+== Does the plan help if Russia prefers war?
+
+#lead[#claim("preference-lead")] #claim("preference")
+
+#change #claim("preference-change")
 
 #if there("all-assumptions") [
   == What if the assumptions are wrong? <sec-whole>
@@ -49,6 +61,20 @@
 
 #change #claim("reliability-change")
 
+== How fast do the partners need to be?
+
+#lead[#claim("speed-lead")] #claim("speed")
+
+#change #claim("speed-change")
+
+== What if partners behave as allies usually have?
+
+#lead[#claim("history-lead")] In the International Crisis Behavior data of Brecher, Wilkenfeld and colleagues, states that responded militarily to an attack on
+another state took a median of six days (the selection of cases is model-labelled). About one in seven later defence commitments was honoured in war @berkemeier2018.
+#claim("history")
+
+#change #claim("history-change")
+
 == What does the United States change?
 
 #lead[#claim("us-lead")] #claim("us") #claim("us-withdrawal") @tab-united-states shows its other possible roles.
@@ -56,6 +82,24 @@
 #change #claim("us-change")
 
 #tabled("united-states", columns: (1fr, auto, auto, auto, auto), [The role of the United States: means and #(data.interval)s over calibrated parameter sets. Changes are against the first row.], size: 8.2pt) <tab-united-states>
+
+== Which state matters most?
+
+#lead[#claim("states-lead")] Intervals here and in the next section are widened for the number of comparisons. #claim("states")
+
+#change #claim("states-change")
+
+== Which single change would improve the plan most?
+
+#lead[#claim("levers-lead")] #claim("levers") #claim("levers-cheapest")
+
+#change #claim("levers-change")
+
+== Does bluffing pay?
+
+#lead[#claim("bluff-lead")] #claim("bluff")
+
+#change #claim("bluff-change")
 
 == What wears the partners down?
 
@@ -80,7 +124,7 @@
 
 == Does the plan meet its deadlines?
 
-#lead[#claim("deadlines-lead")] #claim("deadlines-why")
+#lead[#claim("deadlines-lead")] #claim("deadlines-why") #claim("deadlines-late")
 
 #change #claim("quiet-change")
 

@@ -24,8 +24,8 @@ sides also fire without orders.
 
 *Partners respond only to verified breaches.* Monitors detect a violation with a probability that depends on
 its severity, on darkness and on jamming. A commission then tries to identify the perpetrator. An undisputed attempt takes #p("verification.delay_hours") on average, and
-#ppct("verification.success") of attempts are conclusive. This time counts towards the plan's deadlines. An inquiry into an incursion or a major attack continues until it identifies the attacker, and
-Ukraine defends itself against a major attack without waiting for the result.
+#ppct("verification.success") of attempts are conclusive. This time counts towards the plan's deadlines. An inquiry into an incursion continues until it identifies the attacker. A major attack is attributed
+within #p("verification.attack_hours"), and Ukraine defends itself against it without waiting for the result.
 
 *A response halts violations, imposes costs and risks war,* each in proportion to the strength that arrives. Partners who use force may exchange fire with Russian forces.
 The base probability that an exchange becomes direct war is #ppct("war.per_exchange"), the historical rate for uses of force between states
@@ -50,7 +50,8 @@ make mistakes, so choices follow a quantal response @mckelvey1995 @signorino1999
 
 Monitoring restrains a violator because being identified has a cost. Severe violations also reduce the value of the peace, and Russia expects
 Ukraine to retaliate. Russia knows how much of the force is deployed and when the guarantee expires, so it may prefer to attack before the force is complete
-@powell2006. It may also sign in bad faith, under pressure or to gain a pause @werner2005. The peace then has no value to Russia, and only the expected response
+@powell2006. What a new war is worth to Russia is a hidden trait, drawn in each run from an assumed range (#prange("abrogation.war_value")). We say that Russia
+_prefers war_ if, at the start, an unanswered war is worth more to it than the peace. It may also sign in bad faith, under pressure or to gain a pause @werner2005. The peace then has no value to Russia, and only the expected response
 can deter a new war.
 
 The evidence says little about Russia's incentive to attack. We scale payoffs so that an hour of major attack gains one unit at a typical opportunity. Its cost is calibrated,
@@ -69,10 +70,10 @@ fatigue, doubt about the perpetrator and fear of war make them less willing @sny
 promise @tomz2023. Partners face similar politics, so in #ppct("cohesion.in_step") of requests they share one random draw. If a tier is automatic, a state's own
 circumstances can raise its probability but not lower it.
 
-A coalition state that responds uses force with a probability of #ppct("response.fights") in the reference case, unless its public pledge rules out troops. For the United States the
+A coalition state that responds uses force with a probability of #ppct("response.fights") in the reference case, unless it is neutral or its public pledge rules out troops. For the United States the
 probability is #ppct("response.fights_usa"), and in the tier that it leads, nobody uses force unless it does. Both probabilities are assumed. We give all partners the reliability of defence pacts found by
 #cite(<berkemeier2018>, form: "prose"), #ppct("reliability.coalition"). That study counts allies who did what their treaty required, and these partners have pledged a response
-whose form they choose. Most of those treaties required fighting, so the value is conservative here. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. The stance of the United States is public and can change between committed,
+whose form they choose. Most of those treaties required fighting, which asks more. However, the value pools early pacts, most of which were honoured, with later ones, most of which were not. The reliability of Ukraine's own forces, #ppct("reliability.ukraine"), is assumed. The stance of the United States is public and can change between committed,
 conditional and disengaged. Conditional backing lasts only while Ukraine is in good standing, and each confirmed Ukrainian breach lowers that standing in proportion to its severity.
 
 Russia's initial belief in a response does not come from the plan's text. It is the probability, computed from @eq-promise, that #ppct("beliefs.force_that_counts") of the requested strength arrives within #p("beliefs.waits_hours").
@@ -80,7 +81,7 @@ Russia first expects each tier at its deadline and discounts it by #ppct("belief
 
 == Outcomes and uncertainty
 
-Unless stated otherwise, both sides sign in good faith. We report _one-year survival_ (the share of cease-fires still in force after a year), major attacks per year
+Unless stated otherwise, Russia does not sign in bad faith. We report _one-year survival_ (the share of cease-fires still in force after a year), major attacks per year
 in force, and the risk of direct war per year. The _deterrence effect_ is the share of violence that the plan prevents, compared with monitoring only. Violence is summed over
 the line and the year, and counts as full-scale war from the day on which a cease-fire ends. Following #cite(<huth1984>, form: "prose"), we split this effect into general deterrence
 (violations that never begin), immediate deterrence (violations that the violator stops) and denial (violations that forces halt).

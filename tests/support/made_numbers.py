@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import math
 
-from analysis.documents.paper.claims import judge, load_claims
+from analysis.documents.findings import TEXTS, table_rows
+from analysis.documents.paper.claims import NUMBERS, judge, load_claims
 from analysis.documents.paper.plan import SOURCES
 from analysis.documents.paper.working_paper import Paper
 from analysis.named_numbers import NamedEstimate, number
@@ -30,6 +31,7 @@ LEVELS = (
     "whole-risk",
     "missed",
     "late",
+    "no-attack",
     "commitment",
     "validation",
     "strength",
@@ -40,10 +42,11 @@ CLAIMS = load_claims(SOURCES)
 
 
 def made_numbers(kind: str) -> dict[str, NamedEstimate]:
-    """Every number that a claim asks for, as it might be."""
+    """Every number that a claim or the main table asks for, as it might be."""
     low, value, high = KINDS[kind]
     found = {}
-    for name in dict.fromkeys(name for claim in CLAIMS.values() for name in claim.numbers()):
+    tabled = NUMBERS.findall(" ".join(map(" ".join, table_rows(TEXTS["main"]["table"]))))
+    for name in (*tabled, *(name for claim in CLAIMS.values() for name in claim.numbers())):
         parts = name.split(".")
         ends = (low, value, high)
         if {*parts} & {*LEVELS}:

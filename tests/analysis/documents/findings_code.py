@@ -18,7 +18,12 @@ from analysis.named_numbers import NamedEstimate
 from analysis.results import Results
 from tests.support.made_numbers import CLAIMS
 
-INPUTS = ("all-assumptions.sets", "all-assumptions.margin", "all-assumptions.half-deployed")
+INPUTS = (
+    "all-assumptions.sets",
+    "all-assumptions.margin",
+    "all-assumptions.half-deployed",
+    "levers.worthwhile",
+)
 """Cited numbers that are settings, not estimates."""
 
 
@@ -26,6 +31,7 @@ def not_printed(finding: Finding, numbers: Mapping[str, NamedEstimate], **functi
     """Run a finding's code with `functions` as the library, and return the cited numbers that it does not print.
 
     All cases of the claims are checked. Signs are ignored, because differences may be printed in either order.
+    So are Monte Carlo intervals, for which `Results.tidy` gives the standard error.
     """
     with contextlib.redirect_stdout(io.StringIO()) as output:
         exec(finding["code"], {"ceasefire": SimpleNamespace(Results=Results, **functions)})
@@ -41,7 +47,7 @@ def not_printed(finding: Finding, numbers: Mapping[str, NamedEstimate], **functi
     missing = []
     for form, name in sorted(cited):
         number = numbers[name]
-        ends = (number.low, number.high) if re.search("interval|range", FORMS[form]) else ()
+        ends = (number.low, number.high) if "range" in FORMS[form] else ()
         values = (abs(value) for value in (number.value, *ends) if not math.isnan(value))
         if any(np.abs(printed - value).min() > 1e-6 for value in values):
             missing.append(name)

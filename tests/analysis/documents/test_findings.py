@@ -52,14 +52,16 @@ def page(*studies: str, **figures: str) -> str:
 
 def test_the_page_opens_with_the_result_then_its_uncertainty_and_origin():
     head, reading, *_ = page().split("\n## ")
-    order = ("**In the model, 65% of cease-fires", "90% interval", "direct war", "good faith")
+    order = ("**In the model, 65% of cease-fires", "90% interval", "direct war", "value the peace")
     assert sorted(order, key=head.index) == [*order]
     assert "`ceasefire findings --runs 4 --seed 7` with model version" in reading
     assert "add `runs=4, seed=7` to the code" in reading
 
 
 def test_every_finding_has_a_question_an_answer_one_exhibit_code_and_what_would_change_it():
-    parts = page(headline="a.png", reliability="b.png").split("\n## ")[2:-1]
+    parts = page(
+        headline="a.png", reliability="b.png", response="c.png", states="d.png", levers="e.png"
+    ).split("\n## ")[2:-1]
     assert len(parts) == len(TEXTS["findings"])
     for part in parts:
         assert re.match(r".+\?\n\n\*\*.+\.\*\*\n", part), part

@@ -160,7 +160,7 @@ def test_the_paper_is_built_from_a_reduced_sweep(built):
     assert built.files["paper.pdf"].startswith(b"%PDF")
     assert b"CreationDate" not in built.files["paper.pdf"]
     shown = typeset(built.files, MAIN, "png", ppi=20)
-    assert 7 <= len(shown) <= 12, "shorter is better"
+    assert 7 <= len(shown) <= 14, "shorter is better"
     assert len(set(shown)) == len(shown), "no page is empty twice"
     figures = {name for name in built.files if name.startswith("figures/")}
     assert len(figures) == 3 * 6
@@ -212,6 +212,7 @@ def test_every_released_name_of_a_posterior_mean_has_a_number(built, results):
         "denial-low",
         "denial-high",
         "collapse-late",
+        "war-unanswered",
     ]
     roles = ("agreed", "without", "never", "disengaged", "unreliable", "committed")
     roles = [f"us-{role}{end}" for role in roles for end in ("", "-strongly")]
@@ -497,7 +498,13 @@ def test_findings_all_writes_the_page_with_its_files_the_readme_and_the_paper(
     assert done.exit_code == 0, done.output
     page = (docs / "page.md").read_text("utf-8")
     shown = re.findall(r"!\[[^]]+\]\(([^)]+)\)", page)
-    assert shown == ["page/headline.png", "reliability.png"]
+    assert shown == [
+        "page/headline.png",
+        "reliability.png",
+        "page/response.png",
+        "page/states.png",
+        "page/levers.png",
+    ]
     assert all((docs / name).stat().st_size > 10_000 for name in (*shown, "paper.pdf"))
     assert all(finding["asks"] in page for finding in PAGE["findings"])
     assert "### The model against the evidence" in page and "### Predictions of theory" in page
