@@ -38,7 +38,7 @@ from analysis.figures.frame import house_style, rendered
 from analysis.quantities import HOLDS, LASTS, QUANTITIES, UNMEANT, Arm
 from analysis.released_keys import CONTRIBUTION_KEY, LIKELY_ROWS
 from analysis.results import Results
-from analysis.setting_words import describe_settings
+from analysis.setting_words import describe_settings, value_words
 from analysis.stored_tables import first_failure
 from analysis.study_answer import CLEAR, Line, capital, format_value
 from analysis.tidy import MAIN, Selection, selections, tidy_frame
@@ -182,7 +182,7 @@ class ChangeResults(Result):
         """
         from analysis.memo import write_memo
 
-        answer = self.answer()
+        answer = self._single(titled=True) if self._is_single else self._ranking()
         answer = replace(answer, notes=[*answer.notes, *self.results.failure_notes()])
         return write_memo(path, answer, self.plot, self.results.source, self.command)
 
@@ -244,7 +244,11 @@ class ChangeResults(Result):
             return [
                 self._label(point, case) for point in self.results.table.points for case in (BEFORE, AFTER)
             ]
-        return [describe_settings(self.changes[k]) for k in self._ranked[: 2 * MOST_SHOWN]]
+        return [
+            f"{CANDIDATES[key][0]}: {value_words(key, value)}"
+            for k in self._ranked[: 2 * MOST_SHOWN]
+            for key, value in self.changes[k].items()
+        ]
 
     def _size(self) -> tuple[float, float]:
         heading = len(self.finding()) // TITLE_LETTERS + len(self._settings) // NOTE_LETTERS
@@ -418,7 +422,7 @@ class ChangeResults(Result):
         interval = self.results.wording.brackets(moved, 1, named=True)
         return f"The difference is {format_points(moved.value, 1, signed=True)} percentage points{interval}."
 
-    def _single(self) -> Answer:
+    def _single(self, titled: bool = False) -> Answer:
         wording = self.results.wording
         old, new = (format_points(self._before.value + shift, 1) for shift in (0, self._moves[0].value))
         course = f"stays at about {old}" if old == new else f"goes from {old} to {new}"
@@ -437,7 +441,7 @@ class ChangeResults(Result):
                     if case == DIFFERENCE
                     else [self._level(lasts), self._points(gain), self._level(war, 1)]
                 )
-                rows.append([self._label(point, case), *cells])
+                rows.append([self._label(point, case, titled), *cells])
         heads = [
             "case",
             self._survival_name,
@@ -455,10 +459,12 @@ class ChangeResults(Result):
         ]
         return Answer(f"What if {self._condition()}?", sentences, heads, rows, notes, self._settings)
 
-    def _label(self, point: int, case: str) -> str:
+    def _label(self, point: int, case: str, titled: bool = True) -> str:
         if len(self.results.table.points) == 1:
             return case if case == DIFFERENCE else f"{case} the change"
-        return case if case == DIFFERENCE else f"{self.results.wording.title(Line('', point))}, {case}"
+        wording = self.results.wording
+        name = wording.title(Line("", point)) if titled else wording.label(point)
+        return case if case == DIFFERENCE else f"{name}, {case}"
 
     def _level(self, row: Estimate, digits: int = 0) -> str:
         return (

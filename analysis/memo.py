@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import math
+import re
 import textwrap
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
@@ -48,7 +49,11 @@ HEADING, BODY, SMALL = SIZES
 LEADING, GAP, CELL_MARGINS = 1.2, 4, 12
 LETTER = 0.54
 """The mean width of a letter as a share of the font size. It allows for a wider substitute for Arial."""
-SMALLEST_SCALE = 0.55
+MINUS = re.compile(r"(?<![^\s(\[])-(?=\d)")
+"""Matches a hyphen that stands for a minus sign. Word would break a line between it and its number."""
+WIDE = 9.4
+"""The width in inches of a chart that is short of height, so that its labels need fewer lines."""
+SMALLEST_SCALE = 0.65
 """The chart shrinks to fit the page, but no further than this. The memo then takes a second page."""
 
 
@@ -113,7 +118,7 @@ class _Page:
 
     def __init__(self, title: str) -> None:
         self.document: Any = Document()
-        self.room: float = PAGE_HEIGHT - 2 * MARGIN - 6 * GAP
+        self.room: float = PAGE_HEIGHT - 2 * MARGIN - 9 * GAP
         section, about = self.document.sections[0], self.document.core_properties
         section.page_width, section.page_height = Pt(PAGE_WIDTH), Pt(PAGE_HEIGHT)
         section.left_margin = section.right_margin = section.top_margin = section.bottom_margin = Pt(MARGIN)
@@ -135,7 +140,7 @@ class _Page:
         paragraph = self.document.add_paragraph(style=style)
         if label:
             paragraph.add_run(f"{label}: ").bold = True
-        paragraph.add_run(printable(text))
+        paragraph.add_run(printable(text) if label else _typeset(text))
         self.room -= _height(paragraph.text, SIZES[style], TEXT_WIDTH) + GAP
 
     def add_table(self, rows: Sequence[Sequence[str]]) -> None:
@@ -144,7 +149,7 @@ class _Page:
             max(len(line) for text in column for line in text.split("\n"))
             for column in zip(*rows, strict=True)
         )
-        needed = [1.15 * LETTER * SIZES[SMALL] * letters + CELL_MARGINS for letters in longest][1:]
+        needed = [LETTER * SIZES[SMALL] * (letters + 2) + CELL_MARGINS for letters in longest][1:]
         widths = [width * min(1, 0.75 * TEXT_WIDTH / sum(needed)) for width in needed]
         widths.insert(0, TEXT_WIDTH - sum(widths))
         table = self.document.add_table(0, len(widths), "Light Shading")
@@ -160,7 +165,7 @@ class _Page:
                 paragraph.style = SMALL
                 paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Pt(1)
                 paragraph.alignment = WD_ALIGN_PARAGRAPH.RIGHT if column else WD_ALIGN_PARAGRAPH.LEFT
-                paragraph.add_run(printable(text if number and column else capital(text))).bold = not number
+                paragraph.add_run(_typeset(text if number and column else capital(text))).bold = not number
             self.room -= 2 + max(
                 _height(text, SIZES[SMALL], width - CELL_MARGINS)
                 for text, width in zip(texts, widths, strict=True)
@@ -171,19 +176,26 @@ class _Page:
         """Put a chart into a paragraph, as large as the rest of the page allows."""
         image = io.BytesIO()
         with house_style():
-            figure = Figure((WIDTH, 4.4), layout="constrained")
-            plot(axes := figure.subplots())
-            labels = [label.get_text() for label in axes.get_yticklabels()]
-            height = max(
-                height_for(labels, spacing=0.28), min(3.1 + 0.2 * len(labels), self.room / TEXT_WIDTH * WIDTH)
-            )
-            figure.set_size_inches(WIDTH, height)
+            for width in (WIDTH, WIDE):
+                figure = Figure((width, 4.4), layout="constrained")
+                plot(axes := figure.subplots())
+                labels = [label.get_text() for label in axes.get_yticklabels()]
+                if width == WIDE and any("\n" in label for label in labels):
+                    labels = [textwrap.fill(label, 64) for label in labels]
+                    axes.set_yticks(axes.get_yticks(), labels)
+                spare = min(3.1 + 0.2 * len(labels), self.room / TEXT_WIDTH * width)
+                figure.set_figheight(max(height_for(labels, spacing=0.26), spare))
+                if 0.9 * (full := TEXT_WIDTH * figure.get_figheight() / width) <= self.room:
+                    break
             figure.savefig(image, format="png", dpi=200)
-        full = TEXT_WIDTH * height / WIDTH
         room = self.room if self.room >= SMALLEST_SCALE * full else PAGE_HEIGHT - 5 * MARGIN
         picture = paragraph.add_run().add_picture(image, height=Pt(min(full, room)))
         picture._inline.attrib.update({"distL": "0", "distR": "0"})
         picture._inline.docPr.set("descr", printable(axes.get_title("left")))
+
+
+def _typeset(text: str) -> str:
+    return MINUS.sub("\N{MINUS SIGN}", printable(text))
 
 
 def _height(text: str, size: float, width: float) -> float:

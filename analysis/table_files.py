@@ -112,7 +112,8 @@ def _variables(names: list[str]) -> list[str]:
     variables: list[str] = []
     for name in names:
         plain = re.sub(r"\W", "_", name, flags=re.ASCII)
-        plain = unique = (plain if plain[:1].isalpha() else f"v_{plain}")[:LONGEST_NAME]
+        plain = plain if plain[:1].isalpha() else f"v_{plain}"
+        plain = unique = ("_case" if plain == "case" else plain)[:LONGEST_NAME]  # Stata reserves this word
         number = 2
         while unique in variables:
             unique = f"{plain[: LONGEST_NAME - 4]}_{number}"

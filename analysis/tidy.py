@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 import pandas as pd
 
 from analysis.estimate_table import (
+    FIRST_CASE,
     MONITORING_ONLY,
     OWN,
     SPLIT,
@@ -46,8 +47,11 @@ class Selection(NamedTuple):
         return table.get(self.key, point, self.baseline, self.arm)
 
 
-def selections(names: Sequence[Any], survival: str) -> dict[str, Selection]:
-    """Return the named quantities, or else the usual ones. `survival` is the key of survival to the horizon."""
+def selections(names: Sequence[Any], survival: str, ranked: bool = False) -> dict[str, Selection]:
+    """Return the named quantities, or else the usual ones.
+
+    `survival` is the key of survival to the horizon. A `ranked` study also has the difference from its first case.
+    """
     levels = {"survival": survival, "one_year_survival": HOLDS, "war_risk": WAR, "major_attacks": ATTACKS}
     levels |= {key: key for key in QUANTITIES}
     known = {
@@ -60,13 +64,19 @@ def selections(names: Sequence[Any], survival: str) -> dict[str, Selection]:
     known |= {
         key: Selection(key, UKRAINE_ALONE if key in SPLIT else MONITORING_ONLY) for key in RELATIVE_QUANTITIES
     }
+    if ranked:
+        known["survival_change"] = Selection(survival, FIRST_CASE)
     if len(names) == 1 and isinstance(names[0], list | tuple):
         names = names[0]
     for name in names:
         if not isinstance(name, str) or name not in known:
             allowed = f"{', '.join(USUAL)}, or another quantity that help(Results.tidy) describes"
             raise BadInput("quantity", name, allowed, nearest=nearest(str(name), known))
-    return {name: known[name] for name in names or (*USUAL, *["one_year_survival"] * (survival == LASTS))}
+    return {
+        name: known[name]
+        for name in names
+        or (*USUAL, *["one_year_survival"] * (survival == LASTS), *["survival_change"] * ranked)
+    }
 
 
 def factors(study: Study, table: EstimateTable) -> dict[int, dict[str, Any]]:

@@ -71,11 +71,9 @@ def refuse_two_names(
 
     It is applied to what users enter, not to stored results and games, which must open as they were made.
     """
-    pairs = [
-        (key, stored_value(key, value))
-        for key, value in (*settings.items(), ("--days", days))
-        if value is not None
-    ]
+    pairs = [(key, value) for key, value in (*settings.items(), ("--days", days)) if value is not None]
+    if same_value(*(stored_value(key, settings.get(key)) for key in (INCENTIVE, VIOLATOR))):
+        pairs = [pair for pair in pairs if pair[0] != INCENTIVE]
     one_value_each(pairs, lambda key: setting_of(key, horizon), where)
 
 

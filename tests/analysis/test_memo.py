@@ -18,10 +18,13 @@ from tests.support.command_line import ceasefire
 def test_a_memo_has_the_printed_answer_and_the_citation(stored_sweep, tmp_path):
     results = Results(stored_sweep)
     answer, memo = results.answer(), Document(str(results.memo(tmp_path / "memo.docx")))
-    texts = [each.text for each in memo.paragraphs]
+    texts = [each.text.replace("\N{MINUS SIGN}", "-") for each in memo.paragraphs]
     assert texts[:3] == [answer.question, answer.paragraph, " ".join(answer.notes)]
     assert [text.partition(":")[0] for text in texts[-3:]] == ["Limits", "Cite as", "To reproduce"]
-    cells = [[cell.text for cell in row.cells[1:]] for row in memo.tables[0].rows[1:]]
+    cells = [
+        [cell.text.replace("\N{MINUS SIGN}", "-") for cell in row.cells[1:]]
+        for row in memo.tables[0].rows[1:]
+    ]
     assert cells == [row[1:] for row in answer.rows] and len(memo.inline_shapes) == 1
     for words in (AUTHORS, TITLE):
         assert words in texts[-2] and words in (ROOT / "CITATION.cff").read_text("utf-8")

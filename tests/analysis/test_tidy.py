@@ -39,7 +39,7 @@ def test_plain_names_give_the_same_scenario_and_study(key, plain, stored):
 def test_bad_names_get_one_message(grid):
     with pytest.raises(BadInput, match=r"incentive: got 'hihg'.*low, medium, high, calibrated.*'high'"):
         run(incentive="hihg")
-    with pytest.raises(BadInput, match="two names"):
+    with pytest.raises(BadInput, match="same setting and is given as 'low'"):
         run(incentive="low", violator="strongly")
     with pytest.raises(BadInput, match="did you mean 'war_risk'"):
         grid.tidy("war risk")

@@ -71,7 +71,9 @@ def test_report_trace_and_verify_read_the_changed_runs(what_if, folder, tmp_path
 def test_the_command_in_the_memo_repeats_the_what_if(what_if, folder, tmp_path):
     printed("report", "out", "--memo", "--tidy", cwd=tmp_path)
     pd.testing.assert_frame_equal(pd.read_csv(tmp_path / "tidy.csv"), what_if.tidy())
-    texts = [each.text for each in Document(str(tmp_path / "memo.docx")).paragraphs]
+    texts = [
+        each.text.replace("\N{MINUS SIGN}", "-") for each in Document(str(tmp_path / "memo.docx")).paragraphs
+    ]
     assert texts[1] == what_if.answer().paragraph
     words = shlex.split(texts[-1].removeprefix("To reproduce: ceasefire"))
     again = printed(*words, "--out", "out", "--resume", "--workers", "1", cwd=tmp_path)
