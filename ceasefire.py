@@ -53,6 +53,7 @@ if TYPE_CHECKING:
     from api.design import design
     from api.events import compare_events
     from api.learn import learn
+    from api.outlook import outlook
     from api.packages import evaluate_package
     from api.single import Run, build, run
     from api.solve import solve
@@ -64,6 +65,7 @@ if TYPE_CHECKING:
     from environment.errors import BadInput, CeasefireError
     from environment.frameworks import Framework
     from environment.model import CeasefireModel
+    from experiments.ranges import between
     from game.core import Game
     from game.talks_game import TalksGame
 
@@ -78,6 +80,7 @@ __all__ = [
     "Study",
     "TalksGame",
     "TalksResults",
+    "between",
     "brief",
     "build",
     "compare",
@@ -86,6 +89,7 @@ __all__ = [
     "evaluate_package",
     "learn",
     "main",
+    "outlook",
     "run",
     "solve",
     "sweep",
@@ -94,6 +98,8 @@ __all__ = [
 ]  # fmt: skip
 
 _PLACES = {
+    "between": "experiments.ranges",
+    "outlook": "api.outlook",
     "brief": "api.briefings",
     "compare": "api.sweeps",
     "sweep": "api.sweeps",

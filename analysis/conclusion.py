@@ -17,6 +17,7 @@ from analysis.estimate_table import CALIBRATED
 from analysis.estimates import CONFIDENCE
 from analysis.likely import gains_json
 from analysis.point_columns import with_cells
+from analysis.range_results import main_ranking, ranges_table
 from analysis.results import Results
 from analysis.results_folder import open_unchecked
 from analysis.stored_tables import refuse_all_failed, store_table
@@ -83,6 +84,8 @@ class Draft:
         caption = f"{about} Outcome: {study.outcomes[0]}; effect = 1 - framework / monitoring only. {basis}"
         figures = draw_estimates(results.wording) if results.table.points else {}
         figures |= draw_study(results, caption, drawn) | draw_study_maps(results, f"{about} {basis}", drawn)
+        if ranking := main_ranking(results.wording):
+            figures |= ranking.figure_files()
         files = {f"figures/{name}": data for name, data in figures.items()}
         files |= theory.files() if theory else {}
         return files | alternatives_files(study, results.core_runs, caption)
@@ -122,6 +125,8 @@ def write_outputs(
         store_file(folder, UKRAINE_ACTS_RUNS, as_parquet(own.without_partners))
     if own.basis == CALIBRATED and own.gains:
         store_file(folder, LIKELY, gains_json(own.gains))
+    if len(ranges := ranges_table(own.wording)):
+        store_file(folder, "ranges.csv", csv_text(ranges).encode())
     more = own.partner_effects(own.all_effects)
     store_table(folder, "effect.csv", effect_file(own.all_effects), study, more)
     store_table(folder, HEADLINE, whole.levels, study, whole.partners)

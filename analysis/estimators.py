@@ -54,6 +54,22 @@ def level(key: str, arm: Arm) -> Estimate:
     return _with_sets(estimate(QUANTITIES[key], arm), set_draws(key, [arm]), (0.0, _largest(key)), len(arm))
 
 
+def conditional_level(key: str, arm: Arm) -> Estimate:
+    """Estimate a mean per run among runs that were selected by what happened in them.
+
+    In the 90% interval a parameter set counts once for each of its runs, which weights it by its likelihood.
+    """
+    sets = np.unique(np.asarray(arm.runs[COLUMN]), return_inverse=True)[1]
+    values, several = np.divide(*QUANTITIES[key].sums(arm)), np.bincount(sets)[sets] > 1
+    repeated, numbers = np.unique(sets[several], return_inverse=True)
+    draws: Floats = np.empty((0, 0))
+    if len(repeated) >= FEWEST_SETS:
+        draws = posterior_means(sets, values[None], intraclass_correlation(numbers, values[several]))[0][
+            :, sets
+        ]
+    return _with_sets(estimate(QUANTITIES[key], arm), draws, (0.0, _largest(key)), len(arm))
+
+
 def difference(key: str, arm: Arm, baseline: Arm) -> Estimate:
     """Estimate a quantity in one arm minus the same quantity in another, from the replications that both have."""
     return linear_combination(key, [arm], [baseline])

@@ -21,6 +21,7 @@ from environment.what_ifs import SCHEDULE
 from experiments import what_ifs
 from experiments.keys import DAYS, TALKS_DAYS
 from experiments.plain_names import INCENTIVE_KEYS, PLAIN_LEVELS
+from experiments.ranges import ends_of
 from experiments.study import Study, load_study, shipped_studies
 
 WORDS = tomllib.loads(Path(__file__).with_suffix(".toml").read_text("utf-8"))
@@ -111,6 +112,10 @@ def value_words(key: str, value: object) -> str:
     ('60%', '6 hours', 'low')
     """
     setting, value = _setting(key), plain(value)
+    if setting.unit and (ends := ends_of(value)):
+        low, high = (value_words(key, end) for end in ends)
+        number_only, _, unit = low.partition(" ")
+        return f"between {number_only if unit and high.endswith(f' {unit}') else low} and {high}"
     if setting.unit in SWITCHES or isinstance(value, bool):
         return "no" if str(value).lower() in ("0", "0.0", "no", "false") else "yes"
     if setting.unit in ("states", "state", "parties", "measures"):

@@ -44,6 +44,7 @@ from environment.framework_names import PLAN
 from environment.parameters import defaults, expanded
 from environment.plain_values import plain
 from experiments.parameter_sets import COLUMN
+from experiments.ranges import ends_of
 from experiments.study import Study, default_question
 
 MOST_ROWS = 12
@@ -104,6 +105,11 @@ class StudyAnswer:
     def settings(self) -> str:
         """The scenario and the settings that apply at every design point, in words."""
         return describe_study(self.study)
+
+    @cached_property
+    def ranges(self) -> dict[int, dict[str, str]]:
+        """The settings that are ranges, for each design point that has some."""
+        return self.study.ranges()
 
     def summary(self) -> pd.DataFrame:
         """Return the numbers of the main table, with a row for each of its lines and for every other design point."""
@@ -391,7 +397,7 @@ class StudyAnswer:
             elif key in self.study.named:
                 follows_label = bool(phrases) and phrases[-1].startswith(("for ", "and "))
                 phrases.append(f"{'and' if follows_label else 'for'} “{value}”")
-            elif key == RELIABILITY:
+            elif key == RELIABILITY and not ends_of(value):
                 phrases.append(f"at {self._value(key, value)} reliability")
             else:
                 settings |= self.study.meant(key, self._grid[point][key])
@@ -464,7 +470,8 @@ class StudyAnswer:
         if sets < FEWEST_SETS:
             needed = f"{FEWEST_SETS} sets" if BLOCK_COLUMN in arms[0].runs else FEWEST_RUNS
             return f"Too few runs for an interval over {self.sets} ({size}); it takes {needed}."
-        return f"{brackets}: 90% intervals over {sets} {self.sets} ({size})."
+        ranges = " and the given 90% ranges" * bool(self.ranges)
+        return f"{brackets}: 90% intervals over {sets} {self.sets}{ranges} ({size})."
 
     @cached_property
     def _has_all_intervals(self) -> bool:
@@ -488,7 +495,8 @@ class StudyAnswer:
     def assumption_note(self) -> str:
         """Return the note on what is assumed about Russia."""
         usual = (self.defaults or {}).get(UNMEANT, 0)
-        chances = {float(self.study.settings_at(row)[1].get(UNMEANT, usual)) for row in self._grid}
+        given = [self.study.settings_at(row)[1].get(UNMEANT, usual) for row in self._grid]
+        chances = {float(end) for chance in given for end in ends_of(chance) or [chance]}
         faith = VALUES_PEACE
         if chances != {0}:
             faith = "Russia signs in bad faith." if chances == {1} else "Russia may sign in bad faith."

@@ -30,7 +30,7 @@ from experiments.engines import custom_parties, refuse_custom
 from experiments.keys import with_keywords
 from experiments.keywords import split_keywords
 from experiments.parameter_sets import replication_scenario
-from experiments.scenario import Scenario, resolve, without_response
+from experiments.scenario import Scenario, resolve, resolve_with_ranges, without_response
 
 if TYPE_CHECKING:
     from pathlib import Path
@@ -260,7 +260,7 @@ def run(
     given, classes = split_keywords(with_keywords(settings, keywords), days)
     if classes and engine == "compiled":
         raise BadInput("engine", engine, "mesa, which runs agent classes written in Python")
-    resolved = resolve(framework, scenario, given, days)
+    resolved = (resolve if fixed_parameters else resolve_with_ranges)(framework, scenario, given, days)
     seed, replication = whole_number("seed", seed, 64), whole_number("replication", replication)
     if not fixed_parameters:
         resolved = replication_scenario(resolved, seed, replication)
@@ -310,7 +310,8 @@ def build(
     from experiments.compose import Composition
 
     given, classes = split_keywords(with_keywords(settings, keywords), days)
-    composition = Composition(resolve(framework, scenario, given, days), classes, not fixed_parameters)
+    resolved = (resolve if fixed_parameters else resolve_with_ranges)(framework, scenario, given, days)
+    composition = Composition(resolved, classes, not fixed_parameters)
     return CeasefireModel(composition, "", whole_number("seed", seed, 64), replication)
 
 

@@ -16,6 +16,7 @@ from environment.framework_names import PLAN
 from environment.frameworks import Framework
 from environment.plain_values import plain_arguments, plain_settings, whole_number
 from experiments.keys import with_keywords
+from experiments.ranges import RUNS as RUNS_WITH_RANGES
 from experiments.study import Study, override
 from experiments.study_faults import blamed
 from experiments.study_files import with_files
@@ -66,7 +67,7 @@ def compare(
     scenario : str or Path, default "baseline"
         A built-in name or a TOML file.
     runs : int, default 400
-        Runs per arm. Every four runs add a parameter set.
+        Runs per arm. Every four runs add a parameter set. With a range (`between`), the default is 2,000.
     changes : mapping, optional
         Settings whose effect on the answer is estimated, on the same random numbers.
     assumptions : bool, default False
@@ -236,7 +237,8 @@ def comparison(frameworks: tuple[Any, ...], settings: Mapping[str, Any], scenari
         if not isinstance(name, str):
             raise BadInput("frameworks", name, "built-in names, paths of TOML files, or Framework objects")
     study = compare_study(names or [PLAN], dict(settings), scenario)
-    return with_files(study.model_copy(update={"files": files}), Path())
+    study = with_files(study.model_copy(update={"files": files}), Path())
+    return study.model_copy(update={"runs": RUNS_WITH_RANGES}) if study.ranges() else study
 
 
 def _compared(study: Study, execution: Execution, limited: bool) -> Results:

@@ -31,7 +31,7 @@ from environment.framework_names import PLAN
 from packaging_support.names import VERSION
 
 COMMANDS = {
-    "Everyday commands": ("compare", "run", "sweep", "play", "talks", "app", "list", "frameworks"),
+    "Everyday commands": ("compare", "run", "sweep", "outlook", "play", "talks", "app", "list", "frameworks"),
     "Analyse and report": ("effects", "report", "brief", "trace", "verify"),
     "Solve and test the model": ("solve", "learn", "design", "validate", "predict"),
     "For maintainers": ("calibrate", "findings", "paper", "compile"),
@@ -863,6 +863,30 @@ def learn(**options: Any) -> None:
     from commands.learn import learn_command
 
     learn_command(**options)
+
+
+@main.command()
+@option("--day", help="Number of days for which the cease-fire has lasted.", type=int, required=True)
+@option("--major-attacks", help="Number of major attacks by Russia so far. [default: unknown]", type=int)
+@option("--days", help="Number of days to look ahead.", type=int, default=365)
+@option("--framework", help="Response framework: a built-in name or a TOML file.", default=PLAN)
+@scenario_option
+@setting
+@option("--runs", help="Number of histories. [default: 2,000 to 40,000, so that about 1,000 match]", type=int)
+@option("--out", help="Write outlook.csv and the chart into this folder.", metavar="DIR")
+@workers_option
+@seed_option
+@format_option
+@guarded
+def outlook(**options: Any) -> None:
+    """Estimate the odds of a cease-fire that has lasted so far.
+
+    Follows the simulated cease-fires that match the news, and prints their survival and risk of direct war beside the
+    odds without the news. Example: ceasefire outlook --day 90 --major-attacks 1
+    """
+    from commands.outlook import outlook_command
+
+    outlook_command(**options)
 
 
 @main.command()

@@ -422,6 +422,10 @@ class _Baselines:
             raise CeasefireError(
                 f"the monitoring-only baseline of {framework!r} cannot be expressed as settings"
             )
+        if getattr(expected, "ranged", None):
+            from experiments.scenario import inherited_ranges
+
+            clauses |= inherited_ranges(expected)
         self._clauses[name] = clauses
         return self._control(plain | clauses)
 

@@ -21,7 +21,9 @@ from environment.parameters import defaults, expanded
 from experiments.earlier_versions import earlier_version, version_defaults
 from experiments.posterior import draws as posterior_draws
 from experiments.priors import places, priors, values
+from experiments.ranges import DRAWS, draw_scores, ends_of
 from experiments.violators import LOSS
+from experiments.what_ifs import with_code
 
 if TYPE_CHECKING:
     from experiments.scenario import Scenario
@@ -45,6 +47,8 @@ DIGITS = 9
 
 _LAST: dict[str, Scenario] = {}
 """The scenario drawn last. Only one is kept, because its compiled records take about a megabyte."""
+_FIXED: dict[str, tuple[Scenario, int, dict[int, Scenario]]] = {}
+"""The scenario with ranges that was drawn last, the seed, and the scenarios of its draws so far."""
 
 
 @cache
@@ -73,6 +77,28 @@ def set_index(seed: int, replication: int, model_version: int | None = None) -> 
     """Return the index in `ordered_draws` of the parameter set that a replication uses."""
     first = earlier_version(model_version).first_set if model_version else _median_set()
     return (first + SEED_STEP * (seed - 1) + replication // BLOCK) % len(ordered_draws(model_version))
+
+
+def range_draw(replication: int, model_version: int | None = None) -> int:
+    """Return which draw of the user's ranges a replication uses. A parameter set always has the same one."""
+    place = replication // BLOCK % len(ordered_draws(model_version))
+    return (place + place // DRAWS) % DRAWS  # sets that are exactly 100 apart have similar incentives
+
+
+def _with_ranges_drawn(scenario: Scenario, seed: int, replication: int) -> Scenario:
+    """Return the scenario with its ranges fixed at their values in a replication.
+
+    It is a scenario of its own, unlike a parameter set, because the responses that Russia expects change with it.
+    """
+    last = _FIXED.get("last")
+    if last is None or last[0] is not scenario or last[1] != seed:
+        last = _FIXED["last"] = scenario, seed, {}
+    draw, known = range_draw(replication, scenario.model_version), last[2]
+    if draw not in known:
+        fixed = scenario.at_scores({key: draw_scores(key, seed)[draw] for key in scenario.ranges})
+        fixed.cached_results["memo"] = {}
+        known[draw] = fixed
+    return known[draw]
 
 
 def blocks(replications: range) -> Iterator[range]:
@@ -126,7 +152,8 @@ def replication_scenario(scenario: Scenario, seed: int, replication: int) -> Sce
     Parameters
     ----------
     scenario : Scenario
-        The result of `experiments.scenario.resolve`. Calibrated parameters that it sets keep their values.
+        The result of `experiments.scenario.resolve`. Calibrated parameters that it sets keep their values. The
+        ranges of a scenario from ``resolve_with_ranges`` are drawn too.
     seed, replication : int
         They choose the parameter set.
 
@@ -144,7 +171,11 @@ def replication_scenario(scenario: Scenario, seed: int, replication: int) -> Sce
     [0, 0, 0, 0, 1]
     """
     index = set_index(seed, replication, scenario.model_version)
-    last, memo = _LAST.get("drawn"), {}
+    memo = {}
+    if scenario.ranged:
+        scenario = _with_ranges_drawn(scenario, seed, replication)
+        memo = scenario.cached_results["memo"]
+    last = _LAST.get("drawn")
     if last is not None and last.cached_results["undrawn"] is scenario:
         if last.parameter_set == index:
             return last
@@ -180,6 +211,9 @@ def over_sets(simulate: Simulate, scenario: Scenario, seed: int, replications: r
 def calibrated_digest(scenario: Scenario) -> str:
     """Return a SHA-256 digest that identifies the runs of a scenario over the calibrated parameter sets."""
     parts = [scenario.digest(), _posterior_digest(scenario.model_version), *fixed_keys(scenario)]
+    if ranges := scenario.ranges:
+        parts += sorted(f"{with_code(key)}={ends_of(text)}" for key, text in ranges.items())
+        parts.append(scenario.at_scores(dict.fromkeys(ranges, 1.0)).digest())  # shows which values they set
     return hashlib.sha256(" ".join(parts).encode()).hexdigest()
 
 

@@ -11,6 +11,7 @@ import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, lru_cache
+from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from unicodedata import normalize
@@ -32,6 +33,7 @@ from experiments import earlier_versions, what_ifs
 from experiments.earlier_versions import earlier_version, selected_version, version_defaults
 from experiments.keys import nearest_key, patched, refuse_two_names
 from experiments.plain_names import INCENTIVE, VIOLATOR, stored_framework, stored_settings
+from experiments.ranges import SCORES, ranges_in, refuse_ranges, with_values
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -47,6 +49,11 @@ CHANCES = (*PARTNERS, "reliability.tier_2", "reliability.tier_3", "reliability.t
 """Keys of the partners' reliability. A tier's value is negative if it is not set."""
 OF_PARTNERS = (*CHANCES, "cohesion.", "doctrine.", "conduct.")
 """Key prefixes of the parameters that have no effect if no partner is bound to respond."""
+OF_RESPONSES = (
+    "response.preagreed_", "response.adhoc_", "response.fights", "response.war_fear", "response.backing",
+    "response.without_us", "response.unpromised",
+)  # fmt: skip
+"""Key prefixes of further such parameters. Ukraine alone drops only their ranges, since stored digests cover values."""
 
 
 @dataclass(frozen=True)
@@ -63,6 +70,9 @@ class Scenario:
         Index of the calibrated parameter set in `values` (`experiments.parameter_sets`); None if none was drawn.
     model_version
         The earlier version of the model that the setting ``model_version`` selects; None for the current one.
+    ranged
+        The settings of the scenario's file and of the caller as given, if there is a range among them. All other fields
+        then have the ranges' medians.
     """
 
     name: str
@@ -72,6 +82,17 @@ class Scenario:
     file_keys: tuple[str, ...] = ()
     parameter_set: int | None = None
     model_version: int | None = None
+    ranged: tuple[Mapping[str, Any], Mapping[str, Any]] | None = field(default=None, hash=False)
+
+    @property
+    def ranges(self) -> dict[str, str]:
+        """The settings that are ranges (`experiments.ranges`)."""
+        return ranges_in(self.ranged[1], self.ranged[0]) if self.ranged else {}
+
+    def at_scores(self, scores: Mapping[str, float]) -> Scenario:
+        """Return the scenario with each range fixed at a normal score, or at its median if it has none."""
+        patch, settings = (with_values(each, "--set", scores) for each in self.ranged or ())
+        return resolve(self.framework, {"name": self.name, "set": patch}, settings)
 
     @cached_property
     def world(self) -> World:
@@ -105,6 +126,8 @@ class Scenario:
         clauses = frameworks.to_mapping(self.framework)
         plain = {"name": self.name, "file_keys": self.file_keys, "parameter_set": self.parameter_set}
         plain["model_version"] = self.model_version
+        if self.ranged:
+            plain["ranged"] = self.ranged
         return plain | {"settings": dict(self.settings), "values": dict(self.values), "law": clauses}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
@@ -152,7 +175,7 @@ def resolve(
     Raises
     ------
     BadInput
-        If a name or key is unknown, or a value is not allowed.
+        If a name or key is unknown, or a value is not allowed. Ranges need `resolve_with_ranges`.
     """
     name, patch, where = read_patch(scenario)
     changes, days = stored_settings(plain_settings(settings), "--set"), plain(days)
@@ -163,6 +186,8 @@ def resolve(
     )
     if version and isinstance(scenario, str):
         patch = dict(earlier_version(version).scenarios.get(scenario, patch))
+    refuse_ranges(patch, where)
+    refuse_ranges(changes, "--set")
     own = _split(patch)
     requested = _split(changes)
     values = _patched(version_defaults(version, defaults()), own[1], where, version)
@@ -174,6 +199,59 @@ def resolve(
     _check_hours(clauses, values)
     what_ifs.check_together(values)
     return Scenario(name, clauses, changes, values, tuple(expanded(own[1])), model_version=version)
+
+
+def resolve_with_ranges(
+    framework: str | Path | Framework | Mapping[str, Any] = PLAN,
+    scenario: str | Path | Mapping[str, Any] = "baseline",
+    settings: Mapping[str, Any] | pd.Series[Any] | None = None,
+    days: float | None = None,
+) -> Scenario:
+    """Resolve a scenario as `resolve` does, but accept ranges.
+
+    Run the result only through `experiments.parameter_sets.replication_scenario`. An engine would use the medians.
+    """
+    (name, patch, where), changes = read_patch(scenario), plain_settings(settings)
+    if not (ranges_in(patch) or ranges_in(changes)):
+        return resolve(framework, scenario, changes, days)
+    source = {"name": name, "set": with_values(patch, where, {})} if ranges_in(patch) else scenario
+    median = resolve(framework, source, with_values(changes, "--set", {}), days)
+    if median.model_version and isinstance(scenario, str):
+        patch = dict(earlier_version(median.model_version).scenarios.get(scenario, patch))
+    ranged = replace(median, ranged=(patch, {**median.settings, **ranges_in(changes)}))
+    _check_extremes(ranged)
+    return ranged if ranged.ranges else median
+
+
+def _check_extremes(scenario: Scenario) -> None:
+    """Raise `BadInput` if the extreme values of one or two ranges conflict with other clauses or scheduled changes."""
+    linked = {
+        key: x for key, x in scenario.ranges.items() if key.startswith("framework.") or key.endswith("day")
+    }
+    for key, sign in product(linked, (-1, 1)):
+        try:
+            scenario.at_scores(dict.fromkeys(linked, -sign * SCORES[-1]) | {key: sign * SCORES[-1]})
+        except BadInput as fault:
+            blamed = next((each for each in linked if each.endswith(fault.field)), key)
+            allowed = (
+                f"a narrower range, because values beyond its ends are drawn too: {fault.field} would be "
+                f"{fault.received}, but must be {fault.allowed}"
+            )
+            raise BadInput(blamed, linked[blamed], allowed) from None
+
+
+def inherited_ranges(scenario: Scenario, parts: Sequence[str] = KEPT_IN_COMPARISON) -> dict[str, str]:
+    """Return the ranges on those parts of a scenario's framework that a baseline inherits."""
+    prefixes = tuple(f"framework.{part}." for part in parts)
+    return {key: text for key, text in scenario.ranges.items() if key.startswith(prefixes)}
+
+
+def may_affect_ukraine_alone(key: str) -> bool:
+    """Return whether a range on a setting may change the runs of Ukraine alone."""
+    if key.startswith("framework."):
+        return key.split(".")[1] in (*KEPT_IN_COMPARISON, *OF_UKRAINE)
+    of_partners = key == "reliability" or key.startswith((*OF_PARTNERS, *OF_RESPONSES))
+    return not of_partners and bool(what_ifs.for_baseline({key: 0}))
 
 
 def _patched(
@@ -278,18 +356,21 @@ def settings_without_partners(
         The settings from which `scenario` was resolved.
     """
     unused = ("framework.", "ladder.arm", *OF_PARTNERS)
+    dropped = {"reliability", *(key for key in scenario.ranges if key.startswith(OF_RESPONSES))}
     kept = {
         key: value
         for key, value in what_ifs.for_baseline(settings).items()
-        if key != "reliability" and not key.startswith(unused)
+        if key not in dropped and not key.startswith(unused)
     }
     usual = frameworks.leaves(_builtin_framework(UKRAINE_ACTS, _Patch.from_changes({})))
     wanted = frameworks.leaves(without_partners(scenario, own_clauses).framework)
-    return kept | {
+    clauses = {
         f"framework.{key}": leaf.value
         for key, leaf in wanted.items()
         if key not in usual or usual[key].value != leaf.value
     }
+    parts = (*KEPT_IN_COMPARISON, *(OF_UKRAINE if ukraine_acts_first(scenario.framework) else ()))
+    return kept | clauses | inherited_ranges(scenario, parts)
 
 
 def has_same_baselines(scenarios: Sequence[Scenario]) -> bool:

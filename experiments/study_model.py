@@ -16,6 +16,7 @@ from environment.parameters import BESIDE, VIOLATORS, expanded
 from environment.spellings import NAME
 from experiments.earlier_versions import selected_version
 from experiments.plain_names import INCENTIVE, INCENTIVE_KEYS, stored_settings
+from experiments.ranges import ranges_in
 from experiments.sampling import ASSUMPTIONS, OVER_SETS, Sample, draw, within
 from experiments.study_toml import MOST_RUNS
 from experiments.violators import LOSS
@@ -195,6 +196,15 @@ class Study(_Strict):
             settings |= self.meant(key, value)
         return str(settings.pop("framework")), stored_settings(settings)
 
+    def ranges(self) -> dict[int, dict[str, str]]:
+        """Return the settings that are 90% ranges, for each design point that has some."""
+        from_file = self.files.get(self.scenario, {}).get("set", {})
+        given = (from_file, self.settings, self.parameters, self.points, self.named, self.together)
+        if self.fixed_parameters or ".." not in repr(given):  # spares expanding a large grid
+            return {}
+        found = (ranges_in(self.settings_at(row)[1], from_file) for row in self.grid())
+        return {point: ranges for point, ranges in enumerate(found) if ranges}
+
     def caveats(self) -> list[str]:
         """Return the notes that outputs must carry about the frameworks of the design points."""
         return caveats({self.settings_at(row)[0] for row in self.rows()})
@@ -242,8 +252,8 @@ class Study(_Strict):
         return any(key in INCENTIVE_KEYS or within(LOSS, [key]) for key in chosen)
 
     def further_violators(self) -> tuple[str, ...]:
-        """Return the additional incentives to attack to run; none if the study samples or sets the incentive."""
-        return () if self.sample or self.sets_violator() else self.violators
+        """Return the additional incentives to run; none if the study samples, sets the incentive or has ranges."""
+        return () if self.sample or self.sets_violator() or self.ranges() else self.violators
 
     def size(self) -> int:
         """Return the number of design points."""

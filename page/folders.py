@@ -126,6 +126,11 @@ def stored_run(root: Path, data: Mapping[str, Any]) -> dict[str, Any]:
         return {"words": "This design point has no stored run with that ending."}
     row = rows.iloc[0]
     framework, settings = study.settings_at(study.rows()[point])
+    if point in study.ranges():
+        command = (
+            f"{run_again(study, framework, settings, int(row['seed']))} --replication {row['replication']}"
+        )
+        return {"words": f"The web app cannot replay a run with ranges. Use this command: {command}"}
     days = {} if study.days is None else {"scenario.days": study.days}
     choice: dict[str, Any] = {
         "framework": framework,

@@ -17,6 +17,7 @@ from analysis.figures.survival import draw_incidence
 from analysis.figures.sweep import draw_study, marks_of
 from analysis.figures.talks import draw_talks
 from analysis.labels import describe_key
+from analysis.range_results import main_ranking
 from analysis.survival.curves import ending_curves
 from experiments.storage.copied_files import original_bytes
 
@@ -46,10 +47,12 @@ def _stored(data: ReportContext) -> Iterator[Drawing]:
 
 
 def _estimates(data: ReportContext) -> Iterator[Drawing]:
-    """Yield the main figure of the sweep, which plots the main table."""
+    """Yield the main figure of the sweep, which plots the main table, and that of the user's ranges."""
     if data.has_estimates:
         wording = data.results.wording
         yield Drawing(NAME, data.caption(interval=f"{wording.interval_name}s"), draw_estimates(wording))
+        if ranking := main_ranking(wording):
+            yield Drawing("ranges", " ".join(ranking.sentences()), ranking.figure_files())
 
 
 def _effect(data: ReportContext) -> Drawing:

@@ -1,0 +1,306 @@
+"""Estimate and state the odds of a cease-fire that has already lasted for some time."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+import numpy as np
+import pandas as pd
+
+from analysis.answer import Answer, Result, assuming, axes_or_new
+from analysis.estimates import Estimate, Paired
+from analysis.estimators import FEWEST_SETS, conditional_level
+from analysis.quantities import BLOCK_COLUMN, LASTS, UNMEANT, VALUES_PEACE, YEAR, Arm
+from analysis.residuals import adjusted_survival
+from analysis.setting_words import describe_setup
+from analysis.study_answer import CLEAR, capital
+from analysis.tables import json_rows
+from analysis.tidy import tidy_frame
+from environment.errors import CeasefireError
+from environment.formatting import BARE, between, counted, format_percent, format_points
+from environment.framework_names import PLAN
+from environment.frameworks import caveats
+from experiments.identity import version_provenance
+from experiments.parameter_sets import COLUMN
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+    from experiments.scenario import Scenario
+
+FEWEST_MATCHES = 100
+NAME = "outlook"
+START, IN_FORCE, MATCHING = "at the start", "in force", "matching"
+"""The cases: all cease-fires on day 0, those in force on the day, and those with the given number of major attacks."""
+
+
+class News(NamedTuple):
+    """The days for which a cease-fire has lasted, and Russia's major attacks so far; None if these are unknown."""
+
+    day: int
+    major_attacks: int | None
+
+    @property
+    def attacks(self) -> str:
+        """The number of major attacks in words."""
+        few: dict[int | None, str] = {0: "no major attack", 1: "one major attack"}
+        return few.get(self.major_attacks, f"{self.major_attacks} major attacks")
+
+    def __str__(self) -> str:
+        return counted(self.day, "day") + ("" if self.major_attacks is None else f" with {self.attacks}")
+
+
+class Odds(NamedTuple):
+    """Survival and the risk of direct war over the period ahead."""
+
+    survival: Estimate
+    war_risk: Estimate
+
+
+def check_matches(news: News, matches: pd.DataFrame, histories: int) -> None:
+    """Raise `CeasefireError` if too few histories match the news, or if too few parameter sets produce them."""
+    if len(matches) < FEWEST_MATCHES:
+        reason = f"and an estimate needs {FEWEST_MATCHES}"
+    elif (
+        len(matches) ** 2 / (matches[COLUMN].value_counts() ** 2).sum() < FEWEST_SETS
+    ):  # Kish's effective number
+        reason = f"but they come from effectively fewer than {FEWEST_SETS} parameter sets"
+    else:
+        return
+    other = "an earlier day" if news.major_attacks is None else "leaving out the number of attacks"
+    raise CeasefireError(
+        f"too few histories match: {len(matches):,} of {histories:,} simulated cease-fires lasted {news}, {reason}. "
+        f"Try more runs, other settings or {other}."
+    )
+
+
+@dataclass(frozen=True, repr=False, eq=False)
+class OutlookResults(Result):
+    """The odds of a cease-fire from a given day on, with and without the news. `ceasefire.outlook` returns it.
+
+    Attributes
+    ----------
+    histories : int
+        The number of cease-fires that were searched for matches.
+    days : int
+        The length of the period ahead.
+
+    Examples
+    --------
+    >>> import ceasefire
+    >>> odds = ceasefire.outlook(day=10, major_attacks=0, days=30, runs=160, workers=1)
+    >>> odds.answer().question
+    'A cease-fire has lasted 10 days with no major attack. What are its odds now?'
+    """
+
+    news: News
+    days: int
+    scenario: Scenario
+    settings: Mapping[str, Any]
+    seed: int
+    histories: int
+    futures: Mapping[str, pd.DataFrame]
+
+    @cached_property
+    def _odds(self) -> dict[str, Odds]:
+        arms = {
+            case: Arm(runs.assign(**{BLOCK_COLUMN: runs[COLUMN]}), self.days)
+            for case, runs in self.futures.items()
+        }
+        return {
+            case: Odds(conditional_level(LASTS, arm), conditional_level("war-by", arm))
+            for case, arm in arms.items()
+        }
+
+    def answer(self) -> Answer:
+        """Return the odds in three sentences, a table with and without the news, and its notes."""
+        heads = [
+            "what is known",
+            f"lasts {self._period}\nfrom then on",
+            f"risk of direct war\nwithin {self._period}",
+        ]
+        rows = [[label, survival, war] for label, _, survival, war in self._rows()]
+        question = f"A cease-fire has lasted {self.news}. What are its odds now?"
+        return Answer(question, self._sentences(), heads, rows, self._notes(), self._setup)
+
+    def summary(self) -> pd.DataFrame:
+        """Return the numbers of the printed table.
+
+        Returns
+        -------
+        pandas.DataFrame
+            ``survival`` with its 90% interval (``p05``, ``p95``), the risk of direct ``war`` and the number of
+            ``runs``. The rows are all cease-fires at the start, those in force on the day and, if the number of major
+            attacks was given, those matching it.
+
+        Examples
+        --------
+        >>> odds.summary().index.tolist()
+        ['at the start', 'in force', 'matching']
+        """
+        rows = [(own.value, own.p05, own.p95, war.value, own.runs) for own, war in self._odds.values()]
+        return pd.DataFrame(
+            rows, pd.Index([*self._odds], name="case"), ["survival", "p05", "p95", "war", "runs"]
+        )
+
+    def tidy(self) -> pd.DataFrame:
+        """Return ``survival`` and ``war_risk`` over the period ahead, with one row per case and quantity.
+
+        Returns
+        -------
+        pandas.DataFrame
+            The columns of `Results.tidy`, with the rows of `summary` as the factor ``case``.
+
+        Examples
+        --------
+        >>> odds.tidy().columns.tolist()
+        ['framework', 'case', 'quantity', 'estimate', 'p05', 'p95', 'mc_error']
+        """
+        return tidy_frame(
+            ({"framework": self.scenario.framework.name, "case": case}, quantity, estimate)
+            for case, odds in self._odds.items()
+            for quantity, estimate in odds._asdict().items()
+        )
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Plot survival with and without the news, beside the risk of direct war.
+
+        Parameters
+        ----------
+        ax : matplotlib.axes.Axes, optional
+            The axes to plot on. The default is a new figure.
+
+        Returns
+        -------
+        matplotlib.axes.Axes
+            The axes with the plot.
+
+        Examples
+        --------
+        >>> odds.plot().get_xlabel()
+        'Lasts 30 days from then on'
+        """
+        from analysis.figures.beliefs import plot_outlook, rows_size
+
+        notes = [*assuming(self._setup), *self._notes()]
+        axes = axes_or_new(ax, rows_size([*self._odds], notes))
+        return plot_outlook(axes, self._rows(), self._finding, self._period, notes)
+
+    def figure_files(self) -> dict[str, bytes]:
+        """Render the chart, and return its SVG, PNG and PDF files by name."""
+        from matplotlib.figure import Figure
+
+        from analysis.figures.beliefs import rows_size
+        from analysis.figures.frame import house_style, rendered
+
+        with house_style():
+            figure = Figure(
+                rows_size([*self._odds], [*assuming(self._setup), *self._notes()]), layout="constrained"
+            )
+            self.plot(figure.subplots())
+            return rendered(figure, NAME, capital(self._finding), self.answer().paragraph)
+
+    def as_json(self) -> dict[str, Any]:
+        """Return what ``ceasefire outlook --format json`` prints."""
+        return {
+            "framework": self.scenario.framework.name,
+            "scenario": self.scenario.name,
+            "settings": dict(self.settings),
+            **self.news._asdict(),
+            "days": self.days,
+            "seed": self.seed,
+            "model_version": version_provenance(self.scenario.model_version)["semantics"],
+            "histories": self.histories,
+            "matches": self._given.survival.runs,
+            "caveats": caveats([self.scenario.framework.name]),
+            "estimates": json_rows(self.tidy()),
+        }
+
+    @property
+    def _given(self) -> Odds:
+        return self._odds.get(MATCHING, self._odds[IN_FORCE])
+
+    @property
+    def _setup(self) -> str:
+        return describe_setup({**self.scenario.ranges, **self.settings}, self.scenario.name)
+
+    @property
+    def _period(self) -> str:
+        return "a year" if self.days == YEAR else counted(self.days, "day")
+
+    @property
+    def _span(self) -> str:
+        """The period as it follows "another" or "first"."""
+        return self._period.removeprefix("a ").removeprefix("1 ")
+
+    @property
+    def _finding(self) -> str:
+        framework = self.scenario.framework
+        subject = "the plan" if framework.name == PLAN else f"“{framework.title}”"
+        share = format_percent(self._given.survival.value)
+        return f"after {self.news}, {share} of cease-fires under {subject} last another {self._span}"
+
+    def _rows(self) -> list[tuple[str, Estimate, str, str]]:
+        labels = {
+            START: "day 0: just begun",
+            IN_FORCE: f"day {self.news.day:,}: still in force",
+            MATCHING: f"day {self.news.day:,}: still in force, {self.news.attacks} so far",
+        }
+        return [(labels[case], own, _cell(own), _cell(war, 1)) for case, (own, war) in self._odds.items()]
+
+    def _sentences(self) -> list[str]:
+        (survival, war), start, reached = self._given, self._odds[START], self._odds[IN_FORCE]
+        without = f"{format_percent(start.survival.value)} of new cease-fires last their first {self._span}"
+        other_risk = f"{format_percent(start.war_risk.value, 1)} for a new cease-fire"
+        if MATCHING in self._odds:
+            noise = "" if self._attacks_matter() else " (a difference within Monte Carlo error)"
+            others = f"that reach day {self.news.day:,}"
+            share = format_percent(reached.survival.value)
+            without = f"{share} of all cease-fires {others} do so{noise}, and {without}"
+            other_risk = f"{format_percent(reached.war_risk.value, 1)} for all {others}"
+        sentences = [
+            f"In the model, {self._finding}{_brackets(survival, 0, '90% interval ')}.",
+            f"By comparison, {without}.",
+        ]
+        if war.value > 0:
+            sentences.append(
+                f"The risk of direct war between Russia and the partners in the next {self._span} is {_cell(war, 1)}, "
+                f"compared with {other_risk}."
+            )
+        return sentences
+
+    def _attacks_matter(self) -> bool:
+        """Return whether knowing the number of attacks changes survival by more than Monte Carlo error."""
+        runs = pd.concat([self.futures[MATCHING], self.futures[IN_FORCE]])
+        matches, survival = (
+            1.0 * (np.arange(len(runs)) < len(self.futures[MATCHING])),
+            adjusted_survival(runs),
+        )
+        change = Paired.ratio(survival * matches, matches) - Paired.ratio(
+            survival * (1 - matches), 1 - matches
+        )
+        return bool(abs(change.value) > CLEAR * change.by_block(runs[COLUMN].to_numpy()).error + 1e-9)
+
+    def _notes(self) -> list[str]:
+        ranges = " and the given ranges" * bool(self.scenario.ranges)
+        error = format_points(max(odds.survival.error for odds in self._odds.values()), 1)
+        faith = "" if self.scenario.values[UNMEANT] else f"{VALUES_PEACE} "
+        return [
+            f"Brackets: 90% intervals over calibrated parameter sets{ranges}, weighted by how well they fit the news.",
+            f"{self._given.survival.runs:,} of {self.histories:,} simulated histories match (seed {self.seed}). "
+            f"Monte Carlo standard error of survival: up to {error} points.",
+            f"No major attack is under way on day {self.news.day:,}. {faith}This is not a forecast.",
+            *caveats([self.scenario.framework.name]),
+        ]
+
+
+def _cell(estimate: Estimate, digits: int = 0) -> str:
+    return format_percent(estimate.value, digits) + _brackets(estimate, digits)
+
+
+def _brackets(estimate: Estimate, digits: int, name: str = "") -> str:
+    interval = between(estimate.p05, estimate.p95, digits, BARE, format_points)
+    return f" ({name}{interval})" if estimate.p05 < estimate.p95 else ""
