@@ -126,7 +126,7 @@ def write_outputs(
     if own.basis == CALIBRATED and own.gains:
         store_file(folder, LIKELY, gains_json(own.gains))
     if len(ranges := ranges_table(own.wording)):
-        store_file(folder, "ranges.csv", csv_text(ranges).encode())
+        store_file(folder, "ranges.csv", csv_text(ranges.drop(columns=["point", "clear"])).encode())
     more = own.partner_effects(own.all_effects)
     store_table(folder, "effect.csv", effect_file(own.all_effects), study, more)
     store_table(folder, HEADLINE, whole.levels, study, whole.partners)

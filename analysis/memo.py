@@ -6,7 +6,7 @@ import io
 import math
 import re
 import textwrap
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -58,7 +58,11 @@ SMALLEST_SCALE = 0.65
 
 
 def write_memo(
-    path: object, answer: Answer, plot: Callable[[Axes], object], stored: ResultsFolder, command: str
+    path: object,
+    answer: Answer,
+    plot: Callable[[Axes], object],
+    stored: ResultsFolder | Mapping[str, Any],
+    command: str,
 ) -> Path:
     """Write a memo and return its path.
 
@@ -67,7 +71,7 @@ def write_memo(
     answer, plot
         The printed answer of a result, and the method that plots it.
     stored, command
-        Its results folder, and the command that repeats its runs.
+        Its results folder (or the provenance of runs that were not stored), and the command that repeats its runs.
     """
     target = memo_path(path)
     page = _Page(answer.question)
@@ -78,8 +82,10 @@ def write_memo(
     page.add_text(" ".join(answer.notes))
     place = page.document.add_paragraph()
     page.add_text(LIMITS, label="Limits")
-    page.add_text(_citation(stored), label="Cite as")
-    page.add_text(_reproduction(stored, command), label="To reproduce")
+    page.add_text(_citation(stored if isinstance(stored, Mapping) else stored.provenance), label="Cite as")
+    page.add_text(
+        command if isinstance(stored, Mapping) else _reproduction(stored, command), label="To reproduce"
+    )
     if answer.rows:
         page.add_chart(place, plot)
     content = io.BytesIO()
@@ -95,8 +101,7 @@ def memo_path(path: object, argument: str = "path") -> Path:
     return target
 
 
-def _citation(stored: ResultsFolder) -> str:
-    provenance = stored.provenance
+def _citation(provenance: Mapping[str, Any]) -> str:
     release = (provenance.get("versions") or {}).get("ceasefire", "unknown")
     day = str(provenance.get("created", ""))[:10]
     return (

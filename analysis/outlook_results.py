@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import numpy as np
@@ -25,6 +26,7 @@ from environment.framework_names import PLAN
 from environment.frameworks import caveats
 from experiments.identity import version_provenance
 from experiments.parameter_sets import COLUMN
+from packaging_support.names import VERSION
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -103,6 +105,7 @@ class OutlookResults(Result):
     seed: int
     histories: int
     futures: Mapping[str, pd.DataFrame]
+    _command: str
 
     @cached_property
     def _odds(self) -> dict[str, Odds]:
@@ -187,7 +190,31 @@ class OutlookResults(Result):
 
         notes = [*assuming(self._setup), *self._notes()]
         axes = axes_or_new(ax, rows_size([*self._odds], notes))
-        return plot_outlook(axes, self._rows(), self._finding, self._period, notes)
+        return plot_outlook(
+            axes,
+            self._rows(),
+            self._finding,
+            self._period,
+            [note.replace("Brackets", "Bars") for note in notes],
+        )
+
+    def memo(self, path: str | Path = "memo.docx") -> Path:
+        """Write a one-page Word memo of this answer, as `Results.memo` does.
+
+        Parameters
+        ----------
+        path : str or Path, default "memo.docx"
+            The file to write. An existing file is overwritten.
+
+        Returns
+        -------
+        pathlib.Path
+            The path of the file.
+        """
+        from analysis.memo import write_memo
+
+        provenance = {**version_provenance(self.scenario.model_version), "versions": {"ceasefire": VERSION}}
+        return write_memo(path, self.answer(), self.plot, provenance, self._command)
 
     def figure_files(self) -> dict[str, bytes]:
         """Render the chart, and return its SVG, PNG and PDF files by name."""

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from functools import cached_property
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pandas as pd
@@ -12,6 +13,7 @@ from analysis.answer import Answer, Result, assuming, axes_or_new
 from analysis.estimate_table import CONTRIBUTION, OWN, UKRAINE_ALONE, WITHOUT_RESPONSE
 from analysis.quantities import UNMEANT, VALUES_PEACE, WAR
 from analysis.range_effects import FEWEST_RUNS, MOST_RANGES, RangeEffect, range_effects
+from analysis.results_folder import ResultsFolder
 from analysis.setting_words import describe_setup, setting_name, value_words
 from analysis.study_answer import StudyAnswer, capital
 from analysis.tidy import MAIN, factors
@@ -19,6 +21,7 @@ from environment.errors import BadInput, nearest
 from environment.formatting import BARE, between, format_percent, format_points, told_apart
 from environment.plain_values import whole_number
 from experiments.ranges import RUNS, ends_of
+from experiments.study_commands import compare_again
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -47,6 +50,8 @@ class RangeResults(Result):
         The study and its estimates.
     quantity, point
         As for `Results.what_matters`.
+    source : callable, optional
+        Returns the results folder, which `memo` needs.
 
     Examples
     --------
@@ -57,7 +62,13 @@ class RangeResults(Result):
     ['At least 400 runs are needed to tell which range matters.']
     """
 
-    def __init__(self, wording: StudyAnswer, quantity: str = "survival", point: int | None = None) -> None:
+    def __init__(
+        self,
+        wording: StudyAnswer,
+        quantity: str = "survival",
+        point: int | None = None,
+        source: Callable[[], ResultsFolder] | None = None,
+    ) -> None:
         ranged, study = ranged_points(wording), wording.study
         if not ranged:
             raise BadInput(
@@ -73,6 +84,7 @@ class RangeResults(Result):
         if quantity not in (known := _quantities(wording, self.point)):
             raise BadInput("quantity", quantity, ", ".join(known), nearest=nearest(str(quantity), known))
         self.wording, self.quantity, self.ranges = wording, quantity, ranged[self.point]
+        self._source = source
 
     @cached_property
     def effects(self) -> list[RangeEffect]:
@@ -160,6 +172,25 @@ class RangeResults(Result):
         notes = [*self.notes(), *assuming(self._fixed_settings)]
         axes = axes_or_new(ax, rows_size([bar[0] for bar in bars], notes))
         return plot_tornado(axes, bars, self.finding(), self._noun, notes, self.quantity)
+
+    def memo(self, path: str | Path = "memo.docx") -> Path:
+        """Write a one-page Word memo of this answer, as `Results.memo` does.
+
+        Parameters
+        ----------
+        path : str or Path, default "memo.docx"
+            The file to write. An existing file is overwritten.
+
+        Returns
+        -------
+        pathlib.Path
+            The path of the file.
+        """
+        from analysis.memo import write_memo
+
+        assert self._source is not None
+        stored = self._source()
+        return write_memo(path, self.answer(), self.plot, stored, compare_again(stored.study))
 
     def figure_files(self) -> dict[str, bytes]:
         """Render the chart, and return its SVG, PNG and PDF files by name."""
@@ -288,7 +319,7 @@ def main_ranking(wording: StudyAnswer) -> RangeResults | None:
 
 
 def ranges_table(wording: StudyAnswer) -> pd.DataFrame:
-    """Return `RangeResults.summary` for every design point and quantity, as ``ranges.csv`` holds it."""
+    """Return `RangeResults.summary` for every design point and quantity, for ``ranges.csv`` and JSON."""
     places = factors(wording.study, wording.table) if wording.ranges else {}
     rows = []
     for point in ranged_points(wording):

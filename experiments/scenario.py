@@ -215,7 +215,11 @@ def resolve_with_ranges(
     if not (ranges_in(patch) or ranges_in(changes)):
         return resolve(framework, scenario, changes, days)
     source = {"name": name, "set": with_values(patch, where, {})} if ranges_in(patch) else scenario
-    median = resolve(framework, source, with_values(changes, "--set", {}), days)
+    medians = with_values(changes, "--set", {})
+    try:
+        median = resolve(framework, source, medians, days)
+    except BadInput as fault:
+        raise _range_fault(fault, ranges_in(changes, patch)) from None
     if median.model_version and isinstance(scenario, str):
         patch = dict(earlier_version(median.model_version).scenarios.get(scenario, patch))
     ranged = replace(median, ranged=(patch, {**median.settings, **ranges_in(changes)}))
@@ -232,12 +236,17 @@ def _check_extremes(scenario: Scenario) -> None:
         try:
             scenario.at_scores(dict.fromkeys(linked, -sign * SCORES[-1]) | {key: sign * SCORES[-1]})
         except BadInput as fault:
-            blamed = next((each for each in linked if each.endswith(fault.field)), key)
-            allowed = (
-                f"a narrower range, because values beyond its ends are drawn too: {fault.field} would be "
-                f"{fault.received}, but must be {fault.allowed}"
-            )
-            raise BadInput(blamed, linked[blamed], allowed) from None
+            raise _range_fault(fault, linked, key) from None
+
+
+def _range_fault(fault: BadInput, ranges: Mapping[str, str], suspect: str = "") -> BadInput:
+    """Return an error about a drawn value as an error about its range; any other error is unchanged."""
+    key = next((each for each in ranges if each in (fault.field, f"framework.{fault.field}")), suspect)
+    allowed = (
+        f"a range whose values are all valid, also those drawn beyond its ends: {fault.field} would be "
+        f"{fault.received}, but must be {fault.allowed}"
+    )
+    return BadInput(key, ranges[key], allowed) if key else fault
 
 
 def inherited_ranges(scenario: Scenario, parts: Sequence[str] = KEPT_IN_COMPARISON) -> dict[str, str]:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 from analysis.colours import GREY, Colour
 from analysis.estimates import Estimate
-from analysis.figures.estimates import GRID
+from analysis.figures.estimates import GRID, NOTE_LETTERS, WIDTH, add_heading
 from analysis.figures.frame import in_percent, plain
 from analysis.study_answer import capital
 
@@ -17,13 +17,13 @@ if TYPE_CHECKING:
 
 type Bar = tuple[str, Sequence[float], Sequence[str], Sequence[str], str, bool]
 """A range's label, the quantity at its ends as numbers and as text, its ends, the change, and whether that is clear."""
-LABEL_LETTERS, NOTE_LETTERS = 26, 118
+LABEL_LETTERS = 26
 
 
 def rows_size(labels: Sequence[str], notes: Sequence[str]) -> tuple[float, float]:
     """Return the width and height in inches of a chart with these row labels and notes."""
     lines = max([4, *(len(textwrap.wrap(label, LABEL_LETTERS)) + 1 for label in labels)])
-    return 7.4, 1.8 + 0.16 * lines * len(labels) + 0.14 * len(_wrapped(notes))
+    return WIDTH, 2.0 + 0.16 * lines * len(labels) + 0.14 * len(_wrapped(notes))
 
 
 def plot_tornado(
@@ -89,9 +89,4 @@ def _frame(axes: Axes, rows: Sequence[tuple[str, str]], head: str, title: str, n
     axes.set_axisbelow(True)
     axes.spines[["top", "right", "left"]].set_visible(False)
     axes.tick_params(axis="y", length=0)
-    axes.annotate(
-        "\n".join(_wrapped(notes)), (0, 0), (0, -8), (axes.yaxis.get_tightbbox if rows else axes, axes.xaxis.label),
-        "offset points", va="top", fontsize=8, color=GREY,
-    )  # fmt: skip
-    axes.set_title(textwrap.fill(plain(capital(title)), 64), fontweight="bold", fontsize=11, pad=10)
-    return axes
+    return add_heading(axes, title, notes)

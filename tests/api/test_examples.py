@@ -13,6 +13,8 @@ RETURNED = {
     "ChangeResults": "analysis.changes",
     "Comparison": "analysis.evidence.comparison",
     "Negotiation": "analysis.talks.results",
+    "OutlookResults": "analysis.outlook_results",
+    "RangeResults": "analysis.range_results",
     "PatternValidation": "analysis.evidence.pattern_result",
     "SampledResults": "analysis.sensitivity.sampled_results",
     "Uncertainty": "analysis.sensitivity.uncertainty",

@@ -40,6 +40,7 @@ SMALL = {
     "talks": "--days 200",
     "compare": "--days 5 --runs 4 --workers 1",
     "sweep": "--days 5 --runs 4 --workers 1",
+    "outlook": "--day 2 --major-attacks 0 --days 5 --runs 120 --workers 1",
     "validate": "--runs 2 --workers 1",
     "solve": f"--runs 0 {SMALL_SOLUTION}",
     "design": "--simulated --objectives violence,war --budget 2 --draws 0 --runs 2 --workers 1 --set scenario.days=5",

@@ -88,6 +88,24 @@ def test_the_command_gives_the_same_results_locally_and_under_a_dask_nanny(tmp_p
     assert_same_calibrated_results(tmp_path / "far", tmp_path / "here")
 
 
+@pytest.mark.usefixtures("unrendered")
+def test_a_cluster_draws_the_same_values_of_a_range(tmp_path, two):
+    words = (
+        "compare",
+        "plan",
+        "--set",
+        "verification.delay_hours=6..48",
+        "--runs",
+        "12",
+        "--days",
+        "20",
+        "--out",
+    )
+    printed(*words, str(tmp_path / "far"), "--cluster", two.address)
+    printed(*words, str(tmp_path / "here"), "--workers", "1")
+    assert stored(tmp_path / "far") == stored(tmp_path / "here")
+
+
 def test_a_cluster_resumes_after_an_edit_that_changes_no_run(tmp_path, two, monkeypatch):
     def under(rules: str, **choices: Any) -> Path:
         monkeypatch.setattr("experiments.sweep.engine_rules_digest", lambda engine: rules)
