@@ -203,7 +203,7 @@ def count_saved(runs: int) -> dict[str, Any]:
 
 
 def count_breaches(runs: int) -> dict[str, Any]:
-    """Count, in the plan's runs, who violates first and who last, Ukraine's violations, and missed deadlines."""
+    """Count, in the plan's runs, the first and last violators, endings, Ukraine's violations and missed deadlines."""
     usual, plan = CeasefireRequest.parse({}).undrawn, arms_of(_usual(runs)[0])["plan"]
     month = with_settings(usual, {"scenario.days": DAYS[0]})
     begun, ended = (
@@ -214,6 +214,7 @@ def count_breaches(runs: int) -> dict[str, Any]:
     return {
         "first": Counter(each.violations[0].side if each.violations else "nobody" for each in begun),
         "fatal": Counter(each.fatal.side if each.fatal else "nobody" for each in ended),
+        "endings": Counter(each.ending for each in ended),
         "ukraine": yearly_violations(plan, "_ukraine"),
         "missed": round(missed / (met + missed), 4),
     }

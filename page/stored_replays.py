@@ -31,7 +31,11 @@ def stored_replays(count: int, with_reruns: bool, runs: int) -> Iterator[tuple[s
     endings = outcomes["ending"]
     lost = [k for k, ending in enumerate(endings) if ending != "survived"]
     held = [k for k, ending in enumerate(endings) if ending == "survived"]
-    shortest = sorted(lost or held, key=lambda k: float(outcomes["days_survived"][k]))[:CANDIDATES]
+    # The shortest cease-fires are renounced before the plan's response can be seen.
+    collapsed = [k for k in lost if endings[k] == "collapse"]
+    shortest = sorted(collapsed or lost or held, key=lambda k: float(outcomes["days_survived"][k]))[
+        :CANDIDATES
+    ]
     opening = min(shortest, key=lambda k: _dullness(playback(replace(usual, replication=k))))
     others = (k for k in lost if k != opening)
     chosen = [opening, *held[: count // 2], *others][:count]

@@ -140,7 +140,7 @@ def reply(key: str, answer: Answer, usual: Answer) -> str:
 
 
 def doubts(usual: Answer, tempted: Mapping[str, Answer]) -> Sequence[tuple[str, str]]:
-    """Return a heading and a text for each uncertainty of the answer, the largest first."""
+    """Return a heading and a text for each uncertainty of the answer."""
     best = usual["best"]
 
     def kind(name: str) -> str:
@@ -161,6 +161,11 @@ def doubts(usual: Answer, tempted: Mapping[str, Answer]) -> Sequence[tuple[str, 
         (
             "Nobody can measure Russia's incentive to attack",
             f"If an attack hardly ever pays, {kind('hardly')}. If it often pays, {kind('strongly')}.",
+        ),
+        (
+            "Nobody knows what a new war is worth to Russia",
+            "Each run draws that value from an assumed range. A Russia that prefers war may renounce the cease-fire "
+            "without attacking first, unless the response that it expects deters it.",
         ),
         (
             "Nobody has measured how far Ukraine alone halts an attack",
