@@ -48,6 +48,7 @@ from environment.parameters import expanded
 from experiments.keys import setting_of
 from experiments.parameter_sets import BLOCK
 from experiments.plain_names import CALIBRATED, INCENTIVE, VIOLATOR, stored_settings
+from experiments.ranges import ends_of
 from experiments.storage.integrity import has_changes, inspect_folder
 from experiments.storage.layout import CHANGED
 from experiments.study_commands import as_options, compare_again
@@ -148,7 +149,7 @@ class ChangeResults(Result):
         -------
         pandas.DataFrame
             The columns of `Results.tidy`, and ``case``: "before", "after" or "difference". If assumptions are ranked,
-            ``change`` names each of them.
+            ``change`` names each of them, and "after" and "difference" use at most 240 runs.
 
         Examples
         --------
@@ -293,9 +294,11 @@ class ChangeResults(Result):
                     key, baseline, _ = LIKELY_ROWS[name]
                     after = self.after.row(key, self._changed(point, change), baseline)
                     moved = self._move(key, change, [(point, OWN), *[(point, baseline)] * bool(baseline)])
+                    before = self.results.table.row(key, point, baseline)
+                    paired = before.value if before.runs == moved.runs else after.value - moved.value
                     rows.append(
                         {"settings": dict(self.changes[change]), "point": point, "quantity": name}
-                        | {"draws": moved.runs // BLOCK, "before": after.value - moved.value}
+                        | {"draws": moved.runs // BLOCK, "before": paired}
                         | {"after": after.value, **moved.columns("change")}
                         | {"likely_low": moved.p05, "likely_high": moved.p95}
                     )
@@ -413,7 +416,10 @@ class ChangeResults(Result):
         """Return a sentence on the runs and on the intervals that are shown."""
         wording = self.results.wording
         if self._is_single:
-            return wording.basis_note()
+            ranged = any(map(ends_of, self.changes[0].values()))
+            return wording.basis_note() + " After the change, they include the given ranges." * (
+                ranged and wording.calibrated
+            )
         runs = f"{self._moves[self._ranked[0]].runs} runs {wording.basis_words}"
         return f"Changes are in percentage points ± their Monte Carlo standard error ({runs})."
 
@@ -451,7 +457,10 @@ class ChangeResults(Result):
         error = self._main[2].error
         notes = [
             self.basis_note(),
-            *[f"Monte Carlo standard error of the difference in survival: {format_points(error, 1)} points."]
+            *[
+                f"Monte Carlo standard error of the difference in survival: {format_points(error, 1)} points. "
+                "Differences are taken before rounding."
+            ]
             * bool(error >= 0),
             f"The {CONTRIBUTION} is the gain over {UKRAINE_ALONE}. "
             + ("This is not a forecast." if UNMEANT in self.changes[0] else wording.assumption_note()),

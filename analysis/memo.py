@@ -44,8 +44,8 @@ AUTHORS, TITLE = (
 PAGE_WIDTH, PAGE_HEIGHT, MARGIN = 595, 842, 48
 """An A4 page. All lengths are in points."""
 TEXT_WIDTH = PAGE_WIDTH - 2 * MARGIN
-SIZES = {"Heading 1": 13, "Normal": 10, "Body Text 3": 8}
-HEADING, BODY, SMALL = SIZES
+SIZES = {"Heading 1": 13, "Normal": 10, "Body Text 3": 8, "Body Text 2": 7}
+HEADING, BODY, SMALL, DENSE = SIZES
 LEADING, GAP, CELL_MARGINS = 1.2, 4, 12
 LETTER = 0.54
 """The mean width of a letter as a share of the font size. It allows for a wider substitute for Arial."""
@@ -72,6 +72,8 @@ def write_memo(
         The printed answer of a result, and the method that plots it.
     stored, command
         Its results folder (or the provenance of runs that were not stored), and the command that repeats its runs.
+    spacing
+        The least distance in inches between the lines of its chart.
     """
     target = memo_path(path)
     page = _Page(answer.question)
@@ -87,7 +89,7 @@ def write_memo(
         command if isinstance(stored, Mapping) else _reproduction(stored, command), label="To reproduce"
     )
     if answer.rows:
-        page.add_chart(place, plot)
+        page.add_chart(place, plot, spacing)
     content = io.BytesIO()
     page.document.save(content)
     return write_file(target, content.getvalue())
@@ -150,11 +152,12 @@ class _Page:
 
     def add_table(self, rows: Sequence[Sequence[str]]) -> None:
         """Add a table whose first row is its head. The first column gets the width that the others leave."""
+        style = DENSE if len(rows) >= 10 else SMALL
         longest = (
             max(len(line) for text in column for line in text.split("\n"))
             for column in zip(*rows, strict=True)
         )
-        needed = [LETTER * SIZES[SMALL] * (letters + 2) + CELL_MARGINS for letters in longest][1:]
+        needed = [LETTER * SIZES[style] * (letters + 2) + CELL_MARGINS for letters in longest][1:]
         widths = [width * min(1, 0.75 * TEXT_WIDTH / sum(needed)) for width in needed]
         widths.insert(0, TEXT_WIDTH - sum(widths))
         table = self.document.add_table(0, len(widths), "Light Shading")
@@ -167,17 +170,17 @@ class _Page:
         for number, texts in enumerate(rows):
             for column, (cell, text) in enumerate(zip(table.add_row().cells, texts, strict=True)):
                 paragraph = cell.paragraphs[0]
-                paragraph.style = SMALL
+                paragraph.style = style
                 paragraph.paragraph_format.space_before = paragraph.paragraph_format.space_after = Pt(1)
                 paragraph.alignment = WD_ALIGN_PARAGRAPH.RIGHT if column else WD_ALIGN_PARAGRAPH.LEFT
                 paragraph.add_run(_typeset(text if number and column else capital(text))).bold = not number
             self.room -= 2 + max(
-                _height(text, SIZES[SMALL], width - CELL_MARGINS)
+                _height(text, SIZES[style], width - CELL_MARGINS)
                 for text, width in zip(texts, widths, strict=True)
             )
         table.rows[0]._tr.get_or_add_trPr().append(OxmlElement("w:tblHeader"))  # for screen readers
 
-    def add_chart(self, paragraph: Any, plot: Callable[[Axes], object]) -> None:
+    def add_chart(self, paragraph: Any, plot: Callable[[Axes], object], spacing: float) -> None:
         """Put a chart into a paragraph, as large as the rest of the page allows."""
         image = io.BytesIO()
         with house_style():
@@ -189,7 +192,7 @@ class _Page:
                     labels = [textwrap.fill(label, 64) for label in labels]
                     axes.set_yticks(axes.get_yticks(), labels)
                 spare = min(3.1 + 0.2 * len(labels), self.room / TEXT_WIDTH * width)
-                figure.set_figheight(max(height_for(labels, spacing=0.26), spare))
+                figure.set_figheight(max(height_for(labels, spacing), spare))
                 if 0.9 * (full := TEXT_WIDTH * figure.get_figheight() / width) <= self.room:
                     break
             figure.savefig(image, format="png", dpi=200)

@@ -78,7 +78,7 @@ def listed(page: str, heading: str) -> set[str]:
 
 def test_the_reference_matches_the_frameworks_parameters_and_study_keys() -> None:
     assert listed("frameworks", "Frameworks") == set(frameworks.shipped())
-    assert len(listed("parameters", "The ten main parameters") & {*schema(), *COMBINED}) == 10
+    assert len(listed("parameters", "The ten main parameters") & {*schema(), *COMBINED, "incentive"}) == 10
     assert listed("files", "Study files") == {*ceasefire.Study.model_fields, "frameworks"}
 
 

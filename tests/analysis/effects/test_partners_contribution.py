@@ -15,6 +15,7 @@ from analysis.results import Results
 from api.changes import candidates
 from api.sweeps import comparison
 from compat.shown import Shown
+from environment.formatting import format_percent
 from experiments.compiled import simulate_many
 from experiments.parameter_sets import fixed_keys
 from experiments.scenario import is_left_to_ukraine, resolve, without_partners
@@ -101,8 +102,8 @@ def test_a_sweep_prints_the_estimates_of_its_stored_runs(swept):
     assert [*table_in(text, "partners' reliability")] == [MONITORING_ONLY, UKRAINE_ALONE, "0%", "90%"]
     means = Results(place / "out").likely().query("reliability == 0.9").set_index("quantity")["best"]
     assert (
-        f"At 90% reliability, {means['holds']:.0%} of cease-fires last 60 days, "
-        f"compared with {means['holds-alone']:.0%} with monitoring only"
+        f"At 90% reliability, {format_percent(means['holds'])} of cease-fires last 60 days, "
+        f"compared with {format_percent(means['holds-alone'])} with monitoring only"
     ) in in_one_line(text)
     assert "Too few runs for an interval over calibrated parameter sets (20 runs, seed 1)" in text
 
