@@ -39,9 +39,13 @@ def learn(
     """Optimise Russia's policy against a framework and its two baselines, and return how each then fares.
 
     CMA-ES tunes ten adjustments to the built-in agent in the full model, separately against monitoring only, Ukraine
-    alone and the framework. It does so for two objectives: ``utility_russia``, and the same plus a value of the war
-    that follows the cease-fire. The policies are then simulated on fresh random numbers over the calibrated parameter
-    sets. A search that does not significantly beat the built-in agent is reported as failed.
+    alone and the framework. It maximises Russia's payoff: what the agent weighs, plus a credit for the time after an
+    ending, at the built-in Russia's mean rate in that arm or, in a second search, with monitoring only. The policies
+    are then simulated on fresh random numbers over the calibrated parameter sets. A search that does not significantly
+    beat the built-in agent is reported as failed.
+
+    Almost equally good policies can differ widely in survival, so the first policy is also simulated with five weights
+    on a collapse.
 
     The defaults take about five processor-minutes. The search needs the extra ``design``.
 
@@ -67,7 +71,8 @@ def learn(
     Returns
     -------
     LearningResult
-        Prints its answer, and has ``summary()``, ``plot()``, ``save(folder)``, ``estimates`` and ``policies``.
+        Prints its answer, and has ``summary()``, ``profile()``, ``plot()``, ``save(folder)``, ``estimates`` and
+        ``policies``.
 
     Raises
     ------

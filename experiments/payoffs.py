@@ -24,10 +24,15 @@ type Floats = NDArray[np.float64]
 RATE_SEED = 0x9E3779B97F4A7C15
 """The seed of the runs from which rates are estimated, whatever the seed of the run that is credited."""
 KEPT = 4096
-_RATES: dict[tuple[str, int], Floats] = {}
+_RATES: dict[tuple[str, int | None, int], Floats] = {}
 
 
-def weighed(runs: NDArray[Any]) -> Floats:
+def pays_utility_only(scenario: Scenario) -> bool:
+    """Return whether the scenario is of model version 9, whose games and searches reward the utilities alone."""
+    return scenario.model_version == 9
+
+
+def weighed(runs: Any) -> Floats:
     """Return each side's payoff without the credit, from states or results of runs. The last axis is the side."""
     return np.asarray(runs["t_utility"] + runs["t_omitted"], np.float64)
 
@@ -38,27 +43,29 @@ def built_in_rates(scenario: Scenario, runs: int) -> Floats:
     Give the scenario with its parameter set, because the rates differ widely between sets. Each set has its own random
     numbers, so that the Monte Carlo errors of the rates cancel in a mean over sets.
     """
-    key = scenario.digest(), runs
+    key = scenario.digest(), scenario.parameter_set, runs
     if key not in _RATES:
         if len(_RATES) >= KEPT:
             _RATES.clear()
         first = (scenario.parameter_set or 0) * runs
         simulated = results(scenario, RATE_SEED, range(first, first + runs))
-        _RATES[key] = weighed(simulated).sum(axis=0) / _years(scenario, simulated["now"] / DAY).sum()
+        _RATES[key] = (
+            weighed(simulated).sum(axis=0) / discounted_years(scenario, simulated["now"] / DAY).sum()
+        )
     return _RATES[key]
 
 
 def years_left(scenario: Scenario, days: ArrayLike) -> Floats:
     """Return the discounted years from an ending after so many days to the horizon, for which a side is credited."""
-    return _years(scenario, scenario.world.horizon / DAY) - _years(scenario, days)
+    return discounted_years(scenario, scenario.world.horizon / DAY) - discounted_years(scenario, days)
 
 
-def payoffs(scenario: Scenario, runs: NDArray[Any], rates: Floats) -> Floats:
+def payoffs(scenario: Scenario, runs: Any, rates: Floats) -> Floats:
     """Return each side's payoff in finished runs, with the credit at `rates` a year. The last axis is the side."""
     return weighed(runs) + np.multiply.outer(years_left(scenario, runs["now"] / DAY), rates)
 
 
-def _years(scenario: Scenario, days: ArrayLike) -> Floats:
+def discounted_years(scenario: Scenario, days: ArrayLike) -> Floats:
     """Return the years up to a day, discounted as the scenario discounts utility."""
     years, rate = np.asarray(days, np.float64) / 365.0, float(scenario.values["payoff.discount_per_year"])
     return -np.expm1(-rate * years) / rate if rate > 0 else years

@@ -342,8 +342,10 @@ class Game:
         Returns
         -------
         float
-            For Russia and Ukraine, the model's utility. For a responding state, 0 until the end, and then 1 if the
-            cease-fire lasted, -1 after direct war, and otherwise 0.
+            For Russia and Ukraine, the gains and costs that their built-in agents weigh. After an early ending, the
+            days left are credited at the built-in agent's mean rate. Under model version 9 it is the model's utility.
+            For a responding state, 0 until the end, and then 1 if the cease-fire lasted, -1 after direct war, and
+            otherwise 0.
 
         Raises
         ------
@@ -357,9 +359,8 @@ class Game:
         """
         if seat not in self.seats:
             raise BadInput("seat", seat, listed(self.seats, "or"))
-        state = self._run.record
         if seat in SIDES:
-            return float((self._asked[-1].utility if self.decision else state["t_utility"])[SIDES[seat]])
+            return (self._asked[-1].payoffs if self.decision else self._run.payoffs())[SIDES[seat]]
         outcomes = self.outcomes
         if outcomes is None:
             return 0.0

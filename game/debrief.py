@@ -29,10 +29,14 @@ if TYPE_CHECKING:
     import pandas as pd
 
 MONTH = 30 * DAY
-QUANTITIES = ("survival", "month", "war")
-"""Lasting to the horizon, lasting 30 more days (or to the horizon), and direct war."""
+QUANTITIES = ("survival", "month", "war", "cost")
+"""Lasting to the horizon, lasting 30 more days (or to the horizon), direct war, and the cost of all later responses."""
 OUTCOMES = ("ending", "days_survived", "abrogated_by", "war_after", "violations_5", "violence")
 Z = 1.96
+COST = (
+    "Cost is the effort of all responding states, including Ukraine, from the decision on, in deliveries of military "
+    "support. It leaves out the cost of a renewed war, so an early ending can look cheap."
+)
 
 
 @dataclass(frozen=True, repr=False)
@@ -71,8 +75,9 @@ class Debrief:
         """Return one row for each option of each decision.
 
         ``survival`` is the probability of lasting to the horizon, ``month`` that of lasting 30 more days, and ``war``
-        that of direct war. Each has a Monte Carlo standard error (``_error``), and its difference from the chosen
-        option (``_difference``) with the standard error of the paired runs (``_difference_error``).
+        that of direct war. ``cost`` is the responders' effort from the decision on, in deliveries of military support.
+        Each has a Monte Carlo standard error (``_error``), and its difference from the chosen option (``_difference``)
+        with the standard error of the paired runs (``_difference_error``).
         """
         import pandas as pd
 
@@ -100,12 +105,14 @@ class Debrief:
         sentences.append(
             "One cease-fire owes much to chance, so the table shows what each option offered at the time."
         )
+        with_cost = any(each["kind"] == "call" for each in self.decisions)
         heads = [
             "Decision",
             "Option",
             f"Lasts to\nday {self.days:g}",
             "Against your\nchoice, points",
             "Direct war",
+            *["Cost"] * with_cost,
         ]
         notes = [
             *routine,
@@ -113,12 +120,17 @@ class Debrief:
             + (f", except as follows. {' '.join(exceptions)} " if exceptions else ". ")
             + "* marks the built-in agent's choice. ± is the 95% Monte Carlo margin, and differences are paired. Where "
             f"no run differed, the margin is 0 but the error may be up to {min(300 / self.runs, 100):.1f} points.",
+            *[COST] * with_cost,
             f"What you could not know was drawn again, except {listed(FIXED)}.",
             "The estimates hold for this model and its assumptions, not for the real war."
             + f" {wording.PICKED}" * self.picked,
         ]
         return Answer(
-            "Debrief", sentences, heads, [row for each in self.decisions for row in _rows(each)], notes
+            "Debrief",
+            sentences,
+            heads,
+            [row for each in self.decisions for row in _rows(each, with_cost)],
+            notes,
         )
 
     def __repr__(self) -> str:
@@ -128,7 +140,7 @@ class Debrief:
         return self.answer().html()
 
 
-def _rows(decision: Mapping[str, Any]) -> list[list[str]]:
+def _rows(decision: Mapping[str, Any], with_cost: bool) -> list[list[str]]:
     title = [
         f"{decision['number']}. Day {int(decision['hours'] // 24)}, {decision['seat']}:",
         decision["text"],
@@ -142,6 +154,7 @@ def _rows(decision: Mapping[str, Any]) -> list[list[str]]:
             if row["option"] == decision["chosen"]
             else f"{100 * row['survival_difference']:+.1f} ±{100 * Z * row['survival_difference_error']:.1f}",
             f"{row['war']:.1%} ±{100 * Z * row['war_error']:.1f}",
+            *[f"{row['cost']:.1f} ±{Z * row['cost_error']:.1f}"] * with_cost,
         ]
         for line, row in enumerate(decision["options"])
     ]
@@ -279,7 +292,7 @@ def _continuations(
     standing = {seat: orders.in_force(setup.orders, seat, number) for seat in setup.seats}
     may_attack = _may_attack(question, setup.version)
     checkpoint, state = run.save(), run.record
-    probed: list[tuple[Question, Futures, float]] = []
+    probed: list[tuple[Question, Futures, float, float]] = []
 
     def replayed(asked: Question) -> str | None:
         if asked.place > question.place:
@@ -288,15 +301,16 @@ def _continuations(
 
     def probe(asked: Question) -> str | None:
         if asked.place == question.place:
-            probed.append((asked, Futures(run, asked, history, runs), float(state["t_war_risk"])))
+            so_far = float(state["t_war_risk"]), float(state["t_responder_cost"])
+            probed.append((asked, Futures(run, asked, history, runs), *so_far))
             run.pause()
         return replayed(asked)
 
     run.advance(probe)
-    [(asked, futures, earlier_risk)] = probed
+    [(asked, futures, earlier_risk, earlier_cost)] = probed
     futures.retime_pending(run.coming())
 
-    def simulate(option: str, draw: int) -> tuple[float, float, float]:
+    def simulate(option: str, draw: int) -> tuple[float, ...]:
         def decide(asked: Question) -> str | None:
             if asked.place != question.place:
                 return replayed(asked)
@@ -313,7 +327,8 @@ def _continuations(
         run.advance(replayed)
         lasts = state["ending"] == SURVIVED
         # The summed probabilities of the exchanges have the same mean as the count of wars, and far less variance.
-        return lasts, lasts or state["now"] > question.time + MONTH, state["t_war_risk"] - earlier_risk
+        risk, cost = state["t_war_risk"] - earlier_risk, state["t_responder_cost"] - earlier_cost
+        return lasts, lasts or state["now"] > question.time + MONTH, risk, cost
 
     samples = {key: np.array([simulate(key, draw) for draw in draws], float) for key in question.options}
     run.restore(checkpoint)

@@ -19,6 +19,7 @@ from agents.cast import CAST
 from environment import loop, questions
 from environment.compiled_scenario import LEAD, RUSSIA, UKRAINE
 from environment.errors import RunFailed
+from environment.events.endings import SURVIVED
 from environment.layout import result_dtype
 from environment.live import LiveRun
 from environment.log import FIRST_STATE, Event
@@ -27,11 +28,14 @@ from environment.parties import DECLINE, Call, Outlook, Reply, Situation
 from environment.rules.draws import HOUR, milliseconds
 from environment.state import ATTACK
 from experiments.compiled import NO_ROOM, TOTALS, packed
+from experiments.payoffs import built_in_rates, payoffs, pays_utility_only, weighed
 from experiments.scenario import Scenario
 from game.seats import EACH, OPTIONS, SIDES, Question, members
 
 PAUSED = -1
 """Value of ``state.fault`` that asks the loop to return after the current event."""
+RATE_RUNS = 100
+"""Runs of the built-in agents that give the rates at which the time after an ending is credited."""
 OPENED, CALLED_AGAIN = int(Event.TIER_OPENED), int(Event.TIER_CALLED_AGAIN)
 CHOSEN = int(Event.OPTION_CHOSEN)
 LEADERS: tuple[Any, Any] = CAST["russia"], CAST["ukraine"]
@@ -134,6 +138,17 @@ class SeatedRun(LiveRun):
         columns = outcome_columns(self.scenario.world, totals, result["ending"], result["now"])
         return {name: c[0] if isinstance(c, list) else c[0].item() for name, c in columns.items()}
 
+    def payoffs(self) -> list[float]:
+        """Return Russia's and Ukraine's payoffs so far, with the credit if the cease-fire has ended early."""
+        state, scenario = self.record, self.scenario
+        if pays_utility_only(scenario):
+            found = state["t_utility"]
+        elif state["ending"] > SURVIVED:
+            found = payoffs(scenario, state, built_in_rates(scenario, RATE_RUNS))
+        else:
+            found = weighed(state)
+        return list(found.tolist())
+
     def advance(self, decide: Callable[[Question], str | None], until: int | None = None) -> bool:
         """Run to the end, to a pause or to the instant `until`, and return whether the run was paused.
 
@@ -219,9 +234,7 @@ class SeatedRun(LiveRun):
         state = self.record
         del seen["u"]
         place = int(state["logged"] + state["noted"])
-        return Question(
-            seat, kind, seen, options, default, int(state["now"]), place, state["t_utility"].tolist()
-        )
+        return Question(seat, kind, seen, options, default, int(state["now"]), place, self.payoffs())
 
     def _leader_decides(self, question: int, side: int) -> int:
         kind, method, shown, names = LEADER_QUESTIONS[question]

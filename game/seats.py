@@ -41,8 +41,8 @@ class Question:
         Milliseconds since the cease-fire took effect.
     place : int
         Number of rows in the event log so far. It identifies the question within a run.
-    utility : list of float
-        Russia's and Ukraine's utility so far.
+    payoffs : list of float
+        Russia's and Ukraine's payoffs so far.
     choice : str or None
         The player's answer, once there is one.
     hours_left : float or None
@@ -58,7 +58,7 @@ class Question:
     default: str
     time: int
     place: int
-    utility: list[float]
+    payoffs: list[float]
     choice: str | None = None
     hours_left: float | None = None
     order: str | None = None

@@ -16,7 +16,7 @@ from environment.log import Row as LogRow
 from environment.state import ATTACK
 from game import orders, wording
 from game.core import Game
-from game.debrief import Z, under_orders
+from game.debrief import COST, Z, under_orders
 from game.decision import Decision
 from game.hidden import FIXED
 from game.news import LEVELS, RECENT_HOURS, when
@@ -157,7 +157,8 @@ def ending_screen(game: Game, built_in: Summary) -> dict[str, Any]:
             {"when": when(each.situation["hours"]), "title": _title(each), "chosen": OPTION_NAMES[choice]}
             for each, choice in zip(game.earlier_decisions, game.choices, strict=True)
         ],
-        "hindsight": f"What you could not know is drawn again, except {listed(FIXED)}.",
+        "hindsight": f"What you could not know is drawn again, except {listed(FIXED)}."
+        + f" {COST}" * any(question.kind == "call" for question in game.course.asked),
     }
 
 
@@ -194,6 +195,7 @@ def option_estimates(decision: Mapping[str, Any], runs: int, days: Any) -> dict[
             "lines": [
                 *([_month(row)] if has_month else []),
                 f"Risk of direct war: {row['war']:.1%} ±{100 * Z * row['war_error']:.1f}.",
+                *([_cost(row)] if decision["kind"] == "call" else []),
                 *([] if row is first else [_difference(row, OPTION_NAMES[first["option"]])]),
             ],
         }
@@ -206,6 +208,10 @@ def option_estimates(decision: Mapping[str, Any], runs: int, days: Any) -> dict[
 def _percent(share: float) -> int:
     """Round a share to a whole percentage, with halves always up, so that differences between options are kept."""
     return int(round(100 * share, 6) + 0.5)
+
+
+def _cost(row: Mapping[str, Any]) -> str:
+    return f"Cost: {row['cost']:.1f} ±{Z * row['cost_error']:.1f} deliveries of military support."
 
 
 def _month(row: Mapping[str, Any]) -> str:

@@ -131,7 +131,7 @@ another state took a median of six days (the selection of cases is model-labelle
 #if there("learning") [
   == Does the plan deter a Russia that learns?
 
-  #lead[#claim("learning-lead")] #claim("learning") #claim("learning-search") #claim("learning-attacks") #claim("learning-war")
+  #lead[#claim("learning-lead")] #claim("learning") #claim("learning-profile") #claim("learning-overlap") #claim("learning-search") #claim("learning-war")
 
   #change #claim("learning-change")
 ]

@@ -45,6 +45,7 @@ def test_the_debrief_sets_the_game_beside_the_ordinary_run() -> None:
     keep, renounce = decision["options"]
     assert (decision["chosen"], decision["built_in"]) == ("renounce", "keep")
     assert renounce["survival"] == renounce["survival_difference"] == 0 and keep["survival_difference"] > 0.8
+    assert "Cost" not in str(debrief)
     assert json.loads(json.dumps(debrief.to_dict(), allow_nan=False)) == game.debrief(20, [number]).to_dict()
     assert debrief.summary()["chosen"].tolist() == [False, True] and game.rows == before
     assert all(fixed in " ".join(str(debrief).split()) for fixed in hidden.FIXED)
@@ -72,6 +73,7 @@ def test_differences_are_paired_and_only_force_risks_direct_war() -> None:
     debrief = game.debrief(150, [1])
     decline, support, force = debrief.decisions[0]["options"]
     assert 0.1 < decline["survival"] < force["survival"] and "was picked" in " ".join(str(debrief).split())
+    assert decline["cost"] < support["cost"] < force["cost"] and f"{force['cost']:.1f} ±" in str(debrief)
     assert decline["survival_error"] == pytest.approx(
         math.sqrt(decline["survival"] * (1 - decline["survival"]) / 149)
     )

@@ -13,7 +13,10 @@ from pettingzoo.test import api_test, render_test, seed_test
 
 import ceasefire
 from ceasefire import BadInput, CeasefireError
+from experiments.compiled import results
+from experiments.payoffs import built_in_rates, payoffs
 from game import seat_env
+from game.seated_run import RATE_RUNS
 from game.seats import OPTIONS
 from game.spaces import CAPS, FEATURES
 from tests.game.test_game import ATTACK, BUSY
@@ -114,7 +117,14 @@ def test_using_an_environment_before_its_reset_or_with_a_misspelt_option_is_refu
             env.reset(options=options)
 
 
-def test_an_episode_is_the_ordinary_run_and_its_rewards_add_up_to_the_utility() -> None:
+def ordinary_payoffs(game: ceasefire.Game) -> list[float]:
+    """Return both sides' payoffs in a game's cease-fire, simulated without seats."""
+    scenario = game.course.run.scenario
+    [run] = results(scenario, game.seed, range(game.replication, game.replication + 1))
+    return payoffs(scenario, run, built_in_rates(scenario, RATE_RUNS)).tolist()
+
+
+def test_an_episode_is_the_ordinary_run_and_its_rewards_add_up_to_the_payoff() -> None:
     env, total, over = ceasefire.game.SeatEnv("russia", **BUSY), 0.0, False
     observation, _ = env.reset(seed=4, options={"replication": 9})
     while not over:
@@ -127,7 +137,7 @@ def test_an_episode_is_the_ordinary_run_and_its_rewards_add_up_to_the_utility() 
         observation, reward, over, _, info = env.step(built_in_action(env.game))
         total += reward
     assert info["outcomes"] == ceasefire.run(seed=4, replication=9, **BUSY).outcomes
-    assert total == pytest.approx(info["outcomes"]["utility_russia"]) and total != 0
+    assert total == pytest.approx(ordinary_payoffs(env.game)[0]) and total != 0
     with pytest.raises(CeasefireError, match="call reset"):
         env.step(0)
     assert env.reset()[1] == {"seed": 4, "replication": 10}
@@ -145,9 +155,7 @@ def test_seats_observe_only_on_their_turn_and_each_gets_its_own_payoff() -> None
         table.step(None if over else built_in_action(game))
     outcomes = info["outcomes"]
     partners = {"survived": 1, "direct_war": -1}.get(outcomes["ending"], -outcomes["war_after"])
-    assert [*totals.values()] == pytest.approx(
-        [outcomes["utility_russia"], outcomes["utility_ukraine"], partners, partners]
-    )
+    assert [*totals.values()] == pytest.approx([*ordinary_payoffs(game), partners, partners])
 
 
 def test_a_masked_action_changes_nothing() -> None:

@@ -65,10 +65,11 @@ def test_a_preview_simulates_the_first_continuations_and_the_rest_follow(monkeyp
 def test_equal_probabilities_are_shown_as_equal() -> None:
     row = {"option": "decline", "war": 0.0, "survival_error": 0.0, "month_error": 0.0, "war_error": 0.0}
     for lasting in range(201):
-        options = [row | {"survival": lasting / 200, "month": lasting / 200}]
-        decision = {"hours": 0.0, "built_in": "decline", "later": [], "options": options}
+        options = [row | {"survival": lasting / 200, "month": lasting / 200, "cost": 3.0, "cost_error": 0.1}]
+        decision = {"kind": "call", "hours": 0.0, "built_in": "decline", "later": [], "options": options}
         [shown] = seat_screens.option_estimates(decision, 200, 365)["options"]
         assert shown["lines"][0].startswith(f"Lasts the next 30 days: {shown['lasting']}% ")
+    assert shown["lines"][-1].startswith("Cost: 3.0 ±0.2 ")
 
 
 @pytest.mark.slow

@@ -1,33 +1,68 @@
-"""The objective functions that a learning Russia maximises.
+"""What a learning Russia maximises: its payoff (`experiments.payoffs`), under two readings of the war that follows.
 
-``utility_russia`` stops counting when the cease-fire ends. A Russia that maximises it therefore protects the
-cease-fire, because its gains from violations end with it. The second objective removes that motive: every day after
-the end is worth as much as a day of the built-in Russia's violations with monitoring only.
+Under the first, the time after an ending pays as much as the built-in Russia gains against the same response, so war
+pays less where enforcement is better. Under the second, it pays what that Russia gains with monitoring only.
 """
 
 from __future__ import annotations
 
-import numpy as np
-from numpy.typing import ArrayLike, NDArray
+from collections.abc import Mapping
+from typing import Any, NamedTuple
 
-from analysis.quantities import YEAR
+import numpy as np
+from numpy.typing import NDArray
+
+from environment.compiled_scenario import RUSSIA
+from environment.rules.draws import DAY
+from experiments.parameter_sets import BLOCK, replication_scenario, set_index
+from experiments.payoffs import Floats, built_in_rates, discounted_years, weighed, years_left
 from experiments.scenario import Scenario
 
-type Floats = NDArray[np.float64]
+RATE_RUNS = 12
+"""Runs from which a parameter set's rate is estimated. Few suffice, because the errors cancel over the sets."""
 
 
-def utility_with_war(scenario: Scenario, utility: ArrayLike, days: ArrayLike, war_value: float) -> Floats:
-    """Return the utility of each run plus `war_value` a year from the end of its cease-fire to the horizon."""
-    left = _years(scenario, scenario.values["scenario.days"]) - _years(scenario, days)
-    return np.asarray(utility, np.float64) + war_value * left
+class Objective(NamedTuple):
+    """A value of Russia's runs.
+
+    Attributes
+    ----------
+    rates : float or mapping
+        The credit for each year from an ending to the horizon, or that of each parameter set by its index.
+    utility_only : bool
+        Whether to count ``utility_russia`` without the other terms that Russia weighs.
+    """
+
+    rates: float | Mapping[int, float] = 0.0
+    utility_only: bool = False
+
+    def values(self, scenario: Scenario, runs: NDArray[Any], sets: list[int]) -> Floats:
+        """Return the value of each run, given its raw totals and the index of its parameter set."""
+        rates = [self.rates[index] for index in sets] if isinstance(self.rates, Mapping) else self.rates
+        earned = runs["t_utility"] if self.utility_only else weighed(runs)
+        return np.asarray(earned[:, RUSSIA] + years_left(scenario, runs["now"] / DAY) * rates, np.float64)
+
+    @property
+    def mean_rate(self) -> float:
+        """The credit a year, averaged over the parameter sets."""
+        return float(np.mean([*self.rates.values()])) if isinstance(self.rates, Mapping) else self.rates
 
 
-def utility_per_year(scenario: Scenario, utility: ArrayLike, days: ArrayLike) -> float:
-    """Return the mean utility of some runs per year in force, or 0 if that is negative."""
-    return max(0.0, float(np.asarray(utility, float).sum() / _years(scenario, days).sum()))
+def rates_by_set(task: tuple[Scenario, Mapping[int, int]]) -> dict[int, float]:
+    """Return the built-in Russia's payoff a year by parameter set, for a scenario and each seed's number of runs."""
+    scenario, runs_by_seed = task
+    used = {
+        set_index(seed, replication, scenario.model_version): (seed, replication)
+        for seed, runs in runs_by_seed.items()
+        for replication in range(0, runs, BLOCK)
+    }
+    return {
+        index: float(built_in_rates(replication_scenario(scenario, *run), RATE_RUNS)[RUSSIA])
+        for index, run in used.items()
+    }
 
 
-def _years(scenario: Scenario, days: ArrayLike) -> Floats:
-    """Return the years up to a day, discounted as the scenario discounts utility."""
-    years, rate = np.asarray(days, np.float64) / YEAR, float(scenario.values["payoff.discount_per_year"])
-    return -np.expm1(-rate * years) / rate if rate > 0 else years
+def utility_per_year(scenario: Scenario, runs: NDArray[Any]) -> float:
+    """Return the mean ``utility_russia`` of some runs per year in force, or 0 if that is negative."""
+    years = discounted_years(scenario, runs["now"] / DAY).sum()
+    return max(0.0, float(runs["t_utility"][:, RUSSIA].sum() / years))

@@ -4,22 +4,28 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import partial
 from typing import Any, NamedTuple
 
 import numpy as np
 import pandas as pd
+from numpy.typing import NDArray
 
 from analysis.estimate_table import MONITORING_ONLY, UKRAINE_ALONE
 from analysis.estimates import Estimate, Paired
 from analysis.estimators import level, linear_combination
 from analysis.quantities import HOLDS, QUIET, Arm
-from analysis.solvers.learning.objective import utility_per_year, utility_with_war
+from analysis.solvers.learning.objective import Objective, rates_by_set, utility_per_year
 from analysis.solvers.learning.policy import Policy, with_policy
-from analysis.solvers.learning.search import RUNS_PER_GENERATION, Search, optimise
-from environment.outcomes import Column
-from experiments.compiled import packed, simulate_packed
-from experiments.parameter_sets import COLUMN, over_sets, set_index
+from analysis.solvers.learning.search import (
+    RUNS_PER_GENERATION,
+    Search,
+    optimise,
+    training_replications,
+    training_seed,
+)
+from experiments.compiled import columns_of, packed, results_of
+from experiments.parameter_sets import COLUMN, blocks, replication_scenario, set_index
+from experiments.payoffs import pays_utility_only
 from experiments.running.progress import stage
 from experiments.scenario import Scenario, partner_tiers, without_partners, without_response
 
@@ -31,10 +37,27 @@ FRAMEWORK = "framework"
 ARMS = (MONITORING_ONLY, UKRAINE_ALONE, FRAMEWORK)
 BUILT_IN, LEARNED, WAR_PAYS = "built-in", "learned", "war-pays"
 UTILITY, WITH_WAR = "utility", "utility-with-war"
-OBJECTIVES = {LEARNED: UTILITY, WAR_PAYS: WITH_WAR}
+PAYOFF, PAYOFF_WITH_WAR = "payoff", "payoff-with-war"
+OBJECTIVES = {LEARNED: PAYOFF, WAR_PAYS: PAYOFF_WITH_WAR}
 """The quantity that each learned Russia maximises (`analysis.solvers.learning.objective`)."""
+UTILITIES = {LEARNED: UTILITY, WAR_PAYS: WITH_WAR}
+"""What they maximise under model version 9."""
+PROFILE = {
+    "collapse-minus-400": -400.0,
+    "collapse-minus-200": -200.0,
+    "collapse-0": 0.0,
+    "collapse-plus-200": 200.0,
+    "collapse-plus-400": 400.0,
+}
+"""Variants of the learned policy, by their weight on a collapse (`Policy.collapse`).
+
+Russia's payoff is nearly flat in that weight, but survival is not. The survival of one learned policy therefore owes
+much to where the search happened to stop.
+"""
+BEST, SHORTFALL = "best-weight", "shortfall"
+"""The variant with the highest mean payoff in each arm, and the share of that payoff which another variant loses."""
 OUTCOMES = (HOLDS, QUIET, "attacks", "incursions", "strikes", "called-off", "intensity", "war")
-"""Keys of `analysis.quantities.QUANTITIES` that are estimated beside the two utilities."""
+"""Keys of `analysis.quantities.QUANTITIES` that are estimated beside Russia's utilities and payoffs."""
 BOTH = f"{UKRAINE_ALONE} and {BUILT_IN}"
 """Baseline label of the difference in the partners' contribution between a learned and the built-in Russia."""
 
@@ -48,64 +71,151 @@ class Evaluation(NamedTuple):
     seed: int
 
 
-def evaluate(task: Evaluation) -> Arm:
-    """Simulate the runs of an evaluation, each with the calibrated parameter set that it has in a sweep."""
-    runs = over_sets(partial(_simulate, task.policy), task.scenario, task.seed, range(task.runs))
-    runs["replication"] = np.arange(task.runs)
-    runs[COLUMN] = np.array(
-        [set_index(task.seed, replication, task.scenario.model_version) for replication in range(task.runs)]
-    )
-    return Arm(runs, float(task.scenario.values["scenario.days"]), partner_tiers(task.scenario.framework))
+def evaluate(task: Evaluation) -> NDArray[Any]:
+    """Return the raw totals of an evaluation's runs, each with the calibrated parameter set that it has in a sweep."""
+    parts = []
+    for block in blocks(range(task.runs)):
+        records = packed(replication_scenario(task.scenario, task.seed, block.start))
+        if task.policy is not None:
+            records = with_policy(records, task.policy)
+        parts.append(results_of(records, task.seed, block))
+    return np.concatenate(parts)
 
 
-def _simulate(policy: Policy | None, scenario: Scenario, seed: int, block: range) -> dict[str, Column]:
-    records = packed(scenario)
-    return simulate_packed(scenario, records if policy is None else with_policy(records, policy), seed, block)
+class Experiment:
+    """Russian policies against a framework and its two baselines, on common random numbers."""
+
+    def __init__(self, scenario: Scenario, runs: int, seed: int, mapped: Map) -> None:
+        self.runs, self.seed, self.mapped = runs, seed, mapped
+        self.scenarios = dict(
+            zip(ARMS, (without_response(scenario), without_partners(scenario), scenario), strict=True)
+        )
+        self.sets = [set_index(seed, replication, scenario.model_version) for replication in range(runs)]
+        self.totals: dict[Case, NDArray[Any]] = {}
+        self.arms: dict[Case, Arm] = {}
+        self.objectives: dict[str, dict[str, Objective]] = {}  # by quantity and arm
+
+    def simulate(self, what: str, policies: Mapping[Case, Policy | None]) -> None:
+        """Simulate some cases, showing `what` as the progress."""
+        tasks = {
+            case: Evaluation(self.scenarios[case[1]], policy, self.runs, self.seed)
+            for case, policy in policies.items()
+        }
+        for case, totals in _run(what, evaluate, tasks, self.mapped).items():
+            scenario = tasks[case].scenario
+            columns = columns_of(scenario, totals)
+            columns |= {"replication": np.arange(self.runs), COLUMN: np.array(self.sets)}
+            self.totals[case] = totals
+            self.arms[case] = Arm(
+                columns, float(scenario.values["scenario.days"]), partner_tiers(scenario.framework)
+            )
+
+    def set_objectives(self, generations: int) -> None:
+        """Fix the credits after an ending from runs of the built-in Russia, before any policy is tried."""
+        watched = self.scenarios[MONITORING_ONLY]
+        war_value = utility_per_year(watched, self.totals[BUILT_IN, MONITORING_ONLY])
+        for quantity, rate in {UTILITY: 0.0, WITH_WAR: war_value}.items():
+            self.objectives[quantity] = dict.fromkeys(ARMS, Objective(rate, utility_only=True))
+        if pays_utility_only(watched):
+            return
+        used = {self.seed: self.runs, training_seed(self.seed): training_replications(generations)}
+        tasks = {(BUILT_IN, arm): (self.scenarios[arm], used) for arm in ARMS}
+        rates = _run("built-in Russia's rates, arms", rates_by_set, tasks, self.mapped)
+        self.objectives[PAYOFF] = {arm: Objective(rates[BUILT_IN, arm]) for arm in ARMS}
+        self.objectives[PAYOFF_WITH_WAR] = dict.fromkeys(ARMS, self.objectives[PAYOFF][MONITORING_ONLY])
+
+    def mean(self, quantity: str, added: Sequence[Case], subtracted: Sequence[Case] = ()) -> Paired:
+        """Return the mean of a utility or payoff in some cases minus that in others, paired by replication."""
+        values = np.zeros(self.runs)
+        for sign, cases in ((1.0, added), (-1.0, subtracted)):
+            for russia, arm in cases:
+                objective = self.objectives[quantity][arm]
+                values += sign * objective.values(self.scenarios[arm], self.totals[russia, arm], self.sets)
+        return Paired.mean(values).by_block(self.arms[added[0]].blocks)
+
+    def estimate(self, quantity: str, added: Sequence[Case], subtracted: Sequence[Case]) -> Estimate:
+        """Estimate any quantity in some cases minus that in others."""
+        if quantity in self.objectives:
+            return replace(self.mean(quantity, added, subtracted).to_estimate(), runs=self.runs)
+        plus, minus = [self.arms[case] for case in added], [self.arms[case] for case in subtracted]
+        return linear_combination(quantity, plus, minus) if minus else level(quantity, plus[0])
+
+    def rows(self, russias: Iterable[str], quantities: Sequence[str]) -> list[dict[str, Any]]:
+        """Return the rows of `LearningResult.estimates` with all levels and differences of some quantities."""
+        return [
+            _row((russia, arm), quantity, baseline, self.estimate(quantity, added, subtracted))
+            for russia in russias
+            for arm in ARMS
+            for baseline, added, subtracted in _contrasts(russia, arm)
+            for quantity in quantities
+        ]
 
 
 def train_and_evaluate(
     scenario: Scenario, generations: int, runs: int, seed: int, mapped: Map
 ) -> tuple[pd.DataFrame, pd.DataFrame]:
     """Return the tables `LearningResult.estimates` and `LearningResult.policies` for a framework's scenario."""
-    scenarios = dict(
-        zip(ARMS, (without_response(scenario), without_partners(scenario), scenario), strict=True)
-    )
-    built_in = {(BUILT_IN, arm): Evaluation(scenarios[arm], None, runs, seed) for arm in ARMS}
-    arms: dict[Case, Arm] = _run("built-in Russia, arms", evaluate, built_in, mapped)
-    watched = arms[BUILT_IN, MONITORING_ONLY]
-    war_value = utility_per_year(scenario, watched.column("utility_russia"), watched.column("days_survived"))
-    values = {LEARNED: 0.0, WAR_PAYS: war_value}
+    experiment = Experiment(scenario, runs, seed, mapped)
+    experiment.simulate("built-in Russia, arms", {(BUILT_IN, arm): None for arm in ARMS})
+    experiment.set_objectives(generations)
+    maximised = UTILITIES if pays_utility_only(scenario) else OBJECTIVES
     searches = {
-        (russia, arm): Search(scenarios[arm], value, generations, seed)
-        for russia, value in values.items()
+        (russia, arm): Search(
+            experiment.scenarios[arm], experiment.objectives[quantity][arm], generations, seed
+        )
+        for russia, quantity in maximised.items()
         for arm in ARMS
     }
     policies: dict[Case, Policy] = _run("learning, arms", optimise, searches, mapped)
-    learned = {case: Evaluation(scenarios[case[1]], policy, runs, seed) for case, policy in policies.items()}
-    arms |= _run("learned Russia, arms", evaluate, learned, mapped)
-
-    def estimate(quantity: str, added: Sequence[Case], subtracted: Sequence[Case]) -> Estimate:
-        plus, minus = [arms[case] for case in added], [arms[case] for case in subtracted]
-        if quantity in OUTCOMES:
-            return linear_combination(quantity, plus, minus) if minus else level(quantity, plus[0])
-        return _utility(scenario, war_value if quantity == WITH_WAR else 0.0, plus, minus)
-
-    estimates = pd.DataFrame(
-        {"russia": russia, "arm": arm, "quantity": quantity, "baseline": baseline}
-        | estimate(quantity, added, subtracted).as_row()
-        for russia, arm in arms
-        for baseline, added, subtracted in _contrasts(russia, arm)
-        for quantity in (*OUTCOMES, UTILITY, WITH_WAR)
-    )
-    gains = {case: estimate(OBJECTIVES[case[0]], [case], [(BUILT_IN, case[1])]) for case in policies}
+    experiment.simulate("learned Russia, arms", policies)
+    rows = experiment.rows((BUILT_IN, *maximised), (*OUTCOMES, *experiment.objectives))
+    if not pays_utility_only(scenario):
+        rows += _profile(experiment, policies)
+    gains = {
+        case: experiment.estimate(maximised[case[0]], [case], [(BUILT_IN, case[1])]) for case in policies
+    }
     found = pd.DataFrame(
         {"russia": russia, "arm": arm, "succeeded": has_succeeded(gain)}
-        | {"gain": gain.value, "gain_low": gain.low, "gain_high": gain.high, "war_value": values[russia]}
+        | {"gain": gain.value, "gain_low": gain.low, "gain_high": gain.high}
+        | {"war_value": searches[russia, arm].objective.mean_rate}
         | policies[russia, arm]._asdict()
         | {"search_runs": generations * RUNS_PER_GENERATION, "seed": seed}
         for (russia, arm), gain in gains.items()
     )
-    return estimates, found
+    return pd.DataFrame(rows), found
+
+
+def _profile(experiment: Experiment, policies: Mapping[Case, Policy]) -> list[dict[str, Any]]:
+    """Simulate the variants of each arm's learned policy, and return their rows of `LearningResult.estimates`."""
+    variants = {
+        (name, arm): policies[LEARNED, arm]._replace(collapse=weight)
+        for name, weight in PROFILE.items()
+        for arm in ARMS
+    }
+    experiment.simulate("weights on a collapse, arms", variants)
+    means, shortfalls = {case: experiment.mean(PAYOFF, [case]) for case in variants}, []
+    for arm in ARMS:
+        cases = [(name, arm) for name in PROFILE]
+        best = max(cases, key=lambda case: (means[case].value, -abs(PROFILE[case[0]])))
+        experiment.totals[BEST, arm], experiment.arms[BEST, arm] = (
+            experiment.totals[best],
+            experiment.arms[best],
+        )
+        for case in cases:
+            lost = means[best] - means[case]
+            share = (lost / means[best]).to_estimate() if means[best].value > 0 else Estimate()
+            shortfalls.append(_row(case, SHORTFALL, "", replace(share, runs=experiment.runs)))
+    return experiment.rows((*PROFILE, BEST), (HOLDS, "attacks", PAYOFF)) + shortfalls
+
+
+def _row(case: Case, quantity: str, baseline: str, estimate: Estimate) -> dict[str, Any]:
+    return {
+        "russia": case[0],
+        "arm": case[1],
+        "quantity": quantity,
+        "baseline": baseline,
+        **estimate.as_row(),
+    }
 
 
 def has_succeeded(gain: Estimate) -> bool:
@@ -138,16 +248,3 @@ def _contrasts(russia: str, arm: str) -> Iterator[tuple[str, list[Case], list[Ca
         yield baseline, [own], [(russia, baseline)]
     if russia != BUILT_IN and arm == FRAMEWORK:
         yield BOTH, [own, (BUILT_IN, UKRAINE_ALONE)], [(russia, UKRAINE_ALONE), (BUILT_IN, arm)]
-
-
-def _utility(
-    scenario: Scenario, war_value: float, added: Sequence[Arm], subtracted: Sequence[Arm]
-) -> Estimate:
-    """Estimate Russia's mean utility in some arms minus that in others, paired by replication."""
-    values = np.zeros(len(added[0]))
-    for sign, arms in ((1.0, added), (-1.0, subtracted)):
-        for arm in arms:
-            utility, days = arm.column("utility_russia"), arm.column("days_survived")
-            values += sign * utility_with_war(scenario, utility, days, war_value)
-    mean = Paired.mean(values).by_block(added[0].blocks).to_estimate()
-    return replace(mean, runs=len(values))

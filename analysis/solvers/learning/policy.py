@@ -19,8 +19,7 @@ class Policy(NamedTuple):
     """Adjustments to the decisions of the built-in Russia. The defaults leave them unchanged.
 
     A policy sees only what the built-in agent sees, and does not know when the simulation ends. It changes Russia's
-    choices, not its payoffs. Renouncing the cease-fire is left to the built-in rule, because ``utility_russia`` has
-    neither a gain nor a cost for it.
+    choices, not its payoffs. Renouncing the cease-fire is left to the built-in rule.
 
     Attributes
     ----------

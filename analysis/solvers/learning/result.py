@@ -15,13 +15,17 @@ from analysis.estimates import Estimate
 from analysis.quantities import HOLDS, QUIET, describe_period
 from analysis.solvers.learning.pipeline import (
     ARMS,
+    BEST,
     BUILT_IN,
     FRAMEWORK,
     LEARNED,
     OBJECTIVES,
+    PAYOFF,
+    PROFILE,
+    SHORTFALL,
+    UTILITIES,
     UTILITY,
     WAR_PAYS,
-    WITH_WAR,
     has_succeeded,
 )
 from analysis.table_files import csv_text
@@ -45,7 +49,15 @@ SHOWN = {
     "war": ("Risk of direct war", 100, 2, "%"),
     UTILITY: ("Russia's utility", 1, 0, ""),
 }
-"""The quantities of the printed table: label, scale, decimals and unit."""
+"""The quantities of the summary, and of the printed table under model version 9: label, scale, decimals and unit."""
+WITH_PROFILE = {
+    HOLDS: SHOWN[HOLDS],
+    SHORTFALL: ("Payoff below the best", 100, 1, "%"),
+    "attacks": SHOWN["attacks"],
+    "war": SHOWN["war"],
+    PAYOFF: ("Russia's payoff", 1, 0, ""),
+}
+"""The quantities of the printed table."""
 
 
 @dataclass(frozen=True, repr=False)
@@ -63,10 +75,12 @@ class LearningResult(Result):
         baseline is empty for a level. Otherwise the row is a paired difference from another Russia in the same arm,
         from another arm with the same kind of Russia, or from both (a difference in differences). `low` and `high` are
         the 95% Monte Carlo interval, and `p05` and `p95` the 90% interval over parameter sets. Neither covers the
-        randomness of the search.
+        randomness of the search. Further rows have the variants of the learned policy (see `profile`), from
+        ``collapse-minus-400`` to ``collapse-plus-400``, and ``best-weight`` for the best of them in each arm.
     policies : pandas.DataFrame
         One row for each search: whether it `succeeded`, its `gain` over the built-in agent in its own objective with
-        the 95% interval, the `war_value` of that objective, and the numbers of its `Policy`.
+        the 95% interval, that objective's mean credit a year after an ending (`war_value`), and the numbers of its
+        `Policy`.
 
     See Also
     --------
@@ -138,9 +152,9 @@ class LearningResult(Result):
         Parameters
         ----------
         quantity : str
-            The outcome, such as ``"holds"`` (survival) or ``"utility"``.
-        russia : {"built-in", "learned", "war-pays"}
-            Russia's policy.
+            The outcome, such as ``"holds"`` (survival) or ``"payoff"``.
+        russia : str
+            Russia's policy, such as ``"built-in"``, ``"learned"`` or ``"war-pays"``.
         arm : {"framework", "Ukraine alone", "monitoring only"}
             What Russia plays against.
         baseline : str
@@ -154,6 +168,38 @@ class LearningResult(Result):
         keys = self.estimates[["quantity", "russia", "arm", "baseline"]]
         found = self.estimates[(keys == [quantity, russia, arm, baseline]).all(axis=1)]
         return Estimate.from_row(found.to_dict("records")[0])
+
+    @property
+    def has_profile(self) -> bool:
+        """Whether the result has payoffs and the variants of the learned policy, which model version 9 lacks."""
+        return bool((self.estimates["russia"] == BEST).any())
+
+    @property
+    def objectives(self) -> dict[str, str]:
+        """The quantity that each learned Russia maximised."""
+        return OBJECTIVES if self.has_profile else UTILITIES
+
+    def profile(self) -> pd.DataFrame:
+        """Return survival and Russia's payoff when only the learned policy's weight on a collapse is changed.
+
+        Returns
+        -------
+        pandas.DataFrame
+            One row per `quantity`, `arm` and weight (`collapse`), with the 95% Monte Carlo interval. The quantity
+            ``shortfall`` is the share of the best weight's payoff that Russia loses, if that payoff is positive.
+            The table is empty under model version 9.
+        """
+        rows = self.estimates[(self.estimates["baseline"] == "") & self.estimates["russia"].isin(PROFILE)]
+        keys = ["quantity", "arm", "collapse"]
+        rows = rows.assign(collapse=rows["russia"].map(PROFILE)).sort_values(keys, ignore_index=True)
+        return rows[[*keys, "estimate", "low", "high"]]
+
+    def _ends(self, quantity: str, arm: str = FRAMEWORK, baseline: str = "") -> tuple[Estimate, Estimate]:
+        """Return the lowest and the highest estimate among the variants of the learned policy."""
+        rows = sorted(
+            (self.row(quantity, name, arm, baseline) for name in PROFILE), key=lambda row: row.value
+        )
+        return rows[0], rows[-1]
 
     def failed(self, russia: str) -> list[str]:
         """Return the arms in which the search for one kind of Russia did not beat the built-in agent.
@@ -182,10 +228,14 @@ class LearningResult(Result):
         list of str
             The names of the arms.
         """
-        return [arm for arm in ARMS if not has_succeeded(self.row(WITH_WAR, WAR_PAYS, arm, LEARNED))]
+        return [
+            arm
+            for arm in ARMS
+            if not has_succeeded(self.row(self.objectives[WAR_PAYS], WAR_PAYS, arm, LEARNED))
+        ]
 
     def summary(self) -> pd.DataFrame:
-        """Return the levels of the printed table with their 95% Monte Carlo intervals.
+        """Return the main outcomes against each Russia with their 95% Monte Carlo intervals.
 
         Returns
         -------
@@ -193,6 +243,7 @@ class LearningResult(Result):
             One row per quantity, Russian policy and arm.
         """
         shown = self.estimates[(self.estimates["baseline"] == "") & self.estimates["quantity"].isin(SHOWN)]
+        shown = shown[shown["russia"].isin(RUSSIAS)]
         return shown[["quantity", "russia", "arm", "estimate", "low", "high"]].reset_index(drop=True)
 
     def answer(self) -> Answer:
@@ -205,17 +256,24 @@ class LearningResult(Result):
         """
         search = self.policies.iloc[-1]
         runs = self.row(HOLDS, BUILT_IN).runs
-        notes = [
-            "A policy is learned against each arm. The learned Russia maximises its utility, which stops when the "
+        objectives = (
+            "Russia's payoff counts the time after an ending at the built-in Russia's mean rate in that arm or, where "
+            "war pays, at its rate with monitoring only. The weights replace the learned policy's extra value of a "
+            "collapse; the built-in Russia's is 0."
+            if self.has_profile
+            else "The learned Russia maximises its utility, which stops when the "
             f"cease-fire ends. Where war pays, it also gets {search['war_value']:,.0f} a year after the end, as "
-            "much as the built-in Russia gains with monitoring only.",
+            "much as the built-in Russia gains with monitoring only."
+        )
+        notes = [
+            f"A policy is learned against each arm. {objectives}",
             f"Brackets are 95% Monte Carlo intervals from {runs:,} fresh runs over calibrated parameter sets, seed "
             f"{search['seed']}. Each search used {search['search_runs']:,} other runs. "
             "Another search may find a better policy, or an equally good one with other outcomes.",
         ]
         return Answer(
             f"Does {self._label(FRAMEWORK)} deter a Russia that learns?",
-            [f"{self._finding()}.", self._verdict(), *self._fragility()],
+            [f"{self._finding()}.", *self._fragility(), self._verdict()],
             *self.table(),
             [*notes, *caveats([self.framework])],
         )
@@ -231,12 +289,17 @@ class LearningResult(Result):
             The formatted cells.
         """
         rows = []
-        for quantity, (label, scale, digits, unit) in SHOWN.items():
-            for russia, words in RUSSIAS.items():
-                first = label.format(period=describe_period(self.days)) if russia == BUILT_IN else ""
+        weights = {
+            name: f"learned, weight {weight:g}" for name, weight in PROFILE.items() if self.has_profile
+        }
+        shown = WITH_PROFILE if self.has_profile else SHOWN
+        for quantity, (label, scale, digits, unit) in shown.items():
+            russias = {HOLDS: RUSSIAS | weights, SHORTFALL: weights}.get(quantity, RUSSIAS)
+            for line, (russia, words) in enumerate(russias.items()):
+                first = "" if line else label.format(period=describe_period(self.days))
                 cells = (_text(self.row(quantity, russia, arm), scale, digits, unit) for arm in ARMS)
                 rows.append([first, words, *cells])
-        for russia, objective in OBJECTIVES.items():
+        for russia, objective in self.objectives.items():
             gains = (
                 _text(self.row(objective, russia, arm, BUILT_IN), 1, 0, "")
                 + " failed" * (arm in self.failed(russia))
@@ -262,7 +325,16 @@ class LearningResult(Result):
         from analysis.figures.result_axes import finish, label_row, row_axes
 
         cases = [(russia, arm) for russia in RUSSIAS for arm in ARMS]
-        axes = row_axes(ax, [f"{RUSSIAS[russia]}: {self._label(arm)}" for russia, arm in cases])
+        varied = ARMS if self.has_profile else ()
+        labels = [f"{RUSSIAS[russia]}: {self._label(arm)}" for russia, arm in cases]
+        axes = row_axes(ax, labels + [f"five weights: {self._label(arm)}" for arm in varied])
+        for y, arm in enumerate(varied, len(cases)):
+            shares, colour = (
+                [100 * self.row(HOLDS, name, arm).value for name in PROFILE],
+                COLOURS.get(arm, Colour.PLAN),
+            )
+            axes.plot(shares, [y] * len(shares), "o-", color=colour, mfc="white", lw=1, clip_on=False)
+            label_row(axes, y, f"{min(shares):.0f} to {max(shares):.0f}%", colour)
         for y, (russia, arm) in enumerate(cases):
             row, colour = self.row(HOLDS, russia, arm), COLOURS.get(arm, Colour.PLAN)
             axes.hlines(y, 100 * row.low, 100 * row.high, color=colour, lw=5, alpha=0.3)
@@ -281,7 +353,17 @@ class LearningResult(Result):
         return "the plan" if self.framework == PLAN else self.framework
 
     def _finding(self) -> str:
-        """Return the partners' contribution against each Russia whose searches succeeded in both arms."""
+        """Return the partners' contribution, leaving out any Russia whose search failed in one of its two arms."""
+        if self.has_profile and {*self.failed(LEARNED)} <= {MONITORING_ONLY}:
+            rows = (
+                self.row(HOLDS, BUILT_IN, baseline=UKRAINE_ALONE),
+                *self._ends(HOLDS, baseline=UKRAINE_ALONE),
+            )
+            built_in, least, most = (_text(row, 100, 1, "") for row in rows)
+            return (
+                f"The partners' contribution to survival is {built_in} percentage points against the built-in Russia, "
+                f"and between {least} and {most} against a learned one, depending on its weight on a collapse"
+            )
         against = {
             BUILT_IN: "the built-in Russia",
             LEARNED: "the learned one",
@@ -296,6 +378,16 @@ class LearningResult(Result):
         return f"The partners' contribution to survival is {listed(parts)}"
 
     def _fragility(self) -> list[str]:
+        if self.has_profile:
+            ends = {arm: self._ends(HOLDS, arm) for arm in ARMS}
+            widest = max(ARMS, key=lambda arm: ends[arm][1].value - ends[arm][0].value)
+            (least, most), lost = ends[widest], self._ends(SHORTFALL, widest)[1]
+            if not lost.is_known or most.value - least.value < 0.01:
+                return []
+            return [
+                f"With {self._label(widest)}, the weight on a collapse moves survival from {most.value:.0%} to "
+                f"{least.value:.0%}, and Russia's payoff by {lost.value:.1%}."
+            ]
         arms = [self._label(arm) for arm in self.tied() if arm not in self.failed(WAR_PAYS)]
         if not arms:
             return []

@@ -6,12 +6,11 @@ from typing import NamedTuple
 
 import numpy as np
 
-from analysis.solvers.learning.objective import utility_with_war
+from analysis.solvers.learning.objective import Objective
 from analysis.solvers.learning.policy import Policy, policy_at, with_policy
-from environment.compiled_scenario import RUSSIA, Packed
-from environment.rules.draws import DAY
+from environment.compiled_scenario import Packed
 from experiments.compiled import packed, results_of
-from experiments.parameter_sets import BLOCK, replication_scenario
+from experiments.parameter_sets import BLOCK, replication_scenario, set_index
 from experiments.scenario import Scenario
 
 POPULATION, SETS, RUNS_PER_SET = 16, 6, 8
@@ -28,8 +27,8 @@ class Search(NamedTuple):
     ----------
     scenario : Scenario
         What Russia plays against, before its calibrated parameters are drawn.
-    war_value : float
-        Utility a year after the cease-fire has ended; 0 maximises ``utility_russia``.
+    objective : Objective
+        What Russia maximises.
     generations : int
         Generations of the optimiser.
     seed : int
@@ -37,7 +36,7 @@ class Search(NamedTuple):
     """
 
     scenario: Scenario
-    war_value: float
+    objective: Objective
     generations: int
     seed: int
 
@@ -45,6 +44,11 @@ class Search(NamedTuple):
 def training_seed(seed: int) -> int:
     """Return the seed of the search, whose runs share no random numbers with those of the evaluation."""
     return seed ^ (1 << 63)
+
+
+def training_replications(generations: int) -> int:
+    """Return the number of replications of the training seed whose parameter sets a search uses."""
+    return generations * SETS * BLOCK
 
 
 def optimise(search: Search) -> Policy:
@@ -71,16 +75,16 @@ def optimise(search: Search) -> Policy:
             for block in range(generation * SETS, (generation + 1) * SETS)
         }
         points = optimiser.ask()
-        optimiser.tell(points, [-_mean_utility(search, policy_at(point), sets) for point in points])
+        optimiser.tell(points, [-_mean_value(search, policy_at(point), sets) for point in points])
         means.append(optimiser.result.xfavorite)
     return policy_at(np.mean(means[-max(1, search.generations // 3) :], axis=0).tolist())
 
 
-def _mean_utility(search: Search, policy: Policy, sets: dict[int, Packed]) -> float:
-    total = 0.0
+def _mean_value(search: Search, policy: Policy, sets: dict[int, Packed]) -> float:
+    total, seed = 0.0, training_seed(search.seed)
     for block, records in sets.items():
         replications = range(block * RUNS_PER_SET, (block + 1) * RUNS_PER_SET)
-        runs = results_of(with_policy(records, policy), training_seed(search.seed), replications)
-        utility, days = runs["t_utility"][:, RUSSIA], runs["now"] / DAY
-        total += utility_with_war(search.scenario, utility, days, search.war_value).mean()
+        runs = results_of(with_policy(records, policy), seed, replications)
+        index = set_index(seed, block * BLOCK, search.scenario.model_version)
+        total += search.objective.values(search.scenario, runs, [index] * len(runs)).mean()
     return total / len(sets)

@@ -222,9 +222,9 @@ def test_an_earlier_finding_depends_on_an_assumption_if_its_ends_disagree():
     assert [each.verdict for each in compare_findings(numbers)] == [STANDS], "the same sign at both ends"
 
 
-@pytest.mark.parametrize("russia", ["learned", "war-pays"])
-def test_a_failed_search_supports_no_claim_about_a_russia_that_learns(russia):
-    numbers, name = made_numbers("helps"), f"learning.gain.{russia}.framework"
+@pytest.mark.parametrize("arm", ["ukraine-alone", "framework"])
+def test_a_failed_search_supports_no_claim_about_a_russia_that_learns(arm):
+    numbers, name = made_numbers("helps"), f"learning.gain.best-weight.{arm}"
 
     def lead() -> str:
         return sentence(judge(CLAIMS, numbers)["learning-lead"], numbers)
@@ -234,17 +234,17 @@ def test_a_failed_search_supports_no_claim_about_a_russia_that_learns(russia):
     assert lead().endswith("a search for its policy failed.")
 
 
-def test_a_contribution_that_rests_on_one_of_two_equally_good_policies_is_not_claimed():
-    numbers, added, edge = (
-        made_numbers("helps"),
-        "learning.holds.learned.added",
-        "learning.edge.war-pays.framework",
-    )
-    numbers[added] = number(added, 0.0, low=-0.01, high=0.01)
+def test_policies_are_called_almost_equally_good_only_if_their_payoffs_are_close():
+    def lead(shortfall, least):
+        return sentence_with(
+            "learning-lead",
+            learning_gain_best_weight_ukraine_alone=(5, 9),
+            learning_gain_best_weight_framework=(5, 9),
+            learning_most_added=(0.15, 0.2),
+            learning_most_shortfall=(0.0, shortfall),
+            learning_least_added=(least, 0.1),
+        )
 
-    def text(claim: str) -> str:
-        return sentence(judge(CLAIMS, numbers)[claim], numbers)
-
-    assert "only if it gains from the war" in text("learning-lead") and "either" not in text("learning-war")
-    numbers[edge] = number(edge, 1.0, low=-9.0, high=11.0)
-    assert "no clear gain" in text("learning-lead") and "either result may apply" in text("learning-war")
+    assert "still make more" in lead(0.04, 0.02) and "almost equally well" in lead(0.04, 0.02)
+    assert "almost equally well" not in lead(0.2, 0.02)
+    assert "only some of them" in lead(0.04, -0.02)

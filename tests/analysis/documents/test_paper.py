@@ -596,7 +596,7 @@ def test_the_code_of_a_finding_prints_its_numbers(name, built, results, tmp_path
     library = {
         "compare": partial(ceasefire.compare, runs=RUNS, out=tmp_path / "out", workers=1, progress=False),
         "sweep": lambda study: ceasefire.Results(folders[study]),
-        "learn": lambda: LearningResult.load(results.folder("learning")),
+        "learn": lambda generations: LearningResult.load(results.folder("learning")),
     }
     assert not_printed(FINDINGS[name], built.numbers, **library) == []
 

@@ -9,12 +9,14 @@ import pytest
 
 from agents.ladder import ATTACK, INCURSION
 from analysis.estimates import Estimate
-from analysis.solvers.learning.objective import utility_per_year, utility_with_war
-from analysis.solvers.learning.pipeline import Evaluation, evaluate, has_succeeded
+from analysis.solvers.learning.objective import Objective, utility_per_year
+from analysis.solvers.learning.pipeline import Experiment, has_succeeded
 from analysis.solvers.learning.policy import Policy, adopt, policy_at, with_policy
 from environment.compiled_scenario import RUSSIA
+from environment.layout import result_dtype
 from environment.parties import ESCALATE, PERSIST, STOP, Situation
-from experiments.compiled import packed, simulate_many, simulate_packed
+from environment.rules.draws import DAY
+from experiments.compiled import columns_of, packed, results_of, simulate_many
 from experiments.compose import compose
 from experiments.parameter_sets import over_sets
 from experiments.scenario import resolve
@@ -25,7 +27,7 @@ SEEN = Situation(2000.0, 3, 0, 6.0, 0.0, 0.0, False, (0, 0, 0, 0), 1.0, True, 1.
 
 
 def outcomes(policy: Policy) -> dict:
-    return simulate_packed(PLAN, with_policy(packed(PLAN), policy), 1, RUNS)
+    return columns_of(PLAN, results_of(with_policy(packed(PLAN), policy), 1, RUNS))
 
 
 def russia(policy: Policy):
@@ -71,19 +73,25 @@ def test_optimism_does_not_raise_the_payment_for_fire_beside_an_attack():
 
 
 def test_the_built_in_russia_is_evaluated_on_the_runs_of_a_sweep():
-    arm = evaluate(Evaluation(PLAN, None, 8, 3))
+    experiment, case = Experiment(PLAN, 8, 3, map), ("built-in", "framework")
+    experiment.simulate("arms", {case: None})
+    arm = experiment.arms[case]
     swept = over_sets(simulate_many, PLAN, 3, range(8))
-    assert np.array_equal(arm.column("utility_russia"), swept["utility_russia"])
+    np.testing.assert_equal({name: arm.runs[name] for name in swept}, swept)
     assert list(arm.blocks) == [0] * 4 + [1] * 4
 
 
 def test_war_pays_for_the_days_that_are_left():
-    scenario = resolve(days=365)
-    assert utility_with_war(scenario, [10.0, 10.0], [365.0, 73.0], 100.0) == pytest.approx([10.0, 90.0])
-    assert utility_per_year(scenario, [90.0, 30.0], [365.0, 73.0]) == pytest.approx(100.0)
-    assert utility_per_year(scenario, [-5.0], [365.0]) == 0.0
+    scenario, runs = resolve(days=365), np.zeros(2, result_dtype())
+    runs["now"], runs["t_utility"][:, RUSSIA], runs["t_omitted"] = [365 * DAY, 73 * DAY], [90.0, 30.0], 1.0
+    assert Objective(100.0, utility_only=True).values(scenario, runs, [3, 7]) == pytest.approx([90.0, 110.0])
+    assert Objective({3: 100.0, 7: 10.0}).values(scenario, runs, [3, 7]) == pytest.approx([91.0, 39.0])
+    assert utility_per_year(scenario, runs) == pytest.approx(100.0)
+    runs["t_utility"] = -1.0
+    assert utility_per_year(scenario, runs) == 0.0
     discounted = resolve(settings={"payoff.discount_per_year": 1.0}, days=365)
-    assert utility_with_war(discounted, [0.0], [0.0], 100.0) == pytest.approx([100 * (1 - math.exp(-1))])
+    left = math.exp(-0.2) - math.exp(-1)
+    assert Objective(100.0).values(discounted, runs, [3, 7]) == pytest.approx([0.0, 100 * left])
 
 
 @pytest.mark.parametrize(

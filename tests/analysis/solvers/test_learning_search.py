@@ -35,7 +35,7 @@ def test_a_search_beats_a_careless_russia_on_fresh_runs(learned):
 
 def test_differences_are_those_of_the_levels(learned):
     def value(russia, arm="framework", baseline=""):
-        return learned.row("utility", russia, arm, baseline).value
+        return learned.row("payoff", russia, arm, baseline).value
 
     gain = value("learned") - value("built-in")
     assert value("learned", baseline="built-in") == pytest.approx(gain)
@@ -54,11 +54,36 @@ def test_a_tie_between_the_two_learned_policies_is_reported(learned):
             learned, estimates=learned.estimates.assign(low=learned.estimates["low"].mask(edge, low))
         )
 
-    edge = learned.row("utility-with-war", "war-pays", baseline="learned").value
-    first, second = (learned.row("utility-with-war", russia).value for russia in ("learned", "war-pays"))
+    edge = learned.row("payoff-with-war", "war-pays", baseline="learned").value
+    first, second = (learned.row("payoff-with-war", russia).value for russia in ("learned", "war-pays"))
     assert edge == pytest.approx(second - first)
-    assert with_edge(-1.0).tied() == [*ARMS] and "poorly" in str(with_edge(-1.0))
-    assert with_edge(1.0).tied() == [] and "poorly" not in str(with_edge(1.0))
+    assert with_edge(-1.0).tied() == [*ARMS]
+    assert with_edge(1.0).tied() == []
+
+
+def test_the_profile_compares_each_weight_on_a_collapse_with_the_best(learned):
+    profile = learned.profile().set_index(["quantity", "arm", "collapse"])["estimate"]
+    for arm in ARMS:
+        paid = profile["payoff", arm]
+        assert learned.row("payoff", "best-weight", arm).value == paid.max()
+        expected = 1 - paid / paid.max() if paid.max() > 0 else paid * float("nan")
+        assert [*profile["shortfall", arm]] == pytest.approx([*expected], nan_ok=True)
+    assert profile["attacks", "monitoring only", -400] < profile["attacks", "monitoring only", 400]
+    assert profile["shortfall"].max() > 0
+
+
+def test_the_credit_is_the_same_whatever_russia_learns(learned):
+    untrained = ceasefire.learn(generations=0, runs=80, workers=1, settings=CARELESS)
+    assert untrained.row("payoff", "collapse-0") == learned.row("payoff", "built-in")
+    rates = learned.policies.set_index(["russia", "arm"])["war_value"]
+    assert {*rates["war-pays"]} == {rates["learned", "monitoring only"]} != {rates["learned", "framework"]}
+
+
+def test_model_version_9_maximises_the_utility(monkeypatch):
+    monkeypatch.setattr(search, "policy_at", lambda _: search.Policy(precision=100.0))
+    result = ceasefire.learn(generations=0, runs=80, workers=1, settings=CARELESS, model_version=9)
+    assert result.policies["gain"][2] == result.row("utility", "learned", baseline="built-in").value > 0
+    assert result.profile().empty and "poorly" in str(result)
 
 
 def test_a_stored_result_prints_and_plots_the_same(learned, tmp_path):
@@ -74,7 +99,7 @@ def test_a_weak_search_is_reported_as_failed(tmp_path):
     words = ["learn", "--generations", "0", "--runs", "40", "--workers", "1", "--set", "scenario.days=20"]
     text = " ".join(printed(*words, "--out", str(tmp_path)).split())
     assert "The search failed against monitoring only, Ukraine alone and the plan (learned)" in text
-    assert "against the learned one" not in text
+    assert "learned one" not in text
     assert LearningResult.load(tmp_path).failed("war-pays") == [*ARMS]
     assert not any(row["succeeded"] for row in json.loads(printed(*words, "--format", "json"))["policies"])
 
@@ -94,7 +119,7 @@ def test_a_generation_shares_its_random_numbers_and_none_with_the_evaluation(mon
 
     monkeypatch.setattr(search, "results_of", watched)
     monkeypatch.setattr(search, "SETS", 1)
-    task = search.Search(resolve(days=5), 0.0, 2, 1)
+    task = search.Search(resolve(days=5), search.Objective(), 2, 1)
     policy = search.optimise(task)
     (first,), (second,) = {*asked[: search.POPULATION]}, {*asked[search.POPULATION :]}
     assert task.seed not in (first[0], second[0]) and {*first[1]}.isdisjoint(second[1])
