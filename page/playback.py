@@ -42,7 +42,7 @@ ENDINGS = {
         "it lasts",
     ),
     "collapse": ("The cease-fire collapses: a major attack was not halted in time.", "collapse"),
-    "abrogation": ("One side renounces the cease-fire.", "renounced"),
+    "abrogation": ("{side} renounces the cease-fire.", "renounced"),
     "direct_war": ("The cease-fire ends in direct war.", "direct war"),
 }
 GRAVE, SHOWN, MOST = 7.0, 5.0, 12
@@ -86,6 +86,7 @@ class Playback(History):
         self.moments: list[Moment] = []
         self.strikes: list[dict[str, Any]] = []
         self.numbered_cases: dict[int, CaseHistory] = {}
+        self._renouncer = "One side"
         self.note(0, 6, "The cease-fire takes effect.", "cease-fire")
         super().__init__(events)
         for case in self.cases:
@@ -239,9 +240,13 @@ class Playback(History):
                     tier.delivered, weight, "The partners' promised strength has arrived.", "response arrives"
                 )
 
+    def _strategic_review(self, e: Event, _: None) -> None:
+        if e["abrogates"] == "yes":
+            self._renouncer = e["actor"]
+
     def _ending(self, e: Event, _: None) -> None:
         text, label = ENDINGS[e["ending"]]
-        self.note(e["t"], 11, text.format(days=e["t"] / 24), label)
+        self.note(e["t"], 11, text.format(days=e["t"] / 24, side=self._renouncer), label)
 
 
 def _is_severe(case: CaseHistory) -> bool:

@@ -37,6 +37,13 @@ def rows(story: dict[str, Any]) -> dict[str, Any]:
     return {row["name"]: row for row in story["breaches"][0]["rows"]}
 
 
+def test_a_renunciation_names_its_side() -> None:
+    review = event(720, "strategic_review", "Ukraine", sector=None, abrogates="yes")
+    assert "Ukraine renounces" in captions(
+        played(review, event(720, "ending", sector=None, ending="abrogation"))
+    )
+
+
 def test_rows_show_the_inquiry_and_ukraines_action_at_their_hours() -> None:
     tier = {"case": 1, "tier": 1}
     story = played(
