@@ -63,6 +63,7 @@ def write_memo(
     plot: Callable[[Axes], object],
     stored: ResultsFolder | Mapping[str, Any],
     command: str,
+    spacing: float = 0.26,
 ) -> Path:
     """Write a memo and return its path.
 

@@ -501,7 +501,7 @@ class StudyAnswer:
         if chances != {0}:
             faith = "Russia signs in bad faith." if chances == {1} else "Russia may sign in bad faith."
         if RELIABILITY in self.table.parameters:
-            return f"Reliability is the chance that a partner responds. {faith}"
+            return f"Reliability: the chance of a response. {faith}"
         if any(point.days < YEAR for point in self.table.points.values()):
             return f"{faith} Risks per year are scaled up from shorter runs."
         return f"{faith} This is not a forecast."

@@ -56,6 +56,7 @@ def with_change(text: Content, data: ReportContext, changed: ChangeResults) -> C
     )
     return replace(
         text,
+        title="Before and after a change",
         question=answer.question,
         lead=answer.paragraph,
         warning=f"{SCOPE} {text.warning}".strip(),
