@@ -23,6 +23,7 @@ from analysis.evidence.measures import FIRST_DAYS, WEEK, Tally, effective_places
 from analysis.evidence.simulated_events import written
 from environment.compiled_scenario import RUSSIA
 from environment.errors import BadInput
+from environment.formatting import listed
 from environment.framework_names import PLAN
 from environment.log import Event
 from environment.rules.draws import DAY
@@ -32,7 +33,7 @@ from experiments.identity import SEMANTICS
 from experiments.scenario import resolve
 
 FILE = Path(__file__).with_name("prediction.json")
-REGISTERED = {7: FILE, 9: FILE.with_name("prediction-9.json")}
+REGISTERED = {7: FILE, 9: FILE.with_name("prediction-9.json"), 10: FILE.with_name("prediction-10.json")}
 """The files of the pre-registered predictions by model version. They are never edited or replaced."""
 LATEST = REGISTERED[max(REGISTERED)]
 LOOKS = (21, 90)
@@ -179,7 +180,7 @@ def stored(path: Path = LATEST) -> Prediction:
             return prediction
     except (OSError, ValueError, KeyError, TypeError):
         pass
-    versions = " or ".join(map(str, REGISTERED))
+    versions = listed([*map(str, REGISTERED)], "or")
     allowed = (
         f"a model version ({versions}), or a file from `ceasefire predict --out` whose digest still matches"
     )

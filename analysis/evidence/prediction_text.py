@@ -158,7 +158,7 @@ def _headline(monitors: Mapping[str, Any], plan: Mapping[str, Any]) -> str:
         f"With monitoring only, the model predicts {median:.1f} times as many violations per day in days 15 to "
         f"{LOOKS[-1]} as in the first two weeks (95% range {low:.1f} to {high:.1f}). Under the plan, an agreed "
         f"multi-tier response to violations, it predicts {with_plan[1]:.1f} times as many ({with_plan[0]:.1f} to "
-        f"{with_plan[2]:.1f}). This assumes that both sides sign in good faith."
+        f"{with_plan[2]:.1f}). This assumes that Russia does not sign merely to gain a pause."
     )
 
 

@@ -59,6 +59,8 @@ def test_the_published_page_is_the_stored_prediction():
         (REGISTERED[7], "4801e67eec319ce5"),
         (ROOT / "docs" / "prediction-7.md", "27ac40aa7d9c96a5"),
         (REGISTERED[9], "239590d42dd8d05a"),
+        (ROOT / "docs" / "prediction-9.md", "12bb4a23ff07aa0f"),
+        (REGISTERED[10], "285d6b3b7735d9f8"),
     ],
 )
 def test_registered_predictions_are_unchanged(path, checksum):
@@ -82,12 +84,13 @@ def test_each_registered_prediction_judges_events_by_its_own_ranges(tmp_path):
         assert f"model version {version}," in printed and "Earlier" not in printed
         verdicts[version] = printed.splitlines()[0]
     both = compared(tmp_path, daily).stdout.splitlines()
-    assert both[0] == verdicts[9] != verdicts[7] == both[-1]
+    assert both[0] == verdicts[10] and verdicts[9] != verdicts[7]
+    assert {verdicts[7], verdicts[9]} <= set(both[1:])
 
 
 def test_a_model_version_without_a_prediction_is_refused():
     done = ceasefire("predict", "--prediction", "8")
-    assert done.exit_code == 2 and "7 or 9" in done.stderr
+    assert done.exit_code == 2 and "7, 9 or 10" in done.stderr
 
 
 def test_a_prediction_that_was_edited_is_refused(tmp_path):
