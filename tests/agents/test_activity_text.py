@@ -97,7 +97,12 @@ WITHOUT = {
 def test_each_stated_reason_to_decline_lowered_the_probability_of_responding() -> None:
     named = set()
     cases = [
-        {"us.initial_stance": "disengaged", "response.backing": 10.0, "cohesion.in_step": 0.0},
+        {
+            "us.initial_stance": "disengaged",
+            "us.leads_disengaged": 1,
+            "response.backing": 10.0,
+            "cohesion.in_step": 0.0,
+        },
         {
             "cohesion.in_step": 0.0,
             "reliability.usa": 1.0,
@@ -135,7 +140,9 @@ def test_each_stated_reason_to_decline_lowered_the_probability_of_responding() -
 
 def test_activities_distinguish_ordered_unauthorised_and_retaliatory_fire() -> None:
     model, said = (
-        CeasefireModel(days=40, seed=2, hours_per_step=12, **{"background.flare_up_events": 3}),
+        CeasefireModel(
+            days=40, seed=2, hours_per_step=12, **{"background.flare_up_events": 3, "reply.relief": 50}
+        ),
         set(),
     )
     words = ("gave the order", "without an order", "chose to retaliate")
@@ -156,8 +163,8 @@ def test_activities_distinguish_ordered_unauthorised_and_retaliatory_fire() -> N
 
 
 def test_a_scripted_attack_and_a_renunciation_are_named_as_such() -> None:
-    assert next(attack_steps()).parties.leaderships[0].doing().why == "The scenario prescribes it."
-    model = CeasefireModel(days=40, **{"abrogation.war_value": 1000.0, "readiness.initial": 1.0})
+    assert next(attack_steps(hours=3)).parties.leaderships[0].doing().why == "The scenario prescribes it."
+    model = CeasefireModel(days=61, **{"abrogation.war_value": 1000.0, "readiness.initial": 1.0})
     model.run()
     assert model.parties.leaderships[0].doing().what == RENOUNCES
 

@@ -12,6 +12,7 @@ import pytest
 from scipy import stats
 
 from agents.ladder import ATTACK, EXPANDED
+from agents.reliability import lacks_lead
 from environment import frameworks
 from environment.compiled_scenario import RUSSIA
 from environment.parameters import level_names
@@ -23,7 +24,7 @@ from experiments.scenario import resolve
 RUNS, LEVEL = 4000, 1e-5
 """The sample size and significance level, which detect a difference of four percentage points."""
 RESPONDING = [name for name in frameworks.shipped() if frameworks.load(name).tiers]
-NOT_SHOWN = {"cohesion.fatigue": 0, "response.doubt": 0}
+NOT_SHOWN = {"cohesion.fatigue": 0, "response.doubt": 0, "us.returns_per_year": 0}
 
 
 def drawn(number, **changes):
@@ -51,10 +52,16 @@ def drawn(number, **changes):
     return resolve(RESPONDING[number % len(RESPONDING)], "certain", settings | NOT_SHOWN | changes, days=7)
 
 
+def expected_by_level(scenario):
+    """Return the delivery probabilities by tier and level, which are 0 at a tier that lacks its lead."""
+    if_led = delivery_probabilities(scenario)[RUSSIA].by_level
+    return [np.multiply(row, not lacks_lead(scenario.world, k)) for k, row in enumerate(if_led)]
+
+
 def agreement(simulated, expected):
     """Return each tier's p-value for its deliveries in `simulated`, given the probabilities in `expected`."""
     runs, found = simulate_many(simulated, 5, range(RUNS)), []
-    for tier, by_level in enumerate(delivery_probabilities(expected)[RUSSIA].by_level, 1):
+    for tier, by_level in enumerate(expected_by_level(expected), 1):
         came, failed = (int((runs[f"remembered_{kind}_{tier}"] > 0).sum()) for kind in ("kept", "failed"))
         level = simulated.values["script.level"]
         if level < ATTACK and simulated.world.tiers.trigger[tier - 1] == EXPANDED:
@@ -92,7 +99,7 @@ def test_russia_uses_a_separate_delivery_probability_for_each_level():
     russia = compose(scenario).parties.leaderships[RUSSIA]
     russia.prospects(Situation(0.0, 3, 0, 1.0, 0.0, 0.0, False, (0, 0, 0, 0), 1.0, True, 1.0, 1.0, 0.5))
     believed = russia.record["kinds"][0]["plan"]["belief"][:3, : ATTACK + 1]
-    np.testing.assert_allclose(believed, delivery_probabilities(scenario)[RUSSIA].by_level)
+    np.testing.assert_allclose(believed, expected_by_level(scenario))
     assert np.ptp(believed[1]) > 0.05
 
 

@@ -15,6 +15,7 @@ from experiments.scenario import resolve
 from tests.theory.theory_worlds import situation
 
 RENOUNCES = {
+    "endings.review_phase": 0,
     "abrogation.war_value": 60.0,
     "abrogation.peace_russia": 10.0,
     "abrogation.precision": 1000.0,

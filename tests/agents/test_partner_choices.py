@@ -14,6 +14,7 @@ from experiments.scenario import resolve
 from tests.support.scripted_runs import DENIAL, begins, build_model, ceases, intervene, play, sees
 
 NO_TROOPS = {state.name for state in tables.states() if state.rules_out_troops}
+NEUTRAL = {state.name for state in tables.states() if state.neutral}
 
 
 def chosen(run, tier):
@@ -62,7 +63,7 @@ def test_states_that_rule_out_troops_support_and_say_why():
     options = chosen(play(begins(0), ceases(60), response__fights_no_troops=0.0), 2)
     assert len(NO_TROOPS) == 11 and len(options) == 35
     for name, event in options.items():
-        assert event["option"] == ("support" if name in NO_TROOPS else "force")
+        assert event["option"] == ("support" if name in NO_TROOPS | NEUTRAL else "force")
         assert (event["reasons"] == ["pledge"]) == (name in NO_TROOPS)
 
 

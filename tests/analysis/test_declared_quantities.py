@@ -26,7 +26,7 @@ BASELINES = [MONITORING_ONLY, UKRAINE_ALONE]
 def folders(tmp_path_factory):
     """Return the released results folders of some model versions."""
     found = {}
-    for version in (3, 8, 9):
+    for version in (3, 8, 9, SEMANTICS):
         into = tmp_path_factory.mktemp(f"version-{version}")
         with tarfile.open(ROOT / "tests" / "released" / "results" / f"semantics-{version}.tar.xz") as archive:
             archive.extractall(into, filter="data")

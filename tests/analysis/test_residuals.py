@@ -134,8 +134,11 @@ def test_adjusted_outcomes_subtract_their_residual_columns():
     ("settings", "violence", "attacks"), [({"opportunities.opening": 0.0}, 10.0, 3.0), ({}, 5.0, 1.5)]
 )
 def test_residuals_reduce_the_variance_of_violence_and_attacks(settings, violence, attacks):
-    """No residual covers the luck by which an incursion grows into an attack, so less is removed where they do."""
-    runs = runs_of("observe-only", 400, settings)
+    """No residual covers the luck by which an incursion grows into an attack, so less is removed where they do.
+
+    Nor does one cover Russia's value of war, which is therefore fixed here.
+    """
+    runs = runs_of("observe-only", 400, settings | {"abrogation.war_value": 18.0})
     for name, least in (("violence", violence), ("violations_5", attacks)):
         assert runs[name].var() > least * np.var(adjusted_outcome(runs, name), ddof=1), name
 

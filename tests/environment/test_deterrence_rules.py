@@ -237,7 +237,7 @@ def test_a_tier_that_could_be_called_only_after_the_collapse_does_not_deter_an_a
 
     def attacks(opens: float, reliability: float) -> list[float]:
         hours = {"framework__tier_3__opens_hours": opens, "framework__tier_3__expected_hours": opens + 24.0}
-        found = many("multi-tier", 60, reliability__tier_3=reliability, **nothing_else, **calm, **hours)
+        found = many("multi-tier", 400, reliability__tier_3=reliability, **nothing_else, **calm, **hours)
         return found["violations_5"].tolist()  # type: ignore[no-any-return]
 
     assert attacks(144.0, 1.0) == attacks(144.0, 0.0) and sum(attacks(144.0, 0.0)) > 20

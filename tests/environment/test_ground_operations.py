@@ -70,11 +70,13 @@ def test_russia_knows_when_its_fire_would_not_count_yet():
     assert ignored[3] > counted[3]
 
 
-def test_russia_expects_the_simulated_wait_for_an_attack_to_be_confirmed():
+@pytest.mark.parametrize("evident", [0, 1])
+def test_russia_expects_the_simulated_wait_for_an_attack_to_be_confirmed(evident):
     """The standard error of the mean of 400 waits is under one hour."""
     quiet = {
         "script.level": 5,
         "scenario.days": 25,
+        "verification.attack_evident": evident,
         "rules.russia": "persist",
         "halting.protected_hours": 400,
     }
@@ -88,7 +90,9 @@ def test_russia_expects_the_simulated_wait_for_an_attack_to_be_confirmed():
         )
         waits += [(found[0] - began[0]) / HOUR] if len(found) else []
     world = scenario.world
-    first_attempt = world.p.verification_delay_hours + world.dispute * world.dispute_hours
+    first_attempt = (
+        world.p.verification_delay_hours + world.dispute * world.dispute_hours - world.attack_sooner
+    )
     assert len(waits) > 380
     assert np.mean(waits) == pytest.approx(first_attempt + 1.0 / world.confirm_rate[0, 5], abs=3.0)
 

@@ -511,7 +511,9 @@ def test_responses_depend_on_the_evidence_and_not_on_the_true_state(framework):
     assert responses[0] == responses[1]
 
 
-@pytest.mark.parametrize("seed", [1, 2, 3, 4, 6, *range(8, 14)])  # in 5 and 7 nothing is ever confirmed
+@pytest.mark.parametrize(
+    "seed", [1, 2, 3, 4, 6, 8, 9, 10, 12, 13, 14]
+)  # in 5, 7 and 11 nothing is ever confirmed
 def test_changing_the_true_perpetrator_after_confirmation_has_no_effect(seed):
     plain = random_run(seed)
     framework, chosen = random_scenario(seed)

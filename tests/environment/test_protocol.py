@@ -48,7 +48,10 @@ INDEPENDENT = {
 NOBODY = {"reliability": 0.0, "reliability__ukraine": 0.0}
 ALONE = {"reliability": 0.0}
 UNHALTED = NOBODY | {"halting__protected_hours": 0.0, "halting__by_ukraine": 0.0}
+SLOW_INQUIRY = {"verification__attack_evident": 0}
+"""Settings under which a major attack is verified like an incursion, so that its attribution can be late."""
 DISPUTED = {
+    **SLOW_INQUIRY,
     "framework__attribution__by": "us",
     "attribution__us__dispute": 1,
     "attribution__us__dispute_hours": 30,
@@ -314,7 +317,7 @@ def test_p39_two_breaches_in_two_sectors_ask_the_same_states_twice_each_for_its_
 
 
 def test_p40_a_tier_verified_after_its_deadline_is_not_skipped_but_counted_late_and_acts():
-    run = play(begins(0), verification__delay_hours=100)  # at least 40 h
+    run = play(begins(0), verification__delay_hours=100, **SLOW_INQUIRY)  # at least 40 h
     verified = run.clocks(Event.CASE_OPENED)[0]
     assert 40 * HOUR <= verified <= 160 * HOUR
     assert tiers_opened(run)[1] == tiers_opened(run)[2] == verified
@@ -326,18 +329,20 @@ def test_p40_a_tier_verified_after_its_deadline_is_not_skipped_but_counted_late_
 
 
 def test_p41_verification_after_hour_72_opens_all_three_tiers_at_once_in_order():
-    run = play(begins(0), verification__delay_hours=200)  # at least 80 h
+    run = play(begins(0), verification__delay_hours=200, **SLOW_INQUIRY)  # at least 80 h
     opened = run.find(OPENED)
     assert [r.tier for r in opened] == [1, 2, 3] and len({r.time for r in opened}) == 1
 
 
 def test_p42_a_breach_verified_after_it_ceased_is_warned_about_and_calls_no_force():
-    run = play(begins(0), ceases(39), verification__delay_hours=100)
+    run = play(begins(0), ceases(39), verification__delay_hours=100, **SLOW_INQUIRY)
     assert run.find(Event.CASE_OPENED) and set(tiers_opened(run)) == {1}
 
 
 def test_p43_r11_where_the_clock_starts_at_verification_tiers_open_0_24_and_72_h_after_it():
-    run = play(begins(0), framework__clock__starts="verification", verification__delay_hours=20)
+    run = play(
+        begins(0), framework__clock__starts="verification", verification__delay_hours=20, **SLOW_INQUIRY
+    )
     verified = run.times(Event.VERIFIED)[0]
     assert 8 * HOUR <= verified <= 32 * HOUR
     assert run.clocks(Event.CASE_OPENED) == [0]
@@ -348,7 +353,7 @@ def test_p43_r11_where_the_clock_starts_at_verification_tiers_open_0_24_and_72_h
 def test_p44_the_delay_of_a_disputed_finding_depends_on_who_attributes_it():
     for by, delay in (("commission", 12), ("parties", 48), ("us", 6)):
         disputed = {f"attribution.{by}.dispute": 1.0, f"attribution.{by}.dispute_hours": delay}
-        run = play(begins(0), framework__attribution__by=by, **disputed)
+        run = play(begins(0), framework__attribution__by=by, **disputed, **SLOW_INQUIRY)
         assert run.times(Event.VERIFIED) == run.times(OPENED, tier=1) == hours(delay)
 
 
@@ -490,7 +495,7 @@ def test_p59_with_too_little_strength_the_deadline_is_missed_although_some_arriv
 
 
 def test_p60_local_action_continues_after_a_stop_only_if_it_is_as_of_right():
-    late = {"framework.case.quiet_hours": 720, "verification.delay_hours": 100}
+    late = {"framework.case.quiet_hours": 720, "verification.delay_hours": 100, **SLOW_INQUIRY}
     denial = partial(read_off, DENIAL, 160, begins(0), ceases(20), **late)
     assert denial(framework__ukraine__action="as-of-right") > 0.0
     assert denial(framework__ukraine__action="if-needed") == 0.0
@@ -778,6 +783,7 @@ def test_p104_heavy_background_fire_starts_an_unauthorised_violation():
 
 
 RENOUNCED = {
+    "endings__review_phase": 0,
     "rules__russia": "rational",
     "endings__review_days": 10,
     "abrogation__precision": 1000,
@@ -818,7 +824,7 @@ def test_p111_an_incursion_or_attack_counts_at_once_where_only_repeated_incident
 
 
 def test_p112_an_inquiry_into_a_major_attack_looks_again_every_hour_until_it_finds_the_attacker():
-    run = play(begins(0), ceases(0.5), verification__success=0.01, verification__attempts=1)
+    run = play(begins(0), ceases(0.5), verification__success=0.01, verification__attempts=1, **SLOW_INQUIRY)
     attempts = len(run.find(Event.INCONCLUSIVE))
     assert attempts > 1 and run.times(Event.INCONCLUSIVE) == hours(*range(attempts))
     assert [(row.time, row.actor) for row in run.find(Event.VERIFIED)] == [(attempts * HOUR, RUSSIA)]

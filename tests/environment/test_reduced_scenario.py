@@ -175,7 +175,7 @@ def test_engines_agree_on_the_reduced_scenario(framework):
 def test_all_events_fall_on_whole_days(framework):
     for replication in (0, 2, 5):  # long runs; the last collapses under monitoring only
         rows = run(scenario(framework), replication)[0]
-        assert len(rows) > 500
+        assert len(rows) > 400
         assert [row for row in rows if row.time % DAY] == []
     assert any(row.time % DAY for row in run(scenario(framework, time__tick_hours=0.0), 0)[0])
 

@@ -44,7 +44,13 @@ def test_the_model_behaves_as_recorded_for_its_version(outcomes, monkeypatch):
 
 
 def test_the_probe_has_every_ending_and_talks_that_agree_and_fail(outcomes):
-    endings = {ending for scenario in outcomes for ending in scenario["ending"]}
+    """Only version 9's probe, which runs on the same engine, has a cease-fire that ends in direct war."""
+    assert {ending for scenario in outcomes for ending in scenario["ending"]} >= {
+        "survived",
+        "collapse",
+        "abrogation",
+    }
+    endings = {ending for scenario in probe.probe_outcomes(9) for ending in scenario["ending"]}
     assert endings >= {"survived", "collapse", "abrogation", "direct_war"}
     assert {scenario["agreed"][0] for scenario in outcomes if "agreed" in scenario} == {0.0, 1.0}
 

@@ -186,7 +186,7 @@ def test_the_reason_names_escalation_a_second_call_and_a_lead_that_withholds_for
 
 
 def test_every_reason_to_decline_has_words():
-    only_for_support = {"pledge", "lead", "no_combat_measures"}
+    only_for_support = {"pledge", "neutrality", "lead", "no_combat_measures"}
     assert set(REASONS_TO_DECLINE) == set(AGAINST) - only_for_support
 
 

@@ -277,14 +277,14 @@ def test_binding_both_sides_adds_consequences_for_ukraine_alone():
 def test_option_multipliers_compound_and_apply_after_user_settings():
     both = scenario_of(line="withdrawal", army="600")
     base = float(resolve().values["halting.by_ukraine"])
-    assert both.values["halting.by_ukraine"] == pytest.approx(base * 0.85 * 0.86)
+    assert both.world.p.halting_by_ukraine == pytest.approx(base * 0.85 * 0.86)
     setting = resolve_talks(settings={"halting.by_ukraine": 0.04, "reliability": 0.3})
     found = ceasefire(setting, code_of({"army": "600"}), {"scenario.days": 9.0})
-    assert found.values["halting.by_ukraine"] == pytest.approx(0.04 * 0.86)
+    assert found.world.p.halting_by_ukraine == pytest.approx(0.04 * 0.86)
     assert found.values["reliability.usa"] == 0.3 and found.values["scenario.days"] == 9.0
     highest = ceasefire_schema()["halting.by_ukraine"].max
     setting = resolve_talks(settings={"halting.by_ukraine": highest})
-    assert ceasefire(setting, code_of({"army": "uncapped"})).values["halting.by_ukraine"] == highest
+    assert ceasefire(setting, code_of({"army": "uncapped"})).world.p.halting_by_ukraine == highest
 
 
 def test_every_package_can_be_resolved():
