@@ -6,15 +6,16 @@ import argparse
 import math
 from collections.abc import Iterator, Sequence
 from itertools import product
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import numpy as np
 import pandas as pd
 
 from analysis.estimates import Paired
 from analysis.residuals import adjusted_survival
-from api.in_memory import results_in_memory
 from api.outlook import outlook
-from api.running import configured
+from api.running import Execution, Sweep, configured
 from api.sweeps import comparison
 from benchmarks.common import Figures, finish, say_machine
 from environment.compiled_scenario import RUSSIA
@@ -31,13 +32,21 @@ RANGES = {
     "endings.collapse_hours": "96..240",
 }
 FRAMEWORKS, DAYS, ATTACKS = ("multi-tier", "article-5"), (30, 90), (0, 1)
-FRESH_SEED = 2
+FRESH_SEED, FITTED_SEEDS = 2, (1, 3, 4, 5, 6)
+
+
+def fitted_effects(seed: int) -> pd.DataFrame:
+    """Return the effects of the ranges on survival in a comparison of the default size."""
+    study = configured(comparison((), RANGES), seed=seed)
+    with TemporaryDirectory() as folder:
+        execution = Execution(Path(folder, "runs"), workers=1, progress=False)
+        return Sweep(study, execution).run(figures=False).what_matters().summary()
 
 
 def check_ranges(runs: int) -> Iterator[Figures]:
-    """Yield each range's fitted effect on survival, beside direct runs in which only the other ranges vary."""
-    fitted = results_in_memory(configured(comparison((), RANGES))).what_matters().summary()
-    for key, row in fitted.iterrows():
+    """Yield each range's mean fitted effect on survival, beside direct runs in which only the other ranges vary."""
+    for key, fits in pd.concat(map(fitted_effects, FITTED_SEEDS)).groupby("setting"):
+        row, error = fits.mean(), math.hypot(*fits["mc_error"]) / len(fits)
         scenarios = (
             resolve_with_ranges(settings={**RANGES, str(key): row[end]}) for end in ("low_end", "high_end")
         )
@@ -46,7 +55,12 @@ def check_ranges(runs: int) -> Iterator[Figures]:
         )
         change = Paired.mean(high - low).by_block(np.arange(runs) // BLOCK)
         levels = {"fitted_ends": [row["at_low"], row["at_high"]], "direct_ends": [low.mean(), high.mean()]}
-        yield {"setting": key, **levels, **_compared(row["change"], row["mc_error"], change)}
+        yield {
+            "setting": key,
+            "by_seed": [*fits["change"]],
+            **levels,
+            **_compared(row["change"], error, change),
+        }
 
 
 def logged_futures(framework: str, day: int, days: int, seed: int, runs: int) -> pd.DataFrame:
