@@ -340,7 +340,9 @@ def sweep(**options: Any) -> None:
 @option("--out", help="Results folder. [default: results/compare-...]", metavar="DIR")
 @scenario_option
 @option(
-    "--runs", help="Number of runs per framework and baseline. [default: 400]", type=IntRange(2, 10_000_000)
+    "--runs",
+    help="Number of runs per framework and baseline. [default: 400; 2,000 if a setting is a range, LOW..HIGH]",
+    type=IntRange(2, 10_000_000),
 )
 @option(
     "--change",
