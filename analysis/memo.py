@@ -16,6 +16,7 @@ from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
 from docx.shared import Pt, RGBColor
+from matplotlib.backends.backend_agg import FigureCanvasAgg
 from matplotlib.figure import Figure
 
 from analysis.answer import Answer
@@ -196,7 +197,7 @@ class _Page:
                 figure.set_figheight(max(height_for(labels, spacing), spare))
                 if 0.9 * (full := TEXT_WIDTH * figure.get_figheight() / width) <= self.room:
                     break
-            figure.savefig(image, format="png", dpi=200)
+            FigureCanvasAgg(figure).print_figure(image, format="png", dpi=200)
         room = self.room if self.room >= SMALLEST_SCALE * full else PAGE_HEIGHT - 5 * MARGIN
         picture = paragraph.add_run().add_picture(image, height=Pt(min(full, room)))
         picture._inline.attrib.update({"distL": "0", "distR": "0"})

@@ -89,6 +89,7 @@ def learn(
     ['monitoring only', 'Ukraine alone', 'framework']
     """
     # The search needs Numba, so it is not imported with the other public names.
+    from analysis.setting_words import describe_setup
     from analysis.solvers.learning.pipeline import train_and_evaluate
     from analysis.solvers.learning.result import LearningResult
 
@@ -100,8 +101,12 @@ def learn(
     _check(resolved)
     warm()
     with worker_map(workers) as mapped:
-        tables = train_and_evaluate(resolved, generations, runs, seed, mapped)
-    return LearningResult(resolved.framework.name, float(resolved.values["scenario.days"]), *tables)
+        estimates, policies = train_and_evaluate(resolved, generations, runs, seed, mapped)
+    if words := describe_setup(values, resolved.name):
+        policies = policies.assign(settings=words)  # saved with the result
+    return LearningResult(
+        resolved.framework.name, float(resolved.values["scenario.days"]), estimates, policies
+    )
 
 
 def _check(scenario: Scenario) -> None:

@@ -17,6 +17,7 @@ import pytest
 
 from analysis.changes import CANDIDATES
 from analysis.evidence.signs import signs
+from api.running import configured
 from ceasefire import main
 from environment.log import Event
 from experiments.compose import compose
@@ -88,6 +89,11 @@ def test_the_examples_of_a_guide_run(name: str, reader_folder, monkeypatch) -> N
     monkeypatch.setattr("api.sweeps.RUNS_WITH_RANGES", 4)
     monkeypatch.setattr("api.outlook.ROUND", 400)
     monkeypatch.setattr("api.outlook.WANTED_MATCHES", 160)
+    if Path(name).stem in ("compare", "what-if"):
+        small = {"runs": 4, "days": 5}
+        monkeypatch.setattr(
+            "api.sweeps.configured", lambda study, **given: configured(study, **given | small)
+        )
     variables = {}
     for block in fences(name):
         if block.language == "toml":

@@ -276,6 +276,7 @@ class LearningResult(Result):
             [f"{self._finding()}.", *self._fragility(), self._verdict()],
             *self.table(),
             [*notes, *caveats([self.framework])],
+            str(self.policies.iloc[-1].get("settings", "")),
         )
 
     def table(self) -> tuple[list[str], list[list[str]]]:
