@@ -1,6 +1,6 @@
 """Compare what Russia expects from its major attacks with what they pay it.
 
-    python -m benchmarks.forced_choice [--runs N]
+    python -m benchmarks.forced_choice [--runs N] [--seed N] [--steady]
 
 Wherever the built-in Russia orders a major attack, the cease-fire is continued twice on the same random numbers: with
 the attack, and with Russia forced to comply at that one opportunity. The difference is the realised gain.
@@ -34,6 +34,8 @@ WEEK = 7 * DAY
 RATE_RUNS = 16
 GAINS = ("expected", "first_week", "payoff", "utility")
 """The gain that Russia expects; that in its payoff after a week and at the horizon; and that in ``utility_russia``."""
+STEADY = {"opportunities.surprise": 0, "readiness.wear": 0, "readiness.initial": 1, "truce.attention": 0}
+"""Settings that remove the changes over time which Russia does not foresee."""
 
 
 def forced(run: SeatedRun, level: int, time: int, rates: Floats) -> Floats:
@@ -83,10 +85,10 @@ def experiment(scenario: Scenario, runs: int, seed: int = 1) -> tuple[int, dict[
     return int(attacks.sum()), dict(zip(GAINS, means, strict=True))
 
 
-def benchmark(runs: int = 2000) -> Figures:
+def benchmark(runs: int = 2000, seed: int = 1, steady: bool = False) -> Figures:
     """Print the mean gains under the plan and its baselines with their 95% intervals, and return them."""
     say_machine()
-    plan = resolve()
+    plan = resolve(settings=STEADY if steady else {})
     scenarios = {
         "monitoring_only": without_response(plan),
         "ukraine_alone": without_partners(plan),
@@ -94,8 +96,8 @@ def benchmark(runs: int = 2000) -> Figures:
     }
     figures: Figures = {}
     for name, scenario in scenarios.items():
-        attacks, means = experiment(scenario, runs)
-        means["surprise"] = means["payoff"] - means["expected"]
+        attacks, means = experiment(scenario, runs, seed)
+        means["difference"] = means["payoff"] - means["expected"]
         found = {key: mean.to_estimate() for key, mean in means.items()}
         texts = (f"{key} {estimated(each.value, each.low, each.high, 0)}" for key, each in found.items())
         print(f"{name}: {attacks} attacks; {'; '.join(texts)}")
@@ -109,4 +111,8 @@ def benchmark(runs: int = 2000) -> Figures:
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--runs", type=int, default=2000, help="cease-fires under each response")
-    benchmark(parser.parse_args().runs)
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument(
+        "--steady", action="store_true", help="keep readiness, attention and an attack's value constant"
+    )
+    benchmark(**vars(parser.parse_args()))
